@@ -88,6 +88,9 @@ impl<'s> Play<'s> {
     /// The change with a precaution; `None` where that can't be taken.
     pub(crate) fn with(mut self, precaution: Precaution) -> Option<Play<'s>> {
         match precaution {
+            // A changed minimum clears the ELR of every partition of the topic, also where it protects records.
+            Precaution::EmptyElr if !self.situation.topic_is_in_sync => None,
+            Precaution::EmptyElrAfter if !self.situation.topic_is_in_sync_after => None,
             Precaution::EmptyElr => {
                 self.situation.leader.filter(|_| !self.situation.elr.is_empty())?;
                 self.empty_elr();

@@ -89,6 +89,16 @@ fn plan_of(intent: Option<&PlannedChange>) -> &[PlannedMove] {
     }
 }
 
+/// Whether every partition has a leader, and in its ISR all the replicas that it has under a plan.
+fn is_in_sync(topic: &DescribedTopic, plan: &[PlannedMove]) -> bool {
+    topic.partitions.iter().all(|partition| {
+        let mut moves = plan.iter().filter(|planned| planned.topic == topic.name);
+        let planned = moves.find(|planned| planned.partition == partition.number);
+        let replicas = planned.map_or(&partition.replicas, |planned| &planned.replicas);
+        partition.leader.is_some() && replicas.iter().all(|id| partition.isr.contains(id))
+    })
+}
+
 /// ELR came with a column of its own. With ELR on, every topic shows a minimum, which is the cluster's at least.
 fn generation_of(topics: &[DescribedTopic]) -> Generation {
     let mut partitions = topics.iter().flat_map(|topic| &topic.partitions);
@@ -135,6 +145,10 @@ pub struct Situation {
     pub(crate) newcomers: BrokerList,
     /// What is about to be done.
     pub(crate) change: Vec<Command>,
+    /// Whether every partition of the topic has a leader and all its replicas in the ISR.
+    pub(crate) topic_is_in_sync: bool,
+    /// Whether that holds right after the change, before anything is copied.
+    pub(crate) topic_is_in_sync_after: bool,
 }
 
 impl Situation {
@@ -199,6 +213,8 @@ impl Situation {
             holders: list(&holders),
             down: list(&down),
             newcomers: list(&newcomers),
+            topic_is_in_sync: is_in_sync(topic, &[]),
+            topic_is_in_sync_after: is_in_sync(topic, plan_of(intent)),
             name,
             ids,
             change,

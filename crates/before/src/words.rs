@@ -144,7 +144,6 @@ pub(crate) fn verdict(
 /// A precaution that was played and helped.
 #[must_use]
 pub fn precaution(lang: Lang, situation: &Situation, precaution: Precaution) -> String {
-    let name = &situation.name;
     match precaution {
         Precaution::EmptyElr | Precaution::EmptyElrAfter => {
             let minimum = situation.minimum();
@@ -155,12 +154,12 @@ pub fn precaution(lang: Lang, situation: &Situation, precaution: Precaution) -> 
             };
             match lang {
                 Lang::Ko => format!(
-                    "{when} ELR을 비웁니다. {name}의 리더가 있는 동안 토픽의 min.insync.replicas 값을 {other}, 다시 \
-                     {minimum} 순서로 바꾸면 됩니다. 토픽에 리더 없는 파티션이 하나라도 있으면 하지 마세요."
+                    "{when} ELR을 비웁니다. 토픽의 min.insync.replicas 값을 {other}, 다시 \
+                     {minimum} 순서로 바꾸면 됩니다. 토픽의 모든 파티션에서 레플리카가 전부 ISR에 있을 때만 하세요."
                 ),
                 Lang::En => format!(
-                    "Empty the ELR {when}: while {name} has its leader, set the topic's min.insync.replicas to \
-                     {other} and back to {minimum}. Never do that while a partition of the topic has no leader."
+                    "Empty the ELR {when}: set the topic's min.insync.replicas to \
+                     {other} and back to {minimum}. Do this only while every partition of the topic has all its replicas in the ISR."
                 ),
             }
         }

@@ -152,7 +152,7 @@ fn number(lang: Lang, root: &str, figure: &CardFigure) -> String {
                 .to_owned(),
         ),
         Fewest::Faults(0) => (
-            lang.pick("안 죽어도", "none").to_owned(),
+            lang.pick("안 죽어도 잃음", "lost even if none dies").to_owned(),
             lang.pick("아무도 죽지 않았는데 레코드를 잃는다", "Nobody dies, and a record is lost")
                 .to_owned(),
         ),
@@ -268,6 +268,7 @@ mod tests {
             assert_eq!(rows.matches("<tr>").count(), replicas);
         }
         assert!(card.contains("href=\"../figure.html#lang=en&amp;text=scenario+accident%0A"));
+        assert!(card.contains(">lost even if none dies</a>") && !card.contains(">none</a>"));
         // No number of processes that die loses a record, and where it wasn't looked for, it isn't known.
         assert_eq!(card.matches("<span class=\"by-crash\">not with 3</span>").count(), 4);
         assert!(card.contains("<span class=\"by-crash\">?</span>"));

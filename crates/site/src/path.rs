@@ -411,8 +411,8 @@ pub(crate) const PATH: &[Lessons] = &[
             ),
             Lesson(
                 "one-left-crash",
-                "레플리카를 줄였으면 곧바로 ELR을 비웁니다.",
-                "Empty the ELR as soon as replicas were removed.",
+                "레플리카를 줄였으면, 토픽의 모든 레플리카가 ISR에 있을 때 ELR을 비웁니다.",
+                "After removing replicas, empty the ELR while every replica of the topic is in the ISR.",
             ),
             Lesson(
                 "added-while-down",
