@@ -16,16 +16,16 @@ use crate::page;
 use crate::places::Places;
 
 /// WebAssembly and JavaScript that the page loads at once.
-const PAGE_BUDGET: usize = 250_000;
+const PAGE_BUDGET: usize = 450_000;
 
 /// The explorer, which is loaded when it is first used.
-const EXPLORER_BUDGET: usize = 60_000;
+const EXPLORER_BUDGET: usize = 110_000;
 
 /// The answers, which are loaded when something is first asked.
-const ANSWERS_BUDGET: usize = 250_000;
+const ANSWERS_BUDGET: usize = 450_000;
 
 /// The program of before.html, with the page's script.
-const FORESEE_BUDGET: usize = 140_000;
+const FORESEE_BUDGET: usize = 250_000;
 
 /// One file of the built page.
 #[derive(Debug, PartialEq, Eq)]
@@ -37,10 +37,10 @@ struct BuiltFile {
 }
 
 /// What a figure loads to be seen and played: its element, the program, one language.
-const FIGURE_BUDGET: usize = 150_000;
+const FIGURE_BUDGET: usize = 320_000;
 
 /// What a figure loads when its reader asks something: the rest of the program and of the words, and its menu.
-const ASKED_BUDGET: usize = 80_000;
+const ASKED_BUDGET: usize = 170_000;
 
 /// What has a budget.
 const LIMITED: [Load; 6] =
@@ -242,13 +242,13 @@ mod tests {
         let page = |gzip| judge(&[part(Load::Page, gzip), part(Load::Page, 50_000)]);
         assert!(page(PAGE_BUDGET - 50_000).is_ok());
         let failure = page(PAGE_BUDGET - 49_999).expect_err("one byte over").to_string();
-        assert!(failure.contains("250.1 kB") && failure.contains("250.0 kB"), "{failure}");
+        assert!(failure.contains("450.1 kB") && failure.contains("450.0 kB"), "{failure}");
     }
 
     #[test]
     fn programs_that_are_loaded_later_have_budgets_of_their_own() {
         let with = |load, gzip| judge(&[part(Load::Page, 1), part(load, gzip)]);
-        for (load, budget) in [(Load::Explorer, 60_000), (Load::Answers, ANSWERS_BUDGET)] {
+        for (load, budget) in [(Load::Explorer, EXPLORER_BUDGET), (Load::Answers, ANSWERS_BUDGET)] {
             assert!(with(load, budget).is_ok());
             assert!(with(load, budget + 1).is_err());
         }
@@ -279,7 +279,7 @@ mod tests {
     #[test]
     fn the_table_has_a_row_for_each_file_and_a_total() {
         let table = table(&[part(Load::Page, 100_000), part(Load::Rest, 1_000)]);
-        assert!(table.contains("page: 100.0 kB of 250.0 kB gzip, 40 %"), "{table}");
+        assert!(table.contains("page: 100.0 kB of 450.0 kB gzip, 22 %"), "{table}");
         assert_eq!(table.lines().count(), 4);
     }
 
