@@ -18,7 +18,6 @@ pub enum Unfinished {
 impl Cluster {
     /// For how long the oldest of it is under way in a partition, in ms; `None` where there is nothing.
     #[must_use]
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn oldest(&self, what: Unfinished, partition: PartitionId) -> Option<Millis> {
         let began = match what {
             Unfinished::Work => {

@@ -133,7 +133,6 @@ impl Checks {
     }
 
     /// The work on a record was done for the first time: was it done on a later one with its key before?
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn check_order(
         &mut self,
         partition: PartitionId,

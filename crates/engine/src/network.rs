@@ -222,7 +222,6 @@ impl Network {
     }
 
     /// Keeps a message until its link is mended.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(crate) fn hold_back(&mut self, message: InFlight) {
         self.held_back.0.messages.push(message);
     }

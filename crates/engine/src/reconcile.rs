@@ -24,7 +24,6 @@ pub enum Discrepancy {
 impl Cluster {
     /// The records of a partition on which there is such a disagreement, oldest first; `None` while nobody leads.
     #[must_use]
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub fn discrepancies(&self, id: PartitionId, kind: Discrepancy) -> Option<Vec<RecordId>> {
         let log = &self.acting_leader(id)?.log;
         let outside = &self.ledger().outside.0;

@@ -173,7 +173,6 @@ fn measured(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
 }
 
 /// Whether a command would be refused now, and with which error, if it is Kafka that refuses it.
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn refusal(cluster: &Cluster, command: &Command) -> Option<Option<ErrorCode>> {
     let mut events = Vec::new();
     if cluster.clone().submit(command, &mut events).is_err() {
@@ -187,7 +186,6 @@ fn refusal(cluster: &Cluster, command: &Command) -> Option<Option<ErrorCode>> {
     })
 }
 
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn measured_of_replica(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
     Some(match claim {
         Claim::Leo(partition, broker, _) => {

@@ -27,7 +27,6 @@ use crate::turn::Turn;
 
 impl Broker {
     /// It has started, and will look for records to delete if a topic has such.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(super) fn remind_of_old_records(&self, turn: &mut Turn<'_>) {
         let topics = &turn.config.topics;
         let cleans = topics.iter().any(|topic| topic.retention.0.policy.compacts());
@@ -41,7 +40,6 @@ impl Broker {
 
     /// A copy's records before an offset are deleted. What a leader deletes is said; its followers do so by themselves, or
     /// when they hear of it.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(crate) fn delete_records(
         &mut self,
         partition: PartitionId,
@@ -55,7 +53,6 @@ impl Broker {
     }
 
     /// Deletes what its topics don't keep any longer.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(super) fn delete_old_records(&mut self, turn: &mut Turn<'_>) {
         for (id, kept) in self.kept(turn) {
             if !kept.0.policy.compacts() {
@@ -76,7 +73,6 @@ impl Broker {
     }
 
     /// The log cleaner looks at every log that is compacted.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(super) fn clean_logs(&mut self, turn: &mut Turn<'_>) {
         for (id, kept) in self.kept(turn) {
             if kept.0.policy.compacts() {
@@ -139,7 +135,6 @@ fn segments(log: &ReplicaLog, (retention, lag): &Kept, ledger: &Ledger) -> Vec<S
 }
 
 /// Whether a leader takes a batch without a key, or with one.
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 pub(super) fn check_batch_key(
     partition: PartitionId,
     batch: BatchId,

@@ -236,7 +236,6 @@ impl Broker {
     }
 
     /// The leader has said where its log begins and ends, after a fetch that was out of range.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(super) fn on_log_bounds(
         &mut self,
         leader: BrokerId,

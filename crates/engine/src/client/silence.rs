@@ -12,7 +12,6 @@ use crate::turn::Turn;
 
 impl Producer {
     /// A request has waited for `request.timeout.ms`.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(super) fn timed_out(&mut self, (batch, attempt): (BatchId, u32), turn: &mut Turn<'_>) {
         let waiting = self.pending.get(&batch).filter(|pending| pending.attempt == attempt);
         let Some(to) = waiting.and_then(|pending| pending.to) else { return };

@@ -119,7 +119,6 @@ impl Cluster {
         }
     }
 
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn check_unregister(&self, id: BrokerId) -> Result<(), Refusal> {
         let broker = self.broker(id).ok_or(Refusal::NoSuchBroker(id))?;
         if self.generation().uses_zookeeper() {
@@ -133,7 +132,6 @@ impl Cluster {
         }
     }
 
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn check_voter(&self, id: BrokerId, runs: impl Into<Option<bool>>) -> Result<(), Refusal> {
         match (self.quorum.node(id), runs.into()) {
             (None, _) => Err(Refusal::NoSuchController(id)),
@@ -142,7 +140,6 @@ impl Cluster {
         }
     }
 
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn check_member(&self, id: u8, runs: Option<bool>) -> Result<(), Refusal> {
         match self.members().iter().find(|member| member.id.consumer == id) {
             None => Err(Refusal::NoSuchMember(id)),
@@ -203,7 +200,6 @@ impl Cluster {
     }
 
     /// Whether a batch may be written in a transaction.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn check_transaction(&self, name: &Rc<str>, acks: Acks) -> Result<(), Refusal> {
         if !self.generation().has_transactions() {
             return Err(Refusal::NoTransactions);
@@ -220,7 +216,6 @@ impl Cluster {
     }
 
     /// Whether a transaction may be ended so. It is committed only when all of it was acknowledged.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn check_end(&self, name: &Rc<str>, end: TransactionEnd) -> Result<(), Refusal> {
         let open = self.ledger.transaction_called(name).filter(|(_, known)| known.ended.is_none());
         let Some((id, _)) = open else { return Err(Refusal::NoOpenTransaction(name.clone())) };
@@ -307,7 +302,6 @@ impl Cluster {
     }
 
     /// Passes an administrator's wish on to the controller.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn administer(&mut self, command: &Command) {
         let config = &*Rc::clone(&self.config);
         let refresh = (self.now / METADATA_MAX_AGE + 1) * METADATA_MAX_AGE;
@@ -350,7 +344,6 @@ impl Cluster {
     }
 
     /// Another consumer takes the place of the one before, with connections of its own.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn consume(&mut self, partition: PartitionId, from: StartAt, isolation: Isolation) {
         for broker in &mut self.brokers {
             broker.parked_consumers.retain(|request| request.member.0.is_some());

@@ -76,7 +76,6 @@ impl Cluster {
     }
 
     /// Nobody listens: whoever asked sees a broken connection.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn refuse(&mut self, from: Node, by: BrokerId, message: &Message) {
         let (mut turn, mut nodes) = self.turn(from);
         match from {

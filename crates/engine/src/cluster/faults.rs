@@ -47,7 +47,6 @@ impl Cluster {
     }
 
     /// A client's connection to a broker breaks. Behind a silent link nobody hears of it.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn break_client(&mut self, client: Node, broker: BrokerId) {
         if client == Node::Producer && self.is_cut(client, Node::Broker(broker)) {
             return self.network.note_end(broker);
@@ -70,7 +69,6 @@ impl Cluster {
     }
 
     /// A link is cut: what is under way is lost, waiting requests fail.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(crate) fn cut_link(&mut self, a: Node, b: Node) {
         let heard = match (a, b) {
             (Node::Broker(id), Node::Controller) | (Node::Controller, Node::Broker(id)) => {
@@ -110,7 +108,6 @@ impl Cluster {
     }
 
     /// A broker no longer reaches the controller, which has heard it until `heard`.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(crate) fn lose_controller(&mut self, id: BrokerId, heard: Millis) {
         self.lose_contact(id, heard);
         let (mut turn, mut nodes) = self.turn(Node::Broker(id));
@@ -123,7 +120,6 @@ impl Cluster {
     }
 
     /// A link is mended: what must not wait for a timer is done at once.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(crate) fn heal_link(&mut self, a: Node, b: Node) {
         self.network.cut_links.remove(&(a.min(b), a.max(b)));
         match (a, b) {
@@ -139,7 +135,6 @@ impl Cluster {
     }
 
     /// What waited for the link between the producer and a broker goes on, if the connection is still there.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn resume_producer(&mut self, id: BrokerId) {
         let (messages, has_ended) = self.network.take_held_back(id);
         if has_ended {

@@ -21,7 +21,6 @@ impl Cluster {
     }
 
     /// After a turn: whoever has something to say, or whose heartbeat is due, hears what is new for it.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(super) fn tend_shares(&mut self, config: &GroupConfig, home: BrokerId) {
         let partitions: Vec<PartitionId> = self.group_partitions().collect();
         let mut index = 0;

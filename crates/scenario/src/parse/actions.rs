@@ -196,7 +196,6 @@ const REFUSALS: &[ErrorCode] = &[
 ];
 
 /// `refused reassign orders-0 = 9 [ERROR]`, unless a record is called as the command.
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn refused_command(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Option<Claim>> {
     let mut ahead = cursor.clone();
     if !ahead.takes_word("refused") || names.record(&mut ahead.clone()).is_ok() {
@@ -209,7 +208,6 @@ fn refused_command(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Option<Clai
 }
 
 /// `[from 5|earliest|latest]`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn start_at(cursor: &mut Cursor<'_>) -> Parsed<StartAt> {
     if !cursor.takes_word("from") {
         return Ok(StartAt::Offset(Offset::ZERO));
@@ -228,7 +226,6 @@ fn start_at(cursor: &mut Cursor<'_>) -> Parsed<StartAt> {
 const EDGES: &[(&str, LogEdge)] = &[("earliest", LogEdge::Earliest), ("latest", LogEdge::Latest)];
 
 /// `[isolation=read_committed]`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn isolation(cursor: &mut Cursor<'_>) -> Parsed<Isolation> {
     if !cursor.takes_word("isolation") {
         return Ok(Isolation::ReadUncommitted);
@@ -319,7 +316,6 @@ fn fault(head: ScriptHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Com
 }
 
 /// `grow orders to=4`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn grow(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(PartitionId, u32)> {
     let topic = names.topic(cursor)?;
     cursor.choice(&[("to", ())])?;
@@ -328,7 +324,6 @@ fn grow(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(PartitionId, u32)> {
 }
 
 /// Makes room for the partitions that a `grow` asks for: they are numbered before anything happens.
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 pub(crate) fn make_room(mut cursor: Cursor<'_>, names: &mut Names) {
     // What is wrong with the line is said when its turn comes.
     let Ok((id, count)) = grow(&mut cursor, names) else { return };
@@ -336,7 +331,6 @@ pub(crate) fn make_room(mut cursor: Cursor<'_>, names: &mut Names) {
 }
 
 /// `commit t1`, `abort t1`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn end(cursor: &mut Cursor<'_>, names: &mut Names, end: TransactionEnd) -> Parsed<Action> {
     let name = names.ended_transaction(cursor, end.name())?;
     Ok(Action::Command(Command::EndTransaction(name, end)))
@@ -374,7 +368,6 @@ fn node(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Node> {
 }
 
 /// `set orders min.insync.replicas=1`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn set(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Action> {
     #[derive(Clone, Copy)]
     enum SettingName {

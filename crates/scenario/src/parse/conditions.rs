@@ -305,7 +305,6 @@ pub(crate) fn replica(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(Partiti
     Ok((partition, names.broker(cursor)?))
 }
 
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn of_replica(reading: Reading, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Claim> {
     let (partition, broker) = replica(cursor, names)?;
     cursor.equals()?;
@@ -344,7 +343,6 @@ fn list<T>(
 }
 
 /// `5:0`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn epoch_line(cursor: &Cursor<'_>, spot: Spot<'_>) -> Parsed<ExpectedEpoch> {
     let parts = spot
         .text
@@ -361,7 +359,6 @@ fn epoch_line(cursor: &Cursor<'_>, spot: Spot<'_>) -> Parsed<ExpectedEpoch> {
 }
 
 /// `m0/5`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn log_line(cursor: &Cursor<'_>, names: &Names, spot: Spot<'_>) -> Parsed<LogLine> {
     let parts = spot
         .text

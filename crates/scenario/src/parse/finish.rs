@@ -80,7 +80,6 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
 
 /// What is wrong with the first topic that has no room beside those before it; it is forgotten with all
 /// that follow.
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn too_wide(draft: &Draft<'_>, names: &mut Names) -> Option<ScenarioError> {
     let replicas =
         |topic: &TopicSetup| topic.assignments.len() * usize::from(topic.replication_factor);
@@ -139,7 +138,6 @@ fn after_head<'t>(line: u32, tokens: &'t Tokens<'t>) -> Cursor<'t> {
 }
 
 /// `assign orders-0 = 1,0`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn assign(
     cursor: &mut Cursor<'_>,
     names: &mut Names,
@@ -189,7 +187,6 @@ const PRELOAD_SETTINGS: &[(&str, PreloadSetting)] = &[
 ];
 
 /// `preload orders-0 name=m records=2 epoch=5`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 fn preload(cursor: &mut Cursor<'_>, names: &mut Names, into: &mut Vec<Preload>) -> Parsed<()> {
     let is_setting = |spot: Spot<'_>| PRELOAD_SETTINGS.iter().any(|(name, _)| *name == spot.text);
     let partition = match cursor.peek_word() {

@@ -52,7 +52,6 @@ const GROUP_SETTINGS: &[(&str, GroupSetting)] = &[
 ];
 
 /// Kafka makes this topic by itself when the first group needs it.
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 pub(super) fn add_offsets_topic(names: &mut Names) {
     if names.topics.iter().any(|topic| &*topic.name == OFFSETS_TOPIC) {
         return;
@@ -70,7 +69,6 @@ pub(super) fn add_offsets_topic(names: &mut Names) {
 }
 
 /// `group orders consumers=2 each=1s commit=after`
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 pub(super) fn read(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<GroupConfig> {
     let is_setting = |text: &str| GROUP_SETTINGS.iter().any(|(name, _)| *name == text);
     let topic = match cursor.peek_word() {

@@ -12,7 +12,6 @@ const POLICIES: &[(&str, CleanupPolicy)] =
     &[("delete", CleanupPolicy::Delete), ("compact", CleanupPolicy::Compact)];
 
 /// How long records stay. Few topics say so.
-#[cfg_attr(target_arch = "wasm32", inline(never))]
 pub(super) fn retention_setting(
     cursor: &mut Cursor<'_>,
     setting: TopicSetting,

@@ -246,7 +246,6 @@ impl<'t> Draft<'t> {
     }
 
     /// `set replica.lag.time.max.ms=30000`, behind the `set`.
-    #[cfg_attr(target_arch = "wasm32", inline(never))]
     pub(crate) fn timing(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
         let spot = cursor.word(Kind::TopicName)?;
         let Some(timing) = TIMINGS.iter().find(|timing| timing.name == spot.text) else {

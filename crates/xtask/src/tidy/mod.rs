@@ -9,7 +9,6 @@ mod code;
 mod labels;
 mod layers;
 mod machine;
-mod names;
 mod reach;
 mod shape;
 mod tree;
@@ -58,7 +57,6 @@ pub(crate) fn run(places: &Places) -> Result<(), Failure> {
     findings.extend(labels::check(all()));
     findings.extend(reach::check(all()));
     findings.extend(circles::check(all()));
-    findings.extend(names::check(all()));
     findings.sort();
     findings.dedup();
     for finding in &findings {
