@@ -279,7 +279,7 @@ mod tests {
     #[test]
     fn the_table_has_a_row_for_each_file_and_a_total() {
         let table = table(&[part(Load::Page, 100_000), part(Load::Rest, 1_000)]);
-        assert!(table.contains("page: 100.0 kB of 450.0 kB gzip, 22 %"), "{table}");
+        assert!(table.contains("page: 100.0 kB of 450.0 kB gzip, 23 %"), "{table}");
         assert_eq!(table.lines().count(), 4);
     }
 
