@@ -156,14 +156,19 @@ fn film_ms(micros: u64) -> u64 {
     1_350 + 260 * doublings + 260 * into / EVEN
 }
 
+/// About how many characters a caption has that the engine writes.
+const NARRATED_LENGTH: usize = 70;
+
 /// How long to rest at a stop, in ms.
 fn rest_at(timeline: &Timeline, position: usize) -> u32 {
     let index = position.saturating_sub(1);
     let weight = timeline.frame(index).map_or(Weight::Detail, |frame| frame.weight);
-    let told = timeline.narrations().rev().find(|(from, _)| *from == position);
-    let to_read = told.map_or(0, |(_, text)| {
+    let told = timeline.captions().rfind(|caption| caption.position == position);
+    let to_read = told.map_or(0, |caption| {
         // Roughly what an adult reads: Korean is denser than English.
-        (text.korean().chars().count() as u32 * 26).clamp(900, 4_200)
+        let length =
+            caption.text.as_ref().map_or(NARRATED_LENGTH, |text| text.korean().chars().count());
+        (length as u32 * 26).clamp(900, 4_200)
     });
     let look = match weight {
         Weight::Detail => 0,

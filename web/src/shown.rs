@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use highwater_answers::narration;
 use highwater_engine::{Cluster, Event, EventId, Fact, Weight};
 use highwater_figure::in_sentences;
 use highwater_phrase::tell::Card;
@@ -143,8 +144,8 @@ impl Shown {
 #[must_use]
 pub fn ticks(timeline: &Timeline) -> Vec<Tick> {
     let mut ticks: Vec<Tick> = timeline
-        .narrations()
-        .map(|(position, _)| Tick { position, kind: TickKind::Told })
+        .captions()
+        .map(|caption| Tick { position: caption.position, kind: TickKind::Told })
         .collect();
     for (index, frame) in timeline.frames().enumerate() {
         if frame.weight < Weight::Landmark {
@@ -250,9 +251,9 @@ fn tone(fact: &Fact) -> Tone {
 
 /// What the script says from this very position on: its first sentence, and the rest. There is one voice at a time.
 fn told(timeline: &Timeline, look: Look) -> Option<Sentence> {
-    let mut told = timeline.narrations();
-    let (_, text) = told.find(|(from, _)| *from == look.position)?;
-    let (what, why) = in_sentences(look.lang.pick(text.korean(), text.english()));
+    let caption = timeline.captions().find(|caption| caption.position == look.position)?;
+    let text = narration::caption(timeline, caption, look.lang);
+    let (what, why) = in_sentences(&text);
     Some(Sentence { what: what.to_owned(), why: why.to_owned() })
 }
 

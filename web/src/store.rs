@@ -17,7 +17,7 @@ use std::rc::Rc;
 use highwater_phrase::Lang;
 use highwater_protocol::BrokerId;
 use highwater_scenario::link::{self, Note, RunLink};
-use highwater_scenario::{Overrides, PredictedValue, Scenario, Timeline};
+use highwater_scenario::{Outcome, Overrides, PredictedValue, Scenario, Timeline};
 use highwater_wire::answers::why_event;
 
 use crate::intent::{Intent, Panel, Setting, StepMode};
@@ -87,6 +87,10 @@ pub struct Store {
     last_set: Option<Setting>,
     /// The settings before that change, as text.
     pub changed_from: Option<Rc<str>>,
+    /// The settings and the outcome that this run is compared with.
+    compared_with: Option<(Overrides, Outcome)>,
+    /// The outcome of the whole run.
+    pub outcome: Outcome,
     /// What that change came to, as HTML.
     changed: Rc<str>,
     course: Rc<[u32]>,
@@ -146,6 +150,8 @@ impl Store {
             timeline: opened.timeline,
             last_set: None,
             changed_from: None,
+            compared_with: None,
+            outcome: Outcome::default(),
             changed: Rc::from(""),
             course: Rc::from([]),
             pan: None,
@@ -165,6 +171,7 @@ impl Store {
             mistakes_told: Rc::from(""),
             shown: RefCell::new(None),
         };
+        store.compared_with = store.outcome_under(Overrides::NONE);
         store.new_run();
         store.look_over(&link);
         store.position = opened.at;
@@ -238,6 +245,7 @@ impl Store {
     /// Notes what follows from another timeline or branch.
     fn new_run(&mut self) {
         self.run += 1;
+        self.outcome = self.timeline.outcome();
         self.inquiry.is_old = true;
         self.course =
             highwater_scene::course(self.timeline.last().config(), self.timeline.events()).into();

@@ -61,6 +61,10 @@ fn problem(problem: &Problem) -> MistakeWord<'_> {
         Problem::UnknownTransaction => MistakeWord::UnknownTransaction,
         Problem::TransactionNeedsAcksAll => MistakeWord::TransactionNeedsAcksAll,
         Problem::TooLate => MistakeWord::TooLate,
+        Problem::ReservedName => MistakeWord::ReservedName,
+        Problem::UnknownValue => MistakeWord::UnknownValue,
+        Problem::UnmatchedLoop => MistakeWord::UnmatchedLoop,
+        Problem::TooManyConditions { most } => MistakeWord::TooManyConditions(*most),
         Problem::NoSuchLink => MistakeWord::NoSuchLink,
         Problem::TooLong { lines } => MistakeWord::TooLong(*lines),
     }

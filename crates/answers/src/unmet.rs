@@ -3,7 +3,7 @@
 use highwater_phrase::Label;
 use highwater_scenario::Held;
 use highwater_scenario::condition::Condition;
-use highwater_scenario::format::format_condition;
+use highwater_scenario::format::{format_condition, format_expectation};
 
 use crate::document::{Answer, Block, Row};
 use crate::moment::Moment;
@@ -18,7 +18,7 @@ pub(crate) fn unmet(moment: Moment<'_>) -> Answer {
     let rows = unmet.map(|expectation| Row {
         cells: vec![
             expectation.line.to_string().into(),
-            text(&expectation.condition).into(),
+            format_expectation(moment.timeline.scenario(), expectation).into(),
             expectation.found.as_ref().map_or("–".to_owned(), text).into(),
         ],
         stands_out: false,

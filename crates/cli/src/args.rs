@@ -10,6 +10,7 @@ use highwater_figure::Palette;
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
+use highwater_scenario::Overrides;
 
 use crate::before::{self, BeforeWish};
 use crate::explore::{self, ExploreWish};
@@ -24,6 +25,9 @@ highwater: Kafka replication scenarios on the command line
 
   highwater run SLUG|FILE [--generation G] [--lang ko|en] [--json] [--trace]
       plays a scenario; --trace tells every event, --json prints the end state and all events
+
+  highwater sweep SLUG|FILE [--generation G] [--acks A] [--lang ko|en] [--json]
+      the outcome at every replication factor up to 5, min.insync.replicas and unclean setting
 
   highwater check SLUG|FILE… [--generation G|all]
       plays scenarios and says which expectations fail
@@ -106,6 +110,7 @@ highwater: Kafka replication scenarios on the command line
   highwater explore --controllers N [--lang ko|en]
       how many of N controllers (up to 5) may fail until nobody can be elected among them
 
+Commands that play a scenario take --rf N --min-isr N --unclean true|false --acks all|1|0 --brokers N.
 Generations: hw, kip101, kip279, kip320, strict, elr; without one, the scenario's own.
 Exit codes: 0 fine, 1 an expectation failed or a script got stuck, 2 bad input, 3 the output could
 not be written.
@@ -184,7 +189,7 @@ impl Show {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct RunWish {
     pub(crate) source: String,
-    pub(crate) generation: Option<Generation>,
+    pub(crate) settings: Overrides,
     pub(crate) lang: Lang,
     pub(crate) form: Form,
     pub(crate) detail: Verbosity,
@@ -194,12 +199,13 @@ pub(crate) struct RunWish {
 pub(crate) struct CheckWish {
     pub(crate) sources: Vec<String>,
     pub(crate) which: Which,
+    pub(crate) settings: Overrides,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct DescribeWish {
     pub(crate) source: String,
-    pub(crate) generation: Option<Generation>,
+    pub(crate) settings: Overrides,
     pub(crate) at: At,
     pub(crate) show: Show,
 }
@@ -208,7 +214,7 @@ pub(crate) struct DescribeWish {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(crate) struct AskWish {
     pub(crate) source: String,
-    pub(crate) generation: Option<Generation>,
+    pub(crate) settings: Overrides,
     pub(crate) at: At,
     pub(crate) lang: Lang,
     pub(crate) question: Question,
@@ -219,6 +225,7 @@ pub(crate) struct AskWish {
 pub(crate) struct SvgWish {
     pub(crate) source: String,
     pub(crate) which: Which,
+    pub(crate) settings: Overrides,
     pub(crate) lang: Lang,
     pub(crate) theme: Palette,
     /// Counted from 1; `None` for all scenes, playing.
@@ -232,6 +239,7 @@ pub(crate) enum Request {
     Help,
     List(Form),
     Run(RunWish),
+    Sweep(RunWish),
     Check(CheckWish),
     Describe(DescribeWish),
     Ask(AskWish),
@@ -248,6 +256,7 @@ pub(crate) enum UsageError {
     UnknownOption(String),
     NoValue(&'static str),
     BadValue(&'static str, String),
+    BadSetting(String),
     NoScenario,
     NoQuestion,
     NoScene,
@@ -265,6 +274,7 @@ impl fmt::Display for UsageError {
             UsageError::UnknownOption(found) => write!(f, "there is no option `{found}` here"),
             UsageError::NoValue(option) => write!(f, "`{option}` needs a value"),
             UsageError::BadValue(option, found) => write!(f, "`{option}` can't be `{found}`"),
+            UsageError::BadSetting(why) => f.write_str(why),
             UsageError::NoScenario => f.write_str("no scenario is given"),
             UsageError::NoQuestion => f.write_str("give either `--event` or `--mark`"),
             UsageError::NoScene => f.write_str("give either `--scene N` or `--animated`"),
@@ -305,12 +315,13 @@ pub(crate) fn parse(arguments: &[String], lang: Lang) -> Result<Request, UsageEr
                 None => Ok(Request::List(options.form)),
             }
         }
-        "run" => {
+        "run" | "sweep" => {
+            let request = if command == "run" { Request::Run } else { Request::Sweep };
             let known = ["--generation", "--lang", "--json", "--trace"];
             let options = Options::read(rest, &known, lang)?;
-            Ok(Request::Run(RunWish {
+            Ok(request(RunWish {
                 source: options.one_source()?,
-                generation: options.one_generation()?,
+                settings: options.one_run()?,
                 lang: options.lang,
                 form: options.form,
                 detail: options.detail,
@@ -321,13 +332,17 @@ pub(crate) fn parse(arguments: &[String], lang: Lang) -> Result<Request, UsageEr
             if options.sources.is_empty() {
                 return Err(UsageError::NoScenario);
             }
-            Ok(Request::Check(CheckWish { sources: options.sources, which: options.which }))
+            Ok(Request::Check(CheckWish {
+                sources: options.sources,
+                which: options.which,
+                settings: options.settings,
+            }))
         }
         "describe" => {
             let options = Options::read(rest, &["--generation", "--at", "--show"], lang)?;
             Ok(Request::Describe(DescribeWish {
                 source: options.one_source()?,
-                generation: options.one_generation()?,
+                settings: options.one_run()?,
                 at: options.at,
                 show: options.show,
             }))
@@ -360,6 +375,7 @@ fn svg(rest: &[String], lang: Lang) -> Result<Request, UsageError> {
     Ok(Request::Svg(SvgWish {
         source: options.one_source()?,
         which: options.which,
+        settings: options.settings,
         lang: options.lang,
         theme: options.theme,
         scene: options.scene,

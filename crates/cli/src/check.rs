@@ -3,9 +3,11 @@
 use std::fmt::Write;
 use std::rc::Rc;
 
+use highwater_answers::notices;
+use highwater_phrase::Lang;
 use highwater_protocol::Generation;
-use highwater_scenario::format::format_condition;
-use highwater_scenario::{Held, Scenario, ScriptEnd, Timeline};
+use highwater_scenario::format::{format_condition, format_expectation};
+use highwater_scenario::{Held, Overrides, Scenario, ScriptEnd, Timeline};
 
 use crate::args::{CheckWish, Which};
 use crate::outcome::{CommandResult, Exit};
@@ -14,7 +16,7 @@ use crate::source;
 pub(crate) fn check(wish: &CheckWish) -> CommandResult {
     let mut outcome = CommandResult::fine(String::new());
     for name in &wish.sources {
-        if let Err(error) = check_one(name, wish.which, &mut outcome) {
+        if let Err(error) = check_one(name, wish, &mut outcome) {
             outcome.errors.push_str(&error.errors);
             outcome.exit = outcome.exit.max(error.exit);
         }
@@ -22,15 +24,20 @@ pub(crate) fn check(wish: &CheckWish) -> CommandResult {
     outcome
 }
 
-fn check_one(name: &str, which: Which, outcome: &mut CommandResult) -> Result<(), CommandResult> {
+fn check_one(
+    name: &str,
+    wish: &CheckWish,
+    outcome: &mut CommandResult,
+) -> Result<(), CommandResult> {
     let scenario = source::load(name)?;
-    let generations = match which {
+    let generations = match wish.which {
         Which::Own => vec![scenario.generation],
         Which::One(generation) => vec![generation],
         Which::All => Generation::ALL.to_vec(),
     };
     for generation in generations {
-        let timeline = source::play(&scenario, Some(generation))?;
+        let timeline =
+            source::play(&scenario, Overrides { generation: Some(generation), ..wish.settings })?;
         if note(name, &scenario, &timeline, &mut outcome.text) == Exit::Failed {
             outcome.exit = outcome.exit.max(Exit::Failed);
         }
@@ -41,6 +48,10 @@ fn check_one(name: &str, which: Which, outcome: &mut CommandResult) -> Result<()
 fn note(name: &str, scenario: &Rc<Scenario>, timeline: &Timeline, text: &mut String) -> Exit {
     let generation = timeline.last().generation();
     let failures = failures(timeline);
+    for deviation in timeline.deviations() {
+        let note = notices::deviation(timeline, deviation, Lang::En);
+        let _ = writeln!(text, "{name}:{}: note: {note}", deviation.line);
+    }
     for (line, failure) in &failures {
         // Writing to a string can't fail.
         let _ = writeln!(text, "{name}:{line}: {failure} ({generation})");
@@ -59,8 +70,8 @@ pub(crate) fn failures(timeline: &Timeline) -> Vec<(u32, String)> {
     for expectation in timeline.expectations() {
         if expectation.held == Held::No {
             let text = |condition| format_condition(timeline.scenario(), condition);
-            let found = expectation.found.as_ref().map_or("something else".to_owned(), text);
-            let expected = text(&expectation.condition);
+            let found = expectation.found.as_ref().map_or("no leader".to_owned(), text);
+            let expected = format_expectation(timeline.scenario(), expectation);
             failures.push((expectation.line, format!("expected {expected}, found {found}")));
         }
     }
@@ -68,7 +79,7 @@ pub(crate) fn failures(timeline: &Timeline) -> Vec<(u32, String)> {
     failures
 }
 
-fn failed_end(timeline: &Timeline) -> Option<(u32, String)> {
+pub(crate) fn failed_end(timeline: &Timeline) -> Option<(u32, String)> {
     match timeline.script_end() {
         ScriptEnd::Finished => None,
         ScriptEnd::Stuck { line, condition } => {

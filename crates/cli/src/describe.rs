@@ -21,7 +21,7 @@ pub(crate) fn describe(wish: &DescribeWish) -> CommandResult {
 
 fn description(wish: &DescribeWish) -> Result<String, CommandResult> {
     let scenario = source::load(&wish.source)?;
-    let timeline = source::play(&scenario, wish.generation)?;
+    let timeline = source::play(&scenario, wish.settings)?;
     let position = match wish.at {
         At::End => timeline.len(),
         At::Time(at) => timeline.position_at(at),

@@ -16,6 +16,7 @@ mod report;
 mod run;
 mod source;
 mod svg;
+mod sweep;
 mod trace;
 
 use std::process::ExitCode;
@@ -40,6 +41,7 @@ fn answer(request: &Request) -> CommandResult {
         Request::Help => CommandResult::fine(args::USAGE.to_owned()),
         Request::List(form) => list::list(*form),
         Request::Run(wish) => run::run(wish),
+        Request::Sweep(args) => sweep::sweep(args).unwrap_or_else(|error| error),
         Request::Check(wish) => check::check(wish),
         Request::Describe(wish) => describe::describe(wish),
         Request::Ask(wish) => ask::ask(wish),

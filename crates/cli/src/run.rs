@@ -2,23 +2,28 @@
 
 use std::fmt::Write;
 
+use highwater_answers::{notices, outcome};
 use highwater_engine::Cluster;
-use highwater_phrase::{Lang, caption};
-use highwater_scenario::{Held, Timeline};
+use highwater_phrase::{Label, Lang, caption};
+use highwater_scenario::{Fit, Held, Overrides, Timeline};
 
 use crate::args::{Form, RunWish};
-use crate::check::failures;
+use crate::check::{failed_end, failures};
 use crate::outcome::{CommandResult, Exit};
 use crate::{report, source, trace};
 
 pub(crate) fn run(wish: &RunWish) -> CommandResult {
     let played =
-        source::load(&wish.source).and_then(|scenario| source::play(&scenario, wish.generation));
+        source::load(&wish.source).and_then(|scenario| source::play(&scenario, wish.settings));
     let timeline = match played {
         Ok(timeline) => timeline,
         Err(outcome) => return outcome,
     };
-    let failed = failures(&timeline);
+    // Expectations are written for the scenario's own settings; `check` holds other settings to them.
+    let failed = match timeline.fit() {
+        Fit::Changed => failed_end(&timeline).into_iter().collect(),
+        _ => failures(&timeline),
+    };
     let text = match wish.form {
         Form::Json => report::pretty(&report::of(&timeline)),
         Form::Text => told(&timeline, wish, &failed),
@@ -48,7 +53,27 @@ fn told(timeline: &Timeline, wish: &RunWish, failed: &[(u32, String)]) -> String
         let word = lang.pick("실패:", "failed:");
         let _ = writeln!(text, "{word} {}:{line}: {failure}", wish.source);
     }
-    let _ = writeln!(text, "{}", counts(timeline, lang));
+    let result = timeline.outcome();
+    let figures =
+        outcome::figures(&result, lang).map(|(name, value)| format!("{} {value}", name.text(lang)));
+    let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
+    let own = Overrides { generation: wish.settings.generation, ..Overrides::NONE };
+    if *timeline.overrides() != own
+        && let Ok(before) = source::play(scenario, own)
+    {
+        let change = outcome::change(
+            scenario,
+            (&own, &before.outcome()),
+            (timeline.overrides(), &result),
+            lang,
+        );
+        for sentence in [change].into_iter().chain(notices::min_above_rf(timeline, lang)) {
+            let _ = writeln!(text, "{sentence}");
+        }
+    }
+    if timeline.fit() != Fit::Changed {
+        let _ = writeln!(text, "{}", counts(timeline, lang));
+    }
     let _ = writeln!(text, "{}", ending(cluster, lang));
     text
 }

@@ -4,8 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
-use highwater_protocol::Generation;
-use highwater_scenario::{Overrides, Scenario, Timeline, conformance, library, parse};
+use highwater_scenario::{Fit, Overrides, Scenario, Timeline, conformance, library, parse};
 
 use crate::outcome::CommandResult;
 
@@ -32,12 +31,17 @@ fn unreadable(source: &str, error: &std::io::Error) -> CommandResult {
     })
 }
 
-/// Plays a scenario.
+/// Plays a scenario. Another generation alone leaves the script as strict as under its own.
 pub(crate) fn play(
     scenario: &Rc<Scenario>,
-    generation: Option<Generation>,
+    settings: Overrides,
 ) -> Result<Timeline, CommandResult> {
-    let overrides = Overrides { generation, ..Overrides::default() };
-    Timeline::play(Rc::clone(scenario), overrides)
+    let overrides = settings.without_defaults(scenario);
+    let play = if scenario.fit(&overrides) == Fit::Changed {
+        Timeline::play
+    } else {
+        Timeline::play_strict
+    };
+    play(Rc::clone(scenario), overrides)
         .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug)))
 }

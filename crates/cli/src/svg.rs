@@ -28,7 +28,7 @@ fn picture(wish: &SvgWish) -> Result<String, CommandResult> {
         Which::One(generation) => Some(generation),
         Which::Own | Which::All => None,
     };
-    let settings = Overrides { generation, ..Overrides::default() };
+    let settings = Overrides { generation, ..wish.settings }.without_defaults(&scenario);
     let figure = Figure::of(scenario, settings);
     let film = Film { figure: &figure, lang: wish.lang, theme: wish.theme, style: STYLE };
     let Some(number) = wish.scene else { return Ok(film.playing()) };

@@ -1,5 +1,6 @@
 //! A run told line by line: narration, and events where they are wanted.
 
+use highwater_answers::{narration, notices};
 use highwater_engine::{Cluster, Event, Fact, Weight};
 use highwater_phrase::tell;
 use highwater_phrase::{Lang, caption};
@@ -10,14 +11,18 @@ use crate::args::Verbosity;
 /// Tells a whole run.
 pub(crate) fn tell(timeline: &Timeline, detail: Verbosity, lang: Lang) -> String {
     let mut text = String::new();
-    let mut told = timeline.narrations().peekable();
+    let mut told = timeline.captions().peekable();
+    let mut notes = notices::deviations(timeline, lang).into_iter().peekable();
     for position in 0..=timeline.len() {
         if detail == Verbosity::Trace {
             events_at(timeline, position, lang, &mut text);
         }
-        while let Some((_, say)) = told.next_if(|(from, _)| *from == position) {
-            let words = in_language(say, lang);
+        while let Some(caption) = told.next_if(|caption| caption.position == position) {
+            let words = narration::caption(timeline, caption, lang).replace('\n', " ");
             text.push_str(&line(timeline.time_at(position), &format!("> {words}"), lang));
+        }
+        while let Some((_, note)) = notes.next_if(|(at, _)| *at == position) {
+            text.push_str(&line(timeline.time_at(position), &format!("! {note}"), lang));
         }
     }
     text

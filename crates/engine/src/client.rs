@@ -5,6 +5,7 @@ pub(crate) mod metadata;
 pub(crate) mod numbering;
 pub(crate) mod producer;
 pub(crate) mod reader;
+mod sender;
 mod silence;
 
 pub use metadata::ClientMetadata;

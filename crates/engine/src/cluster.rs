@@ -37,8 +37,8 @@ use crate::quorum::ControllerQuorum;
 use crate::table::Rare;
 use crate::turn::Turn;
 
+pub use crate::ledger::BATCH_RECORDS_MAX;
 pub(crate) use causes::Causes;
-pub use commands::BATCH_RECORDS_MAX;
 pub(crate) use group::GroupNode;
 pub(crate) use settle::Handling;
 

@@ -15,6 +15,7 @@ use highwater_protocol::{BrokerId, BrokerList, Offset};
 use crate::config::PartitionId;
 use crate::consumer::StartAt;
 use crate::idempotence::Idempotence;
+use crate::traffic::Traffic;
 use crate::transactions::TransactionEnd;
 
 /// How a broker's process ends.
@@ -180,6 +181,10 @@ pub enum Command {
     ChangeVoters(BrokerId, VoterChange),
     /// Give a controller that is off another disk, with nothing on it.
     ReplaceControllerDisk(BrokerId),
+    /// Write to a partition at a steady rate, in place of the traffic that it had.
+    StartTraffic(Traffic),
+    /// End all steady traffic.
+    StopTraffic,
 }
 
 impl Command {
@@ -245,6 +250,8 @@ pub enum Refusal {
     MemberUnchanged(u8),
     /// There is no leader, or not so much is committed.
     NotDeletable,
+    /// Traffic has from one to this many records per second.
+    BadRate(u32),
 }
 
 impl fmt::Display for Node {
@@ -286,6 +293,7 @@ impl fmt::Display for Refusal {
                 write!(f, "not everything in transaction {name} was acknowledged")
             }
             Refusal::NoRoom(most) => write!(f, "this run has room for {most} partitions"),
+            Refusal::BadRate(most) => write!(f, "traffic has 1 to {most} records per second"),
             Refusal::Full => f.write_str("this run is full"),
             Refusal::NoSuchController(id) => write!(f, "there is no controller c{id}"),
             Refusal::ControllerUnchanged(id) => {

@@ -102,6 +102,8 @@ pub(crate) enum ClientTimer {
     Again,
     /// What it knows is as old as it may be (`metadata.max.age.ms`). Looked at when there are new partitions.
     MetadataTooOld,
+    /// Steady traffic writes its next record.
+    Traffic(PartitionId),
 }
 
 /// What the controller does at a time.

@@ -2,6 +2,7 @@
 //!
 //! The ledger never looks into a replica; it notes what was sent, answered and removed.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use highwater_protocol::lag::Millis;
@@ -18,6 +19,9 @@ use crate::table::{Rare, SmallMap, SmallSet};
 use crate::transactions::{Transaction, TransactionEnd, TransactionPart};
 
 pub use crate::ids::BatchId;
+
+/// The most records that one batch may have.
+pub const BATCH_RECORDS_MAX: u32 = 1_000;
 
 /// The most records that are written in one run. As each batch has one at least, and each write brings
 /// one marker of a transaction at most, no [`BatchId`] is ever given twice.
@@ -79,6 +83,14 @@ pub struct Batch {
     pub lost_in: Option<EventId>,
 }
 
+impl Batch {
+    /// Whether steady traffic wrote it.
+    #[must_use]
+    pub fn is_traffic(&self) -> bool {
+        self.name.starts_with(crate::traffic::NAME_PREFIX)
+    }
+}
+
 /// Records that one replica lost, and in which event.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Removal {
@@ -98,7 +110,7 @@ pub struct Removal {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Ledger {
     batches: Vec<Batch>,
-    by_name: SmallMap<Rc<str>, BatchId>,
+    by_name: BTreeMap<Rc<str>, BatchId>,
     /// Batches that no leader's high watermark has passed yet.
     uncommitted: Vec<BatchId>,
     records: u32,
@@ -287,6 +299,9 @@ impl Ledger {
 
     /// Notes that a leader appended a batch.
     pub(crate) fn note_append(&mut self, batch: BatchId, append: Append) {
+        if self.batch(batch).is_traffic() && self.batch(batch).appends.is_empty() {
+            self.uncommitted.push(batch);
+        }
         let entry = self.batch_mut(batch);
         entry.appends.push(append);
         if matches!(entry.outcome, ProduceOutcome::Acked(_)) && entry.acked_append.is_none() {
@@ -317,7 +332,6 @@ impl Ledger {
     ) -> BatchId {
         let id = BatchId(self.batches.len() as u16);
         self.by_name.insert(Rc::clone(&name), id);
-        self.uncommitted.push(id);
         self.batches.push(Batch {
             name,
             first: RecordId(self.records),
@@ -332,6 +346,10 @@ impl Ledger {
             committed_at: None,
             lost_in: None,
         });
+        // Traffic is listed from its first append, or rejected batches would pile up.
+        if !self.batch(id).is_traffic() {
+            self.uncommitted.push(id);
+        }
         self.records += count;
         id
     }

@@ -58,6 +58,7 @@
 
 pub mod age;
 mod agenda;
+mod availability;
 pub mod broker;
 mod checks;
 pub mod client;
@@ -81,9 +82,11 @@ pub mod network;
 mod quiet;
 pub mod quorum;
 pub mod reconcile;
+mod settled;
 mod stable;
 pub mod start;
 pub mod table;
+pub mod traffic;
 pub mod transactions;
 mod turn;
 pub mod verdict;

@@ -18,12 +18,15 @@ impl Cluster {
     /// alone will change.
     #[must_use]
     pub fn is_quiet(&self) -> bool {
-        self.group_is_quiet() && self.records_are_quiet()
+        (self.has_traffic() || self.group_is_quiet()) && self.records_are_quiet()
     }
 
     /// The same, whatever a consumer group is still doing: what it reads, it doesn't change.
     #[must_use]
     pub fn records_are_quiet(&self) -> bool {
+        if self.has_traffic() {
+            return self.is_steady();
+        }
         self.producer.pending.is_empty()
             && self.brokers.iter().all(|broker| {
                 let waits = matches!(broker.process, Process::Starting | Process::ShuttingDown);
@@ -58,6 +61,7 @@ impl Cluster {
                 | ClientTimer::Disconnected { .. }
                 | ClientTimer::DeliveryTimeout(_)
                 | ClientTimer::RefreshMetadata
+                | ClientTimer::Traffic(_)
                 | ClientTimer::MetadataTooOld => true,
             },
             Timer::Controller(ControllerTimer::SessionScan) => {

@@ -4,6 +4,7 @@
 //! search trees would, in a fraction of the code that the page has to load, and they are compared,
 //! cloned and hashed faster. Iteration is always in ascending order of keys.
 
+use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 /// A part of a state that most runs do without. A digest has it only where it is not as it is by default.
@@ -208,17 +209,17 @@ impl<K: Ord> FromIterator<K> for SmallSet<K> {
 
 /// What is still to be done, the next thing first. What is put in mostly comes after everything else, which moves nothing.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Queue<K, V>(Vec<(K, V)>);
+pub(crate) struct Queue<K, V>(VecDeque<(K, V)>);
 
 impl<K: Ord, V> Queue<K, V> {
     /// A queue with nothing to do.
     pub(crate) const fn new() -> Queue<K, V> {
-        Queue(Vec::new())
+        Queue(VecDeque::new())
     }
 
     /// Puts something in. Keys differ.
     pub(crate) fn insert(&mut self, key: K, value: V) {
-        let index = match self.0.last() {
+        let index = match self.0.back() {
             Some((last, _)) if key < *last => self.0.partition_point(|(known, _)| *known < key),
             _ => self.0.len(),
         };
@@ -227,12 +228,12 @@ impl<K: Ord, V> Queue<K, V> {
 
     /// Takes the next thing out.
     pub(crate) fn pop_first(&mut self) -> Option<(K, V)> {
-        (!self.0.is_empty()).then(|| self.0.remove(0))
+        self.0.pop_front()
     }
 
     /// The key of the next thing.
     pub(crate) fn first_key(&self) -> Option<&K> {
-        self.0.first().map(|(key, _)| key)
+        self.0.front().map(|(key, _)| key)
     }
 
     /// Everything that is to be done, in order.

@@ -21,6 +21,9 @@ const PICTURE: PictureSize = PictureSize { width: WIDTH, height: 258 };
 /// The text's size, and how far its lines are apart.
 const TEXT: i32 = 17;
 const LINE: i32 = 25;
+/// The same beside a warning.
+const SMALL_TEXT: i32 = 14;
+const SMALL_LINE: i32 = 17;
 
 /// How long something travels, and how long its arrival is to be seen, in ms.
 const TRAVEL_MS: u32 = 800;
@@ -173,8 +176,12 @@ impl Film<'_> {
     fn text(&self, out: &mut String, take: &Take, scene: usize) {
         let text = take.text(scene, self.lang);
         let y = PICTURE_Y + PICTURE.height + TEXT + 12;
-        for (line, index) in lines(&text, TEXT, WIDTH - 44).into_iter().zip(0..) {
-            let _ = write!(out, r#"<text class="t say" x="18" y="{}">"#, y + index * LINE);
+        let warning = take.warning(scene, self.lang);
+        let (size, height, class) =
+            if warning.is_some() { (SMALL_TEXT, SMALL_LINE, "s") } else { (TEXT, LINE, "t say") };
+        let paragraphs = warning.map(|warning| format!("⚠ {warning}")).into_iter().chain([text]);
+        for (line, index) in paragraphs.flat_map(|text| lines(&text, size, WIDTH - 44)).zip(0..) {
+            let _ = write!(out, r#"<text class="{class}" x="18" y="{}">"#, y + index * height);
             svg::escape(out, &line);
             out.push_str("</text>");
         }

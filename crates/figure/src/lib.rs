@@ -51,12 +51,21 @@ impl Figure {
     /// Plays a scenario under what it compares.
     #[must_use]
     pub fn of(scenario: Rc<Scenario>, settings: Overrides) -> Figure {
+        // A value that is on neither side of the switch takes the place of the switch.
         let sides = match scenario.contrast {
-            Some(Contrast(sides)) => sides.to_vec(),
-            None => vec![Overrides::default()],
+            Some(Contrast(sides))
+                if sides.iter().any(|side| side.over(&settings) == settings.over(side)) =>
+            {
+                sides.to_vec()
+            }
+            _ => vec![Overrides::default()],
         };
-        let takes: Vec<Take> =
-            sides.iter().filter_map(|side| Take::play(&scenario, side.over(&settings))).collect();
+        let play = |side: &Overrides| {
+            let mut take = Take::play(&scenario, side.over(&settings))?;
+            take.compare_with(*side);
+            Some(take)
+        };
+        let takes: Vec<Take> = sides.iter().filter_map(play).collect();
         let wanted = scenario.settings(&settings);
         let own = sides.iter().position(|side| side.over(&wanted) == wanted);
         let mut figure = Figure { scenario, settings, takes, side: own.unwrap_or(0) };
@@ -95,7 +104,7 @@ impl Figure {
     #[must_use]
     pub fn sides(&self) -> Vec<String> {
         let Some(Contrast(sides)) = &self.scenario.contrast else { return Vec::new() };
-        sides.iter().map(side_name).collect()
+        sides.iter().filter(|_| self.takes.len() > 1).map(side_name).collect()
     }
 
     /// Which side is shown.

@@ -54,7 +54,7 @@ fn arrow(travel: &Travel, view: highwater_scene::Scene) -> String {
             let mut cells = lanes.flat_map(|lane| &lane.cells);
             let name =
                 cells.find(|cell| cell.offset == span.from).map(|cell| cell.name.to_string());
-            let name = name.unwrap_or_else(|| format!("@{}", span.from));
+            let name = name.unwrap_or_else(|| format!("@{}", span.from)).replace('#', "#35;");
             let more =
                 if span.len() == 1 { String::new() } else { format!(" +{}", span.len() - 1) };
             format!("{from}->>{to}: {name}{more}")

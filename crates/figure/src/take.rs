@@ -2,10 +2,11 @@
 
 use std::rc::Rc;
 
+use highwater_answers::{narration, notices, outcome};
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, pack, tell};
-use highwater_scenario::{Overrides, Scenario, ScriptEnd, Text, Timeline};
+use highwater_scenario::{Fit, Outcome, Overrides, Scenario, ScriptEnd, Text, Timeline};
 use highwater_scene::draw::Picture;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::travel::Flight;
@@ -47,6 +48,10 @@ enum ShotText {
     Opening,
     /// The engine's, of what happened.
     Event(EventId),
+    /// The engine's, of the whole scene, where the author's is not known to hold.
+    Step,
+    /// What the reader's settings changed: the outcome without them, and with them.
+    Outcome(Box<(Overrides, Outcome, Outcome)>),
 }
 
 impl Take {
@@ -80,11 +85,39 @@ impl Take {
         *self.timeline.script_end() == ScriptEnd::Finished
     }
 
+    /// Ends a run under changed settings with what they changed, against these settings.
+    pub(crate) fn compare_with(&mut self, settings: Overrides) {
+        if self.timeline.fit() == Fit::Changed
+            && let Ok(own) = Timeline::play(Rc::clone(self.timeline.scenario()), settings)
+        {
+            let outcomes = Box::new((settings, own.outcome(), self.timeline.outcome()));
+            self.add(self.timeline.len(), ShotText::Outcome(outcomes));
+        }
+    }
+
+    /// What a reader is warned of in a scene: an error of the text in all of them, else what went differently in it.
+    #[must_use]
+    pub fn warning(&self, scene: usize, lang: Lang) -> Option<String> {
+        let last = self.scenes.len().saturating_sub(1);
+        let scene_of =
+            |position| self.scenes.partition_point(|shot| shot.position < position).min(last);
+        let is_changed = self.timeline.fit() == Fit::Changed;
+        let minimum =
+            notices::min_above_rf(&self.timeline, lang).filter(|_| is_changed && scene == 0);
+        let deviations = notices::deviations(&self.timeline, lang).into_iter();
+        let here = deviations
+            .filter(|(position, _)| scene_of((*position).max(1)) == scene)
+            .map(|(_, text)| text);
+        notices::errors(&self.timeline, lang).into_iter().chain(minimum).chain(here).next()
+    }
+
     fn cut(&mut self) {
         let told: Vec<(usize, ShotText)> = self
             .timeline
-            .narrations()
-            .map(|(position, text)| (position, ShotText::Author(Rc::new(text.clone()))))
+            .captions()
+            .map(|caption| {
+                (caption.position, caption.text.clone().map_or(ShotText::Step, ShotText::Author))
+            })
             .collect();
         let told = if told.is_empty() { self.untold() } else { told };
         if told.first().is_none_or(|(position, _)| 0 < *position) {
@@ -102,13 +135,15 @@ impl Take {
         for position in 1..=self.timeline.len() {
             let events: Vec<&Event> = self.timeline.events_at(position).iter().collect();
             let Some(event) = tell::headline(&events) else { continue };
-            let is_news = matches!(
-                event.fact,
-                Fact::Acked { .. }
-                    | Fact::Refused { .. }
-                    | Fact::Unknown { .. }
-                    | Fact::Stopped { .. }
-            );
+            let is_news = match event.fact {
+                Fact::Acked { batch }
+                | Fact::Refused { batch, .. }
+                | Fact::Unknown { batch, .. } => {
+                    !self.timeline.last().ledger().batch(batch).is_traffic()
+                }
+                Fact::Stopped { .. } => true,
+                _ => false,
+            };
             if is_news || event.fact.weight() == Weight::Landmark {
                 told.push((position, ShotText::Event(event.id)));
             }
@@ -158,6 +193,19 @@ impl Take {
             Some(ShotText::Author(text)) => in_language(lang, text).unwrap_or_default().to_owned(),
             Some(ShotText::Event(_)) if pack::is_partial(lang) => String::new(),
             Some(ShotText::Event(id)) => self.tell(*id, lang).what,
+            Some(ShotText::Step) => {
+                let from = scene.checked_sub(1).map_or(0, |before| self.scenes[before].position);
+                narration::between(&self.timeline, from, self.scenes[scene].position, lang)
+            }
+            Some(ShotText::Outcome(outcomes)) => {
+                let (settings, before, now) = &**outcomes;
+                outcome::change(
+                    self.timeline.scenario(),
+                    (settings, before),
+                    (self.timeline.overrides(), now),
+                    lang,
+                )
+            }
             Some(ShotText::Opening) => {
                 let state = self.timeline.state_at(0);
                 let topic = state.config().topics.first();

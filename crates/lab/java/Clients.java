@@ -53,6 +53,7 @@ public final class Clients {
     private final Map<String, KafkaProducer<String, String>> producers = new HashMap<>();
     private final Map<String, String> heard = new ConcurrentHashMap<>();
     private final ExecutorService senders = Executors.newSingleThreadExecutor();
+    private final Traffic traffic = new Traffic();
     private Admin admin;
     private volatile Reader reader;
 
@@ -91,6 +92,12 @@ public final class Clients {
                 return create(words);
             case "send":
                 return send(words);
+            case "traffic":
+                return traffic.start(servers, words, this::hear);
+            case "traffic-off":
+                return traffic.stop();
+            case "traffic-records":
+                return traffic.records(words[1]);
             case "prepare":
                 producer("-", words[2]).partitionsFor(words[1]);
                 return "";

@@ -1,6 +1,7 @@
 //! What the command line asks for.
 
 use highwater_protocol::Generation;
+use highwater_scenario::Overrides;
 
 /// What `cargo xtask lab help` prints.
 pub(crate) const USAGE: &str = "\
@@ -11,6 +12,8 @@ usage: cargo xtask lab play SCENARIO… [options]    plays scenarios on real Kaf
   --generation G        hw, kip101, kip279, kip320, strict or elr; or `all`; else the scenario's own
   --kafka VERSION       another release than the one that stands for the generation
   --second              under the second of the two settings that a scenario compares
+  --rf N  --min-isr N  --unclean true|false  --acks all|1|0  --brokers N
+                        settings in place of the scenario's own
   --record              keeps what the cluster did in recordings/
   --stay                leaves the cluster up when the script is over, for clients of your own, until Ctrl-C
   --jobs N              so many clusters at a time (1)
@@ -50,6 +53,7 @@ pub(crate) struct PlayWish {
     pub(crate) kafka: Option<String>,
     /// The second of the settings that a scenario compares.
     pub(crate) second: bool,
+    pub(crate) settings: Overrides,
     pub(crate) record: bool,
     pub(crate) stay: bool,
     pub(crate) jobs: usize,
@@ -91,6 +95,7 @@ fn play(words: &[String]) -> Result<PlayWish, String> {
             "--kafka" => wish.kafka = Some(version(value()?)?),
             "--generation" => wish.generations = generation(value()?)?,
             "--jobs" => wish.jobs = jobs(value()?)?,
+            flag if Overrides::FLAGS.contains(&flag) => wish.settings.take_flag(flag, value()?)?,
             option if option.starts_with("--") => {
                 return Err(format!("there is no option `{option}`"));
             }

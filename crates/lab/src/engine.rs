@@ -9,7 +9,9 @@ use highwater_protocol::control::PartitionRegistration;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{Generation, PartitionId, RecordId};
 use highwater_scenario::retold::under;
-use highwater_scenario::{Action, Contrast, Generations, Overrides, Scenario, Statement, Timeline};
+use highwater_scenario::{
+    Action, Contrast, Fit, Generations, Overrides, Scenario, Statement, Timeline,
+};
 
 use crate::names::names_of;
 use crate::segments::MARKER;
@@ -18,14 +20,38 @@ use crate::witness::{self, Occasion, Witness, is_internal, log, state};
 /// How long a cluster gets at the end of a script to finish what is under way.
 pub(crate) const SETTLE_MS: Millis = 3_000;
 
+/// Plays a scenario in the engine as the lab is asked to; `is_second` takes the second side of its contrast.
+///
+/// # Errors
+/// Why the scenario can't be played.
+pub fn play(
+    scenario: &Rc<Scenario>,
+    generation: Generation,
+    settings: Overrides,
+    is_second: bool,
+) -> Result<Timeline, String> {
+    let mut settings = Overrides { generation: Some(generation), ..settings };
+    if is_second {
+        let Contrast([_, second]) = scenario.contrast.ok_or("it doesn't compare two settings")?;
+        settings = settings.over(&second);
+    }
+    let settings = settings.without_defaults(scenario);
+    let play = if scenario.fit(&settings) == Fit::Changed {
+        Timeline::play
+    } else {
+        Timeline::play_strict
+    };
+    play(Rc::clone(scenario), settings).map_err(|error| error.to_string())
+}
+
 /// Plays a scenario in the engine and tells what it did.
 ///
 /// # Errors
 /// Why the scenario can't be played.
 pub fn witness(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witness, String> {
     let overrides = Overrides::of_generation(generation);
-    let timeline =
-        Timeline::play(Rc::new(settled(scenario)), overrides).map_err(|error| error.to_string())?;
+    let timeline = Timeline::play_strict(Rc::new(settled(scenario)), overrides)
+        .map_err(|error| error.to_string())?;
     let last = timeline.last();
     let partitions: Vec<(PartitionId, String)> =
         last.partitions().map(|id| (id, scenario.partition_name(id))).collect();

@@ -186,7 +186,9 @@ impl Observer<'_> {
                 found.extend(undone.map(|record| record.value.clone()));
             }
             _ => {
-                for name in self.names.records_in(partition) {
+                let traffic =
+                    crate::traffic::records(self.names.partition(partition), self.clients)?;
+                for name in self.names.records_in(partition).into_iter().chain(traffic) {
                     let is_amiss = match kind {
                         Discrepancy::Missing => {
                             copies(&name) == 0 && self.clients.heard(&name)? == ProducerNews::Acked

@@ -8,8 +8,9 @@ use crate::failure::{LabFailure, LabResult};
 use crate::releases::Release;
 
 /// The clients' sources.
-const CLIENTS: [(&str, &str); 2] = [
+const CLIENTS: [(&str, &str); 3] = [
     ("Clients.java", include_str!("../java/Clients.java")),
+    ("Traffic.java", include_str!("../java/Traffic.java")),
     ("Member.java", include_str!("../java/Member.java")),
 ];
 

@@ -22,7 +22,7 @@ use crate::members;
 use crate::names::{ClusterNames, names_of};
 use crate::network::{self, Link, Machine};
 use crate::sight::list;
-use crate::voters;
+use crate::{traffic, voters};
 
 /// What is heard where nobody answers.
 const TIMED_OUT: &str = "REQUEST_TIMED_OUT";
@@ -82,6 +82,8 @@ impl<'a> Operator<'a> {
                 return self.produce(produce, clients);
             }
             Command::Stop(broker, how) => cluster.stop_broker(*broker, *how)?,
+            Command::StartTraffic(settings) => traffic::start(*settings, self.scenario, clients)?,
+            Command::StopTraffic => drop(clients.demand(&["traffic-off"])?),
             Command::Start(broker) => cluster.start_broker(*broker)?,
             Command::Restart(broker, how) => {
                 cluster.stop_broker(*broker, *how)?;

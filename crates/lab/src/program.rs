@@ -12,7 +12,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use highwater_protocol::Generation;
-use highwater_scenario::{Scenario, conformance, library, parse};
+use highwater_scenario::{Overrides, Scenario, conformance, library, parse};
 
 use crate::args::{self, GenerationWish, HuntWish, LabWish, PlayWish};
 use crate::crowd::{Crowd, UNPLAYABLE};
@@ -25,7 +25,9 @@ use crate::network::{self, Machine};
 use crate::play::{self, LineEnd, PlayPlan};
 use crate::recorder;
 use crate::releases::Release;
+use crate::resolve::resolved;
 use crate::room;
+use crate::witness::{file_name, with_settings};
 
 /// Does what the command line says.
 #[must_use]
@@ -57,13 +59,15 @@ struct PlayTurn {
     generation: Generation,
     release: Release,
     is_second: bool,
+    settings: Overrides,
 }
 
 impl PlayTurn {
     fn name(&self) -> String {
         let source = Path::new(&self.source).file_stem().unwrap_or_default();
         let second = if self.is_second { ".second" } else { "" };
-        format!("{}.{}{second}.{}", source.to_string_lossy(), self.generation, self.release.version)
+        let source = file_name(&with_settings(&source.to_string_lossy(), &self.settings));
+        format!("{source}.{}{second}.{}", self.generation, self.release.version)
     }
 }
 
@@ -147,6 +151,7 @@ fn enter(turn: &PlayTurn, wish: &PlayWish) -> LabResult<Child> {
         turn.generation.name().to_owned(),
         turn.release.version.clone(),
         if turn.is_second { "second" } else { "first" }.to_owned(),
+        turn.settings.write(),
         // With several at a time only the last line of each is shown.
         if wish.all || 1 < wish.jobs { "brief" } else { "full" }.to_owned(),
         if wish.record { "record" } else { "forget" }.to_owned(),
@@ -176,7 +181,13 @@ fn turns(wish: &PlayWish) -> LabResult<Vec<PlayTurn>> {
         turns.extend(generations.into_iter().map(|generation| {
             let release = wish.kafka.as_deref().map(Release::numbered);
             let release = release.unwrap_or_else(|| Release::of(generation));
-            PlayTurn { source: source.clone(), generation, release, is_second: wish.second }
+            PlayTurn {
+                source: source.clone(),
+                generation,
+                release,
+                is_second: wish.second,
+                settings: wish.settings,
+            }
         }));
     }
     Ok(turns)
@@ -184,7 +195,7 @@ fn turns(wish: &PlayWish) -> LabResult<Vec<PlayTurn>> {
 
 /// Inside of a room: plays one scenario.
 fn inside(words: &[String]) -> LabResult<u8> {
-    let [source, generation, version, side, detail, record, stay] = words else {
+    let [source, generation, version, side, settings, detail, record, stay] = words else {
         return Err(LabFailure::new("only the lab itself may ask for that"));
     };
     room::furnish()?;
@@ -192,13 +203,22 @@ fn inside(words: &[String]) -> LabResult<u8> {
         .ok_or_else(|| LabFailure::new(format!("`{generation}` is no generation")))?;
     let release = Release::numbered(version);
     let is_second = side == "second";
-    let turn = PlayTurn { source: source.clone(), generation, release: release.clone(), is_second };
-    let mut scenario = load(source)?;
-    if is_second {
-        let second = engine::second_side(&scenario).map(Rc::new);
-        scenario = second.ok_or_else(|| LabFailure::new("it doesn't compare two settings"))?;
+    let settings = Overrides::read(settings)
+        .map_err(|_| LabFailure::new(format!("`{settings}` are no settings")))?;
+    let turn = PlayTurn {
+        settings,
+        source: source.clone(),
+        generation,
+        release: release.clone(),
+        is_second,
+    };
+    let run =
+        engine::play(&load(source)?, generation, settings, is_second).map_err(LabFailure::new)?;
+    if record == "record" && run.last().traffic().records > 0 {
+        return Err(LabFailure::new("a run with traffic differs each time, and can't be recorded"));
     }
-    let plan = PlayPlan { scenario, is_second, generation, release };
+    let plan =
+        PlayPlan { scenario: Rc::new(resolved(&run)), is_second, settings, generation, release };
     let mut told = String::new();
     let mut say = |line: &str| {
         told.push_str(line);

@@ -24,7 +24,7 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
     let registrations = played.cluster.registrations(&mut played.clients)?.clone();
     let mut witness = Witness {
         played: Occasion {
-            scenario: plan.scenario.slug.to_string(),
+            scenario: witness::with_settings(&plan.scenario.slug, &plan.settings),
             is_second: plan.is_second,
             generation: plan.generation.name().to_owned(),
             kafka: plan.release.version.clone(),

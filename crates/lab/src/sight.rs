@@ -54,6 +54,32 @@ impl Observer<'_> {
             | Claim::Acked(record)
             | Claim::Refused(record, _)
             | Claim::Unknown(record, _) => self.outcome(claim, record),
+            Claim::Answered(record) => self.look(&Condition {
+                polarity: Polarity::IsNot,
+                claim: Claim::Pending(record.clone()),
+            }),
+            Claim::All(parts) | Claim::Any(parts) => {
+                let seen = parts
+                    .iter()
+                    .map(|part| self.look(part))
+                    .collect::<LabResult<Vec<Sight>>>()?
+                    .into_iter();
+                let rank = |sight: &Sight| (*sight == Sight::So, *sight == Sight::Hidden);
+                let decisive = if matches!(claim, Claim::All(_)) {
+                    seen.min_by_key(rank)
+                } else {
+                    seen.max_by_key(rank)
+                };
+                Ok(decisive.unwrap_or(Sight::So))
+            }
+            Claim::Compare(comparison, equal) => {
+                let (found, bound) = match (self.claim(equal)?, equal.number()) {
+                    (Sight::So, Some(bound)) => (bound.to_string(), bound),
+                    (Sight::NotSo(found), Some(bound)) => (found, bound),
+                    _ => return Ok(Sight::Hidden),
+                };
+                Ok(is(found.parse().is_ok_and(|found| comparison.holds(found, bound)), &found))
+            }
             Claim::Lost(record) => self.is_lost(record),
             Claim::Kept(record) => self.is_kept(record),
             Claim::Visible(record) => self.is_visible(record),
@@ -264,6 +290,7 @@ fn registered(names: &ClusterNames, claim: &Claim, known: &Registrations) -> Sig
         Claim::Epoch(_, wanted) => same(&names.epoch(partition, state.leader_epoch), wanted),
         Claim::PartitionEpoch(_, wanted) => same(&state.partition_epoch.0, wanted.0),
         Claim::Isr(_, wanted) => same(&set(&state.isr), set(&wanted.iter().collect())),
+        Claim::IsrSize(_, wanted) => same(&state.isr.len(), wanted),
         Claim::IsrHas(_, broker) => is(state.isr.contains(broker), &list(&state.isr)),
         Claim::IsrOrder(_, wanted) => same(&list(&state.isr), list(wanted)),
         Claim::Elr(_, wanted) => same(&set(&state.elr), set(&wanted.iter().collect())),
@@ -301,6 +328,7 @@ fn partition_of(claim: &Claim) -> Option<PartitionId> {
         | Claim::Epoch(partition, _)
         | Claim::PartitionEpoch(partition, _)
         | Claim::Isr(partition, _)
+        | Claim::IsrSize(partition, _)
         | Claim::IsrHas(partition, _)
         | Claim::IsrOrder(partition, _)
         | Claim::Elr(partition, _)

@@ -6,6 +6,7 @@ use std::fmt::{self, Write as _};
 
 use highwater_protocol::BrokerList;
 use highwater_protocol::control::{LeaderRecoveryState, PartitionRegistration};
+use highwater_scenario::Overrides;
 
 /// What a cluster did.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -28,7 +29,7 @@ pub struct Witness {
 /// When and how something was played.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Occasion {
-    /// The scenario's name.
+    /// The scenario's name, and settings in place of its own as a link has them: `wait-or-lose?rf=2`.
     pub scenario: String,
     /// Whether it was played under the second of the settings that it compares.
     pub is_second: bool,
@@ -159,12 +160,26 @@ impl fmt::Display for Witness {
     }
 }
 
+/// A scenario's name with settings.
+pub(crate) fn with_settings(slug: &str, settings: &Overrides) -> String {
+    if *settings == Overrides::NONE {
+        slug.to_owned()
+    } else {
+        format!("{slug}?{}", settings.write())
+    }
+}
+
+/// The same in a file's name: `wait-or-lose.rf-2`.
+pub(crate) fn file_name(scenario: &str) -> String {
+    scenario.replace(['?', '&'], ".").replace('=', "-")
+}
+
 impl Occasion {
     /// What files about it are called.
     #[must_use]
     pub fn name(&self) -> String {
         let second = if self.is_second { ".second" } else { "" };
-        format!("{}.{}{second}", self.scenario, self.generation)
+        format!("{}.{}{second}", file_name(&self.scenario), self.generation)
     }
 }
 

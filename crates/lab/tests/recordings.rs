@@ -6,10 +6,12 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use expect_test::expect_file;
+use highwater_lab::resolve::resolved;
 use highwater_lab::witness::Witness;
 use highwater_lab::{compare, engine, page};
 use highwater_protocol::Generation;
-use highwater_scenario::{conformance, library, parse};
+use highwater_scenario::link::RunLink;
+use highwater_scenario::{Overrides, Timeline, conformance, library, parse};
 
 /// The recordings of the project, or those in `HIGHWATER_RECORDINGS`.
 fn recordings() -> Vec<PathBuf> {
@@ -29,16 +31,15 @@ fn read(file: &Path) -> Witness {
 
 /// What the engine does in the scenario of a recording.
 fn played_here(real: &Witness) -> Witness {
-    let slug = &real.played.scenario;
+    let link = RunLink::read(&real.played.scenario);
+    let slug = &link.slug;
     let text = library::text(slug).or_else(|| conformance::text(slug).map(str::to_owned));
     let text = text.unwrap_or_else(|| panic!("there is no scenario `{slug}`"));
-    let mut scenario = parse(&text).expect("the library can be read");
-    if real.played.is_second {
-        scenario = engine::second_side(&scenario).expect("it compares two settings");
-    }
-    let scenario = Rc::new(scenario);
+    let scenario = Rc::new(parse(&text).expect("the library can be read"));
     let generation = Generation::by_name(&real.played.generation).expect("it names a generation");
-    engine::witness(&scenario, generation).expect("the library can be played")
+    let run =
+        engine::play(&scenario, generation, link.overrides, real.played.is_second).expect(slug);
+    engine::witness(&Rc::new(resolved(&run)), generation).expect("the library can be played")
 }
 
 #[test]
@@ -71,4 +72,23 @@ fn the_pages_about_recordings_are_up_to_date() {
         ));
     }
     expect_file![folder.join("marks.css")].assert_eq(&page::marks(&real));
+}
+
+/// What a cluster is given to play is the very run that a reader sees.
+#[test]
+fn a_resolved_script_plays_the_same_run() {
+    for slug in library::slugs() {
+        let scenario = Rc::new(library::load(slug).expect(slug));
+        for settings in ["", "rf=1&min=1", "rf=2&unclean=on", "rf=5&min=3&acks=1"] {
+            let overrides = Overrides::read(settings).expect(settings);
+            let run = engine::play(&scenario, scenario.generation, overrides, false).expect(slug);
+            let again = Timeline::play(Rc::new(resolved(&run)), Overrides::NONE).expect(slug);
+            assert_eq!(
+                again.last().verdicts().len(),
+                run.last().verdicts().len(),
+                "{slug}?{settings}"
+            );
+            assert_eq!(again.fingerprint(), run.fingerprint(), "{slug}?{settings}");
+        }
+    }
 }

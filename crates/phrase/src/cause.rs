@@ -58,6 +58,8 @@ fn wish(lang: Lang, by: Key, command: &Command) -> String {
             let records = TextValue::Records(&produce.name, produce.count);
             text!(lang, RootProduce { by, records, acks: acks(produce.acks) })
         }
+        Command::StartTraffic(traffic) => text!(lang, RootStartTraffic { by, rate: traffic.rate }),
+        Command::StopTraffic => text!(lang, RootStopTraffic { by }),
         Command::Consume(..) => text!(lang, RootConsume { by }),
         Command::CutLink(a, b) => text!(lang, RootCutLink { by, a, b }),
         Command::HealLink(a, b) => text!(lang, RootHealLink { by, a, b }),

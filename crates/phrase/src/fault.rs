@@ -56,6 +56,14 @@ pub enum MistakeWord<'a> {
     TransactionNeedsAcksAll,
     /// These two are never connected.
     NoSuchLink,
+    /// This word cannot name brokers.
+    ReservedName,
+    /// A caption has a name in braces that stands for nothing.
+    UnknownValue,
+    /// A `for` lacks its `end`, or the reverse, or is inside a loop.
+    UnmatchedLoop,
+    /// More conditions in a line than this.
+    TooManyConditions(u32),
     /// More lines than a scenario may have.
     TooLong(u32),
 }
@@ -126,6 +134,10 @@ impl MistakeWord<'_> {
             MistakeWord::TooLate => text!(lang, FaultTooLate),
             MistakeWord::UnknownTransaction => text!(lang, FaultUnknownTransaction),
             MistakeWord::TransactionNeedsAcksAll => text!(lang, FaultTransactionNeedsAcksAll),
+            MistakeWord::ReservedName => text!(lang, FaultReservedName),
+            MistakeWord::UnknownValue => text!(lang, FaultUnknownValue),
+            MistakeWord::UnmatchedLoop => text!(lang, FaultUnmatchedLoop),
+            MistakeWord::TooManyConditions(most) => text!(lang, FaultTooManyConditions { most }),
             MistakeWord::NoSuchLink => text!(lang, FaultNoSuchLink),
             MistakeWord::TooLong(lines) => text!(lang, FaultTooLong { lines }),
         }

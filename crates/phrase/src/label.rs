@@ -37,6 +37,51 @@ labels! {
     /// Names the language switch.
     Language;
 
+    /// The heading of an outcome.
+    OutcomeTitle;
+    /// A remark on it: ended early.
+    RemarkEndedEarly;
+    /// A remark on it: steps skipped.
+    RemarkDeviated;
+    /// A remark on it: replicas diverged.
+    RemarkDiverged;
+    /// A remark on it: offset commits lost.
+    RemarkLostCommits;
+    /// A remark on it: stays offline.
+    RemarkStaysOffline;
+    /// A remark on it: went offline.
+    RemarkWentOffline;
+    /// Its count of acknowledged records.
+    OutcomeAcknowledged;
+    /// Of lost ones.
+    OutcomeLost;
+    /// Of rejected ones.
+    OutcomeRejected;
+    /// Of those with an unknown result.
+    OutcomeUnknown;
+    /// Of duplicated ones.
+    OutcomeDuplicated;
+    /// Its time without writes.
+    OutcomeWithoutWrites;
+    /// Its time without a leader.
+    OutcomeWithoutLeader;
+    /// Qualifies an outcome of a script that went differently.
+    OutcomeDeviated;
+    /// Stands for settings that are not named.
+    TheseSettings;
+    /// In place of an all-clear, where the script ended early.
+    NoVerdictEndedEarly;
+    /// The same, where it went differently.
+    NoVerdictDeviated;
+    /// The same, where no leader is there to check.
+    NoVerdictOffline;
+    /// The same, where records are gone before any election.
+    RecordsInNoLog;
+    /// A line about a follower did nothing.
+    SkippedNoFollower;
+    /// A line about the leader did nothing.
+    SkippedNoLeader;
+
     /// Names the scenario picker.
     Scenario;
     /// A run without a script.

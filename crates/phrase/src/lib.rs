@@ -42,11 +42,13 @@ mod keys;
 pub mod label;
 mod lang;
 pub mod operator;
+pub mod outcome;
 pub mod pack;
 pub mod particle;
 pub mod refusal;
 pub mod schedule;
 pub mod searching;
+pub mod step;
 pub mod tell;
 
 pub use compose::grouped;

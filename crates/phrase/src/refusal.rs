@@ -36,6 +36,7 @@ pub fn say(lang: Lang, refusal: &Refusal) -> String {
         Refusal::NoSuchMember(member) => text!(lang, WishNoSuchMember { member }),
         Refusal::MemberUnchanged(member) => text!(lang, WishMemberUnchanged { member }),
         Refusal::NotDeletable => text!(lang, WishNotDeletable),
+        Refusal::BadRate(most) => text!(lang, BadRate { most }),
         Refusal::Full => text!(lang, WishFull),
     }
 }

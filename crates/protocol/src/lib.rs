@@ -66,6 +66,7 @@ pub mod read;
 pub mod recovery;
 pub mod replica;
 pub mod retention;
+pub mod sender;
 pub mod transactions;
 
 pub use error::ErrorCode;

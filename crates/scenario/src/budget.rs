@@ -6,6 +6,8 @@
 
 use highwater_engine::{Cluster, Event, Fact};
 
+use crate::condition::Claim;
+
 /// The work of a whole run, from its start through everything that was done to it: some 200 000 steps of
 /// three brokers and one partition, 12 000 of 32 brokers and 64 partitions.
 pub const WORK_MAX: u32 = 2_000_000;
@@ -21,7 +23,37 @@ const STATES_MAX: usize = 4_000_000;
 pub fn step(cluster: &Cluster) -> u32 {
     let (ledger, config) = (cluster.ledger(), cluster.config());
     let size = 4 + config.brokers.len() + 2 * config.partition_count();
-    size as u32 + ledger.batch_count() / 8 + ledger.record_count() / 256
+    // Traffic keeps few batches under way, so what it has written does not weigh on later steps.
+    let traffic = cluster.traffic();
+    size as u32
+        + (ledger.batch_count() - traffic.batches) / 8
+        + (ledger.record_count() - traffic.records) / 256
+}
+
+/// Whether evaluating a claim goes through the records of a run.
+pub(crate) fn reads_records(claim: &Claim) -> bool {
+    match claim {
+        Claim::Compare(_, claim) => reads_records(claim),
+        Claim::Pending(_)
+        | Claim::Acked(_)
+        | Claim::Answered(_)
+        | Claim::Refused(..)
+        | Claim::Unknown(..)
+        | Claim::Leader(..)
+        | Claim::ElectionDecided(_)
+        | Claim::FailoverDone(_)
+        | Claim::Isr(..)
+        | Claim::IsrHas(..)
+        | Claim::IsrSize(..)
+        | Claim::IsrSettled(_)
+        | Claim::UnderMinIsr(_)
+        | Claim::Leo(..)
+        | Claim::Hw(..)
+        | Claim::Up(_)
+        | Claim::Down(_)
+        | Claim::Fenced(_) => false,
+        _ => true,
+    }
 }
 
 /// What the records cost that were appended in a step: a batch may be written again and again.

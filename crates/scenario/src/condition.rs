@@ -205,6 +205,86 @@ pub enum Claim {
     Verdicts(u32),
     /// Nothing is left to happen but idle fetches and heartbeats.
     Quiet,
+    /// The producer has a final result, whichever it is.
+    Answered(RecordRef),
+    /// The controller has a leader that will stay, or has found that nobody can lead.
+    ElectionDecided(PartitionId),
+    /// The same, and the leader has taken over.
+    FailoverDone(PartitionId),
+    /// No replica is going to join or leave the ISR.
+    IsrSettled(PartitionId),
+    /// There is no leader, or its ISR is too small for a write with `acks=all`.
+    UnderMinIsr(PartitionId),
+    /// How many members the ISR has.
+    IsrSize(PartitionId, u32),
+    /// The number that a claim is about lies on one side of the number in it.
+    Compare(Comparison, Box<Claim>),
+    /// Each of these holds.
+    All(Vec<Condition>),
+    /// At least one of these holds.
+    Any(Vec<Condition>),
+}
+
+/// What can stand in the place of `=`.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Comparison {
+    /// `<`
+    Less,
+    /// `<=`
+    AtMost,
+    /// `>`
+    Greater,
+    /// `>=`
+    AtLeast,
+}
+
+impl Comparison {
+    /// As scenarios write it.
+    #[must_use]
+    pub fn symbol(self) -> &'static str {
+        match self {
+            Comparison::Less => "<",
+            Comparison::AtMost => "<=",
+            Comparison::Greater => ">",
+            Comparison::AtLeast => ">=",
+        }
+    }
+
+    /// Whether it holds between two numbers.
+    #[must_use]
+    pub fn holds(self, left: i64, right: i64) -> bool {
+        match self {
+            Comparison::Less => left < right,
+            Comparison::AtMost => left <= right,
+            Comparison::Greater => left > right,
+            Comparison::AtLeast => left >= right,
+        }
+    }
+}
+
+impl Claim {
+    /// The number in a claim that can be compared.
+    #[must_use]
+    pub fn number(&self) -> Option<i64> {
+        match self {
+            Claim::Leo(_, _, Offset(number))
+            | Claim::Hw(_, _, Offset(number))
+            | Claim::Lso(_, _, Offset(number))
+            | Claim::Consumed(Offset(number))
+            | Claim::Position(_, Offset(number))
+            | Claim::Committed(_, Some(Offset(number)))
+            | Claim::Effect(_, Offset(number))
+            | Claim::Epoch(_, LeaderEpoch(number))
+            | Claim::PartitionEpoch(_, PartitionEpoch(number))
+            | Claim::IsrSize(_, number)
+            | Claim::Done(_, number)
+            | Claim::UncleanElections(number)
+            | Claim::Verdicts(number) => Some(i64::from(*number)),
+            Claim::Apart(_, _, records) => Some(*records),
+            Claim::Oldest(_, _, ms) => i64::try_from(*ms).ok(),
+            _ => None,
+        }
+    }
 }
 
 impl Condition {
@@ -212,5 +292,28 @@ impl Condition {
     #[must_use]
     pub fn is(claim: Claim) -> Condition {
         Condition { polarity: Polarity::Is, claim }
+    }
+
+    /// Each of these conditions.
+    #[must_use]
+    pub fn all(mut parts: Vec<Condition>) -> Condition {
+        if parts.len() == 1 { parts.remove(0) } else { Condition::is(Claim::All(parts)) }
+    }
+
+    /// At least one of these conditions.
+    #[must_use]
+    pub fn any(mut parts: Vec<Condition>) -> Condition {
+        if parts.len() == 1 { parts.remove(0) } else { Condition::is(Claim::Any(parts)) }
+    }
+
+    /// The simple conditions that it is made of.
+    #[must_use]
+    pub fn parts(&self) -> Vec<&Condition> {
+        match &self.claim {
+            Claim::All(parts) | Claim::Any(parts) => {
+                parts.iter().flat_map(Condition::parts).collect()
+            }
+            _ => vec![self],
+        }
     }
 }

@@ -115,7 +115,8 @@ fn verdicts(cluster: &Cluster) -> u32 {
 fn batches(first: &Cluster, second: &Cluster, found: &mut Vec<Difference>) {
     let mut names: Vec<Rc<str>> = Vec::new();
     for cluster in [first, second] {
-        for (_, batch) in cluster.ledger().batches() {
+        // Traffic is batched differently in each run; the outcome has its totals.
+        for (_, batch) in cluster.ledger().batches().filter(|(_, batch)| !batch.is_traffic()) {
             if !names.contains(&batch.name) {
                 names.push(batch.name.clone());
             }

@@ -112,6 +112,17 @@ pub enum Problem {
         /// The most lines.
         lines: u32,
     },
+    /// This word cannot name brokers.
+    ReservedName,
+    /// A caption has a name in braces that stands for nothing.
+    UnknownValue,
+    /// A `for` lacks its `end`, or the reverse, or is inside a loop.
+    UnmatchedLoop,
+    /// A line joins too many conditions.
+    TooManyConditions {
+        /// How many it may.
+        most: u32,
+    },
 }
 
 /// Something that would be accepted.
@@ -296,6 +307,12 @@ impl fmt::Display for Problem {
             Problem::UnknownTransaction => "nothing was written in such a transaction before",
             Problem::TransactionNeedsAcksAll => "a transaction needs acks=all",
             Problem::TooLate => "the cluster is set up before the first action",
+            Problem::ReservedName => "this word has a meaning already and cannot name brokers",
+            Problem::UnknownValue => "the caption has an unknown value in braces",
+            Problem::UnmatchedLoop => "each `for` needs its `end`, and loops cannot be nested",
+            Problem::TooManyConditions { most } => {
+                return write!(f, "a line has at most {most} conditions");
+            }
             Problem::NoSuchLink => "these two are never connected",
             Problem::TooLong { lines } => {
                 return write!(f, "a scenario has at most {lines} lines");

@@ -70,6 +70,21 @@ fn is_true(cluster: &Cluster, claim: &Claim) -> bool {
             matches!(verdict, Verdict::Diverged { partition: found, .. } if found == partition)
         }),
         Claim::Quiet => cluster.is_quiet(),
+        Claim::Answered(record) => {
+            outcome(cluster, record).is_some_and(|outcome| outcome != ProduceOutcome::Pending)
+        }
+        Claim::ElectionDecided(partition) => cluster.election_is_decided(*partition),
+        Claim::FailoverDone(partition) => cluster.failover_is_done(*partition),
+        Claim::UnderMinIsr(partition) => cluster.is_under_min_isr(*partition),
+        Claim::IsrSettled(partition) => cluster.isr_is_settled(*partition),
+        Claim::Compare(comparison, claim) => {
+            // Where nothing is under way, nothing is old.
+            let absent = matches!(**claim, Claim::Oldest(..)).then_some(0);
+            let found = measured(cluster, claim).and_then(|found| found.number()).or(absent);
+            found.zip(claim.number()).is_some_and(|(found, bound)| comparison.holds(found, bound))
+        }
+        Claim::All(parts) => parts.iter().all(|part| holds(cluster, part)),
+        Claim::Any(parts) => parts.iter().any(|part| holds(cluster, part)),
         Claim::Oldest(what, partition, least) => {
             cluster.oldest(*what, *partition).is_some_and(|age| *least <= age)
         }
@@ -80,7 +95,15 @@ fn is_true(cluster: &Cluster, claim: &Claim) -> bool {
 /// The claim with the value that is the case, if it is a claim about a value.
 fn measured(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
     Some(match claim {
+        Claim::Compare(_, claim) => measured(cluster, claim)?,
+        Claim::All(parts) | Claim::Any(parts) => {
+            Claim::All(parts.iter().map(|part| actual(cluster, &part.claim)).collect())
+        }
+        Claim::IsrSize(partition, _) => {
+            Claim::IsrSize(*partition, cluster.registration(*partition)?.isr.len() as u32)
+        }
         Claim::Pending(record)
+        | Claim::Answered(record)
         | Claim::Acked(record)
         | Claim::Refused(record, _)
         | Claim::Unknown(record, _) => match outcome(cluster, record)? {

@@ -8,33 +8,42 @@
 
 pub mod branches;
 pub mod budget;
+pub mod captions;
 pub mod choices;
 pub mod condition;
 #[cfg(feature = "texts")]
 pub mod conformance;
+pub mod deviation;
 pub mod differences;
 pub mod error;
+mod fit;
 pub mod format;
 pub mod generations;
 pub mod judge;
 pub mod library;
 pub mod link;
 mod near;
+pub mod outcome;
 pub mod overrides;
 pub mod parse;
 pub mod prediction;
 pub mod recording;
 pub mod retold;
+pub mod roles;
 pub mod run;
 pub mod script;
+pub mod sweep;
 pub mod timeline;
 mod timings;
 
 pub use branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
+pub use deviation::{Deviation, DeviationKind};
 pub use differences::{Difference, differences};
 pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};
+pub use fit::Fit;
 pub use format::format;
 pub use generations::Generations;
+pub use outcome::{Completion, Outcome};
 pub use overrides::Overrides;
 pub use parse::parse;
 pub use prediction::{PredictedValue, Prediction, Subject};

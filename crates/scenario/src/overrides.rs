@@ -1,10 +1,11 @@
 //! Settings that take the place of a scenario's own: what a reader moves sliders for.
 //!
-//! A setting given here holds from the start to the end, so a script can't change it either.
+//! A setting given here holds from the start to the end, unless the script changes it with `set … always`.
 
 use highwater_engine::command::Command;
 use highwater_engine::config::{ClusterConfig, TopicConfig};
 use highwater_engine::table::Rare;
+use highwater_engine::traffic::Traffic;
 use highwater_protocol::control::BrokerRegistration;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::control::random::MockRandom;
@@ -15,7 +16,7 @@ use highwater_protocol::{BrokerEpoch, BrokerId, BrokerList, BrokerSet, Generatio
 
 use crate::budget::REPLICAS_MAX;
 use crate::choices::GroupOverrides;
-use crate::script::{Scenario, TopicSetup, round_robin};
+use crate::script::{Action, Scenario, TopicSetup, round_robin};
 use crate::timings::MOST_MS;
 
 /// The most records that one fetch brings for one partition.
@@ -28,8 +29,8 @@ pub struct Overrides {
     pub generation: Option<Generation>,
     /// How many brokers.
     pub brokers: Option<u8>,
-    /// The replication factor of every topic; never more than there are brokers, or than there may be
-    /// replicas in all ([`REPLICAS_MAX`]).
+    /// The replication factor of every topic. It adds brokers as needed, unless `brokers` is given, which then
+    /// limits it, as [`REPLICAS_MAX`] does.
     pub replication_factor: Option<u8>,
     /// `min.insync.replicas` of every topic.
     pub min_insync_replicas: Option<u8>,
@@ -95,7 +96,14 @@ impl Overrides {
     pub fn config(&self, scenario: &Scenario) -> ClusterConfig {
         let brokers = match self.brokers {
             Some(count) => with_count(&scenario.brokers, usize::from(count)),
-            None => scenario.brokers.clone(),
+            None => {
+                let needed = usize::from(self.replication_factor.unwrap_or(0));
+                if needed > scenario.brokers.len() {
+                    with_count(&scenario.brokers, needed)
+                } else {
+                    scenario.brokers.clone()
+                }
+            }
         };
         let mut timings = scenario.timings;
         if let Some(ms) = self.replica_lag_time_max {
@@ -190,7 +198,19 @@ impl Overrides {
                 produce.acks = acks.unwrap_or(produce.acks);
                 Some(Command::Produce(produce))
             }
+            Command::StartTraffic(traffic) => {
+                let acks = self.acks.unwrap_or(traffic.acks);
+                Some(Command::StartTraffic(Traffic { acks, ..*traffic }))
+            }
             other => Some(other.clone()),
+        }
+    }
+
+    /// The command that an action issues under these settings.
+    pub(crate) fn command_of(&self, action: &Action) -> Option<Command> {
+        match action {
+            Action::Reconfigure(command) => Some(command.clone()),
+            _ => self.command(action.command()?),
         }
     }
 }

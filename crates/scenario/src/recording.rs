@@ -12,6 +12,7 @@ use highwater_engine::{Cluster, Event, EventId, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
 use crate::budget::{self, WORK_MAX};
+use crate::condition::Condition;
 
 /// Frames in one chunk, and between two keyframes to begin with.
 const CHUNK: usize = 64;
@@ -91,13 +92,34 @@ impl Recording {
 
     /// Whether the run has cost all that it may. Then nothing more happens in it.
     pub(crate) fn is_full(&self) -> bool {
-        WORK_MAX <= self.work
+        WORK_MAX <= self.work || self.head.traffic().is_full
     }
 
     /// Counts work beside that of the steps: a look at the cluster, which may go through every record of
     /// every log, and so many records that are kept of it.
     pub(crate) fn look(&mut self, kept: usize) {
         self.work += self.appended / 128 + kept as u32;
+    }
+
+    /// Counts the work of evaluating conditions once.
+    pub(crate) fn evaluate<'a>(&mut self, conditions: impl IntoIterator<Item = &'a Condition>) {
+        let parts = conditions.into_iter().flat_map(Condition::parts);
+        for _ in parts.filter(|part| budget::reads_records(&part.claim)) {
+            self.look(0);
+        }
+    }
+
+    /// Visits every state, with the time for which it lasted.
+    pub(crate) fn for_each_interval(&self, mut visit: impl FnMut(&Cluster, Millis)) {
+        let mut state = Cluster::clone(&self.keyframes[0].1);
+        let mut events = Vec::new();
+        for frame in self.frames() {
+            if frame.at > state.now() {
+                visit(&state, frame.at - state.now());
+            }
+            replay(&mut state, frame, &mut events);
+            events.clear();
+        }
     }
 
     /// The state after the last frame.

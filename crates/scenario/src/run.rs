@@ -2,124 +2,65 @@
 //!
 //! What can't be reached is said, never skipped.
 
+mod batch_names;
+mod lookahead;
+mod result;
+mod story;
+mod templates;
+
+pub(crate) use result::Played;
+pub use result::{Executed, Expectation, Held, ScriptEnd};
+
 use std::rc::Rc;
 
 use highwater_engine::Refusal;
-use highwater_engine::command::Command;
 use highwater_protocol::lag::Millis;
 
 use crate::condition::{Claim, Condition};
+use crate::deviation::{Deviation, DeviationKind};
+use crate::fit::Fit;
 use crate::judge;
 use crate::overrides::Overrides;
 use crate::prediction::OpenQuestions;
 use crate::recording::Recording;
-use crate::script::{Action, Scenario, Statement, Text};
+use crate::roles::{Names, TemplateKind};
+use crate::script::{Action, Scenario, Statement};
+use batch_names::BatchNames;
+use lookahead::{Forecast, Lookahead};
 
 /// How long an `until` waits, in simulated ms: 5 minutes.
 const UNTIL_MS_MAX: Millis = 300_000;
 
-/// How a script ended.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ScriptEnd {
-    /// All of it was done.
-    Finished,
-    /// An `until` was never fulfilled.
-    Stuck {
-        /// Its line.
-        line: u32,
-        /// Its condition.
-        condition: Condition,
-    },
-    /// A condition held under which the script was to stop, and no `finally` came after it.
-    Stopped {
-        /// Its line.
-        line: u32,
-        /// The condition.
-        condition: Condition,
-    },
-    /// A command was refused.
-    Refused {
-        /// Its line.
-        line: u32,
-        /// Why.
-        refusal: Refusal,
-    },
-    /// The run cost all that it may ([`crate::budget::WORK_MAX`]).
-    TooLong {
-        /// The line that was being done.
-        line: u32,
-    },
-}
-
-/// Whether an expectation held.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Held {
-    /// It did.
-    Yes,
-    /// It did not.
-    No,
-    /// It is not for the generation that was played.
-    NotForThisGeneration,
-    /// The script ended before it.
-    NotReached,
-}
-
-/// An expectation and what came of it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Expectation {
-    /// Its line.
-    pub line: u32,
-    /// Its condition.
-    pub condition: Condition,
-    /// Whether it held.
-    pub held: Held,
-    /// What was the case; nothing if it was not looked at.
-    pub found: Option<Condition>,
-}
-
-/// What a script showed beside its frames.
-#[derive(Clone)]
-pub(crate) struct Played {
-    pub(crate) end: ScriptEnd,
-    pub(crate) expectations: Vec<Expectation>,
-    /// From which position on each text is shown.
-    pub(crate) says: Vec<(usize, Rc<Text>)>,
-    /// What the reader is asked.
-    pub(crate) asked: OpenQuestions,
-}
-
-/// Plays a whole script.
+/// Plays a whole script. Only under [`Fit::Authored`] does a failed wait or a refused command end it.
 pub(crate) fn play(
     scenario: &Scenario,
     overrides: &Overrides,
+    fit: Fit,
     recording: &mut Recording,
 ) -> Played {
     let played = Played {
+        fit,
         end: ScriptEnd::Finished,
         expectations: Vec::new(),
-        says: Vec::new(),
+        captions: Vec::new(),
+        deviations: Vec::new(),
+        executed: Vec::new(),
         asked: OpenQuestions::default(),
     };
-    let settings = scenario.settings(overrides);
     let mut player = ScriptPlayer {
+        scenario,
         overrides,
-        settings,
+        settings: scenario.settings(overrides),
         recording,
         played,
         waited_for: None,
         stops: Vec::new(),
         stopped: None,
+        names: Names::new(),
+        batch_names: BatchNames::default(),
+        lookahead: Lookahead::default(),
     };
-    let mut statements = scenario.script.iter();
-    for statement in statements.by_ref() {
-        if let Err(end) = player.play(statement) {
-            player.played.end = end;
-            break;
-        }
-    }
-    for statement in statements {
-        player.leave_out(statement);
-    }
+    player.play_all(&scenario.script);
     player.reveal();
     if let (Some((line, condition)), ScriptEnd::Finished) = (player.stopped, &player.played.end) {
         player.played.end = ScriptEnd::Stopped { line, condition };
@@ -128,6 +69,7 @@ pub(crate) fn play(
 }
 
 struct ScriptPlayer<'a> {
+    scenario: &'a Scenario,
     overrides: &'a Overrides,
     /// What the settings are that statements are restricted to.
     settings: Overrides,
@@ -139,26 +81,97 @@ struct ScriptPlayer<'a> {
     stops: Vec<(u32, Condition)>,
     /// The first of them that has held.
     stopped: Option<(u32, Condition)>,
+    names: Names,
+    batch_names: BatchNames,
+    lookahead: Lookahead,
 }
 
 impl ScriptPlayer<'_> {
-    fn play(&mut self, statement: &Statement) -> Result<(), ScriptEnd> {
-        if !statement.is_for(self.recording.head().generation(), &self.settings) {
-            self.not_for_this_generation(statement);
-            return Ok(());
+    fn play_all(&mut self, mut statements: &[Statement]) {
+        while let Some((statement, rest)) = statements.split_first() {
+            statements = rest;
+            let was_played = self.play(statement).unwrap_or_else(|end| {
+                self.played.end = end;
+                false
+            });
+            if let Action::Template(template) = &statement.action
+                && let (TemplateKind::For, Some(name)) = (&template.kind, &template.name)
+            {
+                let length = rest.iter().take_while(|inner| inner.action != Action::End).count();
+                let body;
+                (body, statements) = rest.split_at(length);
+                let brokers = self.names.remove(name).filter(|_| was_played).unwrap_or_default();
+                if brokers.is_empty() {
+                    body.iter().for_each(|inner| self.leave_out(inner));
+                }
+                for broker in brokers {
+                    self.names.insert(Rc::clone(name), vec![broker]);
+                    self.play_all(body);
+                }
+            }
         }
-        let line = statement.line;
-        if statement.action == Action::Finally {
-            self.stops.clear();
-            self.stopped = None;
-        } else if self.is_stopped() {
-            self.unseen(statement, Held::NotReached);
-            return self.still_short_enough(line);
+    }
+
+    /// Plays a statement, or passes over it; says which.
+    fn play(&mut self, statement: &Statement) -> Result<bool, ScriptEnd> {
+        let (line, generation) = (statement.line, self.recording.head().generation());
+        if self.played.end != ScriptEnd::Finished {
+            self.leave_out(statement);
+            return Ok(false);
+        }
+        if !statement.is_for(generation, &self.settings) {
+            // A caption for another setting still marks a step of the story.
+            let is_step =
+                statement.action.caption().is_some() && statement.generations.contains(generation);
+            if is_step && self.played.fit == Fit::Changed && self.stopped.is_none() {
+                self.caption(line, None);
+            }
+            self.leave_out(statement);
+            return Ok(false);
+        }
+        if statement.action != Action::Finally && self.is_stopped() {
+            self.leave_out(statement);
+            return self.still_short_enough(line).map(|()| false);
         }
         match &statement.action {
-            Action::Command(command) => {
-                self.waited_for = None;
-                self.command(line, command)
+            action if let Some(text) = action.caption() => self.say(statement, text),
+            action if let Some(subject) = story::subject_of(action) => {
+                self.predict(statement, subject)?
+            }
+            Action::Template(template) => self.template(line, template)?,
+            action => self.act(line, action.clone())?,
+        }
+        Ok(true)
+    }
+
+    /// Plays an action without roles.
+    fn act(&mut self, line: u32, mut action: Action) -> Result<(), ScriptEnd> {
+        self.batch_names.apply(&mut action);
+        match &action {
+            Action::Command(_) | Action::Reconfigure(_) => self.command(line, &action),
+            Action::Until(wanted) if self.played.fit != Fit::Authored => {
+                self.until_or_give_up(line, wanted)
+            }
+            _ => self.execute(line, action),
+        }
+    }
+
+    fn execute(&mut self, line: u32, action: Action) -> Result<(), ScriptEnd> {
+        let result = self.carry_out(line, &action);
+        self.played.executed.push(Executed { line, position: self.recording.len(), action });
+        result
+    }
+
+    fn deviate(&mut self, line: u32, kind: DeviationKind) {
+        self.played.deviations.push(Deviation { line, position: self.recording.len(), kind });
+    }
+
+    fn carry_out(&mut self, line: u32, action: &Action) -> Result<(), ScriptEnd> {
+        match action {
+            Action::Command(command) | Action::Reconfigure(command) => {
+                let done = self.recording.command(command.clone());
+                done.map_err(|refusal| ScriptEnd::Refused { line, refusal })?;
+                self.still_short_enough(line)
             }
             Action::Wait(ms) => {
                 self.waited_for = None;
@@ -169,7 +182,11 @@ impl ScriptPlayer<'_> {
                 self.stops.push((line, condition.clone()));
                 Ok(())
             }
-            Action::Finally => Ok(()),
+            Action::Finally => {
+                self.stops.clear();
+                self.stopped = None;
+                Ok(())
+            }
             Action::Steps(count) => {
                 self.waited_for = None;
                 for _ in 0..*count {
@@ -181,14 +198,8 @@ impl ScriptPlayer<'_> {
                 }
                 self.still_short_enough(line)
             }
-            Action::Until(condition) => {
-                self.waited_for = Some(Rc::new(condition.clone()));
-                self.until(line, condition)
-            }
-            Action::Say(text) => {
-                self.played.says.push((self.recording.len(), Rc::new(text.clone())));
-                Ok(())
-            }
+            Action::Until(condition) => self.until(line, condition),
+            Action::Say(_) | Action::Template(_) | Action::End => Ok(()),
             Action::Expect(condition) => {
                 self.expect(line, condition);
                 self.still_short_enough(line)
@@ -208,7 +219,7 @@ impl ScriptPlayer<'_> {
     /// Whether the script is to do nothing more: one of the conditions for that holds, or has held.
     fn is_stopped(&mut self) -> bool {
         if self.stopped.is_none() && !self.stops.is_empty() {
-            self.recording.look(0);
+            self.recording.evaluate(self.stops.iter().map(|(_, stop)| stop));
             let head = self.recording.head();
             self.stopped = self.stops.iter().find(|(_, stop)| judge::holds(head, stop)).cloned();
         }
@@ -234,12 +245,37 @@ impl ScriptPlayer<'_> {
         self.played.asked.reveal(position, head, self.waited_for.as_ref());
     }
 
-    fn command(&mut self, line: u32, command: &Command) -> Result<(), ScriptEnd> {
-        let Some(command) = self.overrides.command(command) else {
+    fn command(&mut self, line: u32, action: &Action) -> Result<(), ScriptEnd> {
+        self.waited_for = None;
+        let Some(command) = self.overrides.command_of(action) else {
+            if let Some(command) = action.command().filter(|_| self.played.fit == Fit::Changed) {
+                self.deviate(line, DeviationKind::Overridden(command.clone()));
+            }
             return Ok(());
         };
-        self.recording.command(command).map_err(|refusal| ScriptEnd::Refused { line, refusal })?;
-        self.still_short_enough(line)
+        match self.recording.head().check(&command) {
+            Err(refusal) if self.played.fit != Fit::Authored && refusal != Refusal::Full => {
+                self.deviate(line, DeviationKind::CommandSkipped(command, refusal));
+                Ok(())
+            }
+            _ => self.execute(line, Action::Command(command)),
+        }
+    }
+
+    fn until_or_give_up(&mut self, line: u32, wanted: &Condition) -> Result<(), ScriptEnd> {
+        match self.lookahead.forecast(self.recording.head(), wanted, &self.stops) {
+            Forecast::Ends => self.execute(line, Action::Until(wanted.clone())),
+            Forecast::OverBudget => Err(ScriptEnd::TooLong { line }),
+            Forecast::Never(substitute) => {
+                if let Some(substitute) = substitute.filter(|it| !it.parts().is_empty()) {
+                    self.execute(line, Action::Until(substitute))?;
+                }
+                self.waited_for = None;
+                let found = judge::actual(self.recording.head(), &wanted.claim);
+                self.deviate(line, DeviationKind::WaitGivenUp { wanted: wanted.clone(), found });
+                Ok(())
+            }
+        }
     }
 
     fn still_short_enough(&self, line: u32) -> Result<(), ScriptEnd> {
@@ -247,12 +283,12 @@ impl ScriptPlayer<'_> {
     }
 
     fn until(&mut self, line: u32, condition: &Condition) -> Result<(), ScriptEnd> {
+        self.waited_for = None;
         let deadline = self.recording.head().now() + UNTIL_MS_MAX;
         while !judge::holds(self.recording.head(), condition) {
-            self.recording.look(0);
+            self.recording.evaluate([condition]);
             self.still_short_enough(line)?;
             if self.is_stopped() {
-                self.waited_for = None;
                 return Ok(());
             }
             let in_time = self.recording.head().next_at().is_some_and(|at| at <= deadline);
@@ -260,6 +296,9 @@ impl ScriptPlayer<'_> {
                 return Err(ScriptEnd::Stuck { line, condition: condition.clone() });
             }
         }
+        let reached =
+            condition.parts().pop().map(|last| judge::actual(self.recording.head(), &last.claim));
+        self.waited_for = reached.map(Rc::new);
         Ok(())
     }
 
@@ -281,10 +320,6 @@ impl ScriptPlayer<'_> {
         });
     }
 
-    fn not_for_this_generation(&mut self, statement: &Statement) {
-        self.unseen(statement, Held::NotForThisGeneration);
-    }
-
     /// Notes what the script never came to.
     fn leave_out(&mut self, statement: &Statement) {
         let generation = self.recording.head().generation();
@@ -293,17 +328,19 @@ impl ScriptPlayer<'_> {
         } else {
             Held::NotForThisGeneration
         };
-        self.unseen(statement, held);
+        match &statement.action {
+            Action::Expect(condition) => self.not_evaluated(statement.line, condition, held),
+            Action::Template(template)
+                if matches!(template.kind, TemplateKind::Action(Action::Expect(_))) =>
+            {
+                self.not_evaluated(statement.line, &Condition::all(Vec::new()), held);
+            }
+            _ => {}
+        }
     }
 
-    fn unseen(&mut self, statement: &Statement, held: Held) {
-        if let Action::Expect(condition) = &statement.action {
-            self.played.expectations.push(Expectation {
-                line: statement.line,
-                condition: condition.clone(),
-                held,
-                found: None,
-            });
-        }
+    fn not_evaluated(&mut self, line: u32, condition: &Condition, held: Held) {
+        let condition = condition.clone();
+        self.played.expectations.push(Expectation { line, condition, held, found: None });
     }
 }

@@ -19,6 +19,7 @@ use crate::condition::Condition;
 use crate::generations::Generations;
 use crate::overrides::Overrides;
 use crate::prediction::Subject;
+use crate::roles::{Template, TemplateKind};
 
 /// A text in Korean, in English, or in both.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -94,6 +95,38 @@ pub enum Action {
     Predict(Subject),
     /// Shows what has become of that.
     Reveal,
+    /// A statement with roles, lists of brokers or a guard.
+    Template(Box<Template>),
+    /// Ends the body of a loop.
+    End,
+    /// Changes a topic's setting, even where the reader has chosen its initial value.
+    Reconfigure(Command),
+}
+
+impl Action {
+    /// The command that it issues. With roles, its broker ids are placeholders.
+    #[must_use]
+    pub fn command(&self) -> Option<&Command> {
+        match self {
+            Action::Command(command) | Action::Reconfigure(command) => Some(command),
+            Action::Template(template) if let TemplateKind::Action(action) = &template.kind => {
+                action.command()
+            }
+            _ => None,
+        }
+    }
+
+    /// The text of a caption, with a guard or without.
+    #[must_use]
+    pub fn caption(&self) -> Option<&Text> {
+        match self {
+            Action::Say(text) => Some(text),
+            Action::Template(template) if let TemplateKind::Say(text, _) = &template.kind => {
+                Some(text)
+            }
+            _ => None,
+        }
+    }
 }
 
 /// An action with the generations, and perhaps the setting, that it is for.

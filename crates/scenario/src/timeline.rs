@@ -13,10 +13,15 @@ use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
 use crate::branches::{self, BranchId, BranchInfo, Branches, Deed, DeedAct, Origin};
+use crate::captions::Caption;
+use crate::deviation::Deviation;
+use crate::fit::Fit;
+use crate::generations::Generations;
+use crate::outcome::Outcome;
 use crate::overrides::Overrides;
 use crate::prediction::Prediction;
 use crate::recording::{Frame, Recording};
-use crate::run::{self, Expectation, Played, ScriptEnd};
+use crate::run::{self, Executed, Expectation, Played, ScriptEnd};
 use crate::script::{Scenario, Text};
 
 /// Which way to step.
@@ -46,15 +51,52 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// Plays a scenario to the end of its script, and on until the cluster is quiet.
+    /// Plays a scenario to the end of its script, and on until the cluster is quiet. Under settings that the
+    /// text was not written for, it goes on past lines that can't be done: see [`Timeline::deviations`].
     ///
     /// # Errors
     /// A [`ConfigError`] for a scenario that was put together by hand and does not fit; one that
     /// was read from text always does.
     pub fn play(scenario: Rc<Scenario>, overrides: Overrides) -> Result<Timeline, ConfigError> {
+        let run = Timeline::play_as(Rc::clone(&scenario), overrides, scenario.fit(&overrides))?;
+        if run.fit() == Fit::OtherGeneration && !run.tells_the_same_story()? {
+            return Timeline::play_as(scenario, overrides, Fit::Changed);
+        }
+        Ok(run)
+    }
+
+    /// Plays a scenario as if these were its own settings: a line that can't be done ends the script.
+    ///
+    /// # Errors
+    /// As [`Timeline::play`].
+    pub fn play_strict(
+        scenario: Rc<Scenario>,
+        overrides: Overrides,
+    ) -> Result<Timeline, ConfigError> {
+        Timeline::play_as(scenario, overrides, Fit::Authored)
+    }
+
+    /// Whether the captions can be trusted under another Kafka version: the script held, and either its author
+    /// has told versions apart or the records fare as under its own.
+    fn tells_the_same_story(&self) -> Result<bool, ConfigError> {
+        let tells_apart =
+            self.scenario.script.iter().any(|line| line.generations != Generations::ALL);
+        if tells_apart || !self.played.is_as_expected() {
+            return Ok(self.played.is_as_expected());
+        }
+        let own = Overrides { generation: None, ..self.overrides };
+        let own = Timeline::play_strict(Rc::clone(&self.scenario), own)?;
+        Ok(Outcome::of_records(own.last()) == Outcome::of_records(self.last()))
+    }
+
+    fn play_as(
+        scenario: Rc<Scenario>,
+        overrides: Overrides,
+        fit: Fit,
+    ) -> Result<Timeline, ConfigError> {
         let start = Cluster::start(overrides.config(&scenario))?;
         let mut recording = Recording::new(start);
-        let played = run::play(&scenario, &overrides, &mut recording);
+        let played = run::play(&scenario, &overrides, fit, &mut recording);
         recording.settle(usize::MAX);
         let end = recording.len();
         Ok(Timeline {
@@ -94,7 +136,31 @@ impl Timeline {
         &self.played.expectations
     }
 
-    fn recording(&self) -> &Recording {
+    /// Whether the text was written for these settings.
+    #[must_use]
+    pub fn fit(&self) -> Fit {
+        self.played.fit
+    }
+
+    /// The lines that went differently on the selected branch, in order.
+    pub fn deviations(&self) -> impl Iterator<Item = &Deviation> {
+        let until = self.told_until();
+        self.played.deviations.iter().filter(move |deviation| deviation.position <= until)
+    }
+
+    /// What the script did, in order.
+    #[must_use]
+    pub fn executed(&self) -> &[Executed] {
+        &self.played.executed
+    }
+
+    /// The steps of the story on the selected branch, with the author's text where it holds.
+    pub fn captions(&self) -> impl DoubleEndedIterator<Item = &Caption> {
+        let until = self.told_until();
+        self.played.captions.iter().filter(move |caption| caption.position <= until)
+    }
+
+    pub(crate) fn recording(&self) -> &Recording {
         self.other.as_ref().unwrap_or(&self.original)
     }
 
@@ -170,11 +236,9 @@ impl Timeline {
         branches::first_command(&self.deeds).map_or(usize::MAX, |first| self.deeds[first].position)
     }
 
-    /// The texts of the script on the selected branch, each with the position it is shown from.
+    /// The texts of the script that hold on the selected branch, each with the position it is shown from.
     pub fn narrations(&self) -> impl DoubleEndedIterator<Item = (usize, &Text)> {
-        let until = self.told_until();
-        let says = self.played.says.iter().filter(move |(from, _)| *from <= until);
-        says.map(|(from, text)| (*from, &**text))
+        self.captions().filter_map(|caption| Some((caption.position, caption.text.as_deref()?)))
     }
 
     /// What the script asks the reader on the selected branch, in order: only where the answer belongs to
@@ -190,13 +254,13 @@ impl Timeline {
         if self.told_until() < position {
             return None;
         }
-        self.narrations().take_while(|(from, _)| *from <= position).last().map(|(_, text)| text)
+        self.captions().rfind(|caption| caption.position <= position)?.text.as_deref()
     }
 
     /// The nearest position at which something on the stage changed or something new is told.
     #[must_use]
     pub fn step_meaningful(&self, position: usize, direction: Direction) -> usize {
-        let told: Vec<usize> = self.narrations().map(|(from, _)| from).collect();
+        let told: Vec<usize> = self.captions().map(|caption| caption.position).collect();
         self.nearest(position, direction, |to| {
             let frame = to.checked_sub(1).and_then(|index| self.frame(index));
             frame.is_some_and(|frame| Weight::Meaningful <= frame.weight)

@@ -58,9 +58,9 @@ fn statements() {
     check(
         "prodce m2\nkill 1\n\"say\"\n",
         expect![[r#"
-            4:1: there is no such statement: found `prodce`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal; did you mean `produce`?
-            5:1: there is no such statement: found `kill`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal
-            6:1: there is no such statement: found `say`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal; did you mean `say`?
+            4:1: there is no such statement: found `prodce`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end; did you mean `produce`?
+            5:1: there is no such statement: found `kill`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end
+            6:1: there is no such statement: found `say`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end; did you mean `say`?
         "#]],
     );
     check(
@@ -83,11 +83,11 @@ fn statements() {
     check(
         "cut 0 0\ncut 0 9\ncut producer controller\nheal 0 contoller\n",
         expect![[r#"
-        4:7: these two are never connected: found `0`
-        5:7: there is no such broker: found `9`; accepted: 0, 1, 2, controller, producer, consumer
-        6:14: these two are never connected: found `controller`
-        7:8: there is no such broker: found `contoller`; accepted: 0, 1, 2, controller, producer, consumer; did you mean `controller`?
-    "#]],
+            4:7: these two are never connected: found `0`
+            5:7: there is no such broker: found `9`; accepted: 0, 1, 2, controller, producer, consumer
+            6:14: these two are never connected: found `controller`
+            7:8: there is no such broker: found `contoller`; accepted: 0, 1, 2, leader, follower, last-follower, followers, all, controller, producer, consumer; did you mean `controller`?
+        "#]],
     );
     check(
         "elect clean\nslow 1\nslow 1 fast\n",
@@ -183,9 +183,9 @@ fn conditions() {
     check(
         "expect\nexpect not\nexpect leder = 1\n",
         expect![[r#"
-            4:7: something else must stand here: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, not
-            5:11: something else must stand here: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet
-            6:8: something else must stand here: found `leder`; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, not; did you mean `leader`?
+            4:7: something else must stand here: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, not
+            5:11: something else must stand here: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size
+            6:8: something else must stand here: found `leder`; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, not; did you mean `leader`?
         "#]],
     );
     check(

@@ -4,8 +4,7 @@ use std::rc::Rc;
 
 use highwater_protocol::Generation;
 use highwater_scenario::{
-    Action, Contrast, Held, Overrides, Scenario, ScriptEnd, Statement, Timeline, conformance,
-    library, parse,
+    Action, Contrast, Held, Overrides, Scenario, ScriptEnd, Timeline, conformance, library, parse,
 };
 
 use crate::support::made_wrong;
@@ -21,7 +20,7 @@ fn load(slug: &str) -> Scenario {
 }
 
 fn play(scenario: &Rc<Scenario>, generation: Generation) -> Timeline {
-    Timeline::play(Rc::clone(scenario), Overrides::of_generation(generation))
+    Timeline::play_strict(Rc::clone(scenario), Overrides::of_generation(generation))
         .expect("the scenario fits together")
 }
 
@@ -90,8 +89,8 @@ fn narration_is_in_both_languages_and_goes_step_by_step() {
 fn every_scenario_compares_something_or_asks() {
     for slug in library::slugs() {
         let scenario = load(slug);
-        let asks = |statement: &Statement| matches!(statement.action, Action::Predict(_));
-        assert!(scenario.contrast.is_some() || scenario.script.iter().any(asks), "{slug}");
+        let run = play(&Rc::new(scenario.clone()), scenario.generation);
+        assert!(scenario.contrast.is_some() || run.predictions().next().is_some(), "{slug}");
     }
 }
 
@@ -143,10 +142,10 @@ fn titles_and_texts_fit_into_a_figure() {
     let mut too_long = Vec::new();
     for scenario in told() {
         let slug = &scenario.slug;
-        let texts = scenario.script.iter().filter_map(|statement| match &statement.action {
-            Action::Say(text) => Some((statement.line, text, 90, 170)),
-            _ => None,
-        });
+        let texts = scenario
+            .script
+            .iter()
+            .filter_map(|statement| Some((statement.line, statement.action.caption()?, 90, 170)));
         for (line, text, korean, english) in texts.chain([(0, &scenario.title, 24, 44)]) {
             for (words, most) in [(text.korean(), korean), (text.english(), english)] {
                 let length = words.chars().count();

@@ -1,6 +1,6 @@
 //! The page, made of what the store shows.
 
-use highwater_answers::changed;
+use highwater_answers::{changed, outcome};
 use highwater_engine::Node;
 use highwater_engine::broker::Broker;
 use highwater_phrase::{Label, Lang, caption, refusal};
@@ -16,8 +16,8 @@ use yew::prelude::*;
 use super::{App, effects};
 use crate::components::{
     Axis, BranchRow, FilmPosition, Memo, MenuFacts, Run, SettingValues, Staged, Ui, about, acts,
-    answer, branches, breaking, difference, editor, header, menu, now_line, panels, picker, place,
-    prediction, questions, settings, stage, strip, transport, verdicts,
+    answer, branches, breaking, difference, editor, header, menu, now_line, outcome_card, panels,
+    picker, place, prediction, questions, settings, stage, strip, transport, verdicts,
 };
 use crate::dom::el;
 use crate::intent::Panel;
@@ -99,7 +99,13 @@ impl App {
                     .put(
                         panel(Panel::Settings)
                             .put(settings(ui, self.settings()))
-                            .put(verdicts(ui, &shown.verdict, self.recording()))
+                            .put(outcome_card(store))
+                            .put(verdicts(
+                                ui,
+                                &shown.verdict,
+                                outcome::reservation(&store.outcome),
+                                self.recording(),
+                            ))
                             .put(difference(
                                 ui,
                                 store.changed_from.is_some(),
@@ -272,7 +278,7 @@ impl App {
     fn unfinished(&self) -> Option<String> {
         let (end, lang) = (self.store.timeline().script_end(), self.store.lang);
         let told = || changed::end(end, lang, |line, _| self.line(line)).say(lang);
-        (*end != ScriptEnd::Finished).then(told)
+        (*end != ScriptEnd::Finished).then(told).or_else(|| self.store.outcome_change())
     }
 
     /// The page about this run on a real cluster, if one has played it: the library's text under these settings.

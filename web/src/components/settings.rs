@@ -4,6 +4,7 @@ use highwater_phrase::{Label, caption};
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::sweep::RF_MAX;
 use yew::prelude::*;
 
 use super::Ui;
@@ -61,10 +62,16 @@ pub fn settings(ui: &Ui, values: SettingValues) -> Html {
             "rf",
             "replication.factor",
             rf,
-            values.brokers.max(2),
+            values.brokers.max(RF_MAX),
             Setting::ReplicationFactor,
         ))
-        .put(count("min-isr", "min.insync.replicas", min, 5, Setting::MinInsyncReplicas))
+        .put(count(
+            "min-isr",
+            "min.insync.replicas",
+            min,
+            values.brokers.max(min).max(RF_MAX),
+            Setting::MinInsyncReplicas,
+        ))
         .put(lag)
         .put(unclean(ui, values.unclean))
         .put(acks(ui, values.acks))

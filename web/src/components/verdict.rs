@@ -12,10 +12,16 @@ use crate::shown::{VerdictCard, VerdictView};
 const CARDS_MAX: usize = 3;
 
 /// The verdict, and the page about the same run on a real cluster.
-pub fn verdicts(ui: &Ui, verdict: &VerdictView, recording: String) -> Html {
+pub fn verdicts(
+    ui: &Ui,
+    verdict: &VerdictView,
+    reservation: Option<Label>,
+    recording: String,
+) -> Html {
     let VerdictView { cards, acked, at_end } = verdict;
     let broken = cards.iter().any(|card| card.breaks);
-    let kept = if *at_end { Label::AllPromisesKept } else { Label::SoFarKept };
+    let kept =
+        if *at_end { reservation.unwrap_or(Label::AllPromisesKept) } else { Label::SoFarKept };
     let breaking = cards.iter().filter(|card| card.breaks).take(CARDS_MAX);
     let others = cards.iter().filter(|card| !card.breaks);
     of("section", if broken { "card verdict bad" } else { "card verdict" })
@@ -23,10 +29,11 @@ pub fn verdicts(ui: &Ui, verdict: &VerdictView, recording: String) -> Html {
         .truth("data-broken", broken)
         .named(Label::Verdict.text(ui.lang))
         .put(
-            el("div")
-                .hidden(broken)
-                .put(el("h2").say(ui, kept))
-                .put(el("p.hint").text(caption::kept_so_far(ui.lang, *acked))),
+            el("div").hidden(broken).put(el("h2").say(ui, kept)).put(
+                el("p.hint")
+                    .hidden(*at_end && reservation.is_some())
+                    .text(caption::kept_so_far(ui.lang, *acked)),
+            ),
         )
         .put(el("div").each(breaking.map(|card| one(ui, card))))
         .put(el("div").each(others.map(mild)))

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Note, OWN_TEXT, RunLink};
-use highwater_scenario::{Timeline, parse};
+use highwater_scenario::{Overrides, Timeline, parse};
 
 use super::{Notice, Source, Store};
 use crate::intent::{Intent, Panel};
@@ -141,6 +141,7 @@ impl Store {
         self.guesses.forget();
         self.last_set = None;
         self.changed_from = None;
+        self.compared_with = self.outcome_under(Overrides::NONE);
         self.menu = None;
         self.pan = None;
         self.position = 0;

@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use highwater_answers::outcome;
 use highwater_engine::config::ClusterConfig;
 use highwater_explorer::map;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::{Overrides, Timeline};
+use highwater_scenario::{Outcome, Overrides, Timeline};
 
 use super::Store;
 use crate::intent::Setting;
@@ -18,8 +19,27 @@ impl Store {
         self.overrides.config(&self.scenario)
     }
 
+    /// What the last change of a setting did to the outcome.
+    #[must_use]
+    pub fn outcome_change(&self) -> Option<String> {
+        let (settings, before) =
+            self.compared_with.as_ref().filter(|_| self.timeline.deeds().is_empty())?;
+        let now = (&self.overrides, &self.outcome);
+        (*settings != self.overrides)
+            .then(|| outcome::change(&self.scenario, (settings, before), now, self.lang))
+    }
+
+    /// The outcome of the script under some settings, without the reader's actions.
+    pub(super) fn outcome_under(&self, settings: Overrides) -> Option<(Overrides, Outcome)> {
+        Some((settings, Timeline::play(Rc::clone(&self.scenario), settings).ok()?.outcome()))
+    }
+
     pub(super) fn set(&mut self, setting: Setting) {
-        let overrides = with(self.overrides, setting);
+        let mut overrides = with(self.overrides, setting);
+        // The default of unclean election depends on the version, and a choice outlasts a change of version.
+        if !matches!(setting, Setting::Generation(_)) {
+            overrides = overrides.without_defaults(&self.scenario);
+        }
         if overrides == self.overrides {
             return;
         }
@@ -33,6 +53,7 @@ impl Store {
         }
         self.last_set = None;
         self.changed_from = None;
+        self.compared_with = None;
     }
 
     /// Plays the script again from where the story was; a film goes on.
@@ -48,6 +69,7 @@ impl Store {
         // While one slider is dragged, the run before the drag is what the reader compares with.
         if !self.last_set.is_some_and(|last| same_kind(last, setting)) {
             self.changed_from = Some(before.write().into());
+            self.compared_with = self.outcome_under(before);
             self.last_set = Some(setting);
         }
         self.menu = None;
@@ -72,6 +94,7 @@ fn with(overrides: Overrides, setting: Setting) -> Overrides {
         Setting::Brokers(count) => new.brokers = Some(count.clamp(1, BROKERS_MAX)),
         Setting::ReplicationFactor(count) => {
             new.replication_factor = Some(count.clamp(1, BROKERS_MAX));
+            new.brokers = new.brokers.and(new.brokers.max(new.replication_factor));
         }
         Setting::MinInsyncReplicas(count) => {
             new.min_insync_replicas = Some(count.clamp(1, BROKERS_MAX));
@@ -105,8 +128,8 @@ pub fn explored(config: &ClusterConfig, acks: Option<Acks>) -> map::MapPlace {
 enum StoryPlace {
     Start,
     End,
-    /// So many texts have been told, and so many steps since.
-    Told(usize, usize),
+    /// At the caption of this line, and so many steps since.
+    Told(u32, usize),
     /// At a time.
     Time(u64),
 }
@@ -119,13 +142,8 @@ impl StoryPlace {
         if position == timeline.len() {
             return StoryPlace::End;
         }
-        let told: Vec<usize> = timeline
-            .narrations()
-            .map(|(from, _)| from)
-            .take_while(|from| *from <= position)
-            .collect();
-        match told.last() {
-            Some(last) => StoryPlace::Told(told.len(), position - last),
+        match timeline.captions().rfind(|caption| caption.position <= position) {
+            Some(last) => StoryPlace::Told(last.line, position - last.position),
             None => StoryPlace::Time(timeline.time_at(position)),
         }
     }
@@ -135,13 +153,15 @@ impl StoryPlace {
             StoryPlace::Start => 0,
             StoryPlace::End => timeline.len(),
             StoryPlace::Time(at) => timeline.position_at(*at),
-            StoryPlace::Told(count, since) => {
-                let mut told = timeline.narrations().map(|(from, _)| from).skip(count - 1);
-                let Some(from) = told.next() else {
+            StoryPlace::Told(line, since) => {
+                let nearest =
+                    timeline.captions().min_by_key(|caption| caption.line.abs_diff(*line));
+                let Some(from) = nearest.map(|caption| caption.position) else {
                     return timeline.len();
                 };
-                let next = told.next().unwrap_or(timeline.len());
-                (from + since).min(next)
+                let next =
+                    timeline.captions().map(|caption| caption.position).find(|next| *next > from);
+                (from + since).min(next.unwrap_or(timeline.len()))
             }
         }
     }

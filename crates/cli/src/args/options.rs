@@ -5,6 +5,7 @@ use highwater_figure::Palette;
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
+use highwater_scenario::Overrides;
 
 use super::{AskWish, At, Form, Request, Show, UsageError, Verbosity, Which};
 
@@ -12,6 +13,7 @@ use super::{AskWish, At, Form, Request, Show, UsageError, Verbosity, Which};
 pub(super) struct Options {
     pub(super) sources: Vec<String>,
     pub(super) which: Which,
+    pub(super) settings: Overrides,
     pub(super) lang: Lang,
     pub(super) form: Form,
     pub(super) detail: Verbosity,
@@ -34,6 +36,7 @@ impl Options {
         let mut options = Options {
             sources: Vec::new(),
             which: Which::Own,
+            settings: Overrides::NONE,
             lang,
             form: Form::Text,
             detail: Verbosity::Narration,
@@ -56,7 +59,10 @@ impl Options {
                 options.sources.push(argument.clone());
                 continue;
             }
-            if !known.contains(&name) {
+            let setting = Overrides::FLAGS
+                .into_iter()
+                .find(|flag| *flag == name && known.contains(&"--generation"));
+            if !known.contains(&name) && setting.is_none() {
                 return Err(UsageError::UnknownOption(name.to_owned()));
             }
             let mut value = |name| {
@@ -66,6 +72,10 @@ impl Options {
                     .ok_or(UsageError::NoValue(name))
             };
             match name {
+                _ if let Some(flag) = setting => options
+                    .settings
+                    .take_flag(flag, &value(flag)?)
+                    .map_err(UsageError::BadSetting)?,
                 "--json" => options.form = Form::Json,
                 "--trace" => options.detail = Verbosity::Trace,
                 "--generation" => {
@@ -94,14 +104,16 @@ impl Options {
     }
 
     pub(super) fn ask(&self, source: String, question: Question) -> Result<Request, UsageError> {
-        let generation = self.one_generation()?;
-        Ok(Request::Ask(AskWish { source, generation, at: self.at, lang: self.lang, question }))
+        let settings = self.one_run()?;
+        Ok(Request::Ask(AskWish { source, settings, at: self.at, lang: self.lang, question }))
     }
 
-    pub(super) fn one_generation(&self) -> Result<Option<Generation>, UsageError> {
+    pub(super) fn one_run(&self) -> Result<Overrides, UsageError> {
         match self.which {
-            Which::Own => Ok(None),
-            Which::One(generation) => Ok(Some(generation)),
+            Which::Own => Ok(self.settings),
+            Which::One(generation) => {
+                Ok(Overrides { generation: Some(generation), ..self.settings })
+            }
             Which::All => Err(UsageError::BadValue("--generation", "all".to_owned())),
         }
     }

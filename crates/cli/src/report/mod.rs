@@ -4,6 +4,7 @@
 
 mod fact;
 mod metric;
+pub(crate) mod outcome;
 mod verdict;
 
 use highwater_engine::broker::{Broker, Process};
@@ -12,7 +13,7 @@ use highwater_engine::{Cluster, Event, PartitionId};
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::{BrokerId, ErrorCode, RecordId};
 use highwater_scenario::condition::Condition;
-use highwater_scenario::format::format_condition;
+use highwater_scenario::format::{format_condition, format_expectation};
 use highwater_scenario::{Expectation, Held, Prediction, Scenario, ScriptEnd, Subject, Timeline};
 use serde_json::{Value, json};
 
@@ -32,6 +33,9 @@ pub(crate) fn of(timeline: &Timeline) -> Value {
         "time": cluster.now(),
         "quiet": cluster.is_quiet(),
         "script": script(timeline.script_end(), timeline.scenario()),
+        "outcome": outcome::of(&timeline.outcome()),
+        "deviations": outcome::deviations(timeline),
+        "captions": outcome::captions(timeline),
         "expectations": timeline
             .expectations()
             .iter()
@@ -51,7 +55,7 @@ pub(crate) fn of(timeline: &Timeline) -> Value {
     })
 }
 
-fn script(end: &ScriptEnd, scenario: &Scenario) -> Value {
+pub(crate) fn script(end: &ScriptEnd, scenario: &Scenario) -> Value {
     match end {
         ScriptEnd::Finished => json!({ "end": "finished" }),
         ScriptEnd::Stuck { line, condition } => {
@@ -77,7 +81,7 @@ fn expectation(expectation: &Expectation, scenario: &Scenario) -> Value {
     };
     json!({
         "line": expectation.line,
-        "text": text(&expectation.condition),
+        "text": format_expectation(scenario, expectation),
         "held": held,
         "found": expectation.found.as_ref().map(text),
     })

@@ -23,7 +23,8 @@ impl Broker {
         let entry = turn.ledger.batch(batch);
         let (partition, acks, count, first) =
             (entry.partition, entry.acks, entry.count, entry.first);
-        let is_answered = acks != Acks::None;
+        // With acks=0 an error closes the connection. For traffic a response stands in for that, so that it moves on.
+        let is_answered = acks != Acks::None || entry.is_traffic();
         // The ISR is looked at first: a repetition of what is already stored can be refused.
         let repeated = self
             .admit(partition, acks, turn)

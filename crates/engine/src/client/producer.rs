@@ -20,7 +20,8 @@ use crate::ids::{BatchId, TransactionId};
 use crate::image::{KnownLeader, MetadataImage};
 use crate::ledger::{Append, ProduceOutcome};
 use crate::network::Message;
-use crate::table::SmallMap;
+use crate::table::{Rare, SmallMap};
+use crate::traffic::TrafficState;
 use crate::transactions::{TransactionEnd, TransactionPart, marker_name};
 use crate::turn::Turn;
 
@@ -46,7 +47,12 @@ pub struct PendingProduce {
 }
 
 impl PendingProduce {
-    fn new(retries_left: u32, at: Option<BrokerId>, now: Millis, deadline: Millis) -> Self {
+    pub(super) fn new(
+        retries_left: u32,
+        at: Option<BrokerId>,
+        now: Millis,
+        deadline: Millis,
+    ) -> Self {
         PendingProduce {
             attempt: 0,
             retries_left,
@@ -78,6 +84,7 @@ pub struct Producer {
     pub numbering: Numbering,
     /// What it knows of partitions' leaders.
     pub metadata: ClientMetadata,
+    pub(crate) traffic: Rare<TrafficState>,
 }
 
 /// How many batches wait for a broker, or at all.
@@ -162,7 +169,9 @@ impl Producer {
             return;
         }
         let mut pending = self.pending.keys();
-        if !pending.any(|id| turn.ledger.batch(*id).numbered.is_some()) {
+        if !pending.any(|id| {
+            turn.ledger.batch(*id).numbered.is_some() && !turn.ledger.batch(*id).is_traffic()
+        }) {
             self.numbering.close_gap();
         }
         let numbered = self.numbering.number(producer, partition, count);
@@ -174,6 +183,7 @@ impl Producer {
         let now = turn.now;
         let waits = |pending: &PendingProduce| pending.to.is_none() && pending.not_before <= now;
         let due = self.pending.iter().filter(|(_, pending)| waits(pending));
+        let due = due.filter(|(batch, _)| self.traffic.0.stream_of(**batch).is_none());
         let due: Vec<BatchId> = due.map(|(batch, _)| *batch).collect();
         for batch in due {
             self.send(batch, turn);
@@ -182,7 +192,7 @@ impl Producer {
 
     /// Sends a batch to whom the producer takes for the leader. Where it knows none, or can't reach it, the batch waits:
     /// that is no attempt yet.
-    fn send(&mut self, batch: BatchId, turn: &mut Turn<'_>) {
+    pub(super) fn send(&mut self, batch: BatchId, turn: &mut Turn<'_>) {
         let Some(mut pending) = self.pending.get(&batch).copied() else { return };
         let partition = turn.ledger.batch(batch).partition;
         let known = self.metadata.leader(partition).and_then(|known| known.leader);
@@ -273,7 +283,7 @@ impl Producer {
     ) {
         self.pending.remove(&batch);
         let entry = turn.ledger.batch_mut(batch);
-        if entry.numbered.is_some() {
+        if entry.numbered.is_some() && !entry.is_traffic() {
             self.numbering.note_failure();
         }
         if pending.may_exist {
@@ -302,6 +312,7 @@ impl Producer {
             Message::Metadata(image) => self.on_metadata(&image, turn),
             _ => {}
         }
+        self.drain(turn);
     }
 
     fn on_metadata(&mut self, image: &MetadataImage, turn: &mut Turn<'_>) {
@@ -320,6 +331,9 @@ impl Producer {
         named: Option<KnownLeader>,
         turn: &mut Turn<'_>,
     ) {
+        if turn.ledger.batch(batch).acks == Acks::None {
+            return self.refresh_metadata(turn);
+        }
         let waiting = self.pending.get(&batch);
         if waiting.is_none_or(|pending| pending.attempt != attempt || pending.to.is_none()) {
             return;
@@ -329,6 +343,7 @@ impl Producer {
             return acknowledge(batch, append, turn);
         };
         let partition = turn.ledger.batch(batch).partition;
+        self.resolve_gap(batch, error, turn);
         let is_news = named.is_some_and(|named| self.learn_leader(partition, named, turn));
         let trace = if append.is_some() { LeftOpen::Possible } else { LeftOpen::None };
         self.attempt_failed(batch, error, trace, turn);
@@ -406,7 +421,9 @@ impl Producer {
             ClientTimer::RefreshMetadata => self.metadata.ask(&waits(&self.pending), turn),
             ClientTimer::Again => self.pump(turn),
             ClientTimer::MetadataTooOld => self.refresh_metadata(turn),
+            ClientTimer::Traffic(partition) => self.write_next(partition, turn),
         }
+        self.drain(turn);
     }
 }
 

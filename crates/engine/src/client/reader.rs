@@ -205,6 +205,7 @@ impl ConsumerClient {
             | ClientTimer::Disconnected { .. }
             | ClientTimer::DeliveryTimeout(_)
             | ClientTimer::TransactionTimeout(_)
+            | ClientTimer::Traffic(_)
             | ClientTimer::MetadataTooOld => {}
         }
     }

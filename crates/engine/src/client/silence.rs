@@ -16,7 +16,7 @@ impl Producer {
         let waiting = self.pending.get(&batch).filter(|pending| pending.attempt == attempt);
         let Some(to) = waiting.and_then(|pending| pending.to) else { return };
         let TimedOut::WithConnection(error) =
-            client::timed_out(turn.reaches(to), turn.generation())
+            client::timed_out(turn.reaches(to) && !self.is_stalled(batch), turn.generation())
         else {
             // The answer of a broker that works: it says nothing of who leads, and nothing is asked.
             return self.attempt_failed(

@@ -16,12 +16,10 @@ use crate::command::{Command, Node, Produce, Refusal, Stop};
 use crate::consumer::StartAt;
 use crate::effects::{ClientTimer, Timer};
 use crate::event::{Event, Fact};
-use crate::ledger::{Batch, ProduceOutcome, RECORDS_MAX};
+use crate::ledger::{BATCH_RECORDS_MAX, Batch, ProduceOutcome, RECORDS_MAX};
+use crate::traffic::RATE_MAX;
 use crate::transactions::{TransactionEnd, TransactionPart, marker_name};
 use crate::turn::Turn;
-
-/// The most records that one batch may have.
-pub const BATCH_RECORDS_MAX: u32 = 1_000;
 
 impl Cluster {
     /// Carries out a command at the present time; its events are added to `out`.
@@ -81,7 +79,11 @@ impl Cluster {
                 let broker = self.broker(*id).ok_or(Refusal::NoSuchBroker(*id))?;
                 if broker.has_process() { Err(Refusal::StillRunning(*id)) } else { Ok(()) }
             }
-            Command::SetIdempotence(_) => Ok(()),
+            Command::SetIdempotence(_) | Command::StopTraffic => Ok(()),
+            Command::StartTraffic(traffic) if !(1..=RATE_MAX).contains(&traffic.rate) => {
+                Err(Refusal::BadRate(RATE_MAX))
+            }
+            Command::StartTraffic(traffic) => self.check_partition(traffic.partition),
             Command::StopController(id, _) => self.check_voter(*id, true),
             Command::StartController(id) => self.check_voter(*id, false),
             Command::ChangeVoters(id, _) => self.check_voter(*id, None),
@@ -162,7 +164,7 @@ impl Cluster {
         if wish.count == 0 || BATCH_RECORDS_MAX < wish.count {
             return Err(Refusal::BadCount(BATCH_RECORDS_MAX));
         }
-        if RECORDS_MAX < self.ledger.record_count() + wish.count {
+        if RECORDS_MAX < self.ledger.record_count() + self.traffic().buffered() + wish.count {
             return Err(Refusal::Full);
         }
         if let Some(name) = &wish.transaction {
@@ -246,6 +248,11 @@ impl Cluster {
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.end_transaction(name, *end, &mut turn);
             }
+            Command::StartTraffic(traffic) => {
+                let (mut turn, nodes) = self.turn(Node::Producer);
+                nodes.producer.start_traffic(*traffic, &mut turn);
+            }
+            Command::StopTraffic => self.producer.stop_traffic(),
             Command::SetIdempotence(value) => {
                 self.producer.numbering.idempotence = *value;
                 self.effects.fact(Fact::IdempotenceSet { value: *value });

@@ -21,6 +21,7 @@ use crate::ids::{EventId, MessageId};
 use crate::ledger::Ledger;
 use crate::network::InFlight;
 use crate::stable;
+use crate::traffic::TrafficState;
 use crate::turn::wall_clock;
 use crate::verdict::Verdict;
 
@@ -209,6 +210,18 @@ impl Cluster {
     #[must_use]
     pub fn producer(&self) -> &Producer {
         &self.producer
+    }
+
+    /// The steady traffic.
+    #[must_use]
+    pub fn traffic(&self) -> &TrafficState {
+        &self.producer.traffic.0
+    }
+
+    /// Whether steady traffic is running.
+    #[must_use]
+    pub fn has_traffic(&self) -> bool {
+        self.traffic().running().next().is_some()
     }
 
     pub(crate) fn broker_mut(&mut self, id: BrokerId) -> Option<&mut Broker> {

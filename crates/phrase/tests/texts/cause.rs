@@ -4,9 +4,12 @@ use highwater_engine::command::{Command as C, Election, Node, Produce, Stop};
 use highwater_engine::consumer::StartAt;
 use highwater_engine::fact::Root as R;
 use highwater_engine::idempotence::Idempotence;
+use highwater_engine::traffic::Traffic;
 use highwater_engine::transactions::TransactionEnd;
 use highwater_phrase::cause::{self, Actor, Detail as D, StandingWord as S, Title as T};
+use highwater_protocol::PartitionId;
 use highwater_protocol::control::UncleanElection;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::read::Isolation;
 use highwater_protocol::{BrokerId, Offset};
@@ -54,6 +57,8 @@ fn roots(page: &mut Page) {
     let (one, two) = (BrokerId(1), BrokerId(2));
     let (a, b) = (Node::Broker(two), Node::Controller);
     samples! { by_script; C;
+        C::StartTraffic(_) => [C::StartTraffic(Traffic { partition: PartitionId(0), rate: 5, acks: Acks::All })],
+        C::StopTraffic => [C::StopTraffic],
         C::Stop(..) => STOPS.map(|how| C::Stop(one, how)),
         C::Restart(..) => STOPS.map(|how| C::Restart(two, how)),
         C::Start(_) => rounds(|i| C::Start(BrokerId(broker(i)))),

@@ -31,6 +31,10 @@ pub(crate) fn put(page: &mut Page) {
         F::TooLate => [F::TooLate],
         F::UnknownTransaction => [F::UnknownTransaction],
         F::TransactionNeedsAcksAll => [F::TransactionNeedsAcksAll],
+        F::ReservedName => [F::ReservedName],
+        F::UnknownValue => [F::UnknownValue],
+        F::UnmatchedLoop => [F::UnmatchedLoop],
+        F::TooManyConditions(_) => [F::TooManyConditions(16)],
         F::NoSuchLink => [F::NoSuchLink],
         F::TooLong(_) => rounds(|i| F::TooLong(number(i))),
     }

@@ -140,6 +140,7 @@ fn refusals(page: &mut Page) {
         R::NoUnregistering => [R::NoUnregistering],
         R::NameTaken(_) => ["m1", "m2", "m3", "글"].map(|name| R::NameTaken(name.into())),
         R::BadCount(_) => rounds(|i| R::BadCount(number(i))),
+        R::BadRate(_) => [R::BadRate(100)],
         R::NoSuchLink(..) => LINKS.map(|(a, b)| R::NoSuchLink(a, b)),
         R::LinkUnchanged(..) => LINKS.map(|(a, b)| R::LinkUnchanged(a, b)),
         R::NoTransactions => [R::NoTransactions],

@@ -107,6 +107,27 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
         Claim::UncleanElections(count) => write!(out, "unclean-elections = {count}"),
         Claim::Verdicts(count) => write!(out, "verdicts = {count}"),
         Claim::Quiet => out.write_str("quiet"),
+        Claim::Answered(record) => of_record(out, "answered", record),
+        Claim::ElectionDecided(id) => of_partition(out, scenario, "election-decided", *id),
+        Claim::FailoverDone(id) => of_partition(out, scenario, "failover-done", *id),
+        Claim::UnderMinIsr(id) => of_partition(out, scenario, "under-min-isr", *id),
+        Claim::IsrSettled(id) => of_partition(out, scenario, "isr-settled", *id),
+        Claim::IsrSize(id, size) => {
+            of_partition(out, scenario, "isr-size", *id)?;
+            write!(out, " = {size}")
+        }
+        Claim::Compare(comparison, claim) => {
+            out.write_str(&super::format_claim(scenario, claim).replace('=', comparison.symbol()))
+        }
+        Claim::All(parts) | Claim::Any(parts) => {
+            let parts = parts.iter().map(|part| super::format_condition(scenario, part));
+            let parts: Vec<String> = parts.filter(|part| !part.is_empty()).collect();
+            out.write_str(&parts.join(if matches!(claim, Claim::All(_)) {
+                " and "
+            } else {
+                " or "
+            }))
+        }
         Claim::Done(record, times) => {
             of_record(out, "done", record)?;
             write!(out, " = {times}")

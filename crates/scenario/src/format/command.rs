@@ -57,6 +57,15 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
             }
         }
         Command::Stop(broker, how) => write!(out, "stop {broker} {}", how.name()),
+        Command::StartTraffic(traffic) => {
+            write!(out, "traffic {}/s", traffic.rate)?;
+            write_partition(out, scenario, " to ", traffic.partition)?;
+            match traffic.acks {
+                Acks::All => Ok(()),
+                acks => write!(out, " acks={}", acks.name()),
+            }
+        }
+        Command::StopTraffic => out.write_str("traffic off"),
         Command::Start(broker) => write!(out, "start {broker}"),
         Command::Restart(broker, how) => write!(out, "restart {broker} {}", how.name()),
         Command::CutLink(a, b) => write!(out, "cut {a} {b}"),

@@ -20,6 +20,7 @@ use crate::condition::{Claim, Condition, Polarity};
 use crate::generations::Generations;
 use crate::overrides::Overrides;
 use crate::prediction::Subject;
+use crate::run::Expectation;
 use crate::script::{Action, Contrast, Scenario, Statement, Text, TopicSetup};
 use crate::timings::TIMINGS;
 
@@ -46,6 +47,17 @@ pub fn format_condition(scenario: &Scenario, condition: &Condition) -> String {
     let mut out = String::new();
     let _ = write_condition(&mut out, scenario, condition);
     out
+}
+
+/// Writes what an expectation asks for: with its roles, where it has some.
+#[must_use]
+pub fn format_expectation(scenario: &Scenario, expectation: &Expectation) -> String {
+    match scenario.script.iter().find(|statement| statement.line == expectation.line) {
+        Some(Statement { action: Action::Template(template), .. }) => {
+            template.source.trim_start_matches("expect ").to_owned()
+        }
+        _ => format_condition(scenario, &expectation.condition),
+    }
 }
 
 /// Writes a claim.
@@ -254,6 +266,16 @@ fn write_statement(out: &mut String, scenario: &Scenario, statement: &Statement)
         }
         Action::Predict(subject) => write_subject(out, scenario, subject)?,
         Action::Reveal => out.push_str("reveal"),
+        Action::Template(template) if let Some(text) = statement.action.caption() => {
+            let rest = format!(" {}{}", template.source, restriction(statement));
+            return write_text(out, "say", text, &rest);
+        }
+        Action::Template(template) => out.push_str(&template.source),
+        Action::End => out.push_str("end"),
+        Action::Reconfigure(command) => {
+            command::write(out, scenario, command)?;
+            out.push_str(" always");
+        }
     }
     writeln!(out, "{}", restriction(statement))
 }

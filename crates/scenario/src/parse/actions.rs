@@ -10,19 +10,21 @@ use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::read::Isolation;
 use highwater_protocol::{ErrorCode, Offset};
 
+use super::brokers::{broker, brokers};
 use super::conditions::{condition, optional_error, partition_equals};
 use super::contrast::CONTRASTS;
 use super::cursor::{Cursor, Parsed, words};
 use super::finish::partition_before;
 use super::names::Names;
-use super::predict::subject;
-use super::produce::produce;
-use super::setup::{Language, MOST_PARTITIONS, UNCLEAN, in_a_language};
+use super::produce::{PRODUCE_OPTIONS, produce, traffic};
+use super::setup::{MOST_PARTITIONS, UNCLEAN};
+use super::templates;
 use crate::condition::{Claim, Condition};
 use crate::error::{Alternative, Problem};
 use crate::generations::Generations;
 use crate::overrides::Overrides;
-use crate::script::{Action, Text};
+use crate::roles::TemplateKind;
+use crate::script::Action;
 
 /// The largest offset to consume from.
 const MOST_OFFSET: u32 = 1_000_000;
@@ -60,6 +62,12 @@ pub(crate) enum ScriptHead {
     Expect,
     Predict,
     Reveal,
+    Traffic,
+    Isolate,
+    Reconnect,
+    Let,
+    For,
+    End,
 }
 
 pub(crate) const SCRIPT_HEADS: &[(&str, ScriptHead)] = &[
@@ -93,6 +101,12 @@ pub(crate) const SCRIPT_HEADS: &[(&str, ScriptHead)] = &[
     ("expect", ScriptHead::Expect),
     ("predict", ScriptHead::Predict),
     ("reveal", ScriptHead::Reveal),
+    ("traffic", ScriptHead::Traffic),
+    ("isolate", ScriptHead::Isolate),
+    ("reconnect", ScriptHead::Reconnect),
+    ("let", ScriptHead::Let),
+    ("for", ScriptHead::For),
+    ("end", ScriptHead::End),
 ];
 
 /// What is done to the cluster, which may refuse it.
@@ -128,29 +142,26 @@ pub(super) fn restriction_and_end(
     cursor.generations_and_end(options).map(|set| (set, Overrides::default()))
 }
 
-/// What a line of the script says.
-pub(crate) enum ScriptLine {
-    Action(Action, Restriction),
-    /// A text in one language; its twin may follow.
-    Say(Language, Text, Restriction),
-}
-
 /// Reads the rest of a line that begins with `head`.
 pub(crate) fn read(
     head: ScriptHead,
     mut cursor: Cursor<'_>,
     names: &mut Names,
-) -> Parsed<ScriptLine> {
+) -> Parsed<(Action, Restriction)> {
     let cursor = &mut cursor;
     let mut options: &[Alternative] = &[];
     let action = match head {
-        ScriptHead::Produce => return produce(cursor, names),
-        ScriptHead::Say => {
-            let (language, words) = in_a_language(cursor)?;
-            let mut text = Text::default();
-            text.put(language, words);
-            return Ok(ScriptLine::Say(language, text, restriction_and_end(cursor, &[])?));
+        ScriptHead::Produce => {
+            options = PRODUCE_OPTIONS;
+            Action::Command(produce(cursor, names)?)
         }
+        ScriptHead::Traffic => Action::Command(traffic(cursor, names)?),
+        ScriptHead::Say => templates::say(cursor, names)?,
+        ScriptHead::Isolate => templates::isolation(cursor, names, TemplateKind::Isolate)?,
+        ScriptHead::Reconnect => templates::isolation(cursor, names, TemplateKind::Reconnect)?,
+        ScriptHead::Let => templates::binding(cursor, names, TemplateKind::Let)?,
+        ScriptHead::For => templates::binding(cursor, names, TemplateKind::For)?,
+        ScriptHead::End => return cursor.end(Vec::new()).map(|()| (Action::End, ALWAYS)),
         ScriptHead::Wait => Action::Wait(cursor.duration()?),
         ScriptHead::Steps => Action::Steps(cursor.number(1, 10_000)?),
         ScriptHead::Until => Action::Until(condition(cursor, names)?),
@@ -160,7 +171,7 @@ pub(crate) fn read(
             Some(claim) => Condition::is(claim),
             None => condition(cursor, names)?,
         }),
-        ScriptHead::Predict => Action::Predict(subject(cursor, names)?),
+        ScriptHead::Predict => templates::predict(cursor, names)?,
         ScriptHead::Reveal => Action::Reveal,
         ScriptHead::Consume => {
             let partition = partition_before(cursor, names, &["from", "isolation", "in"])?;
@@ -177,7 +188,7 @@ pub(crate) fn read(
         ScriptHead::Abort => end(cursor, names, TransactionEnd::Abort)?,
         _ => Action::Command(fault(head, cursor, names)?),
     };
-    Ok(ScriptLine::Action(action, restriction_and_end(cursor, options)?))
+    Ok((templates::with_roles(cursor, action)?, restriction_and_end(cursor, options)?))
 }
 
 /// What the controller answers to a command that it refuses.
@@ -261,7 +272,7 @@ fn fault(head: ScriptHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Com
         }
         ScriptHead::Reassign => {
             let partition = partition_equals(cursor, names)?;
-            Command::Reassign(partition, names.brokers(cursor)?)
+            Command::Reassign(partition, brokers(cursor, names, Some(partition))?)
         }
         ScriptHead::Cancel => {
             cursor.choice(&[("reassignment", ())])?;
@@ -279,25 +290,25 @@ fn fault(head: ScriptHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Com
         ScriptHead::Stop => match (names.controller(cursor), names.member(cursor)) {
             (Ok(id), _) => Command::StopController(id, cursor.choice(STOPS)?),
             (_, Ok(id)) => Command::StopMember(id, cursor.choice(STOPS)?),
-            _ => Command::Stop(names.broker(cursor)?, cursor.choice(STOPS)?),
+            _ => Command::Stop(broker(cursor, names, None)?, cursor.choice(STOPS)?),
         },
         ScriptHead::Restart => {
-            let broker = names.broker(cursor)?;
+            let broker = broker(cursor, names, None)?;
             Command::Restart(broker, cursor.choice(STOPS)?)
         }
         ScriptHead::Slow if let Ok(member) = names.member(cursor) => {
             Command::SlowMember(member, cursor.duration()?)
         }
         ScriptHead::Slow => {
-            let broker = names.broker(cursor)?;
+            let broker = broker(cursor, names, None)?;
             Command::Slow(broker, cursor.duration()?)
         }
-        ScriptHead::Flush => Command::Flush(names.broker(cursor)?),
-        ScriptHead::Unregister => Command::Unregister(names.broker(cursor)?),
+        ScriptHead::Flush => Command::Flush(broker(cursor, names, None)?),
+        ScriptHead::Unregister => Command::Unregister(broker(cursor, names, None)?),
         ScriptHead::ReplaceDisk if let Ok(id) = names.controller(cursor) => {
             Command::ReplaceControllerDisk(id)
         }
-        ScriptHead::ReplaceDisk => Command::ReplaceDisk(names.broker(cursor)?),
+        ScriptHead::ReplaceDisk => Command::ReplaceDisk(broker(cursor, names, None)?),
         ScriptHead::AddController => {
             Command::ChangeVoters(names.controller(cursor)?, VoterChange::Add)
         }
@@ -310,7 +321,7 @@ fn fault(head: ScriptHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Com
         _ => match (names.controller(cursor), names.member(cursor)) {
             (Ok(id), _) => Command::StartController(id),
             (_, Ok(id)) => Command::StartMember(id),
-            _ => Command::Start(names.broker(cursor)?),
+            _ => Command::Start(broker(cursor, names, None)?),
         },
     })
 }
@@ -341,7 +352,8 @@ fn link(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(Node, Node)> {
     let a = node(cursor, names)?;
     let here = cursor.fail(Problem::NoSuchLink);
     let b = node(cursor, names)?;
-    if a.talks_to(b) { Ok((a, b)) } else { Err(here) }
+    let are_roles = cursor.has_roles && matches!((a, b), (Node::Broker(_), Node::Broker(_)));
+    if are_roles || a.talks_to(b) { Ok((a, b)) } else { Err(here) }
 }
 
 fn node(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Node> {
@@ -359,11 +371,14 @@ fn node(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Node> {
     if let Ok(id) = names.member(cursor) {
         return Ok(Node::Member(id));
     }
-    let before = cursor.fail(Problem::UnknownBroker);
-    names.broker(cursor).map(Node::Broker).map_err(|_| {
-        let mut accepted = names.broker_names();
-        accepted.extend(NODES.iter().map(|(word, _)| Alternative::Word(word)));
-        before.accepting(accepted)
+    broker(cursor, names, None).map(Node::Broker).map_err(|error| {
+        let mut accepted = match error.problem {
+            Problem::UnknownBroker => error.accepted.clone(),
+            Problem::Unexpected => names.broker_names(),
+            _ => return error,
+        };
+        accepted.extend(words(NODES));
+        error.with_problem(Problem::UnknownBroker).accepting(accepted)
     })
 }
 
@@ -380,11 +395,16 @@ fn set(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Action> {
         ("unclean.leader.election.enable", SettingName::Unclean),
     ])?;
     cursor.equals()?;
-    Ok(Action::Command(match setting {
+    let command = match setting {
         SettingName::MinInsyncReplicas => {
             let most = super::setup::MOST_BROKERS;
             Command::SetMinInsyncReplicas(topic, cursor.number(1, most)? as u8)
         }
         SettingName::Unclean => Command::SetUncleanElection(topic, cursor.choice(UNCLEAN)?),
-    }))
+    };
+    Ok(if cursor.takes_word("always") {
+        Action::Reconfigure(command)
+    } else {
+        Action::Command(command)
+    })
 }

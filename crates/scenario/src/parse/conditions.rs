@@ -1,118 +1,45 @@
 //! Conditions, as they follow `until` and `expect`.
 
-use highwater_engine::age::Unfinished;
 use highwater_engine::config::{Controllers, PartitionId};
-use highwater_engine::reconcile::Discrepancy;
-use highwater_protocol::group::progress::Distance;
 use highwater_protocol::{BrokerId, BrokerList, ErrorCode, LeaderEpoch, Offset, PartitionEpoch};
 
+use super::brokers::{broker, brokers};
+use super::condition_heads::{ConditionHead, HEADS, Reading};
 use super::cursor::{Cursor, Parsed, Spot, whole_number, words};
 use super::names::Names;
-use crate::condition::{
-    Claim, Condition, ExpectedEpoch, LogLine, Polarity, RecordRef, ReplicaList,
-};
+use crate::condition::{Claim, Condition, ExpectedEpoch, LogLine, Polarity};
 use crate::error::{Alternative, Kind, Problem};
-
-/// The word a condition begins with.
-#[derive(Clone, Copy)]
-enum ConditionHead {
-    OfRecord(fn(RecordRef) -> Claim),
-    WithError(fn(RecordRef, Option<ErrorCode>) -> Claim),
-    OfBroker(fn(BrokerId) -> Claim),
-    OfReplica(Reading),
-    Has,
-    Leader,
-    Epoch,
-    PartitionEpoch,
-    Isr,
-    IsrOrder,
-    Elr,
-    Replicas(ReplicaList),
-    LastKnownLeader,
-    OfPartition(fn(PartitionId) -> Claim),
-    Fetching,
-    Controller,
-    Consumed,
-    Position(fn(PartitionId, Offset) -> Claim),
-    Committed,
-    Apart(Distance),
-    Oldest(Unfinished),
-    Amiss(Discrepancy),
-    Reader,
-    Done,
-    UncleanElections,
-    Verdicts,
-    Quiet,
-}
-
-/// What is read of a replica.
-#[derive(Clone, Copy)]
-enum Reading {
-    Leo,
-    Hw,
-    Lso,
-    Epochs,
-    Log,
-}
-
-const HEADS: &[(&str, ConditionHead)] = &[
-    ("pending", ConditionHead::OfRecord(Claim::Pending)),
-    ("acked", ConditionHead::OfRecord(Claim::Acked)),
-    ("refused", ConditionHead::WithError(Claim::Refused)),
-    ("unknown", ConditionHead::WithError(Claim::Unknown)),
-    ("lost", ConditionHead::OfRecord(Claim::Lost)),
-    ("kept", ConditionHead::OfRecord(Claim::Kept)),
-    ("gone", ConditionHead::OfRecord(Claim::Gone)),
-    ("has", ConditionHead::Has),
-    ("visible", ConditionHead::OfRecord(Claim::Visible)),
-    ("leader", ConditionHead::Leader),
-    ("epoch", ConditionHead::Epoch),
-    ("partition-epoch", ConditionHead::PartitionEpoch),
-    ("isr", ConditionHead::Isr),
-    ("isr-order", ConditionHead::IsrOrder),
-    ("elr", ConditionHead::Elr),
-    ("replicas", ConditionHead::Replicas(ReplicaList::All)),
-    ("adding", ConditionHead::Replicas(ReplicaList::Adding)),
-    ("removing", ConditionHead::Replicas(ReplicaList::Removing)),
-    ("last-known-leader", ConditionHead::LastKnownLeader),
-    ("recovering", ConditionHead::OfPartition(Claim::Recovering)),
-    ("leo", ConditionHead::OfReplica(Reading::Leo)),
-    ("hw", ConditionHead::OfReplica(Reading::Hw)),
-    ("lso", ConditionHead::OfReplica(Reading::Lso)),
-    ("epochs", ConditionHead::OfReplica(Reading::Epochs)),
-    ("log", ConditionHead::OfReplica(Reading::Log)),
-    ("fetching", ConditionHead::Fetching),
-    ("up", ConditionHead::OfBroker(Claim::Up)),
-    ("down", ConditionHead::OfBroker(Claim::Down)),
-    ("fenced", ConditionHead::OfBroker(Claim::Fenced)),
-    ("controller", ConditionHead::Controller),
-    ("consumed", ConditionHead::Consumed),
-    ("read", ConditionHead::OfRecord(Claim::Read)),
-    ("position", ConditionHead::Position(Claim::Position)),
-    ("committed", ConditionHead::Committed),
-    ("effect", ConditionHead::Position(Claim::Effect)),
-    ("lag", ConditionHead::Apart(Distance::Lag)),
-    ("unread", ConditionHead::Apart(Distance::Unread)),
-    ("unfinished", ConditionHead::Apart(Distance::Unfinished)),
-    ("repeated-by-crash", ConditionHead::Apart(Distance::RepeatedByCrash)),
-    ("oldest-in-flight", ConditionHead::Oldest(Unfinished::Work)),
-    ("oldest-unanswered", ConditionHead::Oldest(Unfinished::Writes)),
-    ("missing", ConditionHead::Amiss(Discrepancy::Missing)),
-    ("repeated", ConditionHead::Amiss(Discrepancy::Repeated)),
-    ("undone", ConditionHead::Amiss(Discrepancy::Undone)),
-    ("redone", ConditionHead::Amiss(Discrepancy::Redone)),
-    ("reader", ConditionHead::Reader),
-    ("done", ConditionHead::Done),
-    ("unclean-elections", ConditionHead::UncleanElections),
-    ("diverged", ConditionHead::OfPartition(Claim::Diverged)),
-    ("verdicts", ConditionHead::Verdicts),
-    ("quiet", ConditionHead::Quiet),
-];
 
 /// The largest offset, epoch or count that a condition can name.
 const MOST: u32 = 1_000_000_000;
 
+/// The most conditions of one line.
+const MOST_PARTS: usize = 16;
+
+pub(super) fn begins_condition(word: &str) -> bool {
+    word == "not" || HEADS.iter().any(|(head, _)| *head == word)
+}
+
+/// Simple conditions joined by `and` and `or`; `and` binds more tightly.
 pub(crate) fn condition(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Condition> {
+    let joins = |word: &str, _: Option<&str>| {
+        matches!(word, "and" | "or") && !names.is_topic_or_batch(word)
+    };
+    let (mut alternatives, mut parts) = (Vec::new(), Vec::new());
+    for _ in 0..MOST_PARTS {
+        parts.push(cursor.up_to(joins, |cursor| simple_condition(cursor, names))?);
+        if cursor.takes_word("and") {
+            continue;
+        }
+        alternatives.push(Condition::all(std::mem::take(&mut parts)));
+        if !cursor.takes_word("or") {
+            return Ok(Condition::any(alternatives));
+        }
+    }
+    Err(cursor.fail(Problem::TooManyConditions { most: MOST_PARTS as u32 }))
+}
+
+fn simple_condition(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Condition> {
     let polarity = if cursor.takes_word("not") { Polarity::IsNot } else { Polarity::Is };
     let head = match cursor.choice(HEADS) {
         Ok(head) => head,
@@ -123,7 +50,11 @@ pub(crate) fn condition(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Condit
         }
         Err(mistake) => return Err(mistake),
     };
-    Ok(Condition { polarity, claim: claim(head, cursor, names)? })
+    let mut claim = claim(head, cursor, names)?;
+    if let Some(comparison) = cursor.comparison.take() {
+        claim = Claim::Compare(comparison, Box::new(claim));
+    }
+    Ok(Condition { polarity, claim })
 }
 
 fn claim(head: ConditionHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Claim> {
@@ -133,15 +64,15 @@ fn claim(head: ConditionHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<
             let record = names.record(cursor)?;
             make(record, optional_error(cursor, PRODUCER_ERRORS)?)
         }
-        ConditionHead::OfBroker(make) => make(names.broker(cursor)?),
+        ConditionHead::OfBroker(make) => make(broker(cursor, names, None)?),
         ConditionHead::OfReplica(reading) => of_replica(reading, cursor, names)?,
         ConditionHead::Has => {
-            let broker = names.broker(cursor)?;
+            let broker = broker(cursor, names, None)?;
             Claim::Has(broker, names.record(cursor)?)
         }
         ConditionHead::Leader => {
             let partition = partition_equals(cursor, names)?;
-            Claim::Leader(partition, broker_or_none(cursor, names)?)
+            Claim::Leader(partition, broker_or_none(cursor, names, partition)?)
         }
         ConditionHead::Epoch => {
             let partition = optional_partition(cursor, names)?;
@@ -152,21 +83,24 @@ fn claim(head: ConditionHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<
             Claim::PartitionEpoch(partition, PartitionEpoch(number(cursor)?))
         }
         ConditionHead::Isr => isr(cursor, names)?,
+        ConditionHead::IsrSize => {
+            Claim::IsrSize(optional_partition(cursor, names)?, number(cursor)?)
+        }
         ConditionHead::IsrOrder => {
             let partition = partition_equals(cursor, names)?;
-            Claim::IsrOrder(partition, brokers_or_none(cursor, names)?)
+            Claim::IsrOrder(partition, brokers_or_none(cursor, names, partition)?)
         }
         ConditionHead::Elr => {
             let partition = partition_equals(cursor, names)?;
-            Claim::Elr(partition, brokers_or_none(cursor, names)?.into_iter().collect())
+            Claim::Elr(partition, brokers_or_none(cursor, names, partition)?.into_iter().collect())
         }
         ConditionHead::Replicas(which) => {
             let partition = partition_equals(cursor, names)?;
-            Claim::Replicas(which, partition, brokers_or_none(cursor, names)?)
+            Claim::Replicas(which, partition, brokers_or_none(cursor, names, partition)?)
         }
         ConditionHead::LastKnownLeader => {
             let partition = partition_equals(cursor, names)?;
-            Claim::LastKnownLeader(partition, broker_or_none(cursor, names)?)
+            Claim::LastKnownLeader(partition, broker_or_none(cursor, names, partition)?)
         }
         ConditionHead::Fetching => {
             let (partition, broker) = replica(cursor, names)?;
@@ -185,17 +119,20 @@ fn claim(head: ConditionHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<
             make(partition, Offset(number(cursor)?))
         }
         ConditionHead::Committed => {
-            let partition = partition_equals(cursor, names)?;
-            let is_none = takes_none(cursor);
+            let partition = optional_partition(cursor, names)?;
+            cursor.relation()?;
+            let is_none = cursor.comparison.is_none() && takes_none(cursor);
             let offset = (!is_none).then(|| cursor.number(0, MOST)).transpose()?;
             Claim::Committed(partition, offset.map(Offset))
         }
         ConditionHead::Apart(which) => {
-            let partition = partition_equals(cursor, names)?;
+            let partition = optional_partition(cursor, names)?;
+            cursor.relation()?;
             Claim::Apart(which, partition, whole_records(cursor)?)
         }
         ConditionHead::Oldest(what) => {
-            let partition = partition_equals(cursor, names)?;
+            let partition = optional_partition(cursor, names)?;
+            cursor.relation()?;
             Claim::Oldest(what, partition, cursor.duration()?)
         }
         ConditionHead::Amiss(which) => {
@@ -228,12 +165,15 @@ fn isr(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Claim> {
         _ => names.only_partition(cursor)?,
     };
     if cursor.takes_word("has") {
-        return Ok(Claim::IsrHas(partition, names.broker(cursor)?));
+        return Ok(Claim::IsrHas(partition, broker(cursor, names, Some(partition))?));
+    }
+    if cursor.takes_comparison() {
+        return Ok(Claim::IsrSize(partition, cursor.number(0, MOST)?));
     }
     if cursor.equals().is_err() {
         return Err(cursor.unexpected(vec![Alternative::Word("="), Alternative::Word("has")]));
     }
-    Ok(Claim::Isr(partition, brokers_or_none(cursor, names)?.into_iter().collect()))
+    Ok(Claim::Isr(partition, brokers_or_none(cursor, names, partition)?.into_iter().collect()))
 }
 
 /// A number of records, which can be less than 0.
@@ -250,7 +190,7 @@ fn whole_records(cursor: &mut Cursor<'_>) -> Parsed<i64> {
 
 /// `= NUMBER`
 fn number(cursor: &mut Cursor<'_>) -> Parsed<u32> {
-    cursor.equals()?;
+    cursor.relation()?;
     cursor.number(0, MOST)
 }
 
@@ -258,18 +198,26 @@ fn takes_none(cursor: &mut Cursor<'_>) -> bool {
     cursor.takes_word("none")
 }
 
-fn broker_or_none(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Option<BrokerId>> {
+fn broker_or_none(
+    cursor: &mut Cursor<'_>,
+    names: &Names,
+    partition: PartitionId,
+) -> Parsed<Option<BrokerId>> {
     if takes_none(cursor) {
         return Ok(None);
     }
-    names.broker(cursor).map(Some).map_err(|mut mistake| {
+    broker(cursor, names, Some(partition)).map(Some).map_err(|mut mistake| {
         mistake.accepted.push(Alternative::Word("none"));
         mistake
     })
 }
 
-fn brokers_or_none(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<BrokerList> {
-    if takes_none(cursor) { Ok(BrokerList::new()) } else { names.brokers(cursor) }
+fn brokers_or_none(
+    cursor: &mut Cursor<'_>,
+    names: &Names,
+    partition: PartitionId,
+) -> Parsed<BrokerList> {
+    if takes_none(cursor) { Ok(BrokerList::new()) } else { brokers(cursor, names, Some(partition)) }
 }
 
 /// A partition's name, or nothing where there is only one.
@@ -297,17 +245,21 @@ fn is_number(spot: Spot<'_>) -> bool {
 
 /// `[PARTITION] BROKER`: a word that is no number names a partition.
 pub(crate) fn replica(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(PartitionId, BrokerId)> {
-    let two_words = cursor.peek_second_word().is_some_and(|second| second.text != "in");
+    let two_words =
+        cursor.peek_second_word().is_some_and(|second| !matches!(second.text, "in" | "except"));
     let partition = match cursor.peek_word() {
         Some(first) if !is_number(first) && two_words => optional_partition(cursor, names)?,
         _ => names.only_partition(cursor)?,
     };
-    Ok((partition, names.broker(cursor)?))
+    Ok((partition, broker(cursor, names, Some(partition))?))
 }
 
 fn of_replica(reading: Reading, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Claim> {
     let (partition, broker) = replica(cursor, names)?;
-    cursor.equals()?;
+    match reading {
+        Reading::Leo | Reading::Hw | Reading::Lso => cursor.relation()?,
+        Reading::Epochs | Reading::Log => cursor.equals()?,
+    }
     Ok(match reading {
         Reading::Leo => Claim::Leo(partition, broker, Offset(cursor.number(0, MOST)?)),
         Reading::Hw => Claim::Hw(partition, broker, Offset(cursor.number(0, MOST)?)),

@@ -9,8 +9,10 @@ use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
 
 use super::lexer::{Token, TokenKind, Tokens};
+use crate::condition::Comparison;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::generations::Generations;
+use crate::roles::Selector;
 
 pub(crate) type Parsed<T> = Result<T, ScenarioError>;
 
@@ -31,11 +33,75 @@ pub(crate) struct Cursor<'t> {
     tokens: &'t [Token<'t>],
     next: usize,
     end: u32,
+    /// The brokers that the line has named so far.
+    pub(crate) selectors: Vec<Selector>,
+    /// Whether one of those has to be resolved when the line runs.
+    pub(crate) has_roles: bool,
+    /// What stood in the place of `=` in the condition that is being read.
+    pub(crate) comparison: Option<Comparison>,
 }
 
 impl<'t> Cursor<'t> {
     pub(crate) fn new(line: u32, tokens: &'t Tokens<'t>) -> Cursor<'t> {
-        Cursor { line, tokens: &tokens.tokens, next: 0, end: tokens.end }
+        Cursor {
+            line,
+            tokens: &tokens.tokens,
+            next: 0,
+            end: tokens.end,
+            selectors: Vec::new(),
+            has_roles: false,
+            comparison: None,
+        }
+    }
+
+    /// How many tokens have been taken.
+    pub(crate) fn position(&self) -> usize {
+        self.next
+    }
+
+    /// The tokens taken since a position, as text.
+    pub(crate) fn source_from(&self, position: usize) -> Rc<str> {
+        let words: Vec<&str> = self.tokens[position..self.next].iter().map(Token::text).collect();
+        words.join(" ").replace(" , ", ",").into()
+    }
+
+    /// Reads as if the line ended before the first word that `ends` it, given the word after that.
+    pub(crate) fn up_to<T>(
+        &mut self,
+        ends: impl Fn(&str, Option<&str>) -> bool,
+        read: impl FnOnce(&mut Self) -> T,
+    ) -> T {
+        let (tokens, end) = (self.tokens, self.end);
+        let word = |index| self.word_at(index).map(|spot| spot.text);
+        let is_end = |index: &usize| word(*index).is_some_and(|it| ends(it, word(index + 1)));
+        if let Some(index) = (self.next..tokens.len()).find(is_end) {
+            (self.tokens, self.end) = (&tokens[..index], tokens[index].column);
+        }
+        let result = read(self);
+        (self.tokens, self.end) = (tokens, end);
+        result
+    }
+
+    /// Takes `<`, `<=`, `>` or `>=`, if that is next.
+    pub(crate) fn takes_comparison(&mut self) -> bool {
+        let Some(TokenKind::Compare(comparison)) = self.peek().map(|token| &token.kind) else {
+            return false;
+        };
+        self.comparison = Some(*comparison);
+        self.next += 1;
+        true
+    }
+
+    /// Takes everything up to and including a word, or the whole line.
+    pub(crate) fn skip_past(&mut self, word: &str) {
+        while self.peek().is_some() && !self.takes_word(word) {
+            self.next += 1;
+        }
+    }
+
+    /// `=` or a comparison.
+    pub(crate) fn relation(&mut self) -> Parsed<()> {
+        if self.takes_comparison() { Ok(()) } else { self.equals() }
     }
 
     fn peek(&self) -> Option<&'t Token<'t>> {

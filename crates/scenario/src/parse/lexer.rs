@@ -1,5 +1,6 @@
 //! Lines of text into tokens. It knows quotes, commas, equals signs and comments, and no word.
 
+use crate::condition::Comparison;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 
 /// One token and where it stands.
@@ -18,6 +19,7 @@ pub(crate) enum TokenKind<'a> {
     Quoted(String),
     Equals,
     Comma,
+    Compare(Comparison),
 }
 
 impl Token<'_> {
@@ -28,6 +30,7 @@ impl Token<'_> {
             TokenKind::Quoted(text) => text,
             TokenKind::Equals => "=",
             TokenKind::Comma => ",",
+            TokenKind::Compare(comparison) => comparison.symbol(),
         }
     }
 }
@@ -88,9 +91,21 @@ impl<'a> Lexer<'a> {
                 self.take(1);
                 TokenKind::Comma
             }
+            Some(sign @ ('<' | '>')) => {
+                let comparison = match (sign, self.rest[1..].starts_with('=')) {
+                    ('<', false) => Comparison::Less,
+                    ('<', true) => Comparison::AtMost,
+                    (_, false) => Comparison::Greater,
+                    (_, true) => Comparison::AtLeast,
+                };
+                self.take(comparison.symbol().len());
+                TokenKind::Compare(comparison)
+            }
             Some('"' | '“' | '”') => TokenKind::Quoted(self.quoted()?),
             Some(_) => {
-                let ends = |c: char| c.is_whitespace() || matches!(c, '=' | ',' | '"' | '“' | '”');
+                let ends = |c: char| {
+                    c.is_whitespace() || matches!(c, '=' | '<' | '>' | ',' | '"' | '“' | '”')
+                };
                 TokenKind::Word(self.take(self.rest.find(ends).unwrap_or(self.rest.len())))
             }
         };

@@ -4,6 +4,8 @@
 //! with all names known. One mistake is reported once; no text makes this panic.
 
 mod actions;
+mod brokers;
+mod condition_heads;
 mod conditions;
 mod contrast;
 mod cursor;
@@ -15,6 +17,7 @@ mod predict;
 mod produce;
 mod retention;
 mod setup;
+mod templates;
 
 pub use lexer::is_control;
 
@@ -24,7 +27,7 @@ use highwater_engine::group::GroupConfig;
 
 use crate::error::{Problem, ScenarioError};
 use crate::script::{Action, Scenario, Statement};
-use actions::{ALWAYS, SCRIPT_HEADS, ScriptHead, ScriptLine};
+use actions::{ALWAYS, SCRIPT_HEADS, ScriptHead};
 use cursor::{Cursor, Parsed, words};
 use lexer::Tokens;
 use names::{Known, Names};
@@ -67,9 +70,7 @@ pub(crate) fn parse_command(scenario: &Scenario, line: &str) -> Option<Command> 
     names.controllers = Controllers::Five;
     names.has_group = true;
     match actions::read(head, cursor, &mut names).ok()? {
-        ScriptLine::Action(Action::Command(command), restriction) if restriction == ALWAYS => {
-            Some(command)
-        }
+        (Action::Command(command), restriction) if restriction == ALWAYS => Some(command),
         _ => None,
     }
 }
@@ -138,6 +139,7 @@ impl ScenarioReader<'_> {
             self.errors.extend(result.err());
         }
         let (preloads, group) = self.resolve(&draft, &script);
+        self.check_loops(&script);
         for (head, cursor) in script {
             self.statement(head, cursor);
         }
@@ -233,28 +235,44 @@ impl ScenarioReader<'_> {
         finish::references(draft, &mut self.names, self.errors)
     }
 
+    /// Every `for` has its `end`, and no loop is inside another.
+    fn check_loops(&mut self, script: &[(ScriptHead, Cursor<'_>)]) {
+        let mut report = |line, word| {
+            self.errors.push(ScenarioError::new(line, 1, Problem::UnmatchedLoop).found(Some(word)));
+        };
+        let mut open = Vec::new();
+        for (head, cursor) in script {
+            if *head == ScriptHead::For {
+                if !open.is_empty() {
+                    report(cursor.line, "for");
+                }
+                open.push(cursor.line);
+            } else if *head == ScriptHead::End && open.pop().is_none() {
+                report(cursor.line, "end");
+            }
+        }
+        if let Some(line) = open.first() {
+            report(*line, "for");
+        }
+    }
+
     fn statement(&mut self, head: ScriptHead, cursor: Cursor<'_>) {
         let line = cursor.line;
+        let declared = templates::declared_name(head, cursor.clone());
         match actions::read(head, cursor, &mut self.names) {
-            Ok(ScriptLine::Action(action, (generations, under))) => {
-                self.script.push(Statement { line, generations, under, action });
-            }
-            Ok(ScriptLine::Say(language, text, (generations, under))) => {
-                // Two languages that follow each other are one text.
-                if let Some(last) = self.script.last_mut()
-                    && let Action::Say(said) = &mut last.action
-                    && !said.has(language)
-                    && last.generations == generations
-                    && last.under == under
-                {
-                    said.ko = said.ko.take().or(text.ko);
-                    said.en = said.en.take().or(text.en);
-                    return;
+            Ok((action, (generations, under))) => {
+                let is_translation = self.script.last_mut().is_some_and(|last| {
+                    (last.generations, last.under) == (generations, under)
+                        && templates::merge_translation(&mut last.action, &action)
+                });
+                if !is_translation {
+                    self.script.push(Statement { line, generations, under, action });
                 }
-                self.script.push(Statement { line, generations, under, action: Action::Say(text) });
             }
             Err(error) => self.errors.push(error),
         }
+        let aliases = &mut self.names.aliases;
+        aliases.extend(declared.filter(|name| !aliases.contains(name)));
     }
 }
 

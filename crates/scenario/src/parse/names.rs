@@ -45,6 +45,8 @@ pub(crate) struct Names {
     pub(crate) batches: Vec<NamedBatch>,
     pub(crate) batches_known: Known,
     transactions: Vec<Rc<str>>,
+    /// The names that were given to brokers.
+    pub(crate) aliases: Vec<Rc<str>>,
 }
 
 impl Names {
@@ -59,6 +61,7 @@ impl Names {
             batches: Vec::new(),
             batches_known: Known::All,
             transactions: Vec::new(),
+            aliases: Vec::new(),
         }
     }
 
@@ -98,9 +101,10 @@ impl Names {
         PartitionId(place.map_or(0, |place| self.first_partition(place)))
     }
 
-    pub(crate) fn broker(&self, cursor: &mut Cursor<'_>) -> Parsed<BrokerId> {
-        let spot = cursor.word(Kind::Broker)?;
-        self.broker_called(cursor, spot)
+    /// Whether a text uses a word as a name, so that it is no keyword there.
+    pub(crate) fn is_topic_or_batch(&self, word: &str) -> bool {
+        self.topics.iter().any(|topic| *topic.name == *word)
+            || self.batches.iter().any(|batch| *batch.name == *word)
     }
 
     pub(crate) fn broker_called(&self, cursor: &Cursor<'_>, spot: Spot<'_>) -> Parsed<BrokerId> {

@@ -2,6 +2,7 @@
 
 use highwater_protocol::LeaderEpoch;
 
+use super::brokers::broker;
 use super::cursor::{Cursor, Parsed};
 use super::finish::{MOST_EPOCH, partition_before};
 use super::names::Names;
@@ -30,7 +31,7 @@ pub(super) fn subject(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Subject>
     Ok(match cursor.choice(ASKED)? {
         PredictHead::Leader => Subject::Leader(partition_before(cursor, names, &["in"])?),
         PredictHead::HighWatermark => {
-            let broker = names.broker(cursor)?;
+            let broker = broker(cursor, names, None)?;
             Subject::HighWatermark(broker, partition_before(cursor, names, &["in"])?)
         }
         PredictHead::Lost => Subject::Lost(names.record(cursor)?),

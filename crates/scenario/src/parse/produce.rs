@@ -1,19 +1,20 @@
-//! The statement that writes records.
+//! The statements that write records.
 
 use highwater_engine::command::{Command, Produce, RecordKey};
+use highwater_engine::traffic::{RATE_MAX, Traffic};
 use highwater_protocol::produce::Acks;
 
-use super::actions::{ACKS, ScriptLine, restriction_and_end};
-use super::cursor::{Cursor, Parsed};
+use super::actions::{ACKS, restriction_and_end};
+use super::brokers::broker;
+use super::cursor::{Cursor, Parsed, whole_number};
 use super::finish::record_name;
 use super::names::{Known, Names};
 use crate::error::{Alternative, Kind, Problem};
-use crate::script::Action;
 
 /// The most times that a producer tries again.
 const MOST_RETRIES: u32 = 1_000;
 
-const PRODUCE_OPTIONS: &[Alternative] = &[
+pub(super) const PRODUCE_OPTIONS: &[Alternative] = &[
     Alternative::Kind(Kind::Count),
     Alternative::Word("to"),
     Alternative::Word("acks"),
@@ -26,7 +27,7 @@ const PRODUCE_OPTIONS: &[Alternative] = &[
 
 /// `produce m2 [x100] [to orders-0] [acks=all|1|0] [retries=N] [at 1] [tx=t1]`, options in any order. With `key=K`, `to`
 /// names a topic, and `value=null` can follow.
-pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<ScriptLine> {
+pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Command> {
     let known = names.batches_known;
     // Until the line is read to its end, uses of its name are let through.
     names.batches_known = Known::InPart;
@@ -67,13 +68,14 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Scri
             }
             "at" if at.is_none() => {
                 cursor.takes_word("at");
-                at = Some(names.broker(cursor)?);
+                at = Some(broker(cursor, names, None)?);
             }
             text if count.is_none() && is_count(text) => count = Some(cursor.count()?),
             _ => break,
         }
     }
-    let restriction = restriction_and_end(cursor, PRODUCE_OPTIONS)?;
+    // A misspelled option is reported before what is missing because of it.
+    restriction_and_end(&mut cursor.clone(), PRODUCE_OPTIONS)?;
     let partition = match target {
         Some(topic) if key.is_some() => names.topic_called(cursor, topic)?,
         Some(partition) => names.partition_called(cursor, partition)?,
@@ -95,7 +97,36 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Scri
         transaction: transaction.map(|spot| names.begun_transaction(spot)),
         key: key.map(|spot| RecordKey { name: spot.text.into(), is_tombstone }),
     };
-    Ok(ScriptLine::Action(Action::Command(Command::Produce(produce)), restriction))
+    Ok(Command::Produce(produce))
+}
+
+/// `traffic 5/s [to orders-0] [acks=all|1|0]`, options in any order, or `traffic off`.
+pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
+    if cursor.takes_word("off") {
+        return Ok(Command::StopTraffic);
+    }
+    let accepted = vec![Alternative::Name(format!("1/s … {RATE_MAX}/s")), Alternative::Word("off")];
+    let wrong = cursor.unexpected(accepted);
+    let digits = cursor.word(Kind::Count).ok().and_then(|spot| spot.text.strip_suffix("/s"));
+    let rate = match digits.map(whole_number) {
+        Some(Ok(rate @ 1..=RATE_MAX)) => rate,
+        Some(Ok(_)) => return Err(wrong.with_problem(Problem::OutOfRange)),
+        _ => return Err(wrong),
+    };
+    let (mut partition, mut acks) = (None, None);
+    loop {
+        if partition.is_none() && cursor.takes_word("to") {
+            let spot = cursor.word(Kind::Partition)?;
+            partition = Some(names.partition_called(cursor, spot)?);
+        } else if acks.is_none() && cursor.takes_word("acks") {
+            cursor.equals()?;
+            acks = Some(cursor.choice(ACKS)?);
+        } else {
+            break;
+        }
+    }
+    let partition = partition.map_or_else(|| names.only_partition(cursor), Ok)?;
+    Ok(Command::StartTraffic(Traffic { partition, rate, acks: acks.unwrap_or(Acks::All) }))
 }
 
 fn is_count(text: &str) -> bool {

@@ -403,13 +403,6 @@ impl Text {
             Language::English => self.en = Some(words),
         }
     }
-
-    pub(crate) fn has(&self, language: Language) -> bool {
-        match language {
-            Language::Korean => self.ko.is_some(),
-            Language::English => self.en.is_some(),
-        }
-    }
 }
 
 /// The language of a text.

@@ -1,0 +1,134 @@
+//! The captions of a run: the author's where they hold, and elsewhere one sentence made of the step's events.
+//!
+//! A clause in the past tense comes from an event of the step, and one in the present from the state at its end.
+
+mod nodes;
+mod partitions;
+mod records;
+
+use std::cmp::Reverse;
+
+use highwater_engine::{Cluster, Event, EventId, PartitionId, Weight};
+use highwater_phrase::step::{self, Clause};
+use highwater_phrase::{Lang, tell};
+use highwater_protocol::control::UncleanElection;
+use highwater_scenario::Timeline;
+use highwater_scenario::captions::Caption;
+use highwater_scenario::outcome::user_partitions;
+
+/// How much a reader needs a clause.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Background,
+    Context,
+    Result,
+    Cause,
+    Loss,
+}
+
+impl Rank {
+    /// A clause is added only to a sentence with fewer clauses than this.
+    fn room(self) -> usize {
+        match self {
+            Rank::Background => 2,
+            Rank::Context => 3,
+            Rank::Result | Rank::Cause | Rank::Loss => 4,
+        }
+    }
+}
+
+/// Sorts a clause about the state after all events.
+const AT_END: EventId = EventId(u32::MAX);
+
+/// The events between two captions, and what can be said of them.
+struct Step<'a> {
+    before: &'a Cluster,
+    after: &'a Cluster,
+    events: &'a [&'a Event],
+    clauses: Vec<(Rank, EventId, Clause)>,
+}
+
+impl Step<'_> {
+    fn add(&mut self, rank: Rank, at: EventId, clause: Clause) {
+        self.clauses.push((rank, at, clause));
+    }
+
+    /// Adds a clause with the name of its partition, where there are several.
+    fn add_in(&mut self, partition: PartitionId, rank: Rank, at: EventId, mut clause: Clause) {
+        let config = self.after.config();
+        if config.must_name(partition) {
+            clause = Clause::In(config.partition_name(partition), Box::new(clause));
+        }
+        self.add(rank, at, clause);
+    }
+
+    /// The clauses that matter most, in the order in which they happened.
+    fn chosen(mut self) -> Vec<Clause> {
+        self.clauses.sort_by_key(|(rank, at, _)| Reverse((*rank, *at)));
+        let fitting =
+            self.clauses.iter().enumerate().take_while(|(index, (rank, ..))| *index < rank.room());
+        self.clauses.truncate(fitting.count());
+        self.clauses.sort_by_key(|(_, at, _)| *at);
+        self.clauses.into_iter().map(|(.., clause)| clause).collect()
+    }
+}
+
+/// Collects what has the same key, so that three crashes are one clause. Each group has its last event.
+fn grouped<K: PartialEq, V>(
+    items: impl IntoIterator<Item = (K, EventId, V)>,
+) -> Vec<(K, EventId, Vec<V>)> {
+    let mut groups: Vec<(K, EventId, Vec<V>)> = Vec::new();
+    for (key, at, value) in items {
+        match groups.iter_mut().find(|(known, ..)| *known == key) {
+            Some((_, last, values)) => {
+                *last = at.max(*last);
+                values.push(value);
+            }
+            None => groups.push((key, at, vec![value])),
+        }
+    }
+    groups
+}
+
+/// The text of one of a run's captions.
+#[must_use]
+pub fn caption(timeline: &Timeline, caption: &Caption, lang: Lang) -> String {
+    if let Some(text) = &caption.text {
+        return lang.pick(text.korean(), text.english()).to_owned();
+    }
+    let previous = timeline.captions().rfind(|other| other.position < caption.position);
+    between(timeline, previous.map_or(0, |previous| previous.position), caption.position, lang)
+}
+
+/// One sentence on what happened between two positions.
+#[must_use]
+pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> String {
+    let (before, after) = (timeline.state_at(from), timeline.state_at(to));
+    if to == 0 {
+        return opening(&after, lang).unwrap_or_default();
+    }
+    let events: Vec<&Event> = (from + 1..=to).flat_map(|at| timeline.events_at(at)).collect();
+    let mut step = Step { before: &before, after: &after, events: &events, clauses: Vec::new() };
+    step.describe_nodes();
+    step.describe_records();
+    user_partitions(&after).for_each(|partition| step.describe_partition(partition));
+    let clauses = step.chosen();
+    if !clauses.is_empty() {
+        return step::sentence(lang, &clauses);
+    }
+    match tell::headline(&events).filter(|event| event.fact.weight() > Weight::Detail) {
+        Some(event) => {
+            let state = timeline.state_at(timeline.position_of(event.id).unwrap_or(to));
+            tell::sentence(&state, event, &|id| tell::removed_by(timeline.event(id)?), lang).what
+        }
+        None => step::sentence(lang, &[Clause::Nothing]),
+    }
+}
+
+fn opening(cluster: &Cluster, lang: Lang) -> Option<String> {
+    let config = cluster.config();
+    let (topic, _) = config.partition(user_partitions(cluster).next()?)?;
+    let existing = topic.assignments.partition_point(|replicas| !replicas.is_empty());
+    let unclean = config.unclean(topic) == UncleanElection::Enabled;
+    Some(step::opening(lang, &topic.assignments[..existing], topic.min_insync_replicas, unclean))
+}

@@ -1,0 +1,133 @@
+//! What was done to processes, links and settings in a step.
+
+use std::collections::BTreeMap;
+
+use highwater_engine::{Cluster, EventId, Fact, Node, Stop};
+use highwater_phrase::step::Clause;
+use highwater_protocol::control::UncleanElection;
+
+use super::{Rank, Step, grouped};
+
+/// What became of a process.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Change {
+    ShuttingDown,
+    Stopped(Stop),
+    Halted,
+    Started,
+    Restarted,
+    Slowed,
+}
+
+impl Step<'_> {
+    pub(super) fn describe_nodes(&mut self) {
+        self.processes();
+        self.links();
+        self.settings();
+        let is_election = |fact: &Fact| {
+            matches!(fact, Fact::ControllerElected { .. } | Fact::ControllerLost { .. })
+        };
+        if let Some(event) = self.events.iter().rfind(|event| is_election(&event.fact)) {
+            let active = self.after.active_controller().map(|voter| voter.id);
+            self.add(Rank::Result, event.id, Clause::ActiveController(active));
+        }
+    }
+
+    fn processes(&mut self) {
+        let mut changes: BTreeMap<Node, (Change, EventId)> = BTreeMap::new();
+        for event in self.events {
+            let (node, change) = match event.fact {
+                Fact::ShutdownStarted { broker } => (Node::Broker(broker), Change::ShuttingDown),
+                Fact::Stopped { broker, how } => (Node::Broker(broker), Change::Stopped(how)),
+                Fact::CutRefused { broker, .. } => (Node::Broker(broker), Change::Halted),
+                Fact::Started { broker } => (Node::Broker(broker), Change::Started),
+                Fact::Slowed { broker, extra: 1.. } => (Node::Broker(broker), Change::Slowed),
+                Fact::ControllerStopped { controller, how } => {
+                    (Node::Voter(controller), Change::Stopped(how))
+                }
+                Fact::ControllerStarted { controller } => {
+                    (Node::Voter(controller), Change::Started)
+                }
+                Fact::MemberStopped { member, how } => (Node::Member(member), Change::Stopped(how)),
+                Fact::MemberStarted { member } => (Node::Member(member), Change::Started),
+                Fact::MemberSlowed { member, extra: 1.. } => (Node::Member(member), Change::Slowed),
+                _ => continue,
+            };
+            let net = match (changes.get(&node).copied(), change) {
+                (Some((Change::Halted, _)), Change::Stopped(_)) | (Some(_), Change::Slowed) => {
+                    continue;
+                }
+                (Some((Change::ShuttingDown, at)), Change::Stopped(_)) => (change, at),
+                (Some((Change::Stopped(_), at)), Change::Started) => (Change::Restarted, at),
+                _ => (change, event.id),
+            };
+            changes.insert(node, net);
+        }
+        // Brokers that start before and after an election are told apart, so that the sentence keeps the order.
+        let election =
+            self.events.iter().rfind(|event| matches!(event.fact, Fact::LeaderElected { .. }));
+        let is_late =
+            |change, at| change == Change::Started && election.is_some_and(|event| event.id < at);
+        let changes = changes
+            .into_iter()
+            .map(|(node, (change, at))| ((change, is_late(change, at)), at, node));
+        for ((change, _), at, nodes) in grouped(changes) {
+            let (rank, clause) = match change {
+                Change::ShuttingDown => (Rank::Cause, Clause::ShuttingDown(nodes)),
+                Change::Stopped(how) => (Rank::Cause, Clause::Stopped(nodes, how)),
+                Change::Halted => (Rank::Cause, Clause::Halted(nodes)),
+                Change::Started => (Rank::Result, Clause::Started(nodes)),
+                Change::Restarted => (Rank::Cause, Clause::Restarted(nodes)),
+                Change::Slowed => (Rank::Context, Clause::Slowed(nodes)),
+            };
+            self.add(rank, at, clause);
+        }
+    }
+
+    fn links(&mut self) {
+        let (before, after) = (self.before, self.after);
+        let changed = self.events.iter().filter_map(|event| {
+            let (Fact::LinkCut { a, b } | Fact::LinkHealed { a, b }) = event.fact else {
+                return None;
+            };
+            // The node with the most cut links is the subject.
+            let cuts = |node| {
+                before
+                    .cut_links()
+                    .chain(after.cut_links())
+                    .filter(|(a, b)| [*a, *b].contains(&node))
+                    .count()
+            };
+            let (a, b) = if cuts(b) > cuts(a) { (b, a) } else { (a, b) };
+            let is_cut = after.is_cut(a, b);
+            (is_cut != before.is_cut(a, b)).then_some(((a, is_cut), event.id, b))
+        });
+        for ((node, is_cut), at, others) in grouped(changed) {
+            let is_running = |cluster: &Cluster| match node {
+                Node::Broker(id) => cluster.broker(id).is_some_and(|broker| broker.is_up()),
+                _ => true,
+            };
+            if is_cut {
+                self.add(Rank::Result, at, Clause::Disconnected(node, others));
+            } else if is_running(before) && is_running(after) {
+                self.add(Rank::Context, at, Clause::Reconnected(node, others));
+            }
+        }
+    }
+
+    fn settings(&mut self) {
+        for event in self.events {
+            let (name, value) = match event.fact {
+                Fact::MinInsyncReplicasSet { value, .. } => {
+                    ("min.insync.replicas", value.to_string())
+                }
+                Fact::UncleanElectionSet { value, .. } => (
+                    "unclean.leader.election.enable",
+                    (value == UncleanElection::Enabled).to_string(),
+                ),
+                _ => continue,
+            };
+            self.add(Rank::Cause, event.id, Clause::Configured(name, value));
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! What a reader is told about a script that did not play as it is written.
+
+use highwater_engine::Cluster;
+use highwater_phrase::step::{Clause, Records};
+use highwater_phrase::{Label, Lang, outcome};
+use highwater_scenario::condition::{Claim, Condition, Polarity};
+use highwater_scenario::format::{format_command, format_condition, format_expectation};
+use highwater_scenario::roles::Role;
+use highwater_scenario::{Deviation, DeviationKind, Fit, Held, ScriptEnd, Timeline};
+
+use crate::changed;
+
+/// What is wrong with the text itself: it ended early, or an expectation fails under the settings it was written for.
+#[must_use]
+pub fn errors(timeline: &Timeline, lang: Lang) -> Vec<String> {
+    let (scenario, end) = (timeline.scenario(), timeline.script_end());
+    let ended =
+        (*end != ScriptEnd::Finished).then(|| changed::ended(end, scenario, lang).say(lang));
+    let failed = timeline
+        .expectations()
+        .iter()
+        .filter(|it| it.held == Held::No && timeline.fit() != Fit::Changed);
+    let failed = failed.map(|expectation| {
+        let found = expectation.found.as_ref().map(|found| format_condition(scenario, found));
+        let expected = format_expectation(scenario, expectation);
+        outcome::failed(
+            lang,
+            expectation.line,
+            &expected,
+            found.as_deref().unwrap_or("leader = none"),
+        )
+    });
+    ended.into_iter().chain(failed).collect()
+}
+
+/// Each thing that went differently, once, with the position at which it first did.
+#[must_use]
+pub fn deviations(timeline: &Timeline, lang: Lang) -> Vec<(usize, String)> {
+    let mut notices: Vec<(usize, String)> = Vec::new();
+    for found in timeline.deviations() {
+        let text = deviation(timeline, found, lang);
+        if notices.iter().all(|(_, known)| *known != text) {
+            notices.push((found.position, text));
+        }
+    }
+    notices
+}
+
+/// What a minimum above the replication factor does in this run, if it has one.
+#[must_use]
+pub fn min_above_rf(timeline: &Timeline, lang: Lang) -> Option<String> {
+    let scenario = timeline.scenario();
+    let settings = scenario.settings(&timeline.overrides().in_force(scenario));
+    outcome::min_above_rf(
+        lang,
+        settings.generation?,
+        settings.min_insync_replicas?,
+        settings.replication_factor?,
+    )
+}
+
+/// One line that went differently.
+#[must_use]
+pub fn deviation(timeline: &Timeline, deviation: &Deviation, lang: Lang) -> String {
+    let (scenario, line) = (timeline.scenario(), deviation.line);
+    match &deviation.kind {
+        DeviationKind::UnfilledRole(Role::Leader) => Label::SkippedNoLeader.text(lang).to_owned(),
+        DeviationKind::UnfilledRole(_) => Label::SkippedNoFollower.text(lang).to_owned(),
+        DeviationKind::Overridden(command) => {
+            outcome::skipped(lang, line, &format_command(scenario, command), None)
+        }
+        DeviationKind::CommandSkipped(command, why) => {
+            outcome::skipped(lang, line, &format_command(scenario, command), Some(why))
+        }
+        DeviationKind::WaitGivenUp { wanted, found } => {
+            let state = timeline.state_at(deviation.position);
+            let instead = found.parts().into_iter().find_map(|part| instead(&state, part));
+            outcome::given_up(lang, line, &format_condition(scenario, wanted), instead.as_ref())
+        }
+    }
+}
+
+/// What was found, in plain words.
+fn instead(cluster: &Cluster, found: &Condition) -> Option<Clause> {
+    let ledger = cluster.ledger();
+    let batch = |name: &str| ledger.by_name(name).map(|id| ledger.batch(id));
+    Some(match &found.claim {
+        Claim::Leo(partition, broker, _)
+        | Claim::Hw(partition, broker, _)
+        | Claim::IsrHas(partition, broker)
+        | Claim::Fetching(partition, broker)
+            if cluster.replica(*broker, *partition).is_none() =>
+        {
+            Clause::NoReplica(*broker)
+        }
+        Claim::Has(broker, record)
+            if cluster.replica(*broker, batch(&record.batch)?.partition).is_none() =>
+        {
+            Clause::NoReplica(*broker)
+        }
+        Claim::Pending(record)
+        | Claim::Acked(record)
+        | Claim::Refused(record, _)
+        | Claim::Unknown(record, _) => {
+            let records = Records::Named(vec![record.to_string()]);
+            Clause::Written { records, result: batch(&record.batch)?.outcome, holders: Vec::new() }
+        }
+        Claim::Lost(record) if found.polarity == Polarity::IsNot => {
+            Clause::NotLost(record.to_string())
+        }
+        Claim::Leader(_, leader) => leader.map_or(Clause::NoLeader, Clause::Leader),
+        Claim::Isr(partition, _) | Claim::IsrHas(partition, _) | Claim::IsrSize(partition, _) => {
+            Clause::Isr { isr: cluster.registration(*partition)?.isr.clone(), elr: Vec::new() }
+        }
+        Claim::Leo(_, broker, end) => Clause::LogEnd(*broker, *end),
+        Claim::Hw(_, _, offset) => Clause::HighWatermarkHeld(*offset),
+        Claim::Consumed(offset) if found.polarity == Polarity::Is => Clause::Consumed(*offset),
+        _ => return None,
+    })
+}

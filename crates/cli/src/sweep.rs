@@ -1,0 +1,70 @@
+//! `highwater sweep`: the outcome of one scenario at every position of the three main settings.
+
+use highwater_answers::outcome::{figures, remarks};
+use highwater_phrase::Lang;
+use highwater_scenario::sweep::Position;
+use highwater_scenario::{Completion, Outcome};
+use serde_json::json;
+use unicode_width::UnicodeWidthStr;
+
+use crate::args::{Form, RunWish};
+use crate::outcome::{CommandResult, Exit};
+use crate::{report, source};
+
+pub(crate) fn sweep(args: &RunWish) -> Result<CommandResult, CommandResult> {
+    let base = &args.settings;
+    if base.replication_factor.or(base.min_insync_replicas).is_some() || base.unclean.is_some() {
+        let why = "sweep varies --rf, --min-isr and --unclean itself; `run` plays one position";
+        return Err(CommandResult::bad_input(why.to_owned()));
+    }
+    let scenario = source::load(&args.source)?;
+    let (mut outcomes, mut positions) = (Vec::new(), Vec::new());
+    for at in Position::all() {
+        let run = source::play(&scenario, at.settings(&scenario, base))?;
+        let outcome = run.outcome();
+        outcomes.push((at, outcome));
+        positions.push(json!({
+            "rf": at.rf,
+            "minIsr": at.min_isr,
+            "unclean": at.unclean,
+            "script": report::script(run.script_end(), &scenario),
+            "outcome": report::outcome::of(&outcome),
+            "deviations": report::outcome::deviations(&run),
+        }));
+    }
+    let generation = base.generation.unwrap_or(scenario.generation);
+    let text = match args.form {
+        Form::Json => report::pretty(&json!({
+            "scenario": &*scenario.slug,
+            "generation": generation.name(),
+            "positions": positions,
+        })),
+        Form::Text => format!(
+            "{} (Kafka {})\n\n{}",
+            scenario.slug,
+            generation.releases(),
+            table(&outcomes, args.lang)
+        ),
+    };
+    let ended_early = outcomes.iter().any(|(_, it)| it.completion == Completion::EndedEarly);
+    Ok(CommandResult {
+        exit: if ended_early { Exit::Failed } else { Exit::Fine },
+        ..CommandResult::fine(text)
+    })
+}
+
+fn table(outcomes: &[(Position, Outcome)], lang: Lang) -> String {
+    let names = figures(&Outcome::default(), lang).map(|(name, _)| name.text(lang));
+    let head = [&["rf", "min-isr", "unclean"][..], &names].concat();
+    let mut text = head.join("  ") + "\n";
+    for (at, outcome) in outcomes {
+        let settings = [at.rf.to_string(), at.min_isr.to_string(), at.unclean.to_string()];
+        let cells = settings.into_iter().chain(figures(outcome, lang).map(|(_, value)| value));
+        let aligned = cells
+            .zip(&head)
+            .map(|(cell, name)| " ".repeat(name.width().saturating_sub(cell.width())) + &cell);
+        let remarks = remarks(outcome).map(|label| label.text(lang).to_owned());
+        text += &(aligned.chain(remarks).collect::<Vec<_>>().join("  ") + "\n");
+    }
+    text
+}

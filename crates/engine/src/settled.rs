@@ -1,0 +1,104 @@
+//! Whether an election or a change of the ISR is still to come, whatever its result will be.
+//!
+//! Scripts wait for these. They compare the controller's view with what is true of processes and links.
+
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::isr::BrokerStanding;
+use highwater_protocol::{BrokerId, PartitionId};
+
+use crate::broker::{Broker, Process};
+use crate::cluster::Cluster;
+use crate::command::Node;
+
+impl Cluster {
+    /// Whether the partition has a leader that will stay, or has none and no replica is about to register.
+    #[must_use]
+    pub fn election_is_decided(&self, partition: PartitionId) -> bool {
+        let Some(state) = self.registration(partition) else { return true };
+        match state.leader {
+            Some(leader) => self.is_active(leader),
+            None => {
+                // With unclean election enabled, the controller's periodic task is still going to elect an active replica.
+                let waits = self.unclean_election(partition) == Some(UncleanElection::Disabled);
+                state.replicas.iter().all(|id| !self.will_run(*id) || waits && self.is_active(*id))
+            }
+        }
+    }
+
+    /// Whether the election is decided, and the leader, if there is one, has taken over.
+    #[must_use]
+    pub fn failover_is_done(&self, partition: PartitionId) -> bool {
+        let leader = self.registration(partition).and_then(|state| state.leader);
+        self.election_is_decided(partition)
+            && (leader.is_none() || self.acting_leader(partition).is_some())
+    }
+
+    /// Whether the election is decided, and no follower is going to join or leave the ISR.
+    #[must_use]
+    pub fn isr_is_settled(&self, partition: PartitionId) -> bool {
+        let Some(state) = self.registration(partition) else { return true };
+        if !self.election_is_decided(partition) {
+            return false;
+        }
+        let Some(leader) = state.leader.and_then(|id| self.broker(id)) else { return true };
+        let followers = state.replicas.iter().filter(|id| **id != leader.id);
+        followers.filter_map(|id| self.broker(*id)).all(|follower| {
+            let is_member = state.isr.contains(&follower.id);
+            if !self.will_run(follower.id) {
+                !is_member
+            } else if self.keeps_up(leader, follower) {
+                is_member && self.is_active(follower.id)
+            } else {
+                !is_member || self.misses_nothing(partition, leader, follower.id)
+            }
+        })
+    }
+
+    /// With traffic a cluster is never idle. It is steady when the ISRs have settled and no backlog is left that can drain.
+    pub(crate) fn is_steady(&self) -> bool {
+        let is_changing = |broker: &Broker| {
+            matches!(broker.process, Process::Starting | Process::ShuttingDown)
+                || broker.starts_again
+        };
+        let has_settled = !self.brokers.iter().any(is_changing)
+            && self.partitions().all(|id| self.isr_is_settled(id) && self.failover_is_done(id));
+        (has_settled || self.is_frozen())
+            && self.producer.pending.iter().all(|(id, pending)| {
+                let batch = self.ledger.batch(*id);
+                let is_new = pending.attempt == 1 && pending.to.is_some();
+                batch.is_traffic() && (is_new || !self.accepts_writes(batch.partition, batch.acks))
+            })
+    }
+
+    /// Whether a broker runs, reaches the controller and is unfenced.
+    fn is_active(&self, id: BrokerId) -> bool {
+        self.broker(id).is_some_and(|broker| broker.process == Process::Running)
+            && self.beats(id)
+            && matches!(self.standing(id), BrokerStanding::Active(_))
+    }
+
+    /// Whether a broker is active, or on its way there.
+    fn will_run(&self, id: BrokerId) -> bool {
+        let runs = |broker: &Broker| {
+            matches!(broker.process, Process::Running | Process::Starting) || broker.starts_again
+        };
+        self.broker(id).is_some_and(runs) && !self.is_cut(Node::Broker(id), Node::Controller)
+    }
+
+    /// Whether a follower's fetches make their round trip within `replica.lag.time.max.ms`.
+    pub(crate) fn keeps_up(&self, leader: &Broker, follower: &Broker) -> bool {
+        !self.is_cut(leader.node(), follower.node())
+            && 2 * (leader.slow + follower.slow) < self.config.timings.replica_lag_time_max
+    }
+
+    /// Whether a follower that does not fetch stays in the ISR, since nothing is written.
+    fn misses_nothing(&self, partition: PartitionId, leader: &Broker, follower: BrokerId) -> bool {
+        let Some(replica) = leader.acting_leader(partition) else { return false };
+        let fetched = replica.leadership().and_then(|state| state.remote(follower)?.log_end);
+        let traffic = self.traffic().running().map(|traffic| (traffic.partition, traffic.acks));
+        let pending = self.producer.pending.keys().map(|id| self.ledger.batch(*id));
+        let mut writes = traffic.chain(pending.map(|batch| (batch.partition, batch.acks)));
+        fetched == Some(replica.log.end())
+            && !writes.any(|(to, acks)| to == partition && self.admits(leader, partition, acks))
+    }
+}

@@ -1,0 +1,140 @@
+//! Brings a real cluster to the state in which a script begins.
+
+use std::rc::Rc;
+use std::thread;
+use std::time::Duration;
+
+use highwater_engine::group::CommitTime;
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::{LeaderEpoch, PartitionId};
+use highwater_scenario::{Scenario, Timeline};
+
+use super::{PATIENCE, Performance, RealPlayer};
+use crate::clients::{ProducerNews, Reply};
+use crate::failure::{LabFailure, LabResult};
+use crate::names::names_of;
+use crate::operator::Operator;
+use crate::plans;
+use crate::room::wait_for;
+use crate::sight::{Sight, list};
+
+impl RealPlayer<'_> {
+    /// Makes the topics and writes what is in the logs before the script begins.
+    pub(super) fn set_up(&mut self, engine: &Timeline) -> LabResult<()> {
+        let start = engine.state_at(0);
+        let scenario = Rc::clone(&self.wish.scenario);
+        let partitions: Vec<_> = start.partitions().collect();
+        for topic in &scenario.topics {
+            let mine = partitions.iter().filter(|id| {
+                scenario.partition(**id).is_some_and(|(known, _)| known.name == topic.name)
+            });
+            let replicas: Vec<String> = mine
+                .filter_map(|id| start.registration(*id))
+                .map(|registration| list(&registration.replicas))
+                .collect();
+            let replicas = replicas.join(";");
+            let min_isr = format!("min.insync.replicas={}", topic.min_insync_replicas);
+            let mut words = vec!["create", &topic.name, &replicas];
+            // Nobody sets what is the default.
+            words.extend((topic.min_insync_replicas != 1).then_some(min_isr.as_str()));
+            words.extend(topic.unclean.map(|unclean| match unclean {
+                UncleanElection::Enabled => "unclean.leader.election.enable=true",
+                UncleanElection::Disabled => "unclean.leader.election.enable=false",
+            }));
+            let kept = plans::kept(topic);
+            words.extend(kept.iter().map(String::as_str));
+            self.create(&words)?;
+        }
+        thread::sleep(Duration::from_secs(1));
+        self.preload(&scenario)?;
+        for broker in &scenario.brokers {
+            self.played.cluster.disk(*broker).into_iter().for_each(|disk| disk.flush());
+        }
+        if let Some(active) = self.played.cluster.active_controller() {
+            self.played.cluster.controllers().call_first(active);
+        }
+        let Performance { clients, names, .. } = &mut self.played;
+        Operator::of(&scenario, names, self.idempotence).prepare(clients)?;
+        self.seat_group(&scenario)
+    }
+
+    /// Starts the group's consumers, and waits until they have their partitions.
+    fn seat_group(&mut self, scenario: &Scenario) -> LabResult<()> {
+        let Some(group) = scenario.group.filter(|group| 0 < group.consumers) else { return Ok(()) };
+        (1..=group.consumers).try_for_each(|id| self.played.cluster.start_member(id))?;
+        let partitions = self.group_partitions();
+        let mut last = Ok(Sight::Hidden);
+        wait_for(PATIENCE, || {
+            last = self.observer().group_is_seated(&partitions, group.consumers);
+            last == Ok(Sight::So)
+        });
+        if last? != Sight::So {
+            return Err(LabFailure::new("the consumers didn't get their partitions"));
+        }
+        if group.commit == CommitTime::Auto {
+            // In the engine its five seconds begin with the script. A real consumer commits where it is even if that is no news.
+            wait_for(PATIENCE, || self.observer().group_has_committed(&partitions) == Ok(true));
+        }
+        Ok(())
+    }
+
+    /// The partitions that the group reads.
+    pub(super) fn group_partitions(&self) -> Vec<PartitionId> {
+        let scenario = &self.wish.scenario;
+        let topic = |id| scenario.partition(id).map(|(topic, _)| topic.name.clone());
+        let Some(read) = scenario.group.map(|group| topic(group.topic)) else { return Vec::new() };
+        let known = self.played.names.partitions().map(|(id, _)| id);
+        known.filter(|id| topic(*id) == read).collect()
+    }
+
+    /// Creates a topic, however long the cluster needs to answer.
+    fn create(&mut self, words: &[&str]) -> LabResult<()> {
+        let clients = &mut self.played.clients;
+        let mut last = clients.ask(words);
+        let is_made = |reply: &LabResult<Reply>| match reply {
+            Ok(Reply::Done(_)) => true,
+            Ok(Reply::Refused(error, _)) => error == "TOPIC_ALREADY_EXISTS",
+            Err(_) => false,
+        };
+        if wait_for(PATIENCE, || {
+            let was_made = is_made(&last);
+            if !was_made {
+                last = clients.ask(words);
+            }
+            was_made
+        }) {
+            return Ok(());
+        }
+        Err(LabFailure::new(format!("no topic can be created: {last:?}")))
+    }
+
+    fn preload(&mut self, scenario: &Scenario) -> LabResult<()> {
+        for preload in &scenario.preloads {
+            let name = self.played.names.partition(preload.partition).to_owned();
+            let (topic, number) = name.rsplit_once('-').unwrap_or((&name, "0"));
+            let records = names_of(&preload.name, preload.count);
+            let mut words = vec![
+                "send",
+                topic,
+                number,
+                "-",
+                "-",
+                "acks=all,retries=9,enable.idempotence=false",
+            ];
+            words.extend(records.iter().map(String::as_str));
+            self.played.clients.demand(&words)?;
+            let clients = &mut self.played.clients;
+            let is_acked =
+                || records.iter().all(|name| clients.heard(name) == Ok(ProducerNews::Acked));
+            if !wait_for(Duration::from_secs(30), is_acked) {
+                return Err(LabFailure::new(format!("{} can't be written", preload.name)));
+            }
+            self.played.names.call_epoch(preload.partition, LeaderEpoch(0), preload.epoch);
+        }
+        // The followers' high watermark follows a round later, and is written down after that.
+        let interval = scenario.timings.high_watermark_checkpoint_interval.min(5_000);
+        let is_slow = self.wish.release.uses_zookeeper() && !scenario.preloads.is_empty();
+        thread::sleep(Duration::from_millis(if is_slow { interval + 1_000 } else { 1_000 }));
+        Ok(())
+    }
+}

@@ -1,0 +1,160 @@
+//! What a change of settings did to the outcome of a run, and to the lines of its script.
+
+use highwater_engine::Refusal;
+use highwater_protocol::Generation;
+use highwater_protocol::lag::Millis;
+
+use crate::compose::text;
+use crate::lang::Lang;
+use crate::step::{Clause, Records, joined};
+use crate::{caption, refusal};
+
+/// One part of an outcome.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "each variant is its text in the catalogues")]
+pub enum Finding {
+    NothingLost,
+    Lost(u32),
+    Rejected(u32),
+    Unknown(u32),
+    Duplicated(u32),
+    Unprocessed(u32),
+    Reprocessed(u32),
+    Diverged(bool),
+    LostCommits(bool),
+    WentOffline(bool),
+    EndsWithoutLeader(bool),
+    WithoutWrites { now: Millis, before: Millis },
+    WithoutLeader { now: Millis, before: Millis },
+}
+
+impl Finding {
+    fn say(self, lang: Lang) -> String {
+        match self {
+            Finding::NothingLost => text!(lang, NothingLost),
+            Finding::Lost(0) => text!(lang, NoRecordLost),
+            Finding::Lost(1) => text!(lang, OneLost),
+            Finding::Lost(count) => text!(lang, ManyLost { count }),
+            Finding::Rejected(0) => text!(lang, NoneRejected),
+            Finding::Rejected(1) => text!(lang, OneRejected),
+            Finding::Rejected(count) => text!(lang, ManyRejected { count }),
+            Finding::Unknown(0) => text!(lang, NoneUnknown),
+            Finding::Unknown(1) => text!(lang, OneUnknown),
+            Finding::Unknown(count) => text!(lang, ManyUnknown { count }),
+            Finding::Duplicated(0) => text!(lang, NoneDuplicated),
+            Finding::Duplicated(1) => text!(lang, OneDuplicated),
+            Finding::Duplicated(count) => text!(lang, ManyDuplicated { count }),
+            Finding::Unprocessed(count) => {
+                text!(lang, Unprocessed { records: &Records::Counted(count).say(lang) })
+            }
+            Finding::Reprocessed(count) => {
+                text!(lang, Reprocessed { records: &Records::Counted(count).say(lang) })
+            }
+            Finding::Diverged(true) => text!(lang, ReplicasDiverge),
+            Finding::Diverged(false) => text!(lang, ReplicasAgree),
+            Finding::LostCommits(true) => text!(lang, CommitsLost),
+            Finding::LostCommits(false) => text!(lang, CommitsKept),
+            Finding::WentOffline(true) => text!(lang, GoesOffline),
+            Finding::WentOffline(false) => text!(lang, StaysOnline),
+            Finding::EndsWithoutLeader(true) => text!(lang, StaysOffline),
+            Finding::EndsWithoutLeader(false) => text!(lang, GetsLeader),
+            Finding::WithoutWrites { now, before } => text!(
+                lang,
+                WritesStop { time: &duration(lang, now), before: &duration(lang, before) }
+            ),
+            Finding::WithoutLeader { now, before } => text!(
+                lang,
+                LeaderMissing { time: &duration(lang, now), before: &duration(lang, before) }
+            ),
+        }
+    }
+}
+
+/// A length of time, from a second on to the nearest tenth.
+#[must_use]
+pub fn duration(lang: Lang, ms: Millis) -> String {
+    match ms {
+        0 => text!(lang, Seconds { seconds: "0" }),
+        1..1_000 => caption::time(lang, ms),
+        _ => caption::time(lang, (ms + 50) / 100 * 100),
+    }
+}
+
+/// How an outcome relates to the one before.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Relation {
+    /// Nothing differs.
+    Same,
+    /// A loss is avoided, at the price of the other findings.
+    TradeOff,
+    /// Something else differs.
+    Different,
+    /// The script ended early.
+    Unknown,
+}
+
+/// "With min.insync.replicas=2 nothing is lost; 3 writes are rejected instead."
+#[must_use]
+pub fn comparison(
+    lang: Lang,
+    settings: &str,
+    relation: Relation,
+    loss: Finding,
+    others: &[Finding],
+) -> String {
+    // Two numbers must not meet: "With replication.factor=3, 2 acknowledged records are lost."
+    let is_same = relation == Relation::Same && others.is_empty();
+    let needs_comma = matches!(loss, Finding::Lost(1..)) && !is_same;
+    let settings = &if needs_comma {
+        text!(lang, SettingsBeforeNumber { settings })
+    } else {
+        settings.to_owned()
+    };
+    let loss = &loss.say(lang);
+    let costs = &joined(lang, others.iter().map(|finding| finding.say(lang)).collect());
+    match (relation, others) {
+        (Relation::Unknown, _) => text!(lang, OutcomeEndedEarly { settings }),
+        (Relation::Same, []) => text!(lang, OutcomeSame { settings, loss }),
+        (_, []) => text!(lang, OutcomeWith { settings, loss }),
+        (Relation::TradeOff, _) => text!(lang, OutcomeInstead { settings, loss, costs }),
+        _ => text!(lang, OutcomeWithCosts { settings, loss, costs }),
+    }
+}
+
+/// What a minimum above the replication factor does in a version; `None` if it is not above.
+#[must_use]
+pub fn min_above_rf(lang: Lang, generation: Generation, min_isr: u8, rf: u8) -> Option<String> {
+    (min_isr > rf).then(|| {
+        if generation.caps_min_isr() {
+            text!(lang, MinAboveRfCapped { min_isr, rf })
+        } else {
+            text!(lang, MinAboveRfRejects { min_isr, rf })
+        }
+    })
+}
+
+/// A command that the cluster refused, or else that the reader's setting has replaced.
+#[must_use]
+pub fn skipped(lang: Lang, line: u32, command: &str, why: Option<&Refusal>) -> String {
+    match why {
+        Some(why) => text!(lang, SkippedRefused { line, command, why: &refusal::say(lang, why) }),
+        None => text!(lang, SkippedOverridden { line, command }),
+    }
+}
+
+/// A wait that was given up, and what is so instead.
+#[must_use]
+pub fn given_up(lang: Lang, line: u32, condition: &str, instead: Option<&Clause>) -> String {
+    match instead {
+        Some(instead) => {
+            text!(lang, WaitGivenUpInstead { line, condition, instead: &instead.say(lang) })
+        }
+        None => text!(lang, WaitGivenUp { line, condition }),
+    }
+}
+
+/// An expectation that does not hold.
+#[must_use]
+pub fn failed(lang: Lang, line: u32, expected: &str, found: &str) -> String {
+    text!(lang, ExpectationFailed { line, expected, found })
+}

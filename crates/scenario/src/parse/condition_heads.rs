@@ -1,0 +1,111 @@
+//! The words that conditions begin with.
+
+use highwater_engine::age::Unfinished;
+use highwater_engine::reconcile::Discrepancy;
+use highwater_protocol::group::progress::Distance;
+use highwater_protocol::{BrokerId, ErrorCode, Offset, PartitionId};
+
+use crate::condition::{Claim, RecordRef, ReplicaList};
+
+/// The word a condition begins with.
+#[derive(Clone, Copy)]
+pub(super) enum ConditionHead {
+    OfRecord(fn(RecordRef) -> Claim),
+    WithError(fn(RecordRef, Option<ErrorCode>) -> Claim),
+    OfBroker(fn(BrokerId) -> Claim),
+    OfReplica(Reading),
+    Has,
+    Leader,
+    Epoch,
+    PartitionEpoch,
+    Isr,
+    IsrOrder,
+    IsrSize,
+    Elr,
+    Replicas(ReplicaList),
+    LastKnownLeader,
+    OfPartition(fn(PartitionId) -> Claim),
+    Fetching,
+    Controller,
+    Consumed,
+    Position(fn(PartitionId, Offset) -> Claim),
+    Committed,
+    Apart(Distance),
+    Oldest(Unfinished),
+    Amiss(Discrepancy),
+    Reader,
+    Done,
+    UncleanElections,
+    Verdicts,
+    Quiet,
+}
+
+/// What is read of a replica.
+#[derive(Clone, Copy)]
+pub(super) enum Reading {
+    Leo,
+    Hw,
+    Lso,
+    Epochs,
+    Log,
+}
+
+pub(super) const HEADS: &[(&str, ConditionHead)] = &[
+    ("pending", ConditionHead::OfRecord(Claim::Pending)),
+    ("acked", ConditionHead::OfRecord(Claim::Acked)),
+    ("refused", ConditionHead::WithError(Claim::Refused)),
+    ("unknown", ConditionHead::WithError(Claim::Unknown)),
+    ("lost", ConditionHead::OfRecord(Claim::Lost)),
+    ("kept", ConditionHead::OfRecord(Claim::Kept)),
+    ("gone", ConditionHead::OfRecord(Claim::Gone)),
+    ("has", ConditionHead::Has),
+    ("visible", ConditionHead::OfRecord(Claim::Visible)),
+    ("leader", ConditionHead::Leader),
+    ("epoch", ConditionHead::Epoch),
+    ("partition-epoch", ConditionHead::PartitionEpoch),
+    ("isr", ConditionHead::Isr),
+    ("isr-order", ConditionHead::IsrOrder),
+    ("elr", ConditionHead::Elr),
+    ("replicas", ConditionHead::Replicas(ReplicaList::All)),
+    ("adding", ConditionHead::Replicas(ReplicaList::Adding)),
+    ("removing", ConditionHead::Replicas(ReplicaList::Removing)),
+    ("last-known-leader", ConditionHead::LastKnownLeader),
+    ("recovering", ConditionHead::OfPartition(Claim::Recovering)),
+    ("leo", ConditionHead::OfReplica(Reading::Leo)),
+    ("hw", ConditionHead::OfReplica(Reading::Hw)),
+    ("lso", ConditionHead::OfReplica(Reading::Lso)),
+    ("epochs", ConditionHead::OfReplica(Reading::Epochs)),
+    ("log", ConditionHead::OfReplica(Reading::Log)),
+    ("fetching", ConditionHead::Fetching),
+    ("up", ConditionHead::OfBroker(Claim::Up)),
+    ("down", ConditionHead::OfBroker(Claim::Down)),
+    ("fenced", ConditionHead::OfBroker(Claim::Fenced)),
+    ("controller", ConditionHead::Controller),
+    ("consumed", ConditionHead::Consumed),
+    ("read", ConditionHead::OfRecord(Claim::Read)),
+    ("position", ConditionHead::Position(Claim::Position)),
+    ("committed", ConditionHead::Committed),
+    ("effect", ConditionHead::Position(Claim::Effect)),
+    ("lag", ConditionHead::Apart(Distance::Lag)),
+    ("unread", ConditionHead::Apart(Distance::Unread)),
+    ("unfinished", ConditionHead::Apart(Distance::Unfinished)),
+    ("repeated-by-crash", ConditionHead::Apart(Distance::RepeatedByCrash)),
+    ("oldest-in-flight", ConditionHead::Oldest(Unfinished::Work)),
+    ("oldest-unanswered", ConditionHead::Oldest(Unfinished::Writes)),
+    ("missing", ConditionHead::Amiss(Discrepancy::Missing)),
+    ("repeated", ConditionHead::Amiss(Discrepancy::Repeated)),
+    ("undone", ConditionHead::Amiss(Discrepancy::Undone)),
+    ("redone", ConditionHead::Amiss(Discrepancy::Redone)),
+    ("reader", ConditionHead::Reader),
+    ("done", ConditionHead::Done),
+    ("unclean-elections", ConditionHead::UncleanElections),
+    ("diverged", ConditionHead::OfPartition(Claim::Diverged)),
+    ("verdicts", ConditionHead::Verdicts),
+    ("quiet", ConditionHead::Quiet),
+    ("answered", ConditionHead::OfRecord(Claim::Answered)),
+    ("election-decided", ConditionHead::OfPartition(Claim::ElectionDecided)),
+    ("failover-done", ConditionHead::OfPartition(Claim::FailoverDone)),
+    ("isr-settled", ConditionHead::OfPartition(Claim::IsrSettled)),
+    ("under-min-isr", ConditionHead::OfPartition(Claim::UnderMinIsr)),
+    ("isr-size", ConditionHead::IsrSize),
+];

@@ -1,0 +1,69 @@
+//! A `produce m` in a loop writes `m`, `m-2`, `m-3` and so on, and `m` then means the latest of them.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use highwater_engine::Command;
+
+use crate::condition::{Claim, Condition, RecordRef};
+use crate::prediction::Subject;
+use crate::script::Action;
+
+/// How often each name was written in a loop.
+#[derive(Default)]
+pub(super) struct BatchNames(BTreeMap<Rc<str>, u32>);
+
+impl BatchNames {
+    /// Gives a write its name, and makes any other action speak of the latest writes.
+    pub(super) fn apply(&mut self, action: &mut Action) {
+        match action {
+            Action::Command(Command::Produce(produce)) => {
+                *self.0.entry(Rc::clone(&produce.name)).or_default() += 1;
+                self.rename(&mut produce.name);
+            }
+            Action::Until(condition) | Action::StopIf(condition) | Action::Expect(condition) => {
+                self.apply_to(condition);
+            }
+            Action::Predict(Subject::Lost(record) | Subject::Done(record)) => {
+                self.rename(&mut record.batch)
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn apply_to(&self, condition: &mut Condition) {
+        for record in records_of(&mut condition.claim) {
+            self.rename(&mut record.batch);
+        }
+    }
+
+    fn rename(&self, name: &mut Rc<str>) {
+        if let Some(count @ 2..) = self.0.get(name) {
+            *name = format!("{name}-{count}").into();
+        }
+    }
+}
+
+fn records_of(claim: &mut Claim) -> Vec<&mut RecordRef> {
+    match claim {
+        Claim::Pending(record)
+        | Claim::Acked(record)
+        | Claim::Answered(record)
+        | Claim::Refused(record, _)
+        | Claim::Unknown(record, _)
+        | Claim::Lost(record)
+        | Claim::Kept(record)
+        | Claim::Gone(record)
+        | Claim::Has(_, record)
+        | Claim::Visible(record)
+        | Claim::Read(record)
+        | Claim::Done(record, _) => vec![record],
+        Claim::Amiss(_, _, records) => records.iter_mut().collect(),
+        Claim::Log(_, _, lines) => lines.iter_mut().map(|line| &mut line.record).collect(),
+        Claim::Compare(_, claim) => records_of(claim),
+        Claim::All(parts) | Claim::Any(parts) => {
+            parts.iter_mut().flat_map(|part| records_of(&mut part.claim)).collect()
+        }
+        _ => Vec::new(),
+    }
+}

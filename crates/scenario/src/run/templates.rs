@@ -1,0 +1,66 @@
+//! Plays the statements with roles: each becomes plain actions when its line runs.
+
+use highwater_engine::Command;
+
+use super::{Held, ScriptEnd, ScriptPlayer};
+use crate::condition::Claim;
+use crate::deviation::DeviationKind;
+use crate::roles::{Binder, Role, Template, TemplateKind};
+use crate::script::Action;
+
+impl ScriptPlayer<'_> {
+    pub(super) fn template(&mut self, line: u32, template: &Template) -> Result<(), ScriptEnd> {
+        let mut binder = Binder::new(self.recording.head(), &self.names, &template.selectors);
+        let actions = bind(template, &mut binder);
+        let Binder { selected, unfilled, .. } = binder;
+        if let Some(name) = &template.name {
+            self.names.insert(name.clone(), selected);
+        }
+        if let Some(role) = unfilled {
+            self.deviate(line, DeviationKind::UnfilledRole(role));
+        }
+        if let [Action::Expect(bound)] = actions.as_slice() {
+            // What is expected of the leader does not hold without one.
+            if unfilled == Some(Role::Leader)
+                && (bound.parts().is_empty() || !matches!(bound.claim, Claim::Any(_)))
+            {
+                self.not_evaluated(line, bound, Held::No);
+                return Ok(());
+            } else if bound.parts().is_empty() {
+                self.not_evaluated(line, bound, Held::NotReached);
+                return Ok(());
+            }
+        }
+        actions.into_iter().try_for_each(|action| self.act(line, action))
+    }
+}
+
+fn bind(template: &Template, binder: &mut Binder<'_>) -> Vec<Action> {
+    let commands = match &template.kind {
+        // Who names brokers by id is told if the cluster refuses one.
+        TemplateKind::Action(Action::Command(command))
+            if template.selectors.iter().all(|selector| selector.ids().is_some()) =>
+        {
+            binder.commands(command)
+        }
+        TemplateKind::Action(Action::Command(command)) => binder.needed_commands(command),
+        TemplateKind::Action(Action::Expect(condition)) => {
+            return vec![Action::Expect(binder.condition(condition))];
+        }
+        TemplateKind::Action(action @ (Action::Until(condition) | Action::StopIf(condition))) => {
+            let make =
+                if matches!(action, Action::Until(_)) { Action::Until } else { Action::StopIf };
+            let bound = Some(binder.condition(condition)).filter(|bound| !bound.parts().is_empty());
+            return bound.map(make).into_iter().collect();
+        }
+        TemplateKind::Isolate => binder.cluster_links(Command::CutLink),
+        TemplateKind::Reconnect => binder.cluster_links(Command::HealLink),
+        TemplateKind::Let | TemplateKind::For => {
+            binder.brokers();
+            Vec::new()
+        }
+        // Captions and questions are played by `story`.
+        TemplateKind::Action(_) | TemplateKind::Say(..) | TemplateKind::Predict(..) => Vec::new(),
+    };
+    commands.into_iter().map(Action::Command).collect()
+}

@@ -1,0 +1,30 @@
+//! The outcome of the whole run, what the last change of a setting did to it, and what went differently.
+
+use highwater_answers::{notices, outcome};
+use highwater_phrase::Label;
+use yew::prelude::*;
+
+use crate::store::Store;
+
+/// The card below the settings.
+pub fn outcome_card(store: &Store) -> Html {
+    let (timeline, lang) = (store.timeline(), store.lang);
+    let deviations = notices::deviations(timeline, lang).into_iter().map(|(_, text)| text);
+    let notes = notices::min_above_rf(timeline, lang)
+        .into_iter()
+        .chain(notices::errors(timeline, lang))
+        .chain(deviations);
+    let figure = |(name, value): (Label, String)| {
+        let is_loss = name == Label::OutcomeLost && store.outcome.lost > 0;
+        html! { <div class={classes!(is_loss.then_some("loss"))}><dt>{ name.text(lang) }</dt><dd>{ value }</dd></div> }
+    };
+    let title = Label::OutcomeTitle.text(lang);
+    html! {
+        <section class="card outcome" data-testid="outcome" aria-label={title}>
+            <h2>{ title }</h2>
+            <p role="status" data-testid="outcome-change">{ store.outcome_change().unwrap_or_default() }</p>
+            <dl>{ for outcome::figures(&store.outcome, lang).map(figure) }</dl>
+            { for notes.map(|note| html! { <p class="hint" data-testid="outcome-note">{ note }</p> }) }
+        </section>
+    }
+}
