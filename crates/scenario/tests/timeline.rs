@@ -268,7 +268,8 @@ fn overrides_replace_replicas_and_keep_what_fits() {
     let rf = |rf| Overrides { replication_factor: Some(rf), ..none };
     assert_eq!(replicas(rf(1)), [[6], [4]]);
     assert_eq!(replicas(rf(3)), [[6, 2, 4], [4, 6, 2]]);
-    assert_eq!(replicas(rf(9)), [[6, 2, 4], [4, 6, 2]]);
+    assert_eq!(replicas(rf(4)), [[6, 2, 4, 7], [4, 6, 7, 2]]);
+    assert_eq!(replicas(Overrides { brokers: Some(3), ..rf(9) }), [[6, 2, 4], [4, 6, 2]]);
     assert_eq!(replicas(rf(0)), [[6], [4]]);
     let brokers = |count| Overrides { brokers: Some(count), ..none };
     assert_eq!(replicas(brokers(2)), [[2, 4], [4, 2]]);
@@ -280,7 +281,12 @@ fn overrides_replace_replicas_and_keep_what_fits() {
 #[test]
 fn a_pinned_setting_is_not_changed_by_the_script() {
     let unclean = Some(UncleanElection::Disabled);
-    let timeline = timeline("unclean-election", Overrides { unclean, ..Overrides::default() });
+    let settings = Overrides { unclean, ..Overrides::default() };
+    // The library's text says `set … always`; the released one does not.
+    assert_eq!(timeline("unclean-election", settings).last().counters().unclean_elections, 1);
+    let released = parse(include_str!("../../../compat/fdaeafd/scenarios/unclean-election.hw"));
+    let timeline =
+        Timeline::play_strict(Rc::new(released.expect("it is valid")), settings).expect("it fits");
     assert!(matches!(timeline.script_end(), ScriptEnd::Stuck { .. }));
     let cluster = timeline.last();
     assert_eq!(cluster.registration(PartitionId(0)).and_then(|known| known.leader), None);

@@ -1,0 +1,100 @@
+//! Settings on the command line, `sweep`, and what a reader is told under them.
+
+mod binary;
+
+use binary::{code, file, highwater};
+use serde_json::Value;
+
+fn output(call: &str, exit: i32) -> String {
+    let output = highwater(&call.split(' ').collect::<Vec<_>>());
+    assert_eq!(code(&output), exit, "{call}: {output:?}");
+    String::from_utf8([output.stdout, output.stderr].concat()).unwrap()
+}
+
+#[track_caller]
+fn prints(call: &str, exit: i32, expected: &str) {
+    let text = output(call, exit);
+    assert!(text.contains(expected), "{call}:\n{text}");
+}
+
+#[test]
+fn one_sentence_says_what_a_setting_changed() {
+    for (call, sentence) in [
+        (
+            "acks-all-alone --min-isr 2",
+            "With min.insync.replicas=2 nothing is lost; 1 write is rejected instead.",
+        ),
+        (
+            "acks-all-alone --min-isr 2 --lang ko",
+            "min.insync.replicas=2에서는 유실이 없지만, 대신 쓰기 1건이 거부됐습니다.",
+        ),
+        (
+            "two-crashes --rf 2",
+            "With replication.factor=2 nothing is lost; the partition goes offline instead.",
+        ),
+        (
+            "wait-or-lose --unclean true",
+            "With unclean.leader.election.enable=true, 1 acknowledged record is lost",
+        ),
+        ("offsets-lost --unclean true", "lose no record; offset commits are lost"),
+        ("lag-zero --rf 4", "the brokers lose no record; the group leaves 4 records unprocessed."),
+        ("two-crashes --rf 1", "this version rejects every acks=all write"),
+        ("two-crashes --rf 1 --generation elr", "Since Kafka 3.7 it counts as 1; earlier"),
+    ] {
+        prints(&format!("run {call}"), 0, sentence);
+    }
+}
+
+#[test]
+fn the_engine_narrates_where_a_caption_may_be_false() {
+    let text = output("run two-crashes --rf 2", 0);
+    assert!(!text.contains("three logs"), "{text}");
+    assert!(text.contains("an ack for record m2 (stored on brokers 0 and 1)"), "{text}");
+    assert!(text.contains("> Broker 1 started and became the leader."), "{text}");
+    prints("run two-crashes --rf 5 --lang ko", 0, "브로커 2, 3, 4가 m2를 잘라냈고");
+    prints("run two-crashes --rf 1", 0, "! A step about a follower was skipped");
+}
+
+#[test]
+fn a_sweep_equals_its_runs() {
+    let json = |call: &str| serde_json::from_str::<Value>(&output(call, 0)).unwrap();
+    let sweep = json("sweep wait-or-lose --acks 1 --json");
+    let positions = sweep["positions"].as_array().unwrap();
+    assert_eq!(positions.len(), 30);
+    for at in positions {
+        let (rf, min, unclean) = (&at["rf"], &at["minIsr"], &at["unclean"]);
+        let run = json(&format!(
+            "run wait-or-lose --acks 1 --rf {rf} --min-isr {min} --unclean {unclean} --json"
+        ));
+        assert_eq!(run["outcome"], at["outcome"]);
+        assert_eq!(at["outcome"]["lost"], u8::from(*rf != 1 && *unclean == true));
+    }
+    assert_eq!(output("sweep wait-or-lose", 0).lines().count(), 33);
+}
+
+#[test]
+fn every_command_takes_the_settings() {
+    prints("describe one-beat-late --rf 5 --show topics", 0, "Replicas: 0,1,2,3,4");
+    prints("svg acks-min-isr --min-isr 3 --scene 1", 0, "min.insync.replicas=3");
+    prints("svg wait-or-lose --min-isr 2 --scene 2", 0, "rejected");
+    prints("run two-crashes --rf 0", 2, "1 to 9");
+    prints("run two-crashes --rf 5 --brokers 3", 2, "needs 5 brokers");
+    prints("sweep two-crashes --rf 2", 2, "--rf");
+}
+
+#[test]
+fn a_text_with_fixed_numbers_says_what_went_differently() {
+    let setup = "scenario s\ncluster brokers=3 generation=elr\ntopic t rf=3\nproduce m\n";
+    let mine = file("fixed.hw", &format!("{setup}until has 2 m\nuntil acked m\nexpect has 1 m\n"));
+    prints(&format!("check {mine} --rf 2"), 0, "but with these settings broker 2 has no replica.");
+    prints(&format!("run {mine} --rf 2"), 0, "this may be a different failure");
+    prints(&format!("check {mine} --rf 1"), 1, ":7: expected has 1 m");
+
+    for (line, warning) in
+        [("until lost m", "stopped at line 5"), ("expect acked m", "Line 5 expects")]
+    {
+        let wrong = file("wrong-figure.hw", &format!("{setup}{line}\n"));
+        prints(&format!("check {wrong} --rf 3"), 1, ":5: ");
+        prints(&format!("svg {wrong} --scene 1"), 0, warning);
+    }
+}
