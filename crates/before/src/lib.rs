@@ -4,7 +4,6 @@
 //! its verdicts say what is lost, and [`told()`](told::of) tells it. Nothing here opens a file or knows a screen, and no rule of Kafka
 //! is decided here.
 
-mod json;
 mod plan;
 mod play;
 mod situation;
@@ -17,8 +16,7 @@ use highwater_kafka_text::{DescribedTopic, DescriptionError, parse_description};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 
-pub use json::{JsonWanted, Place};
-pub use plan::{PlanError, PlanWanted, PlannedMove, read_plan};
+pub use plan::{JsonWanted, Place, PlanError, PlanWanted, PlannedMove, read_plan};
 pub use situation::Situation;
 pub use trials::{Forecast, Help, Incident, LostShare, Precaution, Prospect, Toll};
 

@@ -1,6 +1,14 @@
 //! The file that `kafka-reassign-partitions.sh --execute` takes.
 
-use crate::json::{self, Content, JsonWanted, Place, PlacedValue};
+mod duplicates;
+mod error;
+
+use std::collections::BTreeSet;
+
+use serde::Deserialize;
+use serde_json::value::RawValue;
+
+pub use error::{JsonWanted, Place, PlanError, PlanWanted};
 
 /// A partition and the replicas that it shall have.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -13,85 +21,101 @@ pub struct PlannedMove {
     pub replicas: Vec<u32>,
 }
 
-/// Why a text is no plan.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct PlanError {
-    /// Where.
-    pub place: Place,
-    /// What would be right there.
-    pub wanted: PlanWanted,
+/// The top level of the file. Values stay slices of the input until they are validated, so that an error can point at one.
+#[derive(Deserialize)]
+struct Plan<'a> {
+    #[serde(borrow)]
+    partitions: Option<&'a RawValue>,
 }
 
-/// What a plan would need at a place.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum PlanWanted {
-    /// JSON, which it isn't.
-    Json(JsonWanted),
-    /// A list `partitions` with at least one of them.
-    Partitions,
-    /// A name as `topic`.
-    Topic,
-    /// A number as `partition`.
-    Partition,
-    /// A list of brokers as `replicas`.
-    Replicas,
-    /// Each broker of `replicas` once.
-    ReplicasOnce,
-    /// This partition once.
-    Once(String),
+/// An element of `partitions`. Other keys, such as `log_dirs`, are ignored.
+#[derive(Deserialize)]
+struct Entry<'a> {
+    #[serde(borrow)]
+    topic: Option<&'a RawValue>,
+    partition: Option<&'a RawValue>,
+    replicas: Option<&'a RawValue>,
 }
 
 /// Reads a plan.
 ///
 /// # Errors
-/// A [`PlanError`] with the place of what is wrong.
+/// A [`PlanError`] with the position of invalid JSON, a duplicate key or an invalid value.
 pub fn read_plan(text: &str) -> Result<Vec<PlannedMove>, PlanError> {
-    let read = json::read(text);
-    let plan =
-        read.map_err(|(place, wanted)| PlanError { place, wanted: PlanWanted::Json(wanted) })?;
-    let list = plan.field("partitions").unwrap_or(&plan);
-    let moves = match &list.content {
-        Content::List(moves) if !moves.is_empty() && plan.field("partitions").is_some() => moves,
-        _ => return Err(PlanError { place: list.place, wanted: PlanWanted::Partitions }),
-    };
-    let mut planned: Vec<PlannedMove> = Vec::new();
-    for entry in moves {
-        let read = planned_move(entry)?;
-        let is_same =
-            |other: &PlannedMove| (&other.topic, other.partition) == (&read.topic, read.partition);
-        if planned.iter().any(is_same) {
-            let wanted = PlanWanted::Once(format!("{}-{}", read.topic, read.partition));
-            return Err(PlanError { place: entry.place, wanted });
-        }
-        planned.push(read);
+    let source = Source(text.trim_start_matches('\u{feff}'));
+    let root = source.root()?;
+    let Plan { partitions } = source.object(root, PlanWanted::Partitions)?;
+    let entries: Vec<&RawValue> = source.field(root, partitions, PlanWanted::Partitions)?;
+    if entries.is_empty() {
+        return Err(source.error(partitions.unwrap_or(root), PlanWanted::Partitions));
     }
-    Ok(planned)
+    let mut seen = BTreeSet::new();
+    let mut moves = Vec::new();
+    for entry in entries {
+        let planned = source.planned_move(entry)?;
+        if let Some(name) = seen.replace(format!("{}-{}", planned.topic, planned.partition)) {
+            return Err(source.error(entry, PlanWanted::Once(name)));
+        }
+        moves.push(planned);
+    }
+    Ok(moves)
 }
 
-fn planned_move(entry: &PlacedValue) -> Result<PlannedMove, PlanError> {
-    // What isn't there is missing where the entry begins.
-    let wrong =
-        |name: &str, wanted| PlanError { place: entry.field(name).unwrap_or(entry).place, wanted };
-    let content = |name: &str| entry.field(name).map(|value| &value.content);
-    let Some(Content::Text(topic)) = content("topic") else {
-        return Err(wrong("topic", PlanWanted::Topic));
-    };
-    let Some(Content::Number(partition)) = content("partition") else {
-        return Err(wrong("partition", PlanWanted::Partition));
-    };
-    let ids = match content("replicas") {
-        Some(Content::List(ids)) => ids.iter().map(|id| match id.content {
-            Content::Number(id) => Some(id),
-            _ => None,
-        }),
-        _ => return Err(wrong("replicas", PlanWanted::Replicas)),
-    };
-    let replicas = ids.collect::<Option<Vec<u32>>>().filter(|replicas| !replicas.is_empty());
-    let replicas = replicas.ok_or_else(|| wrong("replicas", PlanWanted::Replicas))?;
-    if (1..replicas.len()).any(|end| replicas[..end].contains(&replicas[end])) {
-        return Err(wrong("replicas", PlanWanted::ReplicasOnce));
+/// The text of a plan. Every raw value passed to its methods is a slice of it.
+struct Source<'a>(&'a str);
+
+impl<'a> Source<'a> {
+    /// The top-level value, if the text is JSON without duplicate keys.
+    fn root(&self) -> Result<&'a RawValue, PlanError> {
+        let syntax = |error| PlanError::syntax(self.0, &error);
+        // Unlike a raw value, a full parse checks surrogate pairs and limits the nesting depth.
+        serde_json::from_str::<serde_json::Value>(self.0).map_err(syntax)?;
+        let root = serde_json::from_str(self.0).map_err(syntax)?;
+        match duplicates::first_duplicate(root).map_err(syntax)? {
+            Some((name, key)) => Err(self.error(key, PlanWanted::UniqueKey(name))),
+            None => Ok(root),
+        }
     }
-    Ok(PlannedMove { topic: topic.clone(), partition: *partition, replicas })
+
+    fn planned_move(&self, raw: &'a RawValue) -> Result<PlannedMove, PlanError> {
+        let entry: Entry<'_> = self.object(raw, PlanWanted::Topic)?;
+        let topic = self.field(raw, entry.topic, PlanWanted::Topic)?;
+        let partition = self.field(raw, entry.partition, PlanWanted::Partition)?;
+        let replicas: Vec<u32> = self.field(raw, entry.replicas, PlanWanted::Replicas)?;
+        let invalid = |wanted| Err(self.error(entry.replicas.unwrap_or(raw), wanted));
+        if replicas.is_empty() {
+            return invalid(PlanWanted::Replicas);
+        }
+        if BTreeSet::from_iter(&replicas).len() < replicas.len() {
+            return invalid(PlanWanted::ReplicasOnce);
+        }
+        Ok(PlannedMove { topic, partition, replicas })
+    }
+
+    /// Reads a struct from an object only: serde would also accept an array of its fields.
+    fn object<T: Deserialize<'a>>(
+        &self,
+        raw: &'a RawValue,
+        wanted: PlanWanted,
+    ) -> Result<T, PlanError> {
+        self.field(raw, raw.get().starts_with('{').then_some(raw), wanted)
+    }
+
+    /// Reads a required field. A missing one is reported at the start of its object.
+    fn field<T: Deserialize<'a>>(
+        &self,
+        object: &'a RawValue,
+        field: Option<&'a RawValue>,
+        wanted: PlanWanted,
+    ) -> Result<T, PlanError> {
+        let value = field.and_then(|raw| T::deserialize(raw).ok());
+        value.ok_or_else(|| self.error(field.unwrap_or(object), wanted))
+    }
+
+    fn error(&self, at: &RawValue, wanted: PlanWanted) -> PlanError {
+        let offset = at.get().as_ptr().addr() - self.0.as_ptr().addr();
+        PlanError { place: Place::at(self.0, offset), wanted }
+    }
 }
 
 #[cfg(test)]
@@ -107,6 +131,65 @@ mod tests {
             {"topic":"orders","partition":1,"replicas":[1,0,2],"log_dirs":["any","any","any"]}]}"#;
         let wanted = PlannedMove { topic: "orders".into(), partition: 1, replicas: vec![1, 0, 2] };
         assert_eq!(read_plan(text), Ok(vec![wanted]));
+    }
+
+    fn error(text: &str) -> (usize, usize, PlanWanted) {
+        let PlanError { place, wanted } = read_plan(text).expect_err(text);
+        (place.line, place.column, wanted)
+    }
+
+    #[test]
+    fn escapes_are_decoded_and_a_byte_order_mark_is_skipped() {
+        let text = r#"{"partitions":[{"topic":"ord\u0065rs","partition":1,"replicas":[0]}]}"#;
+        assert_eq!(read_plan(&format!("\u{feff}{text}\r\n")).expect("a plan")[0].topic, "orders");
+    }
+
+    #[test]
+    fn syntax_errors_have_a_position_and_a_cause() {
+        for (text, line, column, wanted) in [
+            ("", 1, 1, JsonWanted::Value),
+            ("[1,]", 1, 4, JsonWanted::Value),
+            ("[1", 1, 3, JsonWanted::CommaOr(']')),
+            ("[1\r\n 2]", 2, 2, JsonWanted::CommaOr(']')),
+            ("{\n  a: 1}", 2, 3, JsonWanted::Name),
+            ("{“a”: 1}", 1, 2, JsonWanted::Name),
+            (r#"{"a":1,}"#, 1, 8, JsonWanted::Name),
+            (r#"{"주문" 1}"#, 1, 7, JsonWanted::Colon),
+            (r#"{"a": 1"#, 1, 8, JsonWanted::CommaOr('}')),
+            (r#"{"x":1abc}"#, 1, 7, JsonWanted::CommaOr('}')),
+            ("{\"a", 1, 4, JsonWanted::Quote),
+            ("{\"a\n}", 1, 4, JsonWanted::Quote),
+            (r#"["C:\kafka"]"#, 1, 6, JsonWanted::Escape),
+            ("{} x", 1, 4, JsonWanted::End),
+        ] {
+            assert_eq!(error(text), (line, column, PlanWanted::Json(wanted)), "{text}");
+        }
+        let deep = "[".repeat(100_000) + &"]".repeat(100_000);
+        assert_eq!(error(&deep).2, PlanWanted::Json(JsonWanted::Value));
+    }
+
+    #[test]
+    fn duplicate_keys_are_refused_at_any_depth() {
+        for (text, column, key) in [
+            (r#"{"version":1,"version":1}"#, 14, "version"),
+            (r#"{"partitions":[{"topic":"a","t\u006fpic":"b"}]}"#, 29, "topic"),
+            (r#"{"x":[{},{"y":1,"y":2}]}"#, 17, "y"),
+        ] {
+            assert_eq!(error(text), (1, column, PlanWanted::UniqueKey(key.into())));
+        }
+    }
+
+    #[test]
+    fn invalid_entries_are_refused() {
+        for (entry, column, wanted) in [
+            ("", 15, PlanWanted::Partitions),
+            (r#"["a",0,[1]]"#, 16, PlanWanted::Topic),
+            (r#"{"topic":"a","partition":-1}"#, 41, PlanWanted::Partition),
+            (r#"{"topic":"a","partition":0,"replicas":[]}"#, 54, PlanWanted::Replicas),
+            (r#"{"topic":"a","partition":0,"replicas":[1,1]}"#, 54, PlanWanted::ReplicasOnce),
+        ] {
+            assert_eq!(error(&format!(r#"{{"partitions":[{entry}]}}"#)), (1, column, wanted));
+        }
     }
 
     #[test]

@@ -238,12 +238,18 @@ fn plan(lang: Lang, error: &PlanError) -> String {
         PlanWanted::Json(JsonWanted::Name) => {
             both("\"topic\"처럼 따옴표로 묶은 이름", "a name in quotes, such as \"topic\"")
         }
-        PlanWanted::Json(JsonWanted::Colon) => both("이름 뒤의 `:`", "a `:` behind the name"),
+        PlanWanted::Json(JsonWanted::Colon) => both("이름 뒤의 `:`", "a `:` after the name"),
         PlanWanted::Json(JsonWanted::CommaOr(bracket)) => {
             (format!("쉼표나 `{bracket}`"), format!("a comma or `{bracket}`"))
         }
         PlanWanted::Json(JsonWanted::Quote) => both("닫는 따옴표", "a closing quote"),
         PlanWanted::Json(JsonWanted::End) => both("계획의 끝", "the end of the plan"),
+        PlanWanted::Json(JsonWanted::Escape) => {
+            both(r"`\\` 같은 올바른 이스케이프 시퀀스", r"a valid escape sequence, such as `\\`")
+        }
+        PlanWanted::UniqueKey(key) => {
+            (format!("중복되지 않는 키({key:?} 중복)"), format!("the key {key:?} only once"))
+        }
         PlanWanted::Partitions => both(
             "파티션이 하나 이상 있는 `partitions` 목록",
             "a list `partitions` with at least one partition",

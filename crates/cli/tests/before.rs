@@ -114,6 +114,21 @@ fn a_move_that_is_under_way_is_no_less_dangerous() {
 }
 
 #[test]
+fn a_plan_with_a_duplicate_key_is_refused_in_both_languages() {
+    let described = file("duplicate.txt", &reduced("strict"));
+    let plan = file("duplicate.json", &PLAN.replace("[0,1,2]", "[0,1,2],\n \"replicas\":[0]"));
+    for (lang, reason) in [
+        ("en", "line 2, column 2: expected the key \"replicas\" only once"),
+        ("ko", "2번째 줄 2번째 글자에 필요한 것은 중복되지 않는 키(\"replicas\" 중복)입니다"),
+    ] {
+        let output =
+            highwater(&["before", "--describe", &described, "--reassign", &plan, "--lang", lang]);
+        assert_eq!(code(&output), 2);
+        assert_eq!(String::from_utf8_lossy(&output.stderr), format!("{plan}: {reason}\n"));
+    }
+}
+
+#[test]
 fn without_elr_the_same_plan_is_harmless() {
     let plan = file("three-strict.json", PLAN);
     for (described, generation) in [(reduced("strict"), "strict"), (reduced("elr"), "strict")] {
