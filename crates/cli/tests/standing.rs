@@ -162,3 +162,20 @@ fn whoever_returns_first_matters_where_nobody_leads() {
         "orders-0 takes no writes now. No single event loses an acknowledged record of it."
     );
 }
+
+#[test]
+fn a_fault_is_excluded_by_its_name_or_its_alias() {
+    let described = topic("min.insync.replicas=2", &[WHOLE]);
+    let events = |more: &[&str]| -> Vec<Value> {
+        let report = report("aliases.txt", &described, more);
+        let events = report["partitions"][0]["events"].as_array().expect("a list");
+        events.iter().map(|event| event["event"].clone()).collect()
+    };
+    for (in_json, other) in [("clean-restart", "clean-stop"), ("isolation", "isolate")] {
+        let (excluded, rest): (Vec<_>, Vec<_>) =
+            events(&[]).into_iter().partition(|event| event == in_json);
+        assert_eq!(excluded.len(), 1);
+        assert_eq!(events(&["--without", in_json]), rest);
+        assert_eq!(events(&["--without", other]), rest);
+    }
+}

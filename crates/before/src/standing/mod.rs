@@ -11,6 +11,7 @@ mod words;
 use highwater_answers::danger::Fault;
 use highwater_engine::command::Node;
 use highwater_engine::{Command, Stop};
+use highwater_explorer::kafka::Disturbance;
 use highwater_explorer::map::{CardQuestion, Fewest, MapPlace, fewest_on_card};
 use highwater_kafka_text::{DescribedPartition, DescribedTopic, parse_topics};
 use highwater_protocol::produce::Acks;
@@ -49,7 +50,7 @@ impl EventKind {
         EventKind::DiskEmpty,
     ];
 
-    /// A short word for machines.
+    /// Its value in JSON output.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -62,10 +63,17 @@ impl EventKind {
         }
     }
 
-    /// The kind with this word, if it can be left out.
+    /// Its name on the command line, the same as in the explorer.
+    #[must_use]
+    pub fn canonical_name(self) -> &'static str {
+        Disturbance::canonical_name(self.name())
+    }
+
+    /// The kind with this name or alias, if it can be left out.
     #[must_use]
     pub fn by_name(name: &str) -> Option<EventKind> {
-        EventKind::FAULTS.into_iter().find(|kind| kind.name() == name)
+        let name = Disturbance::canonical_name(name);
+        EventKind::FAULTS.into_iter().find(|kind| kind.canonical_name() == name)
     }
 
     fn incident(self, broker: BrokerId) -> Incident {

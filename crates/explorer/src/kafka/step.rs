@@ -95,7 +95,10 @@ impl Step {
             Step::Fault(Disturbance::Isolate(id)),
             Step::Fault(Disturbance::Blackout),
         ];
-        all.into_iter().find(|step| step.name() == word && step.number() == number)
+        let word = Disturbance::canonical_name(word);
+        all.into_iter().find(|step| {
+            Disturbance::canonical_name(step.name()) == word && step.number() == number
+        })
     }
 }
 
@@ -154,9 +157,25 @@ impl Disturbance {
         Disturbance::DEED_KINDS.iter().any(|(kind, _)| *kind == self.kind())
     }
 
-    /// The kind with this name on the command line.
+    /// Other spellings of fault kinds, each with the kind's name. JSON output uses them for events and steps.
+    pub const ALIASES: [(&'static str, &'static str); 4] = [
+        ("clean-restart", "clean-stop"),
+        ("isolate", "isolation"),
+        ("reassign", "reassignment"),
+        ("set-min-insync-replicas", "reconfiguration"),
+    ];
+
+    /// Resolves one of the [`ALIASES`](Self::ALIASES); any other text is returned unchanged.
+    #[must_use]
+    pub fn canonical_name(name: &str) -> &str {
+        let found = Disturbance::ALIASES.iter().find(|(alias, _)| *alias == name);
+        found.map_or(name, |(_, canonical)| canonical)
+    }
+
+    /// The kind with this name or alias.
     #[must_use]
     pub fn kind_by_name(name: &str) -> Option<FaultKind> {
+        let name = Disturbance::canonical_name(name);
         let mut kinds = Disturbance::KINDS.iter().chain(&Disturbance::DEED_KINDS);
         let found = kinds.find(|(_, known)| *known == name);
         found.map(|(kind, _)| *kind)
