@@ -1,11 +1,13 @@
 //! Which single fault, now, would lose an acknowledged record: the engine plays each.
 
 mod fault;
+mod injector;
 mod told;
 mod trial;
 mod windows;
 
 pub use fault::Fault;
+pub use injector::FaultInjector;
 pub use trial::{STEPS_MAX, Trial, Until, Writes, steps_max};
 pub use windows::{WINDOW_STEPS_MAX, Windows, windows};
 

@@ -1,10 +1,10 @@
 //! A cluster of the engine with the partition that is asked about: how it is brought into its state, and what is done to
 //! it. What is lost is said by the engine's verdicts.
 
-use highwater_answers::danger::{Fault, Writes};
+use highwater_answers::danger::{Fault, FaultInjector, Writes};
 use highwater_engine::command::{Node, Produce};
 use highwater_engine::verdict::Verdict;
-use highwater_engine::{Cluster, Command, Event, Fact, Stop};
+use highwater_engine::{Cluster, Command, Fact, Stop};
 use highwater_protocol::control::{LeaderField, PartitionChange};
 use highwater_protocol::{BrokerId, ErrorCode};
 
@@ -21,33 +21,33 @@ const MEANWHILE: &str = "meanwhile";
 #[derive(Clone)]
 pub(crate) struct Play<'s> {
     situation: &'s Situation,
-    pub(crate) cluster: Cluster,
-    /// Whether it ever failed to come to rest.
-    is_unsettled: bool,
+    pub(crate) injector: FaultInjector,
 }
 
 impl<'s> Play<'s> {
     /// A cluster in the state that the text shows; `None` if none stays in it.
     pub(crate) fn begin(situation: &'s Situation) -> Option<Play<'s>> {
         let cluster = Cluster::start(situation.config.clone()).ok()?;
-        let mut play = Play { situation, cluster, is_unsettled: false };
+        let injector: FaultInjector = FaultInjector::new(cluster, STEPS_MAX, Cluster::is_quiet);
+        let mut play = Play { situation, injector };
         play.cut(&situation.behind);
         for broker in &situation.down {
-            play.submit(&Command::Stop(*broker, Stop::Clean));
-            play.rest();
+            play.injector.inject(Fault::Stop(*broker, Stop::Clean));
         }
-        play.rest();
+        play.injector.settle();
         play.write_registration();
-        play.rest();
-        let known = play.cluster.registration(situation.partition)?;
+        play.injector.settle();
+        let known = play.injector.cluster.registration(situation.partition)?;
         let is_same = (&known.replicas, &known.isr, &known.elr, known.leader)
             == (&situation.replicas, &situation.isr, &situation.elr, situation.leader);
-        (is_same && !play.is_unsettled && play.broken().next().is_none()).then_some(play)
+        (is_same && !play.injector.hit_step_limit() && play.broken().next().is_none())
+            .then_some(play)
     }
 
     fn write_registration(&mut self) {
         let wanted = self.situation;
-        let known = self.cluster.registration(wanted.partition).and_then(|known| known.leader);
+        let known =
+            self.injector.cluster.registration(wanted.partition).and_then(|known| known.leader);
         let change = PartitionChange {
             isr: Some(wanted.isr.clone()),
             elr: Some(wanted.elr.clone()),
@@ -61,27 +61,28 @@ impl<'s> Play<'s> {
             adding: Some(wanted.adding.clone()),
             recovery: None,
         };
-        self.cluster.write_change(wanted.partition, change, &mut Vec::new());
+        self.injector.cluster.write_change(wanted.partition, change, &mut Vec::new());
     }
 
     /// Does what somebody is about to do, as far as it goes without a copy of anything.
     pub(crate) fn change(mut self) -> Result<Play<'s>, ErrorCode> {
         self.cut(&self.situation.newcomers);
         for command in &self.situation.change {
-            let refused = self.submit(command).into_iter().find_map(|event| match event.fact {
-                Fact::RequestRefused { error, .. } => Some(error),
-                _ => None,
-            });
+            let refused =
+                self.injector.submit(command).into_iter().find_map(|event| match event.fact {
+                    Fact::RequestRefused { error, .. } => Some(error),
+                    _ => None,
+                });
             refused.map_or(Ok(()), Err)?;
         }
-        self.rest();
+        self.injector.settle();
         Ok(self)
     }
 
     /// Goes on with a write, where it is taken.
     pub(crate) fn written(mut self) -> Play<'s> {
-        self.submit(&Command::Produce(Produce::new(MEANWHILE, self.situation.partition)));
-        self.rest();
+        self.injector.submit(&Command::Produce(Produce::new(MEANWHILE, self.situation.partition)));
+        self.injector.settle();
         self
     }
 
@@ -98,7 +99,7 @@ impl<'s> Play<'s> {
             }
             Precaution::EmptyElrAfter => {
                 let mut play = self.change().ok()?;
-                let known = play.cluster.registration(play.situation.partition)?;
+                let known = play.injector.cluster.registration(play.situation.partition)?;
                 known.leader.filter(|_| !known.elr.is_empty())?;
                 play.empty_elr();
                 Some(play.written())
@@ -119,10 +120,10 @@ impl<'s> Play<'s> {
 
     fn empty_elr(&mut self) {
         let topic = self.situation.partition;
-        let minimum = self.cluster.min_insync_replicas(topic);
+        let minimum = self.injector.cluster.min_insync_replicas(topic);
         for value in [other_minimum(minimum), minimum] {
-            self.submit(&Command::SetMinInsyncReplicas(topic, value));
-            self.rest();
+            self.injector.submit(&Command::SetMinInsyncReplicas(topic, value));
+            self.injector.settle();
         }
     }
 
@@ -139,9 +140,9 @@ impl<'s> Play<'s> {
     /// Everything that can happen to one broker now, the most ordinary first.
     pub(crate) fn incidents(&self) -> Vec<Incident> {
         let concerned = self.situation.concerned();
-        let (up, down): (Vec<BrokerId>, Vec<BrokerId>) = concerned
-            .iter()
-            .partition(|id| self.cluster.broker(*id).is_some_and(|broker| broker.has_process()));
+        let (up, down): (Vec<BrokerId>, Vec<BrokerId>) = concerned.iter().partition(|id| {
+            self.injector.cluster.broker(*id).is_some_and(|broker| broker.has_process())
+        });
         let faults: [fn(BrokerId) -> Fault; 4] = [
             |id| Fault::Stop(id, Stop::Clean),
             |id| Fault::Stop(id, Stop::Crash),
@@ -169,13 +170,14 @@ impl<'s> Play<'s> {
 
     /// Whether the partition takes writes now.
     pub(crate) fn takes_writes(&self) -> bool {
-        Writes::of(&self.cluster, self.situation.partition) == Writes::Taken
+        Writes::of(&self.injector.cluster, self.situation.partition) == Writes::Taken
     }
 
     /// The replicas whose process runs.
     pub(crate) fn running(&self) -> Vec<BrokerId> {
-        let runs =
-            |id: &BrokerId| self.cluster.broker(*id).is_some_and(|broker| broker.has_process());
+        let runs = |id: &BrokerId| {
+            self.injector.cluster.broker(*id).is_some_and(|broker| broker.has_process())
+        };
         self.situation.replicas.iter().copied().filter(runs).collect()
     }
 
@@ -183,34 +185,27 @@ impl<'s> Play<'s> {
     pub(crate) fn struck(&self, incident: Incident) -> Play<'s> {
         let mut play = self.clone();
         match incident {
-            Incident::Nothing => {}
-            Incident::Of(fault) => {
-                play.submit(&fault.command());
-            }
+            Incident::Nothing => play.injector.settle(),
+            Incident::Of(fault) => play.injector.inject(fault),
             Incident::Returns(broker) => {
-                play.submit(&Command::Start(broker));
+                play.injector.submit(&Command::Start(broker));
+                play.injector.settle();
             }
-            Incident::EmptyDisk(broker) => {
-                play.submit(&Command::Stop(broker, Stop::Crash));
-            }
+            Incident::EmptyDisk(broker) => play.injector.inject(Fault::Stop(broker, Stop::Crash)),
         }
-        play.rest();
         play
     }
 
     /// The end: the incident is mended, and then everything else.
     pub(crate) fn mended(mut self, incident: Incident) -> Play<'s> {
         match incident {
-            Incident::Nothing | Incident::Returns(_) => {}
-            Incident::Of(fault) => {
-                fault.remedy().map(|remedy| self.submit(&remedy));
-            }
+            Incident::Nothing | Incident::Returns(_) => self.injector.settle(),
+            Incident::Of(fault) => self.injector.recover(fault),
             Incident::EmptyDisk(broker) => {
-                self.submit(&Command::ReplaceDisk(broker));
-                self.submit(&Command::Start(broker));
+                self.injector.submit(&Command::ReplaceDisk(broker));
+                self.injector.recover(Fault::Stop(broker, Stop::Crash));
             }
         }
-        self.rest();
         self.mend();
         self
     }
@@ -220,16 +215,16 @@ impl<'s> Play<'s> {
         let lost = self.broken().map(|verdict| self.share_of(verdict));
         Toll {
             lost: lost.max().unwrap_or(LostShare::Nothing),
-            is_leaderless: self.cluster.acting_leader(self.situation.partition).is_none(),
+            is_leaderless: self.injector.cluster.acting_leader(self.situation.partition).is_none(),
             is_diverged: self.broken().any(|verdict| matches!(verdict, Verdict::Diverged { .. })),
-            is_unsettled: self.is_unsettled,
+            is_unsettled: self.injector.hit_step_limit(),
         }
     }
 
     fn share_of(&self, verdict: &Verdict) -> LostShare {
         match verdict {
             Verdict::AckedRecordLost(loss) => {
-                let name = &*self.cluster.ledger().batch(loss.batch).name;
+                let name = &*self.injector.cluster.ledger().batch(loss.batch).name;
                 if name == BEFORE { LostShare::Everything } else { LostShare::Newest }
             }
             _ => LostShare::Nothing,
@@ -238,7 +233,7 @@ impl<'s> Play<'s> {
 
     /// What was broken in this partition.
     fn broken(&self) -> impl Iterator<Item = &Verdict> {
-        let verdicts = self.cluster.verdicts().iter().map(|(_, verdict)| verdict);
+        let verdicts = self.injector.cluster.verdicts().iter().map(|(_, verdict)| verdict);
         verdicts.filter(|verdict| match verdict {
             Verdict::AckedRecordLost(loss) => loss.partition == self.situation.partition,
             Verdict::Diverged { partition, .. } => *partition == self.situation.partition,
@@ -251,39 +246,21 @@ impl<'s> Play<'s> {
     /// Keeps brokers from copying.
     fn cut(&mut self, brokers: &[BrokerId]) {
         for (a, b) in self.situation.copying(brokers) {
-            self.submit(&Command::CutLink(a, b));
+            self.injector.submit(&Command::CutLink(a, b));
         }
     }
 
     /// Every link is whole, every broker runs, and all is copied.
     pub(crate) fn mend(&mut self) {
-        let cut: Vec<(Node, Node)> = self.cluster.cut_links().collect();
+        let cut: Vec<(Node, Node)> = self.injector.cluster.cut_links().collect();
         for (a, b) in cut {
-            self.submit(&Command::HealLink(a, b));
+            self.injector.submit(&Command::HealLink(a, b));
         }
-        let brokers = self.cluster.brokers().iter();
+        let brokers = self.injector.cluster.brokers().iter();
         let down: Vec<BrokerId> = brokers.filter(|b| !b.has_process()).map(|b| b.id).collect();
         for broker in down {
-            self.submit(&Command::Start(broker));
+            self.injector.submit(&Command::Start(broker));
         }
-        self.rest();
-    }
-
-    /// Submits a command; one that changes nothing, such as cutting a link twice, is refused and left out.
-    pub(crate) fn submit(&mut self, command: &Command) -> Vec<Event> {
-        let mut events = Vec::new();
-        let _ = self.cluster.submit(command, &mut events);
-        events
-    }
-
-    pub(crate) fn rest(&mut self) {
-        let mut events = Vec::new();
-        for _ in 0..STEPS_MAX {
-            if self.cluster.is_quiet() || !self.cluster.step(&mut events) {
-                return;
-            }
-            events.clear();
-        }
-        self.is_unsettled = true;
+        self.injector.settle();
     }
 }

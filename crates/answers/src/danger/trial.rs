@@ -6,13 +6,13 @@
 
 use std::rc::Rc;
 
-use highwater_engine::event::Fact;
 use highwater_engine::verdict::Verdict;
-use highwater_engine::{Cluster, Command, Event, EventId, PartitionId};
+use highwater_engine::{Cluster, Event, EventId, PartitionId};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::budget;
 
 use super::fault::Fault;
+use super::injector::FaultInjector;
 
 /// How many engine steps a fault gets to come to rest, and again after it was mended; in a large cluster
 /// [`steps_max`] gives it fewer.
@@ -78,21 +78,38 @@ pub struct Trial {
     pub steps: u32,
     /// Whether it has come to rest at the end.
     pub rested: bool,
-    /// How many steps it gets.
-    steps_max: u32,
+    baseline: Baseline,
+}
+
+/// The verdicts that are not attributed to the fault.
+#[derive(Clone, Debug)]
+struct Baseline {
     /// How many verdicts there were before.
     known: usize,
     /// What is broken without the fault, too.
     anyway: Rc<[Verdict]>,
 }
 
+impl Baseline {
+    fn new_violations<'a>(
+        &self,
+        cluster: &'a Cluster,
+    ) -> impl Iterator<Item = &'a (EventId, Verdict)> {
+        cluster.verdicts().iter().skip(self.known).filter(|(_, verdict)| {
+            verdict.breaks_a_promise() && !self.anyway.iter().any(|other| is_same(verdict, other))
+        })
+    }
+}
+
 impl Trial {
     /// Plays on without any fault: what is broken then is no fault's doing.
     #[must_use]
     pub fn without_fault(start: &Cluster) -> Trial {
-        let mut trial = Trial::begin(start, Rc::new([]));
-        trial.rest(Until::Rest);
-        trial
+        let baseline = Baseline { known: start.verdicts().len(), anyway: Rc::new([]) };
+        let mut injector =
+            FaultInjector::new(start.clone(), steps_max(start), Cluster::records_are_quiet);
+        injector.settle();
+        Trial::new(injector, baseline, Vec::new())
     }
 
     /// Plays a fault: it happens, all comes to rest, it is mended, all comes to rest. `quiet` is
@@ -100,79 +117,44 @@ impl Trial {
     #[must_use]
     pub fn play(start: &Cluster, quiet: &Trial, fault: Fault, until: Until) -> Trial {
         let anyway = quiet.broken().map(|(_, verdict)| verdict.clone());
-        let mut trial = Trial::begin(start, anyway.collect());
-        trial.submit(&fault.command());
-        trial.rest(until);
-        let writes = trial.end.partitions().map(|id| (id, Writes::of(&trial.end, id)));
-        trial.meanwhile = writes.collect();
-        if let Some(remedy) = fault.remedy()
-            && !trial.is_over(until)
-            && trial.end.check(&remedy).is_ok()
-        {
-            trial.submit(&remedy);
-            trial.rest(until);
+        let baseline = Baseline { known: start.verdicts().len(), anyway: anyway.collect() };
+        let is_over = |cluster: &Cluster| {
+            until == Until::Broken && baseline.new_violations(cluster).next().is_some()
+        };
+        let is_settled = |cluster: &Cluster| cluster.records_are_quiet() || is_over(cluster);
+        let mut injector = FaultInjector::new(start.clone(), steps_max(start), is_settled);
+        injector.inject(fault);
+        let cluster = &injector.cluster;
+        let meanwhile = cluster.partitions().map(|id| (id, Writes::of(cluster, id))).collect();
+        if !is_over(cluster) {
+            injector.recover(fault);
         }
-        trial
+        Trial::new(injector, baseline.clone(), meanwhile)
     }
 
-    fn begin(start: &Cluster, anyway: Rc<[Verdict]>) -> Trial {
-        Trial {
-            end: start.clone(),
-            noted: Vec::new(),
-            meanwhile: Vec::new(),
-            steps: 0,
-            rested: true,
-            steps_max: steps_max(start),
-            known: start.verdicts().len(),
-            anyway,
-        }
+    fn new<F>(
+        injector: FaultInjector<F>,
+        baseline: Baseline,
+        meanwhile: Vec<(PartitionId, Writes)>,
+    ) -> Trial {
+        let FaultInjector { cluster, evidence, steps, settled, .. } = injector;
+        Trial { end: cluster, noted: evidence, meanwhile, steps, rested: settled, baseline }
     }
 
     /// What broke a promise that was kept before, and would be kept without the fault.
     pub fn broken(&self) -> impl Iterator<Item = &(EventId, Verdict)> {
-        self.new_verdicts().filter(|(_, verdict)| {
-            verdict.breaks_a_promise() && !self.anyway.iter().any(|other| is_same(verdict, other))
-        })
+        self.baseline.new_violations(&self.end)
     }
 
     /// Every verdict that was not there before.
     pub fn new_verdicts(&self) -> impl Iterator<Item = &(EventId, Verdict)> {
-        self.end.verdicts().iter().skip(self.known)
+        self.end.verdicts().iter().skip(self.baseline.known)
     }
 
     /// Whether it broke a promise.
     #[must_use]
     pub fn is_dangerous(&self) -> bool {
         self.broken().next().is_some()
-    }
-
-    fn is_over(&self, until: Until) -> bool {
-        until == Until::Broken && self.is_dangerous()
-    }
-
-    fn submit(&mut self, command: &Command) {
-        let mut events = Vec::new();
-        // It was looked at before whether this can be done.
-        let _ = self.end.submit(command, &mut events);
-        self.note(&mut events);
-    }
-
-    fn rest(&mut self, until: Until) {
-        let mut events = Vec::new();
-        self.rested = true;
-        for _ in 0..self.steps_max {
-            if self.end.records_are_quiet() || self.is_over(until) || !self.end.step(&mut events) {
-                return;
-            }
-            self.steps += 1;
-            self.note(&mut events);
-        }
-        self.rested = false;
-    }
-
-    fn note(&mut self, events: &mut Vec<Event>) {
-        let told = |event: &Event| matches!(event.fact, Fact::Removed { .. } | Fact::Broken(_));
-        self.noted.extend(events.drain(..).filter(told));
     }
 }
 

@@ -2,7 +2,7 @@
 //! better. What makes no difference there is not advised.
 
 use highwater_answers::danger::Fault;
-use highwater_engine::{Command, Stop};
+use highwater_engine::Stop;
 use highwater_kafka_text::DescribedTopic;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::{BrokerId, Generation};
@@ -180,8 +180,7 @@ impl Setup {
         let Some(mut play) = situations.first().and_then(Play::begin) else { return false };
         let (first, last) = (BrokerId(0), BrokerId(self.replicas - 1));
         let stop = |play: &mut Play<'_>, broker| {
-            play.submit(&Command::Stop(broker, Stop::Clean));
-            play.rest();
+            play.injector.inject(Fault::Stop(broker, Stop::Clean));
         };
         match mishap {
             Mishap::OneDown => {

@@ -231,10 +231,10 @@ fn until_blocked(start: &Play<'_>, running: &[BrokerId]) -> Option<u8> {
         let mut play = start.clone();
         for (place, broker) in running.iter().enumerate() {
             if dying >> place & 1 == 1 {
-                play.submit(&Command::Stop(*broker, Stop::Crash));
+                play.injector.submit(&Command::Stop(*broker, Stop::Crash));
             }
         }
-        play.rest();
+        play.injector.settle();
         !play.takes_writes()
     };
     let all = 1_u32 << running.len().min(TRIED_MAX);
