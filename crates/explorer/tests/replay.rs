@@ -15,19 +15,20 @@ use support::replay;
 /// How far is looked for a counterexample. Code that isn't optimized is twenty times as slow.
 const STATES_MAX: u32 = if cfg!(debug_assertions) { 6_000 } else { 250_000 };
 
-/// Looks for an answer and plays it, if there is one.
-fn check(settings: Settings, question: Forbidden, faults: FaultLimits) {
+/// Searches for a counterexample and replays it. Returns whether there was one within the budget.
+#[must_use]
+fn check(settings: Settings, question: Forbidden, faults: FaultLimits) -> bool {
     let kafka = Kafka::new(settings, question).expect("settings that can be explored");
     let budget = Budget { faults, states: STATES_MAX, ..Budget::unlimited() };
     let mut search = Walk::new(kafka.clone(), budget);
-    if let Status::Violated(property) = search.run_to_answer() {
-        let trace = search.violation(property).expect("it was reported");
-        let context = format!("{question:?} under {settings:?}");
-        match replay(&kafka, &trace.actions()).and_then(|mut played| played.says(question)) {
-            Ok(said) => assert!(said, "the engine does not say {context}: {:?}", trace.actions()),
-            Err(what) => panic!("{context}: {what}"),
-        }
+    let Status::Violated(property) = search.run_to_answer() else { return false };
+    let trace = search.violation(property).expect("it was reported");
+    let context = format!("{question:?} under {settings:?}");
+    match replay(&kafka, &trace.actions()).and_then(|mut played| played.says(question)) {
+        Ok(said) => assert!(said, "the engine does not say {context}: {:?}", trace.actions()),
+        Err(what) => panic!("{context}: {what}"),
     }
+    true
 }
 
 fn faults(total: u8) -> FaultLimits {
@@ -36,36 +37,48 @@ fn faults(total: u8) -> FaultLimits {
         .with(Disturbance::RECONFIGURATION, 0)
 }
 
-fn check_all(replication_factor: u8, min_insync_replicas: u8, faults: FaultLimits) {
+/// Replays the counterexamples of every generation. Fails if a generation has none or all have fewer than `at_least`
+/// together, so that searches which hit the state limit can't leave the test with nothing to check.
+fn check_all(
+    replication_factor: u8,
+    min_insync_replicas: u8,
+    faults: FaultLimits,
+    at_least: usize,
+) {
+    let mut total = 0;
     for generation in Generation::ALL {
         let usual = Settings::usual(generation);
         let settings = Settings { replication_factor, min_insync_replicas, ..usual };
-        for question in Forbidden::ALL {
-            check(settings, question, faults);
-        }
         let unclean = Settings { unclean: UncleanElection::Enabled, ..settings };
-        check(unclean, Forbidden::AckedRecordLost, faults);
-        check(unclean, Forbidden::Diverged, faults);
+        let replayed = Forbidden::ALL
+            .into_iter()
+            .map(|question| (settings, question))
+            .chain([(unclean, Forbidden::AckedRecordLost), (unclean, Forbidden::Diverged)])
+            .filter(|(settings, question)| check(*settings, *question, faults))
+            .count();
+        assert!(replayed > 0, "nothing was replayed under {settings:?}");
+        total += replayed;
     }
+    assert!(total >= at_least, "{total} counterexamples were replayed, expected {at_least}");
 }
 
 #[test]
 fn counterexamples_with_two_replicas_happen_in_the_engine() {
-    check_all(2, 1, faults(2));
-    check_all(2, 2, faults(2));
+    check_all(2, 1, faults(2), 36);
+    check_all(2, 2, faults(2), 32);
 }
 
 #[test]
 fn counterexamples_without_lost_power_happen_in_the_engine() {
-    check_all(2, 1, faults(2).with(Disturbance::POWER_CUT, 0));
-    check_all(2, 2, faults(2).with(Disturbance::POWER_CUT, 0).with(Disturbance::CRASH, 0));
+    check_all(2, 1, faults(2).with(Disturbance::POWER_CUT, 0), 24);
+    check_all(2, 2, faults(2).with(Disturbance::POWER_CUT, 0).with(Disturbance::CRASH, 0), 14);
 }
 
 #[cfg(not(debug_assertions))]
 #[test]
 fn counterexamples_with_three_replicas_happen_in_the_engine() {
-    check_all(3, 2, faults(3));
-    check_all(3, 1, faults(3).with(Disturbance::POWER_CUT, 0));
+    check_all(3, 2, faults(3), 33);
+    check_all(3, 1, faults(3).with(Disturbance::POWER_CUT, 0), 29);
 }
 
 /// A generator of test data: a linear congruence is enough.
