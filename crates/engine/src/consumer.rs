@@ -109,3 +109,7 @@ impl Consumer {
         }
     }
 }
+
+/// Former name of [`ConsumerAnswer`].
+#[deprecated(note = "use `ConsumerAnswer`")]
+pub type Told = ConsumerAnswer;

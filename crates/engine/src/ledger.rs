@@ -354,3 +354,7 @@ impl Ledger {
         id
     }
 }
+
+/// Former name of [`ProduceOutcome`].
+#[deprecated(note = "use `ProduceOutcome`")]
+pub type Outcome = ProduceOutcome;

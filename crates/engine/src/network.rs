@@ -8,7 +8,6 @@ use highwater_protocol::control::alter_partition::AlterPartitionRequest;
 use highwater_protocol::controller::{BrokerHeartbeat, MetadataRecord};
 use highwater_protocol::epoch_cache::EpochEnd;
 use highwater_protocol::fetch::{FetchReply, FetchRequest};
-use highwater_protocol::isr::IsrAnswer;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::quorum::Letter;
 use highwater_protocol::{
@@ -80,7 +79,7 @@ pub struct IsrReply {
     /// Which partition.
     pub partition: PartitionId,
     /// What came of it.
-    pub answer: IsrAnswer,
+    pub answer: highwater_protocol::isr::IsrAnswer,
 }
 
 /// Records of the metadata log, in order.
@@ -259,3 +258,11 @@ impl Network {
         self.in_flight.retain(|_, m| m.from != node && m.to != node);
     }
 }
+
+/// Former name of [`IsrReply`].
+#[deprecated(note = "use `IsrReply`")]
+pub type IsrAnswer = IsrReply;
+
+/// Former name of [`highwater_protocol::isr::AlteredPartition`].
+#[deprecated(note = "use `highwater_protocol::isr::AlteredPartition`")]
+pub type IsrState = highwater_protocol::isr::AlteredPartition;

@@ -83,3 +83,7 @@ pub fn outcome(
     }
     text
 }
+
+/// Former name of [`ElectionScope`].
+#[deprecated(note = "use `ElectionScope`")]
+pub type Asked = ElectionScope;

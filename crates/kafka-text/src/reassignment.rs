@@ -216,3 +216,7 @@ pub fn assignments(cluster: &Cluster) -> Vec<Assignment> {
     };
     order.filter_map(found).collect()
 }
+
+/// Former name of [`PartitionStanding`].
+#[deprecated(note = "use `PartitionStanding`")]
+pub type Standing = PartitionStanding;

@@ -78,3 +78,7 @@ impl Replica {
         }
     }
 }
+
+/// Former name of [`OffsetSpec`].
+#[deprecated(note = "use `OffsetSpec`")]
+pub type Spot = OffsetSpec;

@@ -317,3 +317,7 @@ impl Condition {
         }
     }
 }
+
+/// Former name of [`ExpectedEpoch`].
+#[deprecated(note = "use `ExpectedEpoch`")]
+pub type EpochLine = ExpectedEpoch;

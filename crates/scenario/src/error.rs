@@ -353,3 +353,7 @@ impl fmt::Display for Kind {
         })
     }
 }
+
+/// Former name of [`Alternative`].
+#[deprecated(note = "use `Alternative`")]
+pub type Accepted = Alternative;

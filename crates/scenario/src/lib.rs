@@ -51,3 +51,11 @@ pub use recording::{Frame, FrameCause};
 pub use run::{Expectation, Held, ScriptEnd};
 pub use script::{Action, Contrast, Scenario, Statement, Text, TopicSetup};
 pub use timeline::{Direction, Timeline};
+
+/// Former name of [`crate::error::Alternative`].
+#[deprecated(note = "use `error::Alternative`")]
+pub type Accepted = crate::error::Alternative;
+
+/// Former name of [`crate::prediction::PredictedValue`].
+#[deprecated(note = "use `prediction::PredictedValue`")]
+pub type Outcome = crate::prediction::PredictedValue;

@@ -197,3 +197,7 @@ pub fn text(slug: &str) -> Option<String> {
 pub fn load(slug: &str) -> Option<Scenario> {
     parse(&text(slug)?).ok()
 }
+
+/// Former name of [`LibraryEntry`].
+#[deprecated(note = "use `LibraryEntry`")]
+pub type Entry = LibraryEntry;

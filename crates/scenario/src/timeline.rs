@@ -12,7 +12,8 @@ use highwater_engine::start::ConfigError;
 use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
-use crate::branches::{self, BranchId, BranchInfo, Branches, Deed, DeedAct, Origin};
+use crate::branches::{self, Branches};
+pub use crate::branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
 use crate::captions::Caption;
 use crate::deviation::Deviation;
 use crate::fit::Fit;

@@ -57,3 +57,39 @@ pub use plan::{
 pub use settings::{Forbidden, Settings, SettingsError};
 pub use step::{Disturbance, Step};
 pub use world::{ControllerContact, MetadataView, ProcessState, World};
+
+/// Former name of [`Exploration`].
+#[deprecated(note = "use `Exploration`")]
+pub type Outcome = Exploration;
+
+/// Former name of [`RecordOutcome`].
+#[deprecated(note = "use `RecordOutcome`")]
+pub type Fate = RecordOutcome;
+
+/// Former name of [`Instruction`].
+#[deprecated(note = "use `Instruction`")]
+pub type Deed = Instruction;
+
+/// Former name of [`ProcessEnd`].
+#[deprecated(note = "use `ProcessEnd`")]
+pub type Ending = ProcessEnd;
+
+/// Former name of [`Forbidden`].
+#[deprecated(note = "use `Forbidden`")]
+pub type Question = Forbidden;
+
+/// Former name of [`Disturbance`].
+#[deprecated(note = "use `Disturbance`")]
+pub type Fault = Disturbance;
+
+/// Former name of [`ControllerContact`].
+#[deprecated(note = "use `ControllerContact`")]
+pub type Contact = ControllerContact;
+
+/// Former name of [`ProcessState`].
+#[deprecated(note = "use `ProcessState`")]
+pub type Process = ProcessState;
+
+/// Former name of [`MetadataView`].
+#[deprecated(note = "use `MetadataView`")]
+pub type View = MetadataView;

@@ -17,7 +17,7 @@ const HEAD: &str = "# generation unclean acks rf min.insync.replicas = lose lose
                     lose-disks-kept block\n";
 
 /// The map for the default bounds, as it was when this was built.
-const DEFAULT: &str = include_str!("default.txt");
+pub(super) const DEFAULT: &str = include_str!("default.txt");
 
 /// A line of a map, counted from 1, that is none.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
