@@ -24,7 +24,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 /// What was made of a file, or an error of the build that names its line.
 fn fitting<T>(name: &str, made: Result<T, WordMistake>) -> Option<T> {
-    made.map_err(|mistake| println!("cargo::error=crates/phrase/words/{name}, {mistake}")).ok()
+    made.map_err(|mistake| println!("cargo::error=crates/phrase/words/{}", mistake.located(name)))
+        .ok()
 }
 
 /// The keys as rows of the macro in `src/keys.rs`.

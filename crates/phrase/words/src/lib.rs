@@ -12,11 +12,23 @@
 
 use std::fmt;
 
-/// English, whose keys name the values that there are.
-pub const EN: &str = include_str!("../en.txt");
+/// A catalogue is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.
+macro_rules! catalogues {
+    ($($folder:literal),*) => {
+        /// English, whose keys name the values that there are.
+        pub const EN: &str = concat!($(include_str!(concat!("../", $folder, "en.txt"))),*);
 
-/// Korean.
-pub const KO: &str = include_str!("../ko.txt");
+        /// Korean.
+        pub const KO: &str = concat!($(include_str!(concat!("../", $folder, "ko.txt"))),*);
+
+        const FILES: &[(&str, &str)] = &[$(
+            (concat!($folder, "en.txt"), include_str!(concat!("../", $folder, "en.txt"))),
+            (concat!($folder, "ko.txt"), include_str!(concat!("../", $folder, "ko.txt"))),
+        )*];
+    };
+}
+
+catalogues!("", "picture/", "playground/");
 
 /// The particles that a mark can have. In packed words each is a letter: the first is `a`.
 pub const PARTICLES: [&str; 6] = ["이가", "은는", "을를", "과와", "으로", "이라"];
@@ -49,6 +61,21 @@ pub struct WordMistake {
     pub line: usize,
     /// What would be right.
     pub right: String,
+}
+
+impl WordMistake {
+    /// The error with its file and its line there, given the catalogue: `en.txt` or `ko.txt`.
+    #[must_use]
+    pub fn located(&self, catalogue: &str) -> String {
+        let mut line = self.line;
+        for (name, text) in FILES.iter().filter(|(name, _)| name.ends_with(catalogue)) {
+            if line <= text.lines().count() {
+                return format!("{name}, line {line}: {}", self.right);
+            }
+            line -= text.lines().count();
+        }
+        format!("the end of {catalogue}: {}", self.right)
+    }
 }
 
 impl fmt::Display for WordMistake {

@@ -9,9 +9,9 @@ use highwater_words::{EN, KO, keys, pack};
 fn main() -> Result<(), Box<dyn Error>> {
     let folder = env::args().nth(1).ok_or("name the folder that the words go to")?;
     fs::create_dir_all(&folder)?;
-    let keys = keys(EN).map_err(|mistake| format!("en.txt, {mistake}"))?;
+    let keys = keys(EN).map_err(|mistake| mistake.located("en.txt"))?;
     for (name, text) in [("en.txt", EN), ("ko.txt", KO)] {
-        let packed = pack(text, &keys).map_err(|mistake| format!("{name}, {mistake}"))?;
+        let packed = pack(text, &keys).map_err(|mistake| mistake.located(name))?;
         fs::write(Path::new(&folder).join(name), packed)?;
     }
     Ok(())
