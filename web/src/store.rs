@@ -17,7 +17,7 @@ use std::rc::Rc;
 use highwater_phrase::Lang;
 use highwater_protocol::BrokerId;
 use highwater_scenario::link::{self, Note, RunLink};
-use highwater_scenario::{Outcome, Overrides, PredictedValue, Scenario, Timeline};
+use highwater_scenario::{Overrides, PredictedValue, RunOutcome, Scenario, Timeline};
 use highwater_wire::answers::why_event;
 
 use crate::intent::{Intent, Panel, Setting, StepMode};
@@ -88,9 +88,9 @@ pub struct Store {
     /// The settings before that change, as text.
     pub changed_from: Option<Rc<str>>,
     /// The settings and the outcome that this run is compared with.
-    compared_with: Option<(Overrides, Outcome)>,
+    compared_with: Option<(Overrides, RunOutcome)>,
     /// The outcome of the whole run.
-    pub outcome: Outcome,
+    pub outcome: RunOutcome,
     /// What that change came to, as HTML.
     changed: Rc<str>,
     course: Rc<[u32]>,
@@ -151,7 +151,7 @@ impl Store {
             last_set: None,
             changed_from: None,
             compared_with: None,
-            outcome: Outcome::default(),
+            outcome: RunOutcome::default(),
             changed: Rc::from(""),
             course: Rc::from([]),
             pan: None,

@@ -4,14 +4,14 @@ use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
 use highwater_phrase::{Label, Lang, grouped, step};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
-use highwater_scenario::{Completion, Outcome, Overrides, Scenario};
+use highwater_scenario::{Completion, Overrides, RunOutcome, Scenario};
 
 /// Times that differ by less are the same to a reader.
 const NOTICEABLE_MS: Millis = 1_000;
 
 /// The seven figures of an outcome, each with its name.
 #[must_use]
-pub fn figures(outcome: &Outcome, lang: Lang) -> [(Label, String); 7] {
+pub fn figures(outcome: &RunOutcome, lang: Lang) -> [(Label, String); 7] {
     let count = |records: u32| grouped(records.into());
     [
         (Label::OutcomeAcknowledged, count(outcome.acknowledged)),
@@ -25,7 +25,7 @@ pub fn figures(outcome: &Outcome, lang: Lang) -> [(Label, String); 7] {
 }
 
 /// What the figures don't show.
-pub fn remarks(outcome: &Outcome) -> impl Iterator<Item = Label> {
+pub fn remarks(outcome: &RunOutcome) -> impl Iterator<Item = Label> {
     let remarks = [
         (outcome.completion == Completion::EndedEarly, Label::RemarkEndedEarly),
         (outcome.completion == Completion::Deviated, Label::RemarkDeviated),
@@ -39,7 +39,7 @@ pub fn remarks(outcome: &Outcome) -> impl Iterator<Item = Label> {
 
 /// What stands in the place of an all-clear, if a run without a verdict has not earned one.
 #[must_use]
-pub fn reservation(outcome: &Outcome) -> Option<Label> {
+pub fn reservation(outcome: &RunOutcome) -> Option<Label> {
     match outcome.completion {
         _ if outcome.lost > 0 => Some(Label::RecordsInNoLog),
         Completion::EndedEarly => Some(Label::NoVerdictEndedEarly),
@@ -52,8 +52,8 @@ pub fn reservation(outcome: &Outcome) -> Option<Label> {
 #[must_use]
 pub fn change(
     scenario: &Scenario,
-    (old_settings, before): (&Overrides, &Outcome),
-    (new_settings, now): (&Overrides, &Outcome),
+    (old_settings, before): (&Overrides, &RunOutcome),
+    (new_settings, now): (&Overrides, &RunOutcome),
     lang: Lang,
 ) -> String {
     let loss = match now.lost {
@@ -84,7 +84,7 @@ pub fn change(
 }
 
 /// What is worse than before or must be said in any case, and what is better.
-fn findings(before: &Outcome, now: &Outcome) -> (Vec<Finding>, Vec<Finding>) {
+fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, Vec<Finding>) {
     let (mut worse, mut better) = (Vec::new(), Vec::new());
     let mut note = |is_worse: bool, is_better: bool, finding| {
         if is_worse {

@@ -3,7 +3,7 @@
 use highwater_answers::outcome::{figures, remarks};
 use highwater_phrase::Lang;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Completion, Outcome};
+use highwater_scenario::{Completion, RunOutcome};
 use serde_json::json;
 use unicode_width::UnicodeWidthStr;
 
@@ -53,8 +53,8 @@ pub(crate) fn sweep(args: &RunWish) -> Result<CommandResult, CommandResult> {
     })
 }
 
-fn table(outcomes: &[(Position, Outcome)], lang: Lang) -> String {
-    let names = figures(&Outcome::default(), lang).map(|(name, _)| name.text(lang));
+fn table(outcomes: &[(Position, RunOutcome)], lang: Lang) -> String {
+    let names = figures(&RunOutcome::default(), lang).map(|(name, _)| name.text(lang));
     let head = [&["rf", "min-isr", "unclean"][..], &names].concat();
     let mut text = head.join("  ") + "\n";
     for (at, outcome) in outcomes {

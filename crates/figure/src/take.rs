@@ -6,7 +6,7 @@ use highwater_answers::{narration, notices, outcome};
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, pack, tell};
-use highwater_scenario::{Fit, Outcome, Overrides, Scenario, ScriptEnd, Text, Timeline};
+use highwater_scenario::{Fit, Overrides, RunOutcome, Scenario, ScriptEnd, Text, Timeline};
 use highwater_scene::draw::Picture;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::travel::Flight;
@@ -51,7 +51,7 @@ enum ShotText {
     /// The engine's, of the whole scene, where the author's is not known to hold.
     Step,
     /// What the reader's settings changed: the outcome without them, and with them.
-    Outcome(Box<(Overrides, Outcome, Outcome)>),
+    Outcome(Box<(Overrides, RunOutcome, RunOutcome)>),
 }
 
 impl Take {

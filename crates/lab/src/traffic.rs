@@ -9,7 +9,7 @@ use highwater_engine::Cluster;
 use highwater_engine::config::Timings;
 use highwater_engine::traffic::Traffic;
 use highwater_protocol::sender::is_idempotent_by_default;
-use highwater_scenario::{Outcome, Scenario};
+use highwater_scenario::{RunOutcome, Scenario};
 
 use crate::clients::{Clients, ProducerNews};
 use crate::failure::LabResult;
@@ -51,8 +51,8 @@ impl Totals {
         // This command is never refused.
         let _ = end.submit(&highwater_engine::Command::StopTraffic, &mut events);
         while !end.producer_is_idle() && end.step(&mut events) {}
-        let Outcome { acknowledged, lost, rejected, unknown, duplicated, .. } =
-            Outcome::of_records(&end);
+        let RunOutcome { acknowledged, lost, rejected, unknown, duplicated, .. } =
+            RunOutcome::of_records(&end);
         Totals { acknowledged, lost, failed: rejected + unknown, duplicated }
     }
 

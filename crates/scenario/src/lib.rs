@@ -43,7 +43,7 @@ pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};
 pub use fit::Fit;
 pub use format::format;
 pub use generations::Generations;
-pub use outcome::{Completion, Outcome};
+pub use outcome::{Completion, RunOutcome};
 pub use overrides::Overrides;
 pub use parse::parse;
 pub use prediction::{PredictedValue, Prediction, Subject};

@@ -15,7 +15,7 @@ use crate::timeline::Timeline;
 /// The outcome of a run. Counts are records of the producer, without transaction markers and offset commits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
-pub struct Outcome {
+pub struct RunOutcome {
     /// Acknowledged during the run, the lost ones included.
     pub acknowledged: u32,
     /// Acknowledged or preloaded, and then missing from a leader's log or from every log.
@@ -73,14 +73,14 @@ impl Timeline {
 
     /// The outcome of the selected branch. This replays it once.
     #[must_use]
-    pub fn outcome(&self) -> Outcome {
+    pub fn outcome(&self) -> RunOutcome {
         let end = self.last();
         let acks = written(end)
             .map(|batch| batch.acks)
             .max()
             .or(self.overrides().acks)
             .unwrap_or(Acks::All);
-        let mut outcome = Outcome::of_records(end);
+        let mut outcome = RunOutcome::of_records(end);
         self.recording().for_each_interval(|cluster, ms| {
             if lacks_leader(cluster) {
                 outcome.without_leader += ms;
@@ -97,14 +97,14 @@ impl Timeline {
     }
 }
 
-impl Outcome {
+impl RunOutcome {
     /// What one state tells: all but the times, `went_offline` and `completion`.
     #[must_use]
-    pub fn of_records(cluster: &Cluster) -> Outcome {
-        let mut outcome = Outcome {
+    pub fn of_records(cluster: &Cluster) -> RunOutcome {
+        let mut outcome = RunOutcome {
             unknown: cluster.traffic().buffered(),
             ends_without_leader: lacks_leader(cluster),
-            ..Outcome::default()
+            ..RunOutcome::default()
         };
         for batch in written(cluster) {
             match batch.outcome {

@@ -18,7 +18,7 @@ use crate::captions::Caption;
 use crate::deviation::Deviation;
 use crate::fit::Fit;
 use crate::generations::Generations;
-use crate::outcome::Outcome;
+use crate::outcome::RunOutcome;
 use crate::overrides::Overrides;
 use crate::prediction::Prediction;
 use crate::recording::{Frame, Recording};
@@ -87,7 +87,7 @@ impl Timeline {
         }
         let own = Overrides { generation: None, ..self.overrides };
         let own = Timeline::play_strict(Rc::clone(&self.scenario), own)?;
-        Ok(Outcome::of_records(own.last()) == Outcome::of_records(self.last()))
+        Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last()))
     }
 
     fn play_as(

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_protocol::Generation;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{
-    Completion, Fit, Outcome, Overrides, Scenario, ScriptEnd, Timeline, library, parse,
+    Completion, Fit, Overrides, RunOutcome, Scenario, ScriptEnd, Timeline, library, parse,
 };
 
 fn sweep(scenario: Scenario, base: &str) -> impl Iterator<Item = (Position, Timeline)> {
@@ -75,7 +75,7 @@ fn texts_with_fixed_numbers_reach_their_end() {
 }
 
 #[track_caller]
-fn assert_grid(link: &str, count: fn(Outcome) -> u32, expected: impl Fn(Position) -> u32) {
+fn assert_grid(link: &str, count: fn(RunOutcome) -> u32, expected: impl Fn(Position) -> u32) {
     let (slug, base) = link.split_once('?').unwrap_or((link, ""));
     for (at, run) in sweep(library::load(slug).unwrap(), base) {
         assert_eq!(count(run.outcome()), expected(at), "{link} {at:?}");

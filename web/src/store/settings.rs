@@ -7,7 +7,7 @@ use highwater_engine::config::ClusterConfig;
 use highwater_explorer::map;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::{Outcome, Overrides, Timeline};
+use highwater_scenario::{Overrides, RunOutcome, Timeline};
 
 use super::Store;
 use crate::intent::Setting;
@@ -30,7 +30,7 @@ impl Store {
     }
 
     /// The outcome of the script under some settings, without the reader's actions.
-    pub(super) fn outcome_under(&self, settings: Overrides) -> Option<(Overrides, Outcome)> {
+    pub(super) fn outcome_under(&self, settings: Overrides) -> Option<(Overrides, RunOutcome)> {
         Some((settings, Timeline::play(Rc::clone(&self.scenario), settings).ok()?.outcome()))
     }
 

@@ -3,10 +3,10 @@
 use highwater_answers::{narration, notices};
 use highwater_phrase::Lang;
 use highwater_scenario::captions::Caption;
-use highwater_scenario::{Completion, Deviation, DeviationKind, Outcome, Timeline};
+use highwater_scenario::{Completion, Deviation, DeviationKind, RunOutcome, Timeline};
 use serde_json::{Value, json};
 
-pub(crate) fn of(outcome: &Outcome) -> Value {
+pub(crate) fn of(outcome: &RunOutcome) -> Value {
     json!({
         "acknowledged": outcome.acknowledged,
         "lost": outcome.lost,
