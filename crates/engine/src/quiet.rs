@@ -162,6 +162,10 @@ impl Cluster {
         if !follows {
             return self.is_cut(follower.node(), Node::Controller);
         }
-        same && (member || !may_join || controller_away)
+        // The fetch that tells the leader how far the follower is may still move the high watermark.
+        let fetched = ours.leadership().and_then(|state| state.remote(follower.id)?.log_end);
+        let is_reported =
+            fetched == Some(theirs.log.end()) || ours.log.high_watermark() == ours.log.end();
+        same && is_reported && (member || !may_join || controller_away)
     }
 }

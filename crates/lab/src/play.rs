@@ -269,8 +269,11 @@ impl RealPlayer<'_> {
 
     fn until(&mut self, line: u32, condition: &Condition) -> LabResult<bool> {
         let text = format!("until {}", format_condition(&self.wish.scenario, condition));
-        // The wait for the leader, which comes before it, has left time for that.
-        if matches!(condition.claim, Claim::FailoverDone(_)) {
+        // `resolve` has put what can be seen of these before them.
+        if matches!(
+            condition.claim,
+            Claim::ElectionDecided(_) | Claim::FailoverDone(_) | Claim::IsrSettled(_)
+        ) {
             return Ok(true);
         }
         if condition.claim == Claim::Quiet {

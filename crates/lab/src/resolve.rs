@@ -94,7 +94,8 @@ fn is_about_a_replica(state: &Cluster, condition: &Condition) -> bool {
     }
 }
 
-/// What can be seen of a cluster in which a condition has just come true.
+/// What can be seen of a cluster in which a condition has just come true. A wait that only the engine can
+/// evaluate follows those that stand for it, so that the script still plays the same run there.
 fn observable(state: &Cluster, condition: &Condition) -> Vec<Condition> {
     if !judge::holds(state, condition) || condition.polarity == Polarity::IsNot {
         return vec![condition.clone()];
@@ -107,14 +108,15 @@ fn observable(state: &Cluster, condition: &Condition) -> Vec<Condition> {
             .flat_map(|part| observable(state, part))
             .collect(),
         Claim::Answered(_) => vec![judge::actual(state, &condition.claim)],
-        Claim::ElectionDecided(id) => election(state, *id),
-        Claim::FailoverDone(id) => [election(state, *id), vec![condition.clone()]].concat(),
-        Claim::IsrSettled(id) | Claim::UnderMinIsr(id) if state.acting_leader(*id).is_some() => {
-            vec![isr(*id)]
+
+        Claim::ElectionDecided(id) | Claim::FailoverDone(id) => {
+            [election(state, *id), vec![condition.clone()]].concat()
         }
-        Claim::IsrSettled(id) | Claim::UnderMinIsr(id) => {
-            [election(state, *id), vec![isr(*id)]].concat()
+        Claim::IsrSettled(id) if state.acting_leader(*id).is_some() => {
+            vec![isr(*id), condition.clone()]
         }
+        Claim::IsrSettled(id) => [election(state, *id), vec![isr(*id), condition.clone()]].concat(),
+        Claim::UnderMinIsr(id) => vec![isr(*id)],
         _ => vec![condition.clone()],
     }
 }
