@@ -6,7 +6,6 @@ use highwater_engine::config::TopicConfig;
 use highwater_engine::digest::StableHasher;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::control::{PartitionRegistration, UncleanElection};
-use highwater_protocol::few::sort_few;
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::retention::CleanupPolicy;
 use highwater_protocol::{BrokerId, Generation};
@@ -93,7 +92,7 @@ fn topics(cluster: &Cluster) -> Vec<(&TopicConfig, PartitionId)> {
         topics.push((topic, PartitionId(first)));
         first += topic.assignments.len() as u16;
     }
-    sort_few(&mut topics, |a, b| a.0.name < b.0.name);
+    topics.sort_by(|a, b| a.0.name.cmp(&b.0.name));
     topics
 }
 

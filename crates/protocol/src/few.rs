@@ -1,20 +1,13 @@
-//! Sorting a handful.
-//!
-//! Never for long lists: it takes time by the square of the length. The sorts of the standard library
-//! are a large part of what a page downloads, for lists of three replicas.
+//! A deprecated wrapper around the standard library's sort.
 
-/// Sorts a short list so that nothing stands behind what it is `before`. Equals keep their order.
+/// Sorts a list by the strict weak order `before`. Equal elements keep their order.
+#[deprecated(note = "use `slice::sort_by`")]
 pub fn sort_few<T>(list: &mut [T], before: impl Fn(&T, &T) -> bool) {
-    for end in 1..list.len() {
-        let mut at = end;
-        while 0 < at && before(&list[at], &list[at - 1]) {
-            list.swap(at, at - 1);
-            at -= 1;
-        }
-    }
+    list.sort_by(|a, b| before(b, a).cmp(&before(a, b)));
 }
 
 #[cfg(test)]
+#[expect(deprecated, reason = "the wrapper must keep working")]
 mod tests {
     use super::*;
 

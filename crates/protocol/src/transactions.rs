@@ -5,7 +5,6 @@
 //! knows where they are. The list of aborted transactions that a `read_committed` consumer filters
 //! with is left out, and so is the coordinator's verification of a transaction's first batch.
 
-use crate::few::sort_few;
 use crate::lag::Millis;
 
 use crate::ids::{Offset, ProducerId};
@@ -121,6 +120,6 @@ impl Transactions {
                 self.ongoing.push(Ongoing { producer, first });
             }
         }
-        sort_few(&mut self.ongoing, |a, b| a.first < b.first);
+        self.ongoing.sort_by_key(|transaction| transaction.first);
     }
 }

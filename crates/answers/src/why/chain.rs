@@ -2,7 +2,6 @@
 
 use highwater_engine::fact::{Before, Ground, Root};
 use highwater_engine::{EventId, Fact};
-use highwater_protocol::few::sort_few;
 
 use super::past::Past;
 use super::root;
@@ -36,7 +35,7 @@ pub(crate) fn of(past: Past<'_>, head: EventId) -> Chain {
     spare.retain(|id| !kept.contains(id));
     spare.truncate(STEPS_MAX - kept.len());
     kept.extend(spare);
-    sort_few(&mut kept, |a, b| b < a);
+    kept.sort_unstable_by(|a, b| b.cmp(a));
     kept.dedup();
     Chain { events: kept, root }
 }

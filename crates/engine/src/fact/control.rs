@@ -1,7 +1,6 @@
 //! What the controller wrote and refused, and what brokers made of it: ISR, leaders, replicas, roles.
 
 use highwater_protocol::control::UncleanElection;
-use highwater_protocol::few::sort_few;
 use highwater_protocol::{BrokerId, BrokerList, BrokerSet};
 
 use super::value::{Field, Value};
@@ -209,7 +208,7 @@ impl Before<'_> {
         let left = from.minus(to);
         let mut hindered: Vec<EventId> =
             left.iter().filter_map(|replica| self.hindrance(id, replica)).collect();
-        sort_few(&mut hindered, |a, b| a < b);
+        hindered.sort_unstable();
         match hindered.pop() {
             Some(id) => Explanation { main: Ground::Event(id), sides: hindered, is_plain: false },
             None => Explanation::new(Ground::Root(Root::Time)),

@@ -196,13 +196,8 @@ impl<'a> Planner<'a> {
             let later = self.steps[number..].iter();
             later.take_while(|step| **step != Step::Fence(*broker)).count()
         };
-        let mut running: Vec<BrokerId> = Vec::new();
-        for broker in world.brokers().filter(runs) {
-            // A handful at most: a general sort would be a tenth of what a page downloads here.
-            let behind = |other: &BrokerId| fenced_at(&broker) < fenced_at(other);
-            let at = running.iter().position(behind).unwrap_or(running.len());
-            running.insert(at, broker);
-        }
+        let mut running: Vec<BrokerId> = world.brokers().filter(runs).collect();
+        running.sort_by_key(fenced_at);
         running
     }
 

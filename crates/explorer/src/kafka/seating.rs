@@ -35,14 +35,7 @@ impl Seating {
                 id,
             );
         }
-        // A handful: sorting by insertion is quickest and small.
-        for end in 2..MOST {
-            let mut at = end;
-            while 1 < at && marks[at] < marks[at - 1] {
-                marks.swap(at, at - 1);
-                at -= 1;
-            }
-        }
+        marks[1..].sort_unstable();
         let mut seating = Seating::BY_ID;
         for (place, (_, id)) in marks.iter().enumerate() {
             seating.brokers[place] = *id;

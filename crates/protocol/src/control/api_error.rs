@@ -11,7 +11,7 @@ use crate::error::ErrorCode;
 pub struct ApiError {
     /// The code.
     pub code: ErrorCode,
-    /// Kafka's sentence; empty in a program for browsers, where nobody gets to read it.
+    /// Kafka's sentence.
     pub message: String,
 }
 
@@ -19,9 +19,7 @@ impl ApiError {
     /// A code with its sentence.
     #[must_use]
     pub fn new(code: ErrorCode, message: impl fmt::Display) -> ApiError {
-        // The sentences alone are 1.3 kB of the page before it is packed, and what puts them together comes on top.
-        let is_told = !cfg!(target_family = "wasm");
-        ApiError { code, message: if is_told { message.to_string() } else { String::new() } }
+        ApiError { code, message: message.to_string() }
     }
 }
 

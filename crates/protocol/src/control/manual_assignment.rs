@@ -6,7 +6,6 @@
 use crate::control::api_error::ApiError;
 use crate::control::brokers::Brokers;
 use crate::error::ErrorCode;
-use crate::few::sort_few;
 use crate::ids::{BrokerId, BrokerList};
 
 /// Checks one list; `replication_factor` is that of the topic's other partitions, if there are any.
@@ -26,7 +25,7 @@ pub fn check_manual_assignment(
         return refuse(format_args!("{ASSIGNMENT} an empty replica list."));
     }
     let mut sorted = replicas.to_vec();
-    sort_few(&mut sorted, |a, b| a < b);
+    sorted.sort_unstable();
     let mut previous = None;
     for broker in sorted {
         if brokers.get(broker).is_none() {
