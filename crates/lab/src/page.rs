@@ -5,14 +5,6 @@ use std::fmt::Write as _;
 use crate::releases::number;
 use crate::witness::Witness;
 
-const STYLE: &str = "\
-:root{color-scheme:light dark}\
-body{margin:2rem auto;max-width:62rem;padding:0 1rem;font:16px/1.6 system-ui,sans-serif}\
-table{border-collapse:collapse;width:100%;margin:1rem 0 2rem}\
-th,td{border-top:1px solid #8886;padding:.4rem .6rem;text-align:left;vertical-align:top;width:50%}\
-td{font:14px/1.5 ui-monospace,monospace;overflow-wrap:anywhere;white-space:pre-wrap}\
-";
-
 /// Of what was played on several releases the newest recording, with the other releases.
 #[must_use]
 pub fn newest(recordings: &[Witness]) -> Vec<(&Witness, Vec<&str>)> {
@@ -33,7 +25,8 @@ pub fn page(real: &Witness, engine: &Witness, others: &[&str]) -> String {
     let title = format!("{} · Apache Kafka {}", played.name().replace('.', " · "), played.kafka);
     let mut html = format!(
         "<!doctype html>\n<html lang=\"ko\"><meta charset=\"utf-8\">\
-         <meta name=\"viewport\" content=\"width=device-width\"><title>{title}</title><style>{STYLE}</style>\n\
+         <meta name=\"viewport\" content=\"width=device-width\"><title>{title}</title>\
+         <link rel=\"icon\" href=\"../icon.svg\"><link rel=\"stylesheet\" href=\"../played.css\">\n\
          <h1>{title}</h1>\n\
          <p lang=\"ko\">{}에 실제 클러스터에서 재생한 기록입니다. 왼쪽은 Kafka가 남긴 것이고, 오른쪽은 Highwater 엔진이 같은 시나리오로 낸 결과입니다.\n\
          <p lang=\"en\">The same scenario, played on a real cluster on {}. On the left is what Kafka wrote, on the right what Highwater's engine says.\n",
