@@ -48,8 +48,8 @@
       worker.onerror = reject;
       worker.postMessage(question);
     }).catch(async () => {
-      const { load } = await import("./program.js");
-      return (await load("foresee"))(question);
+      const { load } = await import("./services.js");
+      return { Ok: await (await load("foresee")).handle(question) };
     });
 
   document.addEventListener("DOMContentLoaded", () => {
@@ -85,17 +85,18 @@
       if (empty) return wrong(empty, say("empty"));
       if (change === "minimum" && !minimum.checkValidity()) return wrong(minimum, say("minimum"));
       said.textContent = say("working");
-      const kinds = [...form.querySelectorAll("[name=kind]:checked")].map((box) => box.value).join(" ");
-      const question = [root.lang, change, { now: kinds, plan: plan.value, minimum: minimum.value }[change], description.value];
-      const reply = await ask(question.join("\0")).catch(String);
+      const kinds = [...form.querySelectorAll("[name=kind]:checked")].map((box) => box.value);
+      const argument = { now: kinds, plan: plan.value, minimum: Number(minimum.value) }[change];
+      const question = { lang: root.lang, description: description.value, change: { [change]: argument } };
+      // The outer result says whether the worker ran, the inner one whether the input was valid.
+      const { Ok: report } = await ask(question).catch(() => ({}));
       if (number !== asked) return;
-      const [, what, text] = /^(told|description|plan) ([^]*)/.exec(reply) ?? [];
-      if (what === "told") {
+      if (report?.Ok) {
         said.textContent = say("done");
-        answer.innerHTML = text;
+        answer.innerHTML = report.Ok;
         answer.hidden = false;
-      } else if (what) {
-        wrong(form.elements[what], say(what) + text);
+      } else if (report?.Err) {
+        wrong(form.elements[report.Err.field], say(report.Err.field) + report.Err.message);
       } else {
         said.textContent = say("failed");
         said.className = "wrong";

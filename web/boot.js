@@ -1,12 +1,13 @@
 // What the reader sees while the page starts, when it can't, and when its program stops later.
 //
-// Trunk writes this file into index.html. It is a classic script in plain syntax on purpose: a
+// It is a classic script in plain syntax on purpose: a
 // browser too old for modules or WebAssembly must still be able to say so. It never touches a
 // page that runs.
 (function () {
   "use strict";
 
   var over = false;
+  document.documentElement.setAttribute("data-boot", "");
 
   function finish() {
     over = true;
@@ -87,9 +88,7 @@
   var theme = /[?&]theme=(light|dark)(&|$)/.exec(location.search);
   if (theme) document.documentElement.setAttribute("data-theme", theme[1]);
 
-  // What the program asks for first is asked for before it is there. Which words fit the build is written
-  // in here after it was made; without that nothing is asked for early, and nothing is missing.
-  var version = "WORDS-VERSION";
+  // What the program asks for first is asked for before it is there. The bundler defines CATALOG_VERSION.
   function early(address) {
     var link = document.createElement("link");
     link.rel = "preload";
@@ -98,7 +97,7 @@
     link.href = address;
     document.head.appendChild(link);
   }
-  if (!/-/.test(version)) early("words/" + document.documentElement.lang + ".txt?" + version);
+  early("words/" + document.documentElement.lang + ".txt?" + CATALOG_VERSION);
   var slug = /^#?([a-z0-9-]*)/.exec(location.hash)[1] || "two-crashes";
   if (location.hash.length > 1 && !/^#two-crashes($|\?gen=hw$)/.test(location.hash)) {
     document.documentElement.className = "elsewhere";

@@ -5,7 +5,7 @@ mod effects;
 mod focus;
 mod port;
 mod view;
-mod way;
+mod worker;
 
 pub(crate) use effects::beginning;
 
@@ -16,6 +16,8 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use highwater_phrase::{caption, pack};
 use highwater_scenario::link::RunLink;
+use highwater_wire::answers::FromAnswers;
+use highwater_wire::explorer::FromExplorer;
 use js_sys::Date;
 use js_sys::futures::spawn_local;
 use web_sys::Element;
@@ -81,9 +83,9 @@ pub enum RootMessage {
     /// A key was pressed.
     Key(KeyboardEvent),
     /// The explorer replied.
-    Reply(String),
+    Reply(Result<FromExplorer, String>),
     /// The program that answers replied.
-    Answered(String),
+    Answered(Result<FromAnswers, String>),
     /// A screen reader can be told something again.
     Speak,
 }
@@ -188,14 +190,14 @@ impl Component for App {
                 }
             }
             RootMessage::Frame(at) => self.tick(at),
-            RootMessage::Answered(text) => {
+            RootMessage::Answered(response) => {
                 if let Some((slot, run)) = self.asking.as_mut().and_then(asking::Asking::heard) {
-                    self.store.hear_answer(slot, run, &text);
+                    self.store.hear_answer(slot, run, response);
                 }
             }
             RootMessage::Speak => {}
-            RootMessage::Reply(text) => {
-                if !self.hear(&text) {
+            RootMessage::Reply(response) => {
+                if !self.hear(response) {
                     return false;
                 }
             }
@@ -293,12 +295,12 @@ impl App {
     }
 
     /// Takes a reply of the explorer and lets it go on; whether there is something new to show.
-    fn hear(&mut self, text: &str) -> bool {
+    fn hear(&mut self, response: Result<FromExplorer, String>) -> bool {
         let Some(port) = &mut self.port else {
             return false;
         };
         let elapsed = port.elapsed();
-        self.store.searching.hear(text, elapsed);
+        self.store.searching.hear(response, elapsed);
         if self.store.searching.is_working() {
             port.run();
             if elapsed < self.shown_at + SHOW_MS {

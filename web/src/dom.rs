@@ -56,7 +56,12 @@ impl El {
 
     /// An attribute.
     pub(crate) fn attr(mut self, name: &'static str, value: impl Into<AttrValue>) -> El {
-        self.0.add_attribute(name, value);
+        if name == "style" {
+            // A Content Security Policy blocks the attribute, and allows the property.
+            self.0.add_property(name, value.into().as_str());
+        } else {
+            self.0.add_attribute(name, value);
+        }
         self
     }
 

@@ -1,7 +1,7 @@
 // A way to a program that is loaded by itself: through a worker, or, where the browser gives none, in
 // this thread.
 //
-// It passes text on and tells which of the two it is. What the text means is said in Rust (`crates/wire`).
+// It passes messages on and tells which of the two it is. What they mean is said in Rust (`crates/wire`).
 
 const beside = (name) => new URL(name, document.baseURI).href;
 
@@ -9,24 +9,23 @@ const beside = (name) => new URL(name, document.baseURI).href;
 export function open(name, reply) {
   const port = { send: null, close: null, here: false };
   let closed = false;
-  const answer = (text) => closed || reply(text);
+  const answer = (message) => closed || reply(message);
 
   const here = () => {
     port.here = true;
-    const program = import(beside("program.js")).then(({ load }) => load(name));
-    port.send = async (text) => {
+    const program = import(beside("services.js")).then(({ load }) => load(name));
+    port.send = async (message) => {
       try {
-        const handle = await program;
+        const service = await program;
         // A frame is drawn in between.
         await new Promise((go) => setTimeout(go));
-        closed || answer(await handle(text));
+        closed || answer({ Ok: await service.handle(message) });
       } catch (error) {
         // What is no reply is the reason why there is none.
-        answer(String(error));
+        answer({ Err: String(error) });
       }
     };
-    // An empty message ends what is under way.
-    port.close = () => program.then((handle) => handle(""), () => {});
+    port.close = () => program.then((service) => service.cancel?.(), () => {});
   };
 
   try {
@@ -42,16 +41,16 @@ export function open(name, reply) {
       here();
       waiting.splice(0).forEach(port.send);
     };
-    port.send = (text) => {
-      waiting.push(text);
-      worker.postMessage(text);
+    port.send = (message) => {
+      waiting.push(message);
+      worker.postMessage(message);
     };
     port.close = () => worker.terminate();
   } catch {
     here();
   }
   return {
-    send: (text) => port.send(text),
+    send: (message) => port.send(message),
     close: () => {
       closed = true;
       port.close();

@@ -80,8 +80,8 @@ impl Searching {
     }
 
     /// Takes a reply that came so many ms after the start.
-    pub fn hear(&mut self, reply: &str, ms: u64) {
-        self.stage = match FromExplorer::read(reply) {
+    pub fn hear(&mut self, reply: Result<FromExplorer, String>, ms: u64) {
+        self.stage = match reply {
             Ok(FromExplorer::Working(at)) => SearchStage::Working(Figures {
                 states: at.distinct.into(),
                 per_second: at.generated * 1_000 / ms.max(1),
@@ -177,7 +177,7 @@ pub mod tests {
         let mut run = search.request().start().expect("settings that can be explored");
         while searching.is_working() {
             run.run(5_000);
-            searching.hear(&FromExplorer::write(&Ok(FromExplorer::of(&run))), 10);
+            searching.hear(Ok(FromExplorer::of(&run)), 10);
         }
         searching
     }
@@ -204,10 +204,18 @@ pub mod tests {
     #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn figures_are_shown_until_there_is_an_end() {
         let mut searching = Searching::default();
-        searching.hear("working 300 205 1 5 17 4096", 100);
+        let progress = highwater_explorer::search::Progress {
+            generated: 300,
+            distinct: 205,
+            faults: 1,
+            depth: 5,
+            frontier: 17,
+            bytes: 4096,
+        };
+        searching.hear(Ok(FromExplorer::Working(progress)), 100);
         let figures = Figures { states: 205, per_second: 3_000, faults: 1, depth: 5, frontier: 17 };
         assert_eq!(searching.stage, SearchStage::Working(figures));
-        searching.hear("error lost", 100);
+        searching.hear(Err("lost".to_owned()), 100);
         assert_eq!(searching.stage, SearchStage::Failed("lost".to_owned()));
     }
 

@@ -163,7 +163,7 @@ function lecture() {
   };
   const next = () => {
     const { state, playing, untold } = figure;
-    if (!state) return;
+    if (!state) return figure.next?.();
     if (playing || untold || state.scene < state.scenes) figure.next();
     else if (at + 1 < figures.length) show(at + 1);
   };
@@ -207,14 +207,7 @@ function lecture() {
   }, { capture: true, signal });
 }
 
-/** Has what the figures are made of on its way before anybody asks for it. */
-function hurry() {
-  const href = new URL("figure/engine.js", root).href;
-  document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "script", href }));
-}
-
 if (!forward()) {
-  hurry();
   addEventListener("hashchange", forward);
   const isLecture = new URLSearchParams(location.search).has("lecture");
   document.documentElement.classList.toggle("lecturing", isLecture);

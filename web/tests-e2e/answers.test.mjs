@@ -268,9 +268,9 @@ test("what was answered about another run than the one that is shown is shaded n
   const body = `
     let runs = 0;
     onmessage = ({ data }) => {
-      if (data.startsWith("run ")) runs += 1;
-      if (data.startsWith("run ")) postMessage("ready");
-      else if (runs === 1) postMessage("answer\\n0 \\n\\n<h2>One fault is enough</h2>");
+      if (data.Run) runs += 1;
+      if (data.Run) postMessage({ Ok: "Ready" });
+      else if (runs === 1) postMessage({ Ok: { Answered: { endangered: [0], windows: [], html: "<h2>One fault is enough</h2>" } } });
     };`;
   const answer = { body, contentType: "text/javascript" };
   const prepare = (page) => page.route("**/worker.js?answers", (route) => route.fulfill(answer));

@@ -28,8 +28,14 @@ test("a module that does not arrive is said so in both languages", async (t) => 
 });
 
 test("a script that does not arrive is said so", async (t) => {
-  const { card } = await openWithout(t, "**/*.js");
+  const { card } = await openWithout(t, "**/workbench.js*");
   assert.match(await card.innerText(), /could not start/);
+});
+
+test("the page says that it could not start when no script arrives at all", async (t) => {
+  const prepare = (page) => page.route("**/*.js*", (route) => route.abort());
+  const { page } = await open(t, { started: false, expectProblems: true, prepare });
+  assert.match(await page.locator("#app").innerText(), /could not start/);
 });
 
 test("a browser without WebAssembly is told which one works", async (t) => {

@@ -67,7 +67,7 @@ test("without workers the search runs in the page, in slices", async (t) => {
 });
 
 test("an explorer that does not arrive is said so", async (t) => {
-  const prepare = (page) => page.route("**/explorer*", (route) => route.abort());
+  const prepare = (page) => page.route("**/answers_bg.wasm*", (route) => route.abort());
   const { page } = await open(t, { lang: "en", expectProblems: true, prepare });
   const answer = await ask(page);
   assert.match(await answer.innerText(), /can't be explored/);
@@ -140,11 +140,13 @@ test("a link with a text that is no scenario puts it into the editor, with what 
   assert.equal(await page.getByTestId("title").innerText(), "Free play");
 });
 
+const WORKING = "{ Ok: { Working: { generated: 9, distinct: 7, faults: 1, depth: 2, frontier: 3, bytes: 4 } } }";
+
 test("a limit that is hit is said so, and is no certificate", async (t) => {
   // An explorer that comes to its limit at once: the real one takes seconds to see so many states.
   const body = `
     onmessage = ({ data }) =>
-      postMessage(data.startsWith("go-on ") ? "limit-hit 7 states" : "working 9 7 1 2 3 4");`;
+      postMessage(data.GoOn ? { Ok: { Ended: { LimitHit: { states: 7, limit: "states" } } } } : ${WORKING});`;
   const answer = { body, contentType: "text/javascript" };
   const prepare = (page) => page.route("**/worker.js?explorer", (route) => route.fulfill(answer));
   const { page } = await open(t, { lang: "en", prepare });
@@ -159,8 +161,8 @@ test("whoever searches for something else meanwhile gets the answer to that", as
   const body = `
     let endless;
     onmessage = ({ data }) => {
-      if (!data.startsWith("go-on ")) endless = data.startsWith("guard epoch-start ");
-      postMessage(endless ? "working 9 7 1 2 3 4" : "exhausted 7");
+      if (!data.GoOn) endless = data.Search.Guard.guard === "epoch-start";
+      postMessage(endless ? ${WORKING} : { Ok: { Ended: { Exhausted: { states: 7, assumptions: [] } } } });
     };`;
   const answer = { body, contentType: "text/javascript" };
   const prepare = (page) => page.route("**/worker.js?explorer", (route) => route.fulfill(answer));

@@ -40,14 +40,14 @@ export function launch() {
 /**
  * For the top level of a test file: one browser and one server for all its tests.
  *
- * @param {{ prefix?: string }} options `prefix` is the path under which the page is served.
+ * @param {{ prefix?: string, headers?: object }} options `prefix` is the path under which the page is served.
  */
-export function useBrowser({ prefix = "/" } = {}) {
+export function useBrowser({ prefix = "/", headers } = {}) {
   let browser;
   let server;
   before(async () => {
     assert.ok(existsSync(DIST), `${DIST} is missing: cargo xtask build makes it`);
-    [browser, server] = await Promise.all([launch(), serve(DIST, { prefix })]);
+    [browser, server] = await Promise.all([launch(), serve(DIST, { prefix, headers })]);
   });
   after(async () => {
     await browser?.close();

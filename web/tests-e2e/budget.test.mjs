@@ -24,8 +24,8 @@ async function play(page, text) {
 /** Keeps the memory of the page's program where a test finds it. */
 const watchMemory = (page) =>
   page.addInitScript(() => {
-    const start = WebAssembly.instantiate;
-    WebAssembly.instantiate = async (...all) => {
+    const start = WebAssembly.instantiateStreaming;
+    WebAssembly.instantiateStreaming = async (...all) => {
       const made = await start.apply(WebAssembly, all);
       const isMemory = (value) => value instanceof WebAssembly.Memory;
       globalThis.programMemory = Object.values(made.instance.exports).find(isMemory);
@@ -89,8 +89,8 @@ function limitMemory(more) {
     }
     throw new Error("the module has no memory");
   };
-  const start = WebAssembly.instantiate;
-  WebAssembly.instantiate = (module, ...all) => start.call(WebAssembly, limited(module), ...all);
+  WebAssembly.instantiateStreaming = async (response, imports) =>
+    WebAssembly.instantiate(limited(new Uint8Array(await response.arrayBuffer())), imports);
 }
 
 test("a program without memory is replaced by the card that says so", async (t) => {

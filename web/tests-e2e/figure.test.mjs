@@ -1,7 +1,7 @@
 // Figures in other people's pages: as Markdown engines make them, in frames, under a strict policy, from a file.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync, statSync } from "node:fs";
+import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -95,30 +95,8 @@ test("the switch keeps the scene, and says otherwise", async (t) => {
   await assertAccessible(page, "two-crashes, switched");
 });
 
-/** Whether a figure has loaded what few ask for. */
-const hasAll = (page) => page.evaluate(() => performance.getEntriesByType("resource").some(({ name }) => name.endsWith("asked.js")));
-
 /** The names of the library's scenarios, as their pages have them. */
 const SLUGS = readdirSync(join(DIST, "ko")).filter((name) => name.endsWith("-1.svg")).map((name) => name.slice(0, -"-1.svg".length));
-
-/** Those that need the whole program, as their scripts say. */
-const NEEDS_ALL = SLUGS.filter((slug) => {
-  const given = readFileSync(join(DIST, "figure", `scenario-${slug}.js`), "utf8");
-  return given.trimEnd().endsWith(", true);");
-});
-const USUAL = SLUGS.filter((slug) => !NEEDS_ALL.includes(slug));
-
-test("an author's own text gets the whole program if it needs that", async (t) => {
-  const needy = readFileSync(join(DIST, "figure", `scenario-${NEEDS_ALL[0]}.js`), "utf8");
-  let text;
-  new Function("highwater", needy)({ give: (_, given) => { text = given; } });
-  const page = await host(t, marked.parse(`\`\`\`hw\n${text}\`\`\``) + SCRIPT);
-  await isReady(page);
-  assert.ok(await hasAll(page));
-  assert.notEqual(await sentence(page), "");
-  const scenes = await page.evaluate(() => document.querySelector("highwater-figure").state.scenes);
-  for (let scene = 1; scene < scenes; scene += 1) await next(page);
-});
 
 for (const lang of ["ko", "en"]) {
   test(`every scene of every scenario has the same height, and all of its text is seen: ${lang}`, async (t) => {
@@ -133,11 +111,10 @@ for (const lang of ["ko", "en"]) {
         for (const slug of slugs) {
           const shown = new Promise((done) => figure.addEventListener("highwater-scene", done, { once: true }));
           figure.setAttribute("scenario", slug);
-          // The first one is there already.
-          if (slug !== "two-crashes") await shown;
+          await shown;
           for (let scene = 1; scene <= figure.state.scenes; scene += 1) {
             figure.go(scene);
-            const { picture, text } = figure.parts;
+            const [picture, text] = figure.shadowRoot.querySelectorAll(".picture, .say");
             const isWhole = text.scrollHeight <= text.clientHeight;
             const share = picture.clientHeight / figure.offsetHeight;
             found.push([slug, scene, figure.offsetHeight, isWhole, share]);
@@ -145,10 +122,7 @@ for (const lang of ["ko", "en"]) {
         }
         return found;
       }, slugs);
-      const wrong = await look(USUAL);
-      assert.equal(await hasAll(page), false, `${USUAL} need no more than the usual words and program`);
-      wrong.push(...(await look(NEEDS_ALL)));
-      assert.ok(await hasAll(page));
+      const wrong = await look(SLUGS);
       assert.ok(250 < wrong.length);
       const fails = wrong.filter(([, , found, isWhole, share]) => found !== height || !isWhole || share <= 0.5);
       assert.deepEqual(fails, [], `${width} px`);
@@ -184,17 +158,6 @@ test("a record that is gone says what took it, to a pointer and to the keyboard"
   await page.keyboard.press("Enter");
   await inside(page, ".say small").waitFor();
   assert.equal(await sentence(page), told);
-});
-
-test("what explains a figure is loaded when a reader is about to ask", async (t) => {
-  const page = await host(t, `<highwater-figure scenario="two-crashes"></highwater-figure>${SCRIPT}`);
-  await isReady(page);
-  await next(page);
-  await next(page);
-  assert.equal(await hasAll(page), false);
-  await inside(page, ".flag-hw").last().click();
-  await inside(page, ".say small").waitFor();
-  assert.ok(await hasAll(page));
 });
 
 test("an answer to a question is judged", async (t) => {
@@ -265,11 +228,11 @@ test("ten figures on a page share one program, and load when they come near", as
   const one = `<highwater-figure scenario="two-crashes"></highwater-figure>`;
   const page = await host(t, one.repeat(10) + SCRIPT);
   await isReady(page);
-  const count = () => page.evaluate(() => [...document.querySelectorAll("highwater-figure")].filter((figure) => figure.reel).length);
+  const count = () => page.evaluate(() => [...document.querySelectorAll("highwater-figure")].filter((figure) => figure.state).length);
   assert.ok((await count()) <= 3, `${await count()} were loaded`);
   await page.locator("highwater-figure").nth(9).scrollIntoViewIfNeeded();
   await isReady(page, 9);
-  const scripts = await page.evaluate(() => performance.getEntriesByType("resource").filter(({ name }) => name.endsWith("engine.js")).length);
+  const scripts = await page.evaluate(() => performance.getEntriesByType("resource").filter(({ name }) => /engine\.js|\.wasm/.test(name)).length);
   assert.equal(scripts, 1);
 });
 

@@ -27,11 +27,11 @@ const TYPES = {
  * Serves `folder` under `prefix` on a free port until `close` is called.
  *
  * @param {string} folder
- * @param {{ prefix?: string, gzip?: boolean }} options `prefix` begins and ends with a slash; `gzip` packs
+ * @param {{ prefix?: string, gzip?: boolean, headers?: object }} options `prefix` begins and ends with a slash; `gzip` packs
  *   everything, as most hosts do.
  * @returns {Promise<{ url: string, close: () => Promise<void> }>}
  */
-export async function serve(folder, { prefix = "/", gzip = false } = {}) {
+export async function serve(folder, { prefix = "/", gzip = false, headers = {} } = {}) {
   const server = createServer(async (request, response) => {
     const file = await fileFor(request.url, folder, prefix);
     if (file === undefined) {
@@ -39,7 +39,7 @@ export async function serve(folder, { prefix = "/", gzip = false } = {}) {
       return;
     }
     const type = TYPES[extname(file)] ?? "application/octet-stream";
-    response.writeHead(200, { "content-type": type, ...(gzip && { "content-encoding": "gzip" }) });
+    response.writeHead(200, { ...headers, "content-type": type, ...(gzip && { "content-encoding": "gzip" }) });
     const content = createReadStream(file);
     (gzip ? content.pipe(createGzip()) : content).pipe(response);
   });

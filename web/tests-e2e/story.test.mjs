@@ -83,7 +83,7 @@ for (const lang of ["ko", "en"]) {
       const figure = await figureOf(page, chapter);
       const [page_, button] = await figure.evaluate((element) => {
         const edge = element.getBoundingClientRect().right;
-        return [document.documentElement.scrollWidth, element.parts.go.getBoundingClientRect().right <= edge];
+        return [document.documentElement.scrollWidth, element.shadowRoot.querySelector(".go").getBoundingClientRect().right <= edge];
       });
       assert.deepEqual([page_, button], [320, true], chapter);
     }
@@ -94,7 +94,7 @@ test("the loss that the story tells is the figure's own, and so is the rescue", 
   const page = await read(t, "en");
   for (const chapter of ["vanish", "last"]) {
     const figure = await figureOf(page, chapter);
-    const lost = () => figure.evaluate((element) => element.flags.includes("x"));
+    const lost = () => figure.evaluate((element) => element.shadowRoot.querySelector(".dots .loss") !== null);
     assert.equal(await lost(), true, `${chapter}: lost`);
     // The text says what to press, and that can be pressed as well.
     await page.locator(`#${chapter} kbd button`).click();

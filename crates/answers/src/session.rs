@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use highwater_phrase::{Label, Lang};
 use highwater_scenario::{Overrides, Timeline, link, parse};
-use highwater_wire::answers::{Answered, FromAnswers, ToAnswers};
+use highwater_wire::answers::{Answered, FromAnswers, Request, ToAnswers};
 
 use crate::compare::Columns;
 use crate::danger::Windows;
@@ -43,20 +43,28 @@ impl Session {
     /// # Errors
     /// The reason why it can't be done.
     pub fn handle(&mut self, message: &ToAnswers<'_>) -> Result<FromAnswers, String> {
-        match message {
-            ToAnswers::Run { lang, settings, deeds, fingerprint, scenario } => {
+        self.respond(&Request::from(*message))
+    }
+
+    /// Handles a request.
+    ///
+    /// # Errors
+    /// The reason why it can't be done.
+    pub fn respond(&mut self, request: &Request) -> Result<FromAnswers, String> {
+        match request {
+            Request::Run { lang, settings, actions, fingerprint, scenario } => {
                 // Whatever comes of it, the page no longer shows the run before.
                 *self = Session { lost: Some(*lang), ..Session::default() };
-                let timeline = play(scenario, settings, deeds)?;
+                let timeline = play(scenario, settings, actions)?;
                 if timeline.fingerprint() != *fingerprint {
                     return Err("the run came out as another one".to_owned());
                 }
                 (self.run, self.lost) = (Some((timeline, *lang)), None);
                 Ok(FromAnswers::Ready)
             }
-            ToAnswers::Ask { position, question } => self.ask(*position, question),
-            ToAnswers::Changed { from } => self.changed(from),
-            ToAnswers::Check { lang, scenario } => {
+            Request::Ask { position, question } => self.ask(*position, question),
+            Request::Changed { from } => self.changed(from),
+            Request::Check { lang, scenario } => {
                 Ok(reply(&mistakes::mistakes(scenario, *lang), &[]))
             }
         }

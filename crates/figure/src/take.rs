@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_answers::{narration, notices, outcome};
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{EventId, Weight};
-use highwater_phrase::{Lang, Sentence, figure, pack, tell};
+use highwater_phrase::{Lang, Sentence, figure, tell};
 use highwater_scenario::{Fit, Overrides, RunOutcome, Scenario, ScriptEnd, Text, Timeline};
 use highwater_scene::draw::Picture;
 use highwater_scene::model::Span;
@@ -191,7 +191,6 @@ impl Take {
     pub fn text(&self, scene: usize, lang: Lang) -> String {
         match self.scenes.get(scene).map(|scene| &scene.said) {
             Some(ShotText::Author(text)) => in_language(lang, text).unwrap_or_default().to_owned(),
-            Some(ShotText::Event(_)) if pack::is_partial(lang) => String::new(),
             Some(ShotText::Event(id)) => self.tell(*id, lang).what,
             Some(ShotText::Step) => {
                 let from = scene.checked_sub(1).map_or(0, |before| self.scenes[before].position);

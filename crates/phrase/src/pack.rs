@@ -5,10 +5,7 @@
 //! the page, a reader fetches the one language that is wanted and [`install`]s it; until then every text is
 //! `…`. Only the very words of this build are installed, known by their hash. Nothing here panics, and a
 //! language once installed stays as it is.
-//!
-//! Who mostly says the same few things begins with a part of a language's words, and hears when it lacks one.
 
-use std::cell::Cell;
 use std::fmt;
 use std::sync::OnceLock;
 
@@ -60,15 +57,6 @@ struct Shelf([OnceLock<Vec<PackedText<'static>>>; 2]);
 
 static SHELF: Shelf = Shelf::new();
 
-// Cells, since a program that gives no language a part is then compiled as if they were not there.
-thread_local! {
-    /// Parts of languages, each until there is the whole.
-    static PARTS: Cell<[&'static [PackedText<'static>]; 2]> = const { Cell::new([&[]; 2]) };
-
-    /// Whether a text was wanted that there is not.
-    static IS_LACKING: Cell<bool> = const { Cell::new(false) };
-}
-
 impl Shelf {
     const fn new() -> Shelf {
         Shelf([const { OnceLock::new() }; 2])
@@ -116,83 +104,50 @@ pub fn is_installed(lang: Lang) -> bool {
     shelf(lang).words(lang).is_some()
 }
 
-/// Whether a language has only a part of its words, which is then as if one had been wanted that it lacks.
+/// Whether a language's catalog is missing.
+#[deprecated(note = "catalogs are installed whole: use `is_installed`")]
 #[must_use]
 pub fn is_partial(lang: Lang) -> bool {
-    let is_partial = !is_installed(lang);
-    if is_partial {
-        IS_LACKING.set(true);
-    }
-    is_partial
+    !is_installed(lang)
 }
 
-/// Gives a language a part of its words, as [`part`] made it, to begin with.
+/// Installs the catalog that `part` returned.
 ///
 /// # Errors
-/// If it is a part of other words than those of this build.
+/// If `text` is not this build's catalog.
+#[deprecated(note = "catalogs are installed whole: use `install`")]
 pub fn install_part(lang: Lang, text: String) -> Result<(), OtherWords> {
-    match text.leak().split_once('\n') {
-        Some((version, words)) if version == VERSION.to_string() => {
-            let mut parts = PARTS.get();
-            parts[lang as usize] = index(words).leak();
-            PARTS.set(parts);
-            Ok(())
-        }
-        _ => Err(OtherWords),
+    if hash(START, text.as_bytes()) != HASHES[lang as usize] {
+        return Err(OtherWords);
     }
+    install(lang, text)
 }
 
-/// Whether a text was wanted since this was last asked that the words don't have, so that `…` was said instead.
+/// Always false: an installed catalog has every message.
+#[deprecated(note = "catalogs are installed whole: use `is_installed`")]
 #[must_use]
 pub fn was_lacking() -> bool {
-    IS_LACKING.replace(false)
+    false
+}
+
+/// Calls `run` and returns the whole catalog.
+#[cfg(feature = "embedded")]
+#[deprecated(note = "catalogs are installed whole: use `catalog`")]
+pub fn part(lang: Lang, run: impl FnOnce()) -> String {
+    run();
+    catalog(lang).to_owned()
+}
+
+/// A language's compiled catalog, for [`install`] in a program built without `embedded`.
+#[cfg(feature = "embedded")]
+#[must_use]
+pub fn catalog(lang: Lang) -> &'static str {
+    lang.pick(KO, EN)
 }
 
 /// What is said under a key, by its place among all. Without words it is `…`.
 pub(crate) fn entry(lang: Lang, index: usize) -> PackedText<'static> {
-    #[cfg(feature = "embedded")]
-    said::note(index);
-    let usual = || PARTS.get()[lang as usize].get(index).filter(|entry| !entry.what.is_empty());
-    let entry = shelf(lang).entry(lang, index).or_else(|| usual().copied());
-    entry.unwrap_or_else(|| {
-        IS_LACKING.set(true);
-        PackedText { what: "…", why: "" }
-    })
-}
-
-#[cfg(feature = "embedded")]
-pub use said::part;
-
-/// What is said while something runs.
-#[cfg(feature = "embedded")]
-mod said {
-    use std::cell::RefCell;
-    use std::collections::BTreeSet;
-
-    use super::{EN, KO, VERSION};
-    use crate::lang::Lang;
-
-    thread_local! {
-        static SAID: RefCell<Option<BTreeSet<usize>>> = const { RefCell::new(None) };
-    }
-
-    pub(super) fn note(index: usize) {
-        SAID.with_borrow_mut(|said| said.as_mut().is_some_and(|said| said.insert(index)));
-    }
-
-    /// The part of a language's words that is said while something runs, for
-    /// [`install_part`](super::install_part).
-    pub fn part(lang: Lang, run: impl FnOnce()) -> String {
-        SAID.set(Some(BTreeSet::new()));
-        run();
-        let said = SAID.take().unwrap_or_default();
-        let mut part = VERSION.to_string();
-        for (index, line) in lang.pick(KO, EN).lines().enumerate() {
-            part.push('\n');
-            part.push_str(if said.contains(&index) { line } else { "" });
-        }
-        part
-    }
+    shelf(lang).entry(lang, index).unwrap_or(PackedText { what: "…", why: "" })
 }
 
 /// A text that is not the words of this build.
@@ -232,16 +187,12 @@ mod tests {
     }
 
     #[test]
-    fn a_part_has_what_was_said() {
-        let said = part(Lang::En, || {
-            let _ = Label::Language.text(Lang::En);
-        });
-        let (version, words) = said.split_once('\n').expect("a version and words");
-        assert_eq!(version, VERSION.to_string());
-        let words = index(words);
-        assert_eq!(words[Label::Language as usize].what, "Language");
-        assert_eq!(words.iter().filter(|entry| !entry.what.is_empty()).count(), 1);
-        assert_eq!(install_part(Lang::En, said.replacen(version, "1", 1)), Err(OtherWords));
+    #[expect(deprecated, reason = "the wrappers must keep working")]
+    fn a_part_is_the_whole_catalog() {
+        let text = part(Lang::En, || ());
+        assert_eq!(Shelf::new().install(Lang::En, text.clone()), Ok(()));
+        assert_eq!(install_part(Lang::Ko, text.clone()), Err(OtherWords));
+        assert_eq!(install_part(Lang::En, text), Ok(()));
     }
 
     #[test]

@@ -15,11 +15,9 @@ use super::{questions, rescue};
 
 const PAGE: &str = include_str!("page.html");
 const ANY: &str = include_str!("any.html");
-const OFFLINE: &str = include_str!("offline.html");
 
 pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
     fs::write(folder.join("figure.html"), ANY)?;
-    fs::write(folder.join("offline.html"), offline(folder)?)?;
     for lang in Lang::ALL {
         let place = folder.join(lang.tag());
         fs::create_dir_all(&place)?;
@@ -30,27 +28,6 @@ pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
         }
     }
     Ok(())
-}
-
-/// Everything in one file, for a lecture without a network: it runs from a disk.
-fn offline(folder: &Path) -> io::Result<String> {
-    let mut scripts = fs::read_to_string(folder.join("figure.js"))?;
-    for name in ["engine", "asked", "ko", "ko-all", "en", "en-all"] {
-        scripts += &fs::read_to_string(folder.join("figure").join(name).with_extension("js"))?;
-    }
-    let mut choices = String::new();
-    for slug in library::slugs() {
-        let name = format!("scenario-{slug}.js");
-        scripts += &fs::read_to_string(folder.join("figure").join(name))?;
-        let title = library::load(slug).map_or(String::new(), |known| {
-            format!("{} · {}", known.title.korean(), known.title.english())
-        });
-        choices += &format!("<option value=\"{slug}\">{}</option>", escaped(&title));
-    }
-    let style = include_str!("../../../web/figure/page.css").to_owned();
-    // Within a page a script ends where it says so, whatever the script means by it.
-    let scripts = scripts.replace("</script", "<\\/script").replace("<!--", "<\\!--");
-    Ok(filled(OFFLINE, &[("STYLE", style), ("CHOICES", choices), ("SCRIPTS", scripts)]))
 }
 
 /// The scene that a card shows: what is lost, or else the end.

@@ -6,10 +6,82 @@
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
+use serde::{Deserialize, Serialize};
 
-use crate::{Parts, Unreadable, cut, reason, refusal, wanted};
+use crate::{Parts, Unreadable, by_name, cut, reason, refusal, wanted};
 
-/// What the page says.
+/// A request to the answers worker.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub enum Request {
+    /// Replays a run, which replaces the previous one.
+    Run {
+        /// The language of the answers.
+        #[serde(with = "by_name")]
+        lang: Lang,
+        /// The user's settings.
+        settings: String,
+        /// The user's actions.
+        actions: String,
+        /// The fingerprint that the replayed run must have.
+        fingerprint: u64,
+        /// The scenario's text.
+        scenario: String,
+    },
+    /// Answers a question about the run.
+    Ask {
+        /// The position on the timeline.
+        position: usize,
+        /// The question.
+        question: String,
+    },
+    /// Reports how the run differs from the one with other settings.
+    Changed {
+        /// The other settings.
+        from: String,
+    },
+    /// Reports the errors in a scenario.
+    Check {
+        /// The language of the answer.
+        #[serde(with = "by_name")]
+        lang: Lang,
+        /// The scenario's text.
+        scenario: String,
+    },
+}
+
+impl Request {
+    /// The language whose catalog must be installed before the request is handled.
+    #[must_use]
+    pub fn lang(&self) -> Option<Lang> {
+        match self {
+            Request::Run { lang, .. } | Request::Check { lang, .. } => Some(*lang),
+            Request::Ask { .. } | Request::Changed { .. } => None,
+        }
+    }
+}
+
+impl From<ToAnswers<'_>> for Request {
+    fn from(message: ToAnswers<'_>) -> Request {
+        match message {
+            ToAnswers::Run { lang, settings, deeds, fingerprint, scenario } => Request::Run {
+                lang,
+                settings: settings.into(),
+                actions: deeds.into(),
+                fingerprint,
+                scenario: scenario.into(),
+            },
+            ToAnswers::Ask { position, question } => {
+                Request::Ask { position, question: question.into() }
+            }
+            ToAnswers::Changed { from } => Request::Changed { from: from.into() },
+            ToAnswers::Check { lang, scenario } => {
+                Request::Check { lang, scenario: scenario.into() }
+            }
+        }
+    }
+}
+
+/// A [`Request`] that borrows its texts. New kinds of request go into [`Request`] only.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ToAnswers<'a> {
     /// To make a run, in the place of the last one.
@@ -47,7 +119,7 @@ pub enum ToAnswers<'a> {
 }
 
 /// What the program says.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum FromAnswers {
     /// The run is made.
     Ready,
@@ -56,7 +128,7 @@ pub enum FromAnswers {
 }
 
 /// An answer, as far as the page has to know it.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Answered {
     /// Brokers that a single fault would make lose a record.
     pub endangered: Vec<u8>,
@@ -69,6 +141,7 @@ pub struct Answered {
 impl ToAnswers<'_> {
     /// The message as text.
     #[must_use]
+    #[deprecated(note = "use the serde types")]
     pub fn write(&self) -> String {
         match self {
             ToAnswers::Run { lang, settings, deeds, fingerprint, scenario } => {
@@ -84,6 +157,7 @@ impl ToAnswers<'_> {
     ///
     /// # Errors
     /// What is wanted in the place of the first word or value that is none.
+    #[deprecated(note = "use the serde types")]
     pub fn read(text: &str) -> Result<ToAnswers<'_>, Unreadable> {
         let (word, rest) = cut(text, b' ');
         let (tag, body) = cut(rest, b'\n');
@@ -120,6 +194,7 @@ impl ToAnswers<'_> {
 impl FromAnswers {
     /// A reply as text; an error is the reason why there is none.
     #[must_use]
+    #[deprecated(note = "use the serde types")]
     pub fn write(reply: &Result<FromAnswers, String>) -> String {
         match reply {
             Ok(FromAnswers::Ready) => "ready".to_owned(),
@@ -136,6 +211,7 @@ impl FromAnswers {
     ///
     /// # Errors
     /// The reason why there is none; of a text that is no reply, the text.
+    #[deprecated(note = "use the serde types")]
     pub fn read(text: &str) -> Result<FromAnswers, String> {
         let reply = match cut(text, b'\n') {
             ("ready", "") => Some(FromAnswers::Ready),

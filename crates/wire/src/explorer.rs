@@ -1,7 +1,6 @@
 //! Between the page and the explorer's program: searches for the least that must go wrong.
 //!
 //! The page says what to search for and then has the search go on, slice by slice, until it has an end.
-//! `docs/explorer.md` shows the text of these messages.
 
 use std::fmt::Write;
 
@@ -10,28 +9,31 @@ use highwater_explorer::lab::exhibit;
 use highwater_explorer::map::{MapBounds, MapPlace, Measure};
 use highwater_explorer::search::Progress;
 use highwater_explorer::session::{KafkaRequest, SearchAnswer, SearchRun, Violation};
+use serde::{Deserialize, Serialize};
 
-use crate::{Parts, Unreadable, cut, reason, refusal, wanted};
+use crate::{Parts, Unreadable, by_name, cut, reason, refusal, wanted};
 
 /// What the page says.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum ToExplorer {
     /// To search for this; whatever is under way is given up.
     Search(Search),
     /// To go on until about so many successors more were computed.
     GoOn(u32),
-    /// To give up what is under way. Its text is empty, so that a script can say it, too.
+    /// To give up what is under way.
     Stop,
 }
 
 /// What can be searched for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Search {
     /// How something can happen under these settings.
     Question {
         /// The settings.
+        #[serde(with = "by_name")]
         place: MapPlace,
         /// What shall not happen.
+        #[serde(with = "by_name")]
         question: Forbidden,
         /// The most faults.
         faults: u8,
@@ -39,13 +41,16 @@ pub enum Search {
     /// The schedule behind a figure of the safety map.
     Measure {
         /// The cell.
+        #[serde(with = "by_name")]
         place: MapPlace,
         /// The figure.
+        #[serde(with = "by_name")]
         measure: Measure,
     },
     /// What happens where a guard matters.
     Guard {
         /// The guard.
+        #[serde(with = "by_name")]
         guard: Guard,
         /// Whether it is in force.
         is_on: bool,
@@ -53,16 +58,27 @@ pub enum Search {
 }
 
 /// What the explorer says.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum FromExplorer {
     /// There is more to do; so much was seen.
-    Working(Progress),
+    Working(#[serde(with = "ProgressFields")] Progress),
     /// The search has come to its end.
     Ended(Finding),
 }
 
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Progress")]
+struct ProgressFields {
+    generated: u64,
+    distinct: u32,
+    faults: u32,
+    depth: u32,
+    frontier: u32,
+    bytes: u64,
+}
+
 /// What came of a search.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Finding {
     /// It can happen.
     Violated {
@@ -88,7 +104,7 @@ pub enum Finding {
 }
 
 /// One step of a schedule.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct FoundStep {
     /// Whether it is a fault.
     pub is_fault: bool,
@@ -101,6 +117,7 @@ pub struct FoundStep {
 impl ToExplorer {
     /// The message as text.
     #[must_use]
+    #[deprecated(note = "use the serde types")]
     pub fn write(self) -> String {
         match self {
             ToExplorer::Search(Search::Question { place, question, faults }) => {
@@ -121,6 +138,7 @@ impl ToExplorer {
     ///
     /// # Errors
     /// What is wanted in the place of the first word or value that is none.
+    #[deprecated(note = "use the serde types")]
     pub fn read(text: &str) -> Result<ToExplorer, Unreadable> {
         let (word, rest) = cut(text, b' ');
         let (name, values) = cut(rest, b' ');
@@ -195,6 +213,7 @@ impl FromExplorer {
 
     /// A reply as text; an error is the reason why there is none.
     #[must_use]
+    #[deprecated(note = "use the serde types")]
     pub fn write(reply: &Result<FromExplorer, String>) -> String {
         match reply {
             Ok(FromExplorer::Working(progress)) => {
@@ -210,6 +229,7 @@ impl FromExplorer {
     ///
     /// # Errors
     /// The reason why there is none; of a text that is no reply, the text.
+    #[deprecated(note = "use the serde types")]
     pub fn read(text: &str) -> Result<FromExplorer, String> {
         let (head, rest) = cut(text, b'\n');
         let (word, values) = cut(head, b' ');

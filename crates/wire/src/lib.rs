@@ -1,17 +1,12 @@
-//! What the page and the programs that it loads by themselves say to each other.
+//! Requests and responses between the pages and their workers, as serde types.
 //!
-//! Each of them is a WebAssembly module of its own, and what lies between them (a worker, or a script in
-//! the page's thread) passes strings on without reading them. Here every message is a type, with its
-//! writer and its reader side by side; no other code writes or reads such a text. A program links only
-//! the half that it uses.
+//! The browser converts them with serde-wasm-bindgen, and every response is a `Result`. Scenarios, settings,
+//! user actions and questions travel in the form that links and the command line use.
 //!
-//! All messages are made alike: a word says which it is, then come values with spaces or line breaks
-//! between them, and what may hold anything comes last. Texts that mean the same everywhere are carried
-//! as they are: a scenario, settings and deeds as a link has them, a question as a command line has it.
-//!
-//! Nothing here searches, answers, or knows a browser.
+//! The messages' `read` and `write` functions implement a deprecated text format.
 
 pub mod answers;
+pub mod by_name;
 pub mod explorer;
 mod pressed;
 
@@ -46,9 +41,6 @@ fn cut(text: &str, at: u8) -> (&str, &str) {
 }
 
 /// What stands between such characters.
-///
-/// Readers take texts apart by this and [`cut`] alone: with the standard library's ways to split a text the
-/// page would be 290 bytes larger (gzip).
 struct Parts<'a> {
     rest: &'a str,
     at: u8,

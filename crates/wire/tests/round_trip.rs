@@ -1,4 +1,5 @@
 //! What one side writes the other reads, whatever it is; and no text makes a reader panic.
+#![expect(deprecated, reason = "the text format must keep working")]
 
 use std::rc::Rc;
 

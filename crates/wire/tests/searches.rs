@@ -1,4 +1,5 @@
 //! Searches as the page asks for them: each can be begun, and what it finds arrives.
+#![expect(deprecated, reason = "the text format must keep working")]
 
 use highwater_explorer::kafka::{Assumption, Forbidden, Guard};
 use highwater_explorer::map::{Fewest, MapPlace, Measure, default_map};

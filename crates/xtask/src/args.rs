@@ -13,7 +13,7 @@ usage: cargo xtask <task> [options]
       --no-build                 e2e: test the page that dist/ holds already
   build                          build the release page into dist/
   cards                          draw a picture for link cards of every scenario into dist/
-  size [--no-build]              gzip size of the release page against its budget
+  size [--no-build]              everything that a visit loads, against its budget
   tidy                           dependency direction, banned words, file lengths and the like
   lab …                          play scenarios on real Kafka clusters; `lab help` says more
   setup                          install everything that the other tasks would install
@@ -21,6 +21,7 @@ usage: cargo xtask <task> [options]
 
 Each task first sets up what it needs and this machine lacks.
 Tools go to $HIGHWATER_TOOLS, else $XDG_CACHE_HOME/highwater/tools, else ~/.cache/highwater/tools.
+$HIGHWATER_DOWNLOADS names a mirror of github.com for prebuilt tools; `off` compiles them instead.
 $CHROME and $CHROMEDRIVER name a browser and its driver that are not on PATH.
 Exit codes: 0 done, 1 something failed, 2 wrong command line.";
 

@@ -29,10 +29,23 @@ pub(crate) struct Programs {
 impl Programs {
     /// Programs for the workspace at `places`.
     pub(crate) fn new(places: &Places) -> Result<Self, Failure> {
-        let own = [places.node_bin(), places.tools_bin()];
+        Self::with_folders(places, vec![places.node_bin(), places.tools_bin()], None)
+    }
+
+    /// The same, but a program on the user's PATH wins over a Node package's.
+    pub(crate) fn preferring_installed(places: &Places) -> Result<Self, Failure> {
+        Self::with_folders(places, vec![places.tools_bin()], Some(places.node_bin()))
+    }
+
+    fn with_folders(
+        places: &Places,
+        first: Vec<PathBuf>,
+        last: Option<PathBuf>,
+    ) -> Result<Self, Failure> {
         let inherited = env::var_os("PATH").unwrap_or_default();
-        let path = env::join_paths(own.into_iter().chain(env::split_paths(&inherited)))
-            .map_err(Failure::during("put the tools on PATH"))?;
+        let path =
+            env::join_paths(first.into_iter().chain(env::split_paths(&inherited)).chain(last))
+                .map_err(Failure::during("put the tools on PATH"))?;
         Ok(Self { root: places.root.clone(), path })
     }
 

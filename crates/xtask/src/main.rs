@@ -15,7 +15,6 @@ mod page;
 mod places;
 mod progress;
 mod setup;
-mod size;
 mod suites;
 mod tidy;
 
@@ -54,10 +53,10 @@ fn run(task: Job) -> Result<(), Failure> {
         Job::Setup => setup::ensure(&places, Need::ALL).map(|_| ()),
         Job::Serve(options) => page::serve(&places, &options),
         Job::Build => page::build(&places),
-        Job::Cards => page::cards(&places),
+        Job::Cards => page::run_tool(&places, "cards"),
         Job::Test(options) => suites::run(&places, &options),
         Job::Tidy => tidy::run(&places),
-        Job::Size { page } => size::run(&places, page),
+        Job::Size { page } => page::size(&places, page),
         Job::Lab(words) => lab(&places, &words),
     }
 }

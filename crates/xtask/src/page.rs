@@ -7,19 +7,15 @@ use std::env;
 use std::net::{Ipv4Addr, TcpListener};
 use std::process::Command;
 
-use crate::args::{Profile, ServeOptions};
+use crate::args::{Page, Profile, ServeOptions};
 use crate::child::{self, Programs};
 use crate::failure::Failure;
 use crate::places::Places;
 use crate::progress;
 use crate::setup::{self, Need};
 
-/// What building the release page needs.
-pub(crate) const RELEASE_NEEDS: &[Need] =
-    &[Need::WasmTarget, Need::BindgenCli, Need::Trunk, Need::NodeTools];
-
-/// What serving a debug page needs: wasm-opt, and so Node, is only called for releases.
-const DEBUG_NEEDS: &[Need] = &[Need::WasmTarget, Need::BindgenCli, Need::Trunk];
+/// What building the site needs.
+const NEEDS: &[Need] = &[Need::WasmTarget, Need::BindgenCli, Need::Trunk, Need::NodeTools];
 
 /// Where the search for a free port begins and how far it goes.
 const PORTS: std::ops::Range<u16> = 8080..8100;
@@ -29,7 +25,7 @@ const FLAG_SEPARATOR: &str = "\u{1f}";
 
 /// Sets up, then builds the release page.
 pub(crate) fn build(places: &Places) -> Result<(), Failure> {
-    let ready = setup::ensure(places, RELEASE_NEEDS)?;
+    let ready = setup::ensure(places, NEEDS)?;
     build_release(places, &ready.programs)
 }
 
@@ -41,31 +37,30 @@ pub(crate) fn build_release(places: &Places, programs: &Programs) -> Result<(), 
         places.relative(&dist).display()
     ));
     let mut command = trunk(programs, "build", Profile::Release);
-    child::run(command.arg("--dist").arg(&dist))?;
-    let mut command = programs.command("node");
-    child::run(command.arg(places.node().join("shrink.mjs")).arg(&dist))?;
-    let mut command = programs.command("cargo");
-    command.args(["run", "--quiet", "--package", "highwater-site", "--", "--pack"]);
-    child::run(command.arg(&dist))
+    child::run(command.arg("--dist").arg(&dist))
 }
 
-/// Draws a picture for link cards of every scenario, in the release page that is there.
-pub(crate) fn cards(places: &Places) -> Result<(), Failure> {
+/// Measures what visits to the release site load; fails when a budget is exceeded.
+pub(crate) fn size(places: &Places, page: Page) -> Result<(), Failure> {
+    if page == Page::Build {
+        build(places)?;
+    }
+    run_tool(places, "size")
+}
+
+/// Runs a script of `web/tools` on the release site in `dist`.
+pub(crate) fn run_tool(places: &Places, name: &str) -> Result<(), Failure> {
     let ready = setup::ensure(places, &[Need::NodeTools, Need::Browser])?;
-    let mut command = ready.programs.command("node");
+    let mut command = ready.programs.command("tsx");
     if let Some(browser) = &ready.browser {
         command.env("CHROME", &browser.chrome);
     }
-    child::run(command.arg(places.node().join("cards.mjs")).arg(places.dist()))
+    child::run(command.arg(places.node().join(format!("tools/{name}.ts"))).arg(places.dist()))
 }
 
 /// Sets up, then serves the page until the person stops it.
 pub(crate) fn serve(places: &Places, options: &ServeOptions) -> Result<(), Failure> {
-    let needs = match options.profile {
-        Profile::Debug => DEBUG_NEEDS,
-        Profile::Release => RELEASE_NEEDS,
-    };
-    let ready = setup::ensure(places, needs)?;
+    let ready = setup::ensure(places, NEEDS)?;
     let port = choose_port(options.port)?;
     progress::step(&format!(
         "http://127.0.0.1:{port}/ shows the page as soon as it is built \

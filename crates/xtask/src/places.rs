@@ -12,7 +12,7 @@ use crate::failure::Failure;
 pub(crate) struct Places {
     /// The top of the repository.
     pub(crate) root: PathBuf,
-    /// Programs compiled by set-up, shared by every clone of this person.
+    /// Programs installed by set-up, shared by every clone of this person.
     pub(crate) tools: PathBuf,
     /// Where cargo puts what it builds.
     pub(crate) target: PathBuf,
@@ -42,13 +42,18 @@ impl Places {
         Ok(Self { root, tools, target })
     }
 
-    /// Programs compiled by set-up.
+    /// Programs installed by set-up.
     pub(crate) fn tools_bin(&self) -> PathBuf {
         self.tools.join("bin")
     }
 
-    /// The Node package: wasm-opt, the browser tests and what they need.
+    /// The Node package: esbuild, wasm-opt, the linters and what the browser tests need.
     pub(crate) fn node(&self) -> PathBuf {
+        self.root.join("web")
+    }
+
+    /// The end-to-end tests.
+    pub(crate) fn end_to_end(&self) -> PathBuf {
         self.root.join("web/tests-e2e")
     }
 

@@ -110,7 +110,7 @@ impl Bench<'_> {
             page::build_release(self.places, self.programs)?;
         }
         let mut command = self.programs.command("node");
-        command.current_dir(self.places.node());
+        command.current_dir(self.places.end_to_end());
         // A test that hangs is named, instead of the machine's patience ending.
         command.args(["--test", "--test-reporter=spec", "--test-timeout=600000"]);
         let (files, patterns): (Vec<&String>, Vec<&String>) =
@@ -119,7 +119,7 @@ impl Bench<'_> {
             command.arg(format!("--test-name-pattern={pattern}"));
         }
         if files.is_empty() {
-            command.args(test_files(&self.places.node())?);
+            command.args(test_files(&self.places.end_to_end())?);
         } else {
             command.args(files);
         }

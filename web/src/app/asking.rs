@@ -4,14 +4,15 @@
 //! anew, so that an answer follows the run without ever queueing up.
 
 use highwater_phrase::Lang;
+use highwater_wire::answers::{FromAnswers, Request};
 use yew::Callback;
 
-use super::way::Way;
+use super::worker::Worker;
 use crate::store::{Slot, Store, Wish};
 
 /// An open way to the answers.
 pub(super) struct Asking {
-    way: Way,
+    worker: Worker<Request>,
     /// The run that the program has been told, by its number and language.
     run: Option<(u64, Lang)>,
     /// What was asked last, in the order of [`Slot::ALL`].
@@ -29,9 +30,9 @@ enum UnderWay {
 
 impl Asking {
     /// Opens the way.
-    pub(super) fn open(on: Callback<String>) -> Asking {
-        let way = Way::open("answers", on);
-        Asking { way, run: None, asked: [const { None }; 3], under_way: UnderWay::Nothing }
+    pub(super) fn open(on: Callback<Result<FromAnswers, String>>) -> Asking {
+        let worker = Worker::start("answers", on);
+        Asking { worker, run: None, asked: [const { None }; 3], under_way: UnderWay::Nothing }
     }
 
     /// Asks what is to be asked next, if anything is.
@@ -53,10 +54,10 @@ impl Asking {
             if 0 < wish.run && self.run != Some(run) {
                 self.run = Some(run);
                 self.under_way = UnderWay::Run;
-                self.way.send(&store.run_message());
+                self.worker.send(&store.run_message());
             } else {
                 self.under_way = UnderWay::Question(slot, wish.run);
-                self.way.send(&wish.message(slot));
+                self.worker.send(&wish.message(slot));
                 self.asked[index] = Some(wish);
             }
             return;

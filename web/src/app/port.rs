@@ -3,11 +3,11 @@
 //! In a worker a slice takes as long as a reader may wait for a cancelled search; in this thread, where
 //! a browser gives no worker, as long as a frame can spare.
 
-use highwater_wire::explorer::{Search, ToExplorer};
+use highwater_wire::explorer::{FromExplorer, Search, ToExplorer};
 use js_sys::Date;
 use yew::Callback;
 
-use super::way::Way;
+use super::worker::Worker;
 
 const SLICE_FIRST: u32 = 500;
 const SLICE_MAX: u32 = 1 << 17;
@@ -17,9 +17,9 @@ const HERE_MS: u64 = 8;
 
 /// An open way to the explorer. Dropping it stops a search.
 pub(super) struct Port {
-    way: Way,
+    worker: Worker<ToExplorer>,
     /// The message that it began with.
-    search: String,
+    search: Search,
     slice: u32,
     began: u64,
     sent: u64,
@@ -27,17 +27,16 @@ pub(super) struct Port {
 
 impl Port {
     /// Opens a way and starts a search.
-    pub(super) fn start(search: Search, on: Callback<String>) -> Port {
-        let way = Way::open("explorer", on);
-        let search = ToExplorer::Search(search).write();
-        way.send(&search);
+    pub(super) fn start(search: Search, on: Callback<Result<FromExplorer, String>>) -> Port {
+        let worker = Worker::start("explorer", on);
+        worker.send(&ToExplorer::Search(search));
         let began = now();
-        Port { way, search, slice: SLICE_FIRST, began, sent: began }
+        Port { worker, search, slice: SLICE_FIRST, began, sent: began }
     }
 
     /// Whether this is what it searches for.
     pub(super) fn is_for(&self, search: Search) -> bool {
-        self.search == ToExplorer::Search(search).write()
+        self.search == search
     }
 
     /// How many ms have passed since the start.
@@ -48,14 +47,14 @@ impl Port {
     /// Has the explorer search on for about the length of a slice.
     pub(super) fn run(&mut self) {
         let took = now().saturating_sub(self.sent);
-        let wanted = if self.way.is_here() { HERE_MS } else { WORKER_MS };
+        let wanted = if self.worker.is_on_main_thread() { HERE_MS } else { WORKER_MS };
         if took < wanted / 2 {
             self.slice = (self.slice * 2).min(SLICE_MAX);
         } else if wanted < took {
             self.slice = (self.slice / 2).max(1);
         }
         self.sent = now();
-        self.way.send(&ToExplorer::GoOn(self.slice).write());
+        self.worker.send(&ToExplorer::GoOn(self.slice));
     }
 }
 

@@ -1,13 +1,17 @@
-//! What a reader asks about a run, as a program of its own, loaded when something is first asked.
+//! The workbench's worker module: it answers questions about a run, and runs the explorer's searches.
 //!
-//! It passes messages to a session of the answers and back. It knows nothing of the page or of workers.
+//! Requests and responses are the types of `highwater-wire`. An `Err` is thrown to `web/worker/services.ts`.
 
 use std::cell::RefCell;
 
 use highwater_answers::session::Session;
+use highwater_explorer::kafka::Kafka;
+use highwater_explorer::session::SearchRun;
 use highwater_phrase::{Lang, pack};
-use highwater_wire::answers::{FromAnswers, ToAnswers};
-use wasm_bindgen::prelude::wasm_bindgen;
+use highwater_wire::answers::Request;
+use highwater_wire::explorer::{FromExplorer, ToExplorer};
+use serde_wasm_bindgen::{from_value, to_value};
+use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
 /// As quick as the standard library's, and smaller.
 #[global_allocator]
@@ -15,31 +19,54 @@ static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
 
 thread_local! {
     static SESSION: RefCell<Session> = RefCell::new(Session::new());
+    static SEARCH: RefCell<Option<SearchRun<Kafka>>> = const { RefCell::new(None) };
 }
 
-/// Does what a message asks, and replies.
+/// Handles a [`Request`].
 #[wasm_bindgen]
-#[must_use]
-pub fn handle(message: &str) -> String {
-    let read = ToAnswers::read(message).map_err(|error| error.to_string());
-    let reply =
-        read.and_then(|message| SESSION.with_borrow_mut(|session| session.handle(&message)));
-    FromAnswers::write(&reply)
+pub fn answer(request: JsValue) -> Result<JsValue, JsValue> {
+    let request: Request = from_value(request)?;
+    Ok(to_value(&SESSION.with_borrow_mut(|session| session.respond(&request))?)?)
 }
 
-/// The language that a message needs and that has no words yet: they are to be [`install`]ed first.
-#[wasm_bindgen]
-#[must_use]
-pub fn lacks(message: &str) -> Option<String> {
-    let lang = ToAnswers::read(message).ok()?.lang()?;
-    (!pack::is_installed(lang)).then(|| lang.tag().to_owned())
+/// The language whose catalog must be installed before a [`Request`] is handled, if any.
+#[wasm_bindgen(js_name = missingCatalog)]
+pub fn missing_catalog(request: JsValue) -> Result<Option<String>, JsValue> {
+    let lang = from_value::<Request>(request)?.lang();
+    Ok(lang.filter(|lang| !pack::is_installed(*lang)).map(|lang| lang.tag().to_owned()))
 }
 
-/// Gives a language its words; false for words of another build.
+/// Installs a language's catalog.
+#[wasm_bindgen(js_name = installCatalog)]
+pub fn install_catalog(tag: &str, catalog: String) -> Result<(), JsError> {
+    let lang =
+        Lang::by_tag(tag).ok_or_else(|| JsError::new(&format!("unknown language `{tag}`")))?;
+    Ok(pack::install(lang, catalog)?)
+}
+
+/// Handles a [`ToExplorer`]. There is at most one search at a time.
 #[wasm_bindgen]
-#[must_use]
-pub fn install(lang: &str, words: String) -> bool {
-    Lang::by_tag(lang).is_some_and(|lang| pack::install(lang, words).is_ok())
+pub fn explore(request: JsValue) -> Result<JsValue, JsValue> {
+    match from_value(request)? {
+        ToExplorer::Search(search) => {
+            cancel_search();
+            SEARCH.set(Some(search.request().start().map_err(|error| error.to_string())?));
+        }
+        ToExplorer::GoOn(successors) => SEARCH.with_borrow_mut(|search| {
+            if let Some(search) = search {
+                search.run(u64::from(successors));
+            }
+        }),
+        ToExplorer::Stop => cancel_search(),
+    }
+    let response = SEARCH.with_borrow(|search| search.as_ref().map(FromExplorer::of));
+    Ok(to_value(&response.ok_or("no search is running")?)?)
+}
+
+/// Ends the current search and frees its memory.
+#[wasm_bindgen(js_name = cancelSearch)]
+pub fn cancel_search() {
+    SEARCH.set(None);
 }
 
 fn main() {}

@@ -6,24 +6,57 @@ use highwater_answers::html;
 use highwater_before::standing::{self, EventKind};
 use highwater_before::{Objection, PlannedChange, foresee, read_plan, told};
 use highwater_phrase::Lang;
-use wasm_bindgen::prelude::wasm_bindgen;
+use highwater_wire::by_name;
+use serde::de::Error;
+use serde::{Deserialize, Deserializer, Serialize};
+use serde_wasm_bindgen::{from_value, to_value};
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 
 /// As quick as the standard library's, and smaller.
 #[global_allocator]
 static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
 
-/// Answers a question of four parts, with `\0` between: the language, what is asked, what belongs to that, and the
-/// description. To `now` belong the kinds of event that are looked at, to `minimum` the new `min.insync.replicas`, to `plan`
-/// the plan. The answer begins with a word: `told` before HTML, or the field that is wrong before the reason.
+#[derive(Deserialize)]
+struct Request {
+    #[serde(with = "by_name")]
+    lang: Lang,
+    /// The output of `kafka-topics.sh --describe`.
+    description: String,
+    change: Change,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "lowercase")]
+enum Change {
+    /// No change: the current state is assessed against these faults.
+    Now(#[serde(deserialize_with = "faults")] Vec<EventKind>),
+    /// A reassignment plan, as JSON.
+    Plan(String),
+    /// A new `min.insync.replicas`.
+    Minimum(u8),
+}
+
+fn faults<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<EventKind>, D::Error> {
+    let fault = |name: &String| {
+        EventKind::by_name(name)
+            .ok_or_else(|| D::Error::custom(format_args!("unknown fault `{name}`")))
+    };
+    Vec::<String>::deserialize(deserializer)?.iter().map(fault).collect()
+}
+
+/// An error in a field of the form.
+#[derive(Serialize)]
+struct InputError {
+    field: &'static str,
+    message: String,
+}
+
+/// Handles a `Request`. The response is a `Result` of the report's HTML or an `InputError`.
 #[wasm_bindgen]
-#[must_use]
-pub fn handle(question: &str) -> String {
-    let mut parts = question.splitn(4, '\0');
-    let mut part = || parts.next().unwrap_or_default();
-    let (lang, asked, with, description) = (part(), part(), part(), part());
-    let lang = Lang::by_tag(lang).unwrap_or(Lang::En);
-    answer(lang, asked, with, description).unwrap_or_else(|objection| {
-        let is_planned = asked == "plan";
+pub fn assess(request: JsValue) -> Result<JsValue, JsValue> {
+    let request: Request = from_value(request)?;
+    let response = report(&request).map_err(|objection| {
+        let is_planned = matches!(request.change, Change::Plan(_));
         let field = match objection {
             Objection::Plan(_) | Objection::NotDescribed(_) => "plan",
             Objection::TooManyBrokers(..) if is_planned => "plan",
@@ -31,22 +64,21 @@ pub fn handle(question: &str) -> String {
             | Objection::BadMinimum(..)
             | Objection::TooManyBrokers(..) => "description",
         };
-        format!("{field} {}", objection.say(lang))
-    })
+        InputError { field, message: objection.say(request.lang) }
+    });
+    Ok(to_value(&response)?)
 }
 
-fn answer(lang: Lang, asked: &str, with: &str, description: &str) -> Result<String, Objection> {
-    let change = match (asked, with.parse()) {
-        ("plan", _) => PlannedChange::Reassign(read_plan(with).map_err(Objection::Plan)?),
-        ("minimum", Ok(minimum)) => PlannedChange::MinInsyncReplicas(minimum),
-        _ => {
-            let kinds: Vec<EventKind> = with.split(' ').filter_map(EventKind::by_name).collect();
-            let diagnosis = standing::diagnose(description, &kinds, None)?;
-            return Ok(format!("told {}", html::write(&standing::told::of(&diagnosis, lang))));
+fn report(Request { lang, description, change }: &Request) -> Result<String, Objection> {
+    let change = match change {
+        Change::Plan(plan) => PlannedChange::Reassign(read_plan(plan).map_err(Objection::Plan)?),
+        Change::Minimum(minimum) => PlannedChange::MinInsyncReplicas(*minimum),
+        Change::Now(faults) => {
+            let diagnosis = standing::diagnose(description, faults, None)?;
+            return Ok(html::write(&standing::told::of(&diagnosis, *lang)));
         }
     };
-    let foreseen = foresee(description, change, None)?;
-    Ok(format!("told {}", html::write(&told::of(&foreseen, lang))))
+    Ok(html::write(&told::of(&foresee(description, change, None)?, *lang)))
 }
 
 fn main() {}

@@ -49,7 +49,7 @@ fn element(shape: &Shape, place: u32) -> VNode {
             if group.at != (0, 0) {
                 let (x, y) = group.at;
                 // As a style it can be eased by the style sheet.
-                tag.add_attribute("style", format!("transform:translate({x}px,{y}px)"));
+                tag.add_property("style", format!("transform:translate({x}px,{y}px)"));
             }
             if let Some(mark) = group.mark {
                 tag.add_attribute("data-mark", mark.text());

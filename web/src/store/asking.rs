@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use highwater_phrase::Lang;
 use highwater_scenario::link;
-use highwater_wire::answers::{Answered, FromAnswers, ToAnswers};
+use highwater_wire::answers::{Answered, FromAnswers, Request};
 
 use super::Store;
 use crate::intent::Panel;
@@ -79,14 +79,13 @@ pub struct Wish {
 impl Wish {
     /// The message that asks it for a place.
     #[must_use]
-    pub fn message(&self, slot: Slot) -> String {
-        let text = &*self.text;
+    pub fn message(&self, slot: Slot) -> Request {
+        let text = self.text.to_string();
         match slot {
-            Slot::Question => ToAnswers::Ask { position: self.position, question: text },
-            Slot::Changed => ToAnswers::Changed { from: text },
-            Slot::Mistakes => ToAnswers::Check { lang: self.lang, scenario: text },
+            Slot::Question => Request::Ask { position: self.position, question: text },
+            Slot::Changed => Request::Changed { from: text },
+            Slot::Mistakes => Request::Check { lang: self.lang, scenario: text },
         }
-        .write()
     }
 }
 
@@ -131,20 +130,19 @@ impl Store {
 
     /// The message that makes the run known to the program that answers.
     #[must_use]
-    pub fn run_message(&self) -> String {
-        ToAnswers::Run {
+    pub fn run_message(&self) -> Request {
+        Request::Run {
             lang: self.lang,
-            settings: &self.overrides.write(),
-            deeds: &link::write_deeds(&self.scenario, self.timeline.deeds()),
+            settings: self.overrides.write(),
+            actions: link::write_deeds(&self.scenario, self.timeline.deeds()),
             fingerprint: self.timeline.fingerprint(),
-            scenario: &self.text,
+            scenario: self.text.to_string(),
         }
-        .write()
     }
 
     /// Takes the reply to what was asked for a place about a run.
-    pub fn hear_answer(&mut self, slot: Slot, run: u64, reply: &str) {
-        let answered = match FromAnswers::read(reply) {
+    pub fn hear_answer(&mut self, slot: Slot, run: u64, reply: Result<FromAnswers, String>) {
+        let answered = match reply {
             Ok(FromAnswers::Answered(answered)) => Some(answered),
             Ok(FromAnswers::Ready) | Err(_) => None,
         };

@@ -1,11 +1,12 @@
 //! Finding out what this machine lacks, and installing it.
 //!
 //! What is there already is never installed again, and nothing is installed that the task at hand
-//! does not need. Compiled tools go to a folder that all clones share; Node packages stay in the
+//! does not need. Rust tools go to a folder that all clones share; Node packages stay in the
 //! clone; only the browser is installed for the whole machine, by its package manager.
 
 mod browser;
 mod node;
+mod prebuilt;
 mod rust;
 
 use std::fs::{self, File};
@@ -27,7 +28,7 @@ pub(crate) enum Need {
     BindgenCli,
     /// What builds and serves the page.
     Trunk,
-    /// wasm-opt, and what the browser tests import.
+    /// esbuild, wasm-opt, and what the browser tests import.
     NodeTools,
     /// Chromium, its driver, and a font with Korean letters.
     Browser,
@@ -59,11 +60,15 @@ pub(crate) fn ensure(places: &Places, needs: &[Need]) -> Result<Ready, Failure> 
     if needs.contains(&Need::WasmTarget) {
         rust::ensure_wasm_target(&programs)?;
     }
-    ensure_compiled(places, &programs, needs)?;
+    ensure_rust_tools(places, &programs, needs)?;
+    // A native wasm-opt is faster than the Node package, which is compiled to WebAssembly.
+    let installed = Programs::preferring_installed(places)?;
+    let is_usable = needs.contains(&Need::Trunk) && node::has_pinned_wasm_opt(places, &installed);
+    let programs = if is_usable { installed } else { programs };
     Ok(Ready { programs, browser })
 }
 
-fn ensure_compiled(places: &Places, programs: &Programs, needs: &[Need]) -> Result<(), Failure> {
+fn ensure_rust_tools(places: &Places, programs: &Programs, needs: &[Need]) -> Result<(), Failure> {
     let mut wanted = Vec::new();
     if needs.contains(&Need::Trunk) {
         wanted.push(rust::trunk());
@@ -76,6 +81,12 @@ fn ensure_compiled(places: &Places, programs: &Programs, needs: &[Need]) -> Resu
     }
     let _alone = lock(&places.tools)?;
     // Another clone may have installed them while this one waited for the lock.
+    for tool in rust::missing(programs, &wanted) {
+        if let Err(failure) = prebuilt::install(places, programs, tool.program, &tool.version) {
+            progress::note(&format!("{}: {failure}; compiling it instead", tool.program));
+        }
+    }
+    // This also catches a downloaded binary that does not run on this system.
     let missing = rust::missing(programs, &wanted);
     rust::install(places, programs, &missing)
 }

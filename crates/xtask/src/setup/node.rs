@@ -1,4 +1,4 @@
-//! Node packages: wasm-opt for release builds, and what the end-to-end tests import.
+//! Node packages: esbuild, wasm-opt, the linters, and what the end-to-end tests import.
 //!
 //! It never installs Node itself, and never changes the lock file.
 
@@ -22,7 +22,7 @@ pub(super) fn ensure(places: &Places, programs: &Programs) -> Result<(), Failure
     if !enough || programs.find("npm").is_none() {
         let found = version.map_or("none".to_owned(), |version| version.trim().to_owned());
         return Err(Failure::new(format!(
-            "wasm-opt and the browser tests need Node.js {NODE_MAJOR_MIN} or newer with npm \
+            "building and testing the site need Node.js {NODE_MAJOR_MIN} or newer with npm \
              (found: {found}); get it from nodejs.org or from your package manager"
         )));
     }
@@ -33,8 +33,16 @@ pub(super) fn ensure(places: &Places, programs: &Programs) -> Result<(), Failure
     if is_installed(&lock, &places.node()) {
         return Ok(());
     }
-    progress::step("Node packages: wasm-opt, playwright-core, axe-core (seconds)");
+    progress::step("Node packages: esbuild, wasm-opt, linters, test tools (seconds)");
     child::run_quietly(programs.command("npm").arg("ci").current_dir(places.node()))
+}
+
+/// Whether `programs` finds the wasm-opt that Trunk.toml pins.
+pub(super) fn has_pinned_wasm_opt(places: &Places, programs: &Programs) -> bool {
+    let config = fs::read_to_string(places.root.join("Trunk.toml")).unwrap_or_default();
+    let answer = programs.answer("wasm-opt", &["--version"]).unwrap_or_default();
+    let version = answer.split_whitespace().nth(2);
+    version.is_some_and(|version| config.contains(&format!("wasm_opt = \"version_{version}\"")))
 }
 
 /// `20` in `v20.20.2`.
@@ -47,13 +55,15 @@ fn is_installed(lock: &Value, folder: &Path) -> bool {
     let Some(packages) = lock["packages"].as_object() else {
         return false;
     };
-    // The entry with the empty name is the package itself.
-    packages.iter().filter(|(path, _)| !path.is_empty()).all(|(path, locked)| {
-        let manifest = fs::read_to_string(folder.join(path).join("package.json"));
-        let installed: Option<Value> =
-            manifest.ok().and_then(|text| serde_json::from_str(&text).ok());
-        installed.is_some_and(|installed| installed["version"] == locked["version"])
-    })
+    // The entry with the empty name is the package itself. Optional packages are for particular platforms.
+    packages.iter().filter(|(path, locked)| !path.is_empty() && locked["optional"] != true).all(
+        |(path, locked)| {
+            let manifest = fs::read_to_string(folder.join(path).join("package.json"));
+            let installed: Option<Value> =
+                manifest.ok().and_then(|text| serde_json::from_str(&text).ok());
+            installed.is_some_and(|installed| installed["version"] == locked["version"])
+        },
+    )
 }
 
 #[cfg(test)]
@@ -71,7 +81,7 @@ mod tests {
         let lock = serde_json::json!({ "packages": { "": {}, "node_modules/none": { "version": "1.0.0" } } });
         let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
         assert!(!is_installed(&lock, folder));
-        let nothing_wanted = serde_json::json!({ "packages": { "": {} } });
+        let nothing_wanted = serde_json::json!({ "packages": { "": {}, "node_modules/none": { "optional": true } } });
         assert!(is_installed(&nothing_wanted, folder));
     }
 }

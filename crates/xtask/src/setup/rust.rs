@@ -23,9 +23,9 @@ const TRUNK_VERSION: &str = "0.21.14";
 pub(super) struct CargoTool {
     /// The crate to install.
     package: &'static str,
-    version: String,
+    pub(super) version: String,
     /// The program whose `--version` tells whether it is there.
-    program: &'static str,
+    pub(super) program: &'static str,
     why: &'static str,
     /// The optimisation level of its release profile. Compiling the tool is what a newcomer waits
     /// for; none of them is slow enough unoptimised to matter, but wasm-bindgen gains from 1.

@@ -1,0 +1,213 @@
+//! Downloads the official binaries of trunk and wasm-bindgen with `curl` and `tar`.
+//!
+//! Nothing is unpacked before its SHA-256 matches the one pinned here.
+
+use std::path::Path;
+use std::{env, fs};
+
+use sha2::{Digest, Sha256};
+
+use crate::child::{self, Programs};
+use crate::failure::Failure;
+use crate::places::Places;
+use crate::progress;
+
+/// Platform, the release's target, and the archive's SHA-256.
+type Checksums = [(&'static str, &'static str, &'static str); 4];
+
+const TRUNK_0_21_14: Checksums = [
+    (
+        "linux-x86_64",
+        "x86_64-unknown-linux-gnu",
+        "f2b4680cd239693a646a2795e4633c625328d7b2a044fbe749fa3a2fe9e7036b",
+    ),
+    (
+        "linux-aarch64",
+        "aarch64-unknown-linux-gnu",
+        "b1d8e60e454f7fc182d9a4d95d1506ffbae947d8ba90f8f6f02da93b60f980f9",
+    ),
+    (
+        "macos-x86_64",
+        "x86_64-apple-darwin",
+        "f1ba0e3bbe24e0ae219c6d22c33e24e2825c1608dd27c2556e323495110f1a95",
+    ),
+    (
+        "macos-aarch64",
+        "aarch64-apple-darwin",
+        "764e299dd50d89442a4e96a236349f57961984b701e74d3dbdb39cd1c9f5101e",
+    ),
+];
+
+const BINDGEN_0_2_130: Checksums = [
+    (
+        "linux-x86_64",
+        "x86_64-unknown-linux-musl",
+        "9687f3bb551b9f66f37ed32a40d7913a00f7962db653054e56857bc306c3227f",
+    ),
+    (
+        "linux-aarch64",
+        "aarch64-unknown-linux-musl",
+        "99ffc93ce80081b91632e2b539b782821a8f3439ab0fddc645287462b2f55d3d",
+    ),
+    (
+        "macos-x86_64",
+        "x86_64-apple-darwin",
+        "eb209c115b7cb95832423c1aa3f4d06d6c53f63ef74fc4b6fb79ef0b2eea5f10",
+    ),
+    (
+        "macos-aarch64",
+        "aarch64-apple-darwin",
+        "b90ddb9357f584b1af897d58ad77e4cce2b48fc17e2a967bc249a87f72809444",
+    ),
+];
+
+/// A release archive.
+struct Archive<'a> {
+    /// Its path on GitHub or a mirror.
+    path: String,
+    sha256: &'a str,
+    /// The folder within the archive that holds the binaries.
+    folder: String,
+    binaries: &'a [&'a str],
+}
+
+fn pinned(program: &str, version: &str, platform: &str) -> Option<Archive<'static>> {
+    let find = |checksums: Checksums| checksums.into_iter().find(|row| row.0 == platform);
+    match (program, version) {
+        ("trunk", "0.21.14") => {
+            let (_, target, sha256) = find(TRUNK_0_21_14)?;
+            let path = format!("trunk-rs/trunk/releases/download/v{version}/trunk-{target}.tar.gz");
+            Some(Archive { path, sha256, folder: String::new(), binaries: &["trunk"] })
+        }
+        ("wasm-bindgen", "0.2.130") => {
+            let (_, target, sha256) = find(BINDGEN_0_2_130)?;
+            let folder = format!("wasm-bindgen-{version}-{target}");
+            let path =
+                format!("wasm-bindgen/wasm-bindgen/releases/download/{version}/{folder}.tar.gz");
+            Some(Archive {
+                path,
+                sha256,
+                folder,
+                binaries: &["wasm-bindgen-test-runner", "wasm-bindgen"],
+            })
+        }
+        _ => None,
+    }
+}
+
+/// Installs a program into the tool folder.
+pub(super) fn install(
+    places: &Places,
+    programs: &Programs,
+    program: &str,
+    version: &str,
+) -> Result<(), Failure> {
+    let host = env::var("HIGHWATER_DOWNLOADS").ok().filter(|host| !host.is_empty());
+    let host = host.as_deref().unwrap_or("https://github.com");
+    if host == "off" {
+        return Err(Failure::new("downloads are off"));
+    }
+    let platform = format!("{}-{}", env::consts::OS, env::consts::ARCH);
+    let archive = pinned(program, version, &platform).ok_or_else(|| {
+        Failure::new(format!("no checksum is pinned for {version} on {platform}"))
+    })?;
+    progress::step(&format!("{program} {version}: downloading the official binary"));
+    archive.install(host, places, programs)
+}
+
+impl Archive<'_> {
+    fn install(&self, host: &str, places: &Places, programs: &Programs) -> Result<(), Failure> {
+        let (scratch, bin) = (places.tools.join("download"), places.tools_bin());
+        for folder in [&scratch, &bin] {
+            fs::create_dir_all(folder).map_err(Failure::during(folder.display()))?;
+        }
+        let outcome = self.unpack(host, &scratch, programs).and_then(|()| {
+            self.binaries.iter().try_for_each(|name| {
+                fs::rename(scratch.join(&self.folder).join(name), bin.join(name))
+                    .map_err(Failure::during(format!("install {name}")))
+            })
+        });
+        // Leftovers only cost disk space.
+        fs::remove_dir_all(&scratch).ok();
+        outcome
+    }
+
+    fn unpack(&self, host: &str, scratch: &Path, programs: &Programs) -> Result<(), Failure> {
+        let url = format!("{}/{}", host.trim_end_matches('/'), self.path);
+        let file = scratch.join("archive.tar.gz");
+        let mut curl = programs.command("curl");
+        curl.args(["--fail", "--location", "--silent", "--show-error"]);
+        curl.args(["--connect-timeout", "10", "--max-time", "300", "--url", &url]);
+        child::run_quietly(curl.arg("--output").arg(&file))?;
+        let found = sha256(&fs::read(&file).map_err(Failure::during(file.display()))?);
+        if found != self.sha256 {
+            return Err(Failure::new(format!(
+                "{url} has SHA-256 {found}, expected {}",
+                self.sha256
+            )));
+        }
+        child::run_quietly(programs.command("tar").arg("-xzf").arg(&file).arg("-C").arg(scratch))
+    }
+}
+
+fn sha256(bytes: &[u8]) -> String {
+    format!("{:x}", Sha256::digest(bytes))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::{BufRead, BufReader, Write};
+    use std::net::TcpListener;
+    use std::thread;
+
+    use super::super::rust;
+    use super::*;
+
+    /// Answers one request on a local port, and returns the URL.
+    fn serve(status: u16, body: Vec<u8>) -> String {
+        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        thread::spawn(move || {
+            let (mut stream, _) = listener.accept().unwrap();
+            BufReader::new(&stream).lines().map(Result::unwrap).find(String::is_empty);
+            write!(stream, "HTTP/1.0 {status} \r\n\r\n").unwrap();
+            stream.write_all(&body).ok();
+        });
+        url
+    }
+
+    #[test]
+    fn only_an_archive_with_the_pinned_checksum_is_installed() {
+        let temporary = tempfile::tempdir().unwrap();
+        let root = temporary.path();
+        let places = Places { root: root.into(), tools: root.join("tools"), target: root.into() };
+        let programs = Programs::new(&places).unwrap();
+        fs::create_dir(root.join("release")).unwrap();
+        fs::write(root.join("release/tool"), "binary").unwrap();
+        let body = programs.command("tar").args(["-czf", "-", "release"]).output().unwrap().stdout;
+        let install = |status, sha256: &str| {
+            let archive = Archive {
+                path: "a.tar.gz".into(),
+                sha256,
+                folder: "release".into(),
+                binaries: &["tool"],
+            };
+            archive.install(&serve(status, body.clone()), &places, &programs)
+        };
+        let installed = places.tools_bin().join("tool");
+
+        assert!(install(404, &sha256(&body)).unwrap_err().to_string().contains("404"));
+        assert!(install(200, &sha256(b"other")).unwrap_err().to_string().contains("SHA-256"));
+        assert!(!installed.exists());
+        install(200, &sha256(&body)).unwrap();
+        assert_eq!(fs::read_to_string(installed).unwrap(), "binary");
+    }
+
+    #[test]
+    fn the_versions_in_use_are_pinned() {
+        for tool in [rust::trunk(), rust::bindgen_cli(&Places::find().unwrap()).unwrap()] {
+            assert!(pinned(tool.program, &tool.version, "linux-x86_64").is_some());
+            assert!(pinned(tool.program, "0.0.0", "linux-x86_64").is_none());
+        }
+    }
+}

@@ -1,0 +1,31 @@
+// Writes the figure's assets as classic scripts (see figure/assets.ts), and offline.html, which inlines them all.
+
+import { readFileSync } from "node:fs";
+import { gzipSync } from "node:zlib";
+
+import type { Asset } from "../figure/assets.ts";
+import { data, fill, isRelease, read, write } from "./site.ts";
+
+const script = (name: string, asset: Asset) => `highwater.give(${JSON.stringify(name)}, ${JSON.stringify(asset)});\n`;
+
+/** A page that is not UTF-8 decodes scripts in its own encoding, unless they begin with this. */
+const BYTE_ORDER_MARK = "\ufeff";
+
+function compressed(content: string | Buffer): Asset {
+  return { gzip: gzipSync(content, { level: isRelease ? 9 : 1 }).toString("base64") };
+}
+
+export function writeAssets(): void {
+  const engine = script("engine", compressed(read("player_bg.wasm")));
+  const texts = [
+    ...Object.keys(data.labels).map((lang) => [lang, read(`words/${lang}.txt`).toString()]),
+    ...data.scenarios.map(({ slug, text }) => [`scenario-${slug}`, text]),
+  ];
+  write("figure/engine.js", engine);
+  for (const [name, text] of texts) write(`figure/${name}.js`, BYTE_ORDER_MARK + script(name, text));
+
+  // esbuild escapes `</script`, and base64 has no `<`.
+  const scripts = [read("offline.js").toString(), engine, ...texts.map(([name, text]) => script(name, compressed(text)))];
+  const choices = data.scenarios.map(({ slug, titleHtml }) => `<option value="${slug}">${titleHtml}</option>`);
+  write("offline.html", fill(readFileSync("figure/offline.html", "utf8"), { CHOICES: choices.join(""), SCRIPTS: scripts.join("") }));
+}

@@ -1,0 +1,51 @@
+// Bundles the scripts and style sheets.
+
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+
+import { build, type BuildOptions, type Plugin, transform } from "esbuild";
+
+import { data, isRelease, staging } from "./site.ts";
+
+const imports: Plugin = {
+  name: "imports",
+  setup(bundler) {
+    // `wasm:NAME` is wasm-bindgen's script for the binary NAME.
+    bundler.onResolve({ filter: /^wasm:/ }, ({ path }) => ({ path: join(staging, `${path.slice("wasm:".length)}.js`) }));
+    bundler.onLoad({ filter: /\.css$/ }, async ({ path }) => {
+      const { code } = await transform(await readFile(path), { loader: "css", minify: isRelease });
+      return { contents: code, loader: "text" };
+    });
+  },
+};
+
+export async function bundle(buildId: string): Promise<void> {
+  const common: BuildOptions = { bundle: true, minify: isRelease, outdir: staging, target: "es2020", logLevel: "warning" };
+  const define = {
+    BUILD_ID: JSON.stringify(buildId),
+    CATALOG_VERSION: JSON.stringify(data.catalogVersion),
+    FIGURE_LABELS: JSON.stringify(data.labels),
+  };
+  await Promise.all([
+    build({ ...common, entryPoints: { workbench: "workbench/main.css", figure: "figure/page.css" } }),
+    // It has to run in browsers that are too old for everything else.
+    build({ ...common, define, target: "es5", entryPoints: ["boot.js"] }),
+    build({
+      ...common,
+      define,
+      plugins: [imports],
+      // wasm-bindgen lists a snippet once for each function imported from it.
+      logOverride: { "duplicate-object-key": "silent" },
+      format: "esm",
+      entryPoints: { workbench: "workbench/main.ts", worker: "worker/main.ts", services: "worker/services.ts" },
+    }),
+    build({
+      ...common,
+      // wasm-bindgen's script reads import.meta only when it is given no module.
+      define: { ...define, "import.meta.url": "undefined" },
+      plugins: [imports],
+      format: "iife",
+      entryPoints: { figure: "figure/main.ts", "figure-page": "figure/page.ts", offline: "figure/offline.ts" },
+    }),
+  ]);
+}

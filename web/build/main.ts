@@ -1,0 +1,21 @@
+// Trunk's post_build hook: turns wasm-bindgen's output and the generated pages into the finished site.
+
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
+
+import { writeAssets } from "./assets.ts";
+import { bundle } from "./bundle.ts";
+import { compressSite } from "./compress.ts";
+import { fill, hash, isRelease, read, staging, write } from "./site.ts";
+
+const modules = readdirSync(staging).filter((name) => name.endsWith("_bg.wasm")).sort();
+const buildId = hash([...modules, "site-data.json"]);
+
+await bundle(buildId);
+writeAssets();
+const bundleId = hash(["workbench.js", "workbench.css", "boot.js"]);
+write("workbench.html", fill(read("workbench.html").toString(), { BUILD_ID: buildId, BUNDLE_ID: bundleId }));
+
+const inputs = ["site-data.json", "snippets", ...modules.map((name) => name.replace("_bg.wasm", ".js"))];
+for (const name of inputs) rmSync(join(staging, name), { recursive: true });
+if (isRelease) await compressSite();

@@ -1,0 +1,68 @@
+// Loads the module, catalogs and scenarios. Each exists as a classic script that calls `highwater.give`.
+
+import init, { installCatalog } from "wasm:player";
+
+import { assetUrl, canFetch, moduleUrl } from "./site.ts";
+
+/** Text, or gzip in base64. */
+export type Asset = string | { gzip: string };
+
+const received = new Map<string, Asset>();
+
+export function give(name: string, asset: Asset): void {
+  received.set(name, asset);
+}
+
+export const hasInlineModule = (): boolean => received.has("engine");
+
+/** Shares one call per key between all figures of a page. A call that failed is retried on the next use. */
+function memoize<Key = void>(load: (key: Key) => Promise<unknown>): (key: Key) => Promise<unknown> {
+  const calls = new Map<Key, Promise<unknown>>();
+  return (key) => {
+    const call = calls.get(key) ?? load(key);
+    calls.set(key, call);
+    call.catch(() => calls.delete(key));
+    return call;
+  };
+}
+
+const runScript = memoize((src: string) => new Promise((resolve, reject) => {
+  const onerror = () => reject(new Error(`could not load ${src}`));
+  document.head.append(Object.assign(document.createElement("script"), { src, onload: resolve, onerror }));
+}));
+
+function gunzip(base64: string): ReadableStream {
+  const binary = atob(base64);
+  const bytes = new Uint8Array(binary.length);
+  for (let index = 0; index < bytes.length; index += 1) bytes[index] = binary.charCodeAt(index);
+  return new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"));
+}
+
+async function loadAsset(name: string): Promise<string | ReadableStream> {
+  if (!received.has(name)) await runScript(assetUrl(name));
+  const asset = received.get(name);
+  if (asset === undefined) throw new Error(`${assetUrl(name)} is not a Highwater asset`);
+  return typeof asset === "string" ? asset : gunzip(asset.gzip);
+}
+
+export async function loadText(name: string): Promise<string> {
+  const content = await loadAsset(name);
+  return typeof content === "string" ? content : new Response(content).text();
+}
+
+async function fetchModule(): Promise<Response> {
+  if (canFetch && !hasInlineModule()) {
+    // A policy can allow scripts and still forbid fetch.
+    const response = await fetch(moduleUrl).catch(() => undefined);
+    if (response?.ok) return response;
+  }
+  return new Response(await loadAsset("engine"), { headers: { "content-type": "application/wasm" } });
+}
+
+export const loadModule = memoize(async () => init({ module_or_path: await fetchModule() }));
+
+/** Makes `Player` usable in a language. */
+export const loadPlayer = memoize(async (lang: string) => {
+  const [catalog] = await Promise.all([loadText(lang), loadModule()]);
+  installCatalog(lang, catalog);
+});

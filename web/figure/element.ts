@@ -1,0 +1,212 @@
+// <highwater-figure>: attributes, loading and the public methods.
+
+import { type OpenError, Player } from "wasm:player";
+
+import pictureCss from "../../crates/figure/src/picture.css";
+import { hasInlineModule, loadPlayer, loadText } from "./assets.ts";
+import { button, element, styleSheet } from "./dom.ts";
+import figureCss from "./figure.css";
+import type { FigureState, HighwaterFigure } from "./figure.d.ts";
+import type { Source } from "./menu.ts";
+import { Playback } from "./playback.ts";
+import { base } from "./site.ts";
+import { isDark } from "./theme.ts";
+import { errorView } from "./view.ts";
+
+const NARROW_BELOW_PX = 520;
+const sheet = styleSheet(pictureCss + figureCss);
+
+export const connectedFigures = new Set<FigureElement>();
+
+function toOpenError(error: unknown): OpenError {
+  if (error instanceof Object && "mistakes" in error) return error as OpenError;
+  return { title: `Highwater: ${error instanceof Error ? error.message : String(error)}`, mistakes: [] };
+}
+
+export class FigureElement extends HTMLElement implements HighwaterFigure {
+  static observedAttributes = ["scenario", "src", "settings", "lang", "theme"];
+
+  /** Takes presses until the module has loaded. */
+  private readonly earlyNext = button("", () => this.next(), { class: "early" });
+  private readonly placeholder = element("div", { class: "source" }, element("slot"));
+  private readonly frame = element("figure", {}, this.placeholder, this.earlyNext);
+  private readonly size = new ResizeObserver(() => this.resize());
+  private readonly visibility = new IntersectionObserver(
+    (entries) => entries.at(-1)?.isIntersecting && void this.load(),
+    { rootMargin: "300px" },
+  );
+
+  private ownText?: string;
+  private playback?: Playback;
+  /** Counts loads; only the latest one is shown. */
+  private loads = 0;
+  /** Commands that arrived during the first load. Undefined once it has ended. */
+  private pending?: (() => void)[] = [];
+
+  constructor() {
+    super();
+    const root = this.attachShadow({ mode: "open" });
+    root.adoptedStyleSheets = [sheet];
+    root.append(this.frame);
+    this.frame.addEventListener("keydown", (event) => this.handleKey(event));
+  }
+
+  connectedCallback(): void {
+    connectedFigures.add(this);
+    this.applyLanguage();
+    this.applyTheme();
+    this.size.observe(this);
+    if (this.loads === 0) this.visibility.observe(this);
+  }
+
+  disconnectedCallback(): void {
+    connectedFigures.delete(this);
+    this.size.disconnect();
+    this.visibility.disconnect();
+  }
+
+  attributeChangedCallback(name: string, previous: string | null, value: string | null): void {
+    if (previous === value) return;
+    if (name === "theme") this.applyTheme();
+    else if (this.loads > 0) void this.load();
+  }
+
+  get state(): FigureState | null {
+    return this.playback?.state ?? null;
+  }
+
+  get loading(): boolean {
+    return this.pending !== undefined;
+  }
+
+  /** Whether an animation is running. */
+  get playing(): boolean {
+    return this.playback?.isAnimating ?? false;
+  }
+
+  /** Whether the correction of a wrong answer is shown, so that the scene's caption is still to come. */
+  get untold(): boolean {
+    return this.playback?.showsCorrection ?? false;
+  }
+
+  next(): Promise<void> {
+    return new Promise((resolve) => this.whenLoaded(() => resolve(this.playback?.next())));
+  }
+
+  back(): void {
+    this.whenLoaded(() => this.playback?.back());
+  }
+
+  go(scene: number): void {
+    this.whenLoaded(() => this.playback?.go(scene));
+  }
+
+  /** Selects a side of the switch, counted from 0. */
+  choose(side: number): void {
+    this.whenLoaded(() => this.playback?.choose(side));
+  }
+
+  play(text: string): Promise<void> {
+    this.ownText = String(text);
+    return this.load();
+  }
+
+  applyTheme(): void {
+    this.frame.classList.toggle("dark", isDark(this));
+  }
+
+  handleKey(event: KeyboardEvent): void {
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+    if (event.key === "ArrowRight") void this.next();
+    else if (event.key === "ArrowLeft") this.back();
+    else if (event.key === "Escape") this.playback?.view.closePanel();
+    else return;
+    event.preventDefault();
+  }
+
+  private get language(): Source["lang"] {
+    return /^ko\b/i.test(this.closest("[lang]")?.getAttribute("lang") ?? navigator.language) ? "ko" : "en";
+  }
+
+  private applyLanguage(): void {
+    this.frame.lang = this.language;
+    this.earlyNext.textContent = `${FIGURE_LABELS[this.language].FigureNext} ▶`;
+  }
+
+  private whenLoaded(command: () => void): void {
+    if (!this.pending) return command();
+    this.pending.push(command);
+    this.earlyNext.setAttribute("aria-busy", "true");
+    if (this.loads === 0) void this.load();
+  }
+
+  private async load(): Promise<void> {
+    this.visibility.disconnect();
+    this.applyLanguage();
+    const load = ++this.loads;
+    let source: Source | undefined;
+    try {
+      [source] = await Promise.all([this.readSource(), loadPlayer(this.language)]);
+      if (load !== this.loads) return;
+      this.open(source);
+    } catch (error) {
+      if (load !== this.loads) return;
+      this.fail(toOpenError(error), source?.text ?? "");
+    }
+    const commands = this.pending ?? [];
+    this.pending = undefined;
+    for (const command of commands) command();
+  }
+
+  /** The scenario between the tags, else the file in `src`, else one of the library. */
+  private async readSource(): Promise<Source> {
+    const lang = this.language;
+    const text = (this.ownText ?? this.textContent).trim();
+    if (text) return { text, lang };
+    const src = this.getAttribute("src");
+    if (src) {
+      const response = await fetch(src);
+      if (!response.ok) throw new Error(`${src}: ${response.status}`);
+      return { text: await response.text(), lang };
+    }
+    const slug = this.getAttribute("scenario") ?? "two-crashes";
+    if (!/^[a-z0-9-]+$/.test(slug)) throw new Error(`scenario="${slug}"`);
+    this.showPoster(`${base}${lang}/${slug}-1.svg`);
+    return { text: await loadText(`scenario-${slug}`), slug, lang };
+  }
+
+  /** Shows a library scenario's first scene while the module loads, unless the figure will open with another one. */
+  private showPoster(src: string): void {
+    const isCustomized = ["scene", "side", "settings"].some((name) => this.hasAttribute(name));
+    if (isCustomized || this.childElementCount > 0 || hasInlineModule() || !this.loading) return;
+    const poster = element("img", { src, alt: "" });
+    poster.style.colorScheme = isDark(this) ? "dark" : "light";
+    this.placeholder.replaceChildren(poster);
+  }
+
+  private open(source: Source): void {
+    const player = Player.open(source.text, this.getAttribute("settings") ?? "", source.lang);
+    if (this.hasAttribute("side")) player.choose(Number(this.getAttribute("side")) - 1);
+    const playback = new Playback(this, player, source);
+    const hadFocus = this.shadowRoot?.activeElement;
+    this.playback?.dispose();
+    this.playback = playback;
+    this.resize();
+    this.frame.replaceChildren(...playback.view.children);
+    playback.go(Number(this.getAttribute("scene")));
+    if (hadFocus) playback.view.focus();
+  }
+
+  private fail(error: OpenError, text: string): void {
+    this.playback?.dispose();
+    this.playback = undefined;
+    this.frame.replaceChildren(errorView(error, text));
+    const mistakes = error.mistakes.flatMap(({ place, message }) => [place, message]);
+    this.dispatchEvent(new CustomEvent("highwater-mistake", { detail: { title: error.title, mistakes }, bubbles: true }));
+  }
+
+  private resize(): void {
+    this.classList.toggle("narrow", 0 < this.clientWidth && this.clientWidth < NARROW_BELOW_PX);
+    this.playback?.picture.resize();
+  }
+}

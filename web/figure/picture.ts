@@ -1,0 +1,75 @@
+// Draws and animates a figure's SVG.
+
+import type { Player } from "wasm:player";
+
+import { element } from "./dom.ts";
+
+/** The marks that the keyboard can reach. */
+const FOCUSABLE = ".flag-hw, .c:has(.lost)";
+
+const cssTransform = (svgTransform: string) => svgTransform.replace(/\((-?\d+) (-?\d+)\)/, "($1px, $2px)");
+
+export class Picture {
+  readonly root = element("div", { class: "picture" });
+
+  /** `onPress` gets the mark of the number or record that was clicked or activated by key. */
+  constructor(private readonly player: Player, onPress: (mark: string) => void) {
+    const press = (event: Event) => {
+      const mark = (event.target as Element).closest("[data-mark]")?.getAttribute("data-mark");
+      if (!mark) return;
+      event.preventDefault();
+      event.stopPropagation();
+      onPress(mark);
+    };
+    this.root.addEventListener("click", press);
+    this.root.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && press(event));
+  }
+
+  private drawn?: { scene: number; step: number; compared: boolean; width: number; height: number };
+
+  draw(scene: number, step: number, compared = false): void {
+    const { clientWidth: width, clientHeight: height } = this.root;
+    this.drawn = { scene, step, compared, width, height };
+    this.root.innerHTML = this.player.picture(scene, step, width, height, compared);
+    this.root.firstElementChild?.setAttribute("role", "group");
+    for (const mark of this.root.querySelectorAll(FOCUSABLE)) {
+      mark.setAttribute("role", "button");
+      mark.setAttribute("tabindex", "0");
+      mark.setAttribute("aria-label", mark.textContent);
+    }
+  }
+
+  /** Redraws if the available size has changed. */
+  resize(): void {
+    if (!this.drawn) return;
+    const { scene, step, compared, width, height } = this.drawn;
+    if (width !== this.root.clientWidth || height !== this.root.clientHeight) this.draw(scene, step, compared);
+  }
+
+  /** Plays one step in `duration` ms: messages travel, then the state changes. */
+  async animate(scene: number, step: number, duration: number, signal: AbortSignal): Promise<void> {
+    const movements = this.player.movements(scene, step, this.root.clientWidth, this.root.clientHeight);
+    const travel = movements.length > 0 ? duration * 0.8 : 0;
+    this.root.firstElementChild?.insertAdjacentHTML("beforeend", movements.map(({ svg }) => svg).join(""));
+    const shapes = this.root.querySelectorAll(".fly");
+    await Promise.allSettled(movements.map(({ x, y }, index) => {
+      const transform = ["translate(0, 0)", `translate(${x}px, ${y}px)`];
+      return shapes[index].animate({ transform }, { duration: travel, easing: "ease-in-out", fill: "forwards" }).finished;
+    }));
+    if (signal.aborted) return;
+    this.transitionTo(scene, step);
+    await new Promise((resolve) => setTimeout(resolve, duration - travel));
+  }
+
+  /** Draws a step, sliding the high watermarks and fading in new records. */
+  private transitionTo(scene: number, step: number): void {
+    const flags = () => [...this.root.querySelectorAll<SVGElement>(".flag-hw")];
+    const previous = new Map(flags().map((flag) => [flag.dataset.mark, flag.getAttribute("transform")]));
+    this.draw(scene, step);
+    for (const flag of flags()) {
+      const [from, to] = [previous.get(flag.dataset.mark), flag.getAttribute("transform")];
+      if (from && to && from !== to) flag.animate({ transform: [from, to].map(cssTransform) }, { duration: 350, easing: "ease-out" });
+    }
+    for (const record of this.root.querySelectorAll(".fresh")) record.animate({ opacity: [0.2, 1] }, 300);
+  }
+}

@@ -1,0 +1,129 @@
+// An opened scenario: the current scene and side, animations and questions.
+
+import type { Outline, Player, Question } from "wasm:player";
+
+import { element } from "./dom.ts";
+import type { FigureState } from "./figure.d.ts";
+import { menu, type Source } from "./menu.ts";
+import { Picture } from "./picture.ts";
+import { View } from "./view.ts";
+
+/** The target duration of a scene's animation, and the bounds for each of its steps. */
+const SCENE_MS = 4800;
+const STEP_MIN_MS = 650;
+const STEP_MAX_MS = 1000;
+
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+const clamp = (value: number, min: number, max: number) => Math.min(Math.max(value, min), max);
+
+export class Playback {
+  readonly picture: Picture;
+  readonly view: View;
+  private outline: Outline;
+  /** Counted from 0. */
+  private scene = 0;
+  private phase: "caption" | "question" | "animation" | "correction" = "caption";
+  private animation = new AbortController();
+
+  constructor(private readonly host: HTMLElement, private readonly player: Player, source: Source) {
+    this.outline = player.outline();
+    this.picture = new Picture(player, (mark) => this.explain(mark));
+    this.view = new View(this.outline, this.picture.root, FIGURE_LABELS[source.lang], {
+      next: () => this.next(),
+      back: () => this.back(),
+      choose: (side) => this.choose(side),
+      menu: () => menu({ ...source, player, outline: this.outline, scene: this.scene }, this.view, host),
+    });
+  }
+
+  get state(): FigureState {
+    const { scenes, side } = this.outline;
+    const { lead, rest, lost } = scenes[this.scene];
+    return { scene: this.scene + 1, scenes: scenes.length, text: lead + rest, lost, side };
+  }
+
+  get isAnimating(): boolean {
+    return this.phase === "animation";
+  }
+
+  get showsCorrection(): boolean {
+    return this.phase === "correction";
+  }
+
+  async next(): Promise<void> {
+    if (this.isAnimating || this.showsCorrection) return this.show();
+    if (this.scene + 1 === this.outline.scenes.length) return this.go(1);
+    const question = this.phase === "question" ? undefined : this.player.question(this.scene + 1);
+    if (!question) return this.advance();
+    this.phase = "question";
+    this.view.ask(question, (choice) => this.answer(question, choice));
+  }
+
+  back(): void {
+    this.go(this.state.scene - 1);
+  }
+
+  /** Shows a scene, counted from 1. */
+  go(scene: number): void {
+    this.scene = clamp(Math.trunc(scene) || 1, 1, this.outline.scenes.length) - 1;
+    this.show();
+  }
+
+  choose(side: number): void {
+    this.player.choose(side);
+    this.outline = this.player.outline();
+    this.scene = Math.min(this.scene, this.outline.scenes.length - 1);
+    this.show(true);
+  }
+
+  dispose(): void {
+    this.animation.abort();
+    this.player.free();
+  }
+
+  /** Ends any animation and shows the current scene. `compared` marks what differs from the other side. */
+  private show(compared = false): void {
+    this.animation.abort();
+    this.phase = "caption";
+    this.view.update(this.outline, this.scene);
+    this.picture.draw(this.scene, this.outline.scenes[this.scene].steps - 1, compared);
+    this.showCaption();
+    this.host.dispatchEvent(new CustomEvent("highwater-scene", { detail: this.state, bubbles: true }));
+  }
+
+  private showCaption(...prefix: Node[]): void {
+    const { lead, rest } = this.outline.scenes[this.scene];
+    this.view.setCaption(...prefix, element("b", {}, lead), rest);
+  }
+
+  private async advance(): Promise<void> {
+    this.scene += 1;
+    this.phase = "animation";
+    this.animation = new AbortController();
+    const { signal } = this.animation;
+    const steps = reducedMotion.matches ? 0 : this.outline.scenes[this.scene].steps;
+    for (let step = 0; step < steps; step += 1) {
+      await this.picture.animate(this.scene, step, clamp(SCENE_MS / steps, STEP_MIN_MS, STEP_MAX_MS), signal);
+      if (signal.aborted) return;
+    }
+    this.show();
+  }
+
+  private async answer({ text, choices }: Question, choice: number): Promise<void> {
+    const { outline } = this;
+    const scene = this.scene + 1;
+    const feedback = this.player.judge(scene, choice);
+    this.view.setCaption(element("b", {}, text), ` ${choices[choice]}`);
+    await this.advance();
+    // The feedback is about one scene of one side, which the user may have left.
+    if (!feedback || this.scene !== scene || this.outline !== outline) return;
+    if (feedback.correct) return this.showCaption(element("b", { class: "right" }, "✓ "));
+    this.phase = "correction";
+    this.view.setCaption(element("b", { class: "wrong" }, "✗ "), feedback.text);
+  }
+
+  private explain(mark: string): void {
+    const explanation = this.isAnimating ? undefined : this.player.explain(this.scene, mark);
+    if (explanation) this.view.setCaption(explanation.sentences.join(" "), " ", element("small", {}, explanation.rule));
+  }
+}

@@ -1,0 +1,47 @@
+/** wasm-bindgen's output for `web/src/bin/player.rs`, which documents each item. */
+declare module "wasm:player" {
+  export interface Outline {
+    title: string;
+    sides: string[];
+    side: number;
+    scenes: Scene[];
+  }
+
+  export interface Scene {
+    label: string;
+    lead: string;
+    rest: string;
+    steps: number;
+    lost: boolean;
+  }
+
+  export interface Question {
+    text: string;
+    choices: string[];
+  }
+
+  export interface OpenError {
+    title: string;
+    mistakes: { place: string; message: string }[];
+  }
+
+  export class Player {
+    /** @throws {OpenError} */
+    static open(text: string, settings: string, lang: string): Player;
+    free(): void;
+    outline(): Outline;
+    choose(side: number): void;
+    picture(scene: number, step: number, width: number, height: number, compared: boolean): string;
+    movements(scene: number, step: number, width: number, height: number): { svg: string; x: number; y: number }[];
+    explain(scene: number, mark: string): { sentences: string[]; rule: string } | undefined;
+    question(scene: number): Question | undefined;
+    judge(scene: number, choice: number): { correct: boolean; text: string } | undefined;
+    sequence(): string;
+    table(scene: number): string;
+    query(scene: number): string;
+    file(scene: number, style: string): string;
+  }
+
+  export function installCatalog(lang: string, catalog: string): void;
+  export default function init(options: { module_or_path: Response }): Promise<unknown>;
+}

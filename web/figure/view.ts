@@ -1,0 +1,100 @@
+// The DOM around a figure's picture: title, switch, caption and buttons.
+
+import type { OpenError, Outline, Question } from "wasm:player";
+
+import { button, type Content, element } from "./dom.ts";
+
+export type Labels = Record<FigureLabel, string>;
+
+interface Actions {
+  next: () => unknown;
+  back: () => void;
+  choose: (side: number) => void;
+  menu: () => HTMLElement[];
+}
+
+export class View {
+  readonly children: HTMLElement[];
+  private readonly caption = element("div", { class: "say", "aria-live": "polite" });
+  private readonly dots = element("div", { class: "dots", role: "img" });
+  private readonly panel = element("div", { class: "panel", hidden: "" });
+  private readonly sides: HTMLButtonElement[];
+  private readonly back: HTMLButtonElement;
+  private readonly next: HTMLButtonElement;
+  private readonly more: HTMLButtonElement;
+
+  constructor({ title, sides }: Outline, picture: HTMLElement, private readonly labels: Labels, actions: Actions) {
+    const toggleMenu = () => (this.panel.hidden ? this.openPanel(actions.menu()) : this.closePanel());
+    this.sides = sides.map((name, side) => button(name, () => actions.choose(side)));
+    this.back = button("◀", actions.back, { "aria-label": labels.FigureBack });
+    this.next = button("", actions.next, { class: "go" });
+    this.more = button("⋯", toggleMenu, { class: "more", "aria-label": labels.FigureMore });
+    const group = element("span", { class: "sides", role: "group", "aria-label": labels.FigureSides }, ...this.sides);
+    this.children = [
+      element("header", {}, element("h3", { title }, title), group, this.more),
+      picture,
+      this.caption,
+      element("footer", {}, this.back, this.dots, this.next),
+      this.panel,
+    ];
+  }
+
+  /** Updates the controls for a scene of the selected side. */
+  update({ scenes, side }: Outline, current: number): void {
+    const { labels } = this;
+    const { label, lost } = scenes[current];
+    this.dots.setAttribute("aria-label", lost ? `${label}, ${labels.FigureLost}` : label);
+    this.dots.replaceChildren(...scenes.map((scene, index) => {
+      const dot = element("i");
+      dot.classList.toggle("loss", scene.lost);
+      dot.classList.toggle("was", index < current);
+      dot.classList.toggle("now", index === current);
+      return dot;
+    }));
+    this.back.disabled = current === 0;
+    this.next.textContent = current + 1 < scenes.length ? `${labels.FigureNext} ▶` : `↺ ${labels.FigureAgain}`;
+    this.sides.forEach((choice, index) => choice.setAttribute("aria-pressed", String(index === side)));
+    this.closePanel();
+  }
+
+  setCaption(...content: Content[]): void {
+    const { caption } = this;
+    caption.classList.remove("long", "longest");
+    caption.replaceChildren(element("p", {}, ...content));
+    // A long caption gets a smaller font instead of being clipped.
+    for (const size of ["long", "longest"]) caption.classList.toggle(size, caption.clientHeight < caption.scrollHeight);
+  }
+
+  ask({ text, choices }: Question, onAnswer: (choice: number) => unknown): void {
+    this.setCaption(element("b", {}, text));
+    this.caption.append(element("div", { class: "choices" }, ...choices.map((choice, index) => button(choice, () => onAnswer(index)))));
+  }
+
+  focus(): void {
+    this.next.focus({ preventScroll: true });
+  }
+
+  openPanel(items: HTMLElement[]): void {
+    this.panel.replaceChildren(...items);
+    this.panel.hidden = false;
+    this.more.setAttribute("aria-expanded", "true");
+    items[0].focus();
+  }
+
+  closePanel(): void {
+    this.panel.hidden = true;
+    this.more.setAttribute("aria-expanded", "false");
+  }
+}
+
+/** Shown in place of a figure that can't be played: each mistake with its source line. */
+export function errorView({ title, mistakes }: OpenError, source: string): HTMLElement {
+  const lines = source.split("\n");
+  const view = element("div", { class: "mistakes", role: "alert", tabindex: "0" }, element("b", {}, title));
+  for (const { place, message } of mistakes) {
+    view.append(element("p", {}, element("b", {}, place), ` ${message}`));
+    const line = lines[Number(/\d+/.exec(place)) - 1];
+    if (line) view.append(element("code", {}, line));
+  }
+  return view;
+}

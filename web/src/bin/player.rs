@@ -1,0 +1,258 @@
+//! Plays a scenario for `<highwater-figure>` and returns its texts and pictures. It knows no page and no clock.
+//!
+//! `web/figure/player.d.ts` declares the same types for TypeScript.
+
+use highwater_answers::{Answer, Block, Line, Row, html, mistakes};
+use highwater_figure::{Figure, Film, Palette, Take, in_sentences};
+use highwater_phrase::{Label, Lang, figure, pack};
+use highwater_scenario::Overrides;
+use highwater_scene::sketch::PictureSize;
+use highwater_scene::{Mark, describe, svg};
+use serde::Serialize;
+use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
+
+/// As quick as the standard library's, and smaller.
+#[global_allocator]
+static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
+
+/// The selected side of a figure, without its pictures.
+#[derive(Serialize)]
+struct Outline<'a> {
+    title: &'a str,
+    sides: Vec<String>,
+    side: usize,
+    scenes: Vec<Scene>,
+}
+
+#[derive(Serialize)]
+struct Scene {
+    /// "Scene 2 of 7".
+    label: String,
+    /// The caption's first sentence.
+    lead: String,
+    /// The rest of the caption.
+    rest: String,
+    /// The number of animation steps that lead to the scene.
+    steps: usize,
+    /// Whether an acknowledged record is lost in those steps.
+    lost: bool,
+}
+
+/// A message in flight: its shape, and how far it moves.
+#[derive(Serialize)]
+struct Movement {
+    svg: String,
+    x: i32,
+    y: i32,
+}
+
+#[derive(Serialize)]
+struct Explanation {
+    sentences: Vec<String>,
+    rule: String,
+}
+
+#[derive(Serialize)]
+struct Question {
+    text: String,
+    choices: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Feedback {
+    correct: bool,
+    text: String,
+}
+
+/// Why a scenario can't be played.
+#[derive(Serialize)]
+struct OpenError {
+    title: String,
+    mistakes: Vec<Mistake>,
+}
+
+#[derive(Serialize)]
+struct Mistake {
+    place: String,
+    message: String,
+}
+
+impl OpenError {
+    fn of_settings(settings: &str) -> OpenError {
+        let invalid = settings.split('&').find(|part| Overrides::read(part).is_err());
+        let title = format!("settings=\"…{}…\"", invalid.unwrap_or(settings));
+        OpenError { title, mistakes: Vec::new() }
+    }
+
+    fn of_scenario(text: &str, lang: Lang) -> OpenError {
+        let mut found = Vec::new();
+        for block in mistakes::mistakes(text, lang).blocks {
+            if let Block::Terms(terms) = block {
+                found.extend(
+                    terms.into_iter().map(|(place, line)| Mistake { place, message: line.plain() }),
+                );
+            }
+        }
+        OpenError { title: Label::FigureBroken.text(lang).to_owned(), mistakes: found }
+    }
+}
+
+impl From<OpenError> for JsValue {
+    fn from(error: OpenError) -> JsValue {
+        to_js(&error).unwrap_or_else(|failure| failure)
+    }
+}
+
+fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
+    Ok(serde_wasm_bindgen::to_value(value)?)
+}
+
+fn language(tag: &str) -> Result<Lang, JsError> {
+    Lang::by_tag(tag).ok_or_else(|| JsError::new(&format!("unknown language `{tag}`")))
+}
+
+/// Installs a language's catalog.
+#[wasm_bindgen(js_name = installCatalog)]
+pub fn install_catalog(lang: &str, catalog: String) -> Result<(), JsError> {
+    Ok(pack::install(language(lang)?, catalog)?)
+}
+
+/// A figure in one language.
+#[wasm_bindgen]
+pub struct Player {
+    figure: Figure,
+    lang: Lang,
+}
+
+#[wasm_bindgen]
+impl Player {
+    /// Plays a scenario with settings such as `gen=hw&rf=3`. Invalid input throws an `OpenError`.
+    pub fn open(text: &str, settings: &str, lang: &str) -> Result<Player, JsValue> {
+        let lang = language(lang)?;
+        let settings = Overrides::read(settings).map_err(|_| OpenError::of_settings(settings))?;
+        let figure = Figure::open(text, settings).ok().filter(|figure| figure.take().is_some());
+        Ok(Player { figure: figure.ok_or_else(|| OpenError::of_scenario(text, lang))?, lang })
+    }
+
+    fn run(&self) -> &Take {
+        self.figure.take().expect("`open` refuses a figure without a run")
+    }
+
+    /// The `Outline` of the selected side.
+    pub fn outline(&self) -> Result<JsValue, JsValue> {
+        let run = self.run();
+        let scenes = run.scenes().iter().enumerate().map(|(index, scene)| {
+            let caption = run.text(index, self.lang);
+            let (lead, rest) = in_sentences(&caption);
+            Scene {
+                label: figure::scene(self.lang, index as u32 + 1, run.scenes().len() as u32),
+                lead: lead.to_owned(),
+                rest: rest.to_owned(),
+                steps: scene.beats.len(),
+                lost: scene.is_loss,
+            }
+        });
+        to_js(&Outline {
+            title: self.figure.title(self.lang),
+            sides: self.figure.sides(),
+            side: self.figure.side(),
+            scenes: scenes.collect(),
+        })
+    }
+
+    /// Selects a side, if it exists.
+    pub fn choose(&mut self, side: usize) {
+        self.figure.choose(side);
+    }
+
+    /// The SVG after an animation step. `compared` marks what differs from the other side.
+    #[must_use]
+    pub fn picture(
+        &self,
+        scene: usize,
+        step: usize,
+        width: i32,
+        height: i32,
+        compared: bool,
+    ) -> String {
+        self.figure.picture((scene, step), PictureSize { width, height }, compared, self.lang)
+    }
+
+    /// The `Movement`s of an animation step.
+    pub fn movements(
+        &self,
+        scene: usize,
+        step: usize,
+        width: i32,
+        height: i32,
+    ) -> Result<JsValue, JsValue> {
+        let run = self.run();
+        let beat = run.scenes().get(scene).and_then(|scene| scene.beats.get(step));
+        let beat = beat.ok_or_else(|| JsError::new("no such animation step"))?;
+        let view = run.view(scene, step);
+        let sketch = run.sketch(&view, None, None, PictureSize { width, height }, self.lang);
+        let ways = sketch.ways(&beat.travels);
+        let movements = ways.iter().map(|way| Movement {
+            svg: svg::shape(&way.shape),
+            x: way.by.0,
+            y: way.by.1,
+        });
+        to_js(&movements.collect::<Vec<_>>())
+    }
+
+    /// The `Explanation` of a number or record in the picture, if there is one.
+    pub fn explain(&self, scene: usize, mark: &str) -> Result<JsValue, JsValue> {
+        let reason = Mark::parse(mark).and_then(|mark| self.run().why(scene, mark, self.lang));
+        to_js(&reason.map(|reason| Explanation { sentences: reason.sentences, rule: reason.rule }))
+    }
+
+    /// The `Question` that is asked before a scene, if there is one.
+    pub fn question(&self, scene: usize) -> Result<JsValue, JsValue> {
+        let question = self.run().question(scene, self.lang);
+        to_js(&question.map(|question| Question { text: question.text, choices: question.choices }))
+    }
+
+    /// The `Feedback` on an answer to that question.
+    pub fn judge(&self, scene: usize, choice: usize) -> Result<JsValue, JsValue> {
+        let guess = self.run().judge(scene, choice, self.lang);
+        to_js(&guess.map(|guess| Feedback { correct: guess.is_right, text: guess.text }))
+    }
+
+    /// The whole figure as a Mermaid sequence diagram.
+    #[must_use]
+    pub fn sequence(&self) -> String {
+        self.figure.sequence(self.lang)
+    }
+
+    /// A scene as an HTML table.
+    #[must_use]
+    pub fn table(&self, scene: usize) -> String {
+        let table = describe::table(&self.run().view(scene, usize::MAX), self.lang);
+        let row = |cells: Vec<String>| Row {
+            cells: cells.into_iter().map(Line::text).collect(),
+            stands_out: false,
+        };
+        let rows = table.rows.into_iter().map(row).collect();
+        let name = self.figure.title(self.lang).to_owned();
+        let block = Block::Table { name, head: table.head, rows };
+        html::write(&Answer { blocks: vec![block], ..Answer::default() })
+    }
+
+    /// The query of a workbench link that opens the selected side at a scene.
+    #[must_use]
+    pub fn query(&self, scene: usize) -> String {
+        let run = self.run();
+        let position = run.scenes().get(scene).map_or(0, |scene| scene.position);
+        let settings = run.timeline().overrides().write();
+        let separator = if settings.is_empty() { "" } else { "&" };
+        format!("{settings}{separator}at={position}")
+    }
+
+    /// A scene as an SVG file with the given style sheet.
+    pub fn file(&self, scene: usize, style: &str) -> Result<String, JsError> {
+        let film = Film { figure: &self.figure, lang: self.lang, theme: Palette::Auto, style };
+        film.still(scene).ok_or_else(|| JsError::new("no such scene"))
+    }
+}
+
+fn main() {}

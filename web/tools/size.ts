@@ -1,0 +1,74 @@
+// `cargo xtask size`: visits the site in Chromium with an empty cache, and counts every response against a budget.
+
+import { setTimeout as sleep } from "node:timers/promises";
+
+import type { Page } from "playwright-core";
+
+import { launch } from "./browser.ts";
+import { EMBEDDING_PAGE, Host } from "./host.ts";
+
+interface Visit {
+  name: string;
+  path: string;
+  /** In kB of gzip; 1 kB is 1000 bytes. */
+  budget: number;
+  use: (page: Page) => Promise<void>;
+}
+
+async function useFigures(page: Page): Promise<void> {
+  for (const figure of await page.locator("highwater-figure").all()) {
+    await figure.scrollIntoViewIfNeeded();
+    await figure.locator(".go").click();
+    await figure.locator(".more").click();
+    await figure.locator(".panel").waitFor();
+  }
+}
+
+const step = (page: Page) => page.getByTestId("step").click();
+
+async function askAndSearch(page: Page): Promise<void> {
+  await step(page);
+  await page.getByTestId("why").click();
+  await page.getByTestId("answer").locator("h2").waitFor();
+  await page.getByTestId("show-breaking").click();
+  await page.getByTestId("search").click();
+  await page.getByTestId("search-answer").locator("h3").waitFor();
+}
+
+async function assessExample(page: Page): Promise<void> {
+  await page.locator("#example").click();
+  await page.locator("#answer h2").waitFor();
+}
+
+// In Korean, whose catalog is the larger one.
+const VISITS: Visit[] = [
+  { name: "front page, every figure", path: "index.html", budget: 490, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 320, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 320, use: useFigures },
+  { name: "workbench", path: "workbench.html", budget: 450, use: step },
+  { name: "workbench, an answer and a search", path: "workbench.html", budget: 900, use: askAndSearch },
+  { name: "before.html with a report", path: "before.html", budget: 250, use: assessExample },
+];
+
+const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
+
+const [dist] = process.argv.slice(2);
+if (!dist) throw new Error("usage: size.ts DIST");
+const host = await Host.start(dist);
+const browser = await launch();
+for (const { name, path, budget, use } of VISITS) {
+  const page = await browser.newPage({ locale: "ko-KR", reducedMotion: "reduce" });
+  await page.goto(host.url + path);
+  await use(page);
+  // Lets requests that nothing waits for, such as the icon's, reach the host.
+  await sleep(300);
+  await page.close();
+  const responses = host.log.splice(0).sort((a, b) => b.bytes - a.bytes);
+  const total = responses.reduce((sum, { bytes }) => sum + bytes, 0);
+  const isOver = total > budget * 1000;
+  if (isOver) process.exitCode = 1;
+  console.log(`${name}: ${kilobytes(total)} of ${budget} kB gzip${isOver ? ", OVER BUDGET" : ""}`);
+  for (const response of responses) console.log(`${kilobytes(response.bytes).padStart(12)}  ${response.path}`);
+}
+await browser.close();
+host.close();

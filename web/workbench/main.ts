@@ -1,0 +1,27 @@
+// The entry point of workbench.js. It replaces trunk's inline loader, which a Content Security Policy would block.
+
+import init from "wasm:web";
+
+/** Counts presses of the loading screen's "step" button, and repeats them on the real one when it appears. */
+function keepEarlyPresses(early: HTMLElement): void {
+  let presses = 0;
+  early.hidden = false;
+  early.addEventListener("click", () => {
+    presses += 1;
+    early.setAttribute("aria-busy", "true");
+  });
+  new MutationObserver((_, observer) => {
+    const step = document.querySelector<HTMLElement>("[data-testid=step]");
+    if (!step) return;
+    observer.disconnect();
+    if (presses > 0) step.focus();
+    for (let press = 0; press < presses; press += 1) step.click();
+  }).observe(document.body, { childList: true, subtree: true });
+}
+
+const early = document.getElementById("early-step");
+if (early) keepEarlyPresses(early);
+
+// boot.js reports a failure, and listens for the event.
+void init({ module_or_path: new URL(`web_bg.wasm?${BUILD_ID}`, import.meta.url) })
+  .then(() => dispatchEvent(new Event("TrunkApplicationStarted")));

@@ -1,0 +1,16 @@
+// The entry point of worker.js. The query names the service: `worker.js?explorer`.
+// Every request gets one response, a Rust `Result` in serde's representation.
+
+import { load } from "./services.ts";
+
+const service = load(location.search.slice(1));
+// A failed load is reported in the response to each request.
+service.catch(() => undefined);
+
+onmessage = async ({ data }: MessageEvent<unknown>) => {
+  try {
+    postMessage({ Ok: await (await service).handle(data) });
+  } catch (error) {
+    postMessage({ Err: String(error) });
+  }
+};

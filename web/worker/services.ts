@@ -1,0 +1,50 @@
+// The services that run in a worker, or on the page's thread where no worker can start.
+
+import initAnswers, { answer, cancelSearch, explore, installCatalog, missingCatalog } from "wasm:answers";
+import initForesee, { assess } from "wasm:foresee";
+
+export interface Service {
+  /** Returns the response or a promise of it. A Rust `Err` is thrown. */
+  handle: (request: unknown) => unknown;
+  /** Frees what the service holds, where there is no worker to terminate. */
+  cancel?: () => void;
+}
+
+const moduleOptions = (name: string) => ({ module_or_path: new URL(`${name}_bg.wasm?${BUILD_ID}`, import.meta.url) });
+
+let answersModule: Promise<unknown> | undefined;
+
+/** On the page's thread two services share this module's instance. */
+function loadAnswers(): Promise<unknown> {
+  answersModule ??= initAnswers(moduleOptions("answers"));
+  answersModule.catch(() => (answersModule = undefined));
+  return answersModule;
+}
+
+async function fetchCatalog(lang: string): Promise<string> {
+  const response = await fetch(new URL(`words/${lang}.txt?${CATALOG_VERSION}`, import.meta.url));
+  if (!response.ok) throw new Error(`${response.url}: ${response.status}`);
+  return response.text();
+}
+
+async function answerWithCatalog(request: unknown): Promise<unknown> {
+  const lang = missingCatalog(request);
+  if (lang) installCatalog(lang, await fetchCatalog(lang));
+  return answer(request);
+}
+
+export async function load(name: string): Promise<Service> {
+  switch (name) {
+    case "answers":
+      await loadAnswers();
+      return { handle: answerWithCatalog };
+    case "explorer":
+      await loadAnswers();
+      return { handle: explore, cancel: cancelSearch };
+    case "foresee":
+      await initForesee(moduleOptions("foresee"));
+      return { handle: assess };
+    default:
+      throw new Error(`unknown service: ${name}`);
+  }
+}
