@@ -1,0 +1,122 @@
+// How the modules reach the browser, and what happens until they do.
+
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
+
+import { DIST, useBrowser } from "./browser.mjs";
+import { position } from "./reader.mjs";
+import { serve } from "./serve.mjs";
+
+const { open } = useBrowser();
+const state = (page) => page.locator("highwater-figure").evaluate((figure) => figure.state);
+
+/** Opens a page whose module arrives only after `release()`. */
+async function openDelayed(t, path) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const prepare = (page) => page.context().route("**/*.wasm*", (route) => released.then(() => route.continue()));
+  const { page } = await open(t, { path, prepare, started: false });
+  return { page, release };
+}
+
+for (const [name, press] of Object.entries({
+  click: (page) => page.locator(".early").click(),
+  key: (page) => page.keyboard.press("ArrowRight"),
+  call: (page) => page.locator("highwater-figure").evaluate((figure) => figure.go(2)),
+})) {
+  test(`a figure keeps a ${name} made before its module arrives`, async (t) => {
+    const { page, release } = await openDelayed(t, "en/two-crashes.html");
+    await press(page);
+    assert.equal(await state(page), null);
+    release();
+    await page.locator(".go").waitFor();
+    assert.equal((await state(page)).scene, 2);
+  });
+}
+
+test("a library figure shows its first scene until the module arrives, but not in place of another scene", async (t) => {
+  const { page } = await openDelayed(t, "figure.html#scenario=clean-failover");
+  await page.locator(".source img[src$='en/clean-failover-1.svg']").waitFor();
+  const { page: other } = await openDelayed(t, "figure.html#scene=3");
+  await other.locator(".early").click();
+  assert.equal(await other.locator(".source img").count(), 0);
+});
+
+test("the workbench keeps presses made before its module arrives", async (t) => {
+  const { page: loaded } = await open(t);
+  await loaded.getByTestId("step").dblclick();
+  const { page, release } = await openDelayed(t, "workbench.html");
+  await page.locator("#early-step").dblclick();
+  release();
+  await page.getByTestId("stage").waitFor();
+  assert.ok((await position(page)) > 0);
+  assert.equal(await position(page), await position(loaded));
+});
+
+test("before.html keeps a press made before its module arrives", async (t) => {
+  const { page, release } = await openDelayed(t, "before.html");
+  await page.locator("#example").click();
+  assert.ok(await page.locator("#answer").isHidden());
+  release();
+  await page.locator("#answer h2").waitFor();
+});
+
+test("a figure loads from another origin without CORS, even if its script is included twice", async (t) => {
+  const other = await serve(DIST);
+  t.after(other.close);
+  const { page, problems } = await open(t, { path: "played/ack-lost.strict.html", started: false, expectProblems: true });
+  await page.setContent(`<highwater-figure></highwater-figure>${`<script src="${other.url}figure.js"></script>`.repeat(2)}`);
+  await page.locator(".go").click();
+  assert.equal((await state(page)).scene, 2);
+  assert.deepEqual(problems.filter((problem) => !problem.startsWith(`another host: ${other.url}`)), []);
+});
+
+test("a scenario's page runs from a disk", async (t) => {
+  const path = pathToFileURL(join(DIST, "ko/two-crashes.html")).href;
+  const { page, problems } = await open(t, { path, started: false, expectProblems: true });
+  await page.locator(".go").click();
+  assert.match((await state(page)).text, /[가-힣]/);
+  assert.deepEqual(problems.filter((problem) => !problem.startsWith("another host: file:")), []);
+});
+
+for (const [name, path, blocked] of [
+  ["a figure falls back to a script when it can't fetch its module", "en/two-crashes.html", /\.wasm/],
+  ["offline.html needs no other file", "offline.html", (url) => url.pathname !== "/offline.html"],
+]) {
+  test(name, async (t) => {
+    const prepare = (page) => page.route(blocked, (route) => route.abort());
+    const { page } = await open(t, { path, prepare, started: false, expectProblems: true });
+    await page.locator(".go").click();
+    assert.equal((await state(page)).scene, 2);
+  });
+}
+
+test("a worker answers an invalid request with an error that names the cause", async (t) => {
+  const { page } = await open(t, { path: "before.html", started: false });
+  for (const [service, request, cause] of [
+    ["answers", { Check: { lang: "fr", scenario: "" } }, /unknown language `fr`/],
+    ["explorer", { GoOn: 1 }, /no search/],
+    ["foresee", { lang: "en", description: "", change: { now: ["flood"] } }, /unknown fault `flood`/],
+  ]) {
+    const response = await page.evaluate(([service, request]) => new Promise((resolve) => {
+      const worker = new Worker(`worker.js?${service}`, { type: "module" });
+      worker.onmessage = ({ data }) => resolve(data);
+      worker.postMessage(request);
+    }), [service, request]);
+    assert.match(response.Err, cause);
+  }
+});
+
+test("the precompressed files equal their originals", () => {
+  const names = readdirSync(DIST, { recursive: true }).filter((name) => /\.(wasm|js|css|html|svg)$/.test(name));
+  assert.ok(names.length > 400);
+  const read = (name) => readFileSync(join(DIST, name));
+  for (const name of names) {
+    assert.ok(gunzipSync(read(`${name}.gz`)).equals(read(name)), name);
+    assert.ok(brotliDecompressSync(read(`${name}.br`)).equals(read(name)), name);
+  }
+});

@@ -1,0 +1,59 @@
+// Every page under the Content Security Policy of docs/embedding.md. A violation is a console error, which fails the test.
+
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+
+import { DIST, useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const [policy] = /^default-src .*/m.exec(readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8"));
+const { open } = useBrowser({ headers: { "content-security-policy": policy } });
+
+test("the workbench draws, answers and searches", async (t) => {
+  const { page } = await open(t, { lang: "en" });
+  await reader.toEnd(page);
+  const group = page.locator("[data-testid=stage] g[style*=translate]").first();
+  assert.notEqual(await group.evaluate((element) => getComputedStyle(element).transform), "none");
+  await reader.ask(page, "ask-inspect", "The whole cluster");
+  await page.getByTestId("show-comparing").click();
+  await page.locator(".answered table").first().waitFor();
+  await reader.press(page, "search");
+  await page.getByTestId("search-answer").locator("h3").waitFor();
+});
+
+test("before.html reports", async (t) => {
+  const { page } = await open(t, { path: "before.html", started: false });
+  await page.locator("#example").click();
+  await page.locator("#answer h2").waitFor();
+});
+
+test("offline.html starts although its inline script is blocked", async (t) => {
+  const { page, problems } = await open(t, { path: "offline.html", started: false, expectProblems: true });
+  await page.locator(".go").waitFor();
+  assert.equal(problems.length, 1);
+  assert.match(problems[0], /inline script/);
+});
+
+test("every other page starts", async (t) => {
+  const paths = readdirSync(DIST, { recursive: true })
+    .filter((path) => path.endsWith(".html") && !["workbench.html", "before.html", "offline.html"].includes(path));
+  assert.ok(paths.length > 250);
+  const { page, problems } = await open(t, { path: "before.html", started: false, expectProblems: true });
+  const site = page.url();
+  for (const path of paths) {
+    await page.goto(new URL(path, site).href);
+    if (path.startsWith("played/")) {
+      assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector("table")).borderCollapse), "collapse", path);
+    } else {
+      const scene = await page.evaluate(async () => {
+        const figure = document.querySelector("highwater-figure");
+        await figure.next();
+        return figure.state?.scene;
+      });
+      assert.ok(scene >= 1, path);
+    }
+    // Leaving a page cancels its open requests.
+    assert.deepEqual(problems.filter((problem) => !problem.endsWith("ERR_ABORTED")), [], path);
+  }
+});
