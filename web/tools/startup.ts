@@ -1,0 +1,96 @@
+// Compares the start-up of two built sites in one run: gzip host, empty cache, CPU throttled 4×, medians.
+//
+//   npm --prefix web run startup -- OLD_DIST NEW_DIST [RUNS]
+
+import { resolve } from "node:path";
+
+import { launch } from "./browser.ts";
+import { EMBEDDING_PAGE, Host, type Link } from "./host.ts";
+
+/** Selectors, matched in the document and in its first figure. */
+interface Target {
+  path: string;
+  /** The first picture: a poster, or else the live one. */
+  picture: string;
+  /** Pressed as soon as it exists. */
+  button: string;
+  /** Exists once the press has taken effect. */
+  effect: string;
+}
+
+interface Timing {
+  picture: number;
+  press: number;
+}
+
+const FIGURE = { picture: "highwater-figure img, .source img, .picture svg", button: "figure footer .go", effect: ".dots .was, .say .choices" };
+const TARGETS: Target[] = [
+  { path: "index.html", ...FIGURE },
+  { path: "ko/two-crashes.html", ...FIGURE },
+  { path: EMBEDDING_PAGE, ...FIGURE },
+  { path: "workbench.html", picture: ".poster svg, [data-testid=stage]", button: "[data-testid=step]", effect: "[data-testid=scrubber]" },
+  { path: "before.html", picture: "form", button: "#example", effect: "#answer h2" },
+];
+const LINKS: Link[] = [{ megabits: 1.6, latencyMs: 150 }, { megabits: 20, latencyMs: 20 }];
+
+/** Runs in the page, checking once per frame. */
+async function observe(target: Target): Promise<void> {
+  let picture = 0;
+  let isParsed = false;
+  let isPressed = false;
+  addEventListener("DOMContentLoaded", () => (isParsed = true));
+  for (;;) {
+    await new Promise(requestAnimationFrame);
+    const shadow = document.querySelector("highwater-figure")?.shadowRoot;
+    const [image, button, effect] = [target.picture, target.button, target.effect].map(
+      (selector) => shadow?.querySelector<HTMLElement>(selector) ?? document.querySelector<HTMLElement>(selector),
+    );
+    if (image instanceof HTMLImageElement ? image.naturalWidth > 0 : image) picture ||= performance.now();
+    if (isPressed && (effect instanceof HTMLInputElement ? effect.value !== "0" : effect)) break;
+    if (button && isParsed && !isPressed) {
+      button.click();
+      isPressed = true;
+    }
+  }
+  console.info(JSON.stringify({ picture, press: performance.now() }));
+}
+
+async function measure(host: Host, target: Target, link?: Link): Promise<Timing> {
+  host.link = link;
+  const page = await browser.newPage({ locale: "ko-KR", reducedMotion: "reduce" });
+  const devtools = await page.context().newCDPSession(page);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
+  await page.addInitScript(observe, target);
+  const [message] = await Promise.all([
+    page.waitForEvent("console", (logged) => logged.type() === "info"),
+    page.goto(host.url + target.path),
+  ]);
+  await page.close();
+  return JSON.parse(message.text()) as Timing;
+}
+
+const median = (values: number[]) => Math.round(values.sort((a, b) => a - b)[Math.floor(values.length / 2)]);
+
+const [oldDist, newDist, runs = "5"] = process.argv.slice(2);
+if (!newDist || !/^[1-9]\d*$/.test(runs)) throw new Error("usage: startup.ts OLD_DIST NEW_DIST [RUNS]");
+const hosts = await Promise.all([oldDist, newDist].map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
+const browser = await launch();
+
+console.log("| page | Mbit/s | first picture, old → new | first working press, old → new |\n|---|--:|--:|--:|");
+for (const target of TARGETS) {
+  // Fills the hosts' caches of compressed files.
+  for (const host of hosts) await measure(host, target);
+  for (const link of LINKS) {
+    const timings: Timing[][] = [[], []];
+    for (let run = 0; run < Number(runs); run += 1) {
+      for (const [index, host] of hosts.entries()) timings[index].push(await measure(host, target, link));
+    }
+    const cells = (["picture", "press"] as const).map((key) => {
+      const [before, after] = timings.map((samples) => median(samples.map((sample) => sample[key])));
+      return `${before} → ${after} ms (${(after / before).toFixed(2)}×)`;
+    });
+    console.log(`| ${target.path} | ${link.megabits} | ${cells.join(" | ")} |`);
+  }
+}
+await browser.close();
+for (const host of hosts) host.close();
