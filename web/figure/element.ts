@@ -4,6 +4,7 @@ import { type OpenError, Player } from "wasm:player";
 
 import pictureCss from "../../crates/figure/src/picture.css";
 import { hasInlineModule, loadPlayer, loadText } from "./assets.ts";
+import controlsCss from "./controls.css";
 import { button, element, styleSheet } from "./dom.ts";
 import figureCss from "./figure.css";
 import type { FigureState, HighwaterFigure } from "./figure.d.ts";
@@ -14,7 +15,7 @@ import { isDark } from "./theme.ts";
 import { errorView } from "./view.ts";
 
 const NARROW_BELOW_PX = 520;
-const sheet = styleSheet(pictureCss + figureCss);
+const sheet = styleSheet(pictureCss + figureCss + controlsCss);
 
 export const connectedFigures = new Set<FigureElement>();
 
@@ -24,7 +25,7 @@ function toOpenError(error: unknown): OpenError {
 }
 
 export class FigureElement extends HTMLElement implements HighwaterFigure {
-  static observedAttributes = ["scenario", "src", "settings", "lang", "theme"];
+  static observedAttributes = ["scenario", "src", "settings", "controls", "lang", "theme"];
 
   /** Takes presses until the module has loaded. */
   private readonly earlyNext = button("", () => this.next(), { class: "early" });
@@ -117,6 +118,8 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
 
   handleKey(event: KeyboardEvent): void {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
+    // The arrow keys move a slider that has the focus.
+    if (event.target instanceof HTMLInputElement) return;
     if (event.key === "ArrowRight") void this.next();
     else if (event.key === "ArrowLeft") this.back();
     else if (event.key === "Escape") this.playback?.view.closePanel();
@@ -185,7 +188,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
   }
 
   private open(source: Source): void {
-    const player = Player.open(source.text, this.getAttribute("settings") ?? "", source.lang);
+    const player = Player.open(source.text, this.getAttribute("settings") ?? "", this.getAttribute("controls"), source.lang);
     if (this.hasAttribute("side")) player.choose(Number(this.getAttribute("side")) - 1);
     const playback = new Playback(this, player, source);
     const hadFocus = this.shadowRoot?.activeElement;

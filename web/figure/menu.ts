@@ -25,8 +25,15 @@ const LANGUAGES = { ko: "한국어", en: "English" };
 const ENTITIES: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 const escapeHtml = (text: string) => text.replace(/[&<>"]/g, (character) => ENTITIES[character]);
 
-function pageUrl({ slug, text, lang, outline, scene }: Context): string {
-  const position = `side=${outline.side + 1}&scene=${scene + 1}`;
+/** The attributes that open a figure as it is now. */
+function currentAttributes({ outline: { side, settings, controls }, scene }: Context): [string, string][] {
+  const all = { side: String(side + 1), scene: String(scene + 1), settings, controls: controls.map(({ name }) => name).join() };
+  return Object.entries(all).filter(([, value]) => value !== "");
+}
+
+function pageUrl(context: Context): string {
+  const { slug, text, lang } = context;
+  const position = new URLSearchParams(currentAttributes(context)).toString();
   if (slug) return `${base}${lang}/${slug}.html#${position}`;
   return `${base}figure.html#${position}&lang=${lang}&text=${encodeURIComponent(text)}`;
 }
@@ -38,10 +45,11 @@ function workbenchUrl({ slug, text, lang, player, scene }: Context): string {
 
 /** What can be copied; undefined where a form doesn't exist for this scenario. */
 function snippets(context: Context): [FigureLabel, string | undefined][] {
-  const { slug, text, lang, player, scene, outline: { title, side } } = context;
+  const { slug, text, lang, player, outline: { title } } = context;
   const url = pageUrl(context);
   const script = `<script src="${base}figure.js" defer></script>`;
-  const attributes = `lang="${lang}"${slug ? ` scenario="${slug}"` : ""} side="${side + 1}" scene="${scene + 1}"`;
+  const current = currentAttributes(context).map(([name, value]) => `${name}="${escapeHtml(value)}"`);
+  const attributes = `lang="${lang}"${slug ? ` scenario="${slug}"` : ""} ${current.join(" ")}`;
   const frame = `width="768" height="430" style="border:0;max-width:100%" title="${escapeHtml(title)}" loading="lazy"`;
   return [
     ["CopyBlock", `\`\`\`hw\n${text.trim()}\n\`\`\`\n\n${script}\n`],

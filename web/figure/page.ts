@@ -17,7 +17,7 @@ whenParsed(() => {
   const figure = document.querySelector("highwater-figure");
   const parameters = new Map([...new URLSearchParams(location.search), ...new URLSearchParams(location.hash.slice(1))]);
   for (const [name, value] of parameters) {
-    if (["scenario", "settings", "side", "scene", "lang", "theme"].includes(name)) figure?.setAttribute(name, value);
+    if (["scenario", "settings", "controls", "side", "scene", "lang", "theme"].includes(name)) figure?.setAttribute(name, value);
   }
   const text = parameters.get("text");
   if (text) void figure?.play(text);

@@ -32,6 +32,7 @@ export class Playback {
       next: () => this.next(),
       back: () => this.back(),
       choose: (side) => this.choose(side),
+      reconfigure: (setting) => this.reconfigure(setting),
       menu: () => menu({ ...source, player, outline: this.outline, scene: this.scene }, this.view, host),
     });
   }
@@ -81,11 +82,21 @@ export class Playback {
     this.player.free();
   }
 
+  /** Replays with another setting. The scene stays the same, and the last scene stays the last. */
+  private reconfigure(setting: string): void {
+    const wasAtEnd = this.scene + 1 === this.outline.scenes.length;
+    const change = this.player.reconfigure(setting);
+    this.outline = this.player.outline();
+    const last = this.outline.scenes.length - 1;
+    this.scene = wasAtEnd ? last : Math.min(this.scene, last);
+    this.show(false, change);
+  }
+
   /** Ends any animation and shows the current scene. `compared` marks what differs from the other side. */
-  private show(compared = false): void {
+  private show(compared = false, change?: string): void {
     this.animation.abort();
     this.phase = "caption";
-    this.view.update(this.outline, this.scene);
+    this.view.update(this.outline, this.scene, change);
     this.picture.draw(this.scene, this.outline.scenes[this.scene].steps - 1, compared);
     this.showCaption();
     this.host.dispatchEvent(new CustomEvent("highwater-scene", { detail: this.state, bubbles: true }));

@@ -5,6 +5,13 @@ declare module "wasm:player" {
     sides: string[];
     side: number;
     scenes: Scene[];
+    settings: string;
+    controls: ControlValue[];
+  }
+
+  export interface ControlValue {
+    name: "rf" | "min" | "unclean";
+    value: string;
   }
 
   export interface Scene {
@@ -13,6 +20,7 @@ declare module "wasm:player" {
     rest: string;
     steps: number;
     lost: boolean;
+    warning?: string;
   }
 
   export interface Question {
@@ -27,9 +35,10 @@ declare module "wasm:player" {
 
   export class Player {
     /** @throws {OpenError} */
-    static open(text: string, settings: string, lang: string): Player;
+    static open(text: string, settings: string, controls: string | null, lang: string): Player;
     free(): void;
     outline(): Outline;
+    reconfigure(setting: string): string | undefined;
     choose(side: number): void;
     picture(scene: number, step: number, width: number, height: number, compared: boolean): string;
     movements(scene: number, step: number, width: number, height: number): { svg: string; x: number; y: number }[];

@@ -2,6 +2,7 @@
 
 import type { OpenError, Outline, Question } from "wasm:player";
 
+import { Control } from "./controls.ts";
 import { button, type Content, element } from "./dom.ts";
 
 export type Labels = Record<FigureLabel, string>;
@@ -10,6 +11,7 @@ interface Actions {
   next: () => unknown;
   back: () => void;
   choose: (side: number) => void;
+  reconfigure: (setting: string) => void;
   menu: () => HTMLElement[];
 }
 
@@ -18,31 +20,39 @@ export class View {
   private readonly caption = element("div", { class: "say", "aria-live": "polite" });
   private readonly dots = element("div", { class: "dots", role: "img" });
   private readonly panel = element("div", { class: "panel", hidden: "" });
+  private readonly notice = element("p", { class: "notice", role: "status" });
+  private readonly controls: Control[];
   private readonly sides: HTMLButtonElement[];
   private readonly back: HTMLButtonElement;
   private readonly next: HTMLButtonElement;
   private readonly more: HTMLButtonElement;
 
-  constructor({ title, sides }: Outline, picture: HTMLElement, private readonly labels: Labels, actions: Actions) {
+  constructor({ title, sides, controls }: Outline, picture: HTMLElement, private readonly labels: Labels, actions: Actions) {
     const toggleMenu = () => (this.panel.hidden ? this.openPanel(actions.menu()) : this.closePanel());
     this.sides = sides.map((name, side) => button(name, () => actions.choose(side)));
     this.back = button("◀", actions.back, { "aria-label": labels.FigureBack });
     this.next = button("", actions.next, { class: "go" });
     this.more = button("⋯", toggleMenu, { class: "more", "aria-label": labels.FigureMore });
     const group = element("span", { class: "sides", role: "group", "aria-label": labels.FigureSides }, ...this.sides);
+    this.controls = controls.map((control) => new Control(control, actions.reconfigure));
+    const sliders = element("div", { class: "controls" }, ...this.controls.map(({ root }) => root));
     this.children = [
       element("header", {}, element("h3", { title }, title), group, this.more),
       picture,
+      this.notice,
       this.caption,
-      element("footer", {}, this.back, this.dots, this.next),
+      element("footer", controls.length > 0 ? { class: "with-controls" } : {}, this.back, this.dots, sliders, this.next),
       this.panel,
     ];
   }
 
-  /** Updates the controls for a scene of the selected side. */
-  update({ scenes, side }: Outline, current: number): void {
+  /** Updates the controls for a scene of the selected side. `change` says what the last slider move did. */
+  update({ scenes, side, controls }: Outline, current: number, change?: string): void {
     const { labels } = this;
-    const { label, lost } = scenes[current];
+    const { label, lost, warning, lead, rest } = scenes[current];
+    this.notice.textContent = [change === lead + rest ? "" : change, warning].filter(Boolean).join(" ");
+    this.notice.classList.toggle("warning", warning !== undefined);
+    this.controls.forEach((control, index) => control.update(controls[index]));
     this.dots.setAttribute("aria-label", lost ? `${label}, ${labels.FigureLost}` : label);
     this.dots.replaceChildren(...scenes.map((scene, index) => {
       const dot = element("i");

@@ -8,6 +8,7 @@
 //! verdict and no rule: what is lost, the engine says, and why, [`highwater_answers`].
 
 mod beat;
+mod controls;
 mod film;
 mod reason;
 mod sequence;

@@ -239,6 +239,7 @@ impl RealPlayer<'_> {
             | Action::End
             | Action::Say(_)
             | Action::Predict(_)
+            | Action::Controls(_)
             | Action::Reveal => Ok(true),
         }
     }

@@ -13,6 +13,7 @@ pub mod choices;
 pub mod condition;
 #[cfg(feature = "texts")]
 pub mod conformance;
+mod controls;
 pub mod deviation;
 pub mod differences;
 pub mod error;
@@ -37,6 +38,7 @@ pub mod timeline;
 mod timings;
 
 pub use branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
+pub use controls::Control;
 pub use deviation::{Deviation, DeviationKind};
 pub use differences::{Difference, differences};
 pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};

@@ -209,6 +209,7 @@ impl ScriptPlayer<'_> {
                 self.played.asked.ask(position, subject, head);
                 Ok(())
             }
+            Action::Controls(_) => Ok(()),
             Action::Reveal => {
                 self.reveal();
                 Ok(())

@@ -16,6 +16,7 @@ use highwater_protocol::{BrokerId, BrokerList, Generation};
 
 use crate::choices::GroupOverrides;
 use crate::condition::Condition;
+use crate::controls::Control;
 use crate::generations::Generations;
 use crate::overrides::Overrides;
 use crate::prediction::Subject;
@@ -101,6 +102,8 @@ pub enum Action {
     End,
     /// Changes a topic's setting, even where the reader has chosen its initial value.
     Reconfigure(Command),
+    /// Shows sliders in a figure. It is written among the setup lines and comes first in the script.
+    Controls(Vec<Control>),
 }
 
 impl Action {
@@ -274,7 +277,7 @@ impl Scenario {
     /// Whether there is a script to play.
     #[must_use]
     pub fn is_free_play(&self) -> bool {
-        self.script.is_empty()
+        self.script.iter().all(|statement| matches!(statement.action, Action::Controls(_)))
     }
 }
 

@@ -5,7 +5,7 @@
 use highwater_answers::{Answer, Block, Line, Row, html, mistakes};
 use highwater_figure::{Figure, Film, Palette, Take, in_sentences};
 use highwater_phrase::{Label, Lang, figure, pack};
-use highwater_scenario::Overrides;
+use highwater_scenario::{Control, Overrides};
 use highwater_scene::sketch::PictureSize;
 use highwater_scene::{Mark, describe, svg};
 use serde::Serialize;
@@ -22,6 +22,16 @@ struct Outline<'a> {
     sides: Vec<String>,
     side: usize,
     scenes: Vec<Scene>,
+    /// The settings that differ from the scenario's, as in a link.
+    settings: String,
+    controls: Vec<ControlValue>,
+}
+
+/// A slider or a switch, with its name and value as in a link.
+#[derive(Serialize)]
+struct ControlValue {
+    name: &'static str,
+    value: String,
 }
 
 #[derive(Serialize)]
@@ -36,6 +46,8 @@ struct Scene {
     steps: usize,
     /// Whether an acknowledged record is lost in those steps.
     lost: bool,
+    /// An error in the script, or what went differently from it.
+    warning: Option<String>,
 }
 
 /// A message in flight: its shape, and how far it moves.
@@ -84,6 +96,13 @@ impl OpenError {
         OpenError { title, mistakes: Vec::new() }
     }
 
+    fn of_control(name: &str) -> OpenError {
+        OpenError {
+            title: format!("controls=\"…{name}…\" (rf, min, unclean)"),
+            mistakes: Vec::new(),
+        }
+    }
+
     fn of_scenario(text: &str, lang: Lang) -> OpenError {
         let mut found = Vec::new();
         for block in mistakes::mistakes(text, lang).blocks {
@@ -121,17 +140,44 @@ pub fn install_catalog(lang: &str, catalog: String) -> Result<(), JsError> {
 #[wasm_bindgen]
 pub struct Player {
     figure: Figure,
+    controls: Vec<Control>,
     lang: Lang,
 }
 
 #[wasm_bindgen]
 impl Player {
     /// Plays a scenario with settings such as `gen=hw&rf=3`. Invalid input throws an `OpenError`.
-    pub fn open(text: &str, settings: &str, lang: &str) -> Result<Player, JsValue> {
+    /// `controls`, such as `rf,min`, replaces the scenario's own statement.
+    pub fn open(
+        text: &str,
+        settings: &str,
+        controls: Option<String>,
+        lang: &str,
+    ) -> Result<Player, JsValue> {
         let lang = language(lang)?;
         let settings = Overrides::read(settings).map_err(|_| OpenError::of_settings(settings))?;
         let figure = Figure::open(text, settings).ok().filter(|figure| figure.take().is_some());
-        Ok(Player { figure: figure.ok_or_else(|| OpenError::of_scenario(text, lang))?, lang })
+        let figure = figure.ok_or_else(|| OpenError::of_scenario(text, lang))?;
+        let controls = match controls {
+            Some(names) => Control::parse_list(&names).map_err(OpenError::of_control)?,
+            None => figure.scenario().controls().to_vec(),
+        };
+        Ok(Player { figure, controls, lang })
+    }
+
+    /// Changes a setting, such as `min=2`, and returns a sentence on what that does.
+    pub fn reconfigure(&mut self, setting: &str) -> Result<Option<String>, JsValue> {
+        let changed = Overrides::read(setting).map_err(|_| OpenError::of_settings(setting))?;
+        Ok(self.figure.reconfigure(changed, self.lang))
+    }
+
+    fn control_values(&self) -> Vec<ControlValue> {
+        let scenario = self.figure.scenario();
+        let settings = scenario.settings(&self.run().timeline().overrides().in_force(scenario));
+        let values = settings.pairs().into_iter().map(|(name, value)| ControlValue { name, value });
+        values
+            .filter(|value| self.controls.iter().any(|shown| shown.name() == value.name))
+            .collect()
     }
 
     fn run(&self) -> &Take {
@@ -150,13 +196,20 @@ impl Player {
                 rest: rest.to_owned(),
                 steps: scene.beats.len(),
                 lost: scene.is_loss,
+                warning: run.warning(index, self.lang),
             }
         });
         to_js(&Outline {
             title: self.figure.title(self.lang),
-            sides: self.figure.sides(),
+            sides: if self.figure.switch_is_among(&self.controls) {
+                Vec::new()
+            } else {
+                self.figure.sides()
+            },
             side: self.figure.side(),
             scenes: scenes.collect(),
+            settings: self.figure.settings().write(),
+            controls: self.control_values(),
         })
     }
 

@@ -266,6 +266,10 @@ fn write_statement(out: &mut String, scenario: &Scenario, statement: &Statement)
         }
         Action::Predict(subject) => write_subject(out, scenario, subject)?,
         Action::Reveal => out.push_str("reveal"),
+        Action::Controls(controls) => {
+            let names: Vec<&str> = controls.iter().map(|control| control.name()).collect();
+            write!(out, "controls {}", names.join(","))?;
+        }
         Action::Template(template) if let Some(text) = statement.action.caption() => {
             let rest = format!(" {}{}", template.source, restriction(statement));
             return write_text(out, "say", text, &rest);

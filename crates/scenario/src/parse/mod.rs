@@ -31,7 +31,7 @@ use actions::{ALWAYS, SCRIPT_HEADS, ScriptHead};
 use cursor::{Cursor, Parsed, words};
 use lexer::Tokens;
 use names::{Known, Names};
-use setup::{Draft, SETUP_HEADS, SetupHead};
+use setup::{Draft, Given, SETUP_HEADS, SetupHead};
 
 /// The most records of one batch.
 pub(crate) use highwater_engine::cluster::BATCH_RECORDS_MAX as MOST_RECORDS;
@@ -140,6 +140,15 @@ impl ScenarioReader<'_> {
         }
         let (preloads, group) = self.resolve(&draft, &script);
         self.check_loops(&script);
+        if let Some(Given { value, line }) = draft.controls {
+            let (generations, under) = ALWAYS;
+            self.script.push(Statement {
+                line,
+                generations,
+                under,
+                action: Action::Controls(value),
+            });
+        }
         for (head, cursor) in script {
             self.statement(head, cursor);
         }

@@ -17,6 +17,7 @@ use super::cursor::{Cursor, Parsed, Spot};
 use super::lexer::Tokens;
 use super::names::CONTROLLERS;
 use super::retention::retention_setting;
+use crate::controls::Control;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::script::{Contrast, Text};
 use crate::timings::{LEAST_MS, MOST_MS, TIMINGS};
@@ -35,6 +36,7 @@ pub(crate) enum SetupHead {
     Title,
     About,
     Contrast,
+    Controls,
     Cluster,
     Topic,
     Assign,
@@ -47,6 +49,7 @@ pub(crate) const SETUP_HEADS: &[(&str, SetupHead)] = &[
     ("title", SetupHead::Title),
     ("about", SetupHead::About),
     ("contrast", SetupHead::Contrast),
+    ("controls", SetupHead::Controls),
     ("cluster", SetupHead::Cluster),
     ("topic", SetupHead::Topic),
     ("assign", SetupHead::Assign),
@@ -90,6 +93,7 @@ pub(crate) struct Draft<'t> {
     pub(crate) title: Text,
     pub(crate) about: Text,
     pub(crate) contrast: Option<Given<Contrast>>,
+    pub(crate) controls: Option<Given<Vec<Control>>>,
     pub(crate) cluster: Option<Given<ClusterLine>>,
     pub(crate) timings: Timings,
     timings_given: Vec<Given<&'static str>>,
@@ -106,6 +110,7 @@ impl<'t> Draft<'t> {
             title: Text::default(),
             about: Text::default(),
             contrast: None,
+            controls: None,
             cluster: None,
             timings: Timings::defaults(),
             timings_given: Vec::new(),
@@ -126,6 +131,7 @@ impl<'t> Draft<'t> {
             SetupHead::Scenario => self.scenario(cursor),
             SetupHead::Title | SetupHead::About => self.text(head, cursor),
             SetupHead::Contrast => self.read_contrast(cursor),
+            SetupHead::Controls => self.read_controls(cursor),
             SetupHead::Cluster => self.read_cluster(cursor),
             SetupHead::Topic => self.topic(cursor),
             SetupHead::Assign | SetupHead::Preload | SetupHead::Group => {
@@ -161,6 +167,20 @@ impl<'t> Draft<'t> {
         self.texts_given.push(Given { value: given, line: cursor.line });
         let text = if head == SetupHead::Title { &mut self.title } else { &mut self.about };
         text.put(language, words);
+        Ok(())
+    }
+
+    /// `rf,min,unclean`.
+    fn read_controls(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
+        if let Some(before) = &self.controls {
+            return Err(cursor.fail(Problem::Repeated { before: before.line }));
+        }
+        let mut controls = vec![cursor.choice(Control::NAMES)?];
+        while cursor.takes_comma() || cursor.peek_word().is_some() {
+            controls.push(cursor.choice(Control::NAMES)?);
+        }
+        cursor.end(Vec::new())?;
+        self.controls = Some(Given { value: controls, line: cursor.line });
         Ok(())
     }
 

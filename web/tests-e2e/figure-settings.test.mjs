@@ -1,0 +1,86 @@
+// Figures under other settings than their own, and scripts that don't play as written.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import { drag } from "./mouse.mjs";
+
+const { open } = useBrowser();
+const HEADER = "scenario mine\ncluster brokers=3 generation=elr\ntopic orders rf=3 min.insync.replicas=2\n";
+
+async function openFigure(t, attributes, size = { width: 768, height: 430 }) {
+  const hash = new URLSearchParams({ lang: "en", ...attributes }).toString();
+  const { page } = await open(t, { path: "figure.html", hash, started: false, ...size });
+  await page.locator(".go, .mistakes").waitFor();
+  return page;
+}
+
+/** The state in each scene. It leaves the figure at its last one. */
+const scenes = (page) => page.locator("highwater-figure").evaluate((figure) =>
+  Array.from({ length: figure.state.scenes }, (_, index) => {
+    figure.go(index + 1);
+    return figure.state;
+  }));
+const losesRecord = async (page) => (await scenes(page)).some(({ lost }) => lost);
+
+test("a stuck script is reported with its line in the first scene", async (t) => {
+  const page = await openFigure(t, { text: `${HEADER}produce m\nuntil lost m\n` });
+  assert.match(await page.locator(".notice.warning").innerText(), /5.*lost m/);
+});
+
+test("a failed expectation is reported with what was found", async (t) => {
+  const page = await openFigure(t, { text: `${HEADER}produce m\nuntil acked m\nexpect leader = 2\n` });
+  assert.match(await page.locator(".notice.warning").innerText(), /6.*leader = 2.*leader = 0/);
+});
+
+test("a library figure plays to its end with another minimum", async (t) => {
+  const page = await openFigure(t, { scenario: "wait-or-lose", settings: "min=2", side: "2" });
+  const all = await scenes(page);
+  assert.ok(all.length > 4);
+  assert.match(all.at(-1).text, /With min.insync.replicas=2 nothing is lost/);
+  assert.equal(await page.locator(".notice").innerText(), "");
+});
+
+test("a value on neither side of the switch replaces the switch", async (t) => {
+  const page = await openFigure(t, { scenario: "acks-min-isr", settings: "min=3" });
+  assert.equal(await page.locator(".sides button").count(), 0);
+  assert.match((await scenes(page)).at(-1).text, /min.insync.replicas=3.*rejected/);
+});
+
+test("the sliders cause a loss and prevent it, and a copied link keeps them", async (t) => {
+  const page = await openFigure(t, { scenario: "wait-or-lose", controls: "rf,min,unclean" });
+  assert.equal(await losesRecord(page), false);
+  await page.getByRole("switch", { name: "unclean election" }).check();
+  assert.match(await page.locator(".notice").innerText(), /unclean.leader.election.enable=true.* lost/);
+  assert.equal(await losesRecord(page), true);
+  await drag(page.getByRole("slider", { name: "replication.factor" }), 5);
+  assert.equal(await losesRecord(page), true);
+  await page.getByRole("slider", { name: "min.insync.replicas" }).press("ArrowRight");
+  assert.equal(await losesRecord(page), false);
+  await assertAccessible(page, "with sliders");
+
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.locator(".more").click();
+  await page.getByRole("button", { name: /link/i }).last().click();
+  await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await page.locator(".go").waitFor();
+  assert.deepEqual(await page.locator(".controls b").allTextContents(), ["5", "2", ""]);
+  assert.ok(await page.getByRole("switch").isChecked());
+});
+
+test("a line in the text shows sliders, which fit a narrow phone", async (t) => {
+  const page = await openFigure(t, { text: `${HEADER}controls rf,min,unclean\nproduce m\nuntil answered m\n` }, { width: 320, height: 600 });
+  const labels = await page.locator(".controls label").all();
+  assert.equal(labels.length, 3);
+  for (const label of labels) {
+    const { x, width } = await label.boundingBox();
+    assert.ok(x >= 0 && x + width <= 320);
+  }
+});
+
+test("an unknown control is named", async (t) => {
+  const page = await openFigure(t, { controls: "rf,lag" });
+  assert.match(await page.locator(".mistakes").innerText(), /lag.*rf, min, unclean/);
+});
