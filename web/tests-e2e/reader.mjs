@@ -61,7 +61,7 @@ export async function answered(page, heading) {
 
 /** The panels that stand beside the picture one at a time, and what stands in them. */
 const PANELS = {
-  "show-settings": /^(generation|reset-settings|difference|verdict)$/,
+  "show-settings": /^(generation|rf|min-isr|unclean|brokers|lag|reset-settings|difference|verdict)$/,
   "show-answers": /^ask-/,
   "show-breaking": /^(search|produce$|consume$|branch|undo$)/,
   "show-scenario": /^(editor|run-text|about)/,
