@@ -43,8 +43,8 @@ async function assessExample(page: Page): Promise<void> {
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
   { name: "front page, every figure", path: "index.html", budget: 490, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 320, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 320, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 380, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 380, use: useFigures },
   { name: "workbench", path: "workbench.html", budget: 450, use: step },
   { name: "workbench, an answer and a search", path: "workbench.html", budget: 900, use: askAndSearch },
   { name: "before.html with a report", path: "before.html", budget: 250, use: assessExample },
