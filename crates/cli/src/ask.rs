@@ -3,29 +3,111 @@
 
 use highwater_answers::{Moment, Question, plain, session};
 
-use crate::args::{AskWish, At};
+use crate::args::{LangArgs, ScenarioArgs, TimeArgs, number};
 use crate::outcome::CommandResult;
-use crate::source;
 
-pub(crate) fn ask(wish: &AskWish) -> CommandResult {
-    match answer(wish) {
-        Ok(text) => CommandResult::fine(text),
-        Err(outcome) => outcome,
+#[derive(clap::Args)]
+pub(crate) struct QueryArgs {
+    #[command(flatten)]
+    scenario: ScenarioArgs,
+    #[command(flatten)]
+    lang: LangArgs,
+}
+
+#[derive(clap::Args)]
+pub(crate) struct MomentArgs {
+    #[command(flatten)]
+    query: QueryArgs,
+    #[command(flatten)]
+    time: TimeArgs,
+}
+
+#[derive(clap::Args)]
+#[command(group = clap::ArgGroup::new("subject").required(true))]
+pub(crate) struct WhyArgs {
+    #[command(flatten)]
+    moment: MomentArgs,
+    /// An event number from `run --trace`
+    #[arg(long, value_name = "N", value_parser = number, group = "subject")]
+    event: Option<u32>,
+    /// A value, as KIND-BROKER-PARTITION; KIND is hw, leo, epoch or isr
+    #[arg(long, group = "subject")]
+    mark: Option<String>,
+}
+
+#[derive(clap::Args)]
+pub(crate) struct RecordArgs {
+    #[command(flatten)]
+    moment: MomentArgs,
+    /// A batch name or rec-PARTITION-OFFSET-BROKER; by default all batches
+    name: Option<String>,
+}
+
+#[derive(clap::Args)]
+pub(crate) struct InspectArgs {
+    #[command(flatten)]
+    moment: MomentArgs,
+    /// broker-BROKER, or cache-BROKER-PARTITION for a leader epoch cache
+    #[arg(default_value = "cluster")]
+    mark: String,
+}
+
+#[derive(clap::Args)]
+pub(crate) struct CompareArgs {
+    #[command(flatten)]
+    moment: MomentArgs,
+    /// Generations (`hw,elr`) or settings (`gen=hw|gen=elr&min=2`)
+    columns: Option<String>,
+}
+
+pub(crate) fn why(args: &WhyArgs) -> Result<CommandResult, CommandResult> {
+    let by_mark = || Question::Why(args.mark.clone().unwrap_or_default());
+    args.moment.ask(&args.event.map_or_else(by_mark, Question::WhyEvent))
+}
+
+pub(crate) fn record(args: &RecordArgs) -> Result<CommandResult, CommandResult> {
+    args.moment.ask(&args.name.clone().map_or(Question::Records, Question::Record))
+}
+
+pub(crate) fn inspect(args: &InspectArgs) -> Result<CommandResult, CommandResult> {
+    args.moment.ask(&parse_question("inspect", &args.mark)?)
+}
+
+pub(crate) fn compare(args: &CompareArgs) -> Result<CommandResult, CommandResult> {
+    args.moment.ask(&parse_question("compare", args.columns.as_deref().unwrap_or_default())?)
+}
+
+pub(crate) fn danger(args: &MomentArgs) -> Result<CommandResult, CommandResult> {
+    args.ask(&Question::Danger)
+}
+
+pub(crate) fn windows(args: &QueryArgs) -> Result<CommandResult, CommandResult> {
+    answer(args, &TimeArgs::default(), &Question::Windows)
+}
+
+fn parse_question(verb: &str, subject: &str) -> Result<Question, CommandResult> {
+    Question::read(&format!("{verb} {subject}"))
+        .map_err(|error| CommandResult::bad_input(error.to_string()))
+}
+
+impl MomentArgs {
+    fn ask(&self, question: &Question) -> Result<CommandResult, CommandResult> {
+        answer(&self.query, &self.time, question)
     }
 }
 
-fn answer(wish: &AskWish) -> Result<String, CommandResult> {
-    let scenario = source::load(&wish.source)?;
-    let timeline = source::play(&scenario, wish.settings)?;
-    let position = match wish.at {
-        At::End => timeline.len(),
-        At::Time(at) => timeline.position_at(at),
-    };
-    let moment = Moment { timeline: &timeline, position, lang: wish.lang };
-    let answer = session::answer(moment, &wish.question);
-    answer.map(|answer| plain::write(&answer)).ok_or_else(|| {
+fn answer(
+    args: &QueryArgs,
+    time: &TimeArgs,
+    question: &Question,
+) -> Result<CommandResult, CommandResult> {
+    let timeline = args.scenario.play()?;
+    let position = time.position(&timeline);
+    let moment = Moment { timeline: &timeline, position, lang: args.lang.get() };
+    let answer = session::answer(moment, question);
+    answer.map(|answer| CommandResult::fine(plain::write(&answer))).ok_or_else(|| {
         let at = timeline.time_at(position);
-        CommandResult::bad_input(format!("at {at} ms there is no {}", what(&wish.question)))
+        CommandResult::bad_input(format!("at {at} ms there is no {}", what(question)))
     })
 }
 

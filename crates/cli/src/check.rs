@@ -4,40 +4,48 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use highwater_answers::notices;
+use highwater_args::{Generations, SettingsArgs, generations};
 use highwater_phrase::Lang;
-use highwater_protocol::Generation;
 use highwater_scenario::format::{format_condition, format_expectation};
 use highwater_scenario::{Held, Overrides, Scenario, ScriptEnd, Timeline};
 
-use crate::args::{CheckWish, Which};
 use crate::outcome::{CommandResult, Exit};
 use crate::source;
 
-pub(crate) fn check(wish: &CheckWish) -> CommandResult {
+#[derive(clap::Args)]
+pub(crate) struct CheckArgs {
+    /// Library scenarios or .hw files
+    #[arg(value_name = "SCENARIO", required = true)]
+    sources: Vec<String>,
+    /// Replication rules; by default the scenario's
+    #[arg(long, value_parser = generations())]
+    generation: Option<Generations>,
+    #[command(flatten)]
+    settings: SettingsArgs,
+}
+
+pub(crate) fn check(args: &CheckArgs) -> Result<CommandResult, CommandResult> {
+    let settings = args.settings.overrides().map_err(CommandResult::bad_input)?;
     let mut outcome = CommandResult::fine(String::new());
-    for name in &wish.sources {
-        if let Err(error) = check_one(name, wish, &mut outcome) {
+    for name in &args.sources {
+        if let Err(error) = check_one(name, args.generation, settings, &mut outcome) {
             outcome.errors.push_str(&error.errors);
             outcome.exit = outcome.exit.max(error.exit);
         }
     }
-    outcome
+    Ok(outcome)
 }
 
 fn check_one(
     name: &str,
-    wish: &CheckWish,
+    generations: Option<Generations>,
+    settings: Overrides,
     outcome: &mut CommandResult,
 ) -> Result<(), CommandResult> {
     let scenario = source::load(name)?;
-    let generations = match wish.which {
-        Which::Own => vec![scenario.generation],
-        Which::One(generation) => vec![generation],
-        Which::All => Generation::ALL.to_vec(),
-    };
-    for generation in generations {
+    for generation in generations.unwrap_or(Generations::One(scenario.generation)).to_vec() {
         let timeline =
-            source::play(&scenario, Overrides { generation: Some(generation), ..wish.settings })?;
+            source::play(&scenario, Overrides { generation: Some(generation), ..settings })?;
         if note(name, &scenario, &timeline, &mut outcome.text) == Exit::Failed {
             outcome.exit = outcome.exit.max(Exit::Failed);
         }

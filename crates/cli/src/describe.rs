@@ -8,25 +8,40 @@ use highwater_kafka_text::election::{self, ElectionScope};
 use highwater_kafka_text::{Filter, checkpoint, groups, quorum, reassignment, topics};
 use highwater_scenario::{FrameCause, Timeline};
 
-use crate::args::{At, DescribeWish, Show};
+use crate::args::{ScenarioArgs, TimeArgs};
 use crate::outcome::CommandResult;
-use crate::source;
 
-pub(crate) fn describe(wish: &DescribeWish) -> CommandResult {
-    match description(wish) {
-        Ok(text) => CommandResult::fine(text),
-        Err(outcome) => outcome,
-    }
+#[derive(clap::Args)]
+pub(crate) struct DescribeArgs {
+    #[command(flatten)]
+    scenario: ScenarioArgs,
+    #[command(flatten)]
+    time: TimeArgs,
+    /// Print only one tool's output, or the files of every log directory
+    #[arg(long, value_name = "WHAT")]
+    show: Option<Show>,
 }
 
-fn description(wish: &DescribeWish) -> Result<String, CommandResult> {
-    let scenario = source::load(&wish.source)?;
-    let timeline = source::play(&scenario, wish.settings)?;
-    let position = match wish.at {
-        At::End => timeline.len(),
-        At::Time(at) => timeline.position_at(at),
-    };
-    Ok(print(&timeline, position, wish.show))
+/// Named after the option of Kafka's tool, where there is one.
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum Show {
+    Topics,
+    TopicsWithOverrides,
+    UnderReplicatedPartitions,
+    UnderMinIsrPartitions,
+    AtMinIsrPartitions,
+    UnavailablePartitions,
+    Elections,
+    Reassignments,
+    QuorumStatus,
+    QuorumReplication,
+    ConsumerGroups,
+    Files,
+}
+
+pub(crate) fn describe(args: &DescribeArgs) -> Result<CommandResult, CommandResult> {
+    let timeline = args.scenario.play()?;
+    Ok(CommandResult::fine(print(&timeline, args.time.position(&timeline), args.show)))
 }
 
 /// What `kafka-leader-election.sh` said to everybody who asked until then.
@@ -46,7 +61,7 @@ fn elections(timeline: &Timeline, until: usize) -> String {
     text
 }
 
-fn print(timeline: &Timeline, position: usize, show: Show) -> String {
+fn print(timeline: &Timeline, position: usize, show: Option<Show>) -> String {
     let cluster = &*timeline.state_at(position);
     let filtered = |filter| topics::describe_filtered(cluster, &[filter]);
     let absent = || match cluster.voters() {
@@ -56,16 +71,16 @@ fn print(timeline: &Timeline, position: usize, show: Show) -> String {
         }
         _ => format!("{} has no quorum: that came with KRaft\n", cluster.generation()),
     };
+    let Some(show) = show else { return everything(cluster) };
     match show {
-        Show::Everything => everything(cluster),
         Show::Elections => elections(timeline, position),
         Show::Topics => topics::describe(cluster),
-        Show::Overrides => topics::describe_overrides(cluster),
+        Show::TopicsWithOverrides => topics::describe_overrides(cluster),
         Show::Files => files(cluster),
-        Show::UnderReplicated => filtered(Filter::UnderReplicated),
-        Show::UnderMinIsr => filtered(Filter::UnderMinIsr),
-        Show::AtMinIsr => filtered(Filter::AtMinIsr),
-        Show::Unavailable => filtered(Filter::Unavailable),
+        Show::UnderReplicatedPartitions => filtered(Filter::UnderReplicated),
+        Show::UnderMinIsrPartitions => filtered(Filter::UnderMinIsr),
+        Show::AtMinIsrPartitions => filtered(Filter::AtMinIsr),
+        Show::UnavailablePartitions => filtered(Filter::Unavailable),
         Show::Reassignments => reassignment::list(cluster),
         Show::ConsumerGroups => {
             groups::describe(cluster).unwrap_or_else(|| "there is no consumer group\n".to_owned())

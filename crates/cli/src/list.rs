@@ -3,18 +3,23 @@
 use highwater_scenario::{Scenario, Text, library};
 use serde_json::{Value, json};
 
-use crate::args::Form;
 use crate::outcome::CommandResult;
 use crate::report::pretty;
 
-pub(crate) fn list(form: Form) -> CommandResult {
+#[derive(clap::Args)]
+pub(crate) struct ListArgs {
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+pub(crate) fn list(args: &ListArgs) -> CommandResult {
     let scenarios: Vec<Scenario> = library::slugs().filter_map(library::load).collect();
-    CommandResult::fine(match form {
-        Form::Json => pretty(&scenarios.iter().map(entry).collect()),
-        Form::Text => {
-            let longest = scenarios.iter().map(|scenario| scenario.slug.len()).max();
-            scenarios.iter().map(|scenario| line(scenario, longest.unwrap_or(0) + 2)).collect()
-        }
+    CommandResult::fine(if args.json {
+        pretty(&scenarios.iter().map(entry).collect())
+    } else {
+        let longest = scenarios.iter().map(|scenario| scenario.slug.len()).max();
+        scenarios.iter().map(|scenario| line(scenario, longest.unwrap_or(0) + 2)).collect()
     })
 }
 

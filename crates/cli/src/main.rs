@@ -21,32 +21,80 @@ mod trace;
 
 use std::process::ExitCode;
 
-use args::Request;
+use clap::Parser;
+use highwater_args::{Shell, completions};
 use outcome::CommandResult;
+
+const EXIT_CODES: &str = "Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.";
+
+/// Simulate Kafka replication and find out what a failure loses
+#[derive(Parser)]
+#[command(name = "highwater", version, args_override_self = true, after_help = EXIT_CODES)]
+enum Command {
+    /// List the scenarios of the library
+    List(list::ListArgs),
+    /// Run a scenario and report what happened
+    Run(run::RunArgs),
+    /// Run a scenario at every replication factor up to 5, min.insync.replicas and unclean setting
+    Sweep(sweep::SweepArgs),
+    /// Run scenarios and report failed expectations
+    Check(check::CheckArgs),
+    /// Print what Kafka's tools and checkpoint files would show
+    Describe(describe::DescribeArgs),
+    /// Explain what caused an event or a value
+    Why(ask::WhyArgs),
+    /// Show what happened to a record or a batch
+    Record(ask::RecordArgs),
+    /// Compare a broker's view with the actual state of the cluster
+    Inspect(ask::InspectArgs),
+    /// Show what each single fault would lose at a given time
+    Danger(ask::MomentArgs),
+    /// Show when in a run a single fault would have lost records
+    Windows(ask::QueryArgs),
+    /// Compare runs under two to four generations or settings
+    Compare(ask::CompareArgs),
+    /// Draw a scenario as a still or animated SVG
+    Svg(svg::SvgArgs),
+    /// Check a real topic, or a planned change to it, against single faults
+    Before(before::BeforeArgs),
+    /// Search for the fewest faults that violate a safety property
+    Explore(explore::ExploreArgs),
+    /// Print a shell completion script
+    Completions { shell: Shell },
+}
 
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args_os()
         .skip(1)
         .map(|argument| argument.to_string_lossy().into_owned())
         .collect();
-    let outcome = match args::parse(&arguments, args::language_of_environment()) {
-        Ok(request) => answer(&request),
-        Err(mistake) => CommandResult::bad_input(format!("{mistake}\n\n{}", args::USAGE)),
+    let outcome = match highwater_args::parse(&arguments) {
+        Ok(command) => execute(&command).unwrap_or_else(|error| error),
+        Err(error) if error.use_stderr() => {
+            CommandResult::bad_input(error.to_string().trim_end().to_owned())
+        }
+        // Help is output like any other: failing to write it is exit code 3.
+        Err(help) => CommandResult::fine(help.to_string()),
     };
     ExitCode::from(output::write(&outcome).code())
 }
 
-fn answer(request: &Request) -> CommandResult {
-    match request {
-        Request::Help => CommandResult::fine(args::USAGE.to_owned()),
-        Request::List(form) => list::list(*form),
-        Request::Run(wish) => run::run(wish),
-        Request::Sweep(args) => sweep::sweep(args).unwrap_or_else(|error| error),
-        Request::Check(wish) => check::check(wish),
-        Request::Describe(wish) => describe::describe(wish),
-        Request::Ask(wish) => ask::ask(wish),
-        Request::Svg(wish) => svg::svg(wish),
-        Request::Explore(wish) => explore::explore(wish),
-        Request::Before(wish) => before::before(wish),
+fn execute(command: &Command) -> Result<CommandResult, CommandResult> {
+    match command {
+        Command::List(args) => Ok(list::list(args)),
+        Command::Run(args) => run::run(args),
+        Command::Sweep(args) => sweep::sweep(args),
+        Command::Check(args) => check::check(args),
+        Command::Describe(args) => describe::describe(args),
+        Command::Why(args) => ask::why(args),
+        Command::Record(args) => ask::record(args),
+        Command::Inspect(args) => ask::inspect(args),
+        Command::Danger(args) => ask::danger(args),
+        Command::Windows(args) => ask::windows(args),
+        Command::Compare(args) => ask::compare(args),
+        Command::Svg(args) => svg::svg(args),
+        Command::Before(args) => before::before(args),
+        Command::Explore(args) => explore::explore(args),
+        Command::Completions { shell } => Ok(CommandResult::fine(completions::<Command>(*shell))),
     }
 }

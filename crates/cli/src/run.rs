@@ -7,33 +7,43 @@ use highwater_engine::Cluster;
 use highwater_phrase::{Label, Lang, caption};
 use highwater_scenario::{Fit, Held, Overrides, Timeline};
 
-use crate::args::{Form, RunWish};
+use crate::args::{LangArgs, ScenarioArgs};
 use crate::check::{failed_end, failures};
 use crate::outcome::{CommandResult, Exit};
 use crate::{report, source, trace};
 
-pub(crate) fn run(wish: &RunWish) -> CommandResult {
-    let played =
-        source::load(&wish.source).and_then(|scenario| source::play(&scenario, wish.settings));
-    let timeline = match played {
-        Ok(timeline) => timeline,
-        Err(outcome) => return outcome,
-    };
+#[derive(clap::Args)]
+pub(crate) struct RunArgs {
+    #[command(flatten)]
+    scenario: ScenarioArgs,
+    #[command(flatten)]
+    lang: LangArgs,
+    /// Print the final state, metrics and all events as JSON
+    #[arg(long)]
+    json: bool,
+    /// Print numbered events between the captions
+    #[arg(long)]
+    trace: bool,
+}
+
+pub(crate) fn run(args: &RunArgs) -> Result<CommandResult, CommandResult> {
+    let timeline = args.scenario.play()?;
     // Expectations are written for the scenario's own settings; `check` holds other settings to them.
     let failed = match timeline.fit() {
         Fit::Changed => failed_end(&timeline).into_iter().collect(),
         _ => failures(&timeline),
     };
-    let text = match wish.form {
-        Form::Json => report::pretty(&report::of(&timeline)),
-        Form::Text => told(&timeline, wish, &failed),
+    let text = if args.json {
+        report::pretty(&report::of(&timeline))
+    } else {
+        told(&timeline, args, &failed)
     };
     let exit = if failed.is_empty() { Exit::Fine } else { Exit::Failed };
-    CommandResult { text, errors: String::new(), exit }
+    Ok(CommandResult { text, errors: String::new(), exit })
 }
 
-fn told(timeline: &Timeline, wish: &RunWish, failed: &[(u32, String)]) -> String {
-    let lang = wish.lang;
+fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String {
+    let lang = args.lang.get();
     let scenario = timeline.scenario();
     let cluster = timeline.last();
     let generation = cluster.generation();
@@ -43,7 +53,7 @@ fn told(timeline: &Timeline, wish: &RunWish, failed: &[(u32, String)]) -> String
         trace::in_language(&scenario.title, lang),
         lang.pick("세대", "generation"),
         generation.releases(),
-        trace::tell(timeline, wish.detail, lang),
+        trace::tell(timeline, args.trace, lang),
     );
     // Writing to a string can't fail.
     for verdict in verdicts(timeline, lang) {
@@ -51,13 +61,13 @@ fn told(timeline: &Timeline, wish: &RunWish, failed: &[(u32, String)]) -> String
     }
     for (line, failure) in failed {
         let word = lang.pick("실패:", "failed:");
-        let _ = writeln!(text, "{word} {}:{line}: {failure}", wish.source);
+        let _ = writeln!(text, "{word} {}:{line}: {failure}", args.scenario.source);
     }
     let result = timeline.outcome();
     let figures =
         outcome::figures(&result, lang).map(|(name, value)| format!("{} {value}", name.text(lang)));
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
-    let own = Overrides { generation: wish.settings.generation, ..Overrides::NONE };
+    let own = Overrides { generation: args.scenario.generation, ..Overrides::NONE };
     if *timeline.overrides() != own
         && let Ok(before) = source::play(scenario, own)
     {

@@ -1,22 +1,44 @@
 //! `highwater sweep`: the outcome of one scenario at every position of the three main settings.
 
 use highwater_answers::outcome::{figures, remarks};
+use highwater_args::{AcksArgs, BrokersArgs, generation};
 use highwater_phrase::Lang;
+use highwater_protocol::Generation;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Completion, RunOutcome};
+use highwater_scenario::{Completion, Overrides, RunOutcome};
 use serde_json::json;
 use unicode_width::UnicodeWidthStr;
 
-use crate::args::{Form, RunWish};
+use crate::args::LangArgs;
 use crate::outcome::{CommandResult, Exit};
 use crate::{report, source};
 
-pub(crate) fn sweep(args: &RunWish) -> Result<CommandResult, CommandResult> {
-    let base = &args.settings;
-    if base.replication_factor.or(base.min_insync_replicas).is_some() || base.unclean.is_some() {
-        let why = "sweep varies --rf, --min-isr and --unclean itself; `run` plays one position";
-        return Err(CommandResult::bad_input(why.to_owned()));
-    }
+#[derive(clap::Args)]
+pub(crate) struct SweepArgs {
+    /// A library scenario (see `highwater list`) or a .hw file
+    #[arg(value_name = "SCENARIO")]
+    source: String,
+    /// Replication rules; by default the scenario's
+    #[arg(long, value_parser = generation())]
+    generation: Option<Generation>,
+    #[command(flatten)]
+    producer: AcksArgs,
+    #[command(flatten)]
+    cluster: BrokersArgs,
+    #[command(flatten)]
+    lang: LangArgs,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
+    let base = &Overrides {
+        generation: args.generation,
+        acks: args.producer.acks,
+        brokers: args.cluster.brokers,
+        ..Overrides::NONE
+    };
     let scenario = source::load(&args.source)?;
     let (mut outcomes, mut positions) = (Vec::new(), Vec::new());
     for at in Position::all() {
@@ -33,18 +55,19 @@ pub(crate) fn sweep(args: &RunWish) -> Result<CommandResult, CommandResult> {
         }));
     }
     let generation = base.generation.unwrap_or(scenario.generation);
-    let text = match args.form {
-        Form::Json => report::pretty(&json!({
+    let text = if args.json {
+        report::pretty(&json!({
             "scenario": &*scenario.slug,
             "generation": generation.name(),
             "positions": positions,
-        })),
-        Form::Text => format!(
+        }))
+    } else {
+        format!(
             "{} (Kafka {})\n\n{}",
             scenario.slug,
             generation.releases(),
-            table(&outcomes, args.lang)
-        ),
+            table(&outcomes, args.lang.get())
+        )
     };
     let ended_early = outcomes.iter().any(|(_, it)| it.completion == Completion::EndedEarly);
     Ok(CommandResult {

@@ -6,15 +6,13 @@ use highwater_phrase::tell;
 use highwater_phrase::{Lang, caption};
 use highwater_scenario::{Text, Timeline};
 
-use crate::args::Verbosity;
-
 /// Tells a whole run.
-pub(crate) fn tell(timeline: &Timeline, detail: Verbosity, lang: Lang) -> String {
+pub(crate) fn tell(timeline: &Timeline, with_events: bool, lang: Lang) -> String {
     let mut text = String::new();
     let mut told = timeline.captions().peekable();
     let mut notes = notices::deviations(timeline, lang).into_iter().peekable();
     for position in 0..=timeline.len() {
-        if detail == Verbosity::Trace {
+        if with_events {
             events_at(timeline, position, lang, &mut text);
         }
         while let Some(caption) = told.next_if(|caption| caption.position == position) {

@@ -228,11 +228,14 @@ fn bad_input_is_told_with_file_and_line() {
     for (arguments, reason) in [
         (
             &["--describe", "x", "--reassign", "x", "--set", "min.insync.replicas=1"][..],
-            "give one of `--reassign`, `--set` and `--without`, or none",
+            "cannot be used with '--set",
         ),
-        (&["--describe", "x", "--without", "rain"], "`--without` can't be `rain`"),
-        (&["--set", "min.insync.replicas=1"], "`--describe FILE`"),
-        (&["--describe", "x", "--set", "retention.ms=1"], "`--set` can't be `retention.ms=1`"),
+        (
+            &["--describe", "x", "--without", "rain"],
+            "clean-stop, crash, power-cut, isolation, empty-disk",
+        ),
+        (&["--set", "min.insync.replicas=1"], "--describe <FILE>"),
+        (&["--describe", "x", "--set", "retention.ms=1"], "expected min.insync.replicas=N"),
     ] {
         let output = highwater(&[&["before"], arguments].concat());
         let said = String::from_utf8_lossy(&output.stderr);

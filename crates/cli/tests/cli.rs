@@ -215,11 +215,11 @@ fn a_command_line_that_makes_no_sense_is_refused() {
     for arguments in cases {
         let output = highwater(arguments);
         assert_eq!(code(&output), 2, "{arguments:?}");
-        assert!(stderr(&output).contains("highwater run SLUG|FILE"), "{arguments:?}");
+        assert!(stderr(&output).contains("--help"), "{arguments:?}");
     }
     let help = highwater(&["--help"]);
     assert_eq!(code(&help), 0);
-    assert!(stdout(&help).contains("highwater describe"));
+    assert!(stdout(&help).contains("\n  describe "));
 }
 
 #[test]
@@ -497,13 +497,13 @@ fn the_record_command_names_loser_and_last_holder() {
 #[test]
 fn what_can_not_be_asked_is_bad_input() {
     let cases: [(&[&str], &str); 7] = [
-        (&["why", "kip101-loss"], "give either `--event` or `--mark`"),
-        (&["why", "kip101-loss", "--event", "1", "--mark", "hw-1-0"], "give either"),
-        (&["why", "kip101-loss", "--event", "one"], "`--event` can't be `one`"),
+        (&["why", "kip101-loss"], "<--event <N>|--mark <MARK>>"),
+        (&["why", "kip101-loss", "--event", "1", "--mark", "hw-1-0"], "cannot be used with"),
+        (&["why", "kip101-loss", "--event", "one"], "invalid value 'one' for '--event"),
         (&["why", "kip101-loss", "--event", "9999"], "there is no event 9999"),
         (&["why", "kip101-loss", "--mark", "hw-7-0"], "there is no `hw-7-0`"),
         (&["record", "kip101-loss", "nobody"], "there is no record `nobody`"),
-        (&["record"], "no scenario is given"),
+        (&["record"], "<SCENARIO>"),
     ];
     for (arguments, wanted) in cases {
         let output = highwater(arguments);

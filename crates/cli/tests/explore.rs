@@ -181,7 +181,7 @@ taken for granted:
 590 distinct states of 942 generated, depth 14
 ";
     assert_eq!(text(&output.stdout), expected);
-    let progress = "1 faults, depth 14: 590 distinct states of 942 generated, 0 to expand, 1 MiB\n";
+    let progress = "1 fault, depth 14: 590 distinct states of 942 generated, 0 to expand, 1 MiB\n";
     assert_eq!(text(&output.stderr), progress);
     let quiet = explore(&["--rf", "2", "--faults", "1", "--quiet"]);
     assert_eq!((quiet.stderr, quiet.stdout), (Vec::new(), output.stdout));
@@ -382,21 +382,21 @@ fn the_usual_bounds_have_as_many_states_as_tlc_counts() {
 fn a_request_that_makes_no_sense_is_refused_with_what_would_do() {
     let cases: [(&[&str], &str); 10] = [
         (&["--rf", "9"], "the replication factor is 1 to 5 here\n"),
-        (&["--rf", "many"], "--rf: rf is a number\n"),
-        (&["--generation", "5.0"], "--generation: generations are hw, kip101,"),
-        (&["--limit", "sneeze=1"], "--limit: a limit is a kind of fault and a number or `free`\n"),
-        (&["--question", "what"], "--question: there is no such question\n"),
-        (&["--reference", "kip966"], "--reference: a reference is hw, kip101, kip279 or kip320\n"),
-        (&["--reference", "hw", "--rf", "2"], "--rf does not belong to this model\n"),
+        (&["--rf", "many"], "invalid value 'many' for '--rf"),
+        (&["--generation", "5.0"], "possible values: hw, kip101,"),
+        (&["--limit", "sneeze=1"], "the kinds are blackout, clean-stop, crash,"),
+        (&["--question", "what"], "possible values: acked-record-lost,"),
+        (&["--reference", "kip966"], "hw, kip101, kip279, kip320]"),
+        (&["--reference", "hw", "--rf", "2"], "cannot be used with '--rf"),
         (&["--reference", "hw", "--replicas", "6"], "bounds are 1 to 5 replicas"),
         (&["no-such"], "there is no scenario `no-such`"),
-        (&["--loud", "1"], "there is no option `--loud` here"),
+        (&["--loud", "1"], "unexpected argument '--loud'"),
     ];
     for (arguments, expected) in cases {
         let output = explore(arguments);
         assert_eq!(code(&output), 2, "{arguments:?}");
         let said = text(&output.stderr);
-        assert!(said.starts_with(expected), "{arguments:?}: {said}");
+        assert!(said.contains(expected), "{arguments:?}: {said}");
     }
 }
 
@@ -429,9 +429,10 @@ hw      acks=1   unclean=true   1/1/>2 1     1/1/1 2      1/1/1 2
     });
     assert_eq!(cells[2], expected);
     let bad = explore(&["--map", "--acks", "all"]);
-    assert_eq!((code(&bad), text(&bad.stderr)), (2, "--acks does not belong to the map\n"));
+    assert_eq!(code(&bad), 2);
+    assert!(text(&bad.stderr).contains("'--map' cannot be used with '--acks"));
     let bad = explore(&["--map", "--rf", "6"]);
-    assert_eq!((code(&bad), text(&bad.stderr)), (2, "`--rf` can't be `6` for a map\n"));
+    assert_eq!((code(&bad), text(&bad.stderr)), (2, "with `--map`, `--rf` takes 1 to 5, not 6\n"));
 }
 
 #[test]
@@ -453,7 +454,8 @@ fn a_guard_is_shown_by_what_happens_without_it() {
     assert_eq!(fewer["budget"]["faults"]["total"], 0);
     assert_eq!(fewer["request"]["rf"], 2);
     let bad = explore(&["--without", "luck"]);
-    assert_eq!((code(&bad), text(&bad.stderr)), (2, "--without: there is no such guard\n"));
+    assert_eq!(code(&bad), 2);
+    assert!(text(&bad.stderr).contains("possible values: broker-epoch,"));
 }
 
 #[test]

@@ -1,189 +1,121 @@
-//! What the command line asks for.
+//! The lab's command line.
 
-use highwater_protocol::Generation;
-use highwater_scenario::Overrides;
+use clap::{Args, Parser, value_parser};
+use highwater_args::{Generations, SettingsArgs, Shell, generations};
 
-/// What `cargo xtask lab help` prints.
-pub(crate) const USAGE: &str = "\
-usage: cargo xtask lab play SCENARIO… [options]    plays scenarios on real Kafka clusters of this machine
-       cargo xtask lab hunt [options]              looks for accidents of the newest Kafka, and plays each it finds
+const AFTER_HELP: &str = "\
+Requires Linux, root, JDK 17, Maven and iproute2. A cluster stops when the command exits.
+Exit codes: 0 the clusters behaved as expected, 1 something differs, 2 a scenario can't be run.";
 
-  SCENARIO              a name of the library or a file; --all is the whole library
-  --generation G        hw, kip101, kip279, kip320, strict or elr; or `all`; else the scenario's own
-  --kafka VERSION       another release than the one that stands for the generation
-  --second              under the second of the two settings that a scenario compares
-  --rf N  --min-isr N  --unclean true|false  --acks all|1|0  --brokers N
-                        settings in place of the scenario's own
-  --record              keeps what the cluster did in recordings/
-  --stay                leaves the cluster up when the script is over, for clients of your own, until Ctrl-C
-  --jobs N              so many clusters at a time (1)
-  --minutes N           how long the hunt begins new searches (30)
-
-It needs Linux, root, Java 17 with its compiler, Maven and iproute2, and nothing else of this project does. A cluster ends with
-the command, however that ends.
-Exit codes: 0 all is as the scenarios say, 1 something differs, 2 it can't be played.";
-
-/// What is asked for.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) enum LabWish {
-    /// The usage.
-    Help,
-    /// To play.
-    Play(PlayWish),
-    /// To look for accidents.
-    Hunt(HuntWish),
+/// Run scenarios on real Kafka clusters on this machine
+#[derive(Parser, Debug)]
+#[command(name = "highwater-lab", bin_name = "cargo xtask lab", version, args_override_self = true, after_help = AFTER_HELP)]
+pub(crate) enum LabCommand {
+    /// Run scenarios and compare each cluster with the expectations
+    Play(PlayArgs),
+    /// Search for failures of the newest Kafka, and replay each on a cluster
+    Hunt(HuntArgs),
+    /// Print a completion script for the highwater-lab binary
+    Completions { shell: Shell },
 }
 
-/// How long and how much at a time.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct HuntWish {
-    pub(crate) minutes: u64,
-    pub(crate) jobs: usize,
+#[derive(Args, Clone, Copy, Debug)]
+pub(crate) struct HuntArgs {
+    /// Start new searches for this long
+    #[arg(long, value_name = "N", default_value_t = 30)]
+    pub(crate) minutes: u32,
+    /// Clusters to run at a time
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = value_parser!(u8).range(1..=8))]
+    pub(crate) jobs: u8,
 }
 
-/// What is to be played, and how.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(crate) struct PlayWish {
-    /// ClusterNames or files.
+#[derive(Args, Debug, Default)]
+pub(crate) struct PlayArgs {
+    /// Library scenarios or .hw files
+    #[arg(value_name = "SCENARIO", required_unless_present = "all")]
     pub(crate) sources: Vec<String>,
-    /// The whole library.
+    /// Run the whole library
+    #[arg(long, conflicts_with = "sources")]
     pub(crate) all: bool,
-    pub(crate) generations: GenerationWish,
-    /// Kafka's version.
+    /// Replication rules; by default the scenario's
+    #[arg(long, value_parser = generations())]
+    pub(crate) generation: Option<Generations>,
+    /// Kafka release; by default the one that represents the generation
+    #[arg(long, value_name = "VERSION", value_parser = version)]
     pub(crate) kafka: Option<String>,
-    /// The second of the settings that a scenario compares.
+    /// Use the second of the two settings that the scenario contrasts
+    #[arg(long)]
     pub(crate) second: bool,
-    pub(crate) settings: Overrides,
+    /// Save the cluster's behavior in recordings/
+    #[arg(long)]
     pub(crate) record: bool,
+    /// Keep the cluster running after the script, until Ctrl-C
+    #[arg(long)]
     pub(crate) stay: bool,
-    pub(crate) jobs: usize,
+    /// Clusters to run at a time
+    #[arg(long, value_name = "N", default_value_t = 1, value_parser = value_parser!(u8).range(1..=8))]
+    pub(crate) jobs: u8,
+    #[command(flatten)]
+    pub(crate) settings: SettingsArgs,
 }
 
-/// Under which rules a scenario is played.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) enum GenerationWish {
-    /// Its own.
-    #[default]
-    Own,
-    /// This one.
-    One(Generation),
-    /// Every one.
-    All,
-}
-
-/// Reads the words behind `lab`.
-pub(crate) fn parse(words: &[String]) -> Result<LabWish, String> {
-    match words.first().map(String::as_str) {
-        Some("play") => play(&words[1..]).map(LabWish::Play),
-        Some("hunt") => hunt(&words[1..]).map(LabWish::Hunt),
-        Some("help" | "--help" | "-h") => Ok(LabWish::Help),
-        Some(other) => Err(format!("`{other}`: the lab can `play` and `hunt`")),
-        None => Err("what shall the lab do?".to_owned()),
-    }
-}
-
-fn play(words: &[String]) -> Result<PlayWish, String> {
-    let mut wish = PlayWish { jobs: 1, ..PlayWish::default() };
-    let mut words = words.iter();
-    while let Some(word) = words.next() {
-        let mut value = || words.next().ok_or_else(|| format!("`{word}` needs a value"));
-        match word.as_str() {
-            "--all" => wish.all = true,
-            "--second" => wish.second = true,
-            "--record" => wish.record = true,
-            "--stay" => wish.stay = true,
-            "--kafka" => wish.kafka = Some(version(value()?)?),
-            "--generation" => wish.generations = generation(value()?)?,
-            "--jobs" => wish.jobs = jobs(value()?)?,
-            flag if Overrides::FLAGS.contains(&flag) => wish.settings.take_flag(flag, value()?)?,
-            option if option.starts_with("--") => {
-                return Err(format!("there is no option `{option}`"));
-            }
-            source => wish.sources.push(source.to_owned()),
+/// Parses the arguments after `lab`.
+pub(crate) fn parse(arguments: &[String]) -> Result<LabCommand, clap::Error> {
+    let conflict = |message: &str| {
+        clap::Error::raw(clap::error::ErrorKind::ArgumentConflict, format!("{message}\n"))
+    };
+    let command = highwater_args::parse(arguments)?;
+    if let LabCommand::Play(args) = &command {
+        args.settings.overrides().map_err(|message| conflict(&message))?;
+        if args.stay && (args.sources.len() != 1 || args.generation == Some(Generations::All)) {
+            return Err(conflict("`--stay` needs one scenario and one generation"));
         }
     }
-    if wish.all != wish.sources.is_empty() {
-        return Err("either name scenarios, or play `--all`".to_owned());
-    }
-    if wish.stay && (wish.all || 1 < wish.sources.len() || wish.generations == GenerationWish::All)
-    {
-        return Err("`--stay` is for one scenario under one generation".to_owned());
-    }
-    Ok(wish)
+    Ok(command)
 }
 
-fn hunt(words: &[String]) -> Result<HuntWish, String> {
-    let mut wish = HuntWish { minutes: 30, jobs: 1 };
-    let mut words = words.iter();
-    while let Some(word) = words.next() {
-        let value = words.next().ok_or_else(|| format!("`{word}` needs a value"))?;
-        match word.as_str() {
-            "--jobs" => wish.jobs = jobs(value)?,
-            "--minutes" => {
-                wish.minutes =
-                    value.parse().map_err(|_| format!("`{value}` is no number of minutes"))?;
-            }
-            other => return Err(format!("`{other}`: the hunt takes `--minutes` and `--jobs`")),
-        }
-    }
-    Ok(wish)
-}
-
-fn generation(word: &str) -> Result<GenerationWish, String> {
-    if word == "all" {
-        return Ok(GenerationWish::All);
-    }
-    let names = || Generation::ALL.map(Generation::name).join(", ");
-    let found = Generation::by_name(word).map(GenerationWish::One);
-    found.ok_or_else(|| format!("`{word}` is no generation; there are {} and all", names()))
-}
-
-fn version(word: &str) -> Result<String, String> {
-    let is_version = word.contains('.') && word.split('.').all(|part| part.parse::<u32>().is_ok());
-    if is_version {
-        Ok(word.to_owned())
-    } else {
-        Err(format!("`{word}` is no version such as 4.4.0"))
-    }
-}
-
-fn jobs(word: &str) -> Result<usize, String> {
-    let found = word.parse().ok().filter(|jobs| (1..=8).contains(jobs));
-    found.ok_or_else(|| format!("`{word}`: 1 to 8 clusters at a time"))
+fn version(text: &str) -> Result<String, &'static str> {
+    let is_version = text.contains('.') && text.split('.').all(|part| part.parse::<u32>().is_ok());
+    is_version.then(|| text.to_owned()).ok_or("expected a version such as 4.4.0")
 }
 
 #[cfg(test)]
 mod tests {
+    use highwater_protocol::Generation;
+
     use super::*;
 
-    fn read(line: &str) -> Result<LabWish, String> {
+    fn read(line: &str) -> Result<LabCommand, clap::Error> {
         parse(&line.split_whitespace().map(str::to_owned).collect::<Vec<_>>())
     }
 
     #[test]
     fn options_may_stand_anywhere() {
-        let Ok(LabWish::Play(wish)) = read("play --generation elr m.hw --kafka 4.1.0 --record")
-        else {
-            panic!("it is a command line");
-        };
-        assert_eq!(wish.generations, GenerationWish::One(Generation::Elr));
-        assert_eq!((wish.sources, wish.kafka), (vec!["m.hw".to_owned()], Some("4.1.0".to_owned())));
+        let line = "play --generation elr m.hw --kafka 4.1.0 --rf 4 n.hw --rf=2 --acks -1 --record";
+        let Ok(LabCommand::Play(args)) = read(line) else { panic!("{line}") };
+        assert_eq!(args.generation, Some(Generations::One(Generation::Elr)));
+        assert_eq!(args.sources, ["m.hw", "n.hw"]);
+        assert_eq!(args.kafka.as_deref(), Some("4.1.0"));
+        assert_eq!(args.settings.overrides().unwrap().write(), "rf=2&acks=all");
     }
 
     #[test]
-    fn what_makes_no_sense_is_said() {
-        for (line, said) in [
-            ("", "what shall the lab do?"),
-            ("pray", "`pray`: the lab can `play` and `hunt`"),
-            ("play", "either name scenarios, or play `--all`"),
-            ("play a --all", "either name scenarios, or play `--all`"),
-            ("play a --kafka four", "`four` is no version such as 4.4.0"),
-            ("play a --kafka", "`--kafka` needs a value"),
-            ("hunt --minutes x", "`x` is no number of minutes"),
-            ("play a --jobs 0", "`0`: 1 to 8 clusters at a time"),
-            ("play a b --stay", "`--stay` is for one scenario under one generation"),
+    fn usage_errors_name_their_cause() {
+        for (line, expected) in [
+            ("", "Usage: cargo xtask lab"),
+            ("pray", "'play'"),
+            ("play", "required arguments"),
+            ("play a --all", "cannot be used with '--all'"),
+            ("play a --kafka four", "a version such as 4.4.0"),
+            ("play a --kafka", "a value is required for '--kafka"),
+            ("hunt --minutes x", "invalid value 'x'"),
+            ("play a --jobs 0", "1..=8"),
+            ("play a b --stay", "`--stay` needs one scenario"),
+            ("play --all --stay", "`--stay` needs one scenario"),
+            ("play a --rf 3 --brokers 2", "needs 3 brokers"),
         ] {
-            assert_eq!(read(line), Err(said.to_owned()), "{line}");
+            let error = read(line).expect_err(line);
+            assert!(error.use_stderr() && error.to_string().contains(expected), "{line}: {error}");
         }
     }
 }

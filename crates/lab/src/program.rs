@@ -11,10 +11,11 @@ use std::rc::Rc;
 use std::thread;
 use std::time::{Duration, Instant};
 
+use highwater_args::{Generations, completions};
 use highwater_protocol::Generation;
 use highwater_scenario::{Overrides, Scenario, conformance, library, parse};
 
-use crate::args::{self, GenerationWish, HuntWish, LabWish, PlayWish};
+use crate::args::{self, HuntArgs, LabCommand, PlayArgs};
 use crate::crowd::{Crowd, UNPLAYABLE};
 use crate::engine;
 use crate::failure::{LabFailure, LabResult};
@@ -36,13 +37,16 @@ pub fn run(words: &[String]) -> ExitCode {
         return ExitCode::from(inside(&words[1..]).unwrap_or_else(complain));
     }
     let outcome = match args::parse(words) {
-        Ok(LabWish::Help) => {
-            println!("{}", args::USAGE);
-            return ExitCode::SUCCESS;
+        Ok(LabCommand::Play(args)) => outside(&args),
+        Ok(LabCommand::Hunt(args)) => hunt(args),
+        Ok(LabCommand::Completions { shell }) => {
+            print!("{}", completions::<LabCommand>(shell));
+            Ok(0)
         }
-        Ok(LabWish::Play(wish)) => outside(&wish),
-        Ok(LabWish::Hunt(wish)) => hunt(wish),
-        Err(wrong) => Err(LabFailure::new(format!("{wrong}\n\n{}", args::USAGE))),
+        Err(message) => {
+            let code = if message.use_stderr() { UNPLAYABLE } else { 0 };
+            message.print().map(|()| code).map_err(LabFailure::while_to("print the usage"))
+        }
     };
     ExitCode::from(outcome.unwrap_or_else(complain))
 }
@@ -72,18 +76,18 @@ impl PlayTurn {
 }
 
 /// Outside of the rooms: fetches what is needed, and lets one cluster after the other play.
-fn outside(wish: &PlayWish) -> LabResult<u8> {
+fn outside(args: &PlayArgs) -> LabResult<u8> {
     room::check_machine()?;
-    let turns = turns(wish)?;
+    let turns = turns(args)?;
     fetch(&turns)?;
     let mut turns = VecDeque::from(turns);
     let mut worst = 0;
-    let mut crowd = Crowd::new(wish.jobs);
+    let mut crowd = Crowd::new(args.jobs.into());
     while !turns.is_empty() || !crowd.is_empty() {
         while !crowd.is_full()
             && let Some(turn) = turns.pop_front()
         {
-            let room = enter(&turn, wish)?;
+            let room = enter(&turn, args)?;
             crowd.join((), room);
         }
         worst = crowd.leave()?.into_iter().map(|(_, code)| code).fold(worst, u8::max);
@@ -102,13 +106,13 @@ fn fetch(turns: &[PlayTurn]) -> LabResult<()> {
 }
 
 /// Looks for accidents, and has real clusters play them.
-fn hunt(wish: HuntWish) -> LabResult<u8> {
+fn hunt(args: HuntArgs) -> LabResult<u8> {
     room::check_machine()?;
     let folder = cache().join("hunt");
-    let end = Instant::now() + Duration::from_secs(60 * wish.minutes);
+    let end = Instant::now() + Duration::from_secs(60 * u64::from(args.minutes));
     let mut requests = hunt::requests();
     let mut known = BTreeSet::new();
-    let mut crowd = Crowd::new(wish.jobs);
+    let mut crowd = Crowd::new(args.jobs.into());
     let mut table = Vec::new();
     loop {
         let request = if crowd.is_full() || end <= Instant::now() { None } else { requests.next() };
@@ -118,7 +122,7 @@ fn hunt(wish: HuntWish) -> LabResult<u8> {
                     println!("found    {}", find.told);
                     // With several at a time each tells its end only.
                     let sources = vec![find.file.display().to_string()];
-                    let play = PlayWish { sources, jobs: 2, ..PlayWish::default() };
+                    let play = PlayArgs { sources, jobs: 2, ..PlayArgs::default() };
                     let turns = turns(&play)?;
                     fetch(&turns)?;
                     for turn in &turns {
@@ -145,7 +149,7 @@ fn hunt(wish: HuntWish) -> LabResult<u8> {
     Ok(0)
 }
 
-fn enter(turn: &PlayTurn, wish: &PlayWish) -> LabResult<Child> {
+fn enter(turn: &PlayTurn, args: &PlayArgs) -> LabResult<Child> {
     let words = [
         turn.source.clone(),
         turn.generation.name().to_owned(),
@@ -153,40 +157,37 @@ fn enter(turn: &PlayTurn, wish: &PlayWish) -> LabResult<Child> {
         if turn.is_second { "second" } else { "first" }.to_owned(),
         turn.settings.write(),
         // With several at a time only the last line of each is shown.
-        if wish.all || 1 < wish.jobs { "brief" } else { "full" }.to_owned(),
-        if wish.record { "record" } else { "forget" }.to_owned(),
-        if wish.stay { "stay" } else { "end" }.to_owned(),
+        if args.all || 1 < args.jobs { "brief" } else { "full" }.to_owned(),
+        if args.record { "record" } else { "forget" }.to_owned(),
+        if args.stay { "stay" } else { "end" }.to_owned(),
     ];
     let child = room::enter(&words)?;
-    if wish.stay {
+    if args.stay {
         network::connect_outside(child.id())?;
     }
     Ok(child)
 }
 
-fn turns(wish: &PlayWish) -> LabResult<Vec<PlayTurn>> {
-    let sources = if wish.all {
+fn turns(args: &PlayArgs) -> LabResult<Vec<PlayTurn>> {
+    let sources = if args.all {
         library::ENTRIES.iter().map(|entry| entry.slug.to_owned()).collect()
     } else {
-        wish.sources.clone()
+        args.sources.clone()
     };
+    let settings = args.settings.overrides().map_err(LabFailure::new)?;
     let mut turns = Vec::new();
     for source in sources {
         let scenario = load(&source)?;
-        let generations = match wish.generations {
-            GenerationWish::Own => vec![scenario.generation],
-            GenerationWish::One(generation) => vec![generation],
-            GenerationWish::All => Generation::ALL.to_vec(),
-        };
+        let generations = args.generation.unwrap_or(Generations::One(scenario.generation)).to_vec();
         turns.extend(generations.into_iter().map(|generation| {
-            let release = wish.kafka.as_deref().map(Release::numbered);
+            let release = args.kafka.as_deref().map(Release::numbered);
             let release = release.unwrap_or_else(|| Release::of(generation));
             PlayTurn {
                 source: source.clone(),
                 generation,
                 release,
-                is_second: wish.second,
-                settings: wish.settings,
+                is_second: args.second,
+                settings,
             }
         }));
     }

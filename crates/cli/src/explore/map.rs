@@ -2,14 +2,13 @@
 
 use std::fmt::Write as _;
 
+use highwater_explorer::kafka::Settings;
 use highwater_explorer::map::{CellSearch, MapBounds, MapCell, MapPlace, Measure};
 use highwater_phrase::{Lang, schedule};
-use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use serde_json::{Value, json};
 
-use super::{ExploreWish, SLICE};
-use crate::args::Form;
+use super::{ExploreArgs, SLICE};
 use crate::outcome::CommandResult;
 use crate::output;
 use crate::report::pretty;
@@ -18,50 +17,44 @@ use crate::report::pretty;
 const REPLICAS_MAX: u8 = 5;
 const FAULTS_MAX: u8 = 5;
 
-pub(super) fn map(wish: &ExploreWish) -> CommandResult {
-    let (bounds, generation) = match asked(wish) {
-        Ok(asked) => asked,
-        Err(why) => return CommandResult::bad_input(why),
-    };
+pub(super) fn map(args: &ExploreArgs) -> Result<CommandResult, CommandResult> {
+    let bounds = bounds(args).map_err(CommandResult::bad_input)?;
     let places = bounds.places().into_iter();
     let places: Vec<MapPlace> =
-        places.filter(|place| generation.is_none_or(|g| g == place.generation)).collect();
+        places.filter(|place| args.generation.is_none_or(|g| g == place.generation)).collect();
     let mut cells = Vec::with_capacity(places.len());
     for place in &places {
         cells.push(compute(*place, bounds));
-        if wish.tells_progress {
+        if !args.quiet {
             output::progress(&format!("{} of {} cells", cells.len(), places.len()));
         }
     }
-    CommandResult::fine(match wish.form {
-        Form::Json => pretty(&cells.iter().map(entry).collect()),
-        Form::Text => table(&cells, bounds, wish.lang),
-    })
+    Ok(CommandResult::fine(if args.json {
+        pretty(&cells.iter().map(entry).collect())
+    } else {
+        table(&cells, bounds, args.lang.get())
+    }))
 }
 
-fn asked(wish: &ExploreWish) -> Result<(MapBounds, Option<Generation>), String> {
-    let mut bounds = MapBounds::DEFAULT;
-    let mut generation = None;
-    if wish.source.is_some() || wish.wants_scenario || wish.fails_on_violation {
-        return Err("a map is of all settings, not of one scenario or violation".to_owned());
-    }
-    for (option, line) in &wish.lines {
-        let value = line.split_once(' ').map_or("", |(_, value)| value);
-        let bad = || format!("`{option}` can't be `{value}` for a map");
-        let number = |most: u8| {
-            let number = value.parse::<u8>().ok().filter(|number| (1..=most).contains(number));
-            number.ok_or_else(bad)
-        };
-        match *option {
-            "--rf" => bounds.replicas = number(REPLICAS_MAX)?,
-            "--faults" => bounds.faults = number(FAULTS_MAX)?,
-            "--records" => bounds.records = number(4)?,
-            "--states" => bounds.states = value.parse().map_err(|_| bad())?,
-            "--generation" => generation = Some(Generation::by_name(value).ok_or_else(bad)?),
-            other => return Err(format!("{other} does not belong to the map")),
+fn bounds(args: &ExploreArgs) -> Result<MapBounds, String> {
+    let checked = |flag: &str, value: u8, max: u8| {
+        if (1..=max).contains(&value) {
+            Ok(value)
+        } else {
+            Err(format!("with `--map`, `{flag}` takes 1 to {max}, not {value}"))
         }
-    }
-    Ok((bounds, generation))
+    };
+    let default = MapBounds::DEFAULT;
+    Ok(MapBounds {
+        replicas: checked("--rf", args.topic.rf.unwrap_or(default.replicas), REPLICAS_MAX)?,
+        faults: checked("--faults", args.faults.unwrap_or(default.faults), FAULTS_MAX)?,
+        records: checked(
+            "--records",
+            args.records.unwrap_or(default.records),
+            Settings::RECORDS_MAX,
+        )?,
+        states: args.states.unwrap_or(default.states),
+    })
 }
 
 fn compute(place: MapPlace, bounds: MapBounds) -> MapCell {

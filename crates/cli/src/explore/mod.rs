@@ -2,11 +2,12 @@
 //!
 //! It only asks and prints; what is searched and what an answer means is the explorer's.
 
+mod args;
 mod card;
 mod controllers;
 mod json;
 mod map;
-mod options;
+mod request;
 mod told;
 mod turns;
 
@@ -15,10 +16,9 @@ use std::time::{Duration, Instant};
 
 use highwater_explorer::session::{Report, SearchAnswer, SearchRequest, SearchSession, Stage};
 
+pub(crate) use args::ExploreArgs;
 use highwater_phrase::schedule;
-pub(crate) use options::{ExploreWish, parse};
 
-use crate::args::Form;
 use crate::outcome::{CommandResult, Exit};
 use crate::output;
 use crate::report::pretty;
@@ -29,25 +29,20 @@ const SLICE: u64 = 100_000;
 /// How often progress is told.
 const EVERY: Duration = Duration::from_secs(1);
 
-pub(crate) fn explore(wish: &ExploreWish) -> CommandResult {
-    if wish.wants_map {
-        return map::map(wish);
+pub(crate) fn explore(args: &ExploreArgs) -> Result<CommandResult, CommandResult> {
+    if args.map {
+        return map::map(args);
     }
-    if let Some(count) = wish.controllers {
-        return controllers::controllers(wish, count);
+    if let Some(count) = args.controllers {
+        return Ok(controllers::controllers(count, args.lang.get()));
     }
-    if wish.wants_card {
-        return card::card(wish);
+    if args.card {
+        return Ok(card::card(args));
     }
-    let requests = match options::request(wish) {
-        Ok(request) if wish.says_how_much() => vec![request],
-        Ok(request) => turns::of(request),
-        Err(outcome) => return outcome,
-    };
-    match search_in_turn(&requests, wish.tells_progress) {
-        Ok(explored) => print(wish, &explored),
-        Err(why) => CommandResult::bad_input(why),
-    }
+    let request = request::of(args)?;
+    let requests = if args.has_fault_budget() { vec![request] } else { turns::of(request) };
+    let explored = search_in_turn(&requests, !args.quiet).map_err(CommandResult::bad_input)?;
+    Ok(print(args, &explored))
 }
 
 /// What was searched and what came of it.
@@ -109,15 +104,15 @@ fn search(mut run: impl FnMut(u64) -> Report, tells_progress: bool) -> Report {
     }
 }
 
-fn print(wish: &ExploreWish, explored: &Explored) -> CommandResult {
+fn print(args: &ExploreArgs, explored: &Explored) -> CommandResult {
     let answer = &explored.answer;
-    let fails = wish.fails_on_violation && matches!(answer, SearchAnswer::Violated(_));
+    let fails = args.fail_on_violation && matches!(answer, SearchAnswer::Violated(_));
     let exit = if fails { Exit::Failed } else { Exit::Fine };
-    let text = match wish.form {
-        _ if wish.wants_scenario => return scenario(answer, exit),
-        Form::Json => pretty(&json::of(explored, wish.lang)),
-        Form::Text => told::of(explored, wish.lang),
-    };
+    if args.scenario {
+        return scenario(answer, exit);
+    }
+    let lang = args.lang.get();
+    let text = if args.json { pretty(&json::of(explored, lang)) } else { told::of(explored, lang) };
     CommandResult { text, errors: String::new(), exit }
 }
 

@@ -234,8 +234,8 @@ fn figures(progress: &Progress, lang: Lang) -> String {
 /// A line of progress. It is the same in every language: it is for whoever waits.
 pub(super) fn progress(progress: &Progress) -> String {
     format!(
-        "{} faults, depth {}: {} distinct states of {} generated, {} to expand, {} MiB",
-        progress.faults,
+        "{}, depth {}: {} distinct states of {} generated, {} to expand, {} MiB",
+        fault_count(progress.faults, Lang::En),
         progress.depth,
         grouped(u64::from(progress.distinct)),
         grouped(progress.generated),

@@ -1,4 +1,4 @@
-//! What is asked for, as values and as the lines that a command line puts together.
+//! What is asked for, as values and as text.
 //!
 //! One setting a line, a word and its value: `rf 3`. What isn't said keeps its default, so an empty
 //! text asks for the usual partition. `exhibit GUARD` takes everything from the mutation lab.
@@ -192,6 +192,18 @@ fn limit(line: &RequestWord<'_>, budget: &mut Budget) -> Result<bool, RequestErr
 }
 
 impl KafkaRequest {
+    /// Allows at most `max` faults or admin operations of one kind. With `None` they are unlimited and not counted.
+    pub fn limit(&mut self, kind: FaultKind, max: Option<u8>) {
+        let limited = |limits: FaultLimits| match max {
+            Some(max) => limits.with(kind, max),
+            None => limits.with_free(kind),
+        };
+        self.budget.faults = limited(self.budget.faults);
+        if Disturbance::DEED_KINDS.iter().any(|(deed, _)| *deed == kind) {
+            self.budget.deeds = limited(self.budget.deeds);
+        }
+    }
+
     /// The search for the answer.
     ///
     /// # Errors
@@ -254,14 +266,7 @@ fn kafka(text: &str) -> Result<KafkaRequest, RequestError> {
             "limit" => {
                 let (kind, most) = fault_limit(line.value)
                     .ok_or_else(|| line.bad("a limit is a kind of fault and a number or `free`"))?;
-                let limited = |limits: FaultLimits| match most {
-                    Some(most) => limits.with(kind, most),
-                    None => limits.with_free(kind),
-                };
-                request.budget.faults = limited(request.budget.faults);
-                if Disturbance::DEED_KINDS.iter().any(|(deed, _)| *deed == kind) {
-                    request.budget.deeds = limited(request.budget.deeds);
-                }
+                request.limit(kind, most);
             }
             _ if limit(&line, &mut request.budget)? => {}
             _ => return Err(RequestError::UnknownWord { line: line.number }),

@@ -8,12 +8,9 @@ use super::{Note, joined, pairs_of};
 use crate::choices::GroupOverrides;
 use crate::overrides::Overrides;
 
-/// The most brokers that a link may ask for, so that no link makes a page slow.
-const BROKERS_MAX: u8 = 9;
-
 impl Overrides {
-    /// The flags of [`Overrides::take_flag`].
-    pub const FLAGS: [&str; 5] = ["--rf", "--min-isr", "--unclean", "--acks", "--brokers"];
+    /// The most brokers that a link or a flag may ask for, so that no link makes a page slow.
+    pub const BROKERS_MAX: u8 = 9;
 
     /// The settings that are not the scenario's own, each as a key and a value.
     #[must_use]
@@ -39,7 +36,7 @@ impl Overrides {
     /// value that it can't have, and for a setting that was given before.
     pub fn take(&mut self, key: &str, value: &str) -> bool {
         let mut given = Overrides::default();
-        let count = || value.parse().ok().filter(|count| (1..=BROKERS_MAX).contains(count));
+        let count = || value.parse().ok().filter(|count| (1..=Self::BROKERS_MAX).contains(count));
         match key {
             "gen" => given.generation = Generation::by_name(value),
             "brokers" => given.brokers = count(),
@@ -61,34 +58,6 @@ impl Overrides {
         // Nothing is added by what is no setting, and by what was there before.
         let all = self.over(&given);
         std::mem::replace(self, all) != all
-    }
-
-    /// Takes over `--rf`, `--min-isr`, `--unclean`, `--acks` or `--brokers` of a command line.
-    ///
-    /// # Errors
-    /// What is wrong with the value, or with it beside the flags before it.
-    pub fn take_flag(&mut self, flag: &str, value: &str) -> Result<(), String> {
-        let count = format!("a number from 1 to {BROKERS_MAX}");
-        let (key, word, accepted) = match (flag, value) {
-            ("--unclean", "true") => ("unclean", "on", ""),
-            ("--unclean", "false") => ("unclean", "off", ""),
-            ("--unclean", _) => ("unclean", value, "true or false"),
-            ("--acks", "-1") => ("acks", "all", ""),
-            ("--acks", _) => ("acks", value, "all, 1 or 0"),
-            ("--min-isr", _) => ("min", value, &*count),
-            _ => (flag.trim_start_matches('-'), value, &*count),
-        };
-        let mut given = Overrides::NONE;
-        if !given.take(key, word) {
-            return Err(format!("`{flag}` can't be `{value}`: it takes {accepted}"));
-        }
-        *self = given.over(self);
-        match (self.replication_factor, self.brokers) {
-            (Some(rf), Some(brokers)) if rf > brokers => {
-                Err(format!("`--rf {rf}` needs {rf} brokers, and `--brokers` allows {brokers}"))
-            }
-            _ => Ok(()),
-        }
     }
 
     /// The settings as one text, `gen=elr&rf=3`.

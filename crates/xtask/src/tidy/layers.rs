@@ -70,11 +70,13 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-protocol",
         ],
     ),
+    ("highwater-args", &["highwater-protocol", "highwater-scenario"]),
     ("highwater-cli", EVERYTHING_BELOW_WEB),
     ("highwater-web", EVERYTHING_BELOW_WEB),
     (
         "highwater-lab",
         &[
+            "highwater-args",
             "highwater-engine",
             "highwater-explorer",
             "highwater-kafka-text",
@@ -87,6 +89,7 @@ const LAYERS: &[(&str, &[&str])] = &[
 
 const EVERYTHING_BELOW_WEB: &[&str] = &[
     "highwater-answers",
+    "highwater-args",
     "highwater-before",
     "highwater-engine",
     "highwater-explorer",

@@ -1,0 +1,87 @@
+//! Help, suggestions, completions and the accepted spellings of arguments.
+
+mod binary;
+
+use binary::{code, file, highwater};
+
+fn output(call: &str, exit: i32) -> String {
+    let output = highwater(&call.split(' ').collect::<Vec<_>>());
+    assert_eq!(code(&output), exit, "{call}: {output:?}");
+    String::from_utf8(if exit == 0 { output.stdout } else { output.stderr }).unwrap()
+}
+
+#[test]
+fn every_command_has_its_own_help_and_every_flag_is_documented() {
+    let manual = include_str!("../../../docs/cli.md");
+    let overview = output("--help", 0);
+    let rows = overview.lines().skip_while(|line| *line != "Commands:").skip(1);
+    let commands: Vec<_> = rows
+        .map_while(|row| row.split_whitespace().next())
+        .filter(|name| *name != "help")
+        .collect();
+    assert!(commands.contains(&"explore"), "{overview}");
+    for command in commands {
+        let help = output(&format!("{command} --help"), 0);
+        assert!(help.contains(&format!("Usage: highwater {command} ")), "{help}");
+        assert!(manual.contains(&format!("`{command}")), "{command}");
+        let first_words = help.lines().filter_map(|line| line.split_whitespace().next());
+        for flag in first_words.filter(|word| word.starts_with("--")) {
+            assert!(manual.contains(flag), "{command} {flag}");
+        }
+    }
+    assert_eq!(output("--version", 0), format!("highwater {}\n", env!("CARGO_PKG_VERSION")));
+}
+
+#[test]
+fn completions_know_flags_and_values() {
+    for shell in ["bash", "zsh", "fish"] {
+        let script = output(&format!("completions {shell}"), 0);
+        assert!(script.contains("min-isr") && script.contains("kip279"), "{shell}");
+    }
+}
+
+#[test]
+fn equivalent_spellings_give_the_same_output() {
+    for (command, plain, other) in [
+        ("run two-crashes", "--rf 2", "--rf=4 --rf=2"),
+        ("run two-crashes", "--acks all", "--acks 0 --acks -1"),
+        ("run two-crashes", "--lang ko", "--lang ko_KR"),
+        ("run", "--help", "--unknown --help"),
+        ("list", "--json", "--json --json=true"),
+        ("why kip101-loss", "--event 14", "--event 1 --event #14"),
+        ("svg two-crashes", "--scene 1", "--scene 1 --generation all"),
+        ("explore --states 50", "--limit clean-stop=0", "--limit=clean-restart=0"),
+    ] {
+        assert_eq!(
+            output(&format!("{command} {plain}"), 0),
+            output(&format!("{command} {other}"), 0)
+        );
+    }
+}
+
+#[test]
+fn errors_suggest_a_fix_or_name_the_flag_that_does_not_apply() {
+    for (call, expected) in [
+        ("swep", "'sweep'"),
+        ("run two-crashes --minisr 2", "'--min-isr'"),
+        ("run two-crashes --generation strikt", "'strict'"),
+        ("sweep two-crashes --trace", "'--trace'"),
+        ("explore --replicas 2", "--reference"),
+        ("explore --replicas 2 --rf 2", "--replicas"),
+        ("explore --card --faults 1", "--faults"),
+        ("before --describe a --reassign b --reassign c", "only one"),
+    ] {
+        let error = output(call, 2);
+        assert!(error.contains(expected), "{call}: {error}");
+    }
+}
+
+#[test]
+fn explore_takes_the_acks_of_a_scenarios_traffic() {
+    let source = file(
+        "traffic-acks.hw",
+        "scenario s\ncluster brokers=3 generation=elr\ntopic t rf=3\ntraffic 5/s acks=1\nwait 1s\n",
+    );
+    let output = highwater(&["explore", &source, "--faults", "0"]);
+    assert!(String::from_utf8_lossy(&output.stdout).contains(" acks=1 "), "{output:?}");
+}
