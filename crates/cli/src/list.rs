@@ -1,7 +1,7 @@
 //! `highwater list`.
 
 use highwater_scenario::{Scenario, Text, library};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use crate::outcome::CommandResult;
 use crate::report::pretty;
@@ -16,24 +16,38 @@ pub(crate) struct ListArgs {
 pub(crate) fn list(args: &ListArgs) -> CommandResult {
     let scenarios: Vec<Scenario> = library::slugs().filter_map(library::load).collect();
     CommandResult::fine(if args.json {
-        pretty(&scenarios.iter().map(entry).collect())
+        pretty(&scenarios.iter().map(entry).collect::<Vec<_>>())
     } else {
         let longest = scenarios.iter().map(|scenario| scenario.slug.len()).max();
         scenarios.iter().map(|scenario| line(scenario, longest.unwrap_or(0) + 2)).collect()
     })
 }
 
-fn entry(scenario: &Scenario) -> Value {
-    json!({
-        "scenario": &*scenario.slug,
-        "generation": scenario.generation.name(),
-        "title": text(&scenario.title),
-        "about": text(&scenario.about),
-    })
+#[derive(Serialize)]
+struct Entry<'a> {
+    scenario: &'a str,
+    generation: &'static str,
+    title: Translations<'a>,
+    about: Translations<'a>,
 }
 
-fn text(text: &Text) -> Value {
-    json!({ "ko": text.korean(), "en": text.english() })
+#[derive(Serialize)]
+struct Translations<'a> {
+    ko: &'a str,
+    en: &'a str,
+}
+
+fn entry(scenario: &Scenario) -> Entry<'_> {
+    Entry {
+        scenario: &scenario.slug,
+        generation: scenario.generation.name(),
+        title: text(&scenario.title),
+        about: text(&scenario.about),
+    }
+}
+
+fn text(text: &Text) -> Translations<'_> {
+    Translations { ko: text.korean(), en: text.english() }
 }
 
 fn line(scenario: &Scenario, width: usize) -> String {

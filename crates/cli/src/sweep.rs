@@ -6,7 +6,7 @@ use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Completion, Overrides, RunOutcome};
-use serde_json::json;
+use serde::Serialize;
 use unicode_width::UnicodeWidthStr;
 
 use crate::args::LangArgs;
@@ -32,6 +32,22 @@ pub(crate) struct SweepArgs {
     json: bool,
 }
 
+#[derive(Serialize)]
+struct SweepReport<'a> {
+    scenario: &'a str,
+    generation: &'static str,
+    positions: Vec<SweepRow>,
+}
+
+#[derive(Serialize)]
+struct SweepRow {
+    #[serde(flatten)]
+    at: Position,
+    script: report::schema::Script,
+    outcome: RunOutcome,
+    deviations: Vec<report::outcome::DeviationEntry>,
+}
+
 pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
     let base = &Overrides {
         generation: args.generation,
@@ -40,47 +56,44 @@ pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
         ..Overrides::NONE
     };
     let scenario = source::load(&args.source)?;
-    let (mut outcomes, mut positions) = (Vec::new(), Vec::new());
+    let mut positions = Vec::new();
     for at in Position::all() {
         let run = source::play(&scenario, at.settings(&scenario, base))?;
         let outcome = run.outcome();
-        outcomes.push((at, outcome));
-        positions.push(json!({
-            "rf": at.rf,
-            "minIsr": at.min_isr,
-            "unclean": at.unclean,
-            "script": report::script(run.script_end(), &scenario),
-            "outcome": report::outcome::of(&outcome),
-            "deviations": report::outcome::deviations(&run),
-        }));
+        positions.push(SweepRow {
+            at,
+            script: report::script(run.script_end(), &scenario),
+            outcome,
+            deviations: report::outcome::deviations(&run),
+        });
     }
     let generation = base.generation.unwrap_or(scenario.generation);
+    let ended_early = positions.iter().any(|row| row.outcome.completion == Completion::EndedEarly);
     let text = if args.json {
-        report::pretty(&json!({
-            "scenario": &*scenario.slug,
-            "generation": generation.name(),
-            "positions": positions,
-        }))
+        report::pretty(&SweepReport {
+            scenario: &scenario.slug,
+            generation: generation.name(),
+            positions,
+        })
     } else {
         format!(
             "{} (Kafka {})\n\n{}",
             scenario.slug,
             generation.releases(),
-            table(&outcomes, args.lang.get())
+            table(&positions, args.lang.get())
         )
     };
-    let ended_early = outcomes.iter().any(|(_, it)| it.completion == Completion::EndedEarly);
     Ok(CommandResult {
         exit: if ended_early { Exit::Failed } else { Exit::Fine },
         ..CommandResult::fine(text)
     })
 }
 
-fn table(outcomes: &[(Position, RunOutcome)], lang: Lang) -> String {
+fn table(rows: &[SweepRow], lang: Lang) -> String {
     let names = figures(&RunOutcome::default(), lang).map(|(name, _)| name.text(lang));
     let head = [&["rf", "min-isr", "unclean"][..], &names].concat();
     let mut text = head.join("  ") + "\n";
-    for (at, outcome) in outcomes {
+    for SweepRow { at, outcome, .. } in rows {
         let settings = [at.rf.to_string(), at.min_isr.to_string(), at.unclean.to_string()];
         let cells = settings.into_iter().chain(figures(outcome, lang).map(|(_, value)| value));
         let aligned = cells

@@ -66,9 +66,10 @@ pub enum FromExplorer {
     Ended(Finding),
 }
 
+/// Serializes a [`Progress`], for workers and for `--json`: `#[serde(with = "ProgressFields")]`.
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "Progress")]
-struct ProgressFields {
+pub struct ProgressFields {
     generated: u64,
     distinct: u32,
     faults: u32,

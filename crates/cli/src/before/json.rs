@@ -7,91 +7,187 @@ use highwater_before::{
 };
 use highwater_engine::Stop;
 use highwater_phrase::Lang;
-use serde_json::{Value, json};
+use serde::Serialize;
 
-pub(super) fn of(foreseen: &Foreseen, lang: Lang) -> Value {
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct ChangeReport {
+    verdict: String,
+    adds_harm: bool,
+    generation: &'static str,
+    partitions: Vec<PartitionChange>,
+    assumptions: Vec<String>,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "outcome", rename_all = "lowercase")]
+enum PartitionChange {
+    Unplayable { partition: String },
+    Refused { partition: String, error: String },
+    Played { partition: String, events: Vec<ChangeEvent>, precautions: Vec<PrecautionResult> },
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct ChangeEvent {
+    event: &'static str,
+    broker: Option<u32>,
+    during: Harm,
+    without_change: Harm,
+    adds_harm: bool,
+}
+
+#[derive(Serialize)]
+struct PrecautionResult {
+    kind: &'static str,
+    text: String,
+    left: Vec<ChangeEvent>,
+}
+
+#[derive(Serialize)]
+pub(super) struct StateReport {
+    verdict: String,
+    generation: &'static str,
+    partitions: Vec<PartitionState>,
+    advice: Vec<Recommendation>,
+    assumptions: Vec<String>,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "outcome", rename_all = "lowercase", rename_all_fields = "camelCase")]
+enum PartitionState {
+    Unplayable {
+        partition: String,
+    },
+    Played {
+        partition: String,
+        takes_writes: bool,
+        dying_until_writes_stop: Option<u8>,
+        dying_until_record_lost: Option<String>,
+        events: Vec<StateEvent>,
+    },
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct StateEvent {
+    event: &'static str,
+    brokers: Vec<u32>,
+    writes_meanwhile: bool,
+    harm: Harm,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Recommendation {
+    topic: String,
+    #[serde(flatten)]
+    setting: Setting,
+    must_wait: bool,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "set", content = "to")]
+enum Setting {
+    #[serde(rename = "replicas")]
+    Replicas(u8),
+    #[serde(rename = "min.insync.replicas")]
+    MinIsr(u8),
+    #[serde(rename = "unclean.leader.election.enable")]
+    Unclean(bool),
+}
+
+#[derive(Serialize)]
+struct Harm {
+    lost: &'static str,
+    leaderless: bool,
+    diverged: bool,
+    unsettled: bool,
+}
+
+pub(super) fn of(foreseen: &Foreseen, lang: Lang) -> ChangeReport {
     let partitions = foreseen.partitions.iter();
     let partitions = partitions.map(|(situation, forecast)| partition(situation, forecast, lang));
-    json!({
-        "verdict": told::verdict(foreseen, lang),
-        "addsHarm": foreseen.adds_harm(),
-        "generation": foreseen.generation.name(),
-        "partitions": partitions.collect::<Vec<Value>>(),
-        "assumptions": told::assumptions(foreseen, lang),
-    })
+    ChangeReport {
+        verdict: told::verdict(foreseen, lang),
+        adds_harm: foreseen.adds_harm(),
+        generation: foreseen.generation.name(),
+        partitions: partitions.collect(),
+        assumptions: told::assumptions(foreseen, lang),
+    }
 }
 
 /// A topic as it stands.
-pub(super) fn of_diagnosis(diagnosis: &Diagnosis, lang: Lang) -> Value {
+pub(super) fn of_diagnosis(diagnosis: &Diagnosis, lang: Lang) -> StateReport {
     let partitions = diagnosis.partitions.iter().map(|(situation, endurance)| {
-        let name = &situation.name;
+        let partition = situation.name.clone();
         let Some(endurance) = endurance else {
-            return json!({ "partition": name, "outcome": "unplayable" });
+            return PartitionState::Unplayable { partition };
         };
         let until_lost = diagnosis.until_lost(situation).map(|fewest| fewest.to_string());
-        json!({
-            "partition": name,
-            "outcome": "played",
-            "takesWrites": endurance.takes_writes,
-            "dyingUntilWritesStop": endurance.until_blocked,
-            "dyingUntilRecordLost": until_lost,
-            "events": events(situation, endurance),
-        })
+        PartitionState::Played {
+            partition,
+
+            takes_writes: endurance.takes_writes,
+            dying_until_writes_stop: endurance.until_blocked,
+            dying_until_record_lost: until_lost,
+            events: events(situation, endurance),
+        }
     });
     let advice = diagnosis.advice.iter().flat_map(|(topic, advice)| {
         advice.iter().map(move |advice| {
-            let (setting, value) = match advice.remedy {
-                Remedy::Replicas(count) => ("replicas", json!(count)),
-                Remedy::Minimum(least) => ("min.insync.replicas", json!(least)),
-                Remedy::CleanElections => ("unclean.leader.election.enable", json!(false)),
+            let setting = match advice.remedy {
+                Remedy::Replicas(count) => Setting::Replicas(count),
+                Remedy::Minimum(count) => Setting::MinIsr(count),
+                Remedy::CleanElections => Setting::Unclean(false),
             };
-            json!({ "topic": topic, "set": setting, "to": value, "mustWait": advice.must_wait })
+            Recommendation { topic: topic.clone(), setting, must_wait: advice.must_wait }
         })
     });
-    json!({
-        "verdict": standing::told::verdict(diagnosis, lang),
-        "generation": diagnosis.generation.name(),
-        "partitions": partitions.collect::<Vec<Value>>(),
-        "advice": advice.collect::<Vec<Value>>(),
-        "assumptions": standing::told::assumptions(diagnosis, lang),
-    })
+    StateReport {
+        verdict: standing::told::verdict(diagnosis, lang),
+        generation: diagnosis.generation.name(),
+        partitions: partitions.collect(),
+        advice: advice.collect(),
+        assumptions: standing::told::assumptions(diagnosis, lang),
+    }
 }
 
-fn events(situation: &Situation, endurance: &Endurance) -> Vec<Value> {
+fn events(situation: &Situation, endurance: &Endurance) -> Vec<StateEvent> {
     let event = |blow: &Blow| {
         let brokers = blow.brokers.iter().map(|broker| situation.id(*broker));
-        json!({
-            "event": blow.kind.name(),
-            "brokers": brokers.collect::<Vec<u32>>(),
-            "writesMeanwhile": blow.takes_writes,
-            "harm": toll(blow.toll),
-        })
+        StateEvent {
+            event: blow.kind.name(),
+            brokers: brokers.collect::<Vec<u32>>(),
+            writes_meanwhile: blow.takes_writes,
+            harm: toll(blow.toll),
+        }
     };
     endurance.blows.iter().map(event).collect()
 }
 
-fn partition(situation: &Situation, forecast: &Forecast, lang: Lang) -> Value {
-    let name = &situation.name;
+fn partition(situation: &Situation, forecast: &Forecast, lang: Lang) -> PartitionChange {
+    let partition = situation.name.clone();
     match forecast {
-        Forecast::Unplayable => json!({ "partition": name, "outcome": "unplayable" }),
+        Forecast::Unplayable => PartitionChange::Unplayable { partition },
         Forecast::Refused(error) => {
-            json!({ "partition": name, "outcome": "refused", "error": error.to_string() })
+            PartitionChange::Refused { partition, error: error.to_string() }
         }
         Forecast::Played(prospects, helpful) => {
             let helpful = helpful.iter().map(|help| {
                 let left = help.left.iter().map(|found| event(situation, found));
-                json!({
-                    "kind": kind(help.precaution),
-                    "text": words::precaution(lang, situation, help.precaution),
-                    "left": left.collect::<Vec<Value>>(),
-                })
+                PrecautionResult {
+                    kind: kind(help.precaution),
+                    text: words::precaution(lang, situation, help.precaution),
+                    left: left.collect(),
+                }
             });
-            json!({
-                "partition": name,
-                "outcome": "played",
-                "events": prospects.iter().map(|found| event(situation, found)).collect::<Vec<_>>(),
-                "precautions": helpful.collect::<Vec<Value>>(),
-            })
+            PartitionChange::Played {
+                partition,
+
+                events: prospects.iter().map(|found| event(situation, found)).collect::<Vec<_>>(),
+                precautions: helpful.collect(),
+            }
         }
     }
 }
@@ -105,7 +201,7 @@ fn kind(precaution: Precaution) -> &'static str {
     }
 }
 
-fn event(situation: &Situation, prospect: &Prospect) -> Value {
+fn event(situation: &Situation, prospect: &Prospect) -> ChangeEvent {
     let (event, broker) = match prospect.incident {
         Incident::Nothing => ("none", None),
         Incident::Returns(broker) => ("first-return", Some(broker)),
@@ -119,25 +215,25 @@ fn event(situation: &Situation, prospect: &Prospect) -> Value {
             (name, fault.broker())
         }
     };
-    json!({
-        "event": event,
-        "broker": broker.map(|broker| situation.id(broker)),
-        "during": toll(prospect.toll),
-        "withoutChange": toll(prospect.otherwise),
-        "addsHarm": prospect.is_added(),
-    })
+    ChangeEvent {
+        event,
+        broker: broker.map(|broker| situation.id(broker)),
+        during: toll(prospect.toll),
+        without_change: toll(prospect.otherwise),
+        adds_harm: prospect.is_added(),
+    }
 }
 
-fn toll(toll: Toll) -> Value {
+fn toll(toll: Toll) -> Harm {
     let lost = match toll.lost {
         LostShare::Nothing => "nothing",
         LostShare::Newest => "newest",
         LostShare::Everything => "everything",
     };
-    json!({
-        "lost": lost,
-        "leaderless": toll.is_leaderless,
-        "diverged": toll.is_diverged,
-        "unsettled": toll.is_unsettled,
-    })
+    Harm {
+        lost,
+        leaderless: toll.is_leaderless,
+        diverged: toll.is_diverged,
+        unsettled: toll.is_unsettled,
+    }
 }

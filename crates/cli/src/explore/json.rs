@@ -1,133 +1,218 @@
 //! An exploration as JSON. Names and shapes here are for other people's scripts.
 
+use std::collections::BTreeMap;
+
 use highwater_explorer::kafka::{Disturbance, Guard, Settings};
-use highwater_explorer::search::{Budget, FaultKind, FaultLimits};
+use highwater_explorer::search::{Budget, FaultKind, FaultLimits, Progress};
 use highwater_explorer::session::{SearchAnswer, SearchRequest};
 use highwater_phrase::{Lang, operator, schedule};
 use highwater_protocol::control::UncleanElection;
-use serde_json::{Map, Value, json};
+use highwater_wire::explorer::ProgressFields;
+use serde::Serialize;
 
 use super::{Explored, told};
 
+#[derive(Serialize)]
+pub(super) struct SearchReport {
+    request: Model,
+    before: Vec<EarlierSearch>,
+    budget: Bounds,
+    answer: &'static str,
+    limit: Option<&'static str>,
+    violation: Option<Counterexample>,
+    assumptions: Option<Vec<Assumption>>,
+    #[serde(with = "ProgressFields")]
+    progress: Progress,
+}
+
+#[derive(Serialize)]
+#[serde(tag = "model", rename_all = "lowercase")]
+enum Model {
+    Kafka {
+        generation: &'static str,
+        rf: u8,
+        #[serde(rename = "min.insync.replicas")]
+        min_insync_replicas: u8,
+        acks: &'static str,
+        #[serde(rename = "unclean.leader.election.enable")]
+        unclean: bool,
+        records: u8,
+        preloaded: u8,
+        #[serde(rename = "fetch.records")]
+        fetch_records: Option<u8>,
+        without: Option<&'static str>,
+        question: &'static str,
+    },
+    Reference {
+        reference: &'static str,
+        claim: &'static str,
+        replicas: u8,
+        log: u8,
+        records: u8,
+        epochs: u8,
+    },
+}
+
+#[derive(Serialize)]
+struct EarlierSearch {
+    budget: Bounds,
+    distinct: u32,
+}
+
+#[derive(Serialize)]
+struct Bounds {
+    faults: Option<Limits>,
+    deeds: Option<Limits>,
+    states: u32,
+    depth: Option<u32>,
+    bytes: Option<u64>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Limits {
+    total: u8,
+    #[serde(flatten)]
+    by_kind: BTreeMap<&'static str, KindLimit>,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "lowercase")]
+enum KindLimit {
+    Free,
+    #[serde(untagged)]
+    Max(u8),
+}
+
+#[derive(Serialize)]
+struct Counterexample {
+    faults: u32,
+    deeds: u32,
+    steps: Vec<Step>,
+    scenario: Option<String>,
+}
+
+#[derive(Serialize)]
+struct Step {
+    step: String,
+    fault: bool,
+    deed: bool,
+    text: String,
+}
+
+#[derive(Serialize)]
+struct Assumption {
+    name: &'static str,
+    text: String,
+}
+
 /// The whole report.
-pub(super) fn of(explored: &Explored, lang: Lang) -> Value {
+pub(super) fn of(explored: &Explored, lang: Lang) -> SearchReport {
     let Explored { request, report, answer, before } = explored;
-    let progress = &report.progress;
     let (word, limit) = match answer {
         SearchAnswer::Violated(_) => ("violated", None),
         SearchAnswer::Exhausted { .. } => ("exhausted", None),
         SearchAnswer::LimitHit { limit } => ("limit-hit", Some(limit.name())),
     };
-    let before = before.iter().map(|(request, report)| {
-        json!({ "budget": budget(request), "distinct": report.progress.distinct })
+    let before = before.iter().map(|(request, report)| EarlierSearch {
+        budget: budget(request),
+        distinct: report.progress.distinct,
     });
-    json!({
-        "request": asked(request),
-        "before": before.collect::<Value>(),
-        "budget": budget(request),
-        "answer": word,
-        "limit": limit,
-        "violation": violation(request, answer, lang),
-        "assumptions": assumptions(answer, lang),
-        "progress": {
-            "generated": progress.generated,
-            "distinct": progress.distinct,
-            "faults": progress.faults,
-            "depth": progress.depth,
-            "frontier": progress.frontier,
-            "bytes": progress.bytes,
-        },
-    })
+    SearchReport {
+        request: asked(request),
+        before: before.collect(),
+        budget: budget(request),
+        answer: word,
+        limit,
+        violation: violation(request, answer, lang),
+        assumptions: assumptions(answer, lang),
+        progress: report.progress,
+    }
 }
 
-fn asked(request: &SearchRequest) -> Value {
+fn asked(request: &SearchRequest) -> Model {
     match request {
         SearchRequest::Kafka(request) => {
             let settings = &request.settings;
-            json!({
-                "model": "kafka",
-                "generation": settings.generation.name(),
-                "rf": settings.replication_factor,
-                "min.insync.replicas": settings.min_insync_replicas,
-                "acks": settings.acks.name(),
-                "unclean.leader.election.enable": settings.unclean == UncleanElection::Enabled,
-                "records": settings.records,
-                "preloaded": settings.preloaded,
-                "fetch.records": Some(settings.fetch_records)
+            Model::Kafka {
+                generation: settings.generation.name(),
+                rf: settings.replication_factor,
+                min_insync_replicas: settings.min_insync_replicas,
+                acks: settings.acks.name(),
+                unclean: settings.unclean == UncleanElection::Enabled,
+                records: settings.records,
+                preloaded: settings.preloaded,
+                fetch_records: Some(settings.fetch_records)
                     .filter(|records| *records != Settings::ALL_RECORDS),
-                "without": settings.without.map(Guard::name),
-                "question": request.question.name(),
-            })
+                without: settings.without.map(Guard::name),
+                question: request.question.name(),
+            }
         }
         SearchRequest::Reference(request) => {
             let (model, bounds) = (&request.model, request.model.bounds);
-            json!({
-                "model": "reference",
-                "reference": model.variant.name(),
-                "claim": model.claim.name(),
-                "replicas": bounds.replicas(),
-                "log": bounds.log(),
-                "records": bounds.records(),
-                "epochs": bounds.epochs(),
-            })
+            Model::Reference {
+                reference: model.variant.name(),
+                claim: model.claim.name(),
+                replicas: bounds.replicas(),
+                log: bounds.log(),
+                records: bounds.records(),
+                epochs: bounds.epochs(),
+            }
         }
     }
 }
 
 /// The bounds; one that is as large as can be is `null`.
-fn budget(request: &SearchRequest) -> Value {
+fn budget(request: &SearchRequest) -> Bounds {
     let Budget { states, depth, bytes, faults, deeds } = request.budget();
     let (faults, deeds) = match request {
-        SearchRequest::Kafka(_) => {
-            (limits(faults, &Disturbance::KINDS), limits(deeds, &Disturbance::DEED_KINDS))
-        }
-        SearchRequest::Reference(_) => (Value::Null, Value::Null),
+        SearchRequest::Kafka(_) => (
+            Some(limits(faults, &Disturbance::KINDS)),
+            Some(limits(deeds, &Disturbance::DEED_KINDS)),
+        ),
+        SearchRequest::Reference(_) => (None, None),
     };
-    json!({
-        "faults": faults,
-        "deeds": deeds,
-        "states": states,
-        "depth": Some(depth).filter(|depth| **depth < u32::MAX - 1),
-        "bytes": Some(bytes).filter(|bytes| **bytes < u64::MAX),
-    })
-}
-
-fn limits(limits: &FaultLimits, kinds: &[(FaultKind, &str)]) -> Value {
-    let mut by_kind = Map::new();
-    by_kind.insert("total".to_owned(), limits.total.into());
-    for (kind, name) in kinds {
-        let most =
-            if limits.is_free(*kind) { "free".into() } else { Value::from(limits.of(*kind)) };
-        by_kind.insert((*name).to_owned(), most);
+    Bounds {
+        faults,
+        deeds,
+        states: *states,
+        depth: Some(*depth).filter(|depth| *depth < u32::MAX - 1),
+        bytes: Some(*bytes).filter(|bytes| *bytes < u64::MAX),
     }
-    Value::Object(by_kind)
 }
 
-fn violation(request: &SearchRequest, answer: &SearchAnswer, lang: Lang) -> Value {
+fn limits(limits: &FaultLimits, kinds: &[(FaultKind, &'static str)]) -> Limits {
+    let limit =
+        |kind| if limits.is_free(kind) { KindLimit::Free } else { KindLimit::Max(limits.of(kind)) };
+    Limits {
+        total: limits.total,
+        by_kind: kinds.iter().map(|(kind, name)| (*name, limit(*kind))).collect(),
+    }
+}
+
+fn violation(request: &SearchRequest, answer: &SearchAnswer, lang: Lang) -> Option<Counterexample> {
     let SearchAnswer::Violated(found) = answer else {
-        return Value::Null;
+        return None;
     };
-    let steps = found.steps.iter().map(|step| {
-        json!({
-            "step": step.text,
-            "fault": step.is_fault,
-            "deed": step.is_deed,
-            "text": told::sentence(request, step, lang),
-        })
+    let steps = found.steps.iter().map(|step| Step {
+        step: step.text.clone(),
+        fault: step.is_fault,
+        deed: step.is_deed,
+        text: told::sentence(request, step, lang),
     });
-    json!({
-        "faults": found.faults,
-        "deeds": found.deeds,
-        "steps": steps.collect::<Value>(),
-        "scenario": found.scenario.as_deref().map(schedule::narrated),
+    Some(Counterexample {
+        faults: found.faults,
+        deeds: found.deeds,
+        steps: steps.collect(),
+        scenario: found.scenario.as_deref().map(schedule::narrated),
     })
 }
 
-fn assumptions(answer: &SearchAnswer, lang: Lang) -> Value {
+fn assumptions(answer: &SearchAnswer, lang: Lang) -> Option<Vec<Assumption>> {
     let SearchAnswer::Exhausted { assumptions } = answer else {
-        return Value::Null;
+        return None;
     };
     let entry =
-        |name: &'static str| json!({ "name": name, "text": operator::assumption(lang, name) });
-    assumptions.iter().map(|assumption| entry(assumption.name())).collect()
+        |name: &'static str| Assumption { name, text: operator::assumption(lang, name).to_owned() };
+    Some(assumptions.iter().map(|assumption| entry(assumption.name())).collect())
 }

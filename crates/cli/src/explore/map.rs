@@ -1,12 +1,13 @@
 //! The safety map as a table or as JSON, computed cell by cell.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use highwater_explorer::kafka::Settings;
 use highwater_explorer::map::{CellSearch, MapBounds, MapCell, MapPlace, Measure};
 use highwater_phrase::{Lang, schedule};
 use highwater_protocol::control::UncleanElection;
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::{ExploreArgs, SLICE};
 use crate::outcome::CommandResult;
@@ -30,7 +31,7 @@ pub(super) fn map(args: &ExploreArgs) -> Result<CommandResult, CommandResult> {
         }
     }
     Ok(CommandResult::fine(if args.json {
-        pretty(&cells.iter().map(entry).collect())
+        pretty(&cells.iter().map(entry).collect::<Vec<_>>())
     } else {
         table(&cells, bounds, args.lang.get())
     }))
@@ -66,19 +67,32 @@ fn compute(place: MapPlace, bounds: MapBounds) -> MapCell {
     }
 }
 
-fn entry(cell: &MapCell) -> Value {
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Cell {
+    generation: &'static str,
+    rf: u8,
+    #[serde(rename = "min.insync.replicas")]
+    min_insync_replicas: u8,
+    acks: &'static str,
+    #[serde(rename = "unclean.leader.election.enable")]
+    unclean: bool,
+    #[serde(flatten)]
+    measures: BTreeMap<&'static str, String>,
+}
+
+fn entry(cell: &MapCell) -> Cell {
     let place = cell.place;
-    let mut value = json!({
-        "generation": place.generation.name(),
-        "rf": place.replication_factor,
-        "min.insync.replicas": place.min_insync_replicas,
-        "acks": place.acks.name(),
-        "unclean.leader.election.enable": place.unclean == UncleanElection::Enabled,
-    });
-    for measure in Measure::ALL {
-        value[measure.name()] = cell.fewest(measure).to_string().into();
+    Cell {
+        generation: place.generation.name(),
+        rf: place.replication_factor,
+        min_insync_replicas: place.min_insync_replicas,
+        acks: place.acks.name(),
+        unclean: place.unclean == UncleanElection::Enabled,
+        measures: Measure::ALL
+            .map(|measure| (measure.name(), cell.fewest(measure).to_string()))
+            .into(),
     }
-    value
 }
 
 /// How wide a cell is, and what stands before the cells.

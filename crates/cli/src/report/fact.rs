@@ -1,40 +1,56 @@
 //! Events as JSON: what they carry, under the names that the engine gives it.
 
+use std::collections::BTreeMap;
+
 use highwater_engine::Cluster;
-use highwater_engine::fact::{Fact, Value as Carried};
-use serde_json::{Map, Value, json};
+use highwater_engine::fact::{Fact, Value};
+use serde::Serialize;
 
 use super::{ids, verdict};
 
-/// What a fact carries.
-pub(super) fn fields(cluster: &Cluster, fact: &Fact) -> Value {
+/// A value of an event. The engine's table of facts defines which there are.
+#[derive(Serialize)]
+#[serde(untagged)]
+pub(super) enum Field {
+    Null,
+    Number(u64),
+    Bool(bool),
+    Text(String),
+    Brokers(Vec<u8>),
+    List(Vec<Field>),
+    Group(BTreeMap<&'static str, Field>),
+    Verdict(verdict::Details),
+}
+
+pub(super) fn fields(cluster: &Cluster, fact: &Fact) -> Field {
     group(cluster, fact.values())
 }
 
 /// Values by name; those that share one are a list.
-fn group(cluster: &Cluster, values: Vec<(&'static str, Carried<'_>)>) -> Value {
-    let mut fields = Map::new();
+fn group(cluster: &Cluster, values: Vec<(&'static str, Value<'_>)>) -> Field {
+    let mut fields = BTreeMap::new();
     for (name, value) in values {
-        let value = json(cluster, value);
-        match fields.get_mut(name) {
-            Some(first) => *first = json!([first.take(), value]),
-            None => _ = fields.insert(name.to_owned(), value),
-        }
+        let value = field(cluster, value);
+        let value = match fields.remove(name) {
+            Some(first) => Field::List(vec![first, value]),
+            None => value,
+        };
+        fields.insert(name, value);
     }
-    Value::Object(fields)
+    Field::Group(fields)
 }
 
-fn json(cluster: &Cluster, value: Carried<'_>) -> Value {
+fn field(cluster: &Cluster, value: Value<'_>) -> Field {
     match value {
-        Carried::Nothing => Value::Null,
-        Carried::Number(number) => number.into(),
-        Carried::Switch(on) => on.into(),
-        Carried::Word(word) => word.into(),
-        Carried::Node(node) => node.to_string().into(),
-        Carried::Partition(id) => cluster.config().partition_name(id).into(),
-        Carried::Batch(id) => (*cluster.ledger().batch(id).name).into(),
-        Carried::Brokers(brokers) => ids(&brokers),
-        Carried::Group(values) => group(cluster, values),
-        Carried::Verdict(broken) => verdict::fields(cluster, broken),
+        Value::Nothing => Field::Null,
+        Value::Number(number) => Field::Number(number),
+        Value::Switch(on) => Field::Bool(on),
+        Value::Word(word) => Field::Text(word.to_owned()),
+        Value::Node(node) => Field::Text(node.to_string()),
+        Value::Partition(id) => Field::Text(cluster.config().partition_name(id)),
+        Value::Batch(id) => Field::Text(cluster.ledger().batch(id).name.to_string()),
+        Value::Brokers(brokers) => Field::Brokers(ids(&brokers)),
+        Value::Group(values) => group(cluster, values),
+        Value::Verdict(broken) => Field::Verdict(verdict::fields(cluster, broken)),
     }
 }

@@ -6,10 +6,19 @@
 
 use highwater_engine::Cluster;
 use highwater_engine::metrics::{Metric, MetricSource};
-use serde_json::{Value, json};
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub(super) struct MetricChange {
+    name: String,
+    broker: Option<u8>,
+    value: Option<i64>,
+    was: Option<i64>,
+    change: Option<i64>,
+}
 
 /// Every metric that there was at the start or is at the end, in the order of the end.
-pub(super) fn all(start: &Cluster, end: &Cluster) -> Value {
+pub(super) fn all(start: &Cluster, end: &Cluster) -> Vec<MetricChange> {
     let (was, now) = (start.metrics(), end.metrics());
     let gone = was.iter().filter(|metric| find(&now, metric).is_none());
     let all = now.iter().chain(gone);
@@ -21,16 +30,16 @@ fn find(metrics: &[Metric], wanted: &Metric) -> Option<i64> {
     metrics.iter().find(same).map(|metric| metric.value)
 }
 
-fn entry(metric: &Metric, was: Option<i64>, now: Option<i64>) -> Value {
+fn entry(metric: &Metric, was: Option<i64>, now: Option<i64>) -> MetricChange {
     let broker = match metric.source {
         MetricSource::Controller => None,
         MetricSource::Broker(id) => Some(id.0),
     };
-    json!({
-        "name": metric.name,
-        "broker": broker,
-        "value": now,
-        "was": was,
-        "change": now.zip(was).map(|(now, was)| now - was),
-    })
+    MetricChange {
+        name: metric.name.clone(),
+        broker,
+        value: now,
+        was,
+        change: now.zip(was).map(|(now, was)| now - was),
+    }
 }

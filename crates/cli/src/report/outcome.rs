@@ -1,35 +1,28 @@
-//! The outcome of a run, its deviations and its captions as JSON.
+//! The deviations and captions of a run as JSON.
 
 use highwater_answers::{narration, notices};
 use highwater_phrase::Lang;
 use highwater_scenario::captions::Caption;
-use highwater_scenario::{Completion, Deviation, DeviationKind, RunOutcome, Timeline};
-use serde_json::{Value, json};
+use highwater_scenario::{Deviation, DeviationKind, Timeline};
+use serde::Serialize;
 
-pub(crate) fn of(outcome: &RunOutcome) -> Value {
-    json!({
-        "acknowledged": outcome.acknowledged,
-        "lost": outcome.lost,
-        "rejected": outcome.rejected,
-        "unknown": outcome.unknown,
-        "duplicated": outcome.duplicated,
-        "withoutWritesMs": outcome.without_writes,
-        "withoutLeaderMs": outcome.without_leader,
-        "wentOffline": outcome.went_offline,
-        "endsWithoutLeader": outcome.ends_without_leader,
-        "diverged": outcome.diverged,
-        "unprocessed": outcome.unprocessed,
-        "reprocessed": outcome.reprocessed,
-        "lostCommits": outcome.lost_commits,
-        "completion": match outcome.completion {
-            Completion::Complete => "complete",
-            Completion::Deviated => "deviated",
-            Completion::EndedEarly => "ended-early",
-        },
-    })
+#[derive(Serialize)]
+pub(crate) struct DeviationEntry {
+    line: u32,
+    kind: &'static str,
+    text: String,
 }
 
-pub(crate) fn deviations(timeline: &Timeline) -> Value {
+#[derive(Serialize)]
+pub(crate) struct CaptionEntry {
+    line: u32,
+    at: u64,
+    authored: bool,
+    en: String,
+    ko: String,
+}
+
+pub(crate) fn deviations(timeline: &Timeline) -> Vec<DeviationEntry> {
     let one = |deviation: &Deviation| {
         let kind = match deviation.kind {
             DeviationKind::UnfilledRole(_) => "unfilled-role",
@@ -38,20 +31,18 @@ pub(crate) fn deviations(timeline: &Timeline) -> Value {
             DeviationKind::CommandSkipped(..) => "command-skipped",
         };
         let text = notices::deviation(timeline, deviation, Lang::En);
-        json!({ "line": deviation.line, "kind": kind, "text": text })
+        DeviationEntry { line: deviation.line, kind, text }
     };
     timeline.deviations().map(one).collect()
 }
 
-pub(crate) fn captions(timeline: &Timeline) -> Value {
-    let one = |caption: &Caption| {
-        json!({
-            "line": caption.line,
-            "at": timeline.time_at(caption.position),
-            "authored": caption.text.is_some(),
-            "en": narration::caption(timeline, caption, Lang::En),
-            "ko": narration::caption(timeline, caption, Lang::Ko),
-        })
+pub(crate) fn captions(timeline: &Timeline) -> Vec<CaptionEntry> {
+    let one = |caption: &Caption| CaptionEntry {
+        line: caption.line,
+        at: timeline.time_at(caption.position),
+        authored: caption.text.is_some(),
+        en: narration::caption(timeline, caption, Lang::En),
+        ko: narration::caption(timeline, caption, Lang::Ko),
     };
     timeline.captions().map(one).collect()
 }

@@ -2,55 +2,109 @@
 
 use highwater_engine::Cluster;
 use highwater_engine::verdict::{Loss, LostBy, Verdict};
-use serde_json::{Value, json};
+use serde::Serialize;
 
 use super::ids;
 
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct VerdictEntry {
+    event: u32,
+    kind: &'static str,
+    breaks_a_promise: bool,
+    #[serde(flatten)]
+    details: Details,
+}
+
+#[derive(Serialize)]
+#[serde(untagged, rename_all_fields = "camelCase")]
+pub(super) enum Details {
+    AckedRecordLost {
+        partition: String,
+        records: Vec<String>,
+        first: u32,
+        end: u32,
+        acks: &'static str,
+        lost_by: LossCause,
+        last_copies: Vec<u8>,
+    },
+    Diverged {
+        partition: String,
+        leader: u8,
+        follower: u8,
+        offset: u32,
+    },
+    ConsumedRecordLost {
+        partition: String,
+        offset: u32,
+        leader: u8,
+    },
+    HighWatermarkWentBack {
+        partition: String,
+        leader: u8,
+        from: u32,
+        to: u32,
+    },
+    KeyOrderBroken {
+        key: String,
+        record: String,
+        done_after: String,
+    },
+}
+
+#[derive(Serialize)]
+pub(super) struct LossCause {
+    broker: u8,
+    how: &'static str,
+    event: Option<u32>,
+}
+
 /// Every verdict with the event that showed it.
-pub(crate) fn all(cluster: &Cluster) -> Value {
+pub(super) fn all(cluster: &Cluster) -> Vec<VerdictEntry> {
     let verdicts = cluster.verdicts().iter();
     verdicts
-        .map(|(event, verdict)| {
-            let mut value = fields(cluster, verdict);
-            value["event"] = event.0.into();
-            value["kind"] = verdict.kind().into();
-            value["breaksAPromise"] = verdict.breaks_a_promise().into();
-            value
+        .map(|(event, verdict)| VerdictEntry {
+            event: event.0,
+            kind: verdict.kind(),
+            breaks_a_promise: verdict.breaks_a_promise(),
+            details: fields(cluster, verdict),
         })
         .collect()
 }
 
 /// What a verdict says.
-pub(super) fn fields(cluster: &Cluster, verdict: &Verdict) -> Value {
+pub(super) fn fields(cluster: &Cluster, verdict: &Verdict) -> Details {
     let name = |id| cluster.config().partition_name(id);
     match verdict {
         Verdict::AckedRecordLost(loss) => lost(cluster, loss),
-        Verdict::Diverged { partition, leader, follower, offset } => json!({
-            "partition": name(*partition),
-            "leader": leader.0,
-            "follower": follower.0,
-            "offset": offset.0,
-        }),
-        Verdict::ConsumedRecordLost { partition, offset, leader } => json!({
-            "partition": name(*partition),
-            "offset": offset.0,
-            "leader": leader.0,
-        }),
-        Verdict::HighWatermarkWentBack { partition, leader, from, to } => json!({
-            "partition": name(*partition),
-            "leader": leader.0,
-            "from": from.0,
-            "to": to.0,
-        }),
-        Verdict::KeyOrderBroken { key, record, later } => json!({
-            "key": &**key,
-            "record": cluster.ledger().record_name(*record),
-            "doneAfter": cluster.ledger().record_name(*later),
-        }),
+        Verdict::Diverged { partition, leader, follower, offset } => Details::Diverged {
+            partition: name(*partition),
+            leader: leader.0,
+            follower: follower.0,
+            offset: offset.0,
+        },
+        Verdict::ConsumedRecordLost { partition, offset, leader } => Details::ConsumedRecordLost {
+            partition: name(*partition),
+            offset: offset.0,
+            leader: leader.0,
+        },
+        Verdict::HighWatermarkWentBack { partition, leader, from, to } => {
+            Details::HighWatermarkWentBack {
+                partition: name(*partition),
+                leader: leader.0,
+                from: from.0,
+                to: to.0,
+            }
+        }
+        Verdict::KeyOrderBroken { key, record, later } => Details::KeyOrderBroken {
+            key: key.to_string(),
+            record: cluster.ledger().record_name(*record),
+            done_after: cluster.ledger().record_name(*later),
+        },
     }
 }
 
-fn lost(cluster: &Cluster, loss: &Loss) -> Value {
+fn lost(cluster: &Cluster, loss: &Loss) -> Details {
     let batch = cluster.ledger().batch(loss.batch);
     let appended = batch.acked_append.map_or(loss.first, |append| append.first);
     let records = (loss.first.0..loss.end.0).map(|offset| {
@@ -62,13 +116,13 @@ fn lost(cluster: &Cluster, loss: &Loss) -> Value {
         LostBy::NeverHad(broker) => (broker, "never-had", None),
     };
     let copies: Vec<_> = loss.last_copies.iter().collect();
-    json!({
-        "partition": cluster.config().partition_name(loss.partition),
-        "records": records.collect::<Value>(),
-        "first": loss.first.0,
-        "end": loss.end.0,
-        "acks": loss.acks.name(),
-        "lostBy": { "broker": broker.0, "how": how, "event": event },
-        "lastCopies": ids(&copies),
-    })
+    Details::AckedRecordLost {
+        partition: cluster.config().partition_name(loss.partition),
+        records: records.collect(),
+        first: loss.first.0,
+        end: loss.end.0,
+        acks: loss.acks.name(),
+        lost_by: LossCause { broker: broker.0, how, event },
+        last_copies: ids(&copies),
+    }
 }
