@@ -22,19 +22,19 @@ test("a topic is judged as it stands, kinds of event can be left out, and an adv
   assert.ok(await example.evaluate((button) => button.getBoundingClientRect().bottom < innerHeight), "it is in sight at once");
   await example.click();
   const verdict = page.locator("#answer h2");
-  await verdict.filter({ hasText: "If the process of broker 0 dies now, that leaves orders-1 without a leader" }).waitFor();
+  await verdict.filter({ hasText: "In the current state, a crash of broker 0 leaves orders-1 without a leader" }).waitFor();
   const events = page.locator("#answer tbody tr th");
   assert.equal(await events.count(), 10);
   await assertAccessible(page, "a topic as it stands");
 
-  for (const kind of ["a process dies", "a machine loses power", "a disk comes back empty"]) {
+  for (const kind of ["process crash", "power loss", "disk loss"]) {
     await page.getByLabel(kind).uncheck();
   }
-  await verdict.filter({ hasText: "No single event loses an acknowledged record. But if broker 0 is restarted, nobody can write" }).waitFor();
+  await verdict.filter({ hasText: "No single event loses an acknowledged record, but a controlled shutdown of broker 0 stops writes" }).waitFor();
   assert.equal(await events.count(), 4);
 
-  await page.getByRole("button", { name: "Play this plan first" }).click();
-  await verdict.filter({ hasText: "A clean restart of broker 0 during this change loses every" }).waitFor();
+  await page.getByRole("button", { name: "Simulate this plan first" }).click();
+  await verdict.filter({ hasText: "During this change, a controlled shutdown of broker 0 loses every" }).waitFor();
   assert.equal(await page.getByLabel("Reassign partitions").isChecked(), true);
 });
 
@@ -69,10 +69,10 @@ test("under a strict policy the example's answer names the event that loses ever
   await verdict.waitFor();
   assert.equal(
     await verdict.innerText(),
-    "A clean restart of broker 0 during this change loses every acknowledged record of orders-1.",
+    "During this change, a controlled shutdown of broker 0 loses every acknowledged record of orders-1.",
   );
-  const row = page.locator("#answer tr", { hasText: "a clean restart of broker 0" });
-  assert.deepEqual(await row.locator("td").allInnerTexts(), ["every record", "–"]);
+  const row = page.locator("#answer tr", { hasText: "a controlled shutdown of broker 0" });
+  assert.deepEqual(await row.locator("td").allInnerTexts(), ["all records lost", "–"]);
 
   // What was entered stays in the other language.
   await page.getByRole("link", { name: "한국어" }).click();

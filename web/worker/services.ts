@@ -1,7 +1,7 @@
 // The services that run in a worker, or on the page's thread where no worker can start.
 
 import initAnswers, { answer, cancelSearch, explore, installCatalog, missingCatalog } from "wasm:answers";
-import initForesee, { assess } from "wasm:foresee";
+import initForesee, * as foresee from "wasm:foresee";
 
 export interface Service {
   /** Returns the response or a promise of it. A Rust `Err` is thrown. */
@@ -33,6 +33,12 @@ async function answerWithCatalog(request: unknown): Promise<unknown> {
   return answer(request);
 }
 
+async function assessWithCatalog(request: unknown): Promise<unknown> {
+  const lang = foresee.missingCatalog(request);
+  if (lang) foresee.installCatalog(lang, await fetchCatalog(lang));
+  return foresee.assess(request);
+}
+
 export async function load(name: string): Promise<Service> {
   switch (name) {
     case "answers":
@@ -43,7 +49,7 @@ export async function load(name: string): Promise<Service> {
       return { handle: explore, cancel: cancelSearch };
     case "foresee":
       await initForesee(moduleOptions("foresee"));
-      return { handle: assess };
+      return { handle: assessWithCatalog };
     default:
       throw new Error(`unknown service: ${name}`);
   }

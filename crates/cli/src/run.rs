@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use highwater_answers::{notices, outcome};
 use highwater_engine::Cluster;
-use highwater_phrase::{Label, Lang, caption};
+use highwater_phrase::{Label, Lang, caption, cli};
 use highwater_scenario::{Fit, Held, Overrides, Timeline};
 
 use crate::args::{LangArgs, ScenarioArgs};
@@ -48,20 +48,18 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     let cluster = timeline.last();
     let generation = cluster.generation();
     let mut text = format!(
-        "{}: {}\n{} {generation} (Kafka {})\n\n{}\n",
+        "{}: {}\n{}\n\n{}\n",
         scenario.slug,
         trace::in_language(&scenario.title, lang),
-        lang.pick("세대", "generation"),
-        generation.releases(),
+        cli::generation(lang, generation, generation.releases()),
         trace::tell(timeline, args.trace, lang),
     );
     // Writing to a string can't fail.
     for verdict in verdicts(timeline, lang) {
-        let _ = writeln!(text, "{} {verdict}", lang.pick("판정:", "verdict:"));
+        let _ = writeln!(text, "{}", cli::verdict(lang, verdict));
     }
     for (line, failure) in failed {
-        let word = lang.pick("실패:", "failed:");
-        let _ = writeln!(text, "{word} {}:{line}: {failure}", args.scenario.source);
+        let _ = writeln!(text, "{}", cli::failed(lang, &args.scenario.source, line, failure));
     }
     let result = timeline.outcome();
     let figures =
@@ -105,22 +103,11 @@ fn counts(timeline: &Timeline, lang: Lang) -> String {
     let count = |held| timeline.expectations().iter().filter(|e| e.held == held).count();
     let (yes, no) = (count(Held::Yes), count(Held::No));
     let (others, unreached) = (count(Held::NotForThisGeneration), count(Held::NotReached));
-    match lang {
-        Lang::Ko => format!(
-            "기대: {yes}개 성립, {no}개 실패, {unreached}개 미도달, {others}개는 다른 세대용"
-        ),
-        Lang::En => format!(
-            "expectations: {yes} held, {no} failed, {unreached} not reached, \
-             {others} for other generations"
-        ),
-    }
+    cli::expectations(lang, yes, no, unreached, others)
 }
 
 fn ending(cluster: &Cluster, lang: Lang) -> String {
     let time = caption::time(lang, cluster.now());
     let digest = cluster.events_digest();
-    match lang {
-        Lang::Ko => format!("끝: {time}, 다이제스트 {digest:016x}"),
-        Lang::En => format!("end: {time}, digest {digest:016x}"),
-    }
+    cli::end(lang, time, format!("{digest:016x}"))
 }

@@ -76,18 +76,21 @@ fn the_loss_of_a_real_cluster_is_foreseen_with_a_way_out() {
     let arguments = ["before", "--describe", &described, "--reassign", &plan];
     let told = text(&highwater(&arguments));
     let first = told.lines().next();
-    let verdict = "A clean restart of broker 0 during this change loses every acknowledged record of orders-1.";
+    let verdict = "During this change, a controlled shutdown of broker 0 loses every acknowledged record of orders-1.";
     assert_eq!(first, Some(verdict), "{told}");
     // Without the change, a restart does no harm, as on the cluster, and a crash leaves no leader.
-    assert!(told.contains("\na clean restart of broker 0 | every record | – *\n"), "{told}");
     assert!(
-        told.contains("\na crash of broker 0 | every record | no leader, for ever *\n"),
+        told.contains("\na controlled shutdown of broker 0 | all records lost | – *\n"),
         "{told}"
     );
-    assert!(told.contains("\na clean restart of broker 1 | – | –\n"), "{told}");
+    assert!(
+        told.contains("\na crash of broker 0 | all records lost | stays offline *\n"),
+        "{told}"
+    );
+    assert!(told.contains("\na controlled shutdown of broker 1 | – | –\n"), "{told}");
     assert!(told.contains("\n- Empty the ELR before the change: "), "{told}");
     let page = include_str!("../../../docs/before.md");
-    let example = told.split("\n\nTaken for granted").next().unwrap_or_default();
+    let example = told.split("\n\nAssumptions").next().unwrap_or_default();
     assert!(page.contains(example), "docs/before.md shows something else than\n{example}");
 
     let fails = [&arguments[..], &["--fail-on-violation", "--lang", "ko"]].concat();
@@ -106,9 +109,11 @@ fn a_move_that_is_under_way_is_no_less_dangerous() {
     let described = file("under-way.txt", &described);
     let plan = file("again.json", PLAN);
     let told = text(&highwater(&["before", "--describe", &described, "--reassign", &plan]));
-    assert!(told.contains("Without the change it does no less harm.\n"), "{told}");
+    assert!(told.contains("The impact is at least as bad without the change.\n"), "{told}");
     assert!(
-        told.contains("\na clean restart of broker 0 | every record | every record\n"),
+        told.contains(
+            "\na controlled shutdown of broker 0 | all records lost | all records lost\n"
+        ),
         "{told}"
     );
 }
@@ -136,7 +141,7 @@ fn without_elr_the_same_plan_is_harmless() {
         let arguments =
             ["before", "--describe", &described, "--reassign", &plan, "--generation", generation];
         let told = text(&highwater(&arguments));
-        let verdict = "During this change no single event loses an acknowledged record.\n";
+        let verdict = "During this change, no single event loses an acknowledged record.\n";
         assert!(told.starts_with(verdict), "{told}");
     }
 }
@@ -214,7 +219,7 @@ fn bad_input_is_told_with_file_and_line() {
         String::from_utf8_lossy(&output.stderr).into_owned()
     };
     let wrong = file("wrong.txt", &reduced("elr").replace("Leader: 0", "Leader: zero"));
-    let reason = "line 3: expected a broker or `none` behind `Leader:`, found \"zero\"";
+    let reason = "line 3: expected a broker id or `none` after `Leader:`, found \"zero\"";
     assert_eq!(refused(&wrong, &plan), format!("{wrong}: {reason}\n"));
     let wrong = file("wrong.json", "{\"partitions\":\n[{]}");
     assert_eq!(

@@ -76,13 +76,13 @@ fn with_elr_an_operator_loses_a_record_without_any_fault() {
 question: an acknowledged record is lost (acked-record-lost)
 settings: generation=elr rf=3 min.insync.replicas=2 acks=all unclean.leader.election.enable=false \
 records=2 preloaded=1
-bounds: 0 faults, 3 deeds (reconfiguration 0), 2,000,000 states, 64 steps, 256 MiB
+bounds: 0 faults, 3 admin operations (reconfiguration 0), 2,000,000 states, 64 steps, 256 MiB
 
-violated: no fault, 3 deeds, 4 steps
+violated: no fault, 3 admin operations, 4 steps
    1         The producer writes the next record.
-   2  deed   An operator moves the partition to the replicas 0.
-   3  deed   An operator moves the partition to the replicas 1.
-   4  deed   Broker 0 is stopped in order.
+   2  admin  An operator moves the partition to the replicas 0.
+   3  admin  An operator moves the partition to the replicas 1.
+   4  admin  Broker 0 is stopped in order.
 ";
     let told = text(&output.stdout);
     assert!(told.starts_with(expected), "{told}");
@@ -144,7 +144,8 @@ fn what_was_searched_before_is_told() {
     assert_eq!(report["before"][1]["budget"]["faults"]["total"], 2);
     assert_eq!(report["budget"]["deeds"]["total"], 1);
     let told = explore(&diverged);
-    let before = "\nbefore that: 0 faults, 3 deeds (reconfiguration 0): never in ";
+    let before =
+        "\nearlier search: 0 faults, 3 admin operations (reconfiguration 0): no violation in ";
     assert!(text(&told.stdout).contains(before), "{}", text(&told.stdout));
     let asked = json(&["--rf", "2", "--faults", "1", "--json"]);
     assert_eq!(
@@ -163,8 +164,8 @@ settings: generation=strict rf=2 min.insync.replicas=2 acks=all \
 unclean.leader.election.enable=false records=2 preloaded=1
 bounds: 1 fault (blackout 0, reconfiguration 0), 2,000,000 states, 64 steps, 256 MiB
 
-exhausted: it never happens within these bounds
-taken for granted:
+exhausted: no violation within these bounds
+assumptions:
   - There is one partition, with one replica on each broker.
   - There is one controller, which is always there and knows everything at once.
   - The producer writes one record at a time and never tries again.
@@ -193,7 +194,7 @@ fn a_limit_is_neither_a_violation_nor_a_certificate() {
     let output = explore(&arguments);
     assert_eq!(code(&output), 0);
     let told = text(&output.stdout);
-    let limit = "\nlimit hit (states): nothing until here, and nothing is certain beyond it\n";
+    let limit = "\nlimit hit (states): no violation so far, but the search is incomplete\n";
     assert!(told.contains(limit), "{told}");
     assert!(told.ends_with("\n100 distinct states of 157 generated, depth 5\n"), "{told}");
     let report = json(&["--rf", "2", "--depth", "3", "--json"]);
@@ -405,7 +406,7 @@ fn the_map_is_a_table() {
     let output = explore(&["--map", "--generation", "hw", "--rf", "2", "--faults", "2", "--quiet"]);
     assert_eq!(code(&output), 0, "{}", text(&output.stderr));
     let expected = "\
-Up to 2 fault(s), 1 record(s) produced. Four figures a cell, in this order; `>2` is more than 2.
+Maximum faults: 2. Records produced: 1. Each cell has these four values; `>2` means more than 2.
   lose              the fewest faults that lose an acknowledged record
   lose-one-unclean  the same, if at most one process ends uncleanly
   lose-disks-kept   the same, if every disk keeps what it was given
@@ -446,7 +447,7 @@ fn a_guard_is_shown_by_what_happens_without_it() {
     assert_eq!(without["violation"]["scenario"], Value::Null);
     let told = explore(&["--without", "divergence-check", "--question", "acked-record-lost"]);
     let told = text(&told.stdout);
-    let guard = "\nswitched off: A fetch names the epoch of its last record, and a follower whose \
+    let guard = "\ndisabled guard: A fetch names the epoch of its last record, and a follower whose \
                  log differs is cut. (divergence-check, KIP-595, after KIP-101)\n";
     assert!(told.contains(guard), "{told}");
     assert!(told.contains("\nviolated: 1 fault, 6 steps\n"), "{told}");
@@ -463,7 +464,7 @@ fn how_many_controllers_may_fail_is_computed() {
     let output = explore(&["--controllers", "3", "--lang", "en"]);
     assert_eq!(code(&output), 0);
     let said = text(&output.stdout);
-    assert!(said.starts_with("3 controllers: any 1 may fail at any time"), "{said}");
+    assert!(said.starts_with("A quorum of 3: any 1 may fail at any time"), "{said}");
     assert!(said.contains("controller 1 fails, controller 2 fails."), "{said}");
     for wrong in [&["--controllers", "0"][..], &["--controllers", "3", "--rf", "3"]] {
         assert_eq!(code(&explore(wrong)), 2, "{wrong:?}");

@@ -56,12 +56,12 @@ fn a_topic_that_is_well_set_endures_every_single_event() {
         topic("min.insync.replicas=2", &[WHOLE, &WHOLE.replace("Leader: 0", "Leader: 1")]);
     let path = file("well.txt", &described);
     let told = text(&["before", "--describe", &path, "--fail-on-violation"]);
-    let verdict = "No single event loses an acknowledged record, and writes go on.\n";
+    let verdict = "No single event loses an acknowledged record or stops writes.\n";
     assert!(told.starts_with(verdict), "{told}");
     assert!(told.contains("\norders-0, orders-1\n"), "{told}");
-    assert!(told.contains("\na machine loses power (any broker) | go on | –\n"), "{told}");
-    assert!(told.contains("\nBrokers that die until writes stop: 2 more\n"), "{told}");
-    assert!(told.contains("\nNothing: the number of replicas, "), "{told}");
+    assert!(told.contains("\npower loss (any broker) | continue | –\n"), "{told}");
+    assert!(told.contains("\nBroker failures until writes stop: 2 more\n"), "{told}");
+    assert!(told.contains("\nNone: the replication factor, "), "{told}");
 
     // The same numbers as on the card of the front page: "elr false all 3 2".
     let found = report("well.txt", &described, &[]);
@@ -79,7 +79,7 @@ fn a_last_copy_is_lost_with_its_disk_or_its_power() {
     let found = report("last.txt", &topic("min.insync.replicas=1", &[last]), more);
     assert_eq!(losses(&found["partitions"][0]), [""; 0], "{found:#}");
     let left_out = found["assumptions"].to_string();
-    assert!(left_out.contains("a machine loses power, a disk comes back empty"), "{left_out}");
+    assert!(left_out.contains("power loss, disk loss"), "{left_out}");
 
     let path = file("last.txt", &topic("min.insync.replicas=1", &[last]));
     assert_eq!(code(&highwater(&["before", "--describe", &path, "--fail-on-violation"])), 1);
@@ -114,9 +114,9 @@ fn each_unwise_setting_is_named_with_what_to_type() {
 fn a_plan_that_would_do_harm_is_advised_with_a_warning() {
     let path = file("reduced.txt", &topic("min.insync.replicas=2", &[WHOLE, REDUCED]));
     let told = text(&["before", "--describe", &path]);
-    assert!(told.contains(" But don’t run this plan yet: "), "{told}");
+    assert!(told.contains(" Do not run this plan yet: "), "{told}");
     let page = include_str!("../../../docs/before.md");
-    let example = told.split("\n\nTaken for granted").next().unwrap_or_default();
+    let example = told.split("\n\nAssumptions").next().unwrap_or_default();
     assert!(page.contains(example), "docs/before.md shows something else than\n{example}");
 
     // The plan is one, and does what it is said to do.
@@ -124,9 +124,19 @@ fn a_plan_that_would_do_harm_is_advised_with_a_warning() {
     let plan = file("advised.json", rest.split("\n\n").next().unwrap_or_default());
     let told = text(&["before", "--describe", &path, "--reassign", &plan]);
     assert!(
-        told.starts_with("A clean restart of broker 0 during this change loses every"),
+        told.starts_with("During this change, a controlled shutdown of broker 0 loses every"),
         "{told}"
     );
+}
+
+#[test]
+fn a_broker_id_has_no_thousands_separator() {
+    let alone = "Leader: 1001\tReplicas: 1001\tIsr: 1001\tElr: \tLastKnownElr: ";
+    for (lang, broker) in [("en", "broker 1001"), ("ko", "브로커 1001")] {
+        let found =
+            report("large-id.txt", &topic("min.insync.replicas=1", &[alone]), &["--lang", lang]);
+        assert!(found["verdict"].to_string().contains(broker), "{found:#}");
+    }
 }
 
 #[test]
@@ -159,7 +169,7 @@ fn whoever_returns_first_matters_where_nobody_leads() {
     assert_eq!(returns, ["first-return"], "{events:#?}");
     assert_eq!(
         found["verdict"],
-        "orders-0 takes no writes now. No single event loses an acknowledged record of it."
+        "orders-0 is not accepting writes. No single event loses any of its acknowledged records."
     );
 }
 

@@ -215,6 +215,19 @@ macro_rules! text {
 }
 pub(crate) use text;
 
+/// Defines a public function for each key: `name(value) = Key;`. Values are inserted as they display, so the id of a
+/// real broker gets no thousands separator.
+macro_rules! messages {
+    ($($name:ident($($value:ident),*) = $key:ident;)*) => {$(
+        #[doc = concat!("The catalogue entry `", stringify!($key), "`.")]
+        #[must_use]
+        pub fn $name(lang: $crate::Lang, $($value: impl std::fmt::Display),*) -> String {
+            $crate::compose::text!(lang, $key { $($value: &$value.to_string()),* })
+        }
+    )*};
+}
+pub(crate) use messages;
+
 /// A sentence and why by its key: `sentence!(lang, Reset { from, to })`.
 macro_rules! sentence {
     ($lang:expr, $key:ident $({ $($values:tt)* })?) => {{

@@ -27,8 +27,10 @@
 //! assert_eq!(schedule::step(Lang::Ko, "start", Some(1)), "브로커 1이 다시 시작합니다.");
 //! ```
 
+pub mod before;
 pub mod caption;
 pub mod cause;
+pub mod cli;
 pub mod compare;
 mod compose;
 pub mod danger;

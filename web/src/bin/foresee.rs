@@ -5,12 +5,12 @@
 use highwater_answers::html;
 use highwater_before::standing::{self, EventKind};
 use highwater_before::{Objection, PlannedChange, foresee, read_plan, told};
-use highwater_phrase::Lang;
+use highwater_phrase::{Lang, pack};
 use highwater_wire::by_name;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_wasm_bindgen::{from_value, to_value};
-use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
 /// As quick as the standard library's, and smaller.
 #[global_allocator]
@@ -67,6 +67,21 @@ pub fn assess(request: JsValue) -> Result<JsValue, JsValue> {
         InputError { field, message: objection.say(request.lang) }
     });
     Ok(to_value(&response)?)
+}
+
+/// The language whose catalog must be installed before a `Request` is handled, if any.
+#[wasm_bindgen(js_name = missingCatalog)]
+pub fn missing_catalog(request: JsValue) -> Result<Option<String>, JsValue> {
+    let Request { lang, .. } = from_value(request)?;
+    Ok((!pack::is_installed(lang)).then(|| lang.tag().to_owned()))
+}
+
+/// Installs a language's catalog.
+#[wasm_bindgen(js_name = installCatalog)]
+pub fn install_catalog(tag: &str, catalog: String) -> Result<(), JsError> {
+    let lang =
+        Lang::by_tag(tag).ok_or_else(|| JsError::new(&format!("unknown language `{tag}`")))?;
+    Ok(pack::install(lang, catalog)?)
 }
 
 fn report(Request { lang, description, change }: &Request) -> Result<String, Objection> {

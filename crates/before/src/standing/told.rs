@@ -1,7 +1,7 @@
 //! What a topic endures, told to people.
 
 use highwater_answers::{Answer, Block, Line, Row};
-use highwater_phrase::Lang;
+use highwater_phrase::{Lang, before as text};
 
 use super::{Advice, Blow, Diagnosis, EventKind, Remedy, words};
 use crate::{PlannedMove, Situation, Toll, told};
@@ -11,17 +11,13 @@ use crate::{PlannedMove, Situation, Toll, told};
 pub fn of(diagnosis: &Diagnosis, lang: Lang) -> Answer {
     let mut blocks = Vec::new();
     for partitions in groups(diagnosis, lang) {
-        let head = lang.pick(
-            ["한 가지 일이 일어나면", "그동안 쓰기", "피해"],
-            ["one thing happens", "writes meanwhile", "harm"],
-        );
         let row = |(cells, stands_out): ([String; 3], bool)| Row {
             cells: cells.map(Line::from).to_vec(),
             stands_out,
         };
         blocks.push(Block::Table {
             name: words::names(lang, &partitions.names),
-            head: head.map(str::to_owned).to_vec(),
+            head: vec![text::single_event(lang), text::writes(lang), text::impact(lang)],
             rows: partitions.events.into_iter().map(row).collect(),
         });
         let numbers = partitions.numbers.into_iter();
@@ -29,12 +25,12 @@ pub fn of(diagnosis: &Diagnosis, lang: Lang) -> Answer {
     }
     for (situation, found) in &diagnosis.partitions {
         if found.is_none() {
-            blocks.push(paragraph(told::unplayable(lang, &situation.name)));
+            blocks.push(paragraph(text::transient(lang, &situation.name)));
         }
     }
     advice(&mut blocks, diagnosis, lang);
     blocks.push(Block::List {
-        head: lang.pick("전제:", "Taken for granted:").to_owned(),
+        head: text::assumptions(lang),
         items: assumptions(diagnosis, lang).into_iter().map(Line::from).collect(),
     });
     Answer { title: verdict(diagnosis, lang), blocks, endangered: Vec::new() }
@@ -55,7 +51,11 @@ fn groups(diagnosis: &Diagnosis, lang: Lang) -> Vec<Alike<'_>> {
         let event = |blow: &Blow| {
             let cells = [
                 words::blow(lang, situation, blow),
-                words::writes(lang, blow.takes_writes).to_owned(),
+                if blow.takes_writes {
+                    text::writes_continue(lang)
+                } else {
+                    text::writes_stop(lang)
+                },
                 crate::words::toll(lang, blow.toll),
             ];
             let stops = !blow.takes_writes && endurance.takes_writes;
@@ -111,20 +111,23 @@ pub fn verdict(diagnosis: &Diagnosis, lang: Lang) -> String {
         return words::loses(lang, situation, blow);
     }
     if let Some(situation) = unknown {
-        return told::unplayable(lang, &situation.name);
+        return text::transient(lang, &situation.name);
     }
     let verdict = match (stopped, stopping) {
-        (Some(situation), _) => return words::stopped_now(lang, &situation.name),
+        (Some(situation), _) => return text::state_blocked(lang, &situation.name),
         (None, Some((situation, blow))) => words::stops(lang, situation, blow),
-        (None, None) => words::harmless(lang).to_owned(),
+        (None, None) => text::state_safe(lang),
     };
-    let more = if diagnosis.advice.is_empty() { "" } else { words::still_unwise(lang) };
-    verdict + more
+    if diagnosis.advice.is_empty() {
+        verdict
+    } else {
+        format!("{verdict} {}", text::has_advice(lang))
+    }
 }
 
 /// What to set, each with the reason and with what to type.
 fn advice(blocks: &mut Vec<Block>, diagnosis: &Diagnosis, lang: Lang) {
-    blocks.push(Block::Heading(lang.pick("바꿀 설정", "What to set").to_owned()));
+    blocks.push(Block::Heading(text::advice(lang)));
     let mut groups: Vec<(Advice, Vec<&str>)> = Vec::new();
     for (topic, advice) in &diagnosis.advice {
         for advice in advice {
@@ -135,7 +138,7 @@ fn advice(blocks: &mut Vec<Block>, diagnosis: &Diagnosis, lang: Lang) {
         }
     }
     if groups.is_empty() {
-        blocks.push(paragraph(words::well_set(lang).to_owned()));
+        blocks.push(paragraph(text::no_advice(lang)));
     }
     for (advice, topics) in groups {
         blocks.push(paragraph(words::advice(lang, &topics, advice)));
@@ -145,11 +148,10 @@ fn advice(blocks: &mut Vec<Block>, diagnosis: &Diagnosis, lang: Lang) {
                 let moves = moves.filter(|planned| topics.contains(&&*planned.topic));
                 let plan = file(&moves.collect::<Vec<_>>(), usize::from(count));
                 blocks.push(Block::Verbatim { name: "plan.json".to_owned(), text: plan.clone() });
-                let play = lang.pick("이 계획을 미리 돌려 보기", "Play this plan first");
                 if plan.contains('?') {
-                    blocks.push(paragraph(words::unknown_brokers(lang).to_owned()));
+                    blocks.push(paragraph(text::fill_in_brokers(lang)));
                 }
-                blocks.push(Block::Choices(vec![(play.to_owned(), plan)]));
+                blocks.push(Block::Choices(vec![(text::simulate_plan(lang), plan)]));
                 let command = "kafka-reassign-partitions.sh --bootstrap-server localhost:9092 \
                                --reassignment-json-file plan.json --execute";
                 blocks.push(typed(lang, command.to_owned()));
@@ -169,7 +171,7 @@ fn advice(blocks: &mut Vec<Block>, diagnosis: &Diagnosis, lang: Lang) {
 }
 
 fn typed(lang: Lang, text: String) -> Block {
-    Block::Verbatim { name: lang.pick("입력할 명령", "What to type").to_owned(), text }
+    Block::Verbatim { name: text::command(lang), text }
 }
 
 /// What the answer rests on and the text doesn't say.
@@ -177,16 +179,13 @@ fn typed(lang: Lang, text: String) -> Block {
 pub fn assumptions(diagnosis: &Diagnosis, lang: Lang) -> Vec<String> {
     let situations = diagnosis.partitions.iter().map(|(situation, _)| situation);
     let situations: Vec<&Situation> = situations.collect();
-    let one = "한 번에 한 가지만 일어나고, 그 뒤에는 모든 브로커가 돌아옵니다.";
-    let one = lang.pick(one, "One thing happens at a time, and then every broker comes back.");
-    let mut lines = vec![told::rules(diagnosis.generation, lang), one.to_owned()];
+    let mut lines = vec![told::rules(diagnosis.generation, lang), text::assume_one_event(lang)];
     let left_out = EventKind::FAULTS.into_iter().filter(|kind| !diagnosis.kinds.contains(kind));
-    let left_out: Vec<&str> = left_out.map(|kind| words::kind(lang, kind)).collect();
+    let left_out: Vec<String> = left_out.map(|kind| words::kind(lang, kind)).collect();
     if !left_out.is_empty() {
-        let head = lang.pick("빼고 따진 일", "Left out");
-        lines.push(format!("{head}: {}.", left_out.join(", ")));
+        lines.push(text::excluded(lang, left_out.join(", ")));
     }
-    lines.extend(diagnosis.supposed.iter().map(|topic| words::supposed(lang, topic)));
+    lines.extend(diagnosis.supposed.iter().map(|topic| text::assume_healthy(lang, topic)));
     lines.extend(told::read_into(&diagnosis.topics, &situations, lang));
     lines
 }

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 
 use highwater_explorer::kafka::Settings;
 use highwater_explorer::map::{CellSearch, MapBounds, MapCell, MapPlace, Measure};
-use highwater_phrase::{Lang, schedule};
+use highwater_phrase::{Lang, cli, schedule};
 use highwater_protocol::control::UncleanElection;
 use serde::Serialize;
 
@@ -102,16 +102,7 @@ const ROW: usize = 32;
 /// What the figures of a cell are.
 fn legend(bounds: MapBounds, lang: Lang) -> String {
     let MapBounds { faults, records, .. } = bounds;
-    let mut text = match lang {
-        Lang::Ko => format!(
-            "장애 {faults}개까지, 쓰는 레코드 {records}건. 칸마다 차례로 네 수입니다. \
-             `>{faults}`는 {faults}개보다 많다는 뜻입니다.\n"
-        ),
-        Lang::En => format!(
-            "Up to {faults} fault(s), {records} record(s) produced. Four figures a cell, in this \
-             order; `>{faults}` is more than {faults}.\n"
-        ),
-    };
+    let mut text = cli::map_legend(lang, faults, records) + "\n";
     for measure in Measure::ALL {
         let name = measure.name();
         // Writing to a string can't fail.

@@ -7,8 +7,9 @@ use highwater_explorer::search::{Budget, FaultKind, FaultLimits, Progress};
 use highwater_explorer::session::{
     KafkaRequest, ReferenceRequest, SearchAnswer, SearchRequest, StepLine, Violation,
 };
-use highwater_phrase::{Lang, grouped, operator, schedule};
+use highwater_phrase::{Lang, cli, grouped, operator, schedule};
 use highwater_protocol::control::UncleanElection;
+use unicode_width::UnicodeWidthStr;
 
 use super::Explored;
 
@@ -20,27 +21,14 @@ pub(super) fn of(explored: &Explored, lang: Lang) -> String {
     for (request, report) in before {
         let limits = happenings(request, lang).join(", ");
         let states = grouped(u64::from(report.progress.distinct));
-        let _ = match lang {
-            Lang::Ko => writeln!(text, "먼저 본 범위: {limits}. 상태 {states}개에서 일어나지 않음"),
-            Lang::En => writeln!(text, "before that: {limits}: never in {states} states"),
-        };
+        let _ = writeln!(text, "{}", cli::earlier_search(lang, limits, states));
     }
     text.push('\n');
     match answer {
         SearchAnswer::Violated(found) => violated(request, found, lang, &mut text),
         SearchAnswer::Exhausted { assumptions } => exhausted(assumptions, lang, &mut text),
         SearchAnswer::LimitHit { limit } => {
-            let name = limit.name();
-            let _ = writeln!(
-                text,
-                "{}",
-                match lang {
-                    Lang::Ko => format!("한도 도달({name}): 여기까지는 없었고, 그 너머는 모릅니다"),
-                    Lang::En => format!(
-                        "limit hit ({name}): nothing until here, and nothing is certain beyond it"
-                    ),
-                }
-            );
+            let _ = writeln!(text, "{}", cli::limit_hit(lang, limit.name()));
         }
     }
     let _ = writeln!(text, "\n{}", figures(&report.progress, lang));
@@ -56,18 +44,18 @@ fn asked(request: &SearchRequest, lang: Lang) -> String {
             let question = schedule::question(lang, word);
             format!(
                 "{}: {question} ({word})\n{}: {}\n{}{}: {budget}\n",
-                lang.pick("질문", "question"),
-                lang.pick("설정", "settings"),
+                cli::question(lang),
+                cli::settings(lang),
                 settings(request),
                 without(request.settings.without, lang),
-                lang.pick("범위", "bounds"),
+                cli::bounds(lang),
             )
         }
         SearchRequest::Reference(request) => format!(
             "{}: {}\n{}: {budget}\n",
-            lang.pick("모델", "model"),
+            cli::model(lang),
             reference(request),
-            lang.pick("범위", "bounds"),
+            cli::bounds(lang),
         ),
     }
 }
@@ -80,7 +68,7 @@ fn without(guard: Option<Guard>, lang: Lang) -> String {
     let name = guard.name();
     let origin = guard.origin().map(|origin| format!(", {origin}")).unwrap_or_default();
     let sentence = schedule::guard(lang, name);
-    format!("{}: {sentence} ({name}{origin})\n", lang.pick("꺼 둔 규칙", "switched off"))
+    format!("{}: {sentence} ({name}{origin})\n", cli::disabled_guard(lang))
 }
 
 fn settings(request: &KafkaRequest) -> String {
@@ -119,9 +107,9 @@ fn reference(request: &ReferenceRequest) -> String {
 fn bounds(request: &SearchRequest, lang: Lang) -> String {
     let Budget { states, depth, bytes, .. } = request.budget();
     let mut parts = happenings(request, lang);
-    parts.push(format!("{}{}", grouped(u64::from(*states)), lang.pick("개 상태", " states")));
+    parts.push(count(*states, lang, cli::one_state, cli::states));
     if *depth < u32::MAX - 1 {
-        parts.push(format!("{}{}", grouped(u64::from(*depth)), lang.pick("단계", " steps")));
+        parts.push(count(*depth, lang, cli::one_step, cli::steps));
     }
     if *bytes < u64::MAX {
         parts.push(format!("{} MiB", grouped(bytes >> 20)));
@@ -155,28 +143,29 @@ fn limits(total: String, limits: &FaultLimits, kinds: &[(FaultKind, &str)]) -> S
 }
 
 fn fault_count(faults: impl Into<u32>, lang: Lang) -> String {
-    count(faults.into(), "fault", lang, "장애 ", "개")
+    count(faults.into(), lang, cli::one_fault, cli::faults)
 }
 
 fn deed_count(deeds: impl Into<u32>, lang: Lang) -> String {
-    count(deeds.into(), "deed", lang, "운영 작업 ", "번")
+    count(deeds.into(), lang, cli::one_operation, cli::operations)
 }
 
-/// `3 faults`, `1 fault`, `장애 3개`.
-fn count(number: u32, word: &str, lang: Lang, before: &str, after: &str) -> String {
-    let plural = if number == 1 { "" } else { "s" };
-    match lang {
-        Lang::Ko => format!("{before}{number}{after}"),
-        Lang::En => format!("{number} {word}{plural}"),
-    }
+/// A count in the singular or the plural.
+fn count(
+    number: u32,
+    lang: Lang,
+    one: fn(Lang) -> String,
+    many: fn(Lang, String) -> String,
+) -> String {
+    if number == 1 { one(lang) } else { many(lang, grouped(number.into())) }
 }
 
 fn violated(request: &SearchRequest, found: &Violation, lang: Lang, text: &mut String) {
-    let steps = count(found.steps.len() as u32, "step", lang, "", "단계");
+    let steps = count(found.steps.len() as u32, lang, cli::one_step, cli::steps);
     let faults = match (found.faults, found.deeds) {
         (faults, 0) => fault_count(faults, lang),
         (0, deeds) => {
-            format!("{}, {}", lang.pick("장애 없음", "no fault"), deed_count(deeds, lang))
+            format!("{}, {}", cli::no_fault(lang), deed_count(deeds, lang))
         }
         (faults, deeds) => format!("{}, {}", fault_count(faults, lang), deed_count(deeds, lang)),
     };
@@ -185,16 +174,15 @@ fn violated(request: &SearchRequest, found: &Violation, lang: Lang, text: &mut S
         // Nothing in the abstract model counts as a fault.
         SearchRequest::Reference(_) => steps,
     };
-    let _ = writeln!(text, "{}: {fewest}", lang.pick("가능함", "violated"));
+    let _ = writeln!(text, "{}: {fewest}", cli::violated(lang));
     for (number, step) in (1..).zip(&found.steps) {
         let mark = match (step.is_fault, step.is_deed) {
-            (true, _) => lang.pick("장애", "fault"),
-            (_, true) => lang.pick("운영", "deed"),
-            _ => "",
+            (true, _) => cli::fault_tag(lang),
+            (_, true) => cli::operation_tag(lang),
+            _ => String::new(),
         };
-        // Korean letters are as wide as two others.
-        let width = if lang == Lang::Ko && !mark.is_empty() { 3 } else { 5 };
-        let _ = writeln!(text, "{number:>4}  {mark:<width$}  {}", sentence(request, step, lang));
+        let padding = " ".repeat(5_usize.saturating_sub(mark.width()));
+        let _ = writeln!(text, "{number:>4}  {mark}{padding}  {}", sentence(request, step, lang));
     }
 }
 
@@ -207,15 +195,11 @@ pub(super) fn sentence(request: &SearchRequest, step: &StepLine, lang: Lang) -> 
 }
 
 fn exhausted(assumptions: &[Assumption], lang: Lang, text: &mut String) {
-    let never = lang.pick(
-        "다 보았음: 이 범위 안에서는 일어나지 않습니다",
-        "exhausted: it never happens within these bounds",
-    );
-    let _ = writeln!(text, "{never}");
+    let _ = writeln!(text, "{}", cli::exhausted(lang));
     if assumptions.is_empty() {
         return;
     }
-    let _ = writeln!(text, "{}:", lang.pick("전제", "taken for granted"));
+    let _ = writeln!(text, "{}:", cli::assumptions(lang));
     for assumption in assumptions {
         let _ = writeln!(text, "  - {}", operator::assumption(lang, assumption.name()));
     }
@@ -224,11 +208,7 @@ fn exhausted(assumptions: &[Assumption], lang: Lang, text: &mut String) {
 fn figures(progress: &Progress, lang: Lang) -> String {
     let (distinct, generated) =
         (grouped(u64::from(progress.distinct)), grouped(progress.generated));
-    let depth = progress.depth;
-    match lang {
-        Lang::Ko => format!("서로 다른 상태 {distinct}개, 생성 {generated}개, 깊이 {depth}"),
-        Lang::En => format!("{distinct} distinct states of {generated} generated, depth {depth}"),
-    }
+    cli::statistics(lang, distinct, generated, progress.depth)
 }
 
 /// A line of progress. It is the same in every language: it is for whoever waits.
