@@ -200,15 +200,15 @@ mod tests {
             said("{\n  \"partitions\": [}"),
             "line 2, column 18: expected a value, such as 1, \"orders\" or [0,1]"
         );
-        let wanted = "expected a list `partitions` with at least one partition";
+        let wanted = "expected a non-empty `partitions` array";
         assert_eq!(said("{}"), format!("line 1, column 1: {wanted}"));
         assert_eq!(said("[]"), format!("line 1, column 1: {wanted}"));
         assert_eq!(said("{\"partitions\": 1}"), format!("line 1, column 16: {wanted}"));
         let entry = |entry: &str| said(&format!("{{\"partitions\":[\n{entry}]}}"));
-        assert_eq!(entry("{}"), "line 2, column 1: expected a topic's name as `topic`");
+        assert_eq!(entry("{}"), "line 2, column 1: expected a topic name in `topic`");
         assert_eq!(
             entry(r#"{"topic":"a","partition":0,"replicas":["1"]}"#),
-            "line 2, column 39: expected brokers such as [1,0,2] as `replicas`"
+            "line 2, column 39: expected broker ids such as [1,0,2] in `replicas`"
         );
         let twice = r#"{"topic":"a","partition":0,"replicas":[1]}"#;
         assert_eq!(
