@@ -1,63 +1,99 @@
 //! `highwater sweep`: the outcome of one scenario at every position of the three main settings.
 
 use highwater_answers::outcome::{figures, remarks};
+use highwater_args::{AcksArgs, BrokersArgs, generation};
 use highwater_phrase::Lang;
+use highwater_protocol::Generation;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Completion, RunOutcome};
-use serde_json::json;
+use highwater_scenario::{Completion, Overrides, RunOutcome};
+use serde::Serialize;
 use unicode_width::UnicodeWidthStr;
 
-use crate::args::{Form, RunWish};
+use crate::args::LangArgs;
 use crate::outcome::{CommandResult, Exit};
 use crate::{report, source};
 
-pub(crate) fn sweep(args: &RunWish) -> Result<CommandResult, CommandResult> {
-    let base = &args.settings;
-    if base.replication_factor.or(base.min_insync_replicas).is_some() || base.unclean.is_some() {
-        let why = "sweep varies --rf, --min-isr and --unclean itself; `run` plays one position";
-        return Err(CommandResult::bad_input(why.to_owned()));
-    }
+#[derive(clap::Args)]
+pub(crate) struct SweepArgs {
+    /// A library scenario (see `highwater list`) or a .hw file
+    #[arg(value_name = "SCENARIO")]
+    source: String,
+    /// Replication rules; by default the scenario's
+    #[arg(long, value_parser = generation())]
+    generation: Option<Generation>,
+    #[command(flatten)]
+    producer: AcksArgs,
+    #[command(flatten)]
+    cluster: BrokersArgs,
+    #[command(flatten)]
+    lang: LangArgs,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Serialize)]
+struct SweepReport<'a> {
+    scenario: &'a str,
+    generation: &'static str,
+    positions: Vec<SweepRow>,
+}
+
+#[derive(Serialize)]
+struct SweepRow {
+    #[serde(flatten)]
+    at: Position,
+    script: report::schema::Script,
+    outcome: RunOutcome,
+    deviations: Vec<report::outcome::DeviationEntry>,
+}
+
+pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
+    let base = &Overrides {
+        generation: args.generation,
+        acks: args.producer.acks,
+        brokers: args.cluster.brokers,
+        ..Overrides::NONE
+    };
     let scenario = source::load(&args.source)?;
-    let (mut outcomes, mut positions) = (Vec::new(), Vec::new());
+    let mut positions = Vec::new();
     for at in Position::all() {
         let run = source::play(&scenario, at.settings(&scenario, base))?;
         let outcome = run.outcome();
-        outcomes.push((at, outcome));
-        positions.push(json!({
-            "rf": at.rf,
-            "minIsr": at.min_isr,
-            "unclean": at.unclean,
-            "script": report::script(run.script_end(), &scenario),
-            "outcome": report::outcome::of(&outcome),
-            "deviations": report::outcome::deviations(&run),
-        }));
+        positions.push(SweepRow {
+            at,
+            script: report::script(run.script_end(), &scenario),
+            outcome,
+            deviations: report::outcome::deviations(&run),
+        });
     }
     let generation = base.generation.unwrap_or(scenario.generation);
-    let text = match args.form {
-        Form::Json => report::pretty(&json!({
-            "scenario": &*scenario.slug,
-            "generation": generation.name(),
-            "positions": positions,
-        })),
-        Form::Text => format!(
+    let ended_early = positions.iter().any(|row| row.outcome.completion == Completion::EndedEarly);
+    let text = if args.json {
+        report::pretty(&SweepReport {
+            scenario: &scenario.slug,
+            generation: generation.name(),
+            positions,
+        })
+    } else {
+        format!(
             "{} (Kafka {})\n\n{}",
             scenario.slug,
             generation.releases(),
-            table(&outcomes, args.lang)
-        ),
+            table(&positions, args.lang.get())
+        )
     };
-    let ended_early = outcomes.iter().any(|(_, it)| it.completion == Completion::EndedEarly);
     Ok(CommandResult {
         exit: if ended_early { Exit::Failed } else { Exit::Fine },
         ..CommandResult::fine(text)
     })
 }
 
-fn table(outcomes: &[(Position, RunOutcome)], lang: Lang) -> String {
+fn table(rows: &[SweepRow], lang: Lang) -> String {
     let names = figures(&RunOutcome::default(), lang).map(|(name, _)| name.text(lang));
     let head = [&["rf", "min-isr", "unclean"][..], &names].concat();
     let mut text = head.join("  ") + "\n";
-    for (at, outcome) in outcomes {
+    for SweepRow { at, outcome, .. } in rows {
         let settings = [at.rf.to_string(), at.min_isr.to_string(), at.unclean.to_string()];
         let cells = settings.into_iter().chain(figures(outcome, lang).map(|(_, value)| value));
         let aligned = cells

@@ -1,15 +1,15 @@
 //! The safety map as a table or as JSON, computed cell by cell.
 
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
+use highwater_explorer::kafka::Settings;
 use highwater_explorer::map::{CellSearch, MapBounds, MapCell, MapPlace, Measure};
-use highwater_phrase::{Lang, schedule};
-use highwater_protocol::Generation;
+use highwater_phrase::{Lang, cli, schedule};
 use highwater_protocol::control::UncleanElection;
-use serde_json::{Value, json};
+use serde::Serialize;
 
-use super::{ExploreWish, SLICE};
-use crate::args::Form;
+use super::{ExploreArgs, SLICE};
 use crate::outcome::CommandResult;
 use crate::output;
 use crate::report::pretty;
@@ -18,50 +18,44 @@ use crate::report::pretty;
 const REPLICAS_MAX: u8 = 5;
 const FAULTS_MAX: u8 = 5;
 
-pub(super) fn map(wish: &ExploreWish) -> CommandResult {
-    let (bounds, generation) = match asked(wish) {
-        Ok(asked) => asked,
-        Err(why) => return CommandResult::bad_input(why),
-    };
+pub(super) fn map(args: &ExploreArgs) -> Result<CommandResult, CommandResult> {
+    let bounds = bounds(args).map_err(CommandResult::bad_input)?;
     let places = bounds.places().into_iter();
     let places: Vec<MapPlace> =
-        places.filter(|place| generation.is_none_or(|g| g == place.generation)).collect();
+        places.filter(|place| args.generation.is_none_or(|g| g == place.generation)).collect();
     let mut cells = Vec::with_capacity(places.len());
     for place in &places {
         cells.push(compute(*place, bounds));
-        if wish.tells_progress {
+        if !args.quiet {
             output::progress(&format!("{} of {} cells", cells.len(), places.len()));
         }
     }
-    CommandResult::fine(match wish.form {
-        Form::Json => pretty(&cells.iter().map(entry).collect()),
-        Form::Text => table(&cells, bounds, wish.lang),
-    })
+    Ok(CommandResult::fine(if args.json {
+        pretty(&cells.iter().map(entry).collect::<Vec<_>>())
+    } else {
+        table(&cells, bounds, args.lang.get())
+    }))
 }
 
-fn asked(wish: &ExploreWish) -> Result<(MapBounds, Option<Generation>), String> {
-    let mut bounds = MapBounds::DEFAULT;
-    let mut generation = None;
-    if wish.source.is_some() || wish.wants_scenario || wish.fails_on_violation {
-        return Err("a map is of all settings, not of one scenario or violation".to_owned());
-    }
-    for (option, line) in &wish.lines {
-        let value = line.split_once(' ').map_or("", |(_, value)| value);
-        let bad = || format!("`{option}` can't be `{value}` for a map");
-        let number = |most: u8| {
-            let number = value.parse::<u8>().ok().filter(|number| (1..=most).contains(number));
-            number.ok_or_else(bad)
-        };
-        match *option {
-            "--rf" => bounds.replicas = number(REPLICAS_MAX)?,
-            "--faults" => bounds.faults = number(FAULTS_MAX)?,
-            "--records" => bounds.records = number(4)?,
-            "--states" => bounds.states = value.parse().map_err(|_| bad())?,
-            "--generation" => generation = Some(Generation::by_name(value).ok_or_else(bad)?),
-            other => return Err(format!("{other} does not belong to the map")),
+fn bounds(args: &ExploreArgs) -> Result<MapBounds, String> {
+    let checked = |flag: &str, value: u8, max: u8| {
+        if (1..=max).contains(&value) {
+            Ok(value)
+        } else {
+            Err(format!("with `--map`, `{flag}` takes 1 to {max}, not {value}"))
         }
-    }
-    Ok((bounds, generation))
+    };
+    let default = MapBounds::DEFAULT;
+    Ok(MapBounds {
+        replicas: checked("--rf", args.topic.rf.unwrap_or(default.replicas), REPLICAS_MAX)?,
+        faults: checked("--faults", args.faults.unwrap_or(default.faults), FAULTS_MAX)?,
+        records: checked(
+            "--records",
+            args.records.unwrap_or(default.records),
+            Settings::RECORDS_MAX,
+        )?,
+        states: args.states.unwrap_or(default.states),
+    })
 }
 
 fn compute(place: MapPlace, bounds: MapBounds) -> MapCell {
@@ -73,19 +67,32 @@ fn compute(place: MapPlace, bounds: MapBounds) -> MapCell {
     }
 }
 
-fn entry(cell: &MapCell) -> Value {
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Cell {
+    generation: &'static str,
+    rf: u8,
+    #[serde(rename = "min.insync.replicas")]
+    min_insync_replicas: u8,
+    acks: &'static str,
+    #[serde(rename = "unclean.leader.election.enable")]
+    unclean: bool,
+    #[serde(flatten)]
+    measures: BTreeMap<&'static str, String>,
+}
+
+fn entry(cell: &MapCell) -> Cell {
     let place = cell.place;
-    let mut value = json!({
-        "generation": place.generation.name(),
-        "rf": place.replication_factor,
-        "min.insync.replicas": place.min_insync_replicas,
-        "acks": place.acks.name(),
-        "unclean.leader.election.enable": place.unclean == UncleanElection::Enabled,
-    });
-    for measure in Measure::ALL {
-        value[measure.name()] = cell.fewest(measure).to_string().into();
+    Cell {
+        generation: place.generation.name(),
+        rf: place.replication_factor,
+        min_insync_replicas: place.min_insync_replicas,
+        acks: place.acks.name(),
+        unclean: place.unclean == UncleanElection::Enabled,
+        measures: Measure::ALL
+            .map(|measure| (measure.name(), cell.fewest(measure).to_string()))
+            .into(),
     }
-    value
 }
 
 /// How wide a cell is, and what stands before the cells.
@@ -95,16 +102,7 @@ const ROW: usize = 32;
 /// What the figures of a cell are.
 fn legend(bounds: MapBounds, lang: Lang) -> String {
     let MapBounds { faults, records, .. } = bounds;
-    let mut text = match lang {
-        Lang::Ko => format!(
-            "장애 {faults}개까지, 쓰는 레코드 {records}건. 칸마다 차례로 네 수입니다. \
-             `>{faults}`는 {faults}개보다 많다는 뜻입니다.\n"
-        ),
-        Lang::En => format!(
-            "Up to {faults} fault(s), {records} record(s) produced. Four figures a cell, in this \
-             order; `>{faults}` is more than {faults}.\n"
-        ),
-    };
+    let mut text = cli::map_legend(lang, faults, records) + "\n";
     for measure in Measure::ALL {
         let name = measure.name();
         // Writing to a string can't fail.
