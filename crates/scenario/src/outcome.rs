@@ -7,13 +7,15 @@ use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
+use serde::{Deserialize, Serialize};
 
 use crate::deviation::Deviation;
 use crate::run::ScriptEnd;
 use crate::timeline::Timeline;
 
 /// The outcome of a run. Counts are records of the producer, without transaction markers and offset commits.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RunOutcome {
     /// Acknowledged during the run, the lost ones included.
@@ -27,8 +29,10 @@ pub struct RunOutcome {
     /// In a log more than once.
     pub duplicated: u32,
     /// For how long some partition could not acknowledge a write with the strongest `acks` of the run.
+    #[serde(rename = "withoutWritesMs")]
     pub without_writes: Millis,
     /// For how long some partition had no running leader.
+    #[serde(rename = "withoutLeaderMs")]
     pub without_leader: Millis,
     /// Whether the controller ever found no replica to elect.
     pub went_offline: bool,
@@ -47,7 +51,8 @@ pub struct RunOutcome {
 }
 
 /// How much of a script was played. Only a complete run shows that a failure is harmless.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
 pub enum Completion {
     /// All of it.
     #[default]

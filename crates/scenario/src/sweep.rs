@@ -1,6 +1,7 @@
 //! The positions of the three main settings at which a failure is compared.
 
 use highwater_protocol::control::UncleanElection;
+use serde::{Deserialize, Serialize};
 
 use crate::overrides::Overrides;
 use crate::script::Scenario;
@@ -9,7 +10,8 @@ use crate::script::Scenario;
 pub const RF_MAX: u8 = 5;
 
 /// One position of the three settings.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
 pub struct Position {
     /// The replication factor.
     pub rf: u8,
