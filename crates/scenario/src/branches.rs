@@ -144,6 +144,7 @@ pub(crate) fn made_again(original: &Recording, deeds: &[Deed]) -> Option<Recordi
     let deeds = &deeds[first_command(deeds)?..];
     let mut recording = original.fork(deeds[0].position);
     for (index, deed) in deeds.iter().enumerate() {
+        recording.extend_to(deed.position);
         if deed.position < recording.len() {
             recording = recording.fork(deed.position);
         }

@@ -6,6 +6,7 @@
 //! This crate never decides a rule of Kafka: it passes commands to `highwater-engine` and looks at
 //! what came of them. It makes no sentences of its own and draws nothing.
 
+pub mod availability;
 pub mod branches;
 pub mod budget;
 pub mod captions;
@@ -16,9 +17,11 @@ pub mod conformance;
 pub mod deviation;
 pub mod differences;
 pub mod error;
+pub mod failures;
 mod fit;
 pub mod format;
 pub mod generations;
+pub mod history;
 pub mod judge;
 pub mod library;
 pub mod link;

@@ -183,6 +183,7 @@ impl RunLink {
         }
         let mut timeline = Timeline::play(scenario, self.overrides)?;
         self.notes.extend(repeat(&mut timeline, &self.deeds));
+        timeline.extend_to(self.at);
         let end = timeline.len();
         if end < self.at {
             self.notes.push(Note::of_value("at", &self.at.to_string(), &end.to_string()));

@@ -9,6 +9,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use serde::{Deserialize, Serialize};
 
+use crate::availability::Availability;
 use crate::deviation::Deviation;
 use crate::run::ScriptEnd;
 use crate::timeline::Timeline;
@@ -76,28 +77,44 @@ impl Timeline {
         }
     }
 
-    /// The outcome of the selected branch. This replays it once.
+    /// The strongest `acks` of the run's writes.
     #[must_use]
-    pub fn outcome(&self) -> RunOutcome {
-        let end = self.last();
-        let acks = written(end)
+    pub fn acks(&self) -> Acks {
+        written(self.last())
             .map(|batch| batch.acks)
             .max()
             .or(self.overrides().acks)
-            .unwrap_or(Acks::All);
-        let mut outcome = RunOutcome::of_records(end);
-        self.recording().for_each_interval(|cluster, ms| {
-            if lacks_leader(cluster) {
-                outcome.without_leader += ms;
+            .unwrap_or(Acks::All)
+    }
+
+    /// The outcome up to a position, without `went_offline`. It is cheap enough to follow playback.
+    #[must_use]
+    pub fn score_at(&self, position: usize) -> RunOutcome {
+        self.score(&self.state_at(position))
+    }
+
+    fn score(&self, state: &Cluster) -> RunOutcome {
+        let mut outcome = RunOutcome::of_records(state);
+        for (period, availability) in self.availability(state.now()) {
+            if availability == Availability::NoLeader {
+                outcome.without_leader += period.end - period.start;
             }
-            if !user_partitions(cluster).all(|id| cluster.accepts_writes(id, acks)) {
-                outcome.without_writes += ms;
+            if availability != Availability::Writable {
+                outcome.without_writes += period.end - period.start;
             }
-        });
+        }
+        outcome.completion = self.completion();
+        outcome
+    }
+
+    /// The outcome of the selected branch.
+    #[must_use]
+    pub fn outcome(&self) -> RunOutcome {
+        let end = self.last();
+        let mut outcome = self.score(end);
         outcome.went_offline = self.events().any(
             |event| matches!(event.fact, Fact::WentOffline { partition, .. } if !holds_offsets(end, partition)),
         );
-        outcome.completion = self.completion();
         outcome
     }
 }
@@ -157,7 +174,7 @@ pub fn user_partitions(cluster: &Cluster) -> impl Iterator<Item = PartitionId> {
     cluster.partitions().filter(|id| !holds_offsets(cluster, *id))
 }
 
-fn lacks_leader(cluster: &Cluster) -> bool {
+pub(crate) fn lacks_leader(cluster: &Cluster) -> bool {
     user_partitions(cluster).any(|id| cluster.acting_leader(id).is_none())
 }
 

@@ -11,6 +11,7 @@ use highwater_engine::command::Command;
 use highwater_engine::{Cluster, Event, EventId, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
+use crate::availability::AvailabilityLog;
 use crate::budget::{self, WORK_MAX};
 use crate::condition::Condition;
 
@@ -67,6 +68,7 @@ pub(crate) struct Recording {
     /// The state that was asked for last: the next one is likely to be a little later.
     recent: RefCell<Option<(usize, Rc<Cluster>)>>,
     scratch: Vec<Event>,
+    pub(crate) availability: AvailabilityLog,
 }
 
 impl Recording {
@@ -74,6 +76,7 @@ impl Recording {
         let appended = start.ledger().record_count() * start.brokers().len() as u32;
         Recording {
             chunks: Vec::new(),
+            availability: AvailabilityLog::default().forked_at(&start),
             len: 0,
             keyframes: vec![(0, Rc::new(start.clone()))],
             keyframe_every: CHUNK,
@@ -109,17 +112,13 @@ impl Recording {
         }
     }
 
-    /// Visits every state, with the time for which it lasted.
-    pub(crate) fn for_each_interval(&self, mut visit: impl FnMut(&Cluster, Millis)) {
-        let mut state = Cluster::clone(&self.keyframes[0].1);
-        let mut events = Vec::new();
-        for frame in self.frames() {
-            if frame.at > state.now() {
-                visit(&state, frame.at - state.now());
-            }
-            replay(&mut state, frame, &mut events);
-            events.clear();
-        }
+    /// Steps up to a position, as long as traffic runs.
+    pub(crate) fn extend_to(&mut self, position: usize) {
+        while self.len < position && self.is_live() && !self.is_full() && self.step() {}
+    }
+
+    pub(crate) fn is_live(&self) -> bool {
+        self.head.traffic().running().next().is_some()
     }
 
     /// The state after the last frame.
@@ -178,8 +177,7 @@ impl Recording {
     /// The state at a position; the end of the recording for one beyond it.
     pub(crate) fn state_at(&self, position: usize) -> Rc<Cluster> {
         let position = position.min(self.len);
-        let recent = self.recent.borrow().clone();
-        if let Some((at, state)) = &recent
+        if let Some((at, state)) = &*self.recent.borrow()
             && *at == position
         {
             return Rc::clone(state);
@@ -187,7 +185,7 @@ impl Recording {
         let state = if position == self.len {
             Rc::new(self.head.clone())
         } else {
-            Rc::new(self.replayed(position, recent))
+            Rc::new(self.replayed(position, self.recent.take()))
         };
         *self.recent.borrow_mut() = Some((position, Rc::clone(&state)));
         state
@@ -198,11 +196,14 @@ impl Recording {
         let after = self.keyframes.partition_point(|(at, _)| *at <= position);
         let keyframe = after.checked_sub(1).map(|place| self.keyframes[place].clone());
         let recent = recent.filter(|(at, _)| *at <= position);
+        // During playback the recent state is stepped in place, which is cheaper than copying a keyframe.
+        let keyframe =
+            keyframe.filter(|_| recent.as_ref().is_none_or(|(at, _)| position - at > CHUNK));
         let known = keyframe.into_iter().chain(recent).max_by_key(|(at, _)| *at);
         let Some((mut at, known)) = known else {
             return self.head.clone();
         };
-        let mut state = Cluster::clone(&known);
+        let mut state = Rc::unwrap_or_clone(known);
         let mut events = Vec::new();
         while at < position
             && let Some(frame) = self.frame(at)
@@ -222,6 +223,7 @@ impl Recording {
         let len = chunks.len() * CHUNK;
         let keyframes = self.keyframes.iter().filter(|(at, _)| *at <= len);
         let mut fork = Recording {
+            availability: self.availability.forked_at(&self.state_at(len)),
             chunks,
             len,
             keyframes: keyframes.cloned().collect(),
@@ -322,6 +324,7 @@ impl Recording {
             chunk.events.append(events);
         }
         self.len += 1;
+        self.availability.note(&self.head);
         self.keep_keyframe();
     }
 

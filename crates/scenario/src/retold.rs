@@ -99,7 +99,7 @@ fn script(timeline: &Timeline) -> Vec<Statement> {
 }
 
 /// What leads from one position to another: time, and steps where that is not enough.
-fn between(timeline: &Timeline, from: usize, to: usize) -> Vec<Action> {
+pub(crate) fn between(timeline: &Timeline, from: usize, to: usize) -> Vec<Action> {
     let (mut now, at) = (timeline.time_at(from), timeline.time_at(to));
     if timeline.state_at(to).next_at().is_none_or(|next| at < next) {
         // All that was due by then had happened.

@@ -45,6 +45,7 @@ pub(crate) fn play(
         captions: Vec::new(),
         deviations: Vec::new(),
         executed: Vec::new(),
+        bindings: Vec::new(),
         asked: OpenQuestions::default(),
     };
     let mut player = ScriptPlayer {

@@ -5,6 +5,8 @@
 //! selected again. Only the scenario itself and the selected branch are kept whole; any other one is
 //! made again from what was done. Nothing here knows how a position is shown.
 
+mod live;
+
 use std::rc::Rc;
 
 use highwater_engine::command::Command;
@@ -38,7 +40,7 @@ pub enum Direction {
 pub struct Timeline {
     scenario: Rc<Scenario>,
     overrides: Overrides,
-    played: Played,
+    pub(crate) played: Played,
     /// The scenario itself.
     original: Recording,
     /// The selected branch, if it is another one.
@@ -311,6 +313,7 @@ impl Timeline {
         command: Command,
         until: usize,
     ) -> Result<usize, Refusal> {
+        self.extend_to(position);
         let position = position.min(self.len());
         let mut recording = self.recording().fork(position);
         let at = recording.head().now();

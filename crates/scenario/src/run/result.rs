@@ -88,6 +88,8 @@ pub(crate) struct Played {
     pub(crate) captions: Vec<Caption>,
     pub(crate) deviations: Vec<Deviation>,
     pub(crate) executed: Vec<Executed>,
+    /// Each name that was given to brokers, with its line.
+    pub(crate) bindings: Vec<(u32, std::rc::Rc<str>, highwater_protocol::BrokerList)>,
     /// What the reader is asked.
     pub(crate) asked: OpenQuestions,
 }

@@ -14,6 +14,7 @@ impl ScriptPlayer<'_> {
         let actions = bind(template, &mut binder);
         let Binder { selected, unfilled, .. } = binder;
         if let Some(name) = &template.name {
+            self.played.bindings.push((line, name.clone(), selected.clone()));
             self.names.insert(name.clone(), selected);
         }
         if let Some(role) = unfilled {

@@ -70,6 +70,16 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-protocol",
         ],
     ),
+    (
+        "highwater-playground",
+        &[
+            "highwater-answers",
+            "highwater-engine",
+            "highwater-phrase",
+            "highwater-protocol",
+            "highwater-scenario",
+        ],
+    ),
     ("highwater-cli", EVERYTHING_BELOW_WEB),
     ("highwater-web", EVERYTHING_BELOW_WEB),
     (
@@ -93,6 +103,7 @@ const EVERYTHING_BELOW_WEB: &[&str] = &[
     "highwater-figure",
     "highwater-kafka-text",
     "highwater-phrase",
+    "highwater-playground",
     "highwater-protocol",
     "highwater-scenario",
     "highwater-scene",

@@ -1,0 +1,107 @@
+//! The smallest change of settings that would have avoided a loss or an outage, and its price.
+
+use highwater_answers::outcome::changed_settings;
+use highwater_phrase::Lang;
+use highwater_phrase::outcome::duration;
+use highwater_phrase::playground::{self as words, Text};
+use highwater_protocol::lag::Millis;
+use highwater_scenario::{Completion, Overrides, Scenario};
+
+use crate::grid::{Cell, candidates, position};
+
+/// A shorter pause of writes does not count as an outage.
+pub const OUTAGE_MS: Millis = 1_000;
+
+/// The sentence below the grid.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Advice {
+    /// The better settings, and their name, with which the sentence begins.
+    pub change: Option<(Overrides, String)>,
+    /// The rest of the sentence.
+    pub text: String,
+}
+
+/// Compares the runs of all [`candidates`]; `None` while `result` lacks one.
+pub fn advise(
+    scenario: &Scenario,
+    current: &Overrides,
+    result: impl Fn(&Overrides) -> Option<Cell>,
+    lang: Lang,
+) -> Option<Advice> {
+    let plain = |text: Text| Some(Advice { change: None, text: text.text(lang).to_owned() });
+    let now = result(current)?;
+    if !now.is_harmed() {
+        if now.is_partial || now.outcome.completion != Completion::Complete {
+            return plain(Text::NoVerdict);
+        }
+        if now.is_clear() && !now.ends_stopped && now.outcome.without_writes < OUTAGE_MS {
+            return plain(Text::Harmless);
+        }
+    }
+    let shortens = |cell: &Cell| {
+        !cell.ends_stopped
+            && (now.ends_stopped || 2 * cell.outcome.without_writes <= now.outcome.without_writes)
+    };
+    let runs: Option<Vec<_>> =
+        candidates(scenario, current).into_iter().map(|it| Some((it, result(&it)?))).collect();
+    let best = runs?
+        .into_iter()
+        .filter(|(_, cell)| cell.is_clear() && (now.is_harmed() || shortens(cell)))
+        .min_by_key(|(settings, cell)| {
+            (distance(scenario, current, settings), cell.outcome.without_writes)
+        });
+    let Some((settings, cell)) = best else {
+        return plain(if now.is_harmed() { Text::NoCureForLoss } else { Text::NoCureForOutage });
+    };
+    let price = price(scenario, (current, &now), (&settings, &cell), lang);
+    let text = if now.is_harmed() {
+        words::avoids_loss(lang, &price)
+    } else {
+        words::shortens_outage(lang, &duration(lang, cell.outcome.without_writes), &price)
+    };
+    Some(Advice {
+        change: Some((settings, changed_settings(scenario, current, &settings, lang))),
+        text,
+    })
+}
+
+/// Orders changes: few settings first, then those that keep durability, then small steps.
+fn distance(scenario: &Scenario, from: &Overrides, to: &Overrides) -> (usize, bool, u8) {
+    let (a, b) = (position(scenario, from), position(scenario, to));
+    let steps = [
+        a.rf.abs_diff(b.rf),
+        a.min_isr.abs_diff(b.min_isr),
+        u8::from(a.unclean != b.unclean),
+        u8::from(from.acks != to.acks),
+        u8::from(from.generation != to.generation),
+    ];
+    let weakens = b.rf < a.rf || b.min_isr < a.min_isr || b.unclean && !a.unclean;
+    (steps.iter().filter(|step| **step > 0).count(), weakens, steps.iter().sum())
+}
+
+fn price(
+    scenario: &Scenario,
+    (from, before): (&Overrides, &Cell),
+    (to, after): (&Overrides, &Cell),
+    lang: Lang,
+) -> String {
+    let (a, b) = (position(scenario, from), position(scenario, to));
+    let longer = after.outcome.without_writes.saturating_sub(before.outcome.without_writes);
+    let rejected = after.outcome.rejected.saturating_sub(before.outcome.rejected);
+    let fixed = |text: Text| text.text(lang).to_owned();
+    let costs = [
+        (after.ends_stopped, fixed(Text::PriceStopped)),
+        (
+            !after.ends_stopped && longer >= OUTAGE_MS,
+            words::price_time(lang, &duration(lang, longer)),
+        ),
+        (rejected > 0, words::price_rejected(lang, rejected)),
+        (b.rf > a.rf, words::price_replicas(lang, b.rf.into())),
+        (b.rf < a.rf || b.min_isr < a.min_isr, fixed(Text::PriceFewerCopies)),
+        (b.unclean && !a.unclean, fixed(Text::PriceUnclean)),
+        (from.acks != to.acks, fixed(Text::PriceLatency)),
+    ];
+    let costs: Vec<String> =
+        costs.into_iter().filter_map(|(applies, text)| applies.then_some(text)).collect();
+    if costs.is_empty() { fixed(Text::PriceNothing) } else { costs.join(", ") }
+}

@@ -1,0 +1,149 @@
+//! A goal for each chapter of the story, judged from the run.
+
+use highwater_engine::event::{ElectedFrom, RemovedBy};
+use highwater_engine::{Cluster, Fact, PartitionId};
+use highwater_phrase::Lang;
+use highwater_phrase::playground::Text;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::{Completion, Timeline};
+
+use crate::grid;
+
+/// Something to achieve in the playground.
+#[derive(Debug)]
+pub struct Challenge {
+    /// The value of `?challenge=`, which is also the chapter's anchor.
+    pub id: &'static str,
+    /// The link that it starts from.
+    pub start: &'static str,
+    goal: Text,
+    hint: Text,
+    judge: fn(&Timeline, usize) -> bool,
+}
+
+/// All challenges, in the order of the chapters.
+pub static ALL: [Challenge; 6] = [
+    Challenge {
+        id: "late",
+        start: "playground",
+        goal: Text::GoalLate,
+        hint: Text::HintLate,
+        judge: follower_is_behind,
+    },
+    Challenge {
+        id: "vanish",
+        start: "playground",
+        goal: Text::GoalVanish,
+        hint: Text::HintVanish,
+        judge: lost_with_acks_all,
+    },
+    Challenge {
+        id: "epoch",
+        start: "playground",
+        goal: Text::GoalEpoch,
+        hint: Text::HintEpoch,
+        judge: truncated,
+    },
+    Challenge {
+        id: "last",
+        start: "playground",
+        goal: Text::GoalLast,
+        hint: Text::HintLast,
+        judge: elected_from_elr,
+    },
+    Challenge {
+        id: "today",
+        start: "playground",
+        goal: Text::GoalToday,
+        hint: Text::HintToday,
+        judge: lost_with_recommended_settings,
+    },
+    Challenge {
+        id: "settings",
+        start: "playground?min=3",
+        goal: Text::GoalSettings,
+        hint: Text::HintSettings,
+        judge: restarted_without_outage,
+    },
+];
+
+impl Challenge {
+    /// The challenge with this ID.
+    #[must_use]
+    pub fn by_id(id: &str) -> Option<&'static Challenge> {
+        ALL.iter().find(|challenge| challenge.id == id)
+    }
+
+    /// The goal, as one sentence.
+    #[must_use]
+    pub fn title(&self, lang: Lang) -> &'static str {
+        self.goal.text(lang)
+    }
+
+    /// A first step towards it.
+    #[must_use]
+    pub fn hint(&self, lang: Lang) -> &'static str {
+        self.hint.text(lang)
+    }
+
+    /// Whether the goal is reached at a position.
+    #[must_use]
+    pub fn is_won(&self, run: &Timeline, position: usize) -> bool {
+        (self.judge)(run, position)
+    }
+}
+
+fn facts(run: &Timeline, position: usize) -> impl Iterator<Item = &Fact> {
+    run.events().take(run.state_at(position).event_count() as usize).map(|event| &event.fact)
+}
+
+fn follower_is_behind(run: &Timeline, position: usize) -> bool {
+    let state = run.state_at(position);
+    let Some(leader) = state.acting_leader(PartitionId(0)) else { return false };
+    let running = state.brokers().iter().filter(|broker| broker.is_up());
+    running
+        .filter_map(|broker| broker.replica(PartitionId(0)))
+        .any(|replica| replica.log.high_watermark().plus(5) <= leader.log.high_watermark())
+}
+
+fn lost_with_acks_all(run: &Timeline, position: usize) -> bool {
+    let state = run.state_at(position);
+    state.lost_records().keys().any(|id| state.ledger().batch(*id).acks == Acks::All)
+}
+
+fn truncated(run: &Timeline, position: usize) -> bool {
+    facts(run, position).any(|fact| matches!(fact, Fact::Removed { by: RemovedBy::Cut(_), .. }))
+}
+
+fn elected_from_elr(run: &Timeline, position: usize) -> bool {
+    facts(run, position)
+        .any(|fact| matches!(fact, Fact::LeaderElected { from: ElectedFrom::Elr, .. }))
+}
+
+fn lost_with_recommended_settings(run: &Timeline, position: usize) -> bool {
+    let settings = grid::position(run.scenario(), run.overrides());
+    run.last().generation().has_elr()
+        && settings.rf >= 3
+        && settings.min_isr >= 2
+        && !settings.unclean
+        && lost_with_acks_all(run, position)
+}
+
+fn restarted_without_outage(run: &Timeline, position: usize) -> bool {
+    let (state, score) = (run.state_at(position), run.score_at(position));
+    let restarted = |id| facts(run, position).any(|fact| *fact == Fact::Started { broker: id });
+    run.is_live()
+        && run.acks() == Acks::All
+        && score.completion == Completion::Complete
+        && score.lost + score.rejected == 0
+        && score.without_writes < 2_000
+        && is_fully_replicated(&state)
+        && state.brokers().iter().all(|broker| broker.is_up() && restarted(broker.id))
+}
+
+fn is_fully_replicated(state: &Cluster) -> bool {
+    state
+        .partitions()
+        .filter_map(|id| state.registration(id))
+        .all(|it| it.isr.len() == it.replicas.len())
+}

@@ -1,0 +1,132 @@
+//! One history under many settings.
+
+use std::rc::Rc;
+
+use highwater_answers::outcome::reservation;
+use highwater_engine::Cluster;
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::produce::Acks;
+use highwater_protocol::{Generation, RecordId};
+use highwater_scenario::availability::Availability;
+use highwater_scenario::sweep::Position;
+use highwater_scenario::{
+    DeviationKind, Overrides, RunOutcome, Scenario, Timeline, history, parse,
+};
+use serde::{Deserialize, Serialize};
+
+/// The result of one run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Cell {
+    /// What `highwater sweep` reports.
+    pub outcome: RunOutcome,
+    /// Whether a step or a user's action did not apply, which makes it a different failure.
+    pub is_partial: bool,
+    /// Whether writes are stopped at the end.
+    pub ends_stopped: bool,
+    /// See [`leader_lacks_records`].
+    pub leader_lacks_records: bool,
+}
+
+impl Cell {
+    /// The result of a run of this text.
+    #[must_use]
+    pub fn of(text: &str, run: &Timeline) -> Cell {
+        Cell {
+            outcome: run.outcome(),
+            is_partial: run.deviations().any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
+                || !history::skipped(text, run).is_empty(),
+            ends_stopped: Availability::of(run.last(), run.acks()) != Availability::Writable,
+            leader_lacks_records: leader_lacks_records(run.last()),
+        }
+    }
+
+    /// Whether records or offset commits were lost or left unprocessed, or replicas diverged.
+    #[must_use]
+    pub fn is_harmed(&self) -> bool {
+        let RunOutcome { lost, lost_commits, unprocessed, diverged, .. } = self.outcome;
+        lost + lost_commits + unprocessed > 0 || diverged || self.leader_lacks_records
+    }
+
+    /// Whether the run shows that the whole failure loses nothing.
+    #[must_use]
+    pub fn is_clear(&self) -> bool {
+        !self.is_harmed() && !self.is_partial && reservation(&self.outcome).is_none()
+    }
+}
+
+/// Whether a leader lacks an acknowledged record. What a deposed leader acknowledges counts as lost only once it truncates.
+#[must_use]
+pub fn leader_lacks_records(cluster: &Cluster) -> bool {
+    cluster.ledger().batches().any(|(_, batch)| {
+        let (Some(append), Some(leader)) =
+            (batch.acked_append, cluster.acting_leader(batch.partition))
+        else {
+            return false;
+        };
+        let (offset, record) =
+            (append.first.plus(batch.count - 1), RecordId(batch.first.0 + batch.count - 1));
+        let log = &leader.log;
+        offset >= log.start()
+            && !log.has_gap(offset)
+            && log.entry(offset).is_none_or(|entry| entry.record != record)
+    })
+}
+
+/// Where the three main controls stand.
+#[must_use]
+pub fn position(scenario: &Scenario, settings: &Overrides) -> Position {
+    let settings = scenario.settings(&settings.in_force(scenario));
+    Position {
+        rf: settings.replication_factor.unwrap_or(1),
+        min_isr: settings.min_insync_replicas.unwrap_or(1),
+        unclean: settings.unclean == Some(UncleanElection::Enabled),
+    }
+}
+
+/// The settings that the grid and its advice need, the visible ones first.
+#[must_use]
+pub fn candidates(scenario: &Scenario, current: &Overrides) -> Vec<Overrides> {
+    let unclean = position(scenario, current).unclean;
+    let mut positions: Vec<Position> = Position::all().collect();
+    positions.sort_by_key(|position| position.unclean != unclean);
+    let others = [
+        *current,
+        Overrides { acks: Some(Acks::All), ..*current },
+        Overrides { generation: Some(Generation::Elr), ..*current },
+    ];
+    positions
+        .into_iter()
+        .map(|position| position.settings(scenario, current))
+        .chain(others)
+        .collect()
+}
+
+/// A request to the grid's worker.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Request {
+    /// The history.
+    pub text: String,
+    /// The settings of each run, as in a link.
+    pub settings: Vec<String>,
+}
+
+impl Request {
+    /// Plays the runs.
+    ///
+    /// # Errors
+    /// What is wrong with the text or the settings.
+    pub fn run(&self) -> Result<Vec<Cell>, String> {
+        let scenario = parse(&self.text)
+            .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
+        let scenario = Rc::new(scenario);
+        let play = |settings: &String| {
+            let run = Overrides::read(settings)
+                .ok()
+                .and_then(|it| Timeline::play(Rc::clone(&scenario), it).ok());
+            run.map(|run| Cell::of(&self.text, &run))
+                .ok_or_else(|| format!("invalid settings `{settings}`"))
+        };
+        self.settings.iter().map(play).collect()
+    }
+}

@@ -1,0 +1,33 @@
+//! The colored strip of the timeline: when writes worked, stopped or were lost.
+
+use std::ops::Range;
+
+use highwater_engine::Cluster;
+use highwater_engine::ledger::ProduceOutcome;
+use highwater_protocol::lag::Millis;
+use highwater_scenario::outcome::is_data;
+
+/// When the records were acknowledged that are lost in this state. Each covers `width`, and neighbors are merged.
+#[must_use]
+pub fn losses(state: &Cluster, width: Millis) -> Vec<Range<Millis>> {
+    let lost = state.lost_records().into_keys().map(|id| state.ledger().batch(id));
+    let mut times: Vec<Millis> = lost
+        .filter_map(|batch| match batch.outcome {
+            ProduceOutcome::Acked(at) if is_data(state, batch) => Some(at),
+            _ => None,
+        })
+        .collect();
+    times.sort_unstable();
+    times
+        .chunk_by(|a, b| b - a <= width)
+        .map(|group| group[0]..group[group.len() - 1] + width)
+        .collect()
+}
+
+/// How many records the producer has buffered or has no answer for, while writes are stopped.
+#[must_use]
+pub fn waiting(state: &Cluster) -> u32 {
+    let pending = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
+    let stalled = pending.filter(|batch| !state.accepts_writes(batch.partition, batch.acks));
+    state.traffic().buffered() + stalled.map(|batch| batch.count).sum::<u32>()
+}

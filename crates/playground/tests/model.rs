@@ -1,0 +1,210 @@
+//! Histories, scores, advice, playback and challenges against real runs.
+
+use std::rc::Rc;
+
+use highwater_engine::{Command, Node, PartitionId, Stop};
+use highwater_phrase::Lang;
+use highwater_phrase::playground::Text;
+use highwater_playground::advice::{Advice, advise};
+use highwater_playground::grid::Cell;
+use highwater_playground::playback::{Playback, packets};
+use highwater_playground::{challenge, milestones, strip};
+use highwater_protocol::BrokerId;
+use highwater_scenario::link::RunLink;
+use highwater_scenario::{Completion, Overrides, Timeline, failures, history, library, parse};
+
+fn file(slug: &str) -> &'static str {
+    failures::text(slug).unwrap()
+}
+
+fn play(text: &str, settings: &str) -> Timeline {
+    Timeline::play(Rc::new(parse(text).unwrap()), Overrides::read(settings).unwrap()).unwrap()
+}
+
+fn open(link: &str) -> Timeline {
+    let mut link = RunLink::read(link);
+    let run = link.play(Rc::new(parse(file(&link.slug)).unwrap())).unwrap();
+    assert_eq!(link.notes, []);
+    run
+}
+
+fn act(run: &mut Timeline, at: u64, command: Command) {
+    run.extend_until(at);
+    run.act(run.position_at(at), command).unwrap();
+}
+
+fn crash(id: u8) -> Command {
+    Command::Stop(BrokerId(id), Stop::Crash)
+}
+
+fn assert_replays(source: &str, run: &Timeline) {
+    let text = history::text(source, run).expect(source);
+    let again = play(&text, &run.overrides().write());
+    assert!(run.events().eq(again.events().take(run.events().count())), "{text}");
+    assert!(history::skipped(&text, &again).is_empty(), "{text}");
+}
+
+#[test]
+fn a_history_and_a_link_replay_the_same_events() {
+    for broker in 0..5 {
+        let mut run = open("playground?rf=5");
+        let (a, b) = (Node::Broker(BrokerId(broker)), Node::Broker(BrokerId((broker + 2) % 5)));
+        act(&mut run, 7_300, Command::CutLink(a, b));
+        act(&mut run, 9_015, crash(broker));
+        act(&mut run, 70_000, Command::Start(BrokerId(broker)));
+        act(&mut run, 90_000, Command::HealLink(a, b));
+        assert_replays(file("playground"), &run);
+        run.extend_until(200_000);
+        assert_eq!(
+            open(&RunLink::to("playground", &run, run.len()).write()).fingerprint(),
+            run.fingerprint()
+        );
+    }
+}
+
+#[test]
+fn every_script_can_be_taken_over_halfway() {
+    let texts = library::slugs()
+        .filter_map(library::text)
+        .chain(failures::slugs().map(|slug| file(slug).to_owned()));
+    let mut checked = 0;
+    for text in texts {
+        let mut run = play(&text, "");
+        if run.act(run.len() / 2, crash(1)).is_ok() {
+            assert_replays(&text, &run);
+            checked += 1;
+        }
+    }
+    assert!(checked > 50);
+}
+
+#[test]
+fn a_crash_of_the_leader_stays_one_at_another_replication_factor() {
+    let mut run = open("playground");
+    act(&mut run, 5_000, crash(0));
+    act(&mut run, 20_000, Command::Start(BrokerId(0)));
+    act(&mut run, 40_000, crash(1));
+    let text = history::text(file("playground"), &run).unwrap();
+    let alone = play(&text, "rf=1&min=1");
+    assert!(alone.outcome().ends_without_leader);
+    assert!(alone.last().broker(BrokerId(1)).unwrap().is_up());
+}
+
+#[test]
+fn an_action_that_cannot_be_replayed_withholds_the_all_clear() {
+    let mut run = open("playground?rf=5");
+    act(&mut run, 5_000, crash(2));
+    let text = history::text(file("playground"), &run).unwrap();
+    let small = play(&text, "rf=2");
+    assert_eq!(history::skipped(&text, &small), ["stop follower-1 crash"]);
+    assert!(!Cell::of(&text, &small).is_clear());
+    assert!(Cell::of(&text, &play(&text, "rf=3")).is_clear());
+    assert_eq!(advice(&text, "rf=2").text, Text::NoVerdict.text(Lang::En));
+}
+
+#[test]
+fn writes_to_a_deposed_leader_withhold_the_all_clear() {
+    let text = format!(
+        "{}traffic off\nisolate leader\nwait 15s\nproduce late acks=1\nwait 1s\n",
+        file("playground")
+    );
+    let cell = Cell::of(&text, &play(&text, ""));
+    assert!(cell.leader_lacks_records && !cell.is_clear());
+}
+
+#[test]
+fn the_score_equals_a_count_over_every_state() {
+    for slug in failures::slugs() {
+        for settings in ["", "acks=1", "acks=0", "rf=1", "rf=5&min=5"] {
+            let mut run = play(file(slug), settings);
+            assert_eq!(run.completion(), Completion::Complete, "{slug}?{settings}");
+            act(&mut run, 21_000, Command::CutLink(Node::Broker(BrokerId(1)), Node::Producer));
+            let (mut stopped, mut leaderless) = (0, 0);
+            for position in 0..run.len() {
+                let (score, state) = (run.score_at(position), run.state_at(position));
+                assert_eq!(
+                    (score.without_writes, score.without_leader),
+                    (stopped, leaderless),
+                    "{slug}?{settings}"
+                );
+                let ms = run.time_at(position + 1) - state.now();
+                stopped += ms * u64::from(!state.accepts_writes(PartitionId(0), run.acks()));
+                leaderless += ms * u64::from(state.acting_leader(PartitionId(0)).is_none());
+            }
+            let mut outcome = run.outcome();
+            outcome.went_offline = false;
+            assert_eq!(run.score_at(run.len()), outcome);
+        }
+    }
+}
+
+#[test]
+fn the_strip_shows_lost_and_waiting_writes() {
+    let run = open("power-cut");
+    let lost = strip::losses(run.last(), 1_000);
+    assert_eq!((lost.len(), lost[0].start / 1_000, lost[0].end / 1_000), (1, 4, 7));
+    assert_eq!(strip::waiting(&run.state_at(run.position_at(3_010))), 0);
+    assert_eq!(strip::waiting(&run.state_at(run.position_at(16_500))), 10);
+}
+
+fn advice(text: &str, settings: &str) -> Advice {
+    let result = |it: &Overrides| Some(Cell::of(text, &play(text, &it.write())));
+    advise(&parse(text).unwrap(), &Overrides::read(settings).unwrap(), result, Lang::En).unwrap()
+}
+
+#[test]
+fn advice_names_the_smallest_change_and_its_price() {
+    for (slug, settings, change, text) in [
+        ("followers-lag", "min=1", "min.insync.replicas=2", "lost nothing"),
+        ("leader-isolated", "acks=1", "acks=all", "waits for the ISR"),
+        ("maintenance-crash", "", "replication.factor=4", "storage for 4"),
+        ("power-cut", "", "", "avoid this loss"),
+        ("leader-crash", "", "", "halves this outage"),
+        ("rolling-restart", "", "", "lose nothing"),
+    ] {
+        let found = advice(file(slug), settings);
+        assert!(found.text.contains(text), "{slug}: {found:?}");
+        assert_eq!(found.change.unwrap_or_default().1, change, "{slug}");
+    }
+}
+
+#[test]
+fn playback_shows_each_hop_and_counts_long_waits_down() {
+    let run = open("followers-lag");
+    let mut stops = Vec::new();
+    milestones::extend(&mut stops, &run, 0);
+    let (mut clock, mut waits, mut hops) = (Playback::at(0), Vec::new(), Vec::new());
+    for _ in 0..300 {
+        clock.advance(&run, &stops, 100);
+        waits.extend(clock.waiting_for(&stops).map(|(next, _)| next.wait));
+        hops.extend(
+            packets(&run, run.position_at(clock.now()), clock.micros()).iter().map(|it| it.to),
+        );
+    }
+    assert!(waits.contains(&Text::LagCheck) && waits.contains(&Text::SessionTimeout));
+    for node in
+        [Node::Broker(BrokerId(0)), Node::Broker(BrokerId(2)), Node::Consumer, Node::Producer]
+    {
+        assert!(hops.iter().filter(|to| **to == node).count() >= 9, "{node}");
+    }
+}
+
+#[test]
+fn each_challenge_can_be_won_and_is_not_won_on_arrival_or_by_a_near_miss() {
+    let attempts = [
+        ("playground?do=40:cut~0~1&at=1500", "playground?do=40:k1&at=40"),
+        ("followers-lag?min=1", "followers-lag?acks=1"),
+        ("leader-isolated", "rolling-restart"),
+        ("followers-lag", "followers-lag?gen=strict"),
+        ("power-cut", "power-cut?min=1"),
+        ("rolling-restart", "rolling-restart?min=3"),
+    ];
+    for (challenge, (solution, miss)) in challenge::ALL.iter().zip(attempts) {
+        let wins = |run: Timeline| challenge.is_won(&run, run.len());
+        let mut idle = open(challenge.start);
+        idle.extend_until(30_000);
+        assert!((0..=idle.len()).all(|at| !challenge.is_won(&idle, at)), "{}", challenge.id);
+        assert!(wins(open(solution)), "{solution}");
+        assert!(!wins(open(miss)), "{miss}");
+    }
+}

@@ -1,0 +1,201 @@
+//! A run with its user's actions as a scenario text that can be replayed under other settings.
+//!
+//! The script is kept up to where the user took over. Each action follows after its simulated delay and names
+//! brokers by role, so a crash of the leader is one at any replication factor.
+
+use std::collections::BTreeMap;
+
+use highwater_engine::broker::Process;
+use highwater_engine::{Cluster, Command};
+use highwater_protocol::BrokerId;
+
+use crate::branches::{DeedAct, first_command};
+use crate::format::format_command;
+use crate::outcome::user_partitions;
+use crate::recording::FrameCause;
+use crate::retold::between;
+use crate::roles::{BrokerRef, Names, Role, Selector, TemplateKind};
+use crate::script::Action;
+use crate::timeline::Timeline;
+
+/// The comment that separates the script from the user's actions.
+const MARKER: &str = "# User actions";
+
+/// The history of the selected branch, given the text that the timeline was played from.
+///
+/// `None` if an action names something that the text cannot, such as an added broker without a replica.
+#[must_use]
+pub fn text(source: &str, timeline: &Timeline) -> Option<String> {
+    let deeds = timeline.deeds();
+    let Some(first) = first_command(deeds) else { return Some(source.to_owned()) };
+    let cut = first_unfinished_line(timeline, deeds[first].position);
+    let mut writer = Writer::after_script(source, timeline, cut);
+    let last_kept = timeline.executed().iter().rfind(|done| done.line < cut);
+    let mut from = last_kept.map_or(0, |done| done.position);
+    for (position, frame) in timeline.frames().enumerate().skip(from) {
+        if let FrameCause::Command(command) = &frame.cause {
+            writer.wait(from, position);
+            writer.command(&timeline.state_at(position), command);
+            from = position + 1;
+        }
+    }
+    if timeline.is_live() {
+        // Long enough for the default session timeout and lag time to pass.
+        writer.lines.push("wait 1min".to_owned());
+    } else if deeds.last().is_some_and(|deed| matches!(deed.act, DeedAct::Advance(_))) {
+        writer.wait(from, timeline.len());
+    }
+    let text = writer.lines.join("\n") + "\n";
+    crate::parse(&text).is_ok().then_some(text)
+}
+
+/// The user's actions in a history that had no effect in this run of it.
+#[must_use]
+pub fn skipped<'a>(text: &'a str, timeline: &Timeline) -> Vec<&'a str> {
+    let lines: Vec<&str> = text.lines().collect();
+    let Some(marker) = lines.iter().position(|line| *line == MARKER) else { return Vec::new() };
+    let deeds = timeline.deeds();
+    let cut = first_command(deeds)
+        .map_or(u32::MAX, |first| first_unfinished_line(timeline, deeds[first].position));
+    timeline
+        .scenario()
+        .script
+        .iter()
+        .filter(|it| (marker as u32 + 1..cut).contains(&it.line) && it.action.command().is_some())
+        .filter(|it| timeline.executed().iter().all(|done| done.line != it.line))
+        .filter_map(|it| lines.get(it.line as usize - 1).copied())
+        .collect()
+}
+
+/// The first line that was not finished at a position. A loop counts as one line.
+fn first_unfinished_line(timeline: &Timeline, position: usize) -> u32 {
+    let Some(next) = timeline.executed().iter().find(|done| done.position > position) else {
+        return match timeline.script_end() {
+            crate::ScriptEnd::Stuck { line, .. } | crate::ScriptEnd::Refused { line, .. } => *line,
+            _ => u32::MAX,
+        };
+    };
+    let earlier = timeline.scenario().script.iter().rev().filter(|it| it.line < next.line);
+    earlier.take_while(|it| it.action != Action::End)
+.find(|it| matches!(&it.action, Action::Template(template) if template.kind == TemplateKind::For))
+.map_or(next.line, |head| head.line)
+}
+
+struct Writer<'a> {
+    timeline: &'a Timeline,
+    lines: Vec<String>,
+    /// The latest name of each broker.
+    names: BTreeMap<BrokerId, String>,
+}
+
+impl<'a> Writer<'a> {
+    fn after_script(source: &str, timeline: &'a Timeline, cut: u32) -> Self {
+        let mut lines: Vec<String> =
+            source.lines().take(cut.saturating_sub(1) as usize).map(str::to_owned).collect();
+        if !lines.iter().any(|line| line == MARKER) {
+            if lines.iter().any(|line| line.trim_start().starts_with("stop if ")) {
+                lines.push("finally".to_owned());
+            }
+            lines.push(MARKER.to_owned());
+        }
+        let mut names = BTreeMap::<BrokerId, String>::new();
+        for (_, name, brokers) in timeline.played.bindings.iter().filter(|(line, ..)| *line < cut) {
+            names.retain(|_, known| **known != **name);
+            if let [broker] = brokers[..] {
+                names.insert(broker, name.to_string());
+            }
+        }
+        Writer { timeline, lines, names }
+    }
+
+    fn wait(&mut self, from: usize, to: usize) {
+        self.lines.extend(between(self.timeline, from, to).iter().filter_map(
+            |action| match action {
+                Action::Wait(ms) => Some(format!("wait {ms}ms")),
+                Action::Steps(count) => Some(format!("steps {count}")),
+                _ => None,
+            },
+        ));
+    }
+
+    fn command(&mut self, state: &Cluster, command: &Command) {
+        let broker_arguments = match command {
+            Command::CutLink(..) | Command::HealLink(..) => 2,
+            Command::Stop(..)
+            | Command::Start(_)
+            | Command::Restart(..)
+            | Command::Slow(..)
+            | Command::Flush(_) => 1,
+            _ => 0,
+        };
+        let line = format_command(self.timeline.scenario(), command);
+        let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
+        for word in words.iter_mut().skip(1).take(broker_arguments) {
+            if let Some(name) =
+                word.parse().ok().and_then(|id| self.name(state, command, BrokerId(id)))
+            {
+                *word = name;
+            }
+        }
+        self.lines.push(words.join(" "));
+    }
+
+    /// A fault hits whoever has the broker's role. A repair goes to whoever the fault hit.
+    fn name(&mut self, state: &Cluster, command: &Command, broker: BrokerId) -> Option<String> {
+        let is_start = matches!(command, Command::Start(_));
+        let is_repair = is_start || matches!(command, Command::HealLink(..) | Command::Slow(_, 0));
+        if is_repair && let Some(name) = self.names.get(&broker) {
+            return Some(name.clone());
+        }
+        let (word, selector) = self.role(state, broker, is_start)?;
+        if is_start {
+            return Some(selector);
+        }
+        let name = (1..)
+            .map(|number| format!("{word}-{number}"))
+            .find(|name| !self.lines.iter().any(|line| line.contains(name)))?;
+        self.lines.push(format!("let {name} = {selector}"));
+        self.names.insert(broker, name.clone());
+        Some(name)
+    }
+
+    /// The simplest selector for a broker, with the word for its role.
+    fn role(
+        &self,
+        state: &Cluster,
+        broker: BrokerId,
+        prefers_down: bool,
+    ) -> Option<(&'static str, String)> {
+        let scenario = self.timeline.scenario();
+        let applies = |id| {
+            state.broker(id).is_some_and(|it| {
+                if prefers_down { !it.has_process() } else { it.process == Process::Running }
+            })
+        };
+        for partition in user_partitions(state) {
+            let suffix = if scenario.must_name(partition) {
+                format!(":{}", scenario.partition_name(partition))
+            } else {
+                String::new()
+            };
+            for skip in 0..state.brokers().len() {
+                for (word, role) in
+                    Role::WORDS.into_iter().filter(|(_, role)| *role != Role::Followers)
+                {
+                    let item = BrokerRef::Role(role, partition);
+                    let selector =
+                        Selector { include: vec![item.clone()], except: vec![item; skip] };
+                    if selector.resolve(state, &Names::new(), &applies) == [broker] {
+                        let item = format!("{word}{suffix}");
+                        let except = vec![&*item; skip].join(",");
+                        return Some((
+                            word,
+                            if skip == 0 { item } else { format!("{item} except {except}") },
+                        ));
+                    }
+                }
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,37 @@
+//! Runs that have no end, because their traffic is still running. They are recorded as far as they are needed.
+
+use std::ops::Range;
+
+use highwater_protocol::lag::Millis;
+
+use super::Timeline;
+use crate::availability::Availability;
+
+impl Timeline {
+    /// Whether traffic is running at the end of the selected branch.
+    #[must_use]
+    pub fn is_live(&self) -> bool {
+        self.recording().is_live()
+    }
+
+    /// Records a live run up to a position, within its work budget. Returns whether that position exists.
+    pub fn extend_to(&mut self, position: usize) -> bool {
+        self.other.as_mut().unwrap_or(&mut self.original).extend_to(position);
+        position <= self.len()
+    }
+
+    /// Records a live run up to a time, within its work budget.
+    pub fn extend_until(&mut self, time: Millis) {
+        while self.last().next_at().is_some_and(|next| next <= time)
+            && self.extend_to(self.len() + 1)
+        {}
+    }
+
+    /// The availability for the run's strongest `acks`, from the start up to a time.
+    pub fn availability(
+        &self,
+        until: Millis,
+    ) -> impl Iterator<Item = (Range<Millis>, Availability)> {
+        self.recording().availability.periods(self.acks(), until)
+    }
+}
