@@ -45,6 +45,7 @@ pub mod operator;
 pub mod outcome;
 pub mod pack;
 pub mod particle;
+pub mod picture;
 pub mod refusal;
 pub mod schedule;
 pub mod searching;

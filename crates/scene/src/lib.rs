@@ -9,13 +9,14 @@
 //! 3. [`draw::picture`] makes a tree of simple shapes of it, which a page turns into elements and
 //!    [`svg::write`] into text. The text alternative in [`describe`] is made of the same scene.
 //!
-//! [`sketch`] draws the same scene for a reader who did not ask for an instrument: fewer things, larger.
+//! That is the detailed view. [`diagram`] draws the picture that figures and the playground show.
 //!
 //! Everything is `Eq` and made of integers, so that a page can tell in no time what has changed.
 //! This crate knows no browser and no scenario, and never changes a cluster.
 
 mod build;
 pub mod describe;
+pub mod diagram;
 pub mod draw;
 pub mod layout;
 pub mod mark;

@@ -1,10 +1,12 @@
 //! What producer and consumer know.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use highwater_engine::Cluster;
 use highwater_engine::consumer::Seeking;
-use highwater_engine::ledger::{Batch, ProduceOutcome};
+use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
+use highwater_engine::verdict::Verdict;
 use highwater_protocol::lag::Millis;
 
 use crate::model::{BatchState, BatchView, ConsumerView, ProducerView};
@@ -14,16 +16,28 @@ const BATCHES_MAX: usize = 3;
 const READ_MAX: usize = 4;
 
 pub(super) fn producer(cluster: &Cluster) -> ProducerView {
-    let batches = cluster.ledger().batches().map(|(_, batch)| batch);
+    let lost = cluster.verdicts().iter().filter_map(|(_, verdict)| match verdict {
+        Verdict::AckedRecordLost(loss) if !cluster.config().is_internal(loss.partition) => {
+            Some(loss.batch)
+        }
+        _ => None,
+    });
+    let lost = lost.collect::<BTreeSet<_>>().len() as u32;
+    ProducerView { batches: sent(cluster).take(BATCHES_MAX).map(view).collect(), lost }
+}
+
+pub(crate) fn has_produced(cluster: &Cluster) -> bool {
+    sent(cluster).next().is_some()
+}
+
+/// The producer's batches, newest first.
+fn sent(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
+    let ledger = cluster.ledger();
+    let batches = (0..ledger.batch_count()).rev().map(|index| ledger.batch(BatchId(index as u16)));
     // What is committed by a group is none of the producer's business.
     let own = batches.filter(|batch| !cluster.config().is_internal(batch.partition));
-    let batches: Vec<&Batch> = own.collect();
-    let lost = batches.iter().filter(|batch| batch.lost_in.is_some()).count() as u32;
     // What was preloaded was not sent by this producer, unless it was lost since.
-    let sent = batches.iter().rev().filter(|batch| {
-        batch.outcome != ProduceOutcome::Acked(PRELOADED) || batch.lost_in.is_some()
-    });
-    ProducerView { batches: sent.take(BATCHES_MAX).map(|batch| view(batch)).collect(), lost }
+    own.filter(|batch| batch.outcome != ProduceOutcome::Acked(PRELOADED) || batch.lost_in.is_some())
 }
 
 /// Preloaded batches count as acknowledged when time began; nothing else can be.

@@ -2,19 +2,24 @@
 
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, PartitionId};
+use highwater_protocol::Offset;
 use highwater_protocol::log::ReplicaLog;
 
+use super::Extent;
 use crate::model::{Guide, GuideKind};
 
+/// So many of the last offsets that two logs share are compared for [`Extent::Tail`].
+const COMPARED: u32 = 256;
+
 /// The most serious guide of a partition: a difference between logs first, then a loss.
-pub(super) fn of(cluster: &Cluster, id: PartitionId) -> Option<Guide> {
-    difference(cluster, id)
+pub(super) fn of(cluster: &Cluster, id: PartitionId, extent: Extent) -> Option<Guide> {
+    difference(cluster, id, extent)
         .map(|offset| Guide { offset, kind: GuideKind::Differs })
         .or_else(|| loss(cluster, id).map(|offset| Guide { offset, kind: GuideKind::Lost }))
 }
 
 /// The first offset where any two copies hold different records.
-fn difference(cluster: &Cluster, id: PartitionId) -> Option<u32> {
+fn difference(cluster: &Cluster, id: PartitionId, extent: Extent) -> Option<u32> {
     let logs: Vec<&ReplicaLog> = cluster
         .brokers()
         .iter()
@@ -23,11 +28,15 @@ fn difference(cluster: &Cluster, id: PartitionId) -> Option<u32> {
         .collect();
     // Where two of them part, at least one parts from the one that has the most.
     let most = *logs.iter().max_by_key(|log| log.entries().len())?;
-    logs.iter().filter_map(|other| parting(most, other)).min()
+    logs.iter().filter_map(|other| parting(most, other, extent)).min()
 }
 
-fn parting(one: &ReplicaLog, other: &ReplicaLog) -> Option<u32> {
+fn parting(one: &ReplicaLog, other: &ReplicaLog, extent: Extent) -> Option<u32> {
     let (from, to) = (one.start().max(other.start()), one.end().min(other.end()));
+    let from = match extent {
+        Extent::Whole => from,
+        Extent::Tail => from.max(Offset(to.0.saturating_sub(COMPARED))),
+    };
     let pairs = one.range(from, to).iter().zip(other.range(from, to));
     let place = pairs.enumerate().find(|(_, (here, there))| !here.agrees_with(**there))?.0;
     Some(from.0 + place as u32)

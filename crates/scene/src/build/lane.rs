@@ -11,7 +11,7 @@ use highwater_protocol::log::{Entry, ReplicaLog};
 use highwater_protocol::replica::{Replica, Role};
 use highwater_protocol::{BrokerId, Offset, RecordId};
 
-use super::Focus;
+use super::{Extent, Focus};
 use crate::model::{
     Cell, CellRun, EpochRow, Fate, Ghosts, LaneView, MembershipView, PartitionView, RoleView, Span,
 };
@@ -26,7 +26,13 @@ pub(super) fn of(
     let replica = home.replica(id)?;
     let log = &replica.log;
     let moved = Moved::in_events(look.recent, home.id, id);
-    let gone = removed(cluster, home.id, id);
+    let everything = [Span { from: 0, to: u32::MAX }];
+    let is_whole = look.extent == Extent::Whole;
+    let gone = removed(cluster, home.id, id, if is_whole { &everything } else { look.spans });
+    let mut cells = cells(cluster, log, look.spans, &Changes { gone: &gone, moved: &moved });
+    if !is_whole {
+        mark_lost(cluster, partition, log, &mut cells);
+    }
     Some(LaneView {
         broker: home.id.0,
         partition: partition.id,
@@ -41,8 +47,8 @@ pub(super) fn of(
         disk: log.recovery_point().0,
         leo_before: moved.leo.filter(|before| *before != log.end().0),
         hw_before: moved.hw.filter(|before| *before != log.high_watermark().0),
-        runs: runs(log),
-        cells: cells(cluster, log, look.spans, &Changes { gone: &gone, moved: &moved }),
+        runs: if is_whole { runs(log) } else { Vec::new() },
+        cells,
         ghosts: ghosts(cluster, log, &gone),
         epochs: cluster.generation().has_epoch_cache().then(|| epoch_rows(log)),
         parked: parked(home, id),
@@ -205,6 +211,21 @@ fn cells(cluster: &Cluster, log: &ReplicaLog, spans: &[Span], changes: &Changes<
     cells
 }
 
+/// Marks the lost records that this replica still holds and the leader does not.
+fn mark_lost(cluster: &Cluster, partition: &PartitionView, log: &ReplicaLog, cells: &mut [Cell]) {
+    let leader =
+        partition.leader.and_then(|id| cluster.replica(BrokerId(id), PartitionId(partition.id)));
+    let Some(leader) = leader else { return };
+    for cell in cells {
+        let at = Offset(cell.offset);
+        if log.entry(at).is_some_and(|entry| {
+            leader.log.entry(at) != Some(entry) && is_lost(cluster, entry.record)
+        }) {
+            cell.fate = Fate::Lost;
+        }
+    }
+}
+
 /// What is left of removed records behind the log's end, as runs.
 fn ghosts(cluster: &Cluster, log: &ReplicaLog, gone: &SmallMap<u32, Entry>) -> Vec<Ghosts> {
     let mut ghosts: Vec<Ghosts> = Vec::new();
@@ -224,7 +245,12 @@ fn fate(cluster: &Cluster, old: &Entry) -> Fate {
 
 /// What this copy lost, by offset; of several losses at one offset the last one, but a loss of an
 /// acknowledged record is never hidden by a later one.
-fn removed(cluster: &Cluster, home: BrokerId, id: PartitionId) -> SmallMap<u32, Entry> {
+fn removed(
+    cluster: &Cluster,
+    home: BrokerId,
+    id: PartitionId,
+    spans: &[Span],
+) -> SmallMap<u32, Entry> {
     let mut gone: SmallMap<u32, Entry> = SmallMap::new();
     let ours = cluster
         .ledger()
@@ -232,8 +258,9 @@ fn removed(cluster: &Cluster, home: BrokerId, id: PartitionId) -> SmallMap<u32, 
         .iter()
         .filter(|removal| removal.broker == home && removal.partition == id);
     for removal in ours {
-        for (index, entry) in removal.entries.iter().enumerate() {
-            let offset = removal.first.0 + index as u32;
+        let (first, end) = (removal.first.0, removal.first.0 + removal.entries.len() as u32);
+        for offset in spans.iter().flat_map(|span| span.from.max(first)..span.to.min(end)) {
+            let entry = &removal.entries[(offset - first) as usize];
             let kept = gone.get(&offset).is_some_and(|old| is_lost(cluster, old.record));
             if !kept {
                 gone.insert(offset, *entry);

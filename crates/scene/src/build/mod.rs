@@ -6,6 +6,7 @@ mod group;
 mod guide;
 mod lane;
 mod messages;
+mod tail;
 
 use std::rc::Rc;
 
@@ -20,7 +21,9 @@ use highwater_protocol::{BrokerId, LeaderEpoch};
 
 use crate::model::{BrokerView, ControllerView, PartitionView, ProcessView, Scene, Span};
 
+pub(crate) use clients::has_produced;
 pub use focus::course;
+pub(crate) use tail::TAIL;
 
 /// What is looked at besides the cluster.
 #[derive(Clone, Copy, Debug, Default)]
@@ -39,17 +42,32 @@ impl Scene {
     /// What there is to see of a cluster.
     #[must_use]
     pub fn of(cluster: &Cluster, view: View<'_>) -> Scene {
+        Scene::build(cluster, view, Extent::Whole)
+    }
+
+    /// The scene for a [`Diagram`](crate::diagram::Diagram), at a cost that does not grow with the logs.
+    ///
+    /// It has only the records near log ends, high watermarks and recent losses, and no `runs`. A lost
+    /// record counts as lost even in a replica that still holds it.
+    #[must_use]
+    pub fn tail(cluster: &Cluster, recent: &[&Event]) -> Scene {
+        Scene::build(cluster, View { recent, ..View::default() }, Extent::Tail)
+    }
+
+    fn build(cluster: &Cluster, view: View<'_>, extent: Extent) -> Scene {
         let span = span(cluster, view.course.last().copied().unwrap_or(0));
         let own = cluster.partitions().filter(|id| !cluster.config().is_internal(*id));
-        let partitions: Vec<_> = own.filter_map(|id| partition(cluster, id)).map(Rc::new).collect();
+        let partitions: Vec<_> =
+            own.filter_map(|id| partition(cluster, id, extent)).map(Rc::new).collect();
         let ends = focus::ends(cluster, &partitions);
         let near = focus::around(&ends, span.from);
         let course = focus::around(view.course, span.from);
         let looked = match view.pan {
+            _ if extent == Extent::Tail => tail::spans(cluster, &partitions),
             Some(from) => vec![focus::from(from, span)],
             None => focus::looked(view.course, ends, span),
         };
-        let look = Focus { spans: &looked, recent: view.recent };
+        let look = Focus { spans: &looked, recent: view.recent, extent };
         let brokers = cluster
             .brokers()
             .iter()
@@ -104,9 +122,8 @@ fn span(cluster: &Cluster, reach: u32) -> Span {
     }
 }
 
-fn partition(cluster: &Cluster, id: PartitionId) -> Option<PartitionView> {
+fn partition(cluster: &Cluster, id: PartitionId, extent: Extent) -> Option<PartitionView> {
     let registration = cluster.registration(id)?;
-    let (topic, _) = cluster.config().partition(id)?;
     let ids = |list: &[BrokerId]| list.iter().map(|broker| broker.0).collect();
     Some(PartitionView {
         id: id.0,
@@ -116,9 +133,9 @@ fn partition(cluster: &Cluster, id: PartitionId) -> Option<PartitionView> {
         isr: ids(&registration.isr),
         elr: ids(&registration.elr),
         replicas: ids(&registration.replicas),
-        min_isr: topic.min_insync_replicas,
+        min_isr: cluster.min_insync_replicas(id),
         first_epoch: first_epoch(cluster, id).0,
-        guide: guide::of(cluster, id),
+        guide: guide::of(cluster, id, extent),
     })
 }
 
@@ -133,9 +150,17 @@ fn first_epoch(cluster: &Cluster, id: PartitionId) -> LeaderEpoch {
         .unwrap_or_default()
 }
 
+/// How much of each log a scene reads.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Extent {
+    Whole,
+    Tail,
+}
+
 /// Where to look closely, and at what.
 #[derive(Clone, Copy)]
 struct Focus<'a> {
+    extent: Extent,
     /// The offsets whose records are looked at one by one.
     spans: &'a [Span],
     /// The events of the last step.

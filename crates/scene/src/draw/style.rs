@@ -105,6 +105,39 @@ styles! {
     WaitingPart = "waiting-part";
     WaitingText = "waiting-text";
     Weave = "weave";
+    // The prefix keeps the diagram's classes apart from those of the page around it.
+    Diagram = "diagram";
+    Bad = "d-bad";
+    Badge = "d-badge";
+    BadgeIcon = "d-badge-icon";
+    Card = "d-card";
+    Committed = "d-committed";
+    Corner = "d-corner";
+    Eligible = "d-eligible";
+    Fold = "d-fold";
+    Healthy = "d-healthy";
+    Knob = "d-knob";
+    Leader = "d-leader";
+    Link = "d-link";
+    Menu = "d-menu";
+    Note = "d-note";
+    Off = "d-off";
+    Packet = "d-packet";
+    Peer = "d-peer";
+    Pointer = "d-pointer";
+    Power = "d-power";
+    PowerIcon = "d-power-icon";
+    Quorum = "d-quorum";
+    Region = "d-region";
+    Row = "d-row";
+    Slash = "d-slash";
+    Slide = "d-slide";
+    Strong = "d-strong";
+    Tile = "d-tile";
+    Title = "d-title";
+    Truncated = "d-truncated";
+    Uncommitted = "d-uncommitted";
+    Watermark = "d-watermark";
 }
 
 impl Style {

@@ -1,0 +1,150 @@
+//! Labels in the picture of a cluster.
+
+use highwater_engine::Node;
+
+use crate::compose::text;
+use crate::{Label, Lang, caption};
+
+/// A label without arguments.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Term {
+    /// A record that is only in the page cache.
+    Unflushed,
+    /// A record that was removed from a log.
+    Truncated,
+    /// A follower that asks the leader where to truncate.
+    Truncating,
+    /// A lost record.
+    AckedAndLost,
+    /// A record at the offset of a lost one.
+    ReplacedLost,
+    /// A broker without a replica of the partition.
+    NoReplica,
+    /// A write that was not appended.
+    Rejected,
+    /// The consumer group.
+    ConsumerGroup,
+    /// The same, where room is short.
+    Group,
+    /// A controller that is not running.
+    Down,
+    /// A voter that is not the active controller.
+    Standby,
+    /// A controller without a vote.
+    Observer,
+}
+
+impl Term {
+    /// Its text.
+    #[must_use]
+    pub fn text(self, lang: Lang) -> String {
+        match self {
+            Term::Unflushed => text!(lang, DiagramUnflushed {}),
+            Term::Truncated => text!(lang, DiagramTruncated {}),
+            Term::Truncating => text!(lang, DiagramTruncating {}),
+            Term::AckedAndLost => text!(lang, DiagramAckedAndLost {}),
+            Term::ReplacedLost => text!(lang, DiagramReplacedLost {}),
+            Term::NoReplica => text!(lang, DiagramNoReplica {}),
+            Term::Rejected => text!(lang, DiagramRejected {}),
+            Term::ConsumerGroup => text!(lang, DiagramConsumerGroup {}),
+            Term::Group => text!(lang, DiagramGroup {}),
+            Term::Down => text!(lang, DiagramDown {}),
+            Term::Standby => text!(lang, DiagramStandby {}),
+            Term::Observer => text!(lang, DiagramObserver {}),
+        }
+    }
+}
+
+/// A node's name as a heading.
+#[must_use]
+pub fn name(lang: Lang, node: Node) -> String {
+    match node {
+        Node::Broker(id) => caption::broker(lang, id.0),
+        Node::Producer => Label::Producer.text(lang).to_owned(),
+        Node::Consumer => Label::Consumer.text(lang).to_owned(),
+        Node::Controller => Label::Controller.text(lang).to_owned(),
+        Node::Voter(id) => format!("{} {id}", Label::Controller.text(lang)),
+        Node::Member(id) => format!("{} {id}", Label::Consumer.text(lang)),
+    }
+}
+
+/// The ISR's size against the effective minimum, longest wording first.
+#[must_use]
+pub fn isr(lang: Lang, size: u32, min: u32) -> [String; 4] {
+    let (long, sign) = if size < min {
+        (text!(lang, DiagramIsrBelow { size, min }), "<")
+    } else {
+        (text!(lang, DiagramIsr { size, min }), "≥")
+    };
+    [
+        long,
+        text!(lang, DiagramIsrShort { size, sign, min }),
+        format!("ISR {size}{sign}{min}"),
+        format!("{size}{sign}{min}"),
+    ]
+}
+
+/// The ELR's size, longest wording first.
+#[must_use]
+pub fn elr(lang: Lang, size: u32) -> [String; 2] {
+    [text!(lang, DiagramElr { size }), format!("ELR: {size}")]
+}
+
+/// How many records a replica is behind its leader.
+#[must_use]
+pub fn behind(lang: Lang, count: u32) -> String {
+    text!(lang, DiagramBehind { count })
+}
+
+/// How many acknowledged batches were lost.
+#[must_use]
+pub fn lost(lang: Lang, count: u32) -> String {
+    text!(lang, DiagramLost { count })
+}
+
+/// The record that the consumer read last.
+#[must_use]
+pub fn read(lang: Lang, name: &str) -> String {
+    text!(lang, DiagramRead { name })
+}
+
+/// The leader according to the controller.
+#[must_use]
+pub fn leader(lang: Lang, broker: u8) -> String {
+    text!(lang, DiagramLeader { broker })
+}
+
+/// What did not fit into the picture, if anything.
+#[must_use]
+pub fn hidden(lang: Lang, brokers: u32, partitions: u32) -> Option<String> {
+    let brokers = (brokers > 0).then(|| text!(lang, DiagramHiddenBrokers { count: brokers }));
+    let partitions =
+        (partitions > 0).then(|| text!(lang, DiagramHiddenPartitions { count: partitions }));
+    brokers.into_iter().chain(partitions).reduce(|a, b| format!("{a} · {b}"))
+}
+
+/// The name of a power button.
+#[must_use]
+pub fn power(lang: Lang, node: Node, is_up: bool) -> String {
+    let name = &*name(lang, node).to_lowercase();
+    if is_up { text!(lang, DiagramCrash { name }) } else { text!(lang, DiagramStart { name }) }
+}
+
+/// The name of a broker's menu button.
+#[must_use]
+pub fn menu(lang: Lang, broker: u8) -> String {
+    text!(lang, DiagramMenu { broker })
+}
+
+/// The name of the button on a link.
+#[must_use]
+pub fn link(lang: Lang, a: Node, b: Node, is_cut: bool) -> String {
+    if is_cut { text!(lang, DiagramHeal { a, b }) } else { text!(lang, DiagramCut { a, b }) }
+}
+
+/// The name of the button on a record.
+#[must_use]
+pub fn record(lang: Lang, name: &str, broker: u8, offset: u32, state: &str) -> String {
+    text!(lang, DiagramRecord { name, broker, offset, state })
+}

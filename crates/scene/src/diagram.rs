@@ -1,0 +1,140 @@
+//! The picture of a cluster that figures and the playground share.
+//!
+//! Brokers are cards with aligned offsets, grouped into the ISR, the ELR and the rest. Clients and
+//! controllers stand beside them, or above and below in a narrow picture. A diagram is laid out for
+//! the size it is given and never scaled: with less room, labels get shorter and details are left out.
+
+mod brokers;
+mod canvas;
+mod columns;
+mod flights;
+mod frame;
+mod group;
+mod headings;
+mod links;
+mod nodes;
+mod records;
+mod subject;
+mod target;
+mod text;
+mod window;
+
+use highwater_phrase::Lang;
+
+use crate::describe;
+use crate::draw::Picture;
+use crate::mark::Mark;
+use crate::model::{Scene, Span};
+pub use crate::sketch::PictureSize;
+use canvas::Canvas;
+use columns::Columns;
+pub use flights::Route;
+use frame::Frame;
+pub use subject::Subject;
+pub use target::{Target, TargetKind};
+pub use text::text_width;
+
+/// The style sheet of a diagram. Colours come from custom properties of the page.
+pub const STYLE: &str = include_str!("diagram.css");
+
+/// A scene and the options for drawing it.
+#[derive(Clone)]
+pub struct Diagram<'a> {
+    scene: &'a Scene,
+    subject: Subject,
+    size: PictureSize,
+    lang: Lang,
+    is_interactive: bool,
+    offsets: Option<Span>,
+    highlight: Option<Mark>,
+    other: Option<&'a Scene>,
+}
+
+/// A drawn diagram and its geometry.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Drawing {
+    /// The shapes. Parts and groups keep their keys and their order from scene to scene.
+    pub picture: Picture,
+    /// What can be pressed; empty unless the diagram is interactive.
+    pub targets: Vec<Target>,
+    frame: Frame,
+    columns: Columns,
+}
+
+impl<'a> Diagram<'a> {
+    /// A diagram that follows the log end.
+    #[must_use]
+    pub fn new(scene: &'a Scene, subject: &Subject, size: PictureSize, lang: Lang) -> Self {
+        Diagram {
+            scene,
+            subject: subject.clone().including(scene),
+            size,
+            lang,
+            is_interactive: false,
+            offsets: None,
+            highlight: None,
+            other: None,
+        }
+    }
+
+    /// Adds power buttons, menu buttons and pressable links.
+    #[must_use]
+    pub fn interactive(self) -> Self {
+        Diagram { is_interactive: true, ..self }
+    }
+
+    /// Keeps the axis on these offsets if they fit, so that it stands still during a run.
+    #[must_use]
+    pub fn offsets(self, offsets: Span) -> Self {
+        Diagram { offsets: Some(offsets), ..self }
+    }
+
+    /// Puts "why?" beside a high watermark, or outlines a record.
+    #[must_use]
+    pub fn highlight(self, highlight: Option<Mark>) -> Self {
+        Diagram { highlight, ..self }
+    }
+
+    /// Marks the records and high watermarks that differ in another scene.
+    #[must_use]
+    pub fn compare(self, other: Option<&'a Scene>) -> Self {
+        Diagram { other, ..self }
+    }
+
+    /// The height at which nothing has to be compacted, at this width.
+    #[must_use]
+    pub fn preferred_height(&self) -> i32 {
+        frame::preferred_height(self)
+    }
+
+    /// Lays the diagram out and draws it.
+    #[must_use]
+    pub fn draw(&self) -> Drawing {
+        let frame = Frame::new(self);
+        let columns = Columns::new(self, &frame);
+        let mut canvas = Canvas::new(self, &frame, &columns);
+        headings::draw(&mut canvas);
+        links::draw(&mut canvas);
+        brokers::draw(&mut canvas);
+        group::draw(&mut canvas);
+        nodes::draw(&mut canvas);
+        let (picture, targets) = canvas.finish();
+        Drawing { picture, targets, frame, columns }
+    }
+
+    /// The text alternative.
+    #[must_use]
+    pub fn describe(&self) -> String {
+        let (scene, lang) = (self.scene, self.lang);
+        let mut parts = Vec::new();
+        parts.extend(scene.brokers.iter().map(|broker| describe::broker(scene, broker, lang)));
+        parts.extend(headings::describe(self));
+        parts.extend(group::describe(self));
+        parts.extend(nodes::describe(self));
+        parts.join(". ")
+    }
+
+    fn has_several_partitions(&self) -> bool {
+        self.scene.partitions.len() > 1
+    }
+}

@@ -1,0 +1,160 @@
+//! A broker's card: its name, its status, its buttons and its replicas.
+
+use highwater_engine::Node;
+use highwater_phrase::picture::{self, Term};
+use highwater_phrase::{Label, caption};
+use highwater_protocol::BrokerId;
+
+use super::canvas::{CROWN, Canvas, class, crown, rect, when};
+use super::columns::Column;
+use super::target::TargetKind;
+use super::text::{LINE, Line, prefixes};
+use super::{Diagram, headings, records};
+use crate::describe;
+use crate::draw::trace::trace;
+use crate::draw::{Shape, Style, hue, key};
+use crate::layout::Box4;
+use crate::model::{
+    BrokerView, Fate, LaneView, MembershipView, PartitionView, ProcessView, RoleView,
+};
+
+/// A replica that lacks so many records is labelled with their number.
+const FAR_BEHIND: u32 = 3;
+
+pub(super) fn draw(canvas: &mut Canvas<'_>) {
+    let (diagram, frame, columns) = (canvas.diagram, canvas.frame, canvas.columns);
+    for broker in &diagram.scene.brokers {
+        let node = Node::Broker(BrokerId(broker.id));
+        let Some(Box4 { y: top, .. }) = frame.node(node) else { continue };
+        let is_down = broker.process.is_down();
+        let mut shapes = vec![rect([Style::Card, when(is_down, Style::Off)], frame.card, 7)];
+        if diagram.is_interactive {
+            shapes.extend(canvas.power(node, !is_down, columns.power, top));
+            let (x, y) = columns.menu.centre();
+            shapes
+                .push(Shape::path(class([Style::Menu]), trace("M# #h0m0 6h0m0 6h0", &[x, y - 6])));
+            let label = || picture::menu(diagram.lang, broker.id);
+            canvas.target(TargetKind::Menu(broker.id), columns.menu.down(top), label);
+        }
+        shapes.extend(label(diagram, broker, columns.label));
+        for (partition, column) in diagram.scene.partitions.iter().zip(&columns.partitions) {
+            let lane = broker.lanes.iter().find(|lane| lane.partition == partition.id);
+            let mut replica = Vec::new();
+            if let Some(lane) = lane {
+                if diagram.has_several_partitions() {
+                    replica = membership(diagram, partition, lane, column);
+                }
+                replica.extend(records::log(canvas, lane, column, top));
+                replica.extend(remark(diagram, broker, partition, lane, column));
+            } else {
+                let text = [Term::NoReplica.text(diagram.lang)];
+                let line = Line::first(&text, Style::Note, column.log.w);
+                replica.extend(line.map(|line| line.at(column.log.x, column.area.centre().1)));
+            }
+            let style = class([when(is_down, Style::Off)]);
+            shapes.push(Shape::group(partition.id.into(), style, (0, 0), replica));
+        }
+        let card = Shape::group(0, class([Style::Row]), (0, top), shapes);
+        canvas.part(key::BROKER + u32::from(broker.id), vec![card]);
+    }
+}
+
+/// The style of a replica's crown. It is hollow while broker and controller disagree on who leads.
+fn crown_style(lane: &LaneView) -> Option<[Style; 2]> {
+    matches!(lane.role, RoleView::Leader | RoleView::Elected | RoleView::StaleLeader).then(|| {
+        [hue(lane.epoch, lane.first_epoch), when(lane.role != RoleView::Leader, Style::Off)]
+    })
+}
+
+/// What there is to say about a broker, most important first.
+fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
+    let lang = diagram.lang;
+    let mut notes = describe::process_notes(broker, lang);
+    let Some(lane) = broker.lanes.first() else { return notes };
+    let role = describe::role(broker, lane, lang).to_lowercase();
+    match lane.role {
+        _ if broker.process != ProcessView::Running => notes.insert(0, role),
+        _ if diagram.has_several_partitions() => {}
+        RoleView::Follower(Some(_)) => notes.push(role),
+        RoleView::Asking(_) => notes.insert(0, Term::Truncating.text(lang)),
+        RoleView::Leader | RoleView::StaleLeader => {
+            notes.insert(0, role);
+            notes.push(format!("{} {}", Label::Epoch.text(lang).to_lowercase(), lane.epoch));
+        }
+        _ => notes.insert(0, role),
+    }
+    notes
+}
+
+fn label(diagram: &Diagram<'_>, broker: &BrokerView, area: Box4) -> Vec<Shape> {
+    let only = broker.lanes.first().filter(|_| !diagram.has_several_partitions());
+    let status = prefixes(&status(diagram, broker));
+    let has_two_lines = area.h >= 2 * LINE && !status.is_empty();
+    let font = if area.h >= 40 && area.w >= 100 { Style::Title } else { Style::Strong };
+    let half = if font == Style::Title { 9 } else { 7 };
+    let y = area.centre().1 - if has_two_lines { half } else { 0 };
+    let names = [caption::broker(diagram.lang, broker.id), broker.id.to_string()];
+    let Some(name) = Line::first(&names, font, area.w) else { return Vec::new() };
+    let mut x = area.x + name.width() + 4;
+    let mut shapes = vec![name.at(area.x, y)];
+    if let Some(style) = only.and_then(|lane| crown_style(lane)) {
+        shapes.push(crown(x, y, style));
+        x += CROWN;
+    }
+    let (line, x, y) = if has_two_lines {
+        (Line::fit(&status, Style::Note, area.w), area.x, y + 2 * half)
+    } else {
+        (Line::first(&status, Style::Note, area.right() - x), x, y)
+    };
+    shapes.extend(line.map(|line| line.tone(when(broker.process.is_down(), Style::Bad)).at(x, y)));
+    shapes
+}
+
+/// With several partitions, each replica has its own piece of the ISR or ELR, and its own crown.
+fn membership(
+    diagram: &Diagram<'_>,
+    partition: &PartitionView,
+    lane: &LaneView,
+    column: &Column,
+) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    if lane.membership != MembershipView::Outside {
+        let tone = headings::tone(diagram, partition, lane.membership);
+        shapes.push(rect([Style::Region, tone], column.area.grown(-1), 6));
+    }
+    shapes.extend(
+        crown_style(lane).map(|style| crown(column.area.x + 4, column.log.centre().1, style)),
+    );
+    shapes
+}
+
+/// What is wrong with a replica, in the free space after its records.
+fn remark(
+    diagram: &Diagram<'_>,
+    broker: &BrokerView,
+    partition: &PartitionView,
+    lane: &LaneView,
+    column: &Column,
+) -> Option<Shape> {
+    let (scene, lang) = (diagram.scene, diagram.lang);
+    let last = lane.cells.iter().rfind(|cell| column.cell(cell.offset).is_some());
+    let x = column.window.edge(last.map_or(0, |cell| cell.offset + 1).max(lane.leo)) + 10;
+    let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
+    let wordings = if is_lost {
+        vec![Term::AckedAndLost.text(lang), Label::LostRecord.text(lang).to_owned()]
+    } else {
+        let leader = partition.leader.and_then(|id| scene.broker(id));
+        let leader = leader
+            .and_then(|leader| leader.lanes.iter().find(|other| other.partition == lane.partition));
+        let behind = leader.map_or(0, |leader| leader.leo.saturating_sub(lane.leo));
+        let mut notes =
+            Vec::from_iter((behind >= FAR_BEHIND).then(|| picture::behind(lang, behind)));
+        if lane.membership == MembershipView::Outside {
+            notes.push(Label::OutOfIsr.text(lang).to_owned());
+        }
+        notes.extend(describe::cut_notes(scene, broker, lang));
+        prefixes(&notes)
+    };
+    let line = Line::first(&wordings, Style::Note, column.log.right() - x)?;
+    Some(line.tone(when(is_lost, Style::Bad)).at(x, column.log.centre().1))
+}

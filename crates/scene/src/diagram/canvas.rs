@@ -1,0 +1,132 @@
+//! Collects the parts and targets of a diagram, and has the shapes that several parts use.
+
+use std::rc::Rc;
+
+use highwater_engine::Node;
+use highwater_phrase::picture;
+
+use super::Diagram;
+use super::columns::Columns;
+use super::frame::Frame;
+use super::target::{TARGET, Target, TargetKind};
+use crate::draw::trace::trace;
+use crate::draw::{Class, Part, Picture, Shape, Style};
+use crate::layout::Box4;
+
+pub(super) struct Canvas<'a> {
+    pub(super) diagram: &'a Diagram<'a>,
+    pub(super) frame: &'a Frame,
+    pub(super) columns: &'a Columns,
+    parts: Vec<Rc<Part>>,
+    targets: Vec<Target>,
+}
+
+impl<'a> Canvas<'a> {
+    pub(super) fn new(diagram: &'a Diagram<'a>, frame: &'a Frame, columns: &'a Columns) -> Self {
+        Canvas { diagram, frame, columns, parts: Vec::new(), targets: Vec::new() }
+    }
+
+    pub(super) fn part(&mut self, key: u32, shapes: Vec<Shape>) {
+        self.parts.push(Rc::new(Part {
+            key,
+            class: class([Style::Diagram]),
+            broker: None,
+            shapes,
+        }));
+    }
+
+    /// Adds a target to an interactive diagram, enlarged around its centre if it is too small.
+    pub(super) fn target(&mut self, kind: TargetKind, area: Box4, label: impl FnOnce() -> String) {
+        if self.diagram.is_interactive {
+            let area = Box4::around(area.centre(), area.w.max(TARGET), area.h.max(TARGET));
+            self.targets.push(Target { kind, area, label: label() });
+        }
+    }
+
+    /// A power button that fills `area`, in a group whose origin is at the height `top`.
+    pub(super) fn power(&mut self, node: Node, is_up: bool, area: Box4, top: i32) -> [Shape; 2] {
+        let lang = self.diagram.lang;
+        let label = || picture::power(lang, node, is_up);
+        self.target(TargetKind::Power { node, is_up }, area.down(top), label);
+        let (cx, cy) = area.centre();
+        let state = when(!is_up, Style::Off);
+        let r = area.w / 4;
+        let side = r * 2 / 3;
+        let icon = [cx, cy - r - 1, r + 1, cx - side, cy - side, r, r, 2 * side];
+        [
+            Shape::Circle { class: class([Style::Power, state]), cx, cy, r: area.w / 2 - 2 },
+            Shape::path(class([Style::PowerIcon, state]), trace("M# #v#M# #a# # 0 1 0 # 0", &icon)),
+        ]
+    }
+
+    pub(super) fn finish(self) -> (Picture, Vec<Target>) {
+        let size = self.diagram.size;
+        (Picture { width: size.width, height: size.height, parts: self.parts }, self.targets)
+    }
+}
+
+pub(super) fn class<const N: usize>(styles: [Style; N]) -> Class {
+    std::array::from_fn(|index| styles.get(index).copied().unwrap_or(Style::None))
+}
+
+pub(super) fn when(condition: bool, style: Style) -> Style {
+    if condition { style } else { Style::None }
+}
+
+pub(super) fn rect<const N: usize>(styles: [Style; N], area: Box4, r: i32) -> Shape {
+    let Box4 { x, y, w, h } = area;
+    Shape::Rect { class: class(styles), x, y, w: w.max(0), h: h.max(0), r }
+}
+
+/// A cross on a disc: a cut link, or a lost record.
+pub(super) fn cross((cx, cy): (i32, i32), r: i32) -> [Shape; 2] {
+    [
+        Shape::Circle { class: class([Style::Badge]), cx, cy, r },
+        Shape::path(class([Style::BadgeIcon]), trace("M# #l6 6m0 -6l-6 6", &[cx - 3, cy - 3])),
+    ]
+}
+
+/// The width of a crown and the space after it.
+pub(super) const CROWN: i32 = 16;
+
+/// The sign of a leader, starting at `x` and centred on `y`.
+pub(super) fn crown(x: i32, y: i32, [hue, state]: [Style; 2]) -> Shape {
+    let outline = trace("M# #l-1 -8l4 3l2 -5l2 5l4 -3l-1 8z", &[x + 1, y + 5]);
+    Shape::path(class([Style::Leader, hue, state]), outline)
+}
+
+impl Box4 {
+    pub(super) fn around((x, y): (i32, i32), w: i32, h: i32) -> Box4 {
+        Box4 { x: x - w / 2, y: y - h / 2, w, h }
+    }
+
+    pub(super) fn right(self) -> i32 {
+        self.x + self.w
+    }
+
+    pub(super) fn bottom(self) -> i32 {
+        self.y + self.h
+    }
+
+    pub(super) fn centre(self) -> (i32, i32) {
+        (self.x + self.w / 2, self.y + self.h / 2)
+    }
+
+    pub(super) fn down(self, by: i32) -> Box4 {
+        Box4 { y: self.y + by, ..self }
+    }
+
+    pub(super) fn grown(self, by: i32) -> Box4 {
+        Box4 { x: self.x - by, y: self.y - by, w: self.w + 2 * by, h: self.h + 2 * by }
+    }
+
+    pub(super) fn union(self, other: Box4) -> Box4 {
+        let (x, y) = (self.x.min(other.x), self.y.min(other.y));
+        Box4 {
+            x,
+            y,
+            w: self.right().max(other.right()) - x,
+            h: self.bottom().max(other.bottom()) - y,
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! The inside of a broker's card. All cards share it, so that offsets line up.
+//!
+//! Heights are measured from the top of the card.
+
+use highwater_phrase::caption;
+
+use super::Diagram;
+use super::canvas::CROWN;
+use super::frame::Frame;
+use super::target::TARGET;
+use super::text::{LINE, text_width};
+use super::window::Window;
+use crate::draw::Style;
+use crate::layout::Box4;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Columns {
+    /// The buttons of an interactive diagram; they have no width in any other.
+    pub(super) power: Box4,
+    pub(super) menu: Box4,
+    /// The broker's name and status: left of the log, or above it.
+    pub(super) label: Box4,
+    pub(super) partitions: Vec<Column>,
+}
+
+/// The part of each card that belongs to one partition.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Column {
+    pub(super) partition: u16,
+    pub(super) first_epoch: u32,
+    pub(super) area: Box4,
+    /// The part of the area that has records.
+    pub(super) log: Box4,
+    pub(super) window: Window,
+    pub(super) hw_label: HwLabel,
+}
+
+/// Where the number of a high watermark goes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum HwLabel {
+    /// Below its line.
+    Below,
+    /// At the right end of the card.
+    Fixed(Box4),
+    /// There is only room for the line.
+    Hidden,
+}
+
+impl Columns {
+    pub(super) fn new(diagram: &Diagram<'_>, frame: &Frame) -> Columns {
+        let (card, several) = (frame.card, diagram.has_several_partitions());
+        let count = frame.partitions.max(1) as i32;
+        let header = if diagram.is_interactive { TARGET + 2 } else { LINE + 4 };
+        let is_stacked = card.w < 380 && card.h >= header + if several { 40 } else { 26 };
+        let head = Box4 { h: if is_stacked { header } else { card.h }, ..card };
+
+        let (power_w, menu_w) = match (diagram.is_interactive, card.w) {
+            (false, _) => (0, 0),
+            (true, ..380) => (TARGET, TARGET),
+            (true, _) => ((head.h - 8).clamp(TARGET, 44), TARGET + 4),
+        };
+        let middle = head.h / 2;
+        let power = Box4::around((card.x + 4 + power_w / 2, middle), power_w, power_w);
+        let menu = Box4::around((card.right() - 2 - menu_w / 2, middle), menu_w, power_w);
+        let mut label = Box4 { x: power.right() + 4, w: menu.x - power.right() - 6, ..head };
+        let body = if is_stacked {
+            Box4 { x: card.x + 4, y: header - 2, w: card.w - 8, h: card.h - header + 2 }
+        } else {
+            label.w = label_width(diagram, label, count);
+            Box4 { x: label.right() + 2, w: menu.x - label.right() - 2, ..card }
+        };
+
+        let hw_width =
+            text_width(&format!("HW {}?", diagram.scene.span.to.max(9)), Style::Strong) + 8;
+        let is_below = body.h >= if diagram.is_interactive { 54 } else { 42 };
+        let mut partitions = Vec::new();
+        for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {
+            let area = Box4 { x: body.x + body.w / count * index, w: body.w / count - 2, ..body };
+            let free = area.h - if is_below { LINE } else { 0 };
+            let h = (free - if free < 26 { 4 } else { 8 }).min(44);
+            let indent = if several { CROWN + 2 } else { 2 };
+            let y = area.y + (free - h) / 2 + i32::from(is_below);
+            let mut log = Box4 { x: area.x + indent, y, w: area.w - indent - 2, h };
+            let hw_label = if is_below {
+                HwLabel::Below
+            } else if is_stacked && !several {
+                label.w -= hw_width;
+                HwLabel::Fixed(Box4 { x: label.right(), w: hw_width, ..head })
+            } else if log.w - hw_width >= 110 {
+                log.w -= hw_width;
+                HwLabel::Fixed(Box4 { x: log.right() + 2, w: hw_width, ..area })
+            } else {
+                HwLabel::Hidden
+            };
+            partitions.push(Column {
+                partition: partition.id,
+                first_epoch: partition.first_epoch,
+                area,
+                log,
+                window: Window::new(diagram, partition, log),
+                hw_label,
+            });
+        }
+        Columns { power, menu, label, partitions }
+    }
+
+    pub(super) fn partition(&self, id: u16) -> Option<&Column> {
+        self.partitions.iter().find(|column| column.partition == id)
+    }
+}
+
+/// How much of `room` the label takes when it is left of `count` logs.
+fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
+    let last = diagram.scene.brokers.last().map_or(0, |broker| broker.id);
+    let name = text_width(&caption::broker(diagram.lang, last), Style::Strong);
+    match room.w {
+        w if w - name < (count * 52).max(130) => 32,
+        ..380 if count > 1 => name + 2,
+        _ if count > 1 => name + 20,
+        ..340 => name + CROWN + 4,
+        _ if room.h < 2 * LINE => 140,
+        _ => 122,
+    }
+}
+
+impl Column {
+    /// The place of the record at an offset, if it is in the window.
+    pub(super) fn cell(&self, offset: u32) -> Option<Box4> {
+        self.window.cell_x(offset).map(|x| Box4 { x, w: self.window.cell_width(), ..self.log })
+    }
+}

@@ -1,0 +1,276 @@
+//! Where the nodes of a diagram go. What is inside a broker's card is in [`super::columns`].
+
+use highwater_engine::Node;
+use highwater_protocol::BrokerId;
+
+use super::Diagram;
+use super::links::{Side, Tracks};
+use super::target::TARGET;
+use super::text::LINE;
+use crate::layout::Box4;
+use crate::model::{BrokerView, MembershipView};
+
+/// The space between a region's outline and its cards.
+const PADDING: i32 = 4;
+/// The height of a region's heading.
+pub(super) const HEADING: i32 = 20;
+/// The height of the line with the legend.
+const FOOTER: i32 = 18;
+/// The space between two clients or controllers.
+const NODE_GAP: i32 = 4;
+/// The least width of a client or controller with its full name.
+const NODE_WIDTH: i32 = 88;
+/// Heights of a card together with the gap below it.
+const ROW_PREFERRED: i32 = 72;
+const ROW_MAX: i32 = 92;
+const ROW_MIN: i32 = 18;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Frame {
+    /// Whether clients are above and below the brokers rather than beside them.
+    pub(super) is_narrow: bool,
+    pub(super) nodes: Vec<(Node, Box4)>,
+    /// The size and the horizontal position that all cards share.
+    pub(super) card: Box4,
+    /// The area of the cards with their regions and headings.
+    pub(super) centre: Box4,
+    /// The ISR and the ELR of a single partition.
+    pub(super) regions: Vec<(MembershipView, Box4)>,
+    /// The card with the consumer group's progress.
+    pub(super) group: Option<Box4>,
+    /// The middle of the line of offsets.
+    pub(super) axis: Option<i32>,
+    pub(super) footer: Option<Box4>,
+    /// How many partitions have a column.
+    pub(super) partitions: usize,
+    pub(super) hidden_brokers: usize,
+    pub(super) tracks: Tracks,
+}
+
+/// The nodes other than brokers.
+pub(super) struct Peers {
+    pub(super) producer: Vec<Node>,
+    pub(super) controllers: Vec<Node>,
+    pub(super) consumers: Vec<Node>,
+}
+
+impl Peers {
+    pub(super) fn of(diagram: &Diagram<'_>) -> Peers {
+        let subject = &diagram.subject;
+        let voters = diagram.scene.controllers.iter();
+        let mut controllers: Vec<_> = voters.map(|voter| Node::Voter(BrokerId(voter.id))).collect();
+        if subject.controller && controllers.is_empty() {
+            controllers.push(Node::Controller);
+        }
+        let members = subject.members.iter().map(|id| Node::Member(*id));
+        Peers {
+            producer: subject.producer.then_some(Node::Producer).into_iter().collect(),
+            controllers,
+            consumers: subject
+                .consumer
+                .then_some(Node::Consumer)
+                .into_iter()
+                .chain(members)
+                .collect(),
+        }
+    }
+
+    /// The widths of the columns left and right of the brokers; `None` if they do not fit.
+    fn side_widths(&self, diagram: &Diagram<'_>) -> Option<(i32, i32)> {
+        let width = |nodes: &[Node]| match nodes.last() {
+            None => 0,
+            Some(Node::Voter(_) | Node::Member(_)) if diagram.is_interactive => 140,
+            _ if nodes.len() > 5 => 132,
+            _ => 112,
+        };
+        let left = width(&self.producer).max(width(&self.controllers));
+        let right = width(&self.consumers);
+        let needed = if diagram.is_interactive { 480 } else { 400 };
+        (diagram.size.width - left - right >= needed).then_some((left, right))
+    }
+}
+
+pub(super) fn preferred_height(diagram: &Diagram<'_>) -> i32 {
+    let mut tall = diagram.clone();
+    tall.size.height = 10_000;
+    let strips = tall.size.height - Frame::new(&tall).centre.h;
+    strips + headings_height(diagram) + LINE + FOOTER + row_count(diagram) * ROW_PREFERRED
+}
+
+fn row_count(diagram: &Diagram<'_>) -> i32 {
+    diagram.scene.brokers.len().max(1) as i32 + i32::from(diagram.scene.group.is_some())
+}
+
+fn headings_height(diagram: &Diagram<'_>) -> i32 {
+    if diagram.has_several_partitions() {
+        2 * LINE + 2
+    } else {
+        (HEADING + PADDING) * (1 + i32::from(diagram.subject.elr))
+    }
+}
+
+impl Frame {
+    pub(super) fn new(diagram: &Diagram<'_>) -> Frame {
+        let peers = Peers::of(diagram);
+        let sides = peers.side_widths(diagram);
+        let is_narrow = sides.is_none();
+        let margin = if is_narrow || diagram.is_interactive { 4 } else { 12 };
+        let size = diagram.size;
+        let all = Box4 { x: margin, y: 3, w: size.width - 2 * margin, h: size.height - 6 };
+        let tracks = Tracks::new(diagram, is_narrow);
+        let (left, right) = sides.unwrap_or_default();
+        let gutter =
+            |column: i32, side| column + tracks.width(side) + if column > 0 { 6 } else { 0 };
+        let (before, after) = (gutter(left, Side::Left), gutter(right, Side::Right));
+        let centre = Box4 { x: all.x + before, w: all.w - before - after, ..all };
+        let mut frame = Frame { is_narrow, centre, tracks, ..Frame::default() };
+        if is_narrow {
+            frame.place_strips(diagram, &peers);
+        } else {
+            let nodes = [peers.producer, peers.controllers].concat();
+            frame.place_column(&nodes, Box4 { w: left, ..all });
+            frame.place_column(&peers.consumers, Box4 { x: all.right() - right, w: right, ..all });
+        }
+        frame.place_cards(diagram);
+        frame
+    }
+
+    /// Where a node is. The controller of a quorum is the area of all its voters.
+    pub(super) fn node(&self, node: Node) -> Option<Box4> {
+        let is_part = |other| node == Node::Controller && matches!(other, Node::Voter(_));
+        let found = self.nodes.iter().filter(|(other, _)| *other == node || is_part(*other));
+        found.map(|(_, area)| *area).reduce(Box4::union)
+    }
+
+    fn place_grid(&mut self, nodes: &[Node], area: Box4, per_line: usize) {
+        let lines = nodes.len().div_ceil(per_line).max(1) as i32;
+        let (w, h) = ((area.w + NODE_GAP) / per_line as i32, (area.h + NODE_GAP) / lines);
+        for (index, node) in nodes.iter().enumerate() {
+            let x = area.x + (index % per_line) as i32 * w;
+            let y = area.y + (index / per_line) as i32 * h;
+            self.nodes.push((*node, Box4 { x, y, w: w - NODE_GAP, h: h - NODE_GAP }));
+        }
+    }
+
+    fn place_column(&mut self, nodes: &[Node], area: Box4) {
+        let lines = (area.h / TARGET).max(1) as usize;
+        let h = area.h.min(nodes.len() as i32 * 64);
+        let per_line = nodes.len().div_ceil(lines).max(1);
+        self.place_grid(nodes, Box4::around(area.centre(), area.w, h), per_line);
+    }
+
+    /// Puts the producer and the controllers above the brokers, and consumers below.
+    fn place_strips(&mut self, diagram: &Diagram<'_>, peers: &Peers) {
+        let mut above = vec![peers.controllers.clone(), peers.producer.clone()];
+        if peers.controllers.len() == 1 || self.centre.w >= 480 {
+            above = vec![[&peers.producer[..], &peers.controllers].concat()];
+        }
+        let strips = above.iter().map(|nodes| (nodes, true)).chain([(&peers.consumers, false)]);
+        for (nodes, is_above) in strips.filter(|(nodes, _)| !nodes.is_empty()) {
+            let fitting = (self.centre.w / NODE_WIDTH).max(1) as usize;
+            let lines = nodes.len().div_ceil(fitting).min(3);
+            let per_line = nodes.len().div_ceil(lines);
+            let line = match lines {
+                1 if self.centre.w / (per_line as i32) < 220 => 2 * LINE + 4,
+                1 => TARGET,
+                _ if diagram.is_interactive => TARGET,
+                _ => LINE + 2,
+            };
+            let h = lines as i32 * (line + NODE_GAP) - NODE_GAP;
+            let y = if is_above { self.centre.y } else { self.centre.bottom() - h };
+            self.place_grid(nodes, Box4 { y, h, ..self.centre }, per_line);
+            self.centre.h -= h + NODE_GAP;
+            if is_above {
+                self.centre.y += h + NODE_GAP;
+            }
+        }
+    }
+
+    fn place_cards(&mut self, diagram: &Diagram<'_>) {
+        let (scene, centre) = (diagram.scene, self.centre);
+        let buttons = if diagram.is_interactive { 2 * TARGET } else { 0 };
+        self.partitions =
+            scene.partitions.len().min(((centre.w - buttons - 44) / 50).max(1) as usize);
+
+        // The legend goes first when room is short, then the offsets, then brokers.
+        let least = if diagram.is_interactive { TARGET + 2 } else { ROW_MIN };
+        let rows = row_count(diagram);
+        let mut room = centre.h - headings_height(diagram);
+        let has_axis = room - LINE >= rows * (least + 4);
+        room -= if has_axis { LINE } else { 0 };
+        let has_footer = room - FOOTER >= rows * if diagram.subject.flush { 38 } else { 56 }
+            || room < rows * least
+            || self.partitions < scene.partitions.len();
+        room -= if has_footer { FOOTER } else { 0 };
+        let shown = rows.min(room / least).max(1 + i32::from(scene.group.is_some()));
+        self.hidden_brokers = (rows - shown) as usize;
+        // The group's card needs a second line for its offsets.
+        let group_extra = match room / shown {
+            step @ ..46 if scene.group.is_some() => (46 - step).min(room - shown * least).max(0),
+            _ => 0,
+        };
+        let step = ((room - group_extra) / shown).clamp(least, ROW_MAX);
+        let gap = (step / 12).clamp(2, 8);
+        let inset = if diagram.has_several_partitions() { 0 } else { PADDING };
+        self.card = Box4 { x: centre.x + inset, y: 0, w: centre.w - 2 * inset, h: step - gap };
+
+        self.centre.y += (room - group_extra - step * shown).max(0) / 2;
+        let mut y = self.centre.y;
+        if diagram.has_several_partitions() {
+            y += headings_height(diagram);
+        }
+        if has_axis {
+            self.axis = Some(y + LINE / 2 - 1);
+            y += LINE;
+        }
+        y = self.place_brokers(diagram, y, step);
+        if scene.group.is_some() {
+            self.group = Some(Box4 { y, h: self.card.h + group_extra, ..self.card });
+            y += step + group_extra;
+        }
+        self.footer = has_footer.then_some(Box4 { y, h: FOOTER, ..self.card });
+    }
+
+    /// Stacks the cards from `y` down, region by region, and returns where they end.
+    fn place_brokers(&mut self, diagram: &Diagram<'_>, mut y: i32, step: i32) -> i32 {
+        let is_grouped = !diagram.has_several_partitions();
+        let set_of = |broker: &BrokerView| {
+            broker.lanes.first().filter(|_| is_grouped).map(|lane| lane.membership)
+        };
+        let brokers = shown_brokers(diagram, self.hidden_brokers);
+        let sets = [
+            (Some(MembershipView::Isr), is_grouped),
+            (Some(MembershipView::Elr), is_grouped && diagram.subject.elr),
+            (Some(MembershipView::Outside), false),
+            (None, false),
+        ];
+        for (set, has_region) in sets {
+            let top = y;
+            y += if has_region { HEADING } else { 0 };
+            let mut bottom = y;
+            for broker in brokers.iter().filter(|broker| set_of(broker) == set) {
+                self.nodes.push((Node::Broker(BrokerId(broker.id)), self.card.down(y)));
+                bottom = y + self.card.h + PADDING;
+                y += step;
+            }
+            if let Some(set) = set.filter(|_| has_region) {
+                self.regions.push((set, Box4 { y: top, h: bottom - top, ..self.centre }));
+                y += PADDING;
+            }
+        }
+        y
+    }
+}
+
+/// The brokers that get a card. Leaders are the last to be hidden, after failed brokers and replicas.
+fn shown_brokers<'a>(diagram: &Diagram<'a>, hidden: usize) -> Vec<&'a BrokerView> {
+    let scene = diagram.scene;
+    let mut brokers: Vec<&BrokerView> = scene.brokers.iter().map(AsRef::as_ref).collect();
+    brokers.sort_by_key(|broker| {
+        let leads = scene.partitions.iter().any(|partition| partition.leader == Some(broker.id));
+        (!leads, !broker.process.is_down(), broker.lanes.is_empty())
+    });
+    brokers.truncate(brokers.len().saturating_sub(hidden));
+    brokers.sort_by_key(|broker| broker.id);
+    brokers
+}

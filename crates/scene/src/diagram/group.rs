@@ -1,0 +1,84 @@
+//! The consumer group's card: what was processed, its position and its committed offset.
+
+use highwater_phrase::Label;
+use highwater_phrase::picture::Term;
+
+use super::Diagram;
+use super::canvas::{Canvas, class, rect};
+use super::columns::Column;
+use super::text::{LINE, Line};
+use crate::describe;
+use crate::draw::trace::trace;
+use crate::draw::{Shape, Style, key};
+use crate::layout::Box4;
+use crate::model::{GroupLane, WorkView};
+
+pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {
+    let name = Label::Consumer.text(diagram.lang);
+    let lines = describe::group(diagram.scene, diagram.lang).into_iter();
+    let lanes = diagram.scene.group.iter().flat_map(|group| &group.lanes);
+    let work = lanes.flat_map(|lane| &lane.work);
+    let work = work.map(|cell| format!("{} {}", cell.offset, describe::work(cell.state)));
+    lines.map(|line| format!("{name} {line}")).chain(work).collect()
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>) {
+    let (diagram, columns) = (canvas.diagram, canvas.columns);
+    let (Some(card), Some(group)) = (canvas.frame.group, &diagram.scene.group) else { return };
+    let mut shapes = vec![rect([Style::Peer], card, 7)];
+    let names = [Term::ConsumerGroup, Term::Group].map(|term| term.text(diagram.lang));
+    let name = Line::first(&names, Style::Strong, columns.label.right() - card.x - 8);
+    shapes.extend(name.map(|line| line.at(card.x + 8, card.y + columns.label.centre().1)));
+    for lane in &group.lanes {
+        if let Some(column) = columns.partition(lane.partition) {
+            let area = Box4 { h: card.h - column.area.y, ..column.area }.down(card.y);
+            shapes.extend(progress(diagram, lane, column, area));
+        }
+    }
+    canvas.part(key::GROUP, shapes);
+}
+
+fn progress(diagram: &Diagram<'_>, lane: &GroupLane, column: &Column, area: Box4) -> Vec<Shape> {
+    let has_numbers = area.h >= 2 * LINE;
+    let h = (area.h - 6 - if has_numbers { LINE - 1 } else { 0 }).min(36);
+    let y = area.y + 3;
+    let mut shapes = Vec::new();
+    for work in &lane.work {
+        let Some(cell) = column.cell(work.offset) else { continue };
+        let cell = Box4 { y, h, ..cell };
+        let mut wordings = vec![describe::work(work.state)];
+        let tone = match work.state {
+            WorkView::InHand => Style::None,
+            WorkView::Done(1) => Style::Healthy,
+            WorkView::Done(times) => {
+                wordings.push(format!("×{times}"));
+                Style::Bad
+            }
+            WorkView::Never => Style::Bad,
+        };
+        shapes.push(rect([Style::Card], cell, 4));
+        let line = Line::first(&wordings, Style::Strong, column.window.pitch);
+        shapes.extend(line.map(|line| line.tone(tone).centred(cell.centre())));
+    }
+    // Each offset has a pointer at the records, and the same pointer before its number.
+    let pointer = |x: i32, y: i32, state| {
+        Shape::path(class([Style::Pointer, state]), trace("M# #l4 8h-8z", &[x, y - 4]))
+    };
+    let offsets = [
+        (Label::CommittedAt, lane.committed, Style::None, y + h - 4),
+        (Label::ReadingAt, Some(lane.position), Style::Off, y + 4),
+    ];
+    let (mut x, line_y) = (area.x + 4, y + h + LINE / 2 + 1);
+    for (label, offset, state, pointer_y) in offsets {
+        let Some(offset) = offset else { continue };
+        shapes.push(pointer(column.window.edge(offset), pointer_y, state));
+        let wordings = [format!("{} {offset}", label.text(diagram.lang)), offset.to_string()];
+        let line = Line::first(&wordings, Style::Note, area.right() - x - 11);
+        if let Some(line) = line.filter(|_| has_numbers) {
+            let width = line.width();
+            shapes.extend([pointer(x + 4, line_y, state), line.at(x + 11, line_y)]);
+            x += width + 19;
+        }
+    }
+    shapes
+}

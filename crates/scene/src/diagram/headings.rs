@@ -1,0 +1,157 @@
+//! What surrounds the cards: the ISR and ELR regions, partition names, offsets and the legend.
+
+use highwater_phrase::Label;
+use highwater_phrase::picture::{self, Term};
+use highwater_protocol::leader::effective_min_isr;
+
+use super::Diagram;
+use super::canvas::{Canvas, class, rect};
+use super::frame::HEADING;
+use super::records::tile;
+use super::text::{LINE, Line};
+use crate::draw::{Shape, Style, key};
+use crate::layout::Box4;
+use crate::model::{MembershipView, PartitionView};
+
+fn minimum(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
+    effective_min_isr(partition.min_isr.into(), partition.replicas.len(), diagram.scene.generation)
+}
+
+/// The style of a partition's ISR or ELR.
+pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: MembershipView) -> Style {
+    let is_short = partition.isr.len() < minimum(diagram, partition);
+    match set {
+        MembershipView::Isr if is_short || partition.leader.is_none() => Style::Bad,
+        MembershipView::Isr => Style::Healthy,
+        MembershipView::Elr => Style::Eligible,
+        MembershipView::Outside => Style::None,
+    }
+}
+
+/// Wordings of the ISR's size against the minimum, longest first.
+fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> {
+    let (size, min) = (partition.isr.len() as u32, minimum(diagram, partition) as u32);
+    let plain = picture::isr(diagram.lang, size, min);
+    let note = if partition.leader.is_none() {
+        Label::NoLeaderToFollow.text(diagram.lang).to_owned()
+    } else if diagram.has_several_partitions() && !partition.elr.is_empty() {
+        format!("ELR {}", partition.elr.len())
+    } else {
+        return plain.into();
+    };
+    let noted: Vec<String> = plain[..3].iter().map(|text| format!("{text} · {note}")).collect();
+    noted.into_iter().chain(plain).collect()
+}
+
+/// A partition's name without its topic, unless that would be ambiguous.
+pub(super) fn short_name(diagram: &Diagram<'_>, partition: &PartitionView) -> String {
+    let (topic, index) = partition.name.rsplit_once('-').unwrap_or_default();
+    let mut names = diagram.scene.partitions.iter().filter_map(|other| other.name.rsplit_once('-'));
+    if names.all(|(other, _)| other == topic) {
+        format!("P{index}")
+    } else {
+        partition.name.to_string()
+    }
+}
+
+pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
+    let partitions = diagram.scene.partitions.iter();
+    partitions
+        .map(|partition| format!("{}, {}", partition.name, isr_heading(diagram, partition)[0]))
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>) {
+    let headings = match &canvas.diagram.scene.partitions[..] {
+        [only] => regions(canvas, only),
+        _ => partition_names(canvas),
+    };
+    canvas.part(key::REGIONS, headings);
+    canvas.part(key::AXIS, axis(canvas));
+    canvas.part(key::LEGEND, footer(canvas));
+}
+
+fn regions(canvas: &Canvas<'_>, partition: &PartitionView) -> Vec<Shape> {
+    let diagram = canvas.diagram;
+    let region = |(set, area): &(MembershipView, Box4)| {
+        let wordings = match set {
+            MembershipView::Isr => isr_heading(diagram, partition),
+            _ => picture::elr(diagram.lang, partition.elr.len() as u32).into(),
+        };
+        let tone = tone(diagram, partition, *set);
+        let mut shapes = vec![rect([Style::Region, tone], Box4 { y: 0, ..*area }, 10)];
+        let heading = Line::fit(&wordings, Style::Strong, area.w - 20);
+        shapes.extend(heading.map(|line| line.tone(tone).at(area.x + 12, HEADING / 2)));
+        Shape::group(*set as u32, class([Style::Slide]), (0, area.y), shapes)
+    };
+    canvas.frame.regions.iter().map(region).collect()
+}
+
+fn partition_names(canvas: &Canvas<'_>) -> Vec<Shape> {
+    let diagram = canvas.diagram;
+    let y = canvas.frame.centre.y + LINE / 2;
+    let mut shapes = Vec::new();
+    for (partition, column) in diagram.scene.partitions.iter().zip(&canvas.columns.partitions) {
+        let (x, room) = (column.area.x + 2, column.area.w - 2);
+        let names = [partition.name.to_string(), short_name(diagram, partition)];
+        shapes.extend(Line::fit(&names, Style::Strong, room).map(|line| line.at(x, y)));
+        let tone = tone(diagram, partition, MembershipView::Isr);
+        let isr = Line::first(&isr_heading(diagram, partition), Style::Note, room);
+        shapes.extend(isr.map(|line| line.tone(tone).at(x, y + LINE)));
+    }
+    shapes
+}
+
+fn axis(canvas: &Canvas<'_>) -> Vec<Shape> {
+    let Some(y) = canvas.frame.axis else { return Vec::new() };
+    let mut shapes = Vec::new();
+    if let Some(first) = canvas.columns.partitions.first() {
+        let end = first.log.x - 6;
+        let name = [Label::Offset.text(canvas.diagram.lang)];
+        if let Some(line) = Line::first(&name, Style::Note, end - canvas.frame.card.x) {
+            let x = end - line.width();
+            shapes.push(line.at(x, y));
+        }
+    }
+    for column in &canvas.columns.partitions {
+        let number = |offset: u32| {
+            let line = Line::first(&[offset.to_string()], Style::Note, column.window.pitch)?;
+            let at = (column.cell(offset)?.centre().0, y);
+            Some(Shape::group(offset, class([Style::Slide]), at, vec![line.centred((0, 0))]))
+        };
+        let numbers = column.window.offsets().filter_map(number).collect();
+        shapes.push(Shape::group(column.partition.into(), class([]), (0, 0), numbers));
+    }
+    shapes
+}
+
+/// Says what did not fit into the picture, or else explains the records' shapes.
+fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
+    let (diagram, frame, lang) = (canvas.diagram, canvas.frame, canvas.diagram.lang);
+    let Some(area) = frame.footer else { return Vec::new() };
+    let (mut x, y) = (area.x + 4, area.centre().1);
+    let partitions = diagram.scene.partitions.len() - frame.partitions;
+    if let Some(text) = picture::hidden(lang, frame.hidden_brokers as u32, partitions as u32) {
+        return Vec::from_iter(Line::fit(&[text], Style::Note, area.w).map(|line| line.at(x, y)));
+    }
+    let lanes = || diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
+    let has = |state| {
+        let mut cells = lanes().flat_map(|lane| &lane.cells);
+        diagram.is_interactive || cells.any(|cell| super::records::state(cell) == state)
+    };
+    let has_unflushed = diagram.is_interactive || lanes().any(|lane| lane.disk < lane.leo);
+    let entries = [
+        (has_unflushed, Style::Committed, Term::Unflushed.text(lang)),
+        (has(Style::Uncommitted), Style::Uncommitted, Label::Uncommitted.text(lang).to_owned()),
+        (has(Style::Lost), Style::Lost, Label::LostRecord.text(lang).to_owned()),
+        (has(Style::Truncated), Style::Truncated, Term::Truncated.text(lang)),
+    ];
+    let mut shapes = Vec::new();
+    for (_, state, text) in entries.into_iter().filter(|(is_used, ..)| *is_used) {
+        let Some(line) = Line::first(&[text], Style::Note, area.right() - x - 20) else { break };
+        let sample = Box4 { x, y: y - 6, w: 15, h: 13 };
+        shapes.extend(tile(sample, state, Style::None, state == Style::Committed));
+        x += line.width() + 30;
+        shapes.push(line.at(sample.right() + 5, y));
+    }
+    shapes
+}

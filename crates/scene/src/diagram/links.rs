@@ -1,0 +1,194 @@
+//! The links between nodes.
+//!
+//! Links that share a node, the hub, share a vertical track beside the cards. The cross of a cut link,
+//! or the button that cuts it, is where the link leaves the track for its other node.
+
+use highwater_engine::Node;
+use highwater_phrase::picture;
+use highwater_protocol::BrokerId;
+
+use super::Diagram;
+use super::canvas::{Canvas, class, cross, when};
+use super::frame::Frame;
+use super::target::{TARGET, TargetKind};
+use crate::draw::trace::trace;
+use crate::draw::{Shape, Style, key};
+use crate::layout::Box4;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Side {
+    Left,
+    Right,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct Track {
+    hub: Node,
+    ends: Vec<Node>,
+    side: Side,
+    /// Its position, counted outwards from the cards.
+    index: i32,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Tracks {
+    tracks: Vec<Track>,
+    pitch: i32,
+}
+
+impl Tracks {
+    pub(super) fn new(diagram: &Diagram<'_>, is_narrow: bool) -> Tracks {
+        let pitch = if diagram.is_interactive { TARGET } else { 14 };
+        let mut all = Tracks { tracks: Vec::new(), pitch };
+        // Cut links beyond this many tracks are only named on the brokers' cards.
+        let most = (diagram.size.width / 8 / pitch).max(2);
+        for (hub, ends) in broker_links(diagram).into_iter().take(most as usize) {
+            all.push(hub, ends, Side::Right);
+        }
+        for (hub, ends) in peer_links(diagram, is_narrow) {
+            let side = match (hub, is_narrow) {
+                (Node::Consumer | Node::Member(_), false)
+                | (Node::Controller | Node::Voter(_), true) => Side::Right,
+                _ => Side::Left,
+            };
+            // Down to the leader and on to the consumer: one track is enough.
+            let continues = |track: &Track| {
+                (track.hub, hub) == (Node::Producer, Node::Consumer) && track.ends == ends
+            };
+            if is_narrow && ends.len() <= 1 && all.tracks.iter().any(continues) {
+                all.tracks.push(Track { hub, ends, side, index: 0 });
+            } else if all.width(side) <= most * pitch {
+                all.push(hub, ends, side);
+            }
+        }
+        all
+    }
+
+    fn push(&mut self, hub: Node, ends: Vec<Node>, side: Side) {
+        self.tracks.push(Track { hub, ends, side, index: self.width(side) / self.pitch });
+    }
+
+    pub(super) fn width(&self, side: Side) -> i32 {
+        let tracks = self.tracks.iter().filter(|track| track.side == side);
+        tracks.map(|track| (track.index + 1) * self.pitch).max().unwrap_or(0)
+    }
+}
+
+fn broker(id: u8) -> Node {
+    Node::Broker(BrokerId(id))
+}
+
+/// The nodes that `links` connect to `node`.
+pub(super) fn neighbours(links: &[(Node, Node)], node: Node) -> Vec<Node> {
+    let touching = links.iter().filter(|(a, b)| *a == node || *b == node);
+    let mut nodes: Vec<Node> = touching.map(|(a, b)| if *a == node { *b } else { *a }).collect();
+    nodes.sort();
+    nodes.dedup();
+    nodes
+}
+
+/// The links between brokers, by hub: those that are cut, and those that can be pressed.
+fn broker_links(diagram: &Diagram<'_>) -> Vec<(Node, Vec<Node>)> {
+    let scene = diagram.scene;
+    let mut links = scene.cuts.clone();
+    links.retain(|link| matches!(link, (Node::Broker(_), Node::Broker(_))));
+    let first = scene.partitions.first();
+    let leader = first.and_then(|partition| partition.leader).map(broker);
+    if let (true, Some(partition), Some(leader)) = (diagram.is_interactive, first, leader) {
+        let replicas = partition.replicas.iter().map(|id| broker(*id));
+        links.extend(replicas.filter(|node| *node != leader).map(|node| (leader, node)));
+    }
+    let mut hubs = Vec::new();
+    while let Some(hub) = (links.iter().flat_map(|(a, b)| [*a, *b]))
+        .max_by_key(|node| (neighbours(&links, *node).len(), Some(*node) == leader))
+    {
+        hubs.push((hub, neighbours(&links, hub)));
+        links.retain(|(a, b)| *a != hub && *b != hub);
+    }
+    if hubs.is_empty() && (diagram.is_interactive || diagram.subject.broker_links) {
+        // An empty track keeps the cards from moving when a link appears.
+        hubs.push((broker(0), Vec::new()));
+    }
+    hubs
+}
+
+/// The links of clients and controllers, by hub: those that are cut, and those to leaders.
+fn peer_links(diagram: &Diagram<'_>, is_narrow: bool) -> Vec<(Node, Vec<Node>)> {
+    let (scene, subject) = (diagram.scene, &diagram.subject);
+    let mut links = scene.cuts.clone();
+    let mut hubs = Vec::new();
+    for (hub, is_linked) in [
+        (Node::Producer, subject.producer),
+        (Node::Consumer, subject.consumer),
+        (Node::Controller, subject.controller && diagram.is_interactive && !is_narrow),
+    ] {
+        if is_linked {
+            hubs.push(hub);
+            let leaders = scene.partitions.iter().filter_map(|partition| partition.leader);
+            links.extend(leaders.map(|leader| (broker(leader), hub)));
+        }
+    }
+    for hub in scene.cuts.iter().map(|(a, b)| *a.max(b)) {
+        if !matches!(hub, Node::Broker(_)) && !hubs.contains(&hub) {
+            hubs.push(hub);
+        }
+    }
+    let ends = |hub| neighbours(&links, hub).into_iter().filter(|end| *end < hub).collect();
+    hubs.into_iter().map(|hub| (hub, ends(hub))).collect()
+}
+
+/// The path from a node to the track at `x`, and the height at which it arrives.
+fn branch(frame: &Frame, track: &Track, node: Node, x: i32) -> Option<(String, i32)> {
+    let area = frame.node(node)?;
+    let is_between = |other: &Box4| {
+        other.y == area.y && if x < area.x { other.x < area.x } else { other.x >= area.right() }
+    };
+    if frame.nodes.iter().any(|(_, other)| is_between(other)) {
+        let y = area.bottom() + 2;
+        return Some((trace("M# #v2H#", &[area.centre().0, area.bottom(), x]), y));
+    }
+    // The tracks that meet a node share its height.
+    let meeting: Vec<&Track> = (frame.tracks.tracks.iter())
+        .filter(|other| other.side == track.side && !other.ends.is_empty())
+        .filter(|other| other.hub == node || other.ends.contains(&node))
+        .collect();
+    let place = meeting.iter().position(|other| *other == track)? as i32;
+    let y = area.y + area.h * (2 * place + 1) / (2 * meeting.len() as i32);
+    Some((trace("M# #H#", &[x.clamp(area.x, area.right()), y, x]), y))
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>) {
+    let (diagram, frame) = (canvas.diagram, canvas.frame);
+    let (mut lines, mut signs) = (Vec::new(), Vec::new());
+    for track in &frame.tracks.tracks {
+        let distance = track.index * frame.tracks.pitch + frame.tracks.pitch / 2;
+        let x = match track.side {
+            Side::Left => frame.centre.x - distance - 1,
+            Side::Right => frame.centre.right() + distance + 1,
+        };
+        let Some((start, hub_y)) = branch(frame, track, track.hub, x) else { continue };
+        let cut = neighbours(&diagram.scene.cuts, track.hub);
+        let mut ends = track.ends.clone();
+        // Where links share the track, one that works covers one that is cut.
+        ends.sort_by_key(|end| !cut.contains(end));
+        for end in ends {
+            let Some((finish, y)) = branch(frame, track, end, x) else { continue };
+            let is_cut = cut.contains(&end);
+            let style = class([Style::Link, when(is_cut, Style::Bad)]);
+            lines.push(Shape::path(style, format!("{start}V{y}{finish}")));
+            // On the track that both clients share, each has its sign at its own end.
+            let is_client = matches!(track.hub, Node::Producer | Node::Consumer);
+            let y = if frame.is_narrow && is_client && track.ends.len() == 1 { hub_y } else { y };
+            if is_cut {
+                signs.extend(cross((x, y), if diagram.is_interactive { 9 } else { 7 }));
+            } else if diagram.is_interactive {
+                signs.push(Shape::Circle { class: class([Style::Knob]), cx: x, cy: y, r: 6 });
+            }
+            let (a, b) = (track.hub.min(end), track.hub.max(end));
+            let label = || picture::link(diagram.lang, a, b, is_cut);
+            canvas.target(TargetKind::Link { a, b, is_cut }, Box4::around((x, y), 0, 0), label);
+        }
+    }
+    lines.append(&mut signs);
+    canvas.part(key::CUTS, lines);
+}

@@ -1,0 +1,185 @@
+//! The producer, consumers and controllers, each a box with a name and a status.
+
+use highwater_engine::Node;
+use highwater_phrase::Label;
+use highwater_phrase::picture::{self, Term};
+
+use super::canvas::{Canvas, rect, when};
+use super::frame::Peers;
+use super::target::TARGET;
+use super::text::{LINE, Line};
+use super::{Diagram, headings};
+use crate::draw::{Shape, Style, key};
+use crate::layout::Box4;
+use crate::model::BatchState;
+
+/// What a node's box says.
+#[derive(Default)]
+struct Status {
+    /// Lines, most important first, each with its wordings and its tone.
+    lines: Vec<(Vec<String>, Style)>,
+    /// Whether it runs, for a node that can be stopped.
+    is_up: Option<bool>,
+    /// Whether it is the active controller, or a member with a partition.
+    is_active: bool,
+}
+
+impl Status {
+    fn new(wordings: Vec<String>, tone: Style) -> Status {
+        Status { lines: vec![(wordings, tone)], ..Status::default() }
+    }
+
+    fn of(diagram: &Diagram<'_>, node: Node) -> Status {
+        match node {
+            Node::Producer => producer(diagram),
+            Node::Consumer => consumer(diagram),
+            Node::Controller => controller(diagram),
+            Node::Voter(id) => voter(diagram, id.0),
+            Node::Member(id) => member(diagram, id),
+            Node::Broker(_) => Status::default(),
+        }
+    }
+}
+
+fn producer(diagram: &Diagram<'_>) -> Status {
+    let (producer, lang) = (&diagram.scene.producer, diagram.lang);
+    let lost = producer.batches.iter().find(|batch| batch.state == BatchState::Lost);
+    let Some(batch) = lost.or(producer.batches.first()) else { return Status::default() };
+    let (word, sign, tone) = match batch.state {
+        BatchState::Pending => (Label::Pending.text(lang).to_owned(), "…", Style::None),
+        BatchState::Acked => (Label::Acked.text(lang).to_owned(), "✓", Style::Healthy),
+        BatchState::Refused(_) => (Term::Rejected.text(lang), "✗", Style::Bad),
+        BatchState::Unknown(_) => (Label::Unknown.text(lang).to_owned(), "?", Style::Bad),
+        BatchState::Lost => (Label::LostTag.text(lang).to_owned(), "✗", Style::Bad),
+    };
+    let name = &batch.name;
+    let wordings = vec![
+        format!("{name} {word} {sign}"),
+        format!("{name} {word}"),
+        format!("{name} {sign}"),
+        word,
+    ];
+    let mut status = Status::new(wordings, tone);
+    // Later writes never hide a loss.
+    if producer.lost > u32::from(lost.is_some()) {
+        status.lines.insert(0, (vec![picture::lost(lang, producer.lost)], Style::Bad));
+    }
+    status
+}
+
+fn consumer(diagram: &Diagram<'_>) -> Status {
+    let (consumer, lang) = (&diagram.scene.consumer, diagram.lang);
+    let read = consumer.read.last().map(|name| picture::read(lang, name));
+    let position = consumer.position.map(|at| format!("{} {at}", Label::ReadingAt.text(lang)));
+    let lines = read.into_iter().chain(position).map(|text| (vec![text], Style::None));
+    Status { lines: lines.collect(), ..Status::default() }
+}
+
+fn controller(diagram: &Diagram<'_>) -> Status {
+    let [partition] = &diagram.scene.partitions[..] else { return Status::default() };
+    match partition.leader {
+        Some(leader) => Status::new(vec![picture::leader(diagram.lang, leader)], Style::None),
+        None => {
+            Status::new(vec![Label::NoLeaderToFollow.text(diagram.lang).to_owned()], Style::Bad)
+        }
+    }
+}
+
+fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
+    let lang = diagram.lang;
+    let Some(voter) = diagram.scene.controllers.iter().find(|voter| voter.id == id) else {
+        return Status::default();
+    };
+    let (text, tone) = match (voter.is_up, voter.is_active, voter.votes) {
+        (false, ..) => (Term::Down.text(lang), Style::Bad),
+        (_, true, _) => (Label::Active.text(lang).to_owned(), Style::Healthy),
+        (_, _, true) => (Term::Standby.text(lang), Style::None),
+        _ => (Term::Observer.text(lang), Style::None),
+    };
+    Status { is_up: Some(voter.is_up), is_active: voter.is_active, ..Status::new(vec![text], tone) }
+}
+
+fn member(diagram: &Diagram<'_>, id: u8) -> Status {
+    let (scene, lang) = (diagram.scene, diagram.lang);
+    let Some(group) = scene.group.as_ref().filter(|group| group.running.contains(&id)) else {
+        let text = Label::Stopped.text(lang).to_owned();
+        return Status { is_up: Some(false), ..Status::new(vec![text], Style::None) };
+    };
+    let assigned = scene.partitions.iter().filter(|partition| {
+        group.lanes.iter().any(|lane| (lane.partition, lane.reader) == (partition.id, Some(id)))
+    });
+    let (names, short): (Vec<&str>, Vec<String>) = assigned
+        .map(|partition| (&*partition.name, headings::short_name(diagram, partition)))
+        .unzip();
+    let status = if names.is_empty() {
+        Status::new(vec![Label::Idle.text(lang).to_owned()], Style::None)
+    } else {
+        Status::new(vec![names.join(", "), short.join(" ")], Style::Healthy)
+    };
+    Status { is_up: Some(true), is_active: !names.is_empty(), ..status }
+}
+
+pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
+    let Peers { producer, controllers, consumers } = Peers::of(diagram);
+    [controllers, consumers, producer].into_iter().flatten().map(|node| {
+        let mut parts = vec![picture::name(diagram.lang, node)];
+        let lines = Status::of(diagram, node).lines.into_iter();
+        parts.extend(lines.filter_map(|(wordings, _)| wordings.into_iter().next()));
+        parts.join(" · ")
+    })
+}
+
+pub(super) fn draw(canvas: &mut Canvas<'_>) {
+    let (diagram, frame) = (canvas.diagram, canvas.frame);
+    if let Some(quorum) =
+        frame.node(Node::Controller).filter(|_| !diagram.scene.controllers.is_empty())
+    {
+        canvas.part(key::QUORUM, vec![rect([Style::Quorum], quorum.grown(2), 9)]);
+    }
+    for &(node, area) in &frame.nodes {
+        let key = match node {
+            Node::Broker(_) => continue,
+            Node::Producer => key::PRODUCER,
+            Node::Consumer => key::CONSUMER,
+            Node::Controller => key::CONTROLLERS,
+            Node::Voter(id) => key::VOTER + u32::from(id.0),
+            Node::Member(id) => key::MEMBER + u32::from(id),
+        };
+        let status = Status::of(diagram, node);
+        let off = when(status.is_up == Some(false), Style::Off);
+        let mut shapes =
+            vec![rect([Style::Peer, off, when(status.is_active, Style::Healthy)], area, 7)];
+        let mut x = area.x + if area.w < 100 { 4 } else { 8 };
+        if let Some(is_up) = status.is_up.filter(|_| diagram.is_interactive) {
+            let button = Box4::around((area.x + 3 + TARGET / 2, area.centre().1), TARGET, TARGET);
+            shapes.extend(canvas.power(node, is_up, button, 0));
+            x = button.right() + 3;
+        }
+        shapes.extend(labels(diagram, node, &status, Box4 { x, w: area.right() - x - 2, ..area }));
+        canvas.part(key, shapes);
+    }
+}
+
+/// The name with the status below it, or after it in a low box.
+fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec<Shape> {
+    let names = [picture::name(diagram.lang, node), node.to_string()];
+    let title = Line::first(&names[..1], Style::Title, area.w).filter(|_| area.h >= 44);
+    let Some(name) = title.or_else(|| Line::fit(&names, Style::Strong, area.w)) else {
+        return Vec::new();
+    };
+    let below = ((area.h - 2) / LINE - 1).clamp(0, status.lines.len() as i32);
+    let y = area.centre().1 - below * LINE / 2;
+    let mut x = area.x + name.width() + 8;
+    let mut shapes = vec![name.at(area.x, y)];
+    for ((wordings, tone), index) in status.lines.iter().zip(1..) {
+        if index <= below {
+            let line = Line::fit(wordings, Style::Note, area.w);
+            shapes.extend(line.map(|line| line.tone(*tone).at(area.x, y + index * LINE)));
+        } else if let Some(line) = Line::first(wordings, Style::Note, area.right() - x) {
+            let width = line.width();
+            shapes.push(line.tone(*tone).at(x, y));
+            x += width + 8;
+        }
+    }
+    shapes
+}

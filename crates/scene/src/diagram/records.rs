@@ -1,0 +1,173 @@
+//! A replica's log: its records and its high watermark.
+//!
+//! A committed record is filled and an uncommitted one is outlined. An unflushed one has a folded
+//! corner, a truncated one is struck through, and a lost one carries a cross.
+
+use highwater_phrase::picture::{self, Term};
+use highwater_phrase::{Label, caption, figure};
+
+use super::Diagram;
+use super::canvas::{Canvas, class, cross, rect, when};
+use super::columns::{Column, HwLabel};
+use super::target::{TARGET, TargetKind};
+use super::text::{LINE, Line};
+use crate::draw::trace::trace;
+use crate::draw::{Shape, Style, hue, pattern};
+use crate::layout::Box4;
+use crate::mark::Mark;
+use crate::model::{Cell, Fate, LaneView};
+
+/// Keys beside those of the records, which are their offsets.
+const HW_LINE: u32 = u32::MAX;
+const HW_LABEL: u32 = u32::MAX - 1;
+
+pub(super) fn state(cell: &Cell) -> Style {
+    match cell.fate {
+        Fate::Lost => Style::Lost,
+        Fate::Cut => Style::Truncated,
+        Fate::Here if cell.committed => Style::Committed,
+        Fate::Here => Style::Uncommitted,
+    }
+}
+
+/// The shape of a record, without its name.
+pub(super) fn tile(area: Box4, state: Style, hue: Style, is_unflushed: bool) -> Vec<Shape> {
+    let Box4 { x, y, w, h } = area;
+    let styles = [Style::Tile, state, hue];
+    if is_unflushed {
+        let fold = (h.min(w) / 4).clamp(5, 9);
+        let outline = trace(
+            "M# #H#l# #V#q0 4 -4 4H#q-4 0 -4 -4V#q0 -4 4 -4z",
+            &[x + 4, y, x + w - fold, fold, fold, y + h - 4, x + 4, y + 4],
+        );
+        let corner = trace("M# #v#h#z", &[x + w - fold, y, fold, fold]);
+        return vec![
+            Shape::path(styles, outline),
+            Shape::path(class([Style::Corner, hue]), corner),
+        ];
+    }
+    let mut shapes = vec![rect(styles, area, 4)];
+    match state {
+        Style::Truncated => shapes.push(slash(area, Style::None)),
+        Style::Lost => shapes.extend(lost_sign(area)),
+        _ => {}
+    }
+    shapes
+}
+
+fn slash(area: Box4, tone: Style) -> Shape {
+    let area = area.grown(-2);
+    Shape::line(class([Style::Slash, tone]), (area.x, area.bottom()), (area.right(), area.y))
+}
+
+fn lost_sign(area: Box4) -> [Shape; 2] {
+    cross((area.right() - 3, area.y + 2), 6)
+}
+
+/// A replica's log, in a card at the height `top`.
+pub(super) fn log(
+    canvas: &mut Canvas<'_>,
+    lane: &LaneView,
+    column: &Column,
+    top: i32,
+) -> Vec<Shape> {
+    let mut shapes = Vec::new();
+    for (fold, x) in &column.window.folds {
+        if fold.from.max(lane.start) < fold.to.min(lane.leo) {
+            let dots = trace("M# #h0m4 0h0m4 0h0", &[x - 4, column.log.centre().1]);
+            shapes.push(Shape::path(class([Style::Fold]), dots));
+        }
+    }
+    for cell in &lane.cells {
+        if let Some(area) = column.cell(cell.offset) {
+            shapes.push(record(canvas, lane, cell, area, top));
+        }
+    }
+    let (x, log) = (column.window.edge(lane.hw), column.log);
+    let line = Shape::line(class([Style::Watermark]), (0, log.y - 2), (0, log.bottom() + 2));
+    shapes.push(Shape::group(HW_LINE, class([Style::Slide]), (x, 0), vec![line]));
+    shapes.extend(hw_label(canvas, lane, column, top));
+    shapes
+}
+
+/// The same replica in the scene that this one is compared with.
+fn twin<'a>(diagram: &Diagram<'a>, lane: &LaneView) -> Option<&'a LaneView> {
+    let lanes = &diagram.other?.broker(lane.broker)?.lanes;
+    lanes.iter().map(AsRef::as_ref).find(|twin| twin.partition == lane.partition)
+}
+
+fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top: i32) -> Shape {
+    let (diagram, lang) = (canvas.diagram, canvas.diagram.lang);
+    let (state, own) = (state(cell), Box4 { x: 0, y: 0, ..area });
+    let is_here = cell.fate == Fate::Here;
+    let mut shapes = tile(own, state, hue(cell.epoch, lane.first_epoch), is_here && !cell.on_disk);
+    let weave = pattern(cell.epoch, lane.first_epoch);
+    if is_here && weave != Style::None {
+        shapes.push(rect([Style::Weave, weave], own, 4));
+    }
+    if cell.fate == Fate::Lost && cell.offset >= lane.leo {
+        shapes.insert(1, slash(own, Style::Bad));
+    }
+    let name = Line::fit(&[&cell.name], Style::Strong, own.w);
+    shapes.extend(name.map(|line| line.tone(state).centred(own.centre())));
+    if cell.scar {
+        shapes.extend(lost_sign(own));
+    }
+
+    let mark = Mark::Record { partition: lane.partition, offset: cell.offset, broker: lane.broker };
+    let is_lost = cell.scar || cell.fate == Fate::Lost;
+    canvas.target(TargetKind::Record { mark, is_lost }, area.down(top), || {
+        let state = match state {
+            Style::Lost => Term::AckedAndLost.text(lang),
+            Style::Truncated => Term::Truncated.text(lang),
+            _ if cell.scar => Term::ReplacedLost.text(lang),
+            Style::Committed => Label::Committed.text(lang).to_owned(),
+            _ => Label::Uncommitted.text(lang).to_owned(),
+        };
+        picture::record(lang, &cell.name, lane.broker, cell.offset, &state)
+    });
+    let is_same = |other: &Cell| {
+        (other.offset, &other.name, other.fate) == (cell.offset, &cell.name, cell.fate)
+    };
+    let differs = diagram.other.is_some()
+        && !twin(diagram, lane).is_some_and(|twin| twin.cells.iter().any(is_same));
+    let changed = when(differs || diagram.highlight == Some(mark), Style::Changed);
+    let styles = [Style::Record, when(cell.fresh, Style::Fresh), changed];
+    Shape::group(cell.offset, styles, (area.x, area.y), shapes).marked(mark)
+}
+
+fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32) -> Option<Shape> {
+    let (diagram, lang) = (canvas.diagram, canvas.diagram.lang);
+    let room = match column.hw_label {
+        HwLabel::Below => Box4 { y: column.log.bottom() + 2, h: LINE, ..column.area },
+        HwLabel::Fixed(area) => area,
+        HwLabel::Hidden => return None,
+    };
+    let mark = Mark::HighWatermark { broker: lane.broker, partition: lane.partition };
+    let is_asked = diagram.highlight == Some(mark);
+    let text = format!("HW {}", lane.hw);
+    let mut wordings = Vec::new();
+    if is_asked {
+        wordings = vec![format!("{text} · {}", figure::why(lang, lane.hw)), format!("{text}?")];
+    }
+    wordings.push(text.clone());
+    let line = Line::first(&wordings, Style::Strong, room.w - 6)?;
+    let w = line.width() + 6;
+    let x = match column.hw_label {
+        HwLabel::Below => (column.window.edge(lane.hw) - w / 2).clamp(room.x, room.right() - w),
+        _ => room.right() - w,
+    };
+    let own = Box4 { x: 0, y: room.centre().1 - LINE / 2, w, h: LINE };
+    // Below the records, the target grows downwards so as not to cover them.
+    let above = if column.hw_label == HwLabel::Below { 2 } else { (TARGET - LINE) / 2 };
+    let touch = Box4 { y: own.y - above, h: TARGET, ..own };
+    let label = || format!("{}, {}: {text}", caption::broker(lang, lane.broker), lane.name);
+    canvas.target(TargetKind::HighWatermark(mark), Box4 { x, ..touch }.down(top), label);
+
+    let mut shapes = Vec::from_iter(is_asked.then(|| rect([Style::Asked], own, LINE / 2)));
+    shapes.extend([line.centred(own.centre()), rect([Style::Touch], touch, 4)]);
+    let changed = when(twin(diagram, lane).is_some_and(|twin| twin.hw != lane.hw), Style::Changed);
+    Some(
+        Shape::group(HW_LABEL, [Style::FlagHw, Style::Slide, changed], (x, 0), shapes).marked(mark),
+    )
+}

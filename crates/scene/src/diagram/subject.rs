@@ -1,0 +1,84 @@
+//! What a run is about, which decides what its diagrams show.
+
+use std::collections::BTreeSet;
+
+use highwater_engine::command::Stop;
+use highwater_engine::event::{Event, Fact};
+use highwater_engine::{Cluster, Node};
+
+use crate::model::Scene;
+
+/// The optional parts of a diagram. Deciding them once per run keeps the layout still.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Subject {
+    /// The producer.
+    pub producer: bool,
+    /// The consumer that is not in a group.
+    pub consumer: bool,
+    /// The single controller. The controllers of a quorum are always drawn.
+    pub controller: bool,
+    /// The ELR, even while it is empty.
+    pub elr: bool,
+    /// Whether flushing matters: the legend then stays when room is short.
+    pub flush: bool,
+    /// The members of the consumer group, running or not.
+    pub members: BTreeSet<u8>,
+    /// Whether to leave room for a cut link between brokers.
+    pub(super) broker_links: bool,
+}
+
+impl Subject {
+    /// The subject of a run, from its last state and its events.
+    #[must_use]
+    pub fn of<'a>(last: &Cluster, events: impl Iterator<Item = &'a Event>) -> Subject {
+        let mut subject = Subject::default();
+        subject.add_run(last, events);
+        subject
+    }
+
+    /// Adds what another run, or a continuation of this one, is about.
+    pub fn add_run<'a>(&mut self, last: &Cluster, events: impl Iterator<Item = &'a Event>) {
+        self.producer |= last.has_traffic() || crate::build::has_produced(last);
+        self.consumer |= last.consumer().is_some();
+        let running = last.members().iter().filter(|member| member.is_up);
+        self.members.extend(running.map(|member| member.id.consumer));
+        for event in events {
+            match &event.fact {
+                Fact::LinkCut { a, b } => self.add_link(*a, *b),
+                Fact::ElrChanged { partition, .. } => {
+                    self.elr |= !last.config().is_internal(*partition);
+                }
+                Fact::Flushed { .. } | Fact::Stopped { how: Stop::PowerCut, .. } => {
+                    self.flush = true
+                }
+                Fact::MemberStopped { member, .. } => {
+                    self.members.insert(*member);
+                }
+                _ => {}
+            }
+        }
+    }
+
+    /// Adds what a scene would be misleading without.
+    pub(super) fn including(mut self, scene: &Scene) -> Subject {
+        for (a, b) in &scene.cuts {
+            self.add_link(*a, *b);
+        }
+        self.elr |= scene.partitions.iter().any(|partition| !partition.elr.is_empty());
+        self.members.extend(scene.group.iter().flat_map(|group| &group.running));
+        self
+    }
+
+    fn add_link(&mut self, a: Node, b: Node) {
+        match a.max(b) {
+            Node::Broker(_) => self.broker_links = true,
+            Node::Controller | Node::Voter(_) => self.controller = true,
+            Node::Producer => self.producer = true,
+            Node::Consumer => self.consumer = true,
+            Node::Member(id) => {
+                self.members.insert(id);
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+//! The places of an interactive diagram over which a page lays its buttons.
+
+use highwater_engine::Node;
+
+use crate::layout::Box4;
+use crate::mark::Mark;
+
+/// The least width and height of a target, from WCAG 2.2, criterion 2.5.8.
+pub(super) const TARGET: i32 = 24;
+
+/// Something that can be pressed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Target {
+    /// What it is.
+    pub kind: TargetKind,
+    /// Where it is in the picture; at least 24 px each way.
+    pub area: Box4,
+    /// Its accessible name.
+    pub label: String,
+}
+
+/// What a target stands for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "the fields are named for what they are")]
+pub enum TargetKind {
+    /// The power button of a broker, a controller of a quorum or a group member.
+    Power { node: Node, is_up: bool },
+    /// The menu button of a broker.
+    Menu(u8),
+    /// The link between two nodes, with `a < b`.
+    Link { a: Node, b: Node, is_cut: bool },
+    /// A record. `is_lost` also holds for one that took the offset of a lost record.
+    Record { mark: Mark, is_lost: bool },
+    /// A replica's high watermark.
+    HighWatermark(Mark),
+}
+
+impl Target {
+    /// An identifier that does not change with the target's state or position.
+    #[must_use]
+    pub fn key(&self) -> String {
+        match self.kind {
+            TargetKind::Power { node, .. } => format!("power-{node}"),
+            TargetKind::Menu(broker) => format!("menu-{broker}"),
+            TargetKind::Link { a, b, .. } => format!("link-{a}-{b}"),
+            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => mark.text(),
+        }
+    }
+}
