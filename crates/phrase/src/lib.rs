@@ -46,6 +46,7 @@ pub mod outcome;
 pub mod pack;
 pub mod particle;
 pub mod playground;
+pub mod picture;
 pub mod refusal;
 pub mod schedule;
 pub mod searching;
