@@ -98,11 +98,7 @@
     document.head.appendChild(link);
   }
   early("words/" + document.documentElement.lang + ".txt?" + CATALOG_VERSION);
-  var slug = /^#?([a-z0-9-]*)/.exec(location.hash)[1] || "two-crashes";
-  if (location.hash.length > 1 && !/^#two-crashes($|\?gen=hw$)/.test(location.hash)) {
-    document.documentElement.className = "elsewhere";
-  }
-  if (slug === "two-crashes") early("scenarios/two-crashes.hw");
+  if (!/^(#(playground|write)?)?$/.test(location.hash)) document.documentElement.className = "elsewhere";
 
   if (typeof WebAssembly !== "object") fail("no WebAssembly in this browser");
   else if (!("noModule" in document.createElement("script"))) fail("no JavaScript modules in this browser");

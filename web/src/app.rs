@@ -3,6 +3,8 @@
 mod asking;
 mod effects;
 mod focus;
+mod grid;
+mod observers;
 mod port;
 mod view;
 mod worker;
@@ -23,15 +25,15 @@ use js_sys::futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::components::Ui;
-use crate::intent::{Intent, Panel, SearchWish};
+use crate::intent::{Intent, Panel};
 use crate::player::SPEED_NORMAL;
 use crate::store::{Beginning, Slot, Store, wanted};
 use crate::{fetch, keys, page, prefs};
 
 /// The whole page.
 pub struct App {
-    store: Store,
+    store: Rc<RefCell<Store>>,
+    grid: grid::GridWorker,
     on: Callback<Intent>,
     onkeydown: Callback<KeyboardEvent>,
     /// What was asked for and has not arrived yet.
@@ -46,12 +48,11 @@ pub struct App {
     address: Option<Timeout>,
     document: effects::DocumentState,
     stage: NodeRef,
-    watcher: Option<effects::WidthWatcher>,
+    watcher: Option<observers::Observers>,
     /// The menu that has got the focus.
     focused_menu: Option<u8>,
-    /// Another number whenever anything but the messages under way has changed.
-    version: u64,
-    kept: RefCell<Option<(u64, view::Kept)>>,
+    shown_panel: Option<Panel>,
+    revisions: view::Revisions,
     /// The way to the explorer, while it searches.
     port: Option<port::Port>,
     /// When its figures were shown last, in ms after the start.
@@ -86,6 +87,8 @@ pub enum RootMessage {
     Reply(Result<FromExplorer, String>),
     /// The program that answers replied.
     Answered(Result<FromAnswers, String>),
+    /// The grid's worker replied.
+    Cells(Result<Vec<highwater_playground::grid::Cell>, String>),
     /// A screen reader can be told something again.
     Speak,
 }
@@ -101,7 +104,15 @@ impl Component for App {
     type Properties = AppProps;
 
     fn create(ctx: &Context<Self>) -> App {
-        let store = Store::new(ctx.props().beginning.clone());
+        let mut store = Store::new(ctx.props().beginning.clone());
+        // On a phone the first frame has its width from the beginning, so that nothing has to move.
+        let around = page::element("app").map_or(0, |around| around.client_width());
+        if (1..520).contains(&around) {
+            store.size.0 = around - 18;
+        }
+        if store.options.detailed && !page::is_small() {
+            store.panel.get_or_insert(Panel::Settings);
+        }
         let on = ctx.link().callback(RootMessage::Intent);
         let mut app = App {
             document: effects::DocumentState::default(),
@@ -117,33 +128,44 @@ impl Component for App {
             stage: NodeRef::default(),
             watcher: None,
             focused_menu: None,
+            shown_panel: None,
             port: None,
             shown_at: 0,
             asking: None,
             answers: std::array::from_fn(|_| (NodeRef::default(), Rc::from(""))),
             revealed: None,
             asker: None,
-            version: 0,
-            kept: RefCell::new(None),
-            store,
+            revisions: view::Revisions::default(),
+            grid: grid::GridWorker::default(),
+            store: Rc::new(RefCell::new(store)),
         };
-        // On a phone the first frame has its width from the beginning, so that nothing has to move.
-        let around = page::element("app").map_or(0, |around| around.client_width());
-        if (1..520).contains(&around) {
-            app.store.apply(Intent::Width(around - 26));
-        }
-        if app.store.panel.is_none() && !page::is_small() {
-            app.store.panel = Some(Panel::Settings);
-        }
-        app.document.update(&app.store);
+        app.document.update(&app.store.borrow());
+        app.go_on(ctx);
         app
     }
 
     fn update(&mut self, ctx: &Context<Self>, told: RootMessage) -> bool {
-        let before = (self.store.position(), self.store.player().playing);
+        let before = self.progress();
+        let is_input = match &told {
+            RootMessage::Intent(intent) => {
+                !matches!(intent, Intent::Resize(..) | Intent::Visible(_))
+            }
+            other => matches!(other, RootMessage::Key(_)),
+        };
         let is_frame = matches!(told, RootMessage::Frame(_));
         match told {
-            RootMessage::Intent(Intent::CopyLink) => effects::copy_link(&self.store, &self.on),
+            RootMessage::Intent(Intent::CopyLink) => {
+                effects::copy_link(&self.store.borrow(), &self.on)
+            }
+            RootMessage::Intent(Intent::CopyEmbed) => {
+                effects::copy_embed(&self.store.borrow(), &self.on)
+            }
+            RootMessage::Cells(cells) => {
+                self.grid.receive(&mut self.store.borrow_mut().grid, cells)
+            }
+            RootMessage::Intent(Intent::Address(fragment)) if fragment == crate::store::WRITE => {
+                self.store.borrow_mut().apply(Intent::Show(Some(Panel::Scenario)))
+            }
             RootMessage::Intent(Intent::Language(lang)) if !pack::is_installed(lang) => {
                 let on = self.on.clone();
                 spawn_local(async move {
@@ -156,33 +178,21 @@ impl Component for App {
             }
             RootMessage::Intent(Intent::Address(fragment)) => {
                 let link = RunLink::read(&fragment);
-                if link != self.store.link() {
+                if link != self.store.borrow().link() {
                     self.bring(link);
                 }
             }
             RootMessage::Intent(Intent::Brought(link, file)) => {
                 // A reader who has asked for something else since then no longer wants this.
                 if self.wanted.take_if(|wanted| *wanted == link).is_some() {
-                    self.store.apply(Intent::Brought(link, file));
-                }
-            }
-            // On a phone the panel gives its place back to the picture.
-            RootMessage::Intent(Intent::Show(panel))
-                if panel == self.store.panel && page::is_small() =>
-            {
-                self.store.apply(Intent::Show(None));
-            }
-            RootMessage::Intent(Intent::Search(SearchWish::Play)) => {
-                self.store.apply(Intent::Search(SearchWish::Play));
-                if page::is_small() {
-                    self.store.apply(Intent::Show(None));
+                    self.store.borrow_mut().apply(Intent::Brought(link, file));
                 }
             }
             RootMessage::Intent(intent) => {
-                if matches!(intent, Intent::OpenFreePlay | Intent::OpenText) {
+                if matches!(intent, Intent::OpenFreePlay | Intent::OpenText | Intent::Failure(_)) {
                     self.wanted = None;
                 }
-                self.store.apply(intent);
+                self.store.borrow_mut().apply(intent);
             }
             RootMessage::Key(event) => {
                 if !self.key(&event) {
@@ -192,7 +202,7 @@ impl Component for App {
             RootMessage::Frame(at) => self.tick(at),
             RootMessage::Answered(response) => {
                 if let Some((slot, run)) = self.asking.as_mut().and_then(asking::Asking::heard) {
-                    self.store.hear_answer(slot, run, response);
+                    self.store.borrow_mut().hear_answer(slot, run, response);
                 }
             }
             RootMessage::Speak => {}
@@ -204,14 +214,16 @@ impl Component for App {
         }
         self.keep_searching(ctx);
         self.ask(ctx);
-        let spoke = self.speak(ctx);
-        let moved = before != (self.store.position(), self.store.player().playing);
-        if !is_frame || moved || spoke {
-            self.version += 1;
-        }
+        self.speak(ctx);
+        let is_new = self.revisions.advance(is_frame, before, self.progress());
         self.go_on(ctx);
-        self.document.update(&self.store);
-        self.show_address();
+        if is_new {
+            self.document.update(&self.store.borrow());
+            self.grid.request(&self.store.borrow(), ctx.link().callback(RootMessage::Cells));
+        }
+        if is_input || !self.store.borrow().player().playing {
+            self.show_address();
+        }
         true
     }
 
@@ -221,29 +233,26 @@ impl Component for App {
 
     fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
         if first {
-            self.watcher = effects::WidthWatcher::new(&self.stage, &self.on);
+            self.watcher =
+                observers::Observers::new(&self.stage, &self.on, self.store.borrow().options.embed);
             effects::light_up();
         }
         self.show_answers();
         self.move_focus();
         self.rescue_focus();
+        self.reveal_editor();
     }
 }
 
 impl App {
-    /// What every part of the page needs.
-    fn ui(&self) -> Ui {
-        Ui { lang: self.store.lang, on: self.on.clone() }
-    }
-
     /// Opens the way to the explorer when a search is wanted, and closes it when it no longer is.
     fn keep_searching(&mut self, ctx: &Context<App>) {
-        if !self.store.searching.is_working() {
+        if !self.store.borrow().searching.is_working() {
             self.port = None;
             return;
         }
         // Whoever wants something else meanwhile gets no answer to what was wanted before.
-        let search = self.store.search();
+        let search = self.store.borrow().search();
         if self.port.as_ref().is_none_or(|port| !port.is_for(search)) {
             self.port = Some(port::Port::start(search, ctx.link().callback(RootMessage::Reply)));
             self.shown_at = 0;
@@ -252,18 +261,19 @@ impl App {
 
     /// Opens the way to the answers when something is first asked, and asks what is to be asked.
     fn ask(&mut self, ctx: &Context<App>) {
-        let asks_nothing = Slot::ALL.into_iter().all(|slot| self.store.wish(slot).is_none());
+        let asks_nothing =
+            Slot::ALL.into_iter().all(|slot| self.store.borrow().wish(slot).is_none());
         if self.asking.is_none() && asks_nothing {
             return;
         }
         let open = || asking::Asking::open(ctx.link().callback(RootMessage::Answered));
-        self.asking.get_or_insert_with(open).go_on(&self.store);
+        self.asking.get_or_insert_with(open).go_on(&self.store.borrow());
     }
 
     /// Puts answers where they stand.
     fn show_answers(&mut self) {
         for (slot, (place, shown)) in Slot::ALL.into_iter().zip(&mut self.answers) {
-            let told = self.store.told(slot);
+            let told = self.store.borrow().told(slot);
             if told != *shown
                 && let Some(place) = place.cast::<Element>()
             {
@@ -273,7 +283,7 @@ impl App {
                 if slot == Slot::Question {
                     effects::plot(&place);
                 }
-                let question = self.store.inquiry.question.clone();
+                let question = self.store.borrow().inquiry.question.clone();
                 // An answer that only follows the film stays where it is.
                 if slot == Slot::Question && question != self.revealed {
                     if question.is_some() {
@@ -300,8 +310,8 @@ impl App {
             return false;
         };
         let elapsed = port.elapsed();
-        self.store.searching.hear(response, elapsed);
-        if self.store.searching.is_working() {
+        self.store.borrow_mut().hear_search(response, elapsed);
+        if self.store.borrow().searching.is_working() {
             port.run();
             if elapsed < self.shown_at + SHOW_MS {
                 return false;
@@ -323,16 +333,17 @@ impl App {
 
     /// Carries out what a key means; false if it means nothing.
     fn key(&mut self, event: &KeyboardEvent) -> bool {
-        let shown = self.store.shown();
-        let brokers: Vec<u8> = shown.scene.brokers.iter().map(|broker| broker.id).collect();
-        match keys::intent(event, self.store.speed, &brokers) {
+        let brokers: Vec<u8> = self.store.borrow().config().brokers.iter().map(|id| id.0).collect();
+        let speed = self.store.borrow().speed;
+        match keys::intent(event, speed, &brokers) {
             Some(Intent::CloseMenu)
-                if self.store.menu.is_none() && self.store.inquiry.question.is_none() =>
+                if self.store.borrow().menu.is_none()
+                    && self.store.borrow().inquiry.question.is_none() =>
             {
                 false
             }
             Some(intent) => {
-                self.store.apply(intent);
+                self.store.borrow_mut().apply(intent);
                 true
             }
             None => false,
@@ -343,12 +354,12 @@ impl App {
         // The first frame after a rest has no predecessor to measure from.
         let passed = if self.frame_at == 0 { 16 } else { at.saturating_sub(self.frame_at) };
         self.frame_at = at;
-        self.store.apply(Intent::Tick(passed));
+        self.store.borrow_mut().apply(Intent::Tick(passed));
     }
 
     /// Asks for the next frame while the film runs.
     fn go_on(&mut self, ctx: &Context<App>) {
-        if self.store.player().playing {
+        if self.store.borrow().player().playing && self.store.borrow().is_visible {
             let link = ctx.link().clone();
             let frame =
                 request_animation_frame(move |at| link.send_message(RootMessage::Frame(at as u32)));
@@ -365,14 +376,14 @@ impl App {
         self.later = None;
         let now = Date::now() as u64;
         let rest = LIVE_MS.saturating_sub(now.saturating_sub(self.live.1));
-        let fast = SPEED_NORMAL < self.store.speed;
-        if self.store.player().playing && (fast || 0 < rest) {
+        let fast = SPEED_NORMAL < self.store.borrow().speed;
+        if self.store.borrow().player().playing && (fast || 0 < rest) {
             return false;
         }
-        let shown = self.store.shown();
-        let text = match self.store.position() {
+        let news = self.store.borrow().now();
+        let text = match self.store.borrow().position() {
             0 => String::new(),
-            _ => caption::at_time(self.store.lang, shown.now.at, &shown.now.sentence.what),
+            _ => caption::at_time(self.store.borrow().lang, news.at, &news.sentence.what),
         };
         if text == self.live.0 {
             return false;
@@ -390,8 +401,8 @@ impl App {
 
     /// Writes the address a moment after the last change.
     fn show_address(&mut self) {
-        let fragment = self.store.link().write();
-        if !self.store.player().playing && self.document.is_new_address(&fragment) {
+        let fragment = self.store.borrow().link().write();
+        if self.document.is_new_address(&fragment) {
             self.address = Some(Timeout::new(300, move || prefs::show_fragment(&fragment)));
         }
     }

@@ -1,73 +1,123 @@
-//! The parts of the page: functions from values to nodes. Each sends intents; none keeps state.
+//! The components of the page. Each reads the store and sends intents.
+//!
+//! Inline styles are set as properties (`~style`), because a Content Security Policy blocks the attribute.
 
 mod about;
-mod act;
+mod actions;
 mod answer;
-mod branches;
 mod breaking;
-mod difference;
+mod controls;
+mod diagram;
 mod editor;
-mod generations;
+mod failures;
+mod grid;
 mod header;
-mod memo;
 mod menu;
+mod notices;
 mod now;
 mod outcome;
-mod panels;
-mod picker;
+mod part;
 mod prediction;
+mod score;
 mod settings;
 mod shapes;
 mod stage;
-mod strip;
+mod timeline;
 mod transport;
 mod verdict;
 
-pub use about::{Run, about, hex};
-pub use act::acts;
-pub use answer::{answer, questions};
-pub use branches::{BranchRow, branches};
-pub use breaking::breaking;
-pub use difference::difference;
-pub use editor::editor;
-pub use header::header;
-pub use memo::{Memo, MemoProps};
-pub use menu::{MenuFacts, menu};
-pub use now::now_line;
-pub use outcome::outcome_card;
-pub use panels::panels;
-pub use picker::picker;
-pub use prediction::prediction;
-pub use settings::{SettingValues, settings};
-pub(crate) use stage::place;
-pub use stage::{Axis, Staged, stage};
-pub use strip::strip;
-pub use transport::{FilmPosition, transport};
-pub use verdict::verdicts;
+pub use about::hex;
+pub(crate) use {
+    about::About,
+    actions::Actions,
+    answer::{Answer, Questions},
+    breaking::Explorer,
+    diagram::DiagramStage,
+    editor::Editor,
+    failures::{ChallengeBanner, Failures},
+    grid::SettingsGrid,
+    header::{Header, OpenFull, Tabs},
+    menu::BrokerMenu,
+    notices::Notices,
+    now::Narration,
+    outcome::Outcome,
+    prediction::Quiz,
+    score::Score,
+    settings::{Dials, MoreSettings},
+    stage::{ControllerStrip, DetailedStage},
+    transport::Transport,
+    verdict::Verdict,
+};
+
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
 
 use highwater_phrase::Lang;
 use yew::prelude::*;
 
 use crate::intent::Intent;
+use crate::store::Store;
 
-/// What every part of the page needs: the language, and where wishes go.
-#[derive(Clone)]
-pub struct Ui {
-    /// The language.
+/// The properties of most components. A component is drawn again when its revision changes.
+#[derive(Clone, Properties)]
+pub(crate) struct Ui {
     pub lang: Lang,
-    /// Where wishes go.
     pub on: Callback<Intent>,
+    pub store: Rc<RefCell<Store>>,
+    pub revision: u64,
 }
 
-/// A callback that sends what an event means, if it means anything.
-pub(crate) fn send_if<E: 'static>(
-    ui: &Ui,
-    meaning: impl Fn(E) -> Option<Intent> + 'static,
-) -> Callback<E> {
-    let on = ui.on.clone();
-    Callback::from(move |event| {
-        if let Some(intent) = meaning(event) {
-            on.emit(intent);
+impl PartialEq for Ui {
+    fn eq(&self, other: &Ui) -> bool {
+        self.revision == other.revision
+    }
+}
+
+/// The properties of a component with an element that the root fills with an answer.
+#[derive(PartialEq, Properties)]
+pub(crate) struct WithSlot {
+    pub ui: Ui,
+    pub slot: NodeRef,
+}
+
+/// The properties of a picture, whose messages move with the simulated time.
+#[derive(PartialEq, Properties)]
+pub(crate) struct WithClock {
+    pub ui: Ui,
+    pub micros: u64,
+}
+
+impl Ui {
+    fn store(&self) -> Ref<'_, Store> {
+        self.store.borrow()
+    }
+
+    fn send(&self, intent: Intent) -> Callback<MouseEvent> {
+        self.on.reform(move |_| intent.clone())
+    }
+
+    fn button(&self, id: &str, text: &str, intent: Intent) -> Html {
+        html! { <button type="button" data-testid={id.to_owned()} onclick={self.send(intent)}>{ text }</button> }
+    }
+
+    fn toggle(&self, id: &str, text: &str, is_pressed: bool, intent: Intent) -> Html {
+        html! {
+            <button type="button" data-testid={id.to_owned()} aria-pressed={is_pressed.to_string()}
+                onclick={self.send(intent)}>{ text }</button>
         }
-    })
+    }
+}
+
+/// A share as a CSS length.
+fn percent(part: impl std::fmt::Display, whole: impl std::fmt::Display) -> String {
+    format!("calc(100% * {part} / {whole})")
+}
+
+/// A callback that passes on what an event means, if it means anything.
+fn filtered<E: 'static, T: 'static>(
+    to: &Callback<T>,
+    meaning: impl Fn(E) -> Option<T> + 'static,
+) -> Callback<E> {
+    let callback = to.filter_reform(meaning);
+    Callback::from(move |event| callback.emit(event).unwrap_or_default())
 }

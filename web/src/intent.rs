@@ -87,6 +87,8 @@ pub enum SearchWish {
     Start,
     /// Search no longer.
     Cancel,
+    /// Search for the fewest faults that lose a record, and play them.
+    Worst,
     /// Play what was found.
     Play,
 }
@@ -106,6 +108,20 @@ pub enum Intent {
     OpenText,
     /// The text in the editor has changed.
     EditText(String),
+    /// One of the playground's failures, under the current settings.
+    Failure(&'static str),
+    /// The grid's history under these settings.
+    Watch(highwater_scenario::Overrides),
+    /// Switch between the diagram and the detailed view.
+    ToggleDetailed,
+    /// Explain the first lost record.
+    AskWhyLost,
+    /// The picture came on screen, or left it.
+    Visible(bool),
+    /// Copy the HTML that embeds this run.
+    CopyEmbed,
+    /// That worked.
+    EmbedCopied,
     /// Another setting.
     Set(Setting),
     /// The scenario's own settings.
@@ -118,6 +134,8 @@ pub enum Intent {
     ToEnd,
     /// One step in the chosen mode, or in this one.
     Step(Direction, Option<StepMode>),
+    /// To a simulated time.
+    SeekTime(u64),
     /// To a position.
     Seek(usize),
     /// How far a step goes.
@@ -154,8 +172,8 @@ pub enum Intent {
     Show(Option<Panel>),
     /// Speak another language.
     Language(Lang),
-    /// The stage has this width.
-    Width(i32),
+    /// The picture has this width and height.
+    Resize(i32, i32),
     /// The reader wants less motion, or no longer.
     ReducedMotion(bool),
     /// The address has changed.

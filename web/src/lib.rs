@@ -7,7 +7,7 @@
 pub mod app;
 pub mod components;
 mod crash;
-mod dom;
+
 mod fetch;
 pub mod intent;
 mod keys;

@@ -3,17 +3,14 @@
 //! It is a pure function of timeline, position, width and language: scrubbing there shows the
 //! same as playing to it.
 
-use std::rc::Rc;
-
 use highwater_answers::narration;
 use highwater_engine::{Cluster, Event, EventId, Fact, Weight};
 use highwater_figure::in_sentences;
+use highwater_phrase::playground::Text;
 use highwater_phrase::tell::Card;
 use highwater_phrase::{Label, Lang, Sentence, caption, tell};
+use highwater_playground::milestones::Milestone;
 use highwater_scenario::{Direction, Timeline};
-use highwater_scene::draw::{self, Picture};
-use highwater_scene::layout::Layout;
-use highwater_scene::{Scene, View};
 
 /// How loud a piece of news is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -91,53 +88,18 @@ pub enum TickKind {
     Alarm,
 }
 
-/// Everything that is shown at a position.
-#[derive(Clone, Debug)]
-pub struct Shown {
-    /// What there is to see.
-    pub scene: Rc<Scene>,
-    /// Where it goes.
-    pub layout: Rc<Layout>,
-    /// The picture, without messages.
-    pub figure: Rc<Picture>,
-    /// What just happened.
-    pub now: Rc<Now>,
-    /// Whether promises were kept.
-    pub verdict: Rc<VerdictView>,
-}
-
 /// Where a run is looked at.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Look {
     /// The position.
     pub position: usize,
-    /// The width of the stage in pixels.
-    pub width: i32,
+
     /// The language.
     pub lang: Lang,
-    /// The first offset that the reader wants to see, if it was chosen.
-    pub pan: Option<u32>,
+    /// Whether steady traffic is left out.
+    pub by_milestone: bool,
     /// Whether details are news, too.
     pub details: bool,
-}
-
-impl Shown {
-    /// What is shown of a timeline whose logs take this course.
-    #[must_use]
-    pub fn of(timeline: &Timeline, course: &[u32], look: Look) -> Shown {
-        let cluster = timeline.state_at(look.position);
-        let recent = recent(timeline, look.position);
-        let scene = Scene::of(&cluster, View { recent: &recent, course, pan: look.pan });
-        let layout = Layout::new(&scene, look.width);
-        let figure = draw::picture(&scene, &layout, look.lang);
-        Shown {
-            figure: Rc::new(figure),
-            layout: Rc::new(layout),
-            now: Rc::new(now(timeline, cluster.now(), look)),
-            verdict: Rc::new(verdict(timeline, &cluster, look)),
-            scene: Rc::new(scene),
-        }
-    }
 }
 
 /// The marks on the time line, in order.
@@ -167,7 +129,7 @@ pub fn ticks(timeline: &Timeline) -> Vec<Tick> {
 }
 
 /// The events since the stop before, up to this position.
-fn recent(timeline: &Timeline, position: usize) -> Vec<&Event> {
+pub(crate) fn recent(timeline: &Timeline, position: usize) -> Vec<&Event> {
     let from = timeline.step_meaningful(position, Direction::Backward);
     let positions = from + 1..=position;
     positions.flat_map(|position| timeline.events_at(position)).collect()
@@ -181,7 +143,11 @@ fn removed_by(
 
 /// The news at a position: of the last stop at which anything changed, so that it can be read while
 /// details go by; of the very position if the reader asked for details.
-fn now(timeline: &Timeline, here: u64, look: Look) -> Now {
+pub(crate) fn now(timeline: &Timeline, milestones: &[Milestone], look: Look) -> Now {
+    if look.by_milestone {
+        return at_milestone(timeline, milestones, look);
+    }
+    let here = timeline.time_at(look.position);
     let (position, events) = if look.details {
         (look.position, timeline.events_at(look.position).iter().collect())
     } else {
@@ -208,6 +174,27 @@ fn now(timeline: &Timeline, here: u64, look: Look) -> Now {
         .collect();
     let (tone, sentence) = (tone(&headline.fact), say(headline));
     Now { tone, sentence, also, event, at: headline.at }
+}
+
+/// What has happened in a live run since the milestone before.
+fn at_milestone(timeline: &Timeline, milestones: &[Milestone], look: Look) -> Now {
+    let reached = &milestones[..milestones.partition_point(|it| it.from < look.position)];
+    let text = |text: Text| text.text(look.lang).to_owned();
+    let mut now = quiet(look, look.position, timeline.time_at(look.position));
+    let (what, why) = match reached.split_last() {
+        None if milestones.is_empty() => (text(Text::Welcome), text(Text::WelcomeHint)),
+        None => (text(Text::BeforeFailure), String::new()),
+        Some((last, earlier)) => {
+            let events: Vec<&Event> =
+                (last.from + 1..=look.position).flat_map(|at| timeline.events_at(at)).collect();
+            if let Some(headline) = tell::headline(&events) {
+                (now.tone, now.event) = (tone(&headline.fact), Some(headline.id.0));
+            }
+            let from = earlier.last().map_or(last.from, |previous| previous.to);
+            (narration::between(timeline, from, look.position, look.lang), String::new())
+        }
+    };
+    Now { sentence: told(timeline, look).unwrap_or(Sentence { what, why }), ..now }
 }
 
 /// The last position up to this one at which something changed, and all events of that step.
@@ -257,15 +244,16 @@ fn told(timeline: &Timeline, look: Look) -> Option<Sentence> {
     Some(Sentence { what: what.to_owned(), why: why.to_owned() })
 }
 
-fn verdict(timeline: &Timeline, cluster: &Cluster, look: Look) -> VerdictView {
+pub(crate) fn verdict(timeline: &Timeline, position: usize, lang: Lang) -> VerdictView {
+    let cluster: &Cluster = &timeline.state_at(position);
     let removed_by = removed_by(timeline);
-    let cards = tell::cards(cluster, &removed_by, look.lang);
+    let cards = tell::cards(cluster, &removed_by, lang);
     let cards = cards.into_iter().map(|(event, breaks, card)| {
         let at = timeline.event(event).map_or(0, |event| event.at);
         VerdictCard {
             event: event.0,
             position: timeline.position_of(event).unwrap_or(0),
-            when: caption::time(look.lang, at),
+            when: caption::time(lang, at),
             breaks,
             card,
         }
@@ -274,6 +262,6 @@ fn verdict(timeline: &Timeline, cluster: &Cluster, look: Look) -> VerdictView {
     VerdictView {
         cards: cards.collect(),
         acked: acked.count() as u32,
-        at_end: look.position == timeline.len(),
+        at_end: position == timeline.len(),
     }
 }

@@ -5,6 +5,8 @@
 
 mod acting;
 mod asking;
+mod grid;
+mod live;
 mod opening;
 mod predicting;
 mod searching;
@@ -14,18 +16,24 @@ mod stepping;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_phrase::playground::Text;
+use highwater_phrase::{Label, Lang};
+use highwater_playground::challenge::Challenge;
 use highwater_protocol::BrokerId;
 use highwater_scenario::link::{self, Note, RunLink};
 use highwater_scenario::{Overrides, PredictedValue, RunOutcome, Scenario, Timeline};
+use highwater_scene::diagram::Subject;
 use highwater_wire::answers::why_event;
 
 use crate::intent::{Intent, Panel, Setting, StepMode};
 use crate::player::{Motion, Player, SPEED_NORMAL};
 use crate::searching::Searching;
-use crate::shown::{self, Look, Shown, Tick};
+use crate::shown::{self, Look, Now, Tick};
 
 pub use asking::{Inquiry, Slot, Wish};
+pub use grid::Grid;
+pub use live::Live;
+pub use opening::WRITE;
 pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
 pub use settings::explored;
@@ -52,6 +60,19 @@ pub struct Beginning {
     pub motion: Motion,
     /// The text of the scenario that is [`wanted`], if it could be had.
     pub file: Option<String>,
+    /// What the query asks for.
+    pub options: Options,
+}
+
+/// The options in the query of the address.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Options {
+    /// `embed=1`: the compact form.
+    pub embed: bool,
+    /// `view=detailed`: every message and flag.
+    pub detailed: bool,
+    /// `challenge=ID`.
+    pub challenge: Option<String>,
 }
 
 /// Something to tell the reader besides the run itself.
@@ -67,6 +88,8 @@ pub enum Notice {
     LinkCopied(bool),
     /// A link was copied that lacks the reader's text, which is too long for it.
     TextTooLong,
+    /// A fixed text.
+    Text(Text),
 }
 
 /// Everything on the page.
@@ -74,7 +97,25 @@ pub struct Store {
     /// The language.
     pub lang: Lang,
     motion: Motion,
-    width: i32,
+    /// The room for the picture.
+    pub size: (i32, i32),
+    /// The form of the page.
+    pub options: Options,
+    /// Whether the picture is on screen.
+    pub is_visible: bool,
+    /// The challenge, and whether it has been won.
+    pub challenge: Option<(&'static Challenge, bool)>,
+    /// The clock and milestones of a live run.
+    pub live: Live,
+    /// The history under other settings.
+    pub grid: Grid,
+    /// The run with the user's actions as a text, if it can be written as one.
+    pub history: Option<Rc<str>>,
+    /// The user's actions that had no effect under these settings.
+    pub skipped: Vec<String>,
+    /// Which nodes the diagram draws.
+    pub subject: Subject,
+    plays_finding: bool,
 
     /// Where the scenario comes from.
     pub source: Source,
@@ -93,8 +134,8 @@ pub struct Store {
     pub outcome: RunOutcome,
     /// What that change came to, as HTML.
     changed: Rc<str>,
-    course: Rc<[u32]>,
-    pan: Option<u32>,
+    pub(crate) course: Rc<[u32]>,
+    pub(crate) pan: Option<u32>,
     /// The marks on the time line.
     pub ticks: Rc<[Tick]>,
 
@@ -126,7 +167,7 @@ pub struct Store {
     /// What they are, as HTML.
     mistakes_told: Rc<str>,
 
-    shown: RefCell<Option<(Look, Shown)>>,
+    shown: RefCell<Option<(Look, Rc<Now>)>>,
 }
 
 impl Store {
@@ -136,12 +177,25 @@ impl Store {
     /// Never: what can't be opened is replaced by what always can.
     #[must_use]
     pub fn new(beginning: Beginning) -> Store {
-        let Beginning { link, lang, motion, file } = beginning;
+        let Beginning { mut link, lang, motion, file, options } = beginning;
+        let challenge = options.challenge.as_deref().and_then(Challenge::by_id);
+        if let Some(challenge) = challenge.filter(|_| link == RunLink::default()) {
+            link = RunLink::read(challenge.start);
+        }
         let opened = opening::open(&link, file.as_deref());
         let mut store = Store {
             lang,
             motion,
-            width: 720,
+            size: (720, 340),
+            options,
+            is_visible: true,
+            challenge: challenge.map(|it| (it, false)),
+            live: Live::default(),
+            grid: Grid::default(),
+            history: None,
+            skipped: Vec::new(),
+            subject: Subject::default(),
+            plays_finding: false,
             source: opened.source,
             scenario: Rc::clone(opened.timeline.scenario()),
             draft: Rc::clone(&opened.text),
@@ -174,7 +228,10 @@ impl Store {
         store.compared_with = store.outcome_under(Overrides::NONE);
         store.new_run();
         store.look_over(&link);
-        store.position = opened.at;
+        store.start_at(opened.at);
+        if store.options.challenge.is_some() && challenge.is_none() {
+            store.notice = Some(Notice::Text(Text::UnknownChallenge));
+        }
         store
     }
 
@@ -194,6 +251,7 @@ impl Store {
             | Intent::ToEnd
             | Intent::Step(..)
             | Intent::Seek(_)
+            | Intent::SeekTime(_)
             | Intent::Tick(_) => self.move_in_time(intent),
             Intent::StepMode(mode) => self.mode = mode,
             Intent::Speed(speed) => self.speed = speed,
@@ -206,7 +264,7 @@ impl Store {
             Intent::Undo => self.undo(),
             Intent::Ask(question) => self.ask(question.into()),
             Intent::AskWhy => {
-                if let Some(event) = self.shown().now.event {
+                if let Some(event) = self.now().event {
                     self.ask(why_event(event).into());
                 }
             }
@@ -219,26 +277,33 @@ impl Store {
                 self.guess(PredictedValue::Leader(Some(BrokerId(broker))));
             }
             Intent::OpenMenu(broker) => {
-                self.player.playing = false;
+                self.player.playing &= self.timeline.is_live();
                 self.menu = Some(broker);
             }
             Intent::CloseMenu if self.menu.is_none() => self.ask_no_more(),
             Intent::CloseMenu => self.menu = None,
             Intent::LookAt(offset) => self.pan = offset,
             Intent::Language(lang) => self.lang = lang,
-            Intent::Width(width) => self.width = width,
+            Intent::Resize(width, height) => self.size = (width, height),
+            Intent::Failure(slug) => self.open_failure(slug, self.dial_settings()),
+            Intent::Watch(settings) => self.watch(settings),
+            Intent::ToggleDetailed => self.options.detailed = !self.options.detailed,
+            Intent::AskWhyLost => self.ask_why_lost(),
+            Intent::Visible(is_visible) => self.is_visible = is_visible,
             Intent::ReducedMotion(reduced) => {
                 self.motion = if reduced { Motion::Reduced } else { Motion::Full };
             }
             Intent::Search(wish) => self.wish_of_search(wish),
             Intent::SearchFor(what) => self.search_for(&what),
             // What these ask for is done to the document, not to the run.
-            Intent::CopyLink => {}
-            Intent::LinkCopied(done) => {
-                let is_cut = self.source == Source::OwnText && link::TEXT_MAX < self.text.len();
-                let told = if is_cut { Notice::TextTooLong } else { Notice::LinkCopied(done) };
-                self.notice = Some(told);
+            Intent::CopyLink | Intent::CopyEmbed => {}
+            Intent::LinkCopied(_) | Intent::EmbedCopied
+                if self.source == Source::OwnText && link::TEXT_MAX < self.text.len() =>
+            {
+                self.notice = Some(Notice::TextTooLong)
             }
+            Intent::LinkCopied(done) => self.notice = Some(Notice::LinkCopied(done)),
+            Intent::EmbedCopied => self.notice = Some(Notice::Text(Text::EmbedCopied)),
         }
     }
 
@@ -247,8 +312,15 @@ impl Store {
         self.run += 1;
         self.outcome = self.timeline.outcome();
         self.inquiry.is_old = true;
-        self.course =
-            highwater_scene::course(self.timeline.last().config(), self.timeline.events()).into();
+        self.update_history();
+        self.live = Live::of(&self.timeline);
+        self.subject = Subject::of(self.timeline.last(), self.timeline.events());
+        self.subject.producer |= self.source == Source::FreePlay;
+        self.course = if self.timeline.is_live() {
+            Rc::from([])
+        } else {
+            highwater_scene::course(self.timeline.last().config(), self.timeline.events()).into()
+        };
         self.ticks = shown::ticks(&self.timeline).into();
         self.position = self.position.min(self.timeline.len());
         self.player.settle();
@@ -259,6 +331,18 @@ impl Store {
     #[must_use]
     pub fn run(&self) -> u64 {
         self.run
+    }
+
+    /// The title of the scenario.
+    #[must_use]
+    pub fn title(&self) -> String {
+        let title = &self.scenario.title;
+        match self.lang.pick(title.korean(), title.english()) {
+            _ if *self.scenario.slug == *link::FREE_PLAY => Label::FreePlay.text(self.lang),
+            "" => Label::Untitled.text(self.lang),
+            title => title,
+        }
+        .to_owned()
     }
 
     /// The timeline, to read.
@@ -303,25 +387,20 @@ impl Store {
         self.motion
     }
 
-    /// What is shown now.
+    /// The sentence below the picture.
     #[must_use]
-    pub fn shown(&self) -> Shown {
+    pub fn now(&self) -> Rc<Now> {
+        let by_milestone = self.timeline.is_live() && !self.options.detailed;
         let look = Look {
-            position: self.position,
-            width: self.width,
+            position: if by_milestone { self.narrated_position() } else { self.position },
             lang: self.lang,
-            pan: self.pan,
             details: self.mode == StepMode::Event && !self.player.playing,
+            by_milestone,
         };
         let mut kept = self.shown.borrow_mut();
-        match &*kept {
-            Some((at, shown)) if *at == look => shown.clone(),
-            _ => {
-                let shown = Shown::of(&self.timeline, &self.course, look);
-                *kept = Some((look, shown.clone()));
-                shown
-            }
-        }
+        kept.take_if(|(known, _)| *known != look);
+        let make = || (look, Rc::new(shown::now(&self.timeline, &self.live.milestones, look)));
+        Rc::clone(&kept.get_or_insert_with(make).1)
     }
 
     /// The link to what is shown.

@@ -5,10 +5,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser(DETAILED);
 const { answered, ask, place, position, stepUntil } = reader;
 
 const LOSS = "kip101-loss?gen=hw";

@@ -76,7 +76,7 @@ test("where storage is forbidden everything works and nothing is remembered", as
 });
 
 test("a program that stops in the middle of a visit says so", async (t) => {
-  const { page } = await open(t, { lang: "en", hash: "divergence-200", expectProblems: true });
+  const { page } = await open(t, { lang: "en", hash: "divergence-200", query: { view: "detailed" }, expectProblems: true });
   await page.evaluate(async () => {
     // Something else that changes the document, such as an extension, is as good a reason as any.
     const original = Node.prototype.insertBefore;

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser(DETAILED);
 const { length, position, seek, shown } = reader;
 
 /** A run that asks the reader nothing. */

@@ -4,10 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser(DETAILED);
 
 /** Asks and waits for the answer. */
 async function ask(page) {

@@ -31,6 +31,9 @@ const CHROMIUM_FLAGS = [
   "--disable-sync",
 ];
 
+/** For `useBrowser`: pages open on a scripted run in the detailed view, unless a test says otherwise. */
+export const DETAILED = { defaults: { hash: "two-crashes", query: { view: "detailed" } } };
+
 /** Starts Chromium: the one in $CHROME, else the one Debian installs. */
 export function launch() {
   const executablePath = process.env.CHROME || "/usr/bin/chromium";
@@ -42,7 +45,7 @@ export function launch() {
  *
  * @param {{ prefix?: string, headers?: object }} options `prefix` is the path under which the page is served.
  */
-export function useBrowser({ prefix = "/", headers } = {}) {
+export function useBrowser({ prefix = "/", headers, defaults } = {}) {
   let browser;
   let server;
   before(async () => {
@@ -56,7 +59,7 @@ export function useBrowser({ prefix = "/", headers } = {}) {
   return {
     /** Opens the page for test `t`, which fails when the page reports a problem. */
     async open(t, options = {}) {
-      const opened = await openPage(browser, server.url, options);
+      const opened = await openPage(browser, server.url, { ...defaults, ...options });
       t.after(async () => {
         // Closing cuts off requests that are still under way: no fault of the page.
         const reported = [...opened.problems];

@@ -7,15 +7,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser(DETAILED);
 
 /** Where the pictures go that a person may want to look at. */
 const PICTURES = process.env.HIGHWATER_PICTURES ?? join(tmpdir(), "highwater-pictures");
 
-const SHEET = await readFile(new URL("../../static/highwater.css", import.meta.url), "utf8");
+const SHEET = await readFile(new URL("../../static/site.css", import.meta.url), "utf8");
 
 /** The colours that follow a selector, as `{ name: "#rrggbb" }`. */
 function tokens(selector) {

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser(DETAILED);
 
 /** A run that asks the reader nothing. */
 const ROUND = "divergence-200";
@@ -91,32 +91,17 @@ test("at 360 px the transport has 44 px for a finger, and everything else 24", a
   }
 });
 
-test("at 360 px picture, sentence and transport stay in sight beside every panel, and the page stands still", async (t) => {
+test("at 360 px a panel opens below the picture, and leaves it its size", async (t) => {
   const { page } = await open(t, { lang: "ko", touch: true, hash: "kip101-loss?gen=hw", ...PHONE });
-  const places = () =>
-    page.evaluate(() => {
-      const box = (selector) => document.querySelector(selector).getBoundingClientRect();
-      const panel = document.querySelector(".panel").checkVisibility() ? box(".panel").top : innerHeight;
-      return {
-        picture: box(".stage-frame").height,
-        sentence: box(".now .what").bottom,
-        transport: box(".transport").bottom,
-        panel,
-        rolls: document.documentElement.scrollHeight - innerHeight,
-      };
-    });
-  const alone = await places();
-  assert.ok(alone.picture > PHONE.height / 2, `the picture has ${alone.picture} px`);
-  for (const panel of await page.locator(".panels button").all()) {
-    await panel.tap();
-    const { picture, sentence, transport, panel: top, rolls } = await places();
-    assert.ok(picture > 100, `the picture has ${picture} px`);
-    assert.ok(sentence <= transport && transport <= top, `${sentence}, ${transport}, ${top}`);
-    assert.ok(top >= PHONE.height / 2 - 1, `the panel begins at ${top}`);
-    assert.equal(rolls, 0);
-    if ((await panel.getAttribute("data-testid")) === "show-scenario") await panel.tap();
+  const box = (selector) => page.locator(selector).boundingBox();
+  const { height } = await box(".stage-frame");
+  assert.ok(height >= 300, `the picture has ${height} px`);
+  for (const tab of await page.locator(".panels button").all()) {
+    await tab.tap();
+    assert.equal(await tab.getAttribute("aria-pressed"), "true");
+    assert.equal((await box(".stage-frame")).height, height);
+    assert.ok((await box(".transport")).y < (await box(".panel")).y);
   }
-  assert.deepEqual(await places(), alone, "a second press gives the room back");
 });
 
 for (const width of [360, 640]) {

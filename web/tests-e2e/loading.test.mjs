@@ -52,7 +52,7 @@ test("the workbench keeps presses made before its module arrives", async (t) => 
   const { page, release } = await openDelayed(t, "workbench.html");
   await page.locator("#early-step").dblclick();
   release();
-  await page.getByTestId("stage").waitFor();
+  await page.getByTestId("diagram").waitFor();
   assert.ok((await position(page)) > 0);
   assert.equal(await position(page), await position(loaded));
 });

@@ -4,10 +4,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser(DETAILED);
 
 /** What is wider than the screen or sticks out of the picture, as one text each. */
 function sticking() {

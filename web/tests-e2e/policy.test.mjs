@@ -11,9 +11,10 @@ const [policy] = /^default-src .*/m.exec(readFileSync(new URL("../../docs/embedd
 const { open } = useBrowser({ headers: { "content-security-policy": policy } });
 
 test("the workbench draws, answers and searches", async (t) => {
-  const { page } = await open(t, { lang: "en" });
+  const { page } = await open(t, { lang: "en", hash: "two-crashes" });
+  await page.getByTestId("advice").waitFor();
   await reader.toEnd(page);
-  const group = page.locator("[data-testid=stage] g[style*=translate]").first();
+  const group = page.locator("[data-testid=diagram] g[style*=translate]").first();
   assert.notEqual(await group.evaluate((element) => getComputedStyle(element).transform), "none");
   await reader.ask(page, "ask-inspect", "The whole cluster");
   await page.getByTestId("show-comparing").click();

@@ -61,7 +61,7 @@ export async function answered(page, heading) {
 
 /** The panels that stand beside the picture one at a time, and what stands in them. */
 const PANELS = {
-  "show-settings": /^(generation|reset-settings|difference|verdict)$/,
+  "show-settings": /^(reset-settings|difference|verdict)$/,
   "show-answers": /^ask-/,
   "show-breaking": /^(search|produce$|consume$|branch|undo$)/,
   "show-scenario": /^(editor|run-text|about)/,
@@ -79,7 +79,7 @@ export async function control(page, id) {
 export const press = async (page, id) => (await control(page, id)).click();
 
 /** Plays under another release of Kafka. */
-export const under = async (page, generation) => (await control(page, "generation")).selectOption(generation);
+export const under = (page, generation) => page.getByTestId("generation").selectOption(generation);
 
 /** Asks by a button of its own and waits for the answer. */
 export async function ask(page, id, heading) {

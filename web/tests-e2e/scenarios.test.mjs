@@ -5,10 +5,10 @@ import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser(DETAILED);
 
 /** The pinned digests, as `[slug, generation, state, events]`; a native test holds the engine to them. */
 const PINNED = (await readFile(new URL("../../scenarios/digests.txt", import.meta.url), "utf8"))

@@ -28,7 +28,7 @@ const TARGETS: Target[] = [
   { path: "index.html", ...FIGURE },
   { path: "ko/two-crashes.html", ...FIGURE },
   { path: EMBEDDING_PAGE, ...FIGURE },
-  { path: "workbench.html", picture: ".poster svg, [data-testid=stage]", button: "[data-testid=step]", effect: "[data-testid=scrubber]" },
+  { path: "workbench.html", picture: ".poster svg, [data-testid=stage], [data-testid=diagram]", button: "[data-testid=step]", effect: "[data-testid=scrubber]" },
   { path: "before.html", picture: "form", button: "#example", effect: "#answer h2" },
 ];
 const LINKS: Link[] = [{ megabits: 1.6, latencyMs: 150 }, { megabits: 20, latencyMs: 20 }];

@@ -1,6 +1,6 @@
 // The services that run in a worker, or on the page's thread where no worker can start.
 
-import initAnswers, { answer, cancelSearch, explore, installCatalog, missingCatalog } from "wasm:answers";
+import initAnswers, { answer, cancelSearch, explore, installCatalog, missingCatalog, sweep } from "wasm:answers";
 import initForesee, { assess } from "wasm:foresee";
 
 export interface Service {
@@ -41,6 +41,9 @@ export async function load(name: string): Promise<Service> {
     case "explorer":
       await loadAnswers();
       return { handle: explore, cancel: cancelSearch };
+    case "grid":
+      await loadAnswers();
+      return { handle: sweep };
     case "foresee":
       await initForesee(moduleOptions("foresee"));
       return { handle: assess };

@@ -55,7 +55,11 @@ impl Session {
             Request::Run { lang, settings, actions, fingerprint, scenario } => {
                 // Whatever comes of it, the page no longer shows the run before.
                 *self = Session { lost: Some(*lang), ..Session::default() };
-                let timeline = play(scenario, settings, actions)?;
+                let mut timeline = play(scenario, settings, actions)?;
+                // The page may have recorded more of a live run.
+                while timeline.fingerprint() != *fingerprint
+                    && timeline.extend_to(timeline.len() + 1)
+                {}
                 if timeline.fingerprint() != *fingerprint {
                     return Err("the run came out as another one".to_owned());
                 }
@@ -75,7 +79,8 @@ impl Session {
             let blocks = vec![Block::Text(Label::RunLost.text(lang).into())];
             return Ok(reply(&Answer { blocks, ..Answer::default() }, &[]));
         }
-        let (timeline, lang) = self.run.as_ref().ok_or(NO_RUN)?;
+        let (timeline, lang) = self.run.as_mut().ok_or(NO_RUN)?;
+        timeline.extend_to(position);
         let moment = Moment { timeline, position: position.min(timeline.len()), lang: *lang };
         let asked = Question::read(question).map_err(|error| error.to_string())?;
         if asked == Question::Windows {

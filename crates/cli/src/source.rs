@@ -4,13 +4,17 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
-use highwater_scenario::{Fit, Overrides, Scenario, Timeline, conformance, library, parse};
+use highwater_scenario::{
+    Fit, Overrides, Scenario, Timeline, conformance, failures, library, parse,
+};
 
 use crate::outcome::CommandResult;
 
 /// The scenario of this name or in this file.
 pub(crate) fn load(source: &str) -> Result<Rc<Scenario>, CommandResult> {
-    let named = library::text(source).or_else(|| conformance::text(source).map(str::to_owned));
+    let named = library::text(source).or_else(|| {
+        conformance::text(source).or_else(|| failures::text(source)).map(str::to_owned)
+    });
     let text = match named {
         Some(text) => text,
         None => fs::read_to_string(source).map_err(|error| unreadable(source, &error))?,
@@ -24,7 +28,8 @@ pub(crate) fn load(source: &str) -> Result<Rc<Scenario>, CommandResult> {
 fn unreadable(source: &str, error: &std::io::Error) -> CommandResult {
     let is_name = !Path::new(source).exists() && !source.contains(['/', '.']);
     CommandResult::bad_input(if is_name {
-        let slugs: Vec<&str> = library::slugs().chain(conformance::slugs()).collect();
+        let slugs: Vec<&str> =
+            library::slugs().chain(failures::slugs()).chain(conformance::slugs()).collect();
         format!("there is no scenario `{source}`; there are {}", slugs.join(", "))
     } else {
         format!("{source}: {error}")

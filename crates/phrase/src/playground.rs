@@ -57,6 +57,7 @@ pub enum Text {
     Harmless = Key::PlayHarmless as isize,
     NoCureForLoss = Key::PlayNoCureForLoss as isize,
     NoCureForOutage = Key::PlayNoCureForOutage as isize,
+    NothingLost = Key::PlayNothingLost as isize,
     NoVerdict = Key::PlayNoVerdict as isize,
     PriceNothing = Key::PlayPriceNothing as isize,
     PriceStopped = Key::PlayPriceStopped as isize,
@@ -148,4 +149,10 @@ pub fn price_rejected(lang: Lang, count: u32) -> String {
 #[must_use]
 pub fn price_replicas(lang: Lang, count: u32) -> String {
     text!(lang, PlayPriceReplicas { count })
+}
+
+/// `Acknowledged records lost: {count}.`
+#[must_use]
+pub fn lost_so_far(lang: Lang, count: u32) -> String {
+    text!(lang, PlayLostSoFar { count })
 }

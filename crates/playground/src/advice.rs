@@ -51,6 +51,10 @@ pub fn advise(
             (distance(scenario, current, settings), cell.outcome.without_writes)
         });
     let Some((settings, cell)) = best else {
+        if now.is_clear() {
+            let text = [Text::NothingLost, Text::NoCureForOutage].map(|it| it.text(lang)).join(" ");
+            return Some(Advice { change: None, text });
+        }
         return plain(if now.is_harmed() { Text::NoCureForLoss } else { Text::NoCureForOutage });
     };
     let price = price(scenario, (current, &now), (&settings, &cell), lang);

@@ -6,6 +6,8 @@ use highwater_scenario::Timeline;
 
 use crate::milestones::Milestone;
 
+/// The playground opens with a few records in its logs, and the next one about to be written.
+pub const OPENING_MS: Millis = 2_900;
 /// Page time for one network hop, in ms.
 const HOP_MS: u64 = 400;
 /// Page time for reading about a milestone.

@@ -31,3 +31,15 @@ pub fn waiting(state: &Cluster) -> u32 {
     let stalled = pending.filter(|batch| !state.accepts_writes(batch.partition, batch.acks));
     state.traffic().buffered() + stalled.map(|batch| batch.count).sum::<u32>()
 }
+
+/// How many records failed and may have been written all the same.
+#[must_use]
+pub fn timed_out(state: &Cluster) -> u32 {
+    let batches = state.ledger().batches().map(|(_, batch)| batch);
+    batches
+        .filter(|batch| {
+            matches!(batch.outcome, ProduceOutcome::Unknown(_)) && is_data(state, batch)
+        })
+        .map(|batch| batch.count)
+        .sum()
+}

@@ -155,11 +155,11 @@ fn advice(text: &str, settings: &str) -> Advice {
 #[test]
 fn advice_names_the_smallest_change_and_its_price() {
     for (slug, settings, change, text) in [
-        ("followers-lag", "min=1", "min.insync.replicas=2", "lost nothing"),
+        ("followers-lag", "min=1", "min.insync.replicas=2", "more without writes"),
         ("leader-isolated", "acks=1", "acks=all", "waits for the ISR"),
         ("maintenance-crash", "", "replication.factor=4", "storage for 4"),
         ("power-cut", "", "", "avoid this loss"),
-        ("leader-crash", "", "", "halves this outage"),
+        ("leader-crash", "", "", "most of this outage"),
         ("rolling-restart", "", "", "lose nothing"),
     ] {
         let found = advice(file(slug), settings);

@@ -144,15 +144,6 @@ fn lane(scene: &Scene, broker: u8) -> &LaneView {
     &scene.broker(broker).expect("the broker is there").lanes[0]
 }
 
-/// What the page shows while it loads: the first frame of the scenario that it opens with, wide and
-/// narrow, in the style of the page around it.
-const POSTERS: &[Picture] = pictures! {
-    "ko-wide": of("two-crashes"), "hw", Moment::Start, DESK, Ko;
-    "en-wide": of("two-crashes"), "hw", Moment::Start, DESK, En;
-    "ko-narrow": of("two-crashes"), "hw", Moment::Start, PHONE, Ko;
-    "en-narrow": of("two-crashes"), "hw", Moment::Start, PHONE, En;
-};
-
 impl Picture {
     fn draw(&self, style: &str) -> String {
         let generation = Generation::by_name(self.generation).expect("a generation");
@@ -187,8 +178,10 @@ impl Picture {
 
 /// The tokens of the light theme and the rules of the stage.
 fn style() -> String {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../static/highwater.css");
-    let sheet = fs::read_to_string(path).expect("the style sheet is there");
+    let sheet = concat!(
+        include_str!("../../../static/site.css"),
+        include_str!("../../../web/workbench/stage.css")
+    );
     let part = |from: &str, to: &str| {
         let start = sheet.find(from).unwrap_or_else(|| panic!("{from} is not in the style sheet"));
         let len = sheet[start..].find(to).unwrap_or_else(|| panic!("{to} does not follow"));
@@ -202,11 +195,6 @@ fn style() -> String {
 #[test]
 fn the_pictures_are_as_they_were_looked_at() {
     check(PICTURES, "tests/pictures", &style());
-}
-
-#[test]
-fn the_posters_are_the_first_frame() {
-    check(POSTERS, "../../web/posters", "");
 }
 
 fn check(pictures: &[Picture], folder: &str, style: &str) {

@@ -1,17 +1,17 @@
 //! What the page does to the world around it: document, address, storage, clipboard, listeners.
 
-use highwater_phrase::{Label, Lang};
+use highwater_phrase::Lang;
 use highwater_scenario::link::RunLink;
-use js_sys::Array;
+
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{Element, HashChangeEvent, ResizeObserver, ResizeObserverEntry};
-use yew::{Callback, NodeRef};
+use web_sys::{Element, HashChangeEvent};
+use yew::Callback;
 
 use crate::intent::Intent;
 use crate::player::Motion;
-use crate::store::{Beginning, Source, Store, wanted};
+use crate::store::{Beginning, Options, Store, wanted};
 use crate::{fetch, page, prefs};
 
 /// What the link, the browser and earlier visits want.
@@ -28,6 +28,11 @@ pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
         return Err("not loaded: the words of the page");
     }
     Ok(Beginning {
+        options: Options {
+            embed: prefs::query("embed").as_deref() == Some("1"),
+            detailed: prefs::query("view").as_deref() == Some("detailed"),
+            challenge: prefs::query("challenge"),
+        },
         link,
         file: file.text().await,
         lang,
@@ -43,17 +48,6 @@ pub(super) fn plot(answer: &Element) {
     }
 }
 
-/// The title of a scenario.
-pub(super) fn title(store: &Store) -> String {
-    let label = |label: Label| label.text(store.lang).to_owned();
-    let title = &store.scenario().title;
-    match store.lang.pick(title.korean(), title.english()) {
-        _ if store.source == Source::FreePlay => label(Label::FreePlay),
-        "" => label(Label::Untitled),
-        title => title.to_owned(),
-    }
-}
-
 /// What the document shows already, so that it is touched only when something has changed.
 #[derive(Default)]
 pub(super) struct DocumentState {
@@ -65,7 +59,7 @@ pub(super) struct DocumentState {
 impl DocumentState {
     /// Brings title and language of the document up to date.
     pub(super) fn update(&mut self, store: &Store) {
-        let title = title(store);
+        let title = store.title();
         if self.title != title || self.lang != Some(store.lang) {
             page::entitle(&format!("{title} — Highwater"), store.lang.tag());
             self.title = title;
@@ -91,23 +85,39 @@ impl DocumentState {
 
 /// Puts the link into the clipboard, if the browser lets a page do that.
 pub(super) fn copy_link(store: &Store, on: &Callback<Intent>) {
-    prefs::show_fragment(&store.link().write());
+    let fragment = store.link().write();
+    prefs::show_fragment(&fragment);
+    let address = prefs::href();
+    copy(
+        &format!("{}#{fragment}", address.split('#').next().unwrap_or_default()),
+        Intent::LinkCopied(true),
+        on,
+    );
+}
+
+/// Copies the HTML of a frame that plays this run from its start.
+pub(super) fn copy_embed(store: &Store, on: &Callback<Intent>) {
+    let address = prefs::href();
+    let page = address.split(['?', '#']).next().unwrap_or_default();
+    let fragment = RunLink { at: 0, ..store.link() }.write();
+    let source =
+        format!("{page}?embed=1&lang={}#{fragment}", store.lang.tag()).replace('&', "&amp;");
+    let html =
+        format!(r#"<iframe src="{source}" title="Highwater" width="768" height="430"></iframe>"#);
+    copy(&html, Intent::EmbedCopied, on);
+}
+
+fn copy(text: &str, copied: Intent, on: &Callback<Intent>) {
     let clipboard = web_sys::window().map(|window| window.navigator().clipboard());
     // In an insecure context there is no clipboard, whatever its type says.
     let Some(clipboard) = clipboard.filter(|clipboard| !clipboard.is_undefined()) else {
         on.emit(Intent::LinkCopied(false));
         return;
     };
-    let promise = clipboard.write_text(&prefs::href());
-    let told = |on: &Callback<Intent>, done: bool| {
-        let on = on.clone();
-        Closure::once(move |_: JsValue| on.emit(Intent::LinkCopied(done)))
-    };
-    let (done, failed) = (told(on, true), told(on, false));
-    let _ = promise.then2(&done, &failed);
-    // Each is called at most once; the browser keeps them until then.
-    done.forget();
-    failed.forget();
+    let (written, on) = (js_sys::futures::JsFuture::from(clipboard.write_text(text)), on.clone());
+    js_sys::futures::spawn_local(async move {
+        on.emit(if written.await.is_ok() { copied } else { Intent::LinkCopied(false) });
+    });
 }
 
 /// Listeners on the window, for as long as the page lives.
@@ -157,39 +167,5 @@ extern "C" {
 pub(super) fn light_up() {
     if let Some(root) = page::element("app") {
         light(&root);
-    }
-}
-
-/// The width of the ruler in the stage's frame where letters have their usual size.
-const RULER: i32 = 64;
-
-/// Tells the store how wide the stage is, now and whenever that changes.
-pub(super) struct WidthWatcher {
-    observer: ResizeObserver,
-    _seen: Closure<dyn Fn(Array)>,
-}
-
-impl WidthWatcher {
-    pub(super) fn new(stage: &NodeRef, on: &Callback<Intent>) -> Option<WidthWatcher> {
-        let on = on.clone();
-        let seen = Closure::<dyn Fn(Array)>::new(move |entries: Array| {
-            let last = entries.iter().last();
-            if let Some(entry) = last.and_then(|last| last.dyn_into::<ResizeObserverEntry>().ok()) {
-                // Larger letters are a narrower stage: nothing on it is scaled down to fit.
-                let ruler = entry.target().first_element_child();
-                let ruler = ruler.map_or(RULER, |ruler| ruler.client_width()).max(1);
-                let width = entry.content_rect().width() as i32;
-                on.emit(Intent::Width(width * RULER / ruler));
-            }
-        });
-        let observer = ResizeObserver::new(seen.as_ref().unchecked_ref()).ok()?;
-        observer.observe(&stage.cast::<Element>()?);
-        Some(WidthWatcher { observer, _seen: seen })
-    }
-}
-
-impl Drop for WidthWatcher {
-    fn drop(&mut self) {
-        self.observer.disconnect();
     }
 }

@@ -6,10 +6,10 @@ use crate::page;
 impl App {
     /// Moves the focus into a menu that has opened, and back to its broker when it has closed.
     pub(super) fn move_focus(&mut self) {
-        if self.focused_menu == self.store.menu {
+        if self.focused_menu == self.store.borrow().menu {
             return;
         }
-        match (self.focused_menu, self.store.menu) {
+        match (self.focused_menu, self.store.borrow().menu) {
             (_, Some(_)) => page::focus(".menu [role=menuitem]"),
             (Some(broker), None) => {
                 // Unless it has gone somewhere else meanwhile.
@@ -19,12 +19,24 @@ impl App {
             }
             (None, None) => {}
         }
-        self.focused_menu = self.store.menu;
+        self.focused_menu = self.store.borrow().menu;
+    }
+
+    /// Scrolls to the editor when it opens, since on a phone it is below the screen.
+    pub(super) fn reveal_editor(&mut self) {
+        let panel = self.store.borrow().panel;
+        if std::mem::replace(&mut self.shown_panel, panel) != panel
+            && panel == Some(crate::intent::Panel::Scenario)
+            && page::is_small()
+            && let Some(drawer) = page::element("drawer")
+        {
+            drawer.scroll_into_view();
+        }
     }
 
     /// Where the focus goes when what had it is no longer there: back to what asked, or to the film.
     pub(super) fn rescue_focus(&mut self) {
-        let is_open = self.store.inquiry.question.is_some();
+        let is_open = self.store.borrow().inquiry.question.is_some();
         if is_open && self.asker.is_none() {
             self.asker = page::focused();
         }

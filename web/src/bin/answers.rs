@@ -63,6 +63,12 @@ pub fn explore(request: JsValue) -> Result<JsValue, JsValue> {
     Ok(to_value(&response.ok_or("no search is running")?)?)
 }
 
+/// Plays cells of the grid.
+#[wasm_bindgen]
+pub fn sweep(request: JsValue) -> Result<JsValue, JsValue> {
+    Ok(to_value(&from_value::<highwater_playground::grid::Request>(request)?.run()?)?)
+}
+
 /// Ends the current search and frees its memory.
 #[wasm_bindgen(js_name = cancelSearch)]
 pub fn cancel_search() {

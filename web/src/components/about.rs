@@ -4,19 +4,8 @@ use highwater_phrase::Label;
 use yew::prelude::*;
 
 use super::Ui;
-use super::verdict::terms;
-use crate::dom::{El, el, of};
 use crate::intent::Intent;
-
-/// What makes a run repeatable.
-#[expect(missing_docs, reason = "the fields are named for what they are")]
-pub struct Run {
-    pub slug: String,
-    pub generation: &'static str,
-    pub digest: u64,
-    /// Expectations of the script that don't hold, one line each.
-    pub unmet: Vec<String>,
-}
+use highwater_scenario::Held;
 
 const KEYS: &[(&str, Label)] = &[
     ("Space", Label::KeyPlay),
@@ -34,46 +23,38 @@ const KEYS: &[(&str, Label)] = &[
     ("Esc", Label::KeyClose),
 ];
 
-/// About this run.
-pub fn about(ui: &Ui, run: &Run) -> Html {
-    let unmet = run.unmet.iter().enumerate();
-    let keys = KEYS.iter().map(|(keys, label)| {
-        el("div.fate-row")
-            .key(*keys)
-            .put(el("dt").put(el("kbd").text(*keys)))
-            .put(el("dd").say(ui, *label))
-    });
-    of("section", "about")
-        .test("about")
-        .named(Label::AboutRun.text(ui.lang))
-        .put(
-            el("div @unmet")
-                .hidden(run.unmet.is_empty())
-                .put(el("h2").say(ui, Label::UnmetExpectations))
-                .put(
-                    el("ul.mistakes")
-                        .each(unmet.map(|(index, line)| el("li").key(index).text(line.clone()))),
-                )
-                .put(
-                    el("button type=button @ask-unmet")
-                        .press(ui, Intent::Ask("unmet".to_owned()))
-                        .say(ui, Label::FoundInstead),
-                ),
-        )
-        .put(facts(ui, run))
-        .put(el("h2").say(ui, Label::Keys))
-        .put(el("dl.fate").each(keys))
-        .into()
+#[component]
+pub(crate) fn About(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let unmet: Vec<_> = store
+        .timeline()
+        .expectations()
+        .iter()
+        .filter(|it| matches!(it.held, Held::No | Held::NotReached))
+        .collect();
+    html! {
+        <section class="about" data-testid="about" aria-label={Label::AboutRun.text(lang)}>
+            <div data-testid="unmet" hidden={unmet.is_empty()}>
+                <h2>{ Label::UnmetExpectations.text(lang) }</h2>
+                <ul class="mistakes">for it in &unmet { <li>{ numbered_line(store.text(), it.line) }</li> }</ul>
+                { ui.button("ask-unmet", Label::FoundInstead.text(lang), Intent::Ask("unmet".into())) }
+            </div>
+            <dl class="fate">
+                <dt>{ Label::Scenario.text(lang) }</dt>
+                <dd>{ format!("{} · {}", store.scenario().slug, store.config().generation.name()) }</dd>
+                <dt>{ Label::Digest.text(lang) }</dt>
+                <dd><code data-testid="digest">{ hex(store.timeline().last().events_digest()) }</code></dd>
+            </dl>
+            <h2>{ Label::Keys.text(lang) }</h2>
+            <dl class="fate">
+                for (keys, label) in KEYS { <dt><kbd>{ *keys }</kbd></dt><dd>{ label.text(lang) }</dd> }
+            </dl>
+        </section>
+    }
 }
 
-fn facts(ui: &Ui, run: &Run) -> El {
-    let scenario = Label::Scenario.text(ui.lang).to_owned();
-    let row = (scenario, format!("{} · {}", run.slug, run.generation));
-    terms(std::iter::once(row)).put(
-        el("div.fate-row")
-            .put(el("dt").say(ui, Label::Digest))
-            .put(el("dd").put(el("code @digest").text(hex(run.digest)))),
-    )
+pub(super) fn numbered_line(text: &str, number: u32) -> String {
+    format!("{number}: {}", text.lines().nth(number.saturating_sub(1) as usize).unwrap_or_default())
 }
 
 /// A digest as it is written everywhere.

@@ -8,10 +8,8 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::Ui;
-use crate::dom::{el, of};
+use super::{Ui, WithSlot, filtered};
 use crate::intent::Intent;
-use crate::store::Inquiry;
 
 /// The questions that have a button of their own, with the name that tests find it by.
 const QUESTIONS: [(&str, &str, Label); 6] = [
@@ -23,51 +21,31 @@ const QUESTIONS: [(&str, &str, Label); 6] = [
     ("ask-lab", "lab", Label::AskGuards),
 ];
 
-/// The questions.
-pub fn questions(ui: &Ui, inquiry: &Inquiry) -> Html {
-    let standing = inquiry.question.as_deref().unwrap_or_default();
-    let buttons = QUESTIONS.into_iter().map(|(id, question, label)| {
-        let is_open = standing.split(' ').next() == question.split(' ').next();
-        let wish = if is_open { Intent::AskNoMore } else { Intent::Ask(question.to_owned()) };
-        el("button type=button")
-            .key(id)
-            .test(id)
-            .truth("aria-pressed", is_open)
-            .press(ui, wish)
-            .say(ui, label)
+#[component]
+pub(crate) fn Questions(ui: &Ui) -> Html {
+    let asked = ui.store().inquiry.question.clone().unwrap_or_default();
+    let buttons = QUESTIONS.map(|(id, question, label)| {
+        let is_open = asked.split(' ').next() == question.split(' ').next();
+        let intent = if is_open { Intent::AskNoMore } else { Intent::Ask(question.to_owned()) };
+        ui.toggle(id, label.text(ui.lang), is_open, intent)
     });
-    of("div", "row questions")
-        .attr("role", "group")
-        .named(Label::Ask.text(ui.lang))
-        .each(buttons)
-        .into()
+    html! { <div class="row questions" role="group" aria-label={Label::Ask.text(ui.lang)}>{ for buttons }</div> }
 }
 
-/// Where the answer stands; the page fills `place`.
-pub fn answer(ui: &Ui, inquiry: &Inquiry, place: NodeRef) -> Html {
+#[component]
+pub(crate) fn Answer(WithSlot { ui, slot }: &WithSlot) -> Html {
+    let inquiry = &ui.store().inquiry;
     let waits = inquiry.current().is_none() && !inquiry.has_failed;
-    let state = if waits { Label::AnswerComes } else { Label::NoAnswer };
-    let silent = !waits && !inquiry.has_failed;
-    let close = el("button.close type=button @answer-close")
-        .named(Label::Close.text(ui.lang))
-        .press(ui, Intent::AskNoMore)
-        .text("×");
-    of("section", "card answer")
-        .attr("tabindex", "-1")
-        .test("answer")
-        .hidden(inquiry.question.is_none())
-        .named(Label::Answer.text(ui.lang))
-        .pressed(ui, pressed)
-        .put(close)
-        .put(el("p.hint role=status").hidden(silent).say(ui, state))
-        .put(
-            of(
-                "div",
-                if inquiry.has_failed || inquiry.is_old { "answered old" } else { "answered" },
-            )
-            .at(place),
-        )
-        .into()
+    let status = if waits { Label::AnswerComes } else { Label::NoAnswer };
+    html! {
+        <section class="card answer" tabindex="-1" data-testid="answer" hidden={inquiry.question.is_none()}
+            aria-label={Label::Answer.text(ui.lang)} onclick={filtered(&ui.on, pressed)}>
+            <button type="button" class="close" data-testid="answer-close" aria-label={Label::Close.text(ui.lang)}
+                onclick={ui.send(Intent::AskNoMore)}>{ "×" }</button>
+            <p class="hint" role="status" hidden={!waits && !inquiry.has_failed}>{ status.text(ui.lang) }</p>
+            <div class={classes!("answered", (inquiry.has_failed || inquiry.is_old).then_some("old"))} ref={slot} />
+        </section>
+    }
 }
 
 /// What pressing something in an answer means.

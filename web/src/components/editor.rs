@@ -1,48 +1,37 @@
-//! The reader's own text, with what is wrong with it below it.
+//! The scenario's text, with its errors below it.
 
 use highwater_phrase::{Label, caption};
+use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::Ui;
-use crate::dom::{El, el};
+use super::WithSlot;
 use crate::intent::Intent;
 
-/// The editor, with the number of mistakes (`is_new`: it is another text than the one that is played); what they are is put into `place`.
-pub fn editor(ui: &Ui, draft: &str, is_new: bool, mistakes: u32, place: NodeRef) -> Html {
-    let empty = draft.trim().is_empty();
-    el("section")
-        .put(field(ui, draft, is_new && !empty && mistakes == 0))
-        .put(found(ui, empty, mistakes, place))
-        .into()
-}
-
-fn field(ui: &Ui, draft: &str, is_fine: bool) -> El {
-    el("div")
-        .put(el("label.out-of-sight for=editor").say(ui, Label::EditorTitle))
-        .put(
-            el("textarea id=editor @editor spellcheck=false autocapitalize=off autocomplete=off aria-describedby=editor-summary")
-                .value(draft.to_owned())
-                .input(ui, |text| Some(Intent::EditText(text))),
-        )
-        .put(
-            el("div.row")
-                .put(
-                    el("button.primary type=button @run-text")
-                        .flag("disabled", !is_fine)
-                        .press(ui, Intent::OpenText)
-                        .say(ui, Label::RunText),
-                )
-        )
-}
-
-fn found(ui: &Ui, empty: bool, mistakes: u32, place: NodeRef) -> Html {
-    let summary = match (empty, mistakes) {
-        (true, _) => String::new(),
-        (false, 0) => Label::TextIsFine.text(ui.lang).to_owned(),
-        (false, count) => caption::mistakes(ui.lang, count),
+#[component]
+pub(crate) fn Editor(WithSlot { ui, slot }: &WithSlot) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    // Until it is edited, the text includes the user's actions.
+    let is_edited = *store.draft != *store.text();
+    let text = store.history.as_ref().filter(|_| !is_edited).unwrap_or(&store.draft);
+    let is_empty = text.trim().is_empty();
+    let summary = match store.mistakes {
+        _ if is_empty => String::new(),
+        0 => Label::TextIsFine.text(lang).to_owned(),
+        count => caption::mistakes(lang, count),
     };
-    el("div")
-        .put(el("p.hint id=editor-summary role=status @editor-summary").text(summary))
-        .put(el("div.mistakes @editor-errors").hidden(empty).at(place))
-        .into()
+    let oninput = ui.on.reform(|event: InputEvent| {
+        Intent::EditText(event.target_unchecked_into::<HtmlTextAreaElement>().value())
+    });
+    html! {
+        <section>
+            <textarea data-testid="editor" spellcheck="false" autocapitalize="off" autocomplete="off" value={text.clone()}
+                aria-label={Label::EditorTitle.text(lang)} aria-describedby="editor-summary" {oninput} />
+            <div class="row">
+                <button type="button" class="primary" data-testid="run-text" disabled={!is_edited || is_empty || store.mistakes > 0}
+                    onclick={ui.send(Intent::OpenText)}>{ Label::RunText.text(lang) }</button>
+            </div>
+            <p class="hint" id="editor-summary" role="status" data-testid="editor-summary">{ summary }</p>
+            <div class="mistakes" data-testid="editor-errors" hidden={is_empty} ref={slot} />
+        </section>
+    }
 }

@@ -1,50 +1,59 @@
-//! The head of the page: name, scenario, link, language.
+//! Navigation: the site's header, the link out of a frame, and the drawer's tabs.
 
-use highwater_phrase::{Label, Lang};
+use highwater_phrase::Lang;
+use highwater_phrase::playground::Text;
 use yew::prelude::*;
 
 use super::Ui;
-use crate::dom::{El, el};
-use crate::intent::Intent;
+use crate::intent::{Intent, Panel};
 
-/// The head of the page.
-pub fn header(ui: &Ui, picker: Html) -> Html {
+#[component]
+pub(crate) fn Header(ui: &Ui) -> Html {
     let lang = ui.lang;
-    let (other, name) = match lang {
-        Lang::Ko => (Lang::En, "English"),
-        Lang::En => (Lang::Ko, "한국어"),
-    };
-    el("header.head")
-        .put(
-            el("a.brand")
-                .attr("href", lang.pick("./?lang=ko", "./?lang=en"))
-                .attr("title", Label::Tagline.text(lang))
-                .put(mark())
-                .text("Highwater"),
-        )
-        .put(picker)
-        .put(el("span.spacer"))
-        .put(
-            el("button type=button @copy-link")
-                .press(ui, Intent::CopyLink)
-                .say(ui, Label::CopyLink),
-        )
-        .put(
-            el("button type=button")
-                .attr("lang", other.tag())
-                .test(format!("lang-{}", other.tag()))
-                .press(ui, Intent::Language(other))
-                .text(name),
-        )
-        .into()
+    let (other, name) = lang.pick((Lang::En, "English"), (Lang::Ko, "한국어"));
+    let href = |page: &str| format!("{page}?lang={}", lang.tag());
+    let write = ui.on.reform(|event: MouseEvent| {
+        event.prevent_default();
+        Intent::Show(Some(Panel::Scenario))
+    });
+    html! {
+        <header class="site-header">
+            <a class="brand" href={href("./")}>{ "Highwater" }</a>
+            <nav>
+                <a href={href("./")} aria-current="page">{ Text::NavPlayground.text(lang) }</a>
+                <a href={href("learn.html")}>{ Text::NavLearn.text(lang) }</a>
+                <a href={href("library.html")}>{ Text::NavLibrary.text(lang) }</a>
+                <a href={href("before.html")}>{ Text::NavCluster.text(lang) }</a>
+                <a href="./#write" onclick={write}>{ Text::NavWrite.text(lang) }</a>
+            </nav>
+            <button type="button" class="language" lang={other.tag()} data-testid={format!("lang-{}", other.tag())}
+                onclick={ui.send(Intent::Language(other))}>{ name }</button>
+        </header>
+    }
 }
 
-/// The sign: water under a dashed mark.
-fn mark() -> El {
-    let wave = "M3 17c2.25 0 2.25-2 4.5-2s2.25 2 4.5 2 2.25-2 4.5-2 2.25 2 4.5 2";
-    el("svg.mark")
-        .attr("viewBox", "0 0 24 24")
-        .truth("aria-hidden", true)
-        .put(el("path").attr("d", "M3 8h18").attr("stroke-dasharray", "3.4 3.4"))
-        .put(el("path").attr("d", wave))
+#[component]
+pub(crate) fn OpenFull(ui: &Ui) -> Html {
+    let href = format!("?lang={}#{}", ui.lang.tag(), ui.store().link().write());
+    html! {
+        <a class="open-full" data-testid="open-full" {href} target="_blank" rel="noopener">{ Text::OpenFull.text(ui.lang) }</a>
+    }
+}
+
+const TABS: [(Option<Panel>, &str, Text); 6] = [
+    (None, "show-grid", Text::TabGrid),
+    (Some(Panel::Settings), "show-settings", Text::TabDetails),
+    (Some(Panel::Answers), "show-answers", Text::TabInspect),
+    (Some(Panel::Breaking), "show-breaking", Text::TabExplore),
+    (Some(Panel::Comparing), "show-comparing", Text::TabCompare),
+    (Some(Panel::Scenario), "show-scenario", Text::TabText),
+];
+
+#[component]
+pub(crate) fn Tabs(ui: &Ui) -> Html {
+    let open = ui.store().panel;
+    let tabs = TABS.map(|(panel, id, name)| {
+        ui.toggle(id, name.text(ui.lang), panel == open, Intent::Show(panel))
+    });
+    html! { <div class="panels" role="group">{ for tabs }</div> }
 }

@@ -1,56 +1,41 @@
 //! A broker's menu.
 
-use highwater_engine::Node;
+use highwater_engine::broker::Broker;
 use highwater_engine::command::Election;
+use highwater_engine::{Cluster, Node};
 use highwater_engine::{Command, PartitionId, Stop};
 use highwater_phrase::{Label, Lang, caption};
 use highwater_protocol::BrokerId;
 use yew::prelude::*;
 
-use super::Ui;
-use crate::dom::{El, el};
+use super::{Ui, filtered};
+
 use crate::intent::{Act, Intent};
 use crate::page;
 
-/// What a menu needs to know of its broker.
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
-pub struct MenuFacts {
-    pub broker: u8,
-    pub has_process: bool,
-    pub is_slow: bool,
-    /// Whom it can be cut off from, and whether it is.
-    pub links: Vec<(Node, bool)>,
-    /// Where the menu stands on the stage, as a style.
-    pub at: String,
-}
-
-/// The menu of one broker.
-pub fn menu(ui: &Ui, facts: &MenuFacts) -> Html {
-    let entry = |id: String, label: String, intent: Intent| -> El {
-        el("button type=button role=menuitem tabindex=-1")
-            .key(&*id)
-            .test(id)
-            .press(ui, intent)
-            .text(label)
+/// The menu of the broker that was pressed.
+#[component]
+pub(crate) fn BrokerMenu(ui: &Ui) -> Html {
+    let store = ui.store();
+    let state = store.timeline().state_at(store.position());
+    let Some(broker) = store.menu.and_then(|id| state.broker(BrokerId(id))) else {
+        return Html::default();
     };
-    let items = items(facts, ui.lang).into_iter();
-    let items = items.map(|Item { id, text, act }| entry(id, text, Intent::Act(act)));
-    let close = entry(
-        "broker-menu-close".to_owned(),
-        Label::Close.text(ui.lang).to_owned(),
-        Intent::CloseMenu,
-    );
-    el("div.menu-layer")
-        .keydown(ui, key)
-        .put(el("div.backdrop aria-hidden=true").press(ui, Intent::CloseMenu))
-        .put(
-            el("div.menu role=menu @menu")
-                .attr("style", facts.at.clone())
-                .named(caption::broker(ui.lang, facts.broker))
-                .each(items.chain([close])),
-        )
-        .into()
+    let entry = |id: String, text: String, intent| {
+        html! {
+            <button type="button" role="menuitem" tabindex="-1" data-testid={id} onclick={ui.send(intent)}>{ text }</button>
+        }
+    };
+    let name = caption::broker(ui.lang, broker.id.0);
+    html! {
+        <div class="menu-layer" onkeydown={filtered(&ui.on, key)}>
+            <div class="backdrop" aria-hidden="true" onclick={ui.send(Intent::CloseMenu)} />
+            <div class="menu" role="menu" data-testid="menu" aria-label={name}>
+                { for items(&state, broker, ui.lang).into_iter().map(|item| entry(item.id, item.text, Intent::Act(item.act))) }
+                { entry("broker-menu-close".into(), Label::Close.text(ui.lang).into(), Intent::CloseMenu) }
+            </div>
+        </div>
+    }
 }
 
 struct Item {
@@ -59,15 +44,15 @@ struct Item {
     act: Act,
 }
 
-fn items(facts: &MenuFacts, lang: Lang) -> Vec<Item> {
-    let id = BrokerId(facts.broker);
+fn items(state: &Cluster, broker: &Broker, lang: Lang) -> Vec<Item> {
+    let id = broker.id;
     let item = |id: &str, label: Label, act: Act| Item {
         id: format!("broker-{id}"),
         text: label.text(lang).to_owned(),
         act,
     };
     let mut items = Vec::new();
-    if facts.has_process {
+    if broker.has_process() {
         let stop = |how| Act::Do(Command::Stop(id, how));
         items.push(item("stop-clean", Label::StopClean, stop(Stop::Clean)));
         items.push(item("crash", Label::StopCrash, stop(Stop::Crash)));
@@ -77,15 +62,16 @@ fn items(facts: &MenuFacts, lang: Lang) -> Vec<Item> {
     } else {
         items.push(item("start", Label::Start, Act::Do(Command::Start(id))));
     }
-    let slow = if facts.is_slow { Label::MakeFast } else { Label::MakeSlow };
-    items.push(item("slow", slow, Act::Slow(facts.broker)));
+    let slow = if broker.slow > 0 { Label::MakeFast } else { Label::MakeSlow };
+    items.push(item("slow", slow, Act::Slow(id.0)));
     items.push(item("flush", Label::Flush, Act::Do(Command::Flush(id))));
-    for (other, cut) in &facts.links {
+    let others = state.brokers().iter().filter(|other| other.id != id).map(Broker::node);
+    for other in others.chain([Node::Controller]) {
         let name = other.to_string();
         items.push(Item {
             id: format!("broker-link-{name}"),
-            text: caption::link(lang, *other, *cut),
-            act: Act::Link(facts.broker, *other),
+            text: caption::link(lang, other, state.is_cut(broker.node(), other)),
+            act: Act::Link(id.0, other),
         });
     }
     let elect = Act::Do(Command::Elect(PartitionId(0), Election::Unclean));

@@ -1,42 +1,33 @@
-//! What just happened and why, right under the picture.
+//! The sentence below the picture.
 
-use highwater_phrase::Label;
+use highwater_phrase::{Label, playground};
 use yew::prelude::*;
 
 use super::Ui;
-use crate::dom::{el, of};
 use crate::intent::Intent;
-use crate::shown::{Now, Tone};
+use crate::shown::Tone;
 
-/// One sentence, why, and what else happened in the same step.
-pub fn now_line(ui: &Ui, now: &Now) -> Html {
-    let Now { tone, sentence, also, event, at: _ } = now;
-    let (class, mark) = match tone {
-        Tone::Quiet => ("now quiet", "·"),
-        Tone::Plain => ("now plain", "→"),
-        Tone::Landmark => ("now landmark", "◆"),
-        Tone::Alarm => ("now alarm", "!"),
-    };
-    let items = also.iter().enumerate();
-    of("section", class)
-        .test("now")
-        .named(Label::Now.text(ui.lang))
-        .put(el("span.mark aria-hidden=true").text(mark))
-        .put(
-            el("button.why-button type=button @why")
-                .hidden(event.is_none())
-                .press(ui, Intent::AskWhy)
-                .say(ui, Label::AskWhy),
-        )
-        .put(
-            el("div")
-                .put(el("p.what").text(sentence.what.clone()))
-                .put(el("p.why").text(sentence.why.clone()))
-                .put(
-                    el("ul.also")
-                        .hidden(also.is_empty())
-                        .each(items.map(|(index, what)| el("li").key(index).text(what.clone()))),
-                ),
-        )
-        .into()
+#[component]
+pub(crate) fn Narration(ui: &Ui) -> Html {
+    let store = ui.store();
+    let now = store.now();
+    // Traffic soon pushes the lost records out of the picture.
+    let recalls_loss = store.timeline().is_live() && now.tone != Tone::Alarm;
+    let lost = if recalls_loss { store.timeline().score_at(store.position()).lost } else { 0 };
+    html! {
+        <section class={classes!("now", (now.tone == Tone::Alarm).then_some("alarm"))} data-testid="now"
+            aria-label={Label::Now.text(ui.lang)}>
+            <div>
+                <p class="what">
+                    if lost > 0 { <span class="loss">{ playground::lost_so_far(ui.lang, lost) }{ " " }</span> }
+                    { &now.sentence.what }
+                </p>
+                <p class="why">{ &now.sentence.why }</p>
+                if store.options.detailed { <ul class="also">for what in &now.also { <li>{ what }</li> }</ul> }
+            </div>
+            <button type="button" data-testid="why" hidden={now.event.is_none()} onclick={ui.send(Intent::AskWhy)}>
+                { Label::AskWhy.text(ui.lang) }
+            </button>
+        </section>
+    }
 }

@@ -4,10 +4,12 @@ use highwater_answers::{notices, outcome};
 use highwater_phrase::Label;
 use yew::prelude::*;
 
-use crate::store::Store;
+use super::Ui;
 
 /// The card below the settings.
-pub fn outcome_card(store: &Store) -> Html {
+#[component]
+pub(crate) fn Outcome(ui: &Ui) -> Html {
+    let store = ui.store();
     let (timeline, lang) = (store.timeline(), store.lang);
     let deviations = notices::deviations(timeline, lang).into_iter().map(|(_, text)| text);
     let notes = notices::min_above_rf(timeline, lang)
@@ -22,7 +24,7 @@ pub fn outcome_card(store: &Store) -> Html {
     html! {
         <section class="card outcome" data-testid="outcome" aria-label={title}>
             <h2>{ title }</h2>
-            <p role="status" data-testid="outcome-change">{ store.outcome_change().unwrap_or_default() }</p>
+            <p data-testid="outcome-change">{ store.outcome_change().unwrap_or_default() }</p>
             <dl>{ for outcome::figures(&store.outcome, lang).map(figure) }</dl>
             { for notes.map(|note| html! { <p class="hint" data-testid="outcome-note">{ note }</p> }) }
         </section>

@@ -5,23 +5,19 @@ use highwater_scenario::{PredictedValue, Prediction};
 use yew::prelude::*;
 
 use super::Ui;
-use crate::dom::{El, el, of};
+
 use crate::intent::Intent;
-use crate::store::{Guesses, Standing};
+use crate::store::Standing;
 
 /// More choices than these are a slider.
 const BUTTONS_MAX: usize = 7;
 
 /// A question with how things stand with it; nothing where the script asks nothing.
-pub fn prediction(
-    ui: &Ui,
-    asked: Option<(&Prediction, Standing)>,
-    question: String,
-    guesses: &Guesses,
-) -> Html {
-    let Some((prediction, standing)) = asked else {
-        return el("section").hidden(true).into();
-    };
+#[component]
+pub(crate) fn Quiz(ui: &Ui) -> Html {
+    let store = ui.store();
+    let Some((_, prediction, standing)) = store.asked() else { return Html::default() };
+    let guesses = &store.guesses;
     let (mark, told) = match standing {
         Standing::Open => ("?", None),
         Standing::Waiting(_) => ("…", Some(Label::PredictWait.text(ui.lang).to_owned())),
@@ -33,54 +29,51 @@ pub fn prediction(
     };
     let is_open = standing == Standing::Open;
     let score = caption::predict_score(ui.lang, guesses.right, guesses.all);
-    of("section", if is_open { "card predict open" } else { "card predict" })
-        .test("predict")
-        .named(Label::Predict.text(ui.lang))
-        .put(
-            el("p.question role=status")
-                .put(el("span.mark aria-hidden=true").text(mark))
-                .text(question)
-                .text(" ")
-                .put(el("b").text(told.unwrap_or_default())),
-        )
-        .put(answers(ui, prediction, guesses.slider).hidden(!is_open))
-        .put(el("p.hint").hidden(guesses.all == 0).text(score))
-        .into()
+    html! {
+        <section class={classes!("card", "predict", is_open.then_some("open"))} data-testid="predict"
+            aria-label={Label::Predict.text(ui.lang)}>
+            <p class="question" role="status">
+                <span class="mark" aria-hidden="true">{ mark }</span>
+                { highwater_figure::words::question(prediction, store.scenario(), ui.lang) }
+                { " " }<b>{ told.unwrap_or_default() }</b>
+            </p>
+            <div class="row" hidden={!is_open}>
+                { choices(ui, prediction, guesses.slider) }
+                <button type="button" class="link" data-testid="predict-skip" onclick={ui.send(Intent::SkipGuess)}>
+                    { Label::PredictSkip.text(ui.lang) }
+                </button>
+            </div>
+            <p class="hint" hidden={guesses.all == 0}>{ score }</p>
+        </section>
+    }
 }
 
-fn answers(ui: &Ui, prediction: &Prediction, slider: Option<u32>) -> El {
-    let skip = el("button.link type=button @predict-skip")
-        .press(ui, Intent::SkipGuess)
-        .say(ui, Label::PredictSkip);
-    let row = el("div.row");
-    if let (Some(PredictedValue::Number(last)), true) =
-        (prediction.choices.last(), BUTTONS_MAX < prediction.choices.len())
+fn choices(ui: &Ui, prediction: &Prediction, slider: Option<u32>) -> Html {
+    if let Some(PredictedValue::Number(last)) = prediction.choices.last()
+        && prediction.choices.len() > BUTTONS_MAX
     {
         let value = slider.unwrap_or(last / 2).min(*last);
-        return row
-            .put(
-                el("input type=range min=0 @predict-slider")
-                    .attr("max", last.to_string())
-                    .named("HW")
-                    .value(value.to_string())
-                    .input(ui, |value| value.parse().ok().map(Intent::GuessAt)),
-            )
-            .put(el("output").text(value.to_string()))
-            .put(
-                el("button.primary type=button @predict-this")
-                    .press(ui, Intent::Guess(PredictedValue::Number(value)))
-                    .say(ui, Label::PredictThis),
-            )
-            .put(skip);
+        return html! {
+            <>
+                <super::controls::Range id="predict-slider" label="HW" max={u64::from(*last)} value={u64::from(value)}
+                    oninput={ui.on.reform(|value| Intent::GuessAt(value as u32))} />
+                <output>{ value }</output>
+                { ui.button("predict-this", Label::PredictThis.text(ui.lang), Intent::Guess(PredictedValue::Number(value))) }
+            </>
+        };
     }
-    let choices = prediction.choices.iter().enumerate().map(|(index, choice)| {
-        el("button type=button")
-            .key(index)
-            .test(format!("predict-{index}"))
-            .press(ui, Intent::Guess(*choice))
-            .text(outcome(*choice, ui.lang))
-    });
-    row.each(choices).put(skip)
+    prediction
+        .choices
+        .iter()
+        .enumerate()
+        .map(|(index, choice)| {
+            ui.button(
+                &format!("predict-{index}"),
+                &outcome(*choice, ui.lang),
+                Intent::Guess(*choice),
+            )
+        })
+        .collect()
 }
 
 /// An answer in words.

@@ -1,151 +1,105 @@
-//! Settings: each one re-runs the same script.
+//! The settings. Each change replays the history.
 
+use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, caption};
+use highwater_playground::grid;
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::Overrides;
 use highwater_scenario::sweep::RF_MAX;
 use yew::prelude::*;
 
-use super::Ui;
-use super::generations::generations;
-use crate::dom::{El, el, of};
+use super::controls::{Range, Select};
+use super::{Ui, filtered};
 use crate::intent::{Intent, Setting};
 
-/// The values of the settings in force.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
-pub struct SettingValues {
-    pub generation: Generation,
-    pub brokers: u8,
-    pub replication_factor: u8,
-    pub min_insync_replicas: u8,
-    pub unclean: bool,
-    pub lag: u64,
-    /// `None`: as the script has it.
-    pub acks: Option<Acks>,
-    /// Whether any of them is not the scenario's own.
-    pub changed: bool,
-}
-
-/// What `replica.lag.time.max.ms` can be set to: the slider's places.
+/// The stops of the slider for `replica.lag.time.max.ms`.
 const LAGS: [u64; 9] = [500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 45_000, 60_000];
 
-/// The settings.
-pub fn settings(ui: &Ui, values: SettingValues) -> Html {
-    let count = |id, name, value: u8, most: u8, setting: fn(u8) -> Setting| {
-        let slider = Slider { id, name, least: 1, most: u32::from(most), place: u32::from(value) };
-        slider.draw(ui, value.to_string(), move |place| Some(setting(place as u8)))
-    };
-    let place = LAGS.iter().position(|ms| values.lag <= *ms).unwrap_or(LAGS.len() - 1);
-    let lag = Slider {
-        id: "lag",
-        name: "replica.lag.time.max.ms",
-        least: 0,
-        most: LAGS.len() as u32 - 1,
-        place: place as u32,
-    };
-    let lag = lag.draw(ui, caption::millis(values.lag), |place| {
-        LAGS.get(place as usize).map(|ms| Setting::Lag(*ms))
+/// The main settings, above the picture.
+#[component]
+pub(crate) fn Dials(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let (config, at) = (store.config(), grid::position(store.scenario(), store.overrides()));
+    let most = RF_MAX.max(config.brokers.len() as u8);
+    let flipped = if at.unclean { UncleanElection::Disabled } else { UncleanElection::Enabled };
+    let chosen = store.overrides().acks.unwrap_or_else(|| store.timeline().acks());
+    let acks = [Acks::None, Acks::Leader, Acks::All].map(|acks| {
+        ui.toggle(
+            &format!("acks-{}", acks.name()),
+            acks.name(),
+            acks == chosen,
+            Intent::Set(Setting::Acks(Some(acks))),
+        )
     });
-    let brokers = Label::Brokers.text(ui.lang);
-    let (rf, min) = (values.replication_factor, values.min_insync_replicas);
-    of("section", "settings")
-        .named(Label::Settings.text(ui.lang))
-        .put(
-            of("div", "setting choice")
-                .put(el("label for=generation").text("Apache Kafka"))
-                .put(generations(ui, values.generation)),
-        )
-        .put(count("brokers", brokers, values.brokers, 9, Setting::Brokers))
-        .put(count(
-            "rf",
-            "replication.factor",
-            rf,
-            values.brokers.max(RF_MAX),
-            Setting::ReplicationFactor,
-        ))
-        .put(count(
-            "min-isr",
-            "min.insync.replicas",
-            min,
-            values.brokers.max(min).max(RF_MAX),
-            Setting::MinInsyncReplicas,
-        ))
-        .put(lag)
-        .put(unclean(ui, values.unclean))
-        .put(acks(ui, values.acks))
-        .put(
-            el("button.link type=button @reset-settings")
-                .flag("disabled", !values.changed)
-                .press(ui, Intent::ResetSettings)
-                .say(ui, Label::ResetSettings),
-        )
-        .into()
-}
-
-struct Slider {
-    id: &'static str,
-    name: &'static str,
-    least: u32,
-    most: u32,
-    place: u32,
-}
-
-impl Slider {
-    fn draw(
-        self,
-        ui: &Ui,
-        shown: String,
-        setting: impl Fn(u32) -> Option<Setting> + 'static,
-    ) -> El {
-        let id = format!("setting-{}", self.id);
-        el("div.setting")
-            .put(
-                el("label")
-                    .attr("for", id.clone())
-                    .put(el("span").text(self.name))
-                    .put(el("output").text(shown.clone())),
-            )
-            .put(
-                el("input type=range")
-                    .attr("id", id)
-                    .test(self.id)
-                    .attr("min", self.least.to_string())
-                    .attr("max", self.most.to_string())
-                    .attr("step", "1")
-                    .attr("aria-valuetext", shown)
-                    .value(self.place.to_string())
-                    .input(ui, move |value| value.parse().ok().and_then(&setting).map(Intent::Set)),
-            )
+    let options =
+        Generation::ALL.map(|it| (it.name().to_owned(), it.releases().to_owned())).to_vec();
+    let onchange = filtered(&ui.on, |name: String| {
+        Generation::by_name(&name).map(Setting::Generation).map(Intent::Set)
+    });
+    html! {
+        <section class="dials tile" aria-label={Label::Settings.text(lang)}>
+            { count(ui, "rf", "replication.factor", (at.rf, most), Setting::ReplicationFactor) }
+            { count(ui, "min-isr", "min.insync.replicas", (at.min_isr, most), Setting::MinInsyncReplicas) }
+            <div class="dial">
+                <span id="unclean-name">{ Text::Unclean.text(lang) }</span>
+                <button type="button" class="switch" role="switch" data-testid="unclean" title="unclean.leader.election.enable"
+                    aria-labelledby="unclean-name" aria-checked={at.unclean.to_string()}
+                    onclick={ui.send(Intent::Set(Setting::Unclean(flipped)))}>
+                    <span>{ Text::Off.text(lang) }</span><span>{ Text::On.text(lang) }</span>
+                </button>
+            </div>
+            <div class="dial">
+                <span>{ "acks" }</span>
+                <span class="segments" role="group" aria-label="acks" data-testid="acks">{ for acks }</span>
+            </div>
+            <div class="dial">
+                <span>{ "Kafka" }</span>
+                <Select id="generation" label="Kafka" {options} value={config.generation.name()} {onchange} />
+            </div>
+        </section>
     }
 }
 
-fn unclean(ui: &Ui, is_on: bool) -> El {
-    let next = if is_on { UncleanElection::Disabled } else { UncleanElection::Enabled };
-    of("div", "setting choice")
-        .put(el("span id=unclean-name").text("unclean.leader.election.enable"))
-        .put(
-            el("button.switch type=button role=switch")
-                .truth("aria-checked", is_on)
-                .attr("aria-labelledby", "unclean-name")
-                .test("unclean")
-                .press(ui, Intent::Set(Setting::Unclean(next))),
-        )
+fn count(
+    ui: &Ui,
+    id: &'static str,
+    label: &'static str,
+    (value, most): (u8, u8),
+    setting: fn(u8) -> Setting,
+) -> Html {
+    html! {
+        <label class="slider" ~style={format!("--filled:{}", super::percent(value - 1, most.max(value) - 1))}>
+            <span>{ label }</span><b>{ value }</b>
+            <Range {id} {label} min={1} max={u64::from(most.max(value))} value={u64::from(value)}
+                oninput={ui.on.reform(move |value| Intent::Set(setting(value as u8)))} />
+        </label>
+    }
 }
 
-fn acks(ui: &Ui, chosen: Option<Acks>) -> El {
-    let choices = [None, Some(Acks::None), Some(Acks::Leader), Some(Acks::All)];
-    let buttons = choices.into_iter().map(|choice| {
-        let id = choice.map_or("script", Acks::name);
-        el("button type=button")
-            .key(id)
-            .truth("aria-pressed", choice == chosen)
-            .test(format!("acks-{id}"))
-            .press(ui, Intent::Set(Setting::Acks(choice)))
-            .text(choice.map_or(Label::AsScripted.text(ui.lang), Acks::name))
-    });
-    of("div", "setting choice").put(el("span").say(ui, Label::AcksForAll)).put(
-        el("span.segments role=group @acks").named(Label::AcksForAll.text(ui.lang)).each(buttons),
-    )
+/// The other settings, in the drawer.
+#[component]
+pub(crate) fn MoreSettings(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let config = store.config();
+    let (label, lag) = ("replica.lag.time.max.ms", config.timings.replica_lag_time_max);
+    let stop = LAGS.iter().position(|ms| lag <= *ms).unwrap_or(LAGS.len() - 1);
+    let oninput =
+        filtered(&ui.on, |stop| LAGS.get(stop as usize).map(|ms| Intent::Set(Setting::Lag(*ms))));
+    let scripted = format!("acks: {}", Label::AsScripted.text(lang));
+    html! {
+        <div class="settings">
+            { count(ui, "brokers", Label::Brokers.text(lang), (config.brokers.len() as u8, 9), Setting::Brokers) }
+            <label class="slider">
+                <span>{ label }</span><b>{ caption::millis(lag) }</b>
+                <Range id="lag" {label} max={LAGS.len() as u64 - 1} value={stop as u64} text={caption::millis(lag)} {oninput} />
+            </label>
+            <div class="row">
+                { ui.toggle("acks-script", &scripted, store.overrides().acks.is_none(), Intent::Set(Setting::Acks(None))) }
+                <button type="button" data-testid="reset-settings" disabled={*store.overrides() == Overrides::NONE}
+                    onclick={ui.send(Intent::ResetSettings)}>{ Label::ResetSettings.text(lang) }</button>
+            </div>
+        </div>
+    }
 }

@@ -1,150 +1,118 @@
-//! The stage: the picture, its messages, and what pressing it means.
+//! The detailed view: every message, flag and epoch, below the controller's metadata.
 
-use highwater_phrase::Label;
-use highwater_scene::draw::{Picture, Shape};
-use highwater_scene::layout::Box4;
-use highwater_scene::model::Span;
-use wasm_bindgen::JsCast;
+use highwater_phrase::{Label, caption};
+use highwater_scene::draw::{self, Clock};
+use highwater_scene::layout::{Box4, Layout};
+use highwater_scene::{Scene, View};
 use web_sys::Element;
 use yew::prelude::*;
-use yew::virtual_dom::{VList, VNode};
 
-use super::Ui;
-use super::memo::PartView;
+use super::controls::Range;
+use super::part::PartView;
 use super::shapes::elements;
-use crate::dom::{El, el};
+use super::{Ui, WithClock, filtered, percent};
 use crate::intent::Intent;
+use crate::shown;
 
-/// What is on the stage.
-#[expect(missing_docs, reason = "the fields are named for what they are")]
-pub struct Staged<'a> {
-    pub figure: &'a Picture,
-    pub messages: &'a [Shape],
-    /// The broker whose menu is open.
-    pub open: Option<u8>,
-    /// Brokers that one fault would make lose a record.
-    pub endangered: &'a [u8],
-    /// The part of the logs that can be chosen.
-    pub axis: Option<Axis>,
-    /// What lies over the picture.
-    pub over: Html,
-    /// The frame around it, whose width is watched.
-    pub frame: NodeRef,
-}
+/// The width of the slider's thumb, as in the style sheet.
+const THUMB: i32 = 14;
 
-/// An axis on which not every record has a place of its own.
-#[derive(Clone, Copy)]
-#[expect(missing_docs, reason = "the fields are named for what they are")]
-pub struct Axis {
-    /// All offsets.
-    pub all: Span,
-    /// The first one that is shown by itself.
-    pub from: u32,
-    pub is_chosen: bool,
-    /// Where it is drawn in small.
-    pub place: Box4,
-}
-
-/// The picture.
-pub fn stage(ui: &Ui, staged: Staged<'_>) -> Html {
-    let figure = staged.figure;
-    let size = (figure.width.to_string(), figure.height.to_string());
-    let first = figure.parts.iter().find_map(|part| part.broker.as_ref()).map(|(id, _)| *id);
-    let parts = figure.parts.iter().map(|part| {
-        let is =
-            |broker: Option<u8>| part.broker.as_ref().is_some_and(|(id, _)| Some(*id) == broker);
+#[component]
+pub(crate) fn DetailedStage(WithClock { ui, micros }: &WithClock) -> Html {
+    let store = ui.store();
+    let drawn = use_memo(ui.revision, |_| {
+        let (run, position) = (store.timeline(), store.position());
+        let view =
+            View { recent: &shown::recent(run, position), course: &store.course, pan: store.pan };
+        let scene = Scene::of(&run.state_at(position), view);
+        let layout = Layout::new(&scene, store.size.0);
+        (draw::picture(&scene, &layout, ui.lang), scene, layout)
+    });
+    let (picture, scene, layout) = &*drawn;
+    let parts = picture.parts.iter().map(|part| {
+let is = |broker| part.broker.as_ref().is_some_and(|(id, _)| Some(*id) == broker);
         html! {
-            <PartView key={part.key} part={part.clone()} open={is(staged.open)} first={is(first)}
-                endangered={staged.endangered.iter().any(|id| is(Some(*id)))} />
+            <PartView key={part.key} part={part.clone()} open={is(store.menu)} first={is(scene.brokers.first().map(|it| it.id))}
+                endangered={store.inquiry.endangered().iter().any(|id| is(Some(*id)))} />
         }
     });
-    let picture = el("svg.stage role=group aria-labelledby=stage-title @stage")
-        .attr("viewBox", "0 0 ".to_owned() + &size.0 + " " + &size.1)
-        .attr("aria-describedby", "stage-hint")
-        .click(ui, pressed)
-        .keydown(ui, pressed_by_key)
-        .put(el("title id=stage-title").say(ui, Label::StageTitle))
-        .put(el("desc id=stage-hint").say(ui, Label::ActHint))
-        .put(VList::with_children(parts.collect(), None))
-        .put(el("g.messages aria-hidden=true").put(elements(staged.messages)));
-    let drawing = el("div.drawing")
-        .attr("style", "--w:".to_owned() + &size.0 + ";--h:" + &size.1)
-        .put(picture)
-        .put(staged.over)
-        .put(staged.axis.map_or(VNode::default(), |axis| slider(ui, figure, axis).into()));
-    // How wide letters are, for whoever measures the frame.
-    let ruler = el("div.ruler aria-hidden=true");
+    let messages = draw::messages(scene, layout, Clock { micros: *micros }, ui.lang);
     html! {
-        <div class="stage-frame" ref={staged.frame}>{ VNode::from(ruler) }{ VNode::from(drawing) }</div>
+        <div class="drawing" ~style={format!("--w:{};--h:{}", picture.width, picture.height)}>
+            <svg class="stage" role="group" data-testid="stage" viewBox={format!("0 0 {} {}", picture.width, picture.height)}
+                aria-label={Label::StageTitle.text(ui.lang)} aria-describedby="stage-hint"
+                onclick={filtered(&ui.on, pressed)} onkeydown={filtered(&ui.on, pressed_by_key)}>
+                <desc id="stage-hint">{ Label::ActHint.text(ui.lang) }</desc>
+                <g>{ for parts }</g>
+                <g class="messages" aria-hidden="true">{ elements(&messages) }</g>
+            </svg>
+            if let Some(map) = layout.map { { offset_slider(ui, scene, layout, map) } }
+        </div>
     }
 }
 
-/// Where something lies over a picture of this size, however large that is on the screen.
-pub(crate) fn place((x, y): (i32, i32), (width, height): (i32, i32)) -> String {
-    "left:".to_owned() + &percent(x, width) + ";top:" + &percent(y, height)
+/// Moves along a log that is longer than the picture.
+fn offset_slider(ui: &Ui, scene: &Scene, layout: &Layout, map: Box4) -> Html {
+    let (x, y) = (map.x - THUMB / 2, map.y + map.h / 2 - 14);
+    let from = scene
+        .pan
+        .or(layout.window.close().last().map(|piece| piece.span.from))
+        .unwrap_or(scene.span.from);
+    let style = format!(
+        "left:{};top:{};--length:{}",
+        percent(x, layout.width),
+        percent(y, layout.height),
+        percent(map.w + THUMB, layout.width - x)
+    );
+    html! {
+        <div class="along" ~{style}>
+            <Range id="along" label={Label::LookAt.text(ui.lang)} min={u64::from(scene.span.from)} max={u64::from(scene.span.to)}
+                value={u64::from(from)} oninput={ui.on.reform(|from| Intent::LookAt(Some(from as u32)))} />
+            <button type="button" class="link" data-testid="along-ends" disabled={scene.pan.is_none()}
+                onclick={ui.send(Intent::LookAt(None))}>{ Label::LookAtEnds.text(ui.lang) }</button>
+        </div>
+    }
 }
 
-/// A share, without floating point.
-fn percent(part: i32, whole: i32) -> String {
-    let share = part * 1_000 / whole.max(1);
-    let mut text = (share / 10).to_string();
-    text.push('.');
-    text.push_str(&(share % 10).to_string());
-    text.push('%');
-    text
+/// An attribute of the event's target or of its nearest ancestor that has it.
+fn attribute(event: &Event, name: &str) -> Option<String> {
+    event.target_dyn_into::<Element>()?.closest(&format!("[{name}]")).ok()??.get_attribute(name)
 }
 
-/// The width of the slider's thumb; the style sheet has it, too.
-const THUMB: i32 = 14;
-
-/// Moves along a long log.
-fn slider(ui: &Ui, figure: &Picture, axis: Axis) -> El {
-    let name = Label::LookAt.text(ui.lang);
-    let Box4 { x, y, w, h } = axis.place;
-    // The middle of the thumb goes from one end of the axis to the other.
-    let at = (x - THUMB / 2, y + h / 2 - 14);
-    el("div.along")
-        .attr("style", place(at, (figure.width, figure.height)) + ";right:0")
-        .put(
-            el("input type=range @along")
-                .attr("style", "width:".to_owned() + &percent(w + THUMB, figure.width - at.0))
-                .attr("min", axis.all.from.to_string())
-                .attr("max", axis.all.to.to_string())
-                .named(name)
-                .attr("title", name)
-                .value(axis.from.to_string())
-                .input(ui, |value| value.parse().ok().map(|from| Intent::LookAt(Some(from)))),
-        )
-        .put(
-            el("button.link type=button @along-ends")
-                .flag("disabled", !axis.is_chosen)
-                .press(ui, Intent::LookAt(None))
-                .say(ui, Label::LookAtEnds),
-        )
-}
-
-/// The broker that an event on the picture is about.
-fn broker_at(event: &web_sys::Event) -> Option<u8> {
-    let target = event.target()?.dyn_into::<Element>().ok()?;
-    let part = target.closest("[data-broker]").ok()??;
-    part.get_attribute("data-broker")?.parse().ok()
-}
-
-/// What is shown at the place that was pressed is asked about; beside it there is the broker.
 fn pressed(event: MouseEvent) -> Option<Intent> {
-    broker_at(&event).map(Intent::OpenMenu).or_else(|| {
-        let target = event.target()?.dyn_into::<Element>().ok()?;
-        let place = target.closest("[data-mark]").ok()??;
-        place.get_attribute("data-mark").map(Intent::Ask)
-    })
+    match attribute(&event, "data-broker") {
+        Some(id) => id.parse().ok().map(Intent::OpenMenu),
+        None => attribute(&event, "data-mark").map(Intent::Ask),
+    }
 }
 
 fn pressed_by_key(event: KeyboardEvent) -> Option<Intent> {
-    if !matches!(&*event.key(), "Enter" | " ") {
-        return None;
-    }
-    let broker = broker_at(&event)?;
+    let broker =
+        attribute(&event, "data-broker").filter(|_| matches!(&*event.key(), "Enter" | " "))?;
     event.prevent_default();
     event.stop_propagation();
-    Some(Intent::OpenMenu(broker))
+    broker.parse().ok().map(Intent::OpenMenu)
+}
+
+#[component]
+pub(crate) fn ControllerStrip(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let scene = Scene::tail(&store.timeline().state_at(store.position()), &[]);
+    let fact = |name: &str, value: String| html! { <span>{ name }{ " " }<b>{ value }</b></span> };
+    let leader =
+        |id: Option<u8>| id.map_or(Label::Nobody.text(lang).into(), |id| caption::broker(lang, id));
+    html! {
+        <div class="strips" tabindex="0">
+            for partition in &scene.partitions {
+                <div class="strip" data-testid={format!("strip-{}", partition.id)}>
+                    <span class="tag">{ if scene.partitions.len() > 1 { &*partition.name } else { Label::Controller.text(lang) } }</span>
+                    { fact(Label::Leader.text(lang), leader(partition.leader)) }
+                    { fact(Label::Epoch.text(lang), partition.epoch.to_string()) }
+                    { fact("ISR", caption::set(&partition.isr)) }
+                    if scene.generation.has_elr() { { fact("ELR", caption::set(&partition.elr)) } }
+                    <span class="time">{ "Kafka " }{ scene.generation.releases() }</span>
+                </div>
+            }
+        </div>
+    }
 }

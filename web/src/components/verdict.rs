@@ -1,72 +1,70 @@
-//! Whether promises were kept: which record, who lost it, where the last copy is.
+//! Whether Kafka's guarantees held: which record was lost, by whom, and where its last copy is.
 
+use highwater_answers::outcome::reservation;
+use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, caption};
+use highwater_playground::grid::leader_lacks_records;
+use highwater_scenario::Overrides;
 use yew::prelude::*;
 
 use super::Ui;
-use crate::dom::{El, el, of};
 use crate::intent::Intent;
-use crate::shown::{VerdictCard, VerdictView};
+use crate::shown::{self, VerdictCard, VerdictView};
+use crate::store::{Source, Store};
 
-/// How many cards are shown one by one.
 const CARDS_MAX: usize = 3;
 
-/// The verdict, and the page about the same run on a real cluster.
-pub fn verdicts(
-    ui: &Ui,
-    verdict: &VerdictView,
-    reservation: Option<Label>,
-    recording: String,
-) -> Html {
-    let VerdictView { cards, acked, at_end } = verdict;
+#[component]
+pub(crate) fn Verdict(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let (run, position) = (store.timeline(), store.position());
+    let VerdictView { cards, acked, at_end } = shown::verdict(run, position, lang);
     let broken = cards.iter().any(|card| card.breaks);
-    let kept =
-        if *at_end { reservation.unwrap_or(Label::AllPromisesKept) } else { Label::SoFarKept };
-    let breaking = cards.iter().filter(|card| card.breaks).take(CARDS_MAX);
-    let others = cards.iter().filter(|card| !card.breaks);
-    of("section", if broken { "card verdict bad" } else { "card verdict" })
-        .test("verdict")
-        .truth("data-broken", broken)
-        .named(Label::Verdict.text(ui.lang))
-        .put(
-            el("div").hidden(broken).put(el("h2").say(ui, kept)).put(
-                el("p.hint")
-                    .hidden(*at_end && reservation.is_some())
-                    .text(caption::kept_so_far(ui.lang, *acked)),
-            ),
-        )
-        .put(el("div").each(breaking.map(|card| one(ui, card))))
-        .put(el("div").each(others.map(mild)))
-        // Shown where there is such a page, by the styles that were made with it.
-        .put(el("a.played").attr("href", recording).say(ui, Label::PlayedOnKafka))
-        .into()
+    let mut score = run.score_at(position);
+    score.completion = store.outcome.completion;
+    let doubt = reservation(&score)
+        .filter(|_| at_end || run.is_live() || score.lost > 0)
+        .map(|label| label.text(lang))
+        .or_else(|| {
+            leader_lacks_records(&run.state_at(position))
+                .then(|| Text::LeaderLacksRecords.text(lang))
+        });
+    let kept = if at_end && !run.is_live() { Label::AllPromisesKept } else { Label::SoFarKept };
+    html! {
+        <section class={classes!("card", "verdict", broken.then_some("bad"))} data-testid="verdict"
+            data-broken={broken.to_string()} aria-label={Label::Verdict.text(lang)}>
+            if !broken {
+                <h2>{ doubt.unwrap_or(kept.text(lang)) }</h2>
+                if doubt.is_none() { <p class="hint">{ caption::kept_so_far(lang, acked) }</p> }
+            }
+            { for cards.iter().filter(|card| card.breaks).take(CARDS_MAX).map(|card| violation(ui, card)) }
+            { for cards.iter().filter(|card| !card.breaks).map(remark) }
+            // played/marks.css shows the link where such a page exists.
+            <a class="played" href={recording(&store)}>{ Label::PlayedOnKafka.text(lang) }</a>
+        </section>
+    }
 }
 
-fn one(ui: &Ui, card: &VerdictCard) -> El {
-    el("div.verdict-card")
-        .key(card.event)
-        .put(el("h2").text(card.card.title.clone()))
-        .put(terms(card.card.rows.iter().map(|(term, text)| (term.clone(), text.clone()))))
-        .put(el("button.link type=button").press(ui, Intent::Seek(card.position)).text(format!(
-            "{} ({})",
-            Label::GoThere.text(ui.lang),
-            card.when
-        )))
+fn violation(ui: &Ui, card: &VerdictCard) -> Html {
+    html! {
+        <div class="verdict-card">
+            <h2>{ &card.card.title }</h2>
+            <dl class="fate">for (term, text) in &card.card.rows { <dt>{ term }</dt><dd>{ text }</dd> }</dl>
+            <button type="button" class="link" onclick={ui.send(Intent::Seek(card.position))}>
+                { format!("{} ({})", Label::GoThere.text(ui.lang), card.when) }
+            </button>
+        </div>
+    }
 }
 
-/// What broke no promise and is worth a line.
-fn mild(card: &VerdictCard) -> El {
+fn remark(card: &VerdictCard) -> Html {
     let change = card.card.rows.get(1).map(|(term, text)| format!("{term} {text}"));
-    of("p", "hint mild").key(card.event).text(format!(
-        "{} ({})",
-        card.card.title,
-        change.unwrap_or_default()
-    ))
+    html! { <p class="hint mild">{ format!("{} ({})", card.card.title, change.unwrap_or_default()) }</p> }
 }
 
-/// A list of terms with texts.
-pub(super) fn terms(rows: impl Iterator<Item = (String, String)>) -> El {
-    el("dl.fate").each(rows.map(|(term, text)| {
-        el("div.fate-row").key(&*term).put(el("dt").text(term)).put(el("dd").text(text))
-    }))
+/// The page about the same run on a real cluster.
+fn recording(store: &Store) -> Option<String> {
+    let Source::Library(slug) = &store.source else { return None };
+    let others = Overrides { generation: None, ..*store.overrides() };
+    (others == Overrides::NONE).then(|| format!("played/{slug}.{}.html", store.config().generation))
 }

@@ -19,9 +19,13 @@ impl Store {
     pub(super) fn act(&mut self, act: Act) {
         let command = self.command(act);
         self.menu = None;
-        match self.timeline.act(self.position, command) {
+        // An action at the very start must not replace the lines that start the traffic.
+        let earliest = if self.timeline.is_live() { self.timeline.position_at(0) } else { 0 };
+        match self.timeline.act(self.position.max(earliest), command) {
             Ok(position) => {
                 self.notice = None;
+                self.last_set = None;
+                self.compared_with = None;
                 self.new_run();
                 self.go_to(position);
                 // What was done has consequences, and they are what the reader wants to see.

@@ -92,10 +92,26 @@ impl Wish {
 impl Store {
     pub(super) fn ask(&mut self, question: Rc<str>) {
         self.menu = None;
+        // A live run would scroll away from what was asked about.
+        self.player.playing &= !self.timeline.is_live();
         let compares = question.starts_with(COMPARE);
         self.panel = Some(if compares { Panel::Comparing } else { Panel::Answers });
         self.inquiry.question = Some(question);
         self.inquiry.has_failed = false;
+    }
+
+    pub(super) fn ask_why_lost(&mut self) {
+        let state = self.timeline.state_at(self.position);
+        let Some(batch) =
+            state.lost_records().into_keys().next().map(|id| state.ledger().batch(id))
+        else {
+            return;
+        };
+        let question = match batch.lost_in {
+            Some(event) => highwater_wire::answers::why_event(event.0),
+            None => format!("record {}", state.ledger().record_name(batch.first)),
+        };
+        self.ask(question.into());
     }
 
     pub(super) fn ask_no_more(&mut self) {

@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Note, OWN_TEXT, RunLink};
-use highwater_scenario::{Overrides, Timeline, parse};
+use highwater_scenario::{Overrides, Timeline, failures, parse};
 
 use super::{Notice, Source, Store};
 use crate::intent::{Intent, Panel};
 
-/// What the page shows to somebody who asks for nothing.
-const DEFAULT: &str = "two-crashes";
+/// The address of the editor.
+pub const WRITE: &str = "write";
 
 /// A scenario that was opened.
 pub(super) struct Opened {
@@ -26,10 +26,7 @@ pub(super) struct Opened {
 /// The scenario of the library whose text is needed for what a link asks for, if any is.
 #[must_use]
 pub fn wanted(link: &RunLink) -> Option<&'static LibraryEntry> {
-    if [FREE_PLAY, OWN_TEXT].contains(&&*link.slug) {
-        return None;
-    }
-    library::entry(&link.slug).or_else(|| library::entry(DEFAULT))
+    library::entry(&link.slug)
 }
 
 /// Opens what a link asks for, given the text that it needs; or the default; or, if there is no text to
@@ -42,14 +39,21 @@ pub(super) fn open(asked: &RunLink, file: Option<&str>) -> Opened {
             (Source::Library(entry.slug.to_owned()), text)
         }
         None if asked.slug == OWN_TEXT => (Source::OwnText, asked.text.clone()),
-        None => (Source::FreePlay, Some(library::FREE_PLAY.into())),
+        None if asked.slug == FREE_PLAY => (Source::FreePlay, Some(library::FREE_PLAY.into())),
+        None => {
+            let slug =
+                failures::slugs().find(|slug| *slug == asked.slug).unwrap_or(failures::HEALTHY);
+            (Source::Library(slug.to_owned()), failures::text(slug).map(Rc::from))
+        }
     };
     let mut link = asked.clone();
-    if let Some(entry) = entry.filter(|entry| entry.slug != asked.slug) {
+    if let Source::Library(slug) = &source
+        && *slug != asked.slug
+    {
         // Whatever else was asked for belongs to that run, and to no other.
         link = RunLink { notes: link.notes, ..RunLink::default() };
-        if *asked != RunLink::default() {
-            link.notes.push(instead(asked, entry.slug));
+        if *asked != RunLink::default() && asked.slug != WRITE {
+            link.notes.push(instead(asked, slug));
         }
     }
     if let Some(text) = text
@@ -105,7 +109,19 @@ impl Store {
         let at = opened.at;
         self.take(opened);
         self.look_over(link);
-        self.go_to(at);
+        self.start_at(at);
+    }
+
+    /// Opens one of the playground's scenarios shortly before its first fault.
+    pub(super) fn open_failure(&mut self, slug: &str, settings: Overrides) {
+        let Some(scenario) = failures::text(slug).and_then(|text| parse(text).ok()) else { return };
+        let overrides = Overrides {
+            generation: settings.generation.filter(|it| *it != scenario.generation),
+            ..settings.without_defaults(&scenario)
+        };
+        self.show(&RunLink { slug: slug.to_owned(), overrides, ..RunLink::default() }, None);
+        self.compared_with = None;
+        self.player.playing |= slug != failures::HEALTHY;
     }
 
     /// Shows a scenario that somebody wrote, or that was found.
@@ -116,6 +132,9 @@ impl Store {
 
     /// Puts a link's text that is no scenario into the editor, with what is wrong with it.
     pub(super) fn look_over(&mut self, link: &RunLink) {
+        if link.slug == WRITE {
+            self.panel = Some(Panel::Scenario);
+        }
         if let Some(text) = &link.text
             && self.source != Source::OwnText
         {

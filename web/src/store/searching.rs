@@ -34,12 +34,29 @@ impl Store {
                     ..self.searching
                 });
             }
+            SearchWish::Worst => {
+                self.begin(Searching { faults: FAULTS_MAX, ..Searching::default() });
+                self.plays_finding = true;
+            }
             SearchWish::Cancel => self.searching.stage = SearchStage::Idle,
             SearchWish::Play => self.play_found(),
         }
     }
 
+    /// Takes a reply of the explorer, which came so many ms after the start.
+    pub fn hear_search(
+        &mut self,
+        reply: Result<highwater_wire::explorer::FromExplorer, String>,
+        ms: u64,
+    ) {
+        self.searching.hear(reply, ms);
+        if !self.searching.is_working() && std::mem::take(&mut self.plays_finding) {
+            self.play_found();
+        }
+    }
+
     fn begin(&mut self, searching: Searching) {
+        self.plays_finding = false;
         self.panel = Some(Panel::Breaking);
         self.searching = Searching { stage: SearchStage::Working(Default::default()), ..searching };
     }

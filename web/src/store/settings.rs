@@ -29,8 +29,21 @@ impl Store {
             .then(|| outcome::change(&self.scenario, (settings, before), now, self.lang))
     }
 
+    /// The settings that the controls show, to carry over to another scenario.
+    pub(super) fn dial_settings(&self) -> Overrides {
+        let shown = self.scenario.settings(&self.overrides.in_force(&self.scenario));
+        Overrides {
+            acks: Some(self.timeline.acks()).filter(|acks| *acks != Acks::All),
+            group: Overrides::NONE.group,
+            ..shown
+        }
+    }
+
     /// The outcome of the script under some settings, without the reader's actions.
     pub(super) fn outcome_under(&self, settings: Overrides) -> Option<(Overrides, RunOutcome)> {
+        if let Some(cell) = self.grid.cell(&settings).filter(|_| self.grid.is_of(&self.text)) {
+            return Some((settings, cell.outcome));
+        }
         Some((settings, Timeline::play(Rc::clone(&self.scenario), settings).ok()?.outcome()))
     }
 
@@ -58,6 +71,10 @@ impl Store {
 
     /// Plays the script again from where the story was; a film goes on.
     pub(super) fn rerun(&mut self, overrides: Overrides, setting: Setting) {
+        self.notice = None;
+        self.adopt_history();
+        let time = self.live.clock.now();
+        let is_live = self.timeline.is_live();
         let Ok(timeline) = Timeline::play(Rc::clone(&self.scenario), overrides) else {
             return;
         };
@@ -68,15 +85,19 @@ impl Store {
         self.guesses.forget();
         // While one slider is dragged, the run before the drag is what the reader compares with.
         if !self.last_set.is_some_and(|last| same_kind(last, setting)) {
-            self.changed_from = Some(before.write().into());
+            self.changed_from = (!is_live).then(|| before.write().into());
             self.compared_with = self.outcome_under(before);
             self.last_set = Some(setting);
         }
         self.menu = None;
-        self.notice = None;
         self.forget_search();
         self.new_run();
-        self.go_to(place.on(&self.timeline));
+        if is_live {
+            self.timeline.extend_until(time);
+            self.go_to_time(time);
+        } else {
+            self.go_to(place.on(&self.timeline));
+        }
         if was_playing {
             self.player.play();
         }
@@ -142,7 +163,12 @@ impl StoryPlace {
         if position == timeline.len() {
             return StoryPlace::End;
         }
-        match timeline.captions().rfind(|caption| caption.position <= position) {
+        let has_ended = timeline.captions().all(|caption| caption.position < position);
+        match timeline
+            .captions()
+            .rfind(|caption| caption.position <= position)
+            .filter(|_| !has_ended)
+        {
             Some(last) => StoryPlace::Told(last.line, position - last.position),
             None => StoryPlace::Time(timeline.time_at(position)),
         }

@@ -11,6 +11,8 @@ const GO_ON_MS: u64 = 1_000;
 impl Store {
     pub(super) fn move_in_time(&mut self, intent: Intent) {
         match intent {
+            Intent::Tick(ms) if self.timeline.is_live() => self.tick_live(ms),
+            Intent::SeekTime(time) => self.go_to_time(time),
             Intent::Tick(ms) => self.tick(ms),
             Intent::TogglePlay => self.toggle_play(),
             Intent::ToStart => self.go_to(0),
@@ -28,6 +30,8 @@ impl Store {
         self.position = position.min(self.timeline.len());
         self.menu = None;
         self.count_guesses();
+        self.sync_clock();
+        self.judge_challenge();
     }
 
     fn tick(&mut self, ms: u32) {
@@ -37,6 +41,7 @@ impl Store {
             self.go_to(open);
         }
         self.count_guesses();
+        self.judge_challenge();
     }
 
     fn toggle_play(&mut self) {
@@ -45,7 +50,7 @@ impl Store {
             self.player.playing = false;
             return;
         }
-        if self.position == self.timeline.len() {
+        if self.position == self.timeline.len() && !self.timeline.is_live() {
             if self.is_open_ended() {
                 self.go_on();
             } else {
@@ -73,7 +78,9 @@ impl Store {
     fn step(&mut self, direction: Direction, mode: StepMode) {
         self.notice = None;
         let at_end = self.position == self.timeline.len();
-        if direction == Direction::Forward && at_end && self.is_open_ended() {
+        if self.timeline.is_live() {
+            self.record_ahead();
+        } else if direction == Direction::Forward && at_end && self.is_open_ended() {
             self.go_on();
         }
         let to = match (mode, direction) {

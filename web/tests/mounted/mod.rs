@@ -6,7 +6,7 @@ use highwater_scenario::library;
 use highwater_scenario::link::RunLink;
 use highwater_web::app::{App, AppProps};
 use highwater_web::player::Motion;
-use highwater_web::store::{Beginning, wanted};
+use highwater_web::store::{Beginning, Options, wanted};
 use js_sys::futures::JsFuture;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Event, EventInit, HtmlElement, HtmlInputElement};
@@ -19,7 +19,13 @@ pub(crate) fn beginning(link: &str, lang: Lang) -> Beginning {
         let original = library::ENTRIES.iter().find(|other| other.file == entry.file)?;
         library::text(original.slug)
     });
-    Beginning { link, lang, motion: Motion::Reduced, file }
+    Beginning {
+        link,
+        lang,
+        motion: Motion::Reduced,
+        file,
+        options: Options { detailed: true, ..Options::default() },
+    }
 }
 
 pub(crate) fn document() -> Document {

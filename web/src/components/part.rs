@@ -1,7 +1,4 @@
-//! Parts of the page that are compared before they are made again.
-//!
-//! These two are the only components besides the root: a film changes the messages with every
-//! frame, and all that stands still meanwhile is not even looked at.
+//! A part of a picture, which is drawn again only when it has changed.
 
 use std::rc::Rc;
 
@@ -10,37 +7,6 @@ use highwater_scene::draw::Part;
 use yew::prelude::*;
 
 use super::shapes::{class_text, elements};
-
-/// Content with a number that is another one whenever the content is.
-#[derive(Properties)]
-pub struct MemoProps {
-    /// The number.
-    pub version: u64,
-    /// The content.
-    pub content: Html,
-}
-
-impl PartialEq for MemoProps {
-    fn eq(&self, other: &MemoProps) -> bool {
-        self.version == other.version
-    }
-}
-
-/// Content that is drawn again only when its number changes.
-pub struct Memo;
-
-impl Component for Memo {
-    type Message = ();
-    type Properties = MemoProps;
-
-    fn create(_ctx: &Context<Memo>) -> Memo {
-        Memo
-    }
-
-    fn view(&self, ctx: &Context<Memo>) -> Html {
-        ctx.props().content.clone()
-    }
-}
 
 /// A part of the picture.
 #[derive(Properties, PartialEq)]

@@ -1,0 +1,46 @@
+//! Actions that have no place in the picture, and the branches that actions have made.
+
+use highwater_phrase::{Label, caption};
+use highwater_scenario::format::format_command;
+use yew::prelude::*;
+
+use super::Ui;
+use crate::intent::{Act, Intent};
+
+#[component]
+pub(crate) fn Actions(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let (branches, selected) = (store.timeline().branches(), store.timeline().selected());
+    let rows = branches.iter().enumerate().map(|(index, branch)| {
+let text = branch.origin.as_ref().map_or(Label::Original.text(lang).into(), |origin| format!("{} — {}", caption::branch(lang, &letters(index), origin.at), format_command(store.scenario(), &origin.command)));
+        html! {
+            <li key={branch.id.0}>
+                <button type="button" data-testid={format!("branch-{}", branch.id.0)}
+                    aria-current={(branch.id == selected).to_string()} onclick={ui.send(Intent::Branch(branch.id))}>{ text }</button>
+            </li>
+        }
+    });
+    html! {
+        <>
+            <section class="card row" aria-label={Label::Act.text(lang)}>
+                { ui.button("produce", Label::Produce.text(lang), Intent::Act(Act::Produce)) }
+                { ui.button("consume", Label::StartConsumer.text(lang), Intent::Act(Act::Consume)) }
+            </section>
+            <section class="card branches" data-testid="branches" hidden={branches.len() < 2}>
+                <h2>{ Label::Branches.text(lang) }</h2>
+                <ul>{ for rows }</ul>
+                <div class="row">
+                    <button type="button" data-testid="undo" disabled={selected.0 == 0} onclick={ui.send(Intent::Undo)}>
+                        { Label::Undo.text(lang) }
+                    </button>
+                </div>
+            </section>
+        </>
+    }
+}
+
+/// The name of a branch: A to Z, then A1.
+fn letters(index: usize) -> String {
+    let letter = char::from(b'A' + (index % 26) as u8);
+    if index < 26 { letter.to_string() } else { format!("{letter}{}", index / 26) }
+}

@@ -1,0 +1,68 @@
+//! Form controls whose value follows the store. It is set after rendering, once their options and bounds are in place.
+
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use super::filtered;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct SelectProps {
+    pub id: &'static str,
+    pub label: &'static str,
+    /// The value and the text of each option.
+    pub options: Vec<(String, String)>,
+    pub value: String,
+    pub onchange: Callback<String>,
+}
+
+#[component]
+pub(super) fn Select(props: &SelectProps) -> Html {
+    let node = use_node_ref();
+    use_effect_with((node.clone(), props.value.clone()), |(node, value)| {
+        if let Some(select) = node.cast::<HtmlSelectElement>() {
+            select.set_value(value);
+        }
+    });
+    let onchange = props
+        .onchange
+        .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    html! {
+        <select ref={node} data-testid={props.id} aria-label={props.label} {onchange}>
+            for (value, text) in &props.options {
+                <option key={value.as_str()} value={value.clone()}>{ text }</option>
+            }
+        </select>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct RangeProps {
+    pub id: &'static str,
+    pub label: &'static str,
+    #[prop_or_default]
+    pub min: u64,
+    pub max: u64,
+    pub value: u64,
+    /// The value for a screen reader.
+    #[prop_or_default]
+    pub text: Option<AttrValue>,
+    pub oninput: Callback<u64>,
+}
+
+#[component]
+pub(super) fn Range(props: &RangeProps) -> Html {
+    let node = use_node_ref();
+    let (input, value) = (node.clone(), props.value);
+    use_effect(move || {
+        if let Some(input) = input.cast::<HtmlInputElement>() {
+            input.set_value(&value.to_string());
+        }
+    });
+    let oninput = filtered(&props.oninput, |event: InputEvent| {
+        event.target_unchecked_into::<HtmlInputElement>().value().parse().ok()
+    });
+    html! {
+        <input type="range" ref={node} data-testid={props.id} aria-label={props.label} aria-valuetext={props.text.clone()}
+            min={props.min.to_string()} max={props.max.to_string()} {oninput} />
+    }
+}

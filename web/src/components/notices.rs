@@ -1,0 +1,58 @@
+//! What a change of settings did, and whatever did not go as asked.
+
+use highwater_answers::{changed, notices};
+use highwater_phrase::{Label, Lang, caption, playground, refusal};
+use highwater_scenario::ScriptEnd;
+use highwater_scenario::link::Note;
+use yew::prelude::*;
+
+use super::Ui;
+use super::about::numbered_line;
+use crate::store::Notice;
+
+#[component]
+pub(crate) fn Notices(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let result = match store.timeline().script_end() {
+        ScriptEnd::Finished => store.outcome_change(),
+        end => Some(changed::end(end, lang, |line, _| numbered_line(store.text(), line)).say(lang)),
+    };
+    let skipped = store.skipped.iter().map(|action| playground::not_replayed(lang, action));
+    let remarks: Vec<String> =
+        skipped.chain(notices::min_above_rf(store.timeline(), lang)).collect();
+    let lines = [
+        ("notice", store.notice.as_ref().map(|notice| text(notice, lang)).unwrap_or_default()),
+        ("remarks", remarks.join(" ")),
+        ("unfinished", result.unwrap_or_default()),
+    ];
+    html! {
+        <div role="status">
+            for (id, line) in lines { <p class="notice" data-testid={id} hidden={line.is_empty()}>{ &line }</p> }
+        </div>
+    }
+}
+
+fn text(notice: &Notice, lang: Lang) -> String {
+    match notice {
+        Notice::Refused(why) => caption::not_done(lang, &refusal::say(lang, why)),
+        Notice::BrokenLink(notes) => caption::broken_link(
+            lang,
+            &notes.iter().map(|it| note(it, lang)).collect::<Vec<_>>().join(", "),
+        ),
+        Notice::NotFetched => Label::NotFetched.text(lang).into(),
+        Notice::TextTooLong => Label::TextTooLong.text(lang).into(),
+        Notice::LinkCopied(true) => Label::LinkCopied.text(lang).into(),
+        Notice::LinkCopied(false) => Label::LinkBlocked.text(lang).into(),
+        Notice::Text(text) => text.text(lang).into(),
+    }
+}
+
+fn note(note: &Note, lang: Lang) -> String {
+    match note {
+        Note::Damaged => Label::LinkDamaged.text(lang).into(),
+        Note::Instead(part, instead) if instead.is_empty() => {
+            format!("{part} → {}", Label::LeftOut.text(lang))
+        }
+        Note::Instead(part, instead) => format!("{part} → {instead}"),
+    }
+}

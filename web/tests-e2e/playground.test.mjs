@@ -1,0 +1,261 @@
+// The playground as a newcomer uses it: it runs, breaks, replays, compares and is shared.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test } from "node:test";
+import { promisify } from "node:util";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768 } });
+const MOVING = { motion: "no-preference", held: true };
+
+const text = (page, id) => page.getByTestId(id).innerText();
+const click = (page, id) => page.getByTestId(id).click();
+const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
+const picture = (page) => page.getByTestId("diagram").getAttribute("aria-label");
+const score = (page) => page.locator(".score").innerText();
+const toSecond = (page, second) => reader.seek(page, second * 4);
+
+/** Lets page time pass until an element has a text. */
+async function playUntil(page, id, hasText) {
+  for (let ms = 0; !(await page.getByTestId(id).filter({ hasText }).isVisible()); ms += 500) {
+    assert.ok(ms < 30_000, `${id} never shows ${hasText}`);
+    await page.clock.runFor(500);
+  }
+}
+
+async function copied(page, id) {
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await click(page, id);
+  await page.getByTestId("notice").waitFor();
+  return page.evaluate(() => navigator.clipboard.readText());
+}
+
+test("records flow without any input", async (t) => {
+  const { page } = await open(t, MOVING);
+  const before = Number(await text(page, "score-acknowledged"));
+  const frames = new Set();
+  for (let look = 0; look < 20; look += 1) {
+    await page.clock.runFor(250);
+    frames.add(await page.getByTestId("packets").innerHTML());
+  }
+  assert.ok(frames.size > 6, `${frames.size} different frames`);
+  assert.ok(Number(await text(page, "score-acknowledged")) >= before + 2);
+  assert.equal(new URL(page.url()).hash, "");
+});
+
+test("with reduced motion it starts paused and steps", async (t) => {
+  const { page } = await open(t, { held: true });
+  await page.clock.runFor(5_000);
+  assert.equal(await text(page, "score-acknowledged"), "3");
+  await reader.stepUntil(page, async () => (await text(page, "score-acknowledged")) === "4", "a fourth record");
+});
+
+test("it pauses off screen", async (t) => {
+  const { page } = await open(t, { ...MOVING, width: 390, height: 320 });
+  const moves = async () => {
+    const before = await score(page);
+    await page.clock.runFor(3_000);
+    return (await score(page)) !== before;
+  };
+  await page.evaluate(() => scrollTo(0, 5_000));
+  assert.ok(await reader.comes(page, async () => !(await moves())));
+  await page.evaluate(() => scrollTo(0, 0));
+  assert.ok(await reader.comes(page, moves));
+});
+
+for (const [way, press] of Object.entries({ mouse: (it) => it.click(), touch: (it) => it.tap(), keyboard: (it) => it.press("Space") })) {
+  test(`by ${way} one press crashes the leader, and another starts it`, async (t) => {
+    const { page } = await open(t, { ...MOVING, ...(way === "touch" && { touch: true, width: 390 }) });
+    await press(page.getByTestId("power-0"));
+    await shows(page, "countdown", /Session timeout in \d+ s/);
+    await playUntil(page, "score-waiting", /\d waiting/);
+    await playUntil(page, "now", /broker 1/i);
+    await press(page.getByTestId("power-0"));
+    assert.match(await page.getByTestId("editor").inputValue(), /= leader\nstop leader-1 crash\n[^]*start leader-1/);
+  });
+}
+
+test("a link is cut and healed in the picture, and the menu has the other faults", async (t) => {
+  const { page } = await open(t, { held: true });
+  const link = page.getByTestId(/^link-(0-1|1-0)$/);
+  await link.click();
+  await shows(page, "countdown", "ISR lag check");
+  await link.click();
+  await page.getByTestId("menu-2").press("Enter");
+  await click(page, "broker-power-cut");
+  assert.match(await page.getByTestId("editor").inputValue(), /\ncut .*\nheal [^]*stop last-follower-1 power-cut/);
+  assert.equal(await reader.focused(page), "menu-2");
+});
+
+test("three presses from arrival lose a record, explain it and cure it", async (t) => {
+  const { page } = await open(t, MOVING);
+  await click(page, "cell-3-1");
+  await playUntil(page, "score-lost", /[1-9]/);
+  await shows(page, "advice", /min.insync.replicas=2 would have lost nothing.*more without writes.*this failure only/);
+  await click(page, "why-lost");
+  await page.getByTestId("answer").locator(".chain, .fate").first().waitFor();
+  const moment = await reader.position(page);
+  await page.getByTestId("min-isr").fill("2");
+  assert.equal(await text(page, "score-lost"), "0");
+  assert.equal(await reader.position(page), moment);
+  assert.match(await text(page, "unfinished"), /min.insync.replicas=2/);
+});
+
+/** Crashes two leaders in turn, and starts the first one again. */
+async function makeHistory(page) {
+  for (const [broker, second] of [[0, 20], [1, 40], [0, 55]]) {
+    await click(page, `power-${broker}`);
+    await reader.toEnd(page);
+    await click(page, "step");
+    await toSecond(page, second);
+  }
+}
+
+test("a slider replays the user's actions, and a shared link restores them", async (t) => {
+  const { page } = await open(t, { held: true });
+  await makeHistory(page);
+  const seen = [];
+  for (const rf of ["3", "5", "3"]) {
+    await page.getByTestId("rf").fill(rf);
+    const state = [await score(page), await picture(page)];
+    const other = await open(t, { hash: new URL(await copied(page, "copy-link")).hash });
+    assert.deepEqual([await score(other.page), await picture(other.page)], state);
+    assert.ok(await other.page.getByTestId("notice").isHidden());
+    seen.push(state);
+  }
+  assert.notEqual(seen[1][0], seen[0][0]);
+  assert.deepEqual(seen[2], seen[0]);
+});
+
+test("the cells equal `highwater sweep` on the history's text", async (t) => {
+  const { page } = await open(t, { held: true, hash: "followers-lag" });
+  await toSecond(page, 85);
+  await click(page, "power-1");
+  const folder = await mkdtemp(join(tmpdir(), "highwater-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const file = join(folder, "history.hw");
+  await writeFile(file, await page.getByTestId("editor").inputValue());
+  const { stdout } = await promisify(execFile)("cargo", ["run", "-q", "-p", "highwater-cli", "--", "sweep", file, "--json"]);
+  const { positions } = JSON.parse(stdout);
+  assert.equal(positions.length, 30);
+  for (const unclean of [false, true]) {
+    await page.locator("[data-testid=grid][aria-busy=false]").waitFor();
+    for (const { rf, minIsr, outcome } of positions.filter((it) => it.unclean === unclean)) {
+      const cell = page.getByTestId(`cell-${rf}-${minIsr}`);
+      const figures = (await cell.getAttribute("title")).match(/\d[\d.]*/g).map(Number);
+      const counts = ["acknowledged", "lost", "rejected", "unknown", "duplicated"].map((key) => outcome[key]);
+      assert.deepEqual(figures.slice(0, 6), [...counts, Math.round(outcome.withoutWritesMs / 100) / 10], `${rf}, ${minIsr}`);
+      const label = outcome.lost > 0 ? `${outcome.lost} lost` : `${Math.round(outcome.withoutWritesMs / 1000)} s|stops|offline`;
+      assert.match(await cell.innerText(), new RegExp(`^(${label})`));
+    }
+    await click(page, "unclean");
+  }
+});
+
+test("an action that cannot be replayed is reported, and there is no all-clear", async (t) => {
+  const { page } = await open(t, { held: true });
+  await click(page, "power-1");
+  await page.getByTestId("rf").fill("1");
+  await shows(page, "remarks", /stop follower-1 crash.*cannot be replayed/);
+  await shows(page, "advice", "does not show");
+  assert.equal(await page.getByTestId("cell-1-1").getAttribute("class"), "unknown");
+  assert.match(await (await reader.control(page, "verdict")).innerText(), /No verdict/);
+});
+
+test("a failure keeps the settings, and its advice can be watched", async (t) => {
+  const { page } = await open(t, { held: true });
+  await click(page, "acks-1");
+  await click(page, "failure-leader-isolated");
+  await reader.toEnd(page);
+  assert.ok(Number(await text(page, "score-lost")) > 0);
+  assert.equal(await page.locator(".track .lost").count(), 1);
+  await click(page, "apply-advice");
+  await reader.toEnd(page);
+  assert.equal(await text(page, "score-lost"), "0");
+  assert.equal(await page.locator(".track .lost").count(), 0);
+});
+
+test("Find the worst plays the explorer's answer", async (t) => {
+  const { page } = await open(t);
+  await click(page, "find-worst");
+  await page.getByTestId("search-play").waitFor({ timeout: 90_000 });
+  await reader.toEnd(page);
+  assert.equal(await text(page, "score-lost"), "1");
+});
+
+test("a challenge is judged as it is played", async (t) => {
+  const { page } = await open(t, { query: { challenge: "settings" }, held: true });
+  await click(page, "failure-rolling-restart");
+  await reader.toEnd(page);
+  assert.equal(await page.getByTestId("challenge").getAttribute("data-won"), "false");
+  await page.getByTestId("min-isr").fill("2");
+  await shows(page, "challenge", "Solved");
+  await shows((await open(t, { query: { challenge: "none" } })).page, "notice", "does not exist");
+});
+
+test("#write opens the editor, and the detailed view is one press away", async (t) => {
+  const { page } = await open(t, { hash: "write" });
+  assert.ok(await page.getByTestId("editor").isVisible());
+  assert.ok(await page.getByTestId("notice").isHidden());
+  await click(page, "detailed");
+  await shows(page, "stage", "LEO");
+});
+
+test("a run that is left alone starts over and says so", async (t) => {
+  const { page } = await open(t, MOVING);
+  await page.getByTestId("rf").fill("2");
+  while ((await reader.position(page)) < 4 * 910) {
+    await reader.toEnd(page);
+    await click(page, "step");
+  }
+  await click(page, "play");
+  await playUntil(page, "notice", "history was dropped");
+  await playUntil(page, "score-acknowledged", /^5$/);
+  assert.equal(await page.getByTestId("rf").inputValue(), "2");
+});
+
+test("a grid that cannot be computed says so", async (t) => {
+  const prepare = (page) => page.context().route("**/answers_bg.wasm*", (route) => route.abort());
+  await shows((await open(t, { prepare, expectProblems: true })).page, "no-grid", "could not be computed");
+});
+
+for (const lang of ["ko", "en"]) {
+  test(`in ${lang} the embedded form fits 768 × 430 with its sliders, and reports its height`, async (t) => {
+    const { page } = await open(t, { lang, hash: "power-cut" });
+    const html = await copied(page, "copy-embed");
+    const { page: post } = await open(t, { path: "played/ack-lost.strict.html", started: false });
+    const message = await post.evaluate((html) => new Promise((resolve) => {
+      addEventListener("message", ({ data }) => resolve(data));
+      document.body.innerHTML = html;
+    }), html);
+    assert.equal(message.type, "highwater-height");
+    assert.ok(message.height > 380 && message.height <= 430, `${message.height} px`);
+    const frame = post.frames()[1];
+    await frame.getByTestId("rf").fill("5");
+    await reader.toEnd(frame);
+    assert.equal(await text(frame, "score-lost"), "3");
+    assert.deepEqual(await frame.locator("html").evaluate((it) => [it.scrollWidth, it.scrollHeight]), [768, 430]);
+    assert.match(await frame.getByTestId("open-full").getAttribute("href"), /power-cut\?rf=5/);
+  });
+}
+
+for (const [width, theme, lang] of [[320, "light", "en"], [320, "dark", "ko"], [768, "light", "ko"], [1366, "dark", "en"], [1366, "light", "ko"]]) {
+  test(`at ${width} px, ${theme}, ${lang}, settings and picture share the screen, and axe finds nothing`, async (t) => {
+    const { page } = await open(t, { width, theme, lang, hash: "followers-lag?min=1" });
+    const { y, height } = await page.getByTestId("diagram").boundingBox();
+    assert.ok(y + height <= 768);
+    await page.getByTestId("advice").waitFor();
+    for (const second of [3, 30, 74]) {
+      await toSecond(page, second);
+      await reader.assertNotSideways(page, `${second} s`);
+      await assertAccessible(page, `${second} s`);
+    }
+  });
+}

@@ -1,0 +1,124 @@
+// Measures the playground in Chromium. docs/performance.md describes the method.
+//
+//   npm --prefix web run bench -- DIST
+
+import { resolve } from "node:path";
+
+import type { Page } from "playwright-core";
+
+import { launch } from "./browser.ts";
+import { Host } from "./host.ts";
+
+declare global {
+  interface Window {
+    memory?: WebAssembly.Memory;
+    nextFrame?: FrameRequestCallback;
+    pageTime: number;
+  }
+}
+
+/** Five simulated minutes with five failovers. */
+const HISTORY = `scenario benchmark
+cluster brokers=5 generation=elr
+topic orders rf=5 min.insync.replicas=2
+consume from 0
+traffic 1/s
+${"wait 20s\nstop leader crash as old\nwait 20s\nstart old\nwait 20s\n".repeat(5)}`;
+
+const quantile = (values: number[], share: number) => values.sort((a, b) => a - b)[Math.floor(values.length * share)];
+const mean = (values: number[]) => values.reduce((sum, value) => sum + value) / values.length;
+const report = (what: string, value: number, unit: string) => console.log(`| ${what} | ${value.toFixed(2)} ${unit} |`);
+
+/** Runs in the page: takes over its frame clock, and finds its module's memory. */
+function instrument(): void {
+  window.pageTime = 0;
+  window.requestAnimationFrame = (callback) => {
+    window.nextFrame = callback;
+    return 1;
+  };
+  const instantiate = WebAssembly.instantiateStreaming;
+  WebAssembly.instantiateStreaming = async (source, imports) => {
+    const result = await instantiate(source, imports);
+    window.memory = Object.values(result.instance.exports).find((value) => value instanceof WebAssembly.Memory);
+    return result;
+  };
+}
+
+async function open(hash: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
+  await page.addInitScript(instrument);
+  await page.goto(`${host.url}workbench.html?lang=en#${hash}`);
+  await page.getByTestId("advice").waitFor();
+  return page;
+}
+
+/** Plays a minute of page time, and returns what each frame took in script, style and layout. */
+const playMinute = (page: Page) => page.evaluate(async () => {
+  const costs = [];
+  for (let frame = 0; frame < 3_600; frame += 1) {
+    const [start, callback] = [performance.now(), window.nextFrame];
+    if (!callback) throw new Error("the playground has stopped");
+    window.nextFrame = undefined;
+    callback((window.pageTime += 1_000 / 60));
+    // Yew renders in a microtask.
+    await Promise.resolve();
+    while (!window.nextFrame && performance.now() - start < 1_000) await new Promise((done) => setTimeout(done));
+    document.body.getBoundingClientRect();
+    costs.push(performance.now() - start);
+    if (frame % 120 === 0) await new Promise((done) => setTimeout(done));
+  }
+  return costs;
+});
+
+/** The time from an input to the first layout in which a selector matches. */
+const timeInput = (page: Page, id: string, value: string, done: string) => page.getByTestId(id).evaluate(
+  async (input: HTMLInputElement, [value, done]) => {
+    const start = performance.now();
+    await new Promise((finish) => {
+      new MutationObserver((_, observer) => {
+        if (document.querySelector(done)) finish(observer.disconnect());
+      }).observe(document.body, { attributes: true, childList: true, subtree: true });
+      input.value = value;
+      input.dispatchEvent(new Event("input", { bubbles: true }));
+    });
+    document.body.getBoundingClientRect();
+    return performance.now() - start;
+  },
+  [value, done],
+);
+
+const [dist] = process.argv.slice(2);
+if (!dist) throw new Error("usage: playground.ts DIST");
+const host = await Host.start(resolve(process.env.INIT_CWD ?? ".", dist));
+const browser = await launch();
+console.log("| what | result |\n|---|--:|");
+
+const page = await open(`own-text?text=${encodeURIComponent(HISTORY)}`);
+await page.getByTestId("scrubber").fill("1195");
+const [sliders, grids]: number[][] = [[], []];
+for (let move = 0; move < 21; move += 1) {
+  const min = String(3 - (move % 2));
+  sliders.push(await timeInput(page, "min-isr", min, `[data-testid=cell-5-${min}][aria-current=true]`));
+  await page.getByTestId("advice").waitFor();
+}
+// Another lag time makes every cell a new run.
+for (const stop of ["3", "4", "5", "7", "8"]) {
+  grids.push(await timeInput(page, "lag", stop, "[data-testid=grid][aria-busy=false]"));
+  await page.getByTestId("advice").waitFor();
+}
+report("slider to picture, median", quantile(sliders, 0.5), "ms");
+report("input to whole grid, median", quantile(grids, 0.5), "ms");
+await page.getByTestId("scrubber").fill("720");
+await page.getByTestId("play").dispatchEvent("click");
+report("frame, 95th percentile", quantile(await playMinute(page), 0.95), "ms");
+await page.close();
+
+const idle = await open("playground?rf=5");
+const minutes = [];
+for (let minute = 0; minute < 60; minute += 1) minutes.push(mean(await playMinute(idle)));
+report("frame cost in minute 60 against minute 1", minutes[59] / minutes[0], "×");
+report("frame cost in the worst minute against minute 1", Math.max(...minutes) / minutes[0], "×");
+const { usedSize } = await (await idle.context().newCDPSession(idle)).send("Runtime.getHeapUsage");
+report("module memory and JavaScript heap after the hour", (usedSize + (await idle.evaluate(() => window.memory?.buffer.byteLength ?? NaN))) / 1e6, "MB");
+await browser.close();
+host.close();
