@@ -33,6 +33,10 @@ pub enum Term {
     Standby,
     /// A controller without a vote.
     Observer,
+    /// Some of the producer's acknowledged records are lost.
+    RecordsLost,
+    /// A record that retention or compaction removed.
+    Deleted,
 }
 
 impl Term {
@@ -49,6 +53,8 @@ impl Term {
             Term::Rejected => text!(lang, DiagramRejected {}),
             Term::ConsumerGroup => text!(lang, DiagramConsumerGroup {}),
             Term::Group => text!(lang, DiagramGroup {}),
+            Term::RecordsLost => text!(lang, DiagramRecordsLost {}),
+            Term::Deleted => text!(lang, DiagramDeleted {}),
             Term::Down => text!(lang, DiagramDown {}),
             Term::Standby => text!(lang, DiagramStandby {}),
             Term::Observer => text!(lang, DiagramObserver {}),
@@ -97,10 +103,12 @@ pub fn behind(lang: Lang, count: u32) -> String {
     text!(lang, DiagramBehind { count })
 }
 
-/// How many acknowledged batches were lost.
+/// The nodes to which a broker's links are cut, if any.
 #[must_use]
-pub fn lost(lang: Lang, count: u32) -> String {
-    text!(lang, DiagramLost { count })
+pub fn no_link(lang: Lang, nodes: &[Node]) -> Option<String> {
+    let names = nodes.iter().map(|node| name(lang, *node).to_lowercase());
+    let names = &*names.reduce(|a, b| format!("{a}, {b}"))?;
+    Some(text!(lang, DiagramNoLink { names }))
 }
 
 /// The record that the consumer read last.

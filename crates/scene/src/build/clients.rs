@@ -62,6 +62,6 @@ pub(super) fn consumer(cluster: &Cluster) -> ConsumerView {
     let names = consumer.read[skipped..].iter();
     ConsumerView {
         position: Some(consumer.position.0).filter(|_| consumer.seeking == Seeking::Done),
-        read: names.map(|(_, entry)| cluster.ledger().record_name(entry.record).into()).collect(),
+        read: names.map(|(_, entry)| super::record_name(cluster, entry.record)).collect(),
     }
 }

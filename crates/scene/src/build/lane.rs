@@ -11,7 +11,7 @@ use highwater_protocol::log::{Entry, ReplicaLog};
 use highwater_protocol::replica::{Replica, Role};
 use highwater_protocol::{BrokerId, Offset, RecordId};
 
-use super::{Extent, Focus};
+use super::{Extent, Focus, record_name};
 use crate::model::{
     Cell, CellRun, EpochRow, Fate, Ghosts, LaneView, MembershipView, PartitionView, RoleView, Span,
 };
@@ -187,7 +187,7 @@ fn cells(cluster: &Cluster, log: &ReplicaLog, spans: &[Span], changes: &Changes<
                 .is_some_and(|old| old.record != entry.record && is_lost(cluster, old.record));
             cells.push(Cell {
                 offset,
-                name: cluster.ledger().record_name(entry.record).into(),
+                name: record_name(cluster, entry.record),
                 epoch: entry.epoch.0,
                 committed: at < log.high_watermark(),
                 on_disk: at < log.recovery_point(),
@@ -198,7 +198,7 @@ fn cells(cluster: &Cluster, log: &ReplicaLog, spans: &[Span], changes: &Changes<
         } else if let Some(old) = gone.get(&offset).filter(|_| log.end() <= at) {
             cells.push(Cell {
                 offset,
-                name: cluster.ledger().record_name(old.record).into(),
+                name: record_name(cluster, old.record),
                 epoch: old.epoch.0,
                 committed: false,
                 on_disk: false,

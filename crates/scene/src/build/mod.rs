@@ -17,7 +17,7 @@ use highwater_engine::quorum::VoterNode;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_phrase::generation;
 use highwater_protocol::isr::BrokerStanding;
-use highwater_protocol::{BrokerId, LeaderEpoch};
+use highwater_protocol::{BrokerId, LeaderEpoch, RecordId};
 
 use crate::model::{BrokerView, ControllerView, PartitionView, ProcessView, Scene, Span};
 
@@ -96,6 +96,16 @@ impl Scene {
     pub fn broker(&self, id: u8) -> Option<&BrokerView> {
         self.brokers.iter().find(|broker| broker.id == id).map(Rc::as_ref)
     }
+}
+
+/// A record's name. In a batch of traffic, `#16+7` is shortened to `#23`.
+fn record_name(cluster: &Cluster, record: RecordId) -> Rc<str> {
+    let name = cluster.ledger().record_name(record);
+    let number = || {
+        let (first, place) = name.strip_prefix('#')?.split_once('+')?;
+        Some(first.parse::<u32>().ok()? + place.parse::<u32>().ok()?)
+    };
+    number().map_or(name, |number| format!("#{number}")).into()
 }
 
 fn controllers(cluster: &Cluster) -> Vec<ControllerView> {

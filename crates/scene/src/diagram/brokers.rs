@@ -9,7 +9,7 @@ use super::canvas::{CROWN, Canvas, class, crown, rect, when};
 use super::columns::Column;
 use super::target::TargetKind;
 use super::text::{LINE, Line, prefixes};
-use super::{Diagram, headings, records};
+use super::{Diagram, headings, links, records};
 use crate::describe;
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, hue, key};
@@ -89,7 +89,7 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
 fn label(diagram: &Diagram<'_>, broker: &BrokerView, area: Box4) -> Vec<Shape> {
     let only = broker.lanes.first().filter(|_| !diagram.has_several_partitions());
     let status = prefixes(&status(diagram, broker));
-    let has_two_lines = area.h >= 2 * LINE && !status.is_empty();
+    let has_two_lines = area.h >= 2 * LINE && area.w >= 48 && !status.is_empty();
     let font = if area.h >= 40 && area.w >= 100 { Style::Title } else { Style::Strong };
     let half = if font == Style::Title { 9 } else { 7 };
     let y = area.centre().1 - if has_two_lines { half } else { 0 };
@@ -152,7 +152,10 @@ fn remark(
         if lane.membership == MembershipView::Outside {
             notes.push(Label::OutOfIsr.text(lang).to_owned());
         }
-        notes.extend(describe::cut_notes(scene, broker, lang));
+        notes.extend(picture::no_link(
+            lang,
+            &links::neighbours(&scene.cuts, Node::Broker(BrokerId(broker.id))),
+        ));
         prefixes(&notes)
     };
     let line = Line::first(&wordings, Style::Note, column.log.right() - x)?;

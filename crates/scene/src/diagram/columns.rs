@@ -79,7 +79,7 @@ impl Columns {
             let free = area.h - if is_below { LINE } else { 0 };
             let h = (free - if free < 26 { 4 } else { 8 }).min(44);
             let indent = if several { CROWN + 2 } else { 2 };
-            let y = area.y + (free - h) / 2 + i32::from(is_below);
+            let y = area.y + (free - h) / 2;
             let mut log = Box4 { x: area.x + indent, y, w: area.w - indent - 2, h };
             let hw_label = if is_below {
                 HwLabel::Below

@@ -167,7 +167,10 @@ impl Frame {
         }
         let strips = above.iter().map(|nodes| (nodes, true)).chain([(&peers.consumers, false)]);
         for (nodes, is_above) in strips.filter(|(nodes, _)| !nodes.is_empty()) {
-            let fitting = (self.centre.w / NODE_WIDTH).max(1) as usize;
+            let has_buttons = diagram.is_interactive
+                && matches!(nodes.last(), Some(Node::Voter(_) | Node::Member(_)));
+            let width = NODE_WIDTH + if has_buttons { TARGET } else { 0 };
+            let fitting = (self.centre.w / width).max(1) as usize;
             let lines = nodes.len().div_ceil(fitting).min(3);
             let per_line = nodes.len().div_ceil(lines);
             let line = match lines {

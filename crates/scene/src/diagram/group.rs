@@ -29,13 +29,26 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let names = [Term::ConsumerGroup, Term::Group].map(|term| term.text(diagram.lang));
     let name = Line::first(&names, Style::Strong, columns.label.right() - card.x - 8);
     shapes.extend(name.map(|line| line.at(card.x + 8, card.y + columns.label.centre().1)));
-    for lane in &group.lanes {
-        if let Some(column) = columns.partition(lane.partition) {
-            let area = Box4 { h: card.h - column.area.y, ..column.area }.down(card.y);
+    for (partition, column) in diagram.scene.partitions.iter().zip(&columns.partitions) {
+        let area = Box4 { h: card.h - column.area.y, ..column.area }.down(card.y);
+        if let Some(lane) = group.lanes.iter().find(|lane| lane.partition == partition.id) {
             shapes.extend(progress(diagram, lane, column, area));
+        } else if partition.leader.is_none() {
+            let line = Line::first(
+                &[Label::NoLeaderToFollow.text(diagram.lang)],
+                Style::Note,
+                column.log.w,
+            );
+            shapes.extend(line.map(|line| line.at(column.log.x, area.centre().1)));
         }
     }
     canvas.part(key::GROUP, shapes);
+}
+
+/// The sign of the committed offset, or with [`Style::Off`] of the position.
+pub(super) fn pointer(x: i32, y: i32, state: Style) -> Shape {
+    let rise = if state == Style::Off { -8 } else { 8 };
+    Shape::path(class([Style::Pointer, state]), trace("M# #l4 #h-8z", &[x, y - rise / 2, rise]))
 }
 
 fn progress(diagram: &Diagram<'_>, lane: &GroupLane, column: &Column, area: Box4) -> Vec<Shape> {
@@ -61,9 +74,6 @@ fn progress(diagram: &Diagram<'_>, lane: &GroupLane, column: &Column, area: Box4
         shapes.extend(line.map(|line| line.tone(tone).centred(cell.centre())));
     }
     // Each offset has a pointer at the records, and the same pointer before its number.
-    let pointer = |x: i32, y: i32, state| {
-        Shape::path(class([Style::Pointer, state]), trace("M# #l4 8h-8z", &[x, y - 4]))
-    };
     let offsets = [
         (Label::CommittedAt, lane.committed, Style::None, y + h - 4),
         (Label::ReadingAt, Some(lane.position), Style::Off, y + 4),

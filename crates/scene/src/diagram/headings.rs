@@ -136,7 +136,10 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
     let lanes = || diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
     let has = |state| {
         let mut cells = lanes().flat_map(|lane| &lane.cells);
-        diagram.is_interactive || cells.any(|cell| super::records::state(cell) == state)
+        diagram.is_interactive
+            || cells.any(|cell| {
+                super::records::state(cell) == state || (cell.scar && state == Style::Lost)
+            })
     };
     let has_unflushed = diagram.is_interactive || lanes().any(|lane| lane.disk < lane.leo);
     let entries = [
@@ -146,6 +149,18 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         (has(Style::Truncated), Style::Truncated, Term::Truncated.text(lang)),
     ];
     let mut shapes = Vec::new();
+    // Beside several partitions, the group's offsets may have no room for their names.
+    if diagram.scene.group.is_some() && diagram.has_several_partitions() {
+        for (label, state) in [(Label::CommittedAt, Style::None), (Label::ReadingAt, Style::Off)] {
+            let Some(line) = Line::first(&[label.text(lang)], Style::Note, area.right() - x - 12)
+            else {
+                break;
+            };
+            let width = line.width();
+            shapes.extend([super::group::pointer(x + 4, y, state), line.at(x + 12, y)]);
+            x += width + 22;
+        }
+    }
     for (_, state, text) in entries.into_iter().filter(|(is_used, ..)| *is_used) {
         let Some(line) = Line::first(&[text], Style::Note, area.right() - x - 20) else { break };
         let sample = Box4 { x, y: y - 6, w: 15, h: 13 };

@@ -141,7 +141,8 @@ fn peer_links(diagram: &Diagram<'_>, is_narrow: bool) -> Vec<(Node, Vec<Node>)> 
 fn branch(frame: &Frame, track: &Track, node: Node, x: i32) -> Option<(String, i32)> {
     let area = frame.node(node)?;
     let is_between = |other: &Box4| {
-        other.y == area.y && if x < area.x { other.x < area.x } else { other.x >= area.right() }
+        other.y == area.y
+            && ((x..area.x).contains(&other.x) || (area.right()..x).contains(&other.x))
     };
     if frame.nodes.iter().any(|(_, other)| is_between(other)) {
         let y = area.bottom() + 2;
@@ -154,7 +155,7 @@ fn branch(frame: &Frame, track: &Track, node: Node, x: i32) -> Option<(String, i
         .collect();
     let place = meeting.iter().position(|other| *other == track)? as i32;
     let y = area.y + area.h * (2 * place + 1) / (2 * meeting.len() as i32);
-    Some((trace("M# #H#", &[x.clamp(area.x, area.right()), y, x]), y))
+    Some((trace("M# #H#", &[x.min(area.right()).max(area.x), y, x]), y))
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {

@@ -61,8 +61,8 @@ fn producer(diagram: &Diagram<'_>) -> Status {
     ];
     let mut status = Status::new(wordings, tone);
     // Later writes never hide a loss.
-    if producer.lost > u32::from(lost.is_some()) {
-        status.lines.insert(0, (vec![picture::lost(lang, producer.lost)], Style::Bad));
+    if producer.lost > 0 && lost.is_none() {
+        status.lines.insert(0, (vec![Term::RecordsLost.text(lang)], Style::Bad));
     }
     status
 }
@@ -90,13 +90,13 @@ fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
     let Some(voter) = diagram.scene.controllers.iter().find(|voter| voter.id == id) else {
         return Status::default();
     };
-    let (text, tone) = match (voter.is_up, voter.is_active, voter.votes) {
-        (false, ..) => (Term::Down.text(lang), Style::Bad),
-        (_, true, _) => (Label::Active.text(lang).to_owned(), Style::Healthy),
-        (_, _, true) => (Term::Standby.text(lang), Style::None),
-        _ => (Term::Observer.text(lang), Style::None),
+    let (wordings, tone) = match (voter.is_up, voter.is_active, voter.votes) {
+        (false, ..) => (vec![Term::Down.text(lang)], Style::Bad),
+        (_, true, _) => (vec![Label::Active.text(lang).to_owned()], Style::Healthy),
+        (_, _, true) => (vec![Term::Standby.text(lang)], Style::None),
+        _ => (vec![Label::Observer.text(lang).to_owned(), Term::Observer.text(lang)], Style::None),
     };
-    Status { is_up: Some(voter.is_up), is_active: voter.is_active, ..Status::new(vec![text], tone) }
+    Status { is_up: Some(voter.is_up), is_active: voter.is_active, ..Status::new(wordings, tone) }
 }
 
 fn member(diagram: &Diagram<'_>, id: u8) -> Status {
@@ -175,7 +175,9 @@ fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec
         if index <= below {
             let line = Line::fit(wordings, Style::Note, area.w);
             shapes.extend(line.map(|line| line.tone(*tone).at(area.x, y + index * LINE)));
-        } else if let Some(line) = Line::first(wordings, Style::Note, area.right() - x) {
+        } else if below == 0
+            && let Some(line) = Line::first(wordings, Style::Note, area.right() - x)
+        {
             let width = line.width();
             shapes.push(line.tone(*tone).at(x, y));
             x += width + 8;

@@ -78,9 +78,14 @@ pub(super) fn log(
             shapes.push(Shape::path(class([Style::Fold]), dots));
         }
     }
-    for cell in &lane.cells {
-        if let Some(area) = column.cell(cell.offset) {
+    for offset in column.window.offsets() {
+        let Some(area) = column.cell(offset) else { continue };
+        if let Some(cell) = lane.cells.iter().find(|cell| cell.offset == offset) {
             shapes.push(record(canvas, lane, cell, area, top));
+        } else if is_deleted(lane, offset) {
+            let deleted = Term::Deleted.text(canvas.diagram.lang);
+            let line = Line::first(&[&deleted, "–"], Style::Note, area.w);
+            shapes.extend(line.map(|line| line.centred(area.centre())));
         }
     }
     let (x, log) = (column.window.edge(lane.hw), column.log);
@@ -88,6 +93,12 @@ pub(super) fn log(
     shapes.push(Shape::group(HW_LINE, class([Style::Slide]), (x, 0), vec![line]));
     shapes.extend(hw_label(canvas, lane, column, top));
     shapes
+}
+
+/// Whether retention or compaction removed the record at an offset that has no cell.
+fn is_deleted(lane: &LaneView, offset: u32) -> bool {
+    // A scene with runs has cells for only some of its records, so a missing one proves nothing.
+    offset < lane.start || (offset < lane.leo && lane.runs.is_empty())
 }
 
 /// The same replica in the scene that this one is compared with.

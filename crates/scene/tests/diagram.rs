@@ -1,0 +1,185 @@
+//! The diagram of a running cluster, as the playground uses it.
+
+mod shapes;
+
+use std::rc::Rc;
+
+use highwater_engine::Node;
+use highwater_phrase::Lang;
+use highwater_protocol::BrokerId;
+use highwater_scenario::{Overrides, Timeline, parse};
+use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Subject, TargetKind};
+use highwater_scene::draw::{Shape, Style};
+use highwater_scene::layout::Box4;
+use highwater_scene::{Scene, svg};
+use shapes::{defects, has_label, labels, overlap, shapes};
+
+const LOSS: &str = "traffic 1/s\nwait 40s\ncut 0 1\ncut 0 2\nwait 50s\nstop 0 crash\nwait 60s";
+
+fn play(brokers: u8, topic: &str, script: &str) -> Timeline {
+    let replicas: Vec<_> = (0..brokers).map(|id| id.to_string()).collect();
+    let text = format!(
+        "scenario s\ncluster brokers={brokers} generation=elr\ntopic t rf={brokers} {topic}\n\
+         assign t-0 = {}\nconsume t-0\n{script}",
+        replicas.join(",")
+    );
+    Timeline::play(Rc::new(parse(&text).expect("valid")), Overrides::NONE).expect("valid")
+}
+
+fn draw_at(run: &Timeline, width: i32, height: i32, lang: Lang) -> Drawing {
+    let (scene, subject) = (Scene::tail(run.last(), &[]), Subject::of(run.last(), run.events()));
+    Diagram::new(&scene, &subject, PictureSize { width, height }, lang).interactive().draw()
+}
+
+fn draw(run: &Timeline) -> Drawing {
+    draw_at(run, 950, 400, Lang::En)
+}
+
+fn broker(id: u8) -> Node {
+    Node::Broker(BrokerId(id))
+}
+
+fn target(drawing: &Drawing, key: &str) -> Box4 {
+    drawing.targets.iter().find(|target| target.key() == key).expect(key).area
+}
+
+/// The brokers, of three, inside the region with this tone.
+fn region(drawing: &Drawing, tone: Style) -> Option<Vec<u8>> {
+    let area = shapes(drawing).into_iter().find_map(|(shape, (_, top))| match *shape {
+        Shape::Rect { class, x, y, w, h, .. } if class[..2] == [Style::Region, tone] => {
+            Some(Box4 { x, y: top + y, w, h })
+        }
+        _ => None,
+    })?;
+    Some((0..3).filter(|id| overlap(area, drawing.node(broker(*id)).expect("drawn"))).collect())
+}
+
+#[test]
+fn regions_hold_the_members_of_the_isr_and_the_elr() {
+    let script = "stop 1 crash\nwait 20s";
+    let enough = draw(&play(3, "min.insync.replicas=2", script));
+    assert_eq!(region(&enough, Style::Healthy), Some(vec![0, 2]));
+    assert_eq!(region(&enough, Style::Eligible), None);
+    // The effective minimum is capped by the replication factor.
+    let short = draw(&play(3, "min.insync.replicas=4", script));
+    assert_eq!(region(&short, Style::Bad), Some(vec![0, 2]));
+    assert_eq!(region(&short, Style::Eligible), Some(vec![1]));
+    assert!(has_label(&short, "In sync (ISR): 2 · below the minimum of 3"));
+    let keys =
+        |drawing: &Drawing| Vec::from_iter(drawing.picture.parts.iter().map(|part| part.key));
+    assert_eq!(keys(&short), keys(&draw(&play(3, "", "wait 1s"))));
+}
+
+#[test]
+fn only_an_unflushed_record_has_a_folded_corner() {
+    let drawing = draw(&play(1, "", "produce a\nwait 1s\nflush 0\nproduce b\nwait 1s"));
+    let records = shapes(&drawing).into_iter().filter(
+        |(shape, _)| matches!(shape, Shape::Group(group) if group.class[0] == Style::Record),
+    );
+    let folded: Vec<_> = records.map(|(shape, _)| svg::shape(shape).contains("d-corner")).collect();
+    assert_eq!(folded, [false, true]);
+}
+
+#[test]
+fn a_cut_link_has_its_cross_beside_the_broker_that_is_cut_off() {
+    let drawing = draw(&play(5, "", "cut 0 4\ncut 2 controller\ncut 3 producer"));
+    for (key, id) in [("link-0-4", 4), ("link-2-controller", 2), ("link-3-producer", 3)] {
+        let (button, card) = (target(&drawing, key), drawing.node(broker(id)).expect("drawn"));
+        assert!((card.y..card.y + card.h).contains(&(button.y + 12)), "{key}");
+        let is_cross = |shape: &Shape| matches!(*shape, Shape::Circle { class: [Style::Badge, ..], cx, cy, .. } if (cx, cy) == (button.x + 12, button.y + 12));
+        assert!(shapes(&drawing).iter().any(|(shape, _)| is_cross(shape)), "{key}");
+    }
+}
+
+#[test]
+fn the_window_keeps_the_log_end_and_a_replica_that_is_far_behind() {
+    let run = play(3, "", "produce first\nwait 1s\nstop 2 clean\nwait 20s\ntraffic 5/s\nwait 2min");
+    let scene = Scene::tail(run.last(), &[]);
+    let leader = &scene.brokers[0].lanes[0];
+    assert!(leader.leo > 500 && leader.cells.len() < 60, "{} cells", leader.cells.len());
+    let drawing = draw(&run);
+    for text in
+        ["first".to_owned(), format!("#{}", leader.leo - 1), format!("{} behind", leader.leo - 1)]
+    {
+        assert!(labels(&drawing).iter().any(|(label, _)| label.starts_with(&text)), "{text}");
+    }
+}
+
+#[test]
+fn a_recent_loss_can_be_pressed_before_and_after_truncation() {
+    for after in ["", "heal 0 1\nheal 0 2\nstart 0\nwait 50s"] {
+        let run = play(
+            3,
+            "min.insync.replicas=1 unclean.leader.election.enable=true",
+            &format!("{LOSS}\n{after}"),
+        );
+        for width in [320, 950] {
+            let drawing = draw_at(&run, width, 360, Lang::En);
+            let mut kinds = drawing.targets.iter().map(|target| target.kind);
+            assert!(
+                kinds.any(|kind| matches!(kind, TargetKind::Record { is_lost: true, .. })),
+                "{width}: {after}"
+            );
+            assert!(has_label(&drawing, "records lost"));
+        }
+    }
+}
+
+#[test]
+fn routes_lead_from_the_producer_over_the_records_to_the_consumer() {
+    let drawing = draw(&play(3, "", "produce a\nproduce b\nwait 1s"));
+    let node = |node| (node, drawing.node(node).expect("drawn"));
+    let record = |id| (broker(id), target(&drawing, &format!("rec-0-1-{id}")));
+    let touches = |(x, y), area| overlap(Box4 { x: x - 1, y: y - 1, w: 2, h: 2 }, area);
+    for (from, to) in [
+        (node(Node::Producer), record(0)),
+        (record(0), record(2)),
+        (record(0), node(Node::Consumer)),
+    ] {
+        let route = drawing.route(from.0, to.0, 0, Some(1)).expect("both are drawn");
+        assert!(touches(route.at(0), from.1) && touches(route.at(1_000), to.1), "{route:?}");
+    }
+    assert_eq!(drawing.route(broker(0), Node::Controller, 0, None), None);
+}
+
+#[test]
+fn labels_and_buttons_keep_apart_at_every_size() {
+    let mut found = Vec::new();
+    for (brokers, partitions) in [(1, 1), (2, 1), (3, 1), (4, 1), (5, 1), (9, 1), (3, 3), (5, 8)] {
+        for fault in ["", "isolate 0\nwait 20s", "stop 0 crash\nwait 20s"] {
+            let topic = format!("partitions={partitions} min.insync.replicas=2");
+            let run = play(brokers, &topic, &format!("traffic 2/s to t-0\nwait 8s\n{fault}"));
+            for width in [320, 390, 520, 640, 768, 1366] {
+                for (height, lang) in
+                    [(220, Lang::En), (300, Lang::Ko), (360, Lang::En), (520, Lang::Ko)]
+                {
+                    let drawing = draw_at(&run, width, height, lang);
+                    let place = format!("{brokers}x{partitions} {fault:?} {width}x{height}");
+                    found.extend(
+                        defects(&drawing).first().map(|defect| format!("{place}: {defect}")),
+                    );
+                    let buttons = drawing.targets.iter().filter(|target| {
+                        matches!(target.kind, TargetKind::Power { .. } | TargetKind::Menu(_))
+                    });
+                    assert!(
+                        buttons.count() == 2 * usize::from(brokers)
+                            || height < 140 + 26 * i32::from(brokers),
+                        "{place}"
+                    );
+                }
+            }
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn what_does_not_fit_is_counted() {
+    let run = play(9, "partitions=8", "wait 1s");
+    let drawing = draw_at(&run, 480, 220, Lang::En);
+    let hidden = (0..9).filter(|id| drawing.node(broker(*id)).is_none()).count();
+    let note = format!("more brokers: {hidden} · more partitions");
+    assert!(labels(&drawing).iter().any(|(label, _)| label.starts_with(&note)));
+    // A page draws before it knows its size.
+    assert_eq!(draw_at(&run, 0, 0, Lang::En).picture.width, 0);
+}
