@@ -3,6 +3,7 @@
 import { type OpenError, Player } from "wasm:player";
 
 import pictureCss from "../../crates/figure/src/picture.css";
+import diagramCss from "../../crates/scene/src/diagram.css";
 import { hasInlineModule, loadPlayer, loadText } from "./assets.ts";
 import { button, element, styleSheet } from "./dom.ts";
 import figureCss from "./figure.css";
@@ -14,7 +15,7 @@ import { isDark } from "./theme.ts";
 import { errorView } from "./view.ts";
 
 const NARROW_BELOW_PX = 520;
-const sheet = styleSheet(pictureCss + figureCss);
+const sheet = styleSheet(pictureCss + diagramCss + figureCss);
 
 export const connectedFigures = new Set<FigureElement>();
 

@@ -3,6 +3,7 @@
 import type { Outline, Player } from "wasm:player";
 
 import pictureCss from "../../crates/figure/src/picture.css";
+import diagramCss from "../../crates/scene/src/diagram.css";
 import { button, element } from "./dom.ts";
 import { base } from "./site.ts";
 import type { View } from "./view.ts";
@@ -87,7 +88,7 @@ export function menu(context: Context, view: View, host: HTMLElement): HTMLEleme
     element("a", { href: workbenchUrl(context), target: "_blank", rel: "noopener" }, labels.FigureTakeOver),
     button(labels.FigureTable, showTable),
     button(LANGUAGES[other], () => host.setAttribute("lang", other), { lang: other }),
-    button(labels.SavePicture, () => save(player.file(scene, pictureCss))),
+    button(labels.SavePicture, () => save(player.file(scene, pictureCss + diagramCss))),
     element("h4", {}, labels.CopyFor),
     ...snippets(context).flatMap(([label, text]) => (text ? copyButton(labels[label], labels.Copied, text) : [])),
   ];

@@ -11,6 +11,7 @@ use highwater_scene::draw::{Anchor, Shape, Style};
 use highwater_scene::sketch::{PictureSize, lines};
 use highwater_scene::svg;
 
+use crate::picture::to_svg;
 use crate::{Figure, Take};
 
 const WIDTH: i32 = 768;
@@ -101,10 +102,7 @@ impl Film<'_> {
         ((scene, beat), after): ((usize, usize), (usize, usize)),
         (stays, is_end): (u32, bool),
     ) {
-        let view = take.view(after.0, after.1);
-        let travels = take.scenes().get(after.0).and_then(|scene| scene.beats.get(after.1));
-        let sketch = take.sketch(&view, None, None, PICTURE, self.lang);
-        let ways = travels.map(|beat| sketch.ways(&beat.travels)).unwrap_or_default();
+        let ways = take.flights(after.0, after.1, PICTURE, self.lang);
         let moving = if ways.is_empty() { 0 } else { TRAVEL_MS };
         let id = clock.layer(stays, moving, is_end);
         let _ = write!(out, r#"<g id="l{id}" class="layer">"#);
@@ -166,10 +164,9 @@ impl Film<'_> {
     }
 
     fn picture(&self, out: &mut String, take: &Take, scene: usize, beat: usize) {
-        let view = take.view(scene, beat);
-        let sketch = take.sketch(&view, None, None, PICTURE, self.lang);
+        let snapshot = take.snapshot(scene, beat);
         let _ = write!(out, r#"<g transform="translate(0 {PICTURE_Y})">"#);
-        out.push_str(&Take::svg(&sketch, &[], ""));
+        out.push_str(&to_svg(&take.diagram(&snapshot, PICTURE, self.lang)));
         out.push_str("</g>");
     }
 

@@ -9,6 +9,7 @@
 
 mod beat;
 mod film;
+mod picture;
 mod reason;
 mod sequence;
 mod take;
@@ -27,7 +28,8 @@ use highwater_scene::model::Span;
 use highwater_scene::sketch::PictureSize;
 
 /// The colours and strokes of a figure's pictures.
-pub const STYLE: &str = include_str!("picture.css");
+pub const STYLE: &str =
+    concat!(include_str!("picture.css"), include_str!("../../scene/src/diagram.css"));
 
 /// A scenario, under one or two settings.
 pub struct Figure {
@@ -73,11 +75,13 @@ impl Figure {
         figure
     }
 
-    /// All takes have the same axis, so that a switch moves nothing that is the same.
+    /// All takes have the same axis and nodes, so that a switch moves nothing that is the same.
     fn align(&mut self) {
         let courses = self.takes.iter().map(|take| take.course);
         let whole = courses.reduce(|a, b| Span { from: a.from.min(b.from), to: a.to.max(b.to) });
+        let subject = picture::subject(&self.takes);
         for take in &mut self.takes {
+            take.subject = subject.clone();
             take.course = whole.unwrap_or(take.course);
         }
     }
@@ -136,11 +140,11 @@ impl Figure {
         lang: Lang,
     ) -> String {
         let Some(take) = self.take() else { return String::new() };
-        let view = take.view(scene, beat);
-        let other = self.other().filter(|_| compared).map(|other| other.view(scene, beat));
+        let view = take.snapshot(scene, beat);
+        let other = self.other().filter(|_| compared).map(|other| other.snapshot(scene, beat));
         let is_end = take.scenes().get(scene).is_none_or(|scene| scene.beats.len() <= beat + 1);
         let asked = if is_end { take.asked(scene, lang) } else { None };
-        Take::svg(&take.sketch(&view, other.as_ref(), asked, room, lang), &[], "")
+        picture::to_svg(&take.diagram(&view, room, lang).highlight(asked).compare(other.as_ref()))
     }
 
     /// Looks at every moment of every side once.

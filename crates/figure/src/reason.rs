@@ -78,7 +78,9 @@ impl Take {
             up.iter().copied().filter(said).find(|lane| u32::from(lane.broker) == *id)
         });
         let lagging = |lane: &&Rc<LaneView>| {
-            let leads = |other: &&&Rc<LaneView>| is_leader(&view, other);
+            let leads = |other: &&&Rc<LaneView>| {
+                other.partition == lane.partition && is_leader(&view, other)
+            };
             up.iter().find(leads).is_some_and(|leader| lane.hw < leader.hw)
         };
         let found = mentioned.or_else(|| up.iter().copied().find(said));
@@ -230,8 +232,15 @@ impl Take {
 
 /// What took the record that a copy misses at an offset, if one is missed there.
 fn removed(cluster: &Cluster, copy: (BrokerId, PartitionId), offset: Offset) -> Option<EventId> {
-    if cluster.replica(copy.0, copy.1)?.log.entry(offset).is_some() {
-        return None;
+    if let Some(entry) = cluster.replica(copy.0, copy.1)?.log.entry(offset) {
+        // A replica can still hold a record that the partition has lost.
+        let (batch, _) = cluster.ledger().batch_of(entry.record)?;
+        let leader = cluster.replica(cluster.registration(copy.1)?.leader?, copy.1)?;
+        return cluster
+            .ledger()
+            .batch(batch)
+            .lost_in
+            .filter(|_| leader.log.entry(offset) != Some(entry));
     }
     cluster.ledger().missed_at(copy, offset).map(|(_, removal)| removal.event)
 }

@@ -7,6 +7,7 @@ use highwater_engine::event::{Event, Fact};
 use highwater_engine::{EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
 use highwater_scenario::{Fit, Overrides, RunOutcome, Scenario, ScriptEnd, Text, Timeline};
+use highwater_scene::diagram::Subject;
 use highwater_scene::draw::Picture;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::travel::Flight;
@@ -25,6 +26,7 @@ pub struct Take {
     scenes: Vec<Shot>,
     /// The offsets that the run is about.
     pub(crate) course: Span,
+    pub(crate) subject: Subject,
 }
 
 /// One text and the way there.
@@ -58,11 +60,25 @@ impl Take {
     /// Plays a script; `None` for a scenario that was put together by hand and does not fit.
     pub(crate) fn play(scenario: &Rc<Scenario>, settings: Overrides) -> Option<Take> {
         let timeline = Timeline::play(Rc::clone(scenario), settings).ok()?;
-        let ends = course(timeline.last().config(), timeline.events());
+        let mut ends = course(timeline.last().config(), timeline.events());
+        // Preloaded logs end somewhere too, even if nothing is ever appended to them.
+        let start = View::tail(&timeline.state_at(0), &[]);
+        ends.extend(
+            start
+                .brokers
+                .iter()
+                .flat_map(|broker| &broker.lanes)
+                .flat_map(|lane| [lane.hw, lane.leo]),
+        );
+        ends.sort_unstable();
         let to = ends.last().copied().unwrap_or(0);
         let from = ends.first().copied().unwrap_or(to).saturating_sub(1);
-        let mut take =
-            Take { timeline, scenes: Vec::new(), course: Span { from, to: to.max(from + 1) } };
+        let mut take = Take {
+            timeline,
+            scenes: Vec::new(),
+            course: Span { from, to: to.max(from + 1) },
+            subject: Subject::default(),
+        };
         take.cut();
         Some(take)
     }
@@ -109,6 +125,10 @@ impl Take {
             .filter(|(position, _)| scene_of((*position).max(1)) == scene)
             .map(|(_, text)| text);
         notices::errors(&self.timeline, lang).into_iter().chain(minimum).chain(here).next()
+    }
+
+    pub(crate) fn has_engine_captions(&self) -> bool {
+        self.scenes.iter().any(|shot| matches!(shot.said, ShotText::Event(_) | ShotText::Step))
     }
 
     fn cut(&mut self) {
@@ -237,12 +257,12 @@ impl Take {
             (before + 1..=position).flat_map(|at| self.timeline.events_at(at)).collect();
         // What was cut stands behind the end of every log, and is to be seen all the same.
         let reach = [self.course.to];
-        let look = Look { recent: &fresh, course: &reach, pan: Some(self.course.from) };
+        let look = Look { recent: &fresh, course: &reach, pan: None };
         View::of(&self.timeline.state_at(position), look)
     }
 
     /// From where to where a beat goes.
-    fn positions(&self, scene: usize, beat: usize) -> (usize, usize) {
+    pub(crate) fn positions(&self, scene: usize, beat: usize) -> (usize, usize) {
         let end_of = |scene: usize| self.scenes.get(scene).map_or(0, |scene| scene.position);
         let begins = scene.checked_sub(1).map_or(0, end_of);
         let beats = self.scenes.get(scene).map_or(&[][..], |scene| &scene.beats);

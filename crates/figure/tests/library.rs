@@ -72,10 +72,17 @@ fn a_picture_keeps_to_its_room_and_has_a_place_for_every_broker() {
     });
 }
 
+/// The top of the broker's card that a line of SVG draws; 0 for other lines.
+fn card_top(line: &str) -> i32 {
+    let rest = line.split_once(r#"class="d-row" transform="translate(0 "#);
+    rest.and_then(|(_, rest)| rest.split(')').next()?.parse().ok()).unwrap_or(0)
+}
+
 /// The height at which a text stands.
 fn line_of(svg: &str, text: &str) -> i32 {
     let (before, _) = svg.split_once(&format!(">{text}<")).expect("it is there");
-    *numbers(before, "y").last().expect("a text has a place")
+    before.lines().last().map_or(0, card_top)
+        + numbers(before, "y").last().expect("a text has a place")
 }
 
 #[test]
@@ -95,10 +102,12 @@ struct Flag {
 }
 
 fn flags(svg: &str) -> Vec<Flag> {
-    let groups = svg.split("<g ").filter(|group| group.contains("flag-hw"));
-    let flag = |group: &str| {
+    let groups =
+        svg.lines().flat_map(|line| line.split("<g ").map(|group| (card_top(line), group)));
+    let groups = groups.filter(|(_, group)| group.contains("flag-hw"));
+    let flag = |(top, group): (i32, &str)| {
         let (x, y) = group.split_once("translate(")?.1.split_once(')')?.0.split_once(' ')?;
-        let place: (i32, i32) = (x.parse().ok()?, y.parse().ok()?);
+        let place: (i32, i32) = (x.parse().ok()?, top + y.parse::<i32>().ok()?);
         let question = group.split_once("<rect class=\"asked\"").map(|(_, rect)| {
             let left = place.0 + numbers(rect, "x")[0];
             (left, left + numbers(rect, "width")[0])
@@ -139,8 +148,7 @@ fn what_travels_stays_in_the_picture_and_moves() {
     everywhere(|slug, _, take| {
         for (index, scene) in take.scenes().iter().enumerate() {
             for (number, beat) in scene.beats.iter().enumerate() {
-                let view = take.view(index, number);
-                let ways = take.sketch(&view, None, None, WIDE, Lang::En).ways(&beat.travels);
+                let ways = take.flights(index, number, WIDE, Lang::En);
                 assert_eq!(ways.len(), beat.travels.len(), "{slug}: {:?}", beat.travels);
                 for (way, travel) in ways.iter().zip(&beat.travels) {
                     let is_news = matches!(travel.freight, Freight::Word(..));
@@ -153,11 +161,10 @@ fn what_travels_stays_in_the_picture_and_moves() {
 
 #[test]
 fn every_number_and_record_can_be_asked_about() {
-    everywhere(|slug, _, take| {
+    everywhere(|slug, figure, take| {
         for scene in 0..take.scenes().len() {
             let svg = {
-                let view = take.view(scene, usize::MAX);
-                Take::svg(&take.sketch(&view, None, None, WIDE, Lang::En), &[], "")
+                figure.picture((scene, take.scenes()[scene].beats.len() - 1), WIDE, false, Lang::En)
             };
             for mark in svg.split("data-mark=\"").skip(1).filter_map(|rest| rest.split('"').next())
             {

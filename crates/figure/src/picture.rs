@@ -1,0 +1,58 @@
+//! The diagrams of a run.
+
+use highwater_phrase::Lang;
+use highwater_scene::diagram::{Diagram, PictureSize, Subject};
+use highwater_scene::sketch::travel::Flight;
+use highwater_scene::{Scene, svg};
+
+use crate::Take;
+
+impl Take {
+    /// What a diagram shows at a beat of a scene.
+    #[must_use]
+    pub fn snapshot(&self, scene: usize, beat: usize) -> Scene {
+        let (before, position) = self.positions(scene, beat);
+        let timeline = self.timeline();
+        let recent: Vec<_> =
+            (before + 1..=position).flat_map(|at| timeline.events_at(at)).collect();
+        Scene::tail(&timeline.state_at(position), &recent)
+    }
+
+    /// The diagram of a snapshot, with the nodes and offsets that the whole run is about.
+    #[must_use]
+    pub fn diagram<'a>(&self, snapshot: &'a Scene, size: PictureSize, lang: Lang) -> Diagram<'a> {
+        Diagram::new(snapshot, &self.subject, size, lang).offsets(self.course)
+    }
+
+    /// What travels through the diagram during a beat of a scene.
+    #[must_use]
+    pub fn flights(&self, scene: usize, beat: usize, size: PictureSize, lang: Lang) -> Vec<Flight> {
+        let Some(step) = self.scenes().get(scene).and_then(|shot| shot.beats.get(beat)) else {
+            return Vec::new();
+        };
+        self.diagram(&self.snapshot(scene, beat), size, lang).flights(&step.travels)
+    }
+}
+
+/// What the runs of a figure are about: the nodes that act in them, and those that captions name.
+pub(crate) fn subject(takes: &[Take]) -> Subject {
+    let mut subject = Subject::default();
+    for take in takes {
+        subject.add_run(take.timeline().last(), take.timeline().events());
+        let texts =
+            take.timeline().narrations().flat_map(|(_, text)| [text.english(), text.korean()]);
+        let text = texts.collect::<String>().to_lowercase();
+        let names = |words: [&str; 2]| words.iter().any(|word| text.contains(word));
+        subject.producer |= names(["producer", "프로듀서"]);
+        subject.consumer |= names(["consumer", "컨슈머"]) && subject.members.is_empty();
+        // The engine's captions attribute elections and ISR changes to the controller.
+        subject.controller |= names(["controller", "컨트롤러"]) || take.has_engine_captions();
+    }
+    subject
+}
+
+/// A diagram as SVG that takes its style from the page.
+pub(crate) fn to_svg(diagram: &Diagram<'_>) -> String {
+    let head = svg::PictureHead { title: &diagram.describe(), style: "" };
+    svg::write(&diagram.draw().picture, &[], head)
+}
