@@ -47,6 +47,8 @@ pub mod operator;
 pub mod outcome;
 pub mod pack;
 pub mod particle;
+pub mod picture;
+pub mod playground;
 pub mod refusal;
 pub mod schedule;
 pub mod searching;

@@ -71,6 +71,16 @@ const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     ("highwater-args", &["highwater-protocol", "highwater-scenario"]),
+    (
+        "highwater-playground",
+        &[
+            "highwater-answers",
+            "highwater-engine",
+            "highwater-phrase",
+            "highwater-protocol",
+            "highwater-scenario",
+        ],
+    ),
     ("highwater-cli", EVERYTHING_BELOW_WEB),
     ("highwater-web", EVERYTHING_BELOW_WEB),
     (
@@ -96,6 +106,7 @@ const EVERYTHING_BELOW_WEB: &[&str] = &[
     "highwater-figure",
     "highwater-kafka-text",
     "highwater-phrase",
+    "highwater-playground",
     "highwater-protocol",
     "highwater-scenario",
     "highwater-scene",
