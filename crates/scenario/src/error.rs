@@ -265,35 +265,35 @@ impl fmt::Display for ScenarioError {
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let words = match self {
-            Problem::UnknownStatement => "there is no such statement",
-            Problem::Unexpected => "something else must stand here",
-            Problem::Leftover => "the statement was complete before this",
-            Problem::UnclosedQuote => "the text has no closing quote",
-            Problem::BadEscape => "this needs no backslash",
-            Problem::ControlCharacter => "control characters may not stand in a scenario",
+            Problem::UnknownStatement => "unknown statement",
+            Problem::Unexpected => "unexpected input",
+            Problem::Leftover => "unexpected text after the statement",
+            Problem::UnclosedQuote => "missing closing quote",
+            Problem::BadEscape => "invalid escape sequence",
+            Problem::ControlCharacter => "control characters are not allowed",
             Problem::OutOfRange => "the number is out of range",
             Problem::UnknownBroker => "there is no such broker",
             Problem::UnknownTopic => "there is no such topic",
             Problem::UnknownPartition => "there is no such partition",
-            Problem::WhichPartition => "the partition must be named, as there are several",
-            Problem::UnknownRecord => "no record of this name was written before this line",
+            Problem::WhichPartition => "there are several partitions, so name one",
+            Problem::UnknownRecord => "no record with this name was written before this line",
             Problem::NameTaken { since } => {
-                return write!(f, "the name is taken since line {since}");
+                return write!(f, "the name is already used on line {since}");
             }
             Problem::Repeated { before } => {
-                return write!(f, "line {before} says the same already");
+                return write!(f, "already specified on line {before}");
             }
             Problem::Missing { statement } => {
-                return write!(f, "the scenario lacks the statement `{statement}`");
+                return write!(f, "the `{statement}` statement is missing");
             }
             Problem::MissingSetting { setting } => {
-                return write!(f, "the statement lacks `{setting}=`");
+                return write!(f, "the setting `{setting}=` is missing");
             }
             Problem::TooFewBrokers { brokers } => {
-                return write!(f, "more replicas than the {brokers} brokers there are");
+                return write!(f, "the replication factor exceeds the number of brokers ({brokers})");
             }
             Problem::TooManyReplicas { most } => {
-                return write!(f, "a cluster has at most {most} replicas in all");
+                return write!(f, "a cluster has at most {most} replicas in total");
             }
             Problem::TooManyRecords { most } => {
                 return write!(f, "a run has at most {most} records");
@@ -302,18 +302,18 @@ impl fmt::Display for Problem {
                 return write!(f, "the topic has rf={replication_factor}");
             }
             Problem::EpochGoesBack { reached } => {
-                return write!(f, "the log has reached epoch {reached} already");
+                return write!(f, "the log has already reached epoch {reached}");
             }
-            Problem::UnknownTransaction => "nothing was written in such a transaction before",
+            Problem::UnknownTransaction => "no earlier write uses this transaction",
             Problem::TransactionNeedsAcksAll => "a transaction needs acks=all",
-            Problem::TooLate => "the cluster is set up before the first action",
-            Problem::ReservedName => "this word has a meaning already and cannot name brokers",
+            Problem::TooLate => "setup must come before the first action",
+            Problem::ReservedName => "this word is reserved and cannot name brokers",
             Problem::UnknownValue => "the caption has an unknown value in braces",
             Problem::UnmatchedLoop => "each `for` needs its `end`, and loops cannot be nested",
             Problem::TooManyConditions { most } => {
                 return write!(f, "a line has at most {most} conditions");
             }
-            Problem::NoSuchLink => "these two are never connected",
+            Problem::NoSuchLink => "there is no link between these two",
             Problem::TooLong { lines } => {
                 return write!(f, "a scenario has at most {lines} lines");
             }
@@ -336,15 +336,15 @@ impl fmt::Display for Kind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
             Kind::EndOfLine => "the end of the line",
-            Kind::Slug => "a name of small letters, digits and hyphens",
+            Kind::Slug => "a name of lowercase letters, digits and hyphens",
             Kind::Text => "a text in double quotes",
             Kind::TopicName => "a topic name",
             Kind::RecordName => "a record name",
             Kind::Number { least, most } => return write!(f, "a number from {least} to {most}"),
-            Kind::Duration => "a time such as 500ms, 30s or 2min",
-            Kind::Broker => "a broker number",
+            Kind::Duration => "a duration such as 500ms, 30s or 2min",
+            Kind::Broker => "a broker id",
             Kind::Partition => "a partition such as orders-0",
-            Kind::Brokers => "broker numbers with commas",
+            Kind::Brokers => "comma-separated broker ids",
             Kind::Generations => "generations such as hw, kip101+ or ..kip279",
             Kind::Count => "a count such as x100",
             Kind::EpochStart => "an epoch with its first offset such as 5:0",
