@@ -26,12 +26,12 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "one-beat-late",
                 "커밋됐다는 소식은 팔로워에게 가장 늦게 닿습니다.",
-                "The followers are the last to hear that a record is committed.",
+                "The followers are the last to learn that a record is committed.",
             ),
             Lesson(
                 "hw-timeline-100",
                 "LEO는 내가 받은 곳, HW는 모두가 받은 곳입니다.",
-                "The LEO is how far one replica has come, the HW how far all have.",
+                "The LEO is one replica's progress; the HW is the whole ISR's.",
             ),
             Lesson(
                 "hw-round-trip",
@@ -51,7 +51,7 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "still-in-isr",
                 "정상 종료하면 ISR에서 바로 빠져 쓰기가 멈추지 않습니다.",
-                "A broker that stops cleanly leaves the ISR at once, and no write waits.",
+                "A broker that shuts down cleanly leaves the ISR at once, and no write waits.",
             ),
             Lesson(
                 "read-bounds",
@@ -61,12 +61,12 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "why-commit",
                 "커밋된 레코드만 보여 주므로, 누가 언제 읽어도 같습니다.",
-                "Because only committed records are shown, everybody reads the same.",
+                "Because only committed records are shown, every consumer reads the same log.",
             ),
             Lesson(
                 "clean-failover",
                 "리더가 죽어도 커밋된 레코드는 남습니다.",
-                "A leader dies, and what was committed stays.",
+                "A leader crashes, and what was committed stays.",
             ),
             Lesson(
                 "lab-epoch-test",
@@ -77,22 +77,22 @@ pub(crate) const PATH: &[Lessons] = &[
     },
     Lessons {
         ko: "ack는 무엇을 약속할까?",
-        en: "What does an ack promise?",
+        en: "What does an ack guarantee?",
         lessons: &[
             Lesson(
                 "uncommitted-tail",
                 "acks=1의 약속은 리더가 죽으면 깨집니다.",
-                "With acks=1 the promise dies with the leader.",
+                "With acks=1, a leader crash can lose acknowledged records.",
             ),
             Lesson(
                 "acks-min-isr",
                 "ISR이 min.insync.replicas보다 작으면 acks=all 쓰기를 거부합니다.",
-                "An ISR smaller than min.insync.replicas takes no acks=all writes.",
+                "acks=all writes are rejected while the ISR is below min.insync.replicas.",
             ),
             Lesson(
                 "min-equals-rf",
                 "min.insync.replicas는 레플리카 수보다 하나 작게 둡니다.",
-                "Set min.insync.replicas to one less than the replicas.",
+                "Set min.insync.replicas to one less than the replication factor.",
             ),
             Lesson(
                 "min-above-rf",
@@ -127,17 +127,17 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "two-errors",
                 "쓰기 오류마다 레코드의 운명이 다릅니다.",
-                "What became of a record depends on the error.",
+                "Whether a failed write is in the log depends on the error.",
             ),
             Lesson(
                 "ack-lost",
                 "응답이 없으면 성공인지 실패인지 알 수 없습니다.",
-                "No answer means neither success nor failure.",
+                "No response means neither success nor failure.",
             ),
             Lesson(
                 "page-cache",
                 "ack는 디스크가 아니라 복사본을 약속합니다.",
-                "An ack promises copies, not a disk.",
+                "An ack means replicated, not flushed to disk.",
             ),
             Lesson(
                 "fsync-less-all",
@@ -153,17 +153,17 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "two-crashes",
                 "0.10에서는 두 대가 잇따라 죽으면 커밋된 레코드도 사라졌습니다.",
-                "In 0.10, two crashes in a row could take a committed record.",
+                "In 0.10, two crashes in a row could lose a committed record.",
             ),
             Lesson(
                 "beyond-the-hw",
                 "새 리더는 HW 뒤의 레코드도 지킵니다.",
-                "A new leader keeps what lies beyond its HW.",
+                "A new leader keeps what is above its HW.",
             ),
             Lesson(
                 "kip101-loss",
                 "0.10의 팔로워는 재시작만 해도 자기 로그를 잘랐습니다.",
-                "In 0.10, a restart was enough for a follower to cut its log.",
+                "In 0.10, a restart was enough for a follower to truncate its log.",
             ),
             Lesson(
                 "rolling-restart-hw",
@@ -178,7 +178,7 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "ask-current-leader",
                 "옛 리더의 기록도 지금 리더가 알고 있습니다.",
-                "The present leader can answer for those before it.",
+                "The current leader can answer for earlier epochs.",
             ),
             Lesson(
                 "checkpoint-reading",
@@ -193,7 +193,7 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "divergence-200",
                 "리더 에포크를 보면 두 로그가 갈라진 곳을 압니다.",
-                "Leader epochs tell where two logs part.",
+                "Leader epochs tell where two logs diverge.",
             ),
             Lesson(
                 "kip101-divergence",
@@ -203,38 +203,38 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "kip279-hole",
                 "리더가 빨리 오가면 1.1까지는 로그가 갈라질 수 있었습니다.",
-                "Up to 1.1, leadership that moved quickly could part two logs.",
+                "Up to 1.1, fast leader changes could make logs diverge.",
             ),
             Lesson(
                 "kip320-hole",
                 "2.1부터 리더는 옛 에포크로 온 fetch를 거절합니다.",
-                "Since 2.1 a leader refuses fetches from an old epoch.",
+                "Since 2.1 a leader rejects fetches from an old epoch.",
             ),
             Lesson(
                 "hw-after-failover",
                 "잠시 안 보이는 레코드가 곧 잃은 레코드는 아닙니다.",
-                "A record that is out of sight need not be lost.",
+                "A record that is briefly unreadable is not necessarily lost.",
             ),
             Lesson(
                 "isolated-leader",
                 "물러난 리더도 쓰기를 받지만, acks=all에는 ack를 보내지 못합니다.",
-                "A leader that was replaced still takes writes, but acks=all is safe from it.",
+                "A leader that was replaced still accepts writes, but can’t acknowledge acks=all.",
             ),
             Lesson(
                 "cut-link",
                 "살아 있어도 리더를 따라오지 못하면 30초 뒤 ISR에서 빠집니다.",
-                "Alive is not enough: who can’t follow for 30 seconds leaves the ISR.",
+                "Even a live follower that can’t keep up for 30 seconds leaves the ISR.",
             ),
         ],
     },
     Lessons {
         ko: "리더가 될 브로커가 없다면?",
-        en: "What if nobody is fit to lead?",
+        en: "What if no replica is eligible to lead?",
         lessons: &[
             Lesson(
                 "wait-or-lose",
                 "기다리면 레코드를 지키고, 아무나 뽑으면 잃습니다.",
-                "Wait for the right broker, or go on without the record.",
+                "Wait for the right broker, or continue without the record.",
             ),
             Lesson(
                 "longest-log",
@@ -244,17 +244,17 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "unclean-election",
                 "unclean 선출은 파티션을 살리는 대신 레코드를 버립니다.",
-                "An unclean election trades records for a partition that works.",
+                "An unclean election trades records for availability.",
             ),
             Lesson(
                 "last-replica-standing",
                 "마지막까지 남은 브로커의 로그가 온전하다는 보장은 없습니다.",
-                "The last one standing need not be the one that has everything.",
+                "The last replica standing may not have every record.",
             ),
             Lesson(
                 "elr-membership",
                 "ISR이 너무 작아질 때 빠진 레플리카를 ELR이 기억합니다.",
-                "The ELR remembers who left when the ISR became too small.",
+                "The ELR tracks the replicas that left when the ISR became too small.",
             ),
             Lesson(
                 "min-isr-1-lab",
@@ -264,7 +264,7 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "elr-election-order",
                 "리더는 ISR, ELR, 마지막 리더 순으로 찾습니다.",
-                "A leader is sought in the ISR, the ELR, then the last one.",
+                "The controller tries the ISR, then the ELR, then the last leader.",
             ),
         ],
     },
@@ -275,7 +275,7 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "controller-failover",
                 "활성 컨트롤러가 죽어도 파티션 리더는 바뀌지 않습니다.",
-                "The active controller dies, and partitions keep their leaders.",
+                "The active controller crashes, and partitions keep their leaders.",
             ),
             Lesson(
                 "quorum-majority",
@@ -285,68 +285,68 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "quorum-sizing",
                 "컨트롤러는 브로커와 따로, 셋이나 다섯을 둡니다.",
-                "Run three or five controllers, apart from the brokers.",
+                "Run three or five controllers, separately from the brokers.",
             ),
             Lesson(
                 "controller-disk",
-                "디스크를 바꾼 컨트롤러는 제거했다가 다시 추가합니다.",
-                "After a new disk, remove the controller and add it again.",
+                "동적 쿼럼에서 디스크를 바꾼 컨트롤러는 제거했다가 다시 추가합니다.",
+                "In a dynamic quorum, remove and re-add a controller after replacing its disk.",
             ),
         ],
     },
     Lessons {
         ko: "컨슈머가 하는 일은 안전할까?",
-        en: "Is the work of consumers safe?",
+        en: "Is every record processed?",
         lessons: &[
             Lesson(
                 "two-commits",
                 "레코드의 커밋은 HW, 컨슈머의 커밋은 다시 시작할 자리입니다.",
-                "A committed record is safe; a committed offset says where to go on.",
+                "A committed record is safe; a committed offset says where to resume.",
             ),
             Lesson(
                 "effect-and-commit",
                 "커밋이 나중이면 두 번 하고, 먼저면 빠뜨립니다.",
-                "Commit last, and work is done twice. Commit first, and some is left out.",
+                "Commit last, and records are processed twice. Commit first, and some are skipped.",
             ),
             Lesson(
                 "lag-zero",
                 "랙 0은 다 읽었다는 뜻이지, 다 처리했다는 뜻이 아닙니다.",
-                "Lag 0 says that all was read, not that all is done.",
+                "Lag 0 means that everything was read, not that it was processed.",
             ),
             Lesson(
                 "done-out-of-order",
                 "끊김 없이 끝난 곳까지만 커밋합니다.",
-                "Commit up to where everything is done, and no further.",
+                "Commit only up to the first unprocessed record.",
             ),
             Lesson(
                 "poison-record",
                 "처리할 수 없는 레코드는 몇 번 시도한 뒤 따로 빼 둡니다.",
-                "Try a few times, then put aside what can’t be processed.",
+                "Retry a few times, then send the record to a dead letter queue.",
             ),
             Lesson(
                 "backpressure",
                 "받아 두는 양을 묶으면 밀린 일이 랙으로 보입니다.",
-                "Hold little at a time, and the lag shows what is late.",
+                "Bound the consumer’s buffer, and the lag shows the backlog.",
             ),
             Lesson(
                 "polled-too-late",
                 "max.poll.interval.ms를 넘기면 같은 일을 둘이 합니다.",
-                "Past max.poll.interval.ms, two consumers do the same work.",
+                "Past max.poll.interval.ms, two consumers process the same records.",
             ),
             Lesson(
                 "ghost-member",
                 "group.instance.id가 있으면 재시작한 컨슈머가 자리를 이어받습니다.",
-                "With a group.instance.id, a consumer that restarts has its old place.",
+                "With a group.instance.id, a consumer that restarts keeps its assignment.",
             ),
             Lesson(
                 "one-more-consumer",
                 "cooperative-sticky에서는 옮겨 갈 파티션만 멈춥니다.",
-                "With cooperative-sticky, only what moves stands still.",
+                "With cooperative-sticky, only the partitions that move are paused.",
             ),
             Lesson(
                 "one-slow-consumer",
                 "group.protocol=consumer에서는 느린 컨슈머를 기다리지 않습니다.",
-                "With group.protocol=consumer nobody waits for the slowest.",
+                "With group.protocol=consumer the group doesn’t wait for its slowest member.",
             ),
             Lesson(
                 "too-many-consumers",
@@ -371,12 +371,12 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "deleted-unread",
                 "오래 멈춘 컨슈머는 auto.offset.reset이 정한 곳에서 다시 시작합니다.",
-                "After a long stop, auto.offset.reset decides where a consumer goes on.",
+                "After a long stop, auto.offset.reset decides where a consumer resumes.",
             ),
             Lesson(
                 "new-partition",
                 "latest인 컨슈머는 새 파티션의 첫 주문들을 건너뜁니다.",
-                "A consumer that begins at latest leaves out the first orders of a new partition.",
+                "A consumer that starts at latest skips the first orders of a new partition.",
             ),
             Lesson(
                 "partition-expansion",
@@ -386,12 +386,12 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "three-failures",
                 "컨트롤러, 파티션, 컨슈머의 장애는 서로 다른 일입니다.",
-                "Controllers, partitions and consumers fail apart.",
+                "Controllers, partitions and consumers fail independently.",
             ),
             Lesson(
                 "incident-recovery",
                 "리더가 돌아온 뒤에도 레코드마다 대조해야 끝입니다.",
-                "A leader is back, and now every record wants to be checked.",
+                "Once a leader is back, verify every record.",
             ),
             Lesson(
                 "change-with-stop-conditions",
@@ -407,7 +407,7 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "second-partition",
                 "레플리카를 늘리는 동안에는 브로커를 재시작하지 않습니다.",
-                "Restart no broker while replicas are being added.",
+                "Don’t restart any broker while replicas are being added.",
             ),
             Lesson(
                 "one-left-crash",
@@ -417,17 +417,17 @@ pub(crate) const PATH: &[Lessons] = &[
             Lesson(
                 "added-while-down",
                 "리더가 없는 파티션에는 레플리카를 더하지 않습니다.",
-                "Add no replicas to a partition without a leader.",
+                "Don’t add replicas to a partition without a leader.",
             ),
             Lesson(
                 "min-isr-lowered",
                 "리더가 없는 동안에는 min.insync.replicas를 건드리지 않습니다.",
-                "Leave min.insync.replicas alone while nobody leads.",
+                "Don’t change min.insync.replicas while there is no leader.",
             ),
             Lesson(
                 "leader-again",
                 "컨트롤러와 끊긴 브로커가 있으면 리더를 옮기지 않습니다.",
-                "Move no leader while a broker can't hear the controller.",
+                "Don’t move leadership while a broker is disconnected from the controller.",
             ),
         ],
     },
