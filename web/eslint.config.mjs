@@ -7,7 +7,7 @@ import typescript from "typescript-eslint";
 
 /** Files that predate the linter. Add nothing to this list. */
 const UNLINTED = [
-  "static/before.js",
+  "web/before.js",
   "web/boot.js",
   "web/src/light.js",
   "web/src/port.js",

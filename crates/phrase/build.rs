@@ -6,7 +6,9 @@ use std::fmt::Write;
 use std::path::Path;
 use std::{env, fs};
 
-use highwater_words::{EN, KO, Key, WordMistake};
+use highwater_words::{EN, KO, Key, WordMistake, titles};
+
+const SCENARIOS: &str = "../../scenarios";
 
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=build.rs");
@@ -15,7 +17,13 @@ fn main() -> Result<(), Box<dyn Error>> {
     let Some(keys) = fitting("en.txt", highwater_words::keys(EN)) else { return Ok(()) };
     fs::write(folder.join("keys.rs"), table(&keys)?)?;
     for (name, text) in [("en.txt", EN), ("ko.txt", KO)] {
-        if let Some(packed) = fitting(name, highwater_words::pack(text, &keys)) {
+        if let Some(mut packed) = fitting(name, highwater_words::pack(text, &keys)) {
+            // The page fetches its catalogue, so editing a scenario must not rebuild its modules.
+            if env::var_os("CARGO_FEATURE_EMBEDDED").is_some() {
+                println!("cargo::rerun-if-changed={SCENARIOS}");
+                let language = name.trim_end_matches(".txt");
+                packed = titles::insert(&packed, &keys, Path::new(SCENARIOS), language)?;
+            }
             fs::write(folder.join(name), packed)?;
         }
     }

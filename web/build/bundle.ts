@@ -30,6 +30,7 @@ export async function bundle(buildId: string): Promise<void> {
     build({ ...common, entryPoints: { workbench: "workbench/main.css", figure: "figure/page.css" } }),
     // It has to run in browsers that are too old for everything else.
     build({ ...common, define, target: "es5", entryPoints: ["boot.js"] }),
+    build({ ...common, bundle: false, define: { BEFORE_TEXTS: JSON.stringify(data.beforeTexts) }, entryPoints: ["before.js"] }),
     build({
       ...common,
       define,

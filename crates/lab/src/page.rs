@@ -1,8 +1,16 @@
 //! A recording as a page: what the cluster wrote beside what the engine says.
 
 use std::fmt::Write as _;
+use std::rc::Rc;
 
+use highwater_phrase::{Lang, site};
+use highwater_protocol::Generation;
+use highwater_scenario::link::RunLink;
+use highwater_scenario::{conformance, library};
+
+use crate::engine;
 use crate::releases::number;
+use crate::resolve::resolved;
 use crate::witness::Witness;
 
 /// Of what was played on several releases the newest recording, with the other releases.
@@ -18,6 +26,21 @@ pub fn newest(recordings: &[Witness]) -> Vec<(&Witness, Vec<&str>)> {
     newest.map(|one| (one, older(one).map(|it| it.played.kafka.as_str()).collect())).collect()
 }
 
+/// What the engine does with the scenario and settings of a recording.
+///
+/// # Errors
+/// If the scenario or generation is unknown, or the scenario cannot be run.
+pub fn replay(real: &Witness) -> Result<Witness, String> {
+    let played = &real.played;
+    let link = RunLink::read(&played.scenario);
+    let scenario = library::load(&link.slug).or_else(|| conformance::load(&link.slug));
+    let scenario = scenario.ok_or_else(|| format!("no valid scenario `{}`", link.slug))?;
+    let generation = Generation::by_name(&played.generation)
+        .ok_or_else(|| format!("unknown generation `{}`", played.generation))?;
+    let run = engine::play(&Rc::new(scenario), generation, link.overrides, played.is_second)?;
+    engine::witness(&Rc::new(resolved(&run)), generation)
+}
+
 /// The page of a recording; `others` are releases on which all came out alike.
 #[must_use]
 pub fn page(real: &Witness, engine: &Witness, others: &[&str]) -> String {
@@ -27,18 +50,11 @@ pub fn page(real: &Witness, engine: &Witness, others: &[&str]) -> String {
         "<!doctype html>\n<html lang=\"ko\"><meta charset=\"utf-8\">\
          <meta name=\"viewport\" content=\"width=device-width\"><title>{title}</title>\
          <link rel=\"icon\" href=\"../icon.svg\"><link rel=\"stylesheet\" href=\"../played.css\">\n\
-         <h1>{title}</h1>\n\
-         <p lang=\"ko\">{}에 실제 클러스터에서 재생한 기록입니다. 왼쪽은 Kafka가 남긴 것이고, 오른쪽은 Highwater 엔진이 같은 시나리오로 낸 결과입니다.\n\
-         <p lang=\"en\">The same scenario, played on a real cluster on {}. On the left is what Kafka wrote, on the right what Highwater's engine says.\n",
-        played.date, played.date
+         <h1>{title}</h1>\n"
     );
+    paragraphs(&mut html, |lang| site::recorded_on(lang, &played.date));
     if !others.is_empty() {
-        let others = others.join(", ");
-        let _ = writeln!(
-            html,
-            "<p lang=\"ko\">Apache Kafka {others}에서도 결과가 같았습니다.\n\
-             <p lang=\"en\">It came out the same on Apache Kafka {others}."
-        );
+        paragraphs(&mut html, |lang| site::same_on(lang, &others.join(", ")));
     }
     let kafka = format!("Apache Kafka {}", played.kafka);
     for (partition, states) in &real.states {
@@ -65,12 +81,22 @@ pub fn page(real: &Witness, engine: &Witness, others: &[&str]) -> String {
         let name = "kafka-topics.sh --describe";
         table(&mut html, name, &kafka, &real.describe.join("\n"), &engine.describe.join("\n"));
     }
-    let _ = writeln!(html, "<p><a href=\"../#{0}\">▶ {0}</a>", played.scenario);
+    let _ = writeln!(html, "<p><a href=\"../#{0}\">▶ {0}</a>", escaped(&played.scenario));
     html
 }
 
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;")
+}
+
+/// The same paragraph in each language.
+fn paragraphs(html: &mut String, text: impl Fn(Lang) -> String) {
+    for lang in Lang::ALL {
+        let _ = writeln!(html, "<p lang=\"{}\">{}", lang.tag(), escaped(&text(lang)));
+    }
+}
+
 fn table(html: &mut String, name: &str, kafka: &str, real: &str, engine: &str) {
-    let escaped = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;");
     let _ = writeln!(
         html,
         "<h2>{name}</h2><table><tr><th>{kafka}<th>Highwater<tr><td>{}<td>{}</table>",

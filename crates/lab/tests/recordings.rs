@@ -5,13 +5,10 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use expect_test::expect_file;
 use highwater_lab::resolve::resolved;
 use highwater_lab::witness::Witness;
 use highwater_lab::{compare, engine, page};
-use highwater_protocol::Generation;
-use highwater_scenario::link::RunLink;
-use highwater_scenario::{Overrides, Timeline, conformance, library, parse};
+use highwater_scenario::{Overrides, Timeline, library};
 
 /// The recordings of the project, or those in `HIGHWATER_RECORDINGS`.
 fn recordings() -> Vec<PathBuf> {
@@ -29,19 +26,6 @@ fn read(file: &Path) -> Witness {
     Witness::read(&text).unwrap_or_else(|wrong| panic!("{}: {wrong}", file.display()))
 }
 
-/// What the engine does in the scenario of a recording.
-fn played_here(real: &Witness) -> Witness {
-    let link = RunLink::read(&real.played.scenario);
-    let slug = &link.slug;
-    let text = library::text(slug).or_else(|| conformance::text(slug).map(str::to_owned));
-    let text = text.unwrap_or_else(|| panic!("there is no scenario `{slug}`"));
-    let scenario = Rc::new(parse(&text).expect("the library can be read"));
-    let generation = Generation::by_name(&real.played.generation).expect("it names a generation");
-    let run =
-        engine::play(&scenario, generation, link.overrides, real.played.is_second).expect(slug);
-    engine::witness(&Rc::new(resolved(&run)), generation).expect("the library can be played")
-}
-
 #[test]
 fn the_engine_does_what_real_clusters_did() {
     let mut wrong = Vec::new();
@@ -49,29 +33,33 @@ fn the_engine_does_what_real_clusters_did() {
     for file in &recordings {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         let real = read(file);
-        let differences = compare::differences(&real, &played_here(&real));
+        let differences = compare::differences(&real, &page::replay(&real).expect(&name));
         wrong.extend(differences.into_iter().map(|line| format!("{name}: {line}")));
     }
     assert!(!recordings.is_empty());
     assert!(wrong.is_empty(), "{} differences:\n{}", wrong.len(), wrong.join("\n"));
 }
 
-/// The page shows a mark where there is a recording, and leads to what the cluster wrote.
 #[test]
-fn the_pages_about_recordings_are_up_to_date() {
-    if env::var_os("HIGHWATER_RECORDINGS").is_some() {
-        return;
+fn a_page_shows_the_newest_recording_beside_the_engine() {
+    let recorded = |release| {
+        let head = format!("scenario wait-or-lose?rf=2&min=2\ngeneration strict\nkafka {release}");
+        Witness::read(&format!("{head}\ndate 2026-01-02\n\nheard\n  m2: <recorded>\n")).unwrap()
+    };
+    let recordings = ["4.4.0", "3.9.1"].map(recorded);
+    let [(real, others)] = &page::newest(&recordings)[..] else { panic!("expected one page") };
+    let html = page::page(real, &page::replay(real).unwrap(), others);
+    for part in [
+        "<th>Apache Kafka 4.4.0",
+        "the same on Apache Kafka 3.9.1",
+        "2026-01-02에",
+        "<td>m2: &lt;recorded><td>",
+        "NOT_ENOUGH_REPLICAS",
+        "href=\"../#wait-or-lose?rf=2&amp;min=2\"",
+    ] {
+        assert!(html.contains(part), "{part} is not in {html}");
     }
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../static/played");
-    let real: Vec<Witness> = recordings().iter().map(|file| read(file)).collect();
-    for (real, others) in page::newest(&real) {
-        expect_file![folder.join(format!("{}.html", real.played.name()))].assert_eq(&page::page(
-            real,
-            &played_here(real),
-            &others,
-        ));
-    }
-    expect_file![folder.join("marks.css")].assert_eq(&page::marks(&real));
+    assert!(page::marks(&recordings).contains("/wait-or-lose.rf-2.min-2.strict.html"));
 }
 
 /// What a cluster is given to play is the very run that a reader sees.

@@ -50,6 +50,7 @@ pub mod particle;
 pub mod refusal;
 pub mod schedule;
 pub mod searching;
+pub mod site;
 pub mod step;
 pub mod tell;
 

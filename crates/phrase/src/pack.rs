@@ -9,6 +9,7 @@
 use std::fmt;
 use std::sync::OnceLock;
 
+use crate::keys::Key;
 use crate::lang::Lang;
 
 /// What is said under a key.
@@ -34,10 +35,13 @@ const EN: &str = include_str!(concat!(env!("OUT_DIR"), "/en.txt"));
 
 /// Stands for the words of this build, for the address of their files: words that were kept from
 /// another build are then never given to this one.
-pub const VERSION: u32 = hash(HASHES[0], EN.as_bytes());
+pub const VERSION: u32 = hash(hash_catalog(HASHES[0], EN), LIBRARY);
+
+/// Titles are matched to scenarios by position, so a cached catalog must be for the same list.
+const LIBRARY: &[u8] = include_bytes!("../../../scenarios/library.txt");
 
 /// The hash of each language's words, in the order of [`Lang::ALL`].
-const HASHES: [u32; 2] = [hash(START, KO.as_bytes()), hash(START, EN.as_bytes())];
+const HASHES: [u32; 2] = [hash_catalog(START, KO), hash_catalog(START, EN)];
 
 const START: u32 = 0x811C_9DC5;
 
@@ -50,6 +54,24 @@ const fn hash(start: u32, bytes: &[u8]) -> u32 {
         at += 1;
     }
     hash
+}
+
+/// Hashes all but the library's titles, which a build without `embedded` does not know.
+const fn hash_catalog(start: u32, catalog: &str) -> u32 {
+    let (before, rest) = split_after_lines(catalog.as_bytes(), Key::LibraryTitles as usize);
+    let (_titles, after) = split_after_lines(rest, 1);
+    hash(hash(start, before), after)
+}
+
+const fn split_after_lines(bytes: &[u8], mut lines: usize) -> (&[u8], &[u8]) {
+    let mut at = 0;
+    while lines > 0 && at < bytes.len() {
+        if bytes[at] == b'\n' {
+            lines -= 1;
+        }
+        at += 1;
+    }
+    bytes.split_at(at)
 }
 
 /// Where the words of each language are kept, in the order of [`Lang::ALL`].
@@ -70,7 +92,7 @@ impl Shelf {
         if self.words(lang).is_some() {
             return Ok(());
         }
-        if hash(START, text.as_bytes()) != HASHES[lang as usize] {
+        if hash_catalog(START, &text) != HASHES[lang as usize] {
             return Err(OtherWords);
         }
         let _ = self.0[lang as usize].set(index(text.leak()));
@@ -117,7 +139,7 @@ pub fn is_partial(lang: Lang) -> bool {
 /// If `text` is not this build's catalog.
 #[deprecated(note = "catalogs are installed whole: use `install`")]
 pub fn install_part(lang: Lang, text: String) -> Result<(), OtherWords> {
-    if hash(START, text.as_bytes()) != HASHES[lang as usize] {
+    if hash_catalog(START, &text) != HASHES[lang as usize] {
         return Err(OtherWords);
     }
     install(lang, text)
@@ -167,7 +189,6 @@ impl std::error::Error for OtherWords {}
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::keys::Key;
     use crate::label::Label;
 
     #[test]
@@ -205,10 +226,22 @@ mod tests {
     }
 
     #[test]
-    fn the_version_is_a_hash_of_both_files() {
+    fn the_version_is_a_hash_of_both_files_and_the_list() {
         let start = hash(0x811C_9DC5, b"");
         assert_eq!(hash(start, b"foobar"), 0xBF9C_F968);
         assert_eq!(hash(hash(start, b"foo"), b"bar"), hash(start, b"foobar"));
-        assert_eq!(VERSION, hash(start, [KO, EN].concat().as_bytes()));
+        let [ko, en] = Lang::ALL.map(|lang| {
+            catalog(lang).replace(&format!("{}\n", Label::LibraryTitles.text(lang)), "")
+        });
+        assert_eq!(VERSION, hash(start, &[ko.as_bytes(), en.as_bytes(), LIBRARY].concat()));
+    }
+
+    #[test]
+    fn a_catalog_with_edited_titles_fits_the_same_build() {
+        let shelf = Shelf::new();
+        let edited = EN.replace(Label::LibraryTitles.text(Lang::En), "A | B");
+        assert_eq!(shelf.install(Lang::En, edited), Ok(()));
+        let titles = shelf.entry(Lang::En, Label::LibraryTitles as usize);
+        assert_eq!(titles.map(|entry| entry.what), Some("A | B"));
     }
 }

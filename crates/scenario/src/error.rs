@@ -290,7 +290,10 @@ impl fmt::Display for Problem {
                 return write!(f, "the setting `{setting}=` is missing");
             }
             Problem::TooFewBrokers { brokers } => {
-                return write!(f, "the replication factor exceeds the number of brokers ({brokers})");
+                return write!(
+                    f,
+                    "the replication factor exceeds the number of brokers ({brokers})"
+                );
             }
             Problem::TooManyReplicas { most } => {
                 return write!(f, "a cluster has at most {most} replicas in total");

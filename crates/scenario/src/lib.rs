@@ -24,6 +24,7 @@ pub mod judge;
 pub mod library;
 pub mod link;
 mod near;
+pub mod notes;
 pub mod outcome;
 pub mod overrides;
 pub mod parse;

@@ -1,4 +1,4 @@
-//! The scenarios that come with the project: files of `scenarios/`, by name. What is for tests only
+//! The scenarios that come with the project: those of `scenarios/library.txt`. What is for tests only
 //! is in [`crate::conformance`].
 //!
 //! A page lists the library by its titles, which are words of its language (`LibraryTitles`), and fetches the text of a
@@ -8,7 +8,10 @@
 //! Data only; whether they do what they say is tested, not assumed.
 
 #[cfg(feature = "texts")]
-use crate::parse::parse;
+use crate::notes::ScenarioNotes;
+use crate::parse::without_trailing_notes;
+#[cfg(feature = "texts")]
+use crate::parse::{parse, parse_with_notes};
 #[cfg(feature = "texts")]
 use crate::script::Scenario;
 
@@ -28,126 +31,42 @@ pub struct LibraryEntry {
     pub file: &'static str,
     /// The generation that takes the place of the file's own: another name for the same story.
     twin: Option<&'static str>,
+    /// Its group's index in [`GROUPS`].
+    group: usize,
 }
 
-macro_rules! twin {
-    () => {
-        None
-    };
-    ($generation:literal) => {
-        Some($generation)
-    };
+/// Scenarios on one subject.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LibraryGroup {
+    /// The Korean heading.
+    pub ko: &'static str,
+    /// The English heading.
+    pub en: &'static str,
+    index: usize,
 }
 
-/// A file that has the scenario's name, or another one.
-macro_rules! file {
-    ($slug:literal) => {
-        $slug
-    };
-    ($slug:literal $file:literal) => {
-        $file
-    };
-}
+/// The library in reading order.
+pub const ENTRIES: &[LibraryEntry] = include!(concat!(env!("OUT_DIR"), "/entries.rs"));
 
-macro_rules! library {
-    ($(
-        $slug:literal $(= $file:literal)? $(as $generation:literal)?;
-    )*) => {
-        /// The library in reading order, twins behind the file they belong to.
-        pub const ENTRIES: &[LibraryEntry] = &[$(LibraryEntry {
-            slug: $slug,
-            file: file!($slug $($file)?),
-            twin: twin!($($generation)?),
-        }),*];
+/// The groups of the library in reading order.
+pub const GROUPS: &[LibraryGroup] = include!(concat!(env!("OUT_DIR"), "/groups.rs"));
 
-        #[cfg(feature = "texts")]
-        const TEXTS: &[&str] = &[$(include_str!(concat!("../../../scenarios/", file!($slug $($file)?), ".hw"))),*];
-    };
-}
+#[cfg(feature = "texts")]
+const TEXTS: &[&str] = include!(concat!(env!("OUT_DIR"), "/texts.rs"));
 
-library! {
-    "two-crashes";
-    "placement-3x3";
-    "one-beat-late";
-    "hw-timeline-100";
-    "offset-checkpoint";
-    "hw-round-trip";
-    "clean-failover";
-    "lab-epoch-test";
-    "uncommitted-tail";
-    "why-commit";
-    "read-bounds";
-    "kip101-loss";
-    "kip101-divergence";
-    "divergence-200";
-    "rolling-restart-hw";
-    "rolling-restart-epoch" = "rolling-restart-hw" as "kip320";
-    "acks-min-isr";
-    "min-equals-rf";
-    "min-above-rf";
-    "acks-all-alone";
-    "hw-gate" = "worked/s3-hw-gate";
-    "after-append" = "worked/s4-after-append";
-    "cut-link" = "worked/s5-cut-link";
-    "hw-after-failover" = "worked/s7-hw-after-failover";
-    "isolated-leader" = "worked/s8-isolated-leader";
-    "isr-shrink-expand";
-    "still-in-isr";
-    "isr-without-record";
-    "beyond-the-hw";
-    "epoch-stamping";
-    "ask-current-leader";
-    "checkpoint-reading";
-    "epoch-ends";
-    "kip279-hole";
-    "kip320-hole";
-    "two-errors";
-    "ack-lost";
-    "page-cache";
-    "fsync-less-all";
-    "no-spare-replica";
-    "wait-or-lose";
-    "longest-log";
-    "unclean-election";
-    "last-replica-standing";
-    "elr-membership";
-    "min-isr-1-lab";
-    "elr-election-order";
-    "second-partition";
-    "one-left-crash";
-    "added-while-down";
-    "min-isr-lowered";
-    "leader-again";
-    "controller-failover";
-    "quorum-majority";
-    "quorum-sizing";
-    "controller-disk";
-    "two-commits";
-    "effect-and-commit";
-    "lag-zero";
-    "done-out-of-order";
-    "poison-record";
-    "backpressure";
-    "polled-too-late";
-    "ghost-member";
-    "one-more-consumer";
-    "one-slow-consumer";
-    "too-many-consumers";
-    "offsets-lost";
-    "retention";
-    "compaction";
-    "deleted-unread";
-    "new-partition";
-    "partition-expansion";
-    "three-failures";
-    "incident-recovery";
-    "change-with-stop-conditions";
+impl LibraryGroup {
+    /// Its scenarios in reading order, without second names for the same file.
+    pub fn entries(&self) -> impl Iterator<Item = &'static LibraryEntry> {
+        ENTRIES.iter().filter(|entry| entry.group == self.index && entry.twin.is_none())
+    }
 }
 
 impl LibraryEntry {
-    /// Its text, made of the text of its file.
+    /// Its script, given the text of its file. The notes at the end are omitted, so that an edited
+    /// script still fits into a link.
     #[must_use]
     pub fn text_of(&self, file: &str) -> String {
+        let file = without_trailing_notes(file);
         let Some(generation) = self.twin else {
             return file.to_owned();
         };
@@ -196,6 +115,14 @@ pub fn text(slug: &str) -> Option<String> {
 #[must_use]
 pub fn load(slug: &str) -> Option<Scenario> {
     parse(&text(slug)?).ok()
+}
+
+/// The lesson, questions and advice of a scenario of the library.
+#[cfg(feature = "texts")]
+#[must_use]
+pub fn notes(slug: &str) -> Option<ScenarioNotes> {
+    let index = ENTRIES.iter().position(|entry| entry.slug == slug)?;
+    parse_with_notes(TEXTS[index]).ok().map(|(_, notes)| notes)
 }
 
 /// Former name of [`LibraryEntry`].

@@ -14,7 +14,13 @@ use highwater_scenario::{Overrides, Timeline, library};
 #[test]
 fn every_run_of_the_library_ends_in_the_pinned_state() {
     let mut list = String::new();
-    for slug in library::slugs() {
+    // Reordering the library must not change the file. New scenarios go to its end.
+    let pinned = include_str!("../../../scenarios/digests.txt");
+    let mut slugs: Vec<&str> = library::slugs().collect();
+    slugs.sort_by_key(|slug| {
+        pinned.lines().take_while(|line| line.split(' ').next() != Some(slug)).count()
+    });
+    for slug in slugs {
         let scenario = Rc::new(library::load(slug).expect("the library parses"));
         for generation in Generation::ALL {
             let overrides = Overrides { generation: Some(generation), ..Overrides::default() };

@@ -1,27 +1,30 @@
 //! "What do I set?": the explorer's card as a table, in which each number leads to a figure of its shortest accident.
 //!
-//! Every number is the explorer's. Here are the words only, and what is drawn in which row.
+//! Every number is the explorer's. This module only lays out the rows.
 
 use std::fmt::Write;
 
 use highwater_explorer::map::{CardFigure, CardQuestion, Fewest, MapPlace, default_card};
 use highwater_phrase::Lang;
+use highwater_phrase::site::{self, SiteText};
 
 /// The row that most clusters should have, as replicas and minimum.
 const ADVISED: (u8, u8) = (3, 2);
 
 /// The settings that are worth a row of their own, in the order in which the card has them behind the sizes.
-const OTHERS: [[&str; 2]; 3] = [
-    ["<code>unclean.<wbr />leader.<wbr />election.<wbr />enable=true</code>"; 2],
-    ["<code>acks=1</code>"; 2],
-    ["ELR을 끄면", "ELR off"],
-];
+fn variants(lang: Lang) -> [&'static str; 3] {
+    [
+        "<code>unclean.<wbr />leader.<wbr />election.<wbr />enable=true</code>",
+        "<code>acks=1</code>",
+        SiteText::ElrOff.text(lang),
+    ]
+}
 
 /// Where the number of replicas is chosen, without a script: `card.css` shows the rows of the one that is checked.
 pub(crate) fn html(lang: Lang, root: &str) -> String {
     let card = default_card();
     let places = CardFigure::places();
-    let (sizes, others) = places.split_at(places.len().saturating_sub(OTHERS.len()));
+    let (sizes, others) = places.split_at(places.len().saturating_sub(variants(lang).len()));
     let most = sizes.iter().map(|place| place.replication_factor).max();
     let (mut choices, mut bodies) = (String::new(), String::new());
     for replicas in 1..=most.unwrap_or(0) {
@@ -35,9 +38,9 @@ pub(crate) fn html(lang: Lang, root: &str) -> String {
         for place in sizes.iter().filter(|place| place.replication_factor == replicas) {
             let min = place.min_insync_replicas;
             let advised = if (replicas, min) == ADVISED {
-                lang.pick(" <small>추천</small>", " <small>start here</small>")
+                format!(" <small>{}</small>", SiteText::Recommended.text(lang))
             } else {
-                ""
+                String::new()
             };
             let name = format!("<code>min.<wbr />insync.<wbr />replicas={min}</code>{advised}");
             let _ = write!(bodies, "{}", line(lang, root, &name, &card, *place));
@@ -45,14 +48,12 @@ pub(crate) fn html(lang: Lang, root: &str) -> String {
         bodies.push_str("</tbody>");
     }
     let mut worth = String::new();
-    for (place, name) in others.iter().zip(OTHERS) {
-        worth.push_str(&line(lang, root, lang.pick(name[0], name[1]), &card, *place));
+    for (place, name) in others.iter().zip(variants(lang)) {
+        worth.push_str(&line(lang, root, name, &card, *place));
     }
     let mut kinds = String::new();
-    for ((value, _), words) in KINDS.iter().zip(lang.pick(
-        ["프로세스가 죽음", "전원이 나감", "둘 다"],
-        ["a process dies", "a machine loses power", "either"],
-    )) {
+    let names = [SiteText::ByCrash, SiteText::ByPowerFailure, SiteText::ByEither];
+    for ((value, _), words) in KINDS.iter().zip(names.map(|name| name.text(lang))) {
         let checked = if *value == "any" { " checked" } else { "" };
         let _ = write!(
             kinds,
@@ -60,12 +61,20 @@ pub(crate) fn html(lang: Lang, root: &str) -> String {
         );
     }
     let is_open = card.iter().any(|figure| matches!(figure.fewest, Fewest::AtMost(_)));
-    let open = lang.pick(
-        " ≤ 3대는 세 대면 확실히 잃는다는 뜻입니다. 더 적어도 잃는지는 경우가 너무 많아 다 따지지 못했습니다.",
-        " ≤ 3 means that three are enough. Whether fewer are is open: there were too many cases to go through.",
-    );
+    let open = SiteText::UpperBound.text(lang);
     let open = if is_open { open } else { "" };
-    let [ask, death, caption, writes, up, down, lost, other, which] = lang.pick(KOREAN, ENGLISH);
+    let [ask, death, caption, writes, up, down, lost, other, which] = [
+        SiteText::TableReplicas,
+        SiteText::TableFailure,
+        SiteText::TableCaption,
+        SiteText::TableWrites,
+        SiteText::TableAllUp,
+        SiteText::TableOneDown,
+        SiteText::TableLost,
+        SiteText::TableVariants,
+        SiteText::TableNote,
+    ]
+    .map(|text| text.text(lang));
     format!(
         "<div class=\"card\">\
          <fieldset><legend>{ask}</legend>{choices}</fieldset>\
@@ -76,7 +85,7 @@ pub(crate) fn html(lang: Lang, root: &str) -> String {
          <tr><th scope=\"col\">{up}</th><th scope=\"col\">{down}</th></tr></thead>\
          {bodies}\
          <tbody><tr><th colspan=\"4\" scope=\"rowgroup\">{other}</th></tr>{worth}</tbody></table>\
-         <p>{which}{open}</p></div>\n"
+         <p>{which} {open}</p></div>\n"
     )
 }
 
@@ -85,33 +94,6 @@ const KINDS: [(&str, CardQuestion); 3] = [
     ("crash", CardQuestion::LoseByCrash),
     ("power", CardQuestion::LoseByPowerCut),
     ("any", CardQuestion::Lose),
-];
-
-const KOREAN: [&str; 9] = [
-    "레플리카 수",
-    "브로커가 죽는 이유",
-    "브로커가 몇 대 더 죽으면?",
-    "쓰기가 멈춘다",
-    "모두 켜져 있을 때",
-    "한 대 점검 중일 때",
-    "ack 받은 레코드를 잃는다",
-    "레플리카 3, <code>min.insync.replicas=2</code>에서 하나만 바꾸면",
-    "브로커가 갑자기 죽는 것만 셉니다. 프로세스가 죽거나, 전원이 나가 디스크에 내려가지 않은 레코드를 잃는 경우입니다. 점검하느라 끄거나 \
-     뒤처지는 일은 늘 있으니 세지 않습니다. 네트워크가 끊기는 경우는 빠져 있습니다. 숫자를 누르면 가장 짧은 사고를 볼 수 있습니다.",
-];
-
-const ENGLISH: [&str; 9] = [
-    "Replicas",
-    "Brokers die because",
-    "How many more brokers have to die?",
-    "until writes stop",
-    "all are up",
-    "one is down for maintenance",
-    "until an acknowledged record is lost",
-    "With 3 replicas and <code>min.insync.replicas=2</code>, change one thing",
-    "Only sudden deaths count: a process is killed, or a machine loses power and what was not yet on disk. Brokers that \
-     are stopped for maintenance or fall behind are part of any week and don’t count. Broken networks are left out. Each \
-     number leads to the shortest accident.",
 ];
 
 fn line(lang: Lang, root: &str, name: &str, card: &[CardFigure], place: MapPlace) -> String {
@@ -141,35 +123,29 @@ fn number(lang: Lang, root: &str, figure: &CardFigure) -> String {
     let (shown, title) = match figure.fewest {
         Fewest::Unknown => return "?".to_owned(),
         Fewest::MoreThan(faults) if figure.place.replication_factor <= faults => {
-            return lang.pick(format!("{faults}대로는 안 잃음"), format!("not with {faults}"));
+            return site::no_loss_with(lang, faults);
         }
         Fewest::MoreThan(faults) => {
-            return lang.pick(format!("{}대 이상", faults + 1), format!("≥ {}", faults + 1));
+            return site::at_least(lang, faults + 1);
         }
         Fewest::Faults(0) if stops => (
-            lang.pick("이미 멈춤", "stopped").to_owned(),
-            lang.pick("한 대만 점검해도 쓰기가 멈춘다", "One broker is down, and writes stop")
-                .to_owned(),
+            SiteText::AlreadyStopped.text(lang).to_owned(),
+            SiteText::AlreadyStoppedTitle.text(lang).to_owned(),
         ),
         Fewest::Faults(0) => (
-            lang.pick("안 죽어도 잃음", "lost even if none dies").to_owned(),
-            lang.pick("아무도 죽지 않았는데 레코드를 잃는다", "Nobody dies, and a record is lost")
-                .to_owned(),
+            SiteText::LostAnyway.text(lang).to_owned(),
+            SiteText::LostAnywayTitle.text(lang).to_owned(),
         ),
-        Fewest::Faults(faults) | Fewest::AtMost(faults) => (
-            match (lang, figure.fewest) {
-                (Lang::Ko, Fewest::Faults(_)) => format!("{faults}대"),
-                (Lang::En, Fewest::Faults(_)) => faults.to_string(),
-                (Lang::Ko, _) => format!("≤ {faults}대"),
-                (Lang::En, _) => format!("≤ {faults}"),
-            },
-            match (lang, stops) {
-                (Lang::Ko, true) => format!("{faults}대가 죽으면 쓰기가 멈춘다"),
-                (Lang::Ko, false) => format!("{faults}대가 죽으면 ack 받은 레코드를 잃는다"),
-                (Lang::En, true) => format!("{} and writes stop", dead(faults)),
-                (Lang::En, false) => format!("{} and an acknowledged record is lost", dead(faults)),
-            },
-        ),
+        Fewest::Faults(faults) | Fewest::AtMost(faults) => {
+            let bound = if matches!(figure.fewest, Fewest::AtMost(_)) { "≤ " } else { "" };
+            let failures = if faults == 1 {
+                SiteText::OneFails.text(lang).to_owned()
+            } else {
+                site::several_fail(lang, faults)
+            };
+            let title = if stops { site::writes_stop } else { site::record_lost };
+            (format!("{bound}{}", site::broker_count(lang, faults)), title(lang, &failures))
+        }
     };
     let Some(accident) = figure.scenario() else { return shown };
     let tag = lang.tag();
@@ -178,10 +154,6 @@ fn number(lang: Lang, root: &str, figure: &CardFigure) -> String {
         "<a href=\"{root}figure.html#lang={tag}&amp;text={}\" aria-label=\"{shown}: {title}\">{shown}</a>",
         in_address(&text)
     )
-}
-
-fn dead(brokers: u8) -> String {
-    if brokers == 1 { "1 broker dies,".to_owned() } else { format!("{brokers} brokers die,") }
 }
 
 /// A text as `web/figure/page.js` reads it behind the `#`. Letters of any language may stand there as they are.
@@ -268,7 +240,7 @@ mod tests {
             assert_eq!(rows.matches("<tr>").count(), replicas);
         }
         assert!(card.contains("href=\"../figure.html#lang=en&amp;text=scenario+accident%0A"));
-        assert!(card.contains(">lost even if none dies</a>") && !card.contains(">none</a>"));
+        assert!(card.contains(">lost even if none fails</a>") && !card.contains(">none</a>"));
         // No number of processes that die loses a record, and where it wasn't looked for, it isn't known.
         assert_eq!(card.matches("<span class=\"by-crash\">not with 3</span>").count(), 4);
         assert!(card.contains("<span class=\"by-crash\">?</span>"));

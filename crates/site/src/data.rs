@@ -4,6 +4,7 @@ use std::path::Path;
 use std::{fs, io};
 
 use highwater_figure::words::LABELS;
+use highwater_phrase::site::SiteText;
 use highwater_phrase::{Lang, pack};
 use highwater_scenario::library;
 use serde_json::{Value, json};
@@ -17,6 +18,7 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
     }
     let data = json!({
         "catalogVersion": format!("{:x}", pack::VERSION),
+        "beforeTexts": Value::from_iter(Lang::ALL.map(|lang| (lang.tag(), before_texts(lang)))),
         "labels": Value::from_iter(Lang::ALL.map(|lang| (lang.tag(), labels(lang)))),
         "scenarios": Value::from_iter(library::slugs().map(scenario)),
     });
@@ -26,6 +28,22 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
 /// The figure's labels by their keys in the catalog. It shows some before its module has loaded.
 fn labels(lang: Lang) -> Value {
     Value::from_iter(LABELS.map(|label| (format!("{label:?}"), label.text(lang))))
+}
+
+/// The messages of `web/before.js`.
+fn before_texts(lang: Lang) -> Value {
+    let texts = [
+        ("working", SiteText::BeforeWorking),
+        ("done", SiteText::BeforeDone),
+        ("empty", SiteText::BeforeEmpty),
+        ("minimum", SiteText::BeforeMinimum),
+        ("description", SiteText::BeforeDescription),
+        ("plan", SiteText::BeforePlan),
+        ("failed", SiteText::BeforeFailed),
+        ("title", SiteText::BeforeTitle),
+        ("language", SiteText::LanguageName),
+    ];
+    Value::from_iter(texts.map(|(key, text)| (key, text.text(lang))))
 }
 
 fn scenario(slug: &str) -> Value {

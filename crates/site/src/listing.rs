@@ -8,29 +8,39 @@ use std::{fs, io};
 
 use highwater_phrase::Lang;
 use highwater_protocol::ErrorCode;
+use highwater_scenario::notes::ScenarioNotes;
 use highwater_scenario::{Contrast, Scenario, Text, library};
 use serde_json::{Value, json};
 
-use super::path::{Lesson, lessons};
-use super::questions;
+use super::pages::said;
 
 pub(crate) fn write(folder: &Path) -> io::Result<()> {
-    let scenarios: Vec<Value> = lessons().filter_map(entry).collect();
+    let scenarios: Vec<Value> = slugs().filter_map(entry).collect();
     let list = serde_json::to_string_pretty(&json!({ "scenarios": scenarios }))?;
     fs::write(folder.join("library.json"), list + "\n")
 }
 
+/// The scenarios in reading order, each file once.
+pub(crate) fn slugs() -> impl Iterator<Item = &'static str> {
+    library::GROUPS.iter().flat_map(|group| group.entries()).map(|entry| entry.slug)
+}
+
+fn questions(notes: &ScenarioNotes, lang: Lang) -> impl Iterator<Item = &str> {
+    notes.questions.iter().map(move |question| said(question, lang))
+}
+
 /// Addresses are seen from the file itself.
-fn entry(Lesson(slug, ko, en): &Lesson) -> Option<Value> {
+fn entry(slug: &str) -> Option<Value> {
     let scenario = library::load(slug)?;
-    let names = Mentions::of(slug);
-    let asked = |lang| questions::answered_by(slug, lang).collect::<Vec<_>>();
+    let notes = library::notes(slug)?;
+    let names = Mentions::of(slug, &notes);
+    let asked = |lang| questions(&notes, lang).collect::<Vec<_>>();
     let address = |ending: &str| json!({ "ko": format!("ko/{slug}.{ending}"), "en": format!("en/{slug}.{ending}") });
     Some(json!({
         "slug": slug,
         "title": both(&scenario.title),
         "about": both(&scenario.about),
-        "lesson": { "ko": ko, "en": en },
+        "lesson": both(&notes.lesson),
         "questions": { "ko": asked(Lang::Ko), "en": asked(Lang::En) },
         "errors": names.errors,
         "kips": names.kips,
@@ -61,10 +71,10 @@ struct Mentions {
 }
 
 impl Mentions {
-    fn of(slug: &str) -> Mentions {
+    fn of(slug: &str, notes: &ScenarioNotes) -> Mentions {
         let mut text = library::text(slug).unwrap_or_default();
         for lang in Lang::ALL {
-            text.extend(questions::answered_by(slug, lang));
+            text.extend(questions(notes, lang));
         }
         let words = text.split(|c: char| !c.is_ascii_alphanumeric() && !"_-".contains(c));
         let (mut errors, mut kips) = (BTreeSet::new(), BTreeSet::new());
@@ -81,9 +91,10 @@ impl Mentions {
 
 /// What finds a scenario beside its title and lesson in `lang`: the other title, its questions, errors and KIPs.
 pub(crate) fn found_by(slug: &str, scenario: &Scenario, lang: Lang) -> String {
+    let notes = library::notes(slug).unwrap_or_default();
     let title = lang.pick(scenario.title.english(), scenario.title.korean());
-    let questions = Lang::ALL.into_iter().flat_map(|lang| questions::answered_by(slug, lang));
-    let Mentions { errors, kips } = Mentions::of(slug);
+    let questions = Lang::ALL.into_iter().flat_map(|lang| questions(&notes, lang));
+    let Mentions { errors, kips } = Mentions::of(slug, &notes);
     let mut words = vec![title.to_owned()];
     words.extend(questions.map(str::to_owned).chain(errors).chain(kips));
     words.join(" ")
@@ -95,8 +106,8 @@ mod tests {
 
     #[test]
     fn an_entry_has_all_that_an_author_needs() {
-        let entries: Vec<Value> = lessons().filter_map(entry).collect();
-        assert_eq!(entries.len(), lessons().count());
+        let entries: Vec<Value> = slugs().filter_map(entry).collect();
+        assert_eq!(entries.len(), slugs().count());
         let entry = entries.iter().find(|entry| entry["slug"] == "after-append");
         let entry = entry.expect("it is in the library");
         assert_eq!(entry["title"]["en"], "A failed write that is still there");

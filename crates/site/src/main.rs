@@ -2,18 +2,19 @@
 //! is building into.
 //!
 //! The scripts get their texts from `data`, and each scenario has a page of its own in each language, with
-//! pictures for those who run no script (`pages`). The front page is a story (`story`), with the library as a path (`path`, `finder`)
+//! pictures for those who run no script (`pages`). The front page is a story (`story`), with the library as a path (`finder`)
 //! and what settings are worth as a table (`card`). `myths` is a page of its own, and `listing` the library as data.
+//! `played` compares recordings of real clusters with the engine.
 //! It plays scenarios but decides nothing about them.
 
 mod card;
 mod data;
+mod exports;
 mod finder;
 mod listing;
 mod myths;
 mod pages;
-mod path;
-mod questions;
+mod played;
 mod rescue;
 mod story;
 
@@ -26,6 +27,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let folder = PathBuf::from(folder.ok_or("name the folder of the built page")?);
     fs::create_dir_all(&folder)?;
     data::write(&folder)?;
+    exports::write(&folder)?;
+    played::write(&folder)?;
     pages::write(&folder)?;
     story::write(&folder)?;
     myths::write(&folder)?;

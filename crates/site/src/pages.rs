@@ -8,10 +8,10 @@ use std::{env, fs, io};
 
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::Lang;
+use highwater_phrase::site::SiteText;
 use highwater_scenario::{Overrides, Text, library};
 
-use super::path::{Lesson, lessons};
-use super::{questions, rescue};
+use super::rescue;
 
 const PAGE: &str = include_str!("page.html");
 const ANY: &str = include_str!("any.html");
@@ -47,23 +47,23 @@ fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> 
     let film = Film { figure: &figure, lang, theme: Palette::Auto, style: STYLE };
     let first = figure.take().map_or(String::new(), |take| take.text(0, lang));
     let other = lang.pick(Lang::En, Lang::Ko);
-    let lesson = lessons().find(|lesson| lesson.0 == slug);
+    let notes = library::notes(slug).unwrap_or_default();
     let values = [
         ("LANG", lang.tag().to_owned()),
         ("OTHER", other.tag().to_owned()),
-        ("OTHER-NAME", other.pick("한국어", "English").to_owned()),
+        ("OTHER-NAME", SiteText::LanguageName.text(other).to_owned()),
         ("SLUG", slug.to_owned()),
         ("TITLE", escaped(&title_of(slug))),
         ("ABOUT", escaped(&about)),
-        ("ASKED", asked(slug, lang)),
-        ("LESSON", lesson.map_or(String::new(), |Lesson(_, ko, en)| escaped(lang.pick(ko, en)))),
-        ("RESCUE", rescue::html(slug, lang)),
+        ("ASKED", asked(&notes.questions, lang)),
+        ("LESSON", escaped(said(&notes.lesson, lang))),
+        ("RESCUE", rescue::html(&notes, lang)),
         ("FIRST", escaped(&first)),
         ("NEXT", next.to_owned()),
         ("NEXT-TITLE", escaped(&title_of(next))),
         ("SITE", site("../")),
         ("STORY", lang.pick("../index.html?lang=ko", "index.html").to_owned()),
-        ("TRY", lang.pick("직접 해 보기", "Try it yourself").to_owned()),
+        ("TRY", SiteText::TryIt.text(lang).to_owned()),
     ];
     fs::write(place.join(slug).with_extension("html"), filled(PAGE, &values))?;
     fs::write(place.join(slug).with_extension("svg"), film.playing())?;
@@ -73,11 +73,11 @@ fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> 
 }
 
 /// The questions that it answers: who came by a search sees that this is the place.
-fn asked(slug: &str, lang: Lang) -> String {
-    let questions = questions::answered_by(slug, lang);
+fn asked(questions: &[Text], lang: Lang) -> String {
+    let questions = questions.iter().map(|question| said(question, lang));
     let items: String =
         questions.map(|question| format!("        <li>{}</li>\n", escaped(question))).collect();
-    let label = lang.pick("여기서 답하는 질문", "Questions that this answers");
+    let label = SiteText::Questions.text(lang);
     if items.is_empty() {
         return items;
     }

@@ -8,6 +8,7 @@ use std::{fs, io};
 
 use highwater_figure::Figure;
 use highwater_phrase::Lang;
+use highwater_phrase::site::SiteText;
 use highwater_scenario::{Overrides, library};
 
 use super::pages::{escaped, filled, site};
@@ -50,7 +51,7 @@ fn page(lang: Lang) -> String {
     let values = [
         ("LANG", lang.tag().to_owned()),
         ("OTHER", other.tag().to_owned()),
-        ("OTHER-NAME", other.pick("한국어", "English").to_owned()),
+        ("OTHER-NAME", SiteText::LanguageName.text(other).to_owned()),
         // With its file's name, so that it also opens from a disk.
         ("ELSEWHERE", lang.pick("en/index.html", "../index.html?lang=ko").to_owned()),
         ("ROOT", root.to_owned()),
@@ -58,16 +59,9 @@ fn page(lang: Lang) -> String {
         ("TITLE", between(text, "<h1>", "</h1>").to_owned()),
         ("ABOUT", between(text, "<p class=\"lead\">", "</p>").to_owned()),
         ("IDS", ids(&story).collect::<Vec<&str>>().join(" ")),
-        ("TRY", lang.pick("직접 해 보기", "Workbench").to_owned()),
-        ("LECTURE", lang.pick("강의 화면으로 보기", "Show as a lecture").to_owned()),
-        (
-            "TRADEMARK",
-            lang.pick(
-                "Apache Kafka는 Apache Software Foundation의 상표이며, Highwater는 재단과 관련이 없습니다.",
-                "Apache Kafka is a trademark of the Apache Software Foundation, with which Highwater is not affiliated.",
-            )
-            .to_owned(),
-        ),
+        ("TRY", SiteText::Workbench.text(lang).to_owned()),
+        ("LECTURE", SiteText::Lecture.text(lang).to_owned()),
+        ("TRADEMARK", SiteText::Trademark.text(lang).to_owned()),
         ("STORY", story),
     ];
     filled(SHELL, &values)

@@ -7,7 +7,8 @@ use crate::page::Page;
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("labels");
-    for label in Label::ALL {
+    // The titles come from the scenario files.
+    for label in Label::ALL.iter().filter(|label| **label != Label::LibraryTitles) {
         page.text(label, |lang| label.text(lang).to_owned());
     }
 

@@ -10,6 +10,8 @@
 //! assert_eq!(packed.unwrap(), "대기\n브로커 {0a} 로그를 잘랐습니다.\n");
 //! ```
 
+pub mod titles;
+
 use std::fmt;
 
 /// A catalogue is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.
@@ -28,7 +30,7 @@ macro_rules! catalogues {
     };
 }
 
-catalogues!("", "before/", "cli/", "picture/", "playground/");
+catalogues!("", "before/", "cli/", "picture/", "playground/", "site/");
 
 /// The particles that a mark can have. In packed words each is a letter: the first is `a`.
 pub const PARTICLES: [&str; 6] = ["이가", "은는", "을를", "과와", "으로", "이라"];

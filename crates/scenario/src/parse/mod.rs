@@ -13,6 +13,7 @@ mod finish;
 mod group;
 mod lexer;
 mod names;
+mod notes;
 mod predict;
 mod produce;
 mod retention;
@@ -20,17 +21,20 @@ mod setup;
 mod templates;
 
 pub use lexer::is_control;
+pub(crate) use notes::without_trailing_notes;
 
 use highwater_engine::Command;
 use highwater_engine::config::{Controllers, Preload};
 use highwater_engine::group::GroupConfig;
 
 use crate::error::{Problem, ScenarioError};
+use crate::notes::ScenarioNotes;
 use crate::script::{Action, Scenario, Statement};
 use actions::{ALWAYS, SCRIPT_HEADS, ScriptHead};
 use cursor::{Cursor, Parsed, words};
 use lexer::Tokens;
 use names::{Known, Names};
+use notes::{NOTE_HEADS, NoteHead, NotesDraft};
 use setup::{Draft, Given, SETUP_HEADS, SetupHead};
 
 /// The most records of one batch.
@@ -45,15 +49,24 @@ const MOST_ERRORS: usize = 20;
 /// # Errors
 /// Every mistake in the text, in the order of their places, at most 20.
 pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
+    parse_with_notes(text).map(|(scenario, _)| scenario)
+}
+
+/// Reads a scenario and its notes.
+///
+/// # Errors
+/// The same as [`parse()`].
+pub fn parse_with_notes(text: &str) -> Result<(Scenario, ScenarioNotes), Vec<ScenarioError>> {
     // Some editors put a byte order mark in front.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut errors = Vec::new();
     let mut names = Names::new();
     let lines = split(text, &mut names, &mut errors);
     let reader = ScenarioReader { errors: &mut errors, names, script: Vec::new() };
-    let scenario = reader.read(&lines);
+    let mut notes = NotesDraft::default();
+    let scenario = reader.read(&lines, &mut notes);
     match scenario {
-        Some(scenario) if errors.is_empty() => Ok(scenario),
+        Some(scenario) if errors.is_empty() => Ok((scenario, notes.notes)),
         _ => Err(first_errors(errors)),
     }
 }
@@ -121,7 +134,7 @@ struct ScenarioReader<'e> {
 }
 
 impl ScenarioReader<'_> {
-    fn read(mut self, lines: &[(u32, Tokens<'_>)]) -> Option<Scenario> {
+    fn read(mut self, lines: &[(u32, Tokens<'_>)], notes: &mut NotesDraft) -> Option<Scenario> {
         let mut draft = Draft::new();
         let mut script = Vec::new();
         for (number, tokens) in lines {
@@ -129,6 +142,7 @@ impl ScenarioReader<'_> {
             let head = self.head(&mut cursor, &script);
             let result = match head {
                 Ok(StatementHead::Setup(head)) => self.setup(&mut draft, head, cursor, tokens),
+                Ok(StatementHead::Note(head)) => notes.read(head, cursor),
                 Ok(StatementHead::Timing) => draft.timing(cursor),
                 Ok(StatementHead::Script(head)) => {
                     script.push((head, cursor));
@@ -181,8 +195,12 @@ impl ScenarioReader<'_> {
             return if script.is_empty() { Ok(StatementHead::Setup(head)) } else { Err(here) };
         }
         let Ok(head) = cursor.choice(SCRIPT_HEADS) else {
+            if let Ok(head) = cursor.choice(NOTE_HEADS) {
+                return Ok(StatementHead::Note(head));
+            }
             let mut accepted = words(SETUP_HEADS);
             accepted.extend(words(SCRIPT_HEADS));
+            accepted.extend(words(NOTE_HEADS));
             let mistake = cursor.fail(Problem::UnknownStatement).accepting(accepted);
             self.names.let_through(mistake.suggestion.as_deref());
             return Err(mistake);
@@ -288,6 +306,7 @@ impl ScenarioReader<'_> {
 /// What a line's first word says.
 enum StatementHead {
     Setup(SetupHead),
+    Note(NoteHead),
     /// `set` with the name of a time.
     Timing,
     Script(ScriptHead),

@@ -53,6 +53,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         &[
             "highwater-explorer",
             "highwater-figure",
+            "highwater-lab",
             "highwater-phrase",
             "highwater-protocol",
             "highwater-scenario",
@@ -80,6 +81,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-engine",
             "highwater-explorer",
             "highwater-kafka-text",
+            "highwater-phrase",
             "highwater-protocol",
             "highwater-scenario",
         ],
