@@ -8,4 +8,5 @@ import pageCss from "./page.css";
 document.adoptedStyleSheets = [styleSheet(pageCss)];
 
 const list = document.querySelector("select");
+if (list) list.value = document.querySelector("highwater-figure")?.getAttribute("scenario") ?? list.value;
 list?.addEventListener("change", () => document.querySelector("highwater-figure")?.setAttribute("scenario", list.value));

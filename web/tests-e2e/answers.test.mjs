@@ -64,11 +64,11 @@ for (const touch of [false, true]) {
     const press = (target) => (touch ? target.tap() : target.click());
     for (const [mark, heading] of [
       ["hw-1-0", "Why broker 1's HW is 1"],
-      ["rec-0-0-1", "Record of m1"],
+      ["rec-0-0-1", "History of m1"],
       ["epoch-1-0", "Why broker 1 leads in epoch 5"],
       ["leo-0-0", "broker 0's LEO is 1"],
       ["isr-0-0", /broker 0.*ISR/],
-      ["rec-0-1-1", "Record of m2"],
+      ["rec-0-1-1", "History of m2"],
     ]) {
       // The middle of a group can lie beside its shapes.
       const group = place(page, mark);
@@ -96,7 +96,7 @@ test("an answer follows the film, forwards and backwards", async (t) => {
   const { page } = await open(t, { lang: "en", hash: `${LOSS}&at=2` });
   await place(page, "hw-1-0").click();
   await answered(page, "Why broker 1's HW is 1");
-  await toNews(page, "HW rose from 1 to 2");
+  await toNews(page, "HW advanced from 1 to 2");
   await answered(page, "Why broker 1's HW is 2");
   await reader.toStart(page);
   await answered(page, "Why broker 1's HW is 1");
@@ -112,7 +112,7 @@ test("an answer is closed by its button, by Escape, and by its own question", as
     () => reader.press(page, "ask-records"),
   ];
   for (const close of ways) {
-    await ask(page, "ask-records", "Record of every write");
+    await ask(page, "ask-records", "History of all writes");
     assert.equal(await page.getByTestId("ask-records").getAttribute("aria-pressed"), "true");
     await close();
     await answer.waitFor({ state: "hidden" });
@@ -179,10 +179,10 @@ test("a number and its place in the picture light each other up, by pointer and 
 test("from all records to one: who lost it and who held the last copy are told apart", async (t) => {
   const { page } = await open(t, { lang: "en", hash: LOSS });
   await reader.toEnd(page);
-  const records = await ask(page, "ask-records", "Record of every write");
+  const records = await ask(page, "ask-records", "History of all writes");
   assert.equal(await records.locator("tbody tr").count(), 2);
   await records.getByRole("button", { name: "m2", exact: true }).click();
-  await answered(page, "Record of m2");
+  await answered(page, "History of m2");
   const rows = Object.fromEntries(
     await page.getByTestId("answer").locator(".fate-row").evaluateAll((rows) =>
       rows.map((row) => [row.querySelector("dt").textContent, row.querySelector("dd").textContent]),
@@ -212,7 +212,7 @@ test("two to four columns stand side by side, each with its verdict, and follow 
     await choose(question, count);
     for (const column of await columns.all()) {
       assert.equal(await column.locator("svg").count(), 1);
-      assert.match(await column.locator(".note").first().innerText(), /promise|lost/);
+      assert.match(await column.locator(".note").first().innerText(), /guarantees|lost/);
     }
   }
   assert.match(await columns.nth(0).locator(".note").first().innerText(), /m2.*lost/);
@@ -302,7 +302,7 @@ test("without workers the answer is made in the page", async (t) => {
   await page.getByTestId("why").click();
   await answered(page, "Why it happened");
   await reader.toEnd(page);
-  await ask(page, "ask-records", "Record of every write");
+  await ask(page, "ask-records", "History of all writes");
 });
 
 for (const [missing, pattern] of [

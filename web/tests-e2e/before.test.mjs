@@ -53,7 +53,7 @@ test("settings alone are judged, and a line that is none is named", async (t) =>
   await page.locator("#answer pre", { hasText: "--entity-name orders --add-config min.insync.replicas=2" }).waitFor();
   await description.fill(`${settings}and so on`);
   await page.getByRole("button", { name: "Play it" }).click();
-  await page.getByRole("status").filter({ hasText: "In the topic's state, line 3: expected a setting" }).waitFor();
+  await page.getByRole("status").filter({ hasText: "In the topic description, line 3: expected a setting" }).waitFor();
 });
 
 test("under a strict policy the example's answer names the event that loses everything", async (t) => {
@@ -96,7 +96,7 @@ test("a plan that is no JSON is told with its line, and so is a bad description"
   await description.fill("Error while executing topic command");
   await page.getByLabel("Set min.insync.replicas").check();
   await page.getByRole("button", { name: "Play it" }).click();
-  await said.filter({ hasText: "In the topic's state, line 1: expected a line of" }).waitFor();
+  await said.filter({ hasText: "In the topic description, line 1: expected a line of" }).waitFor();
 });
 
 for (const lang of ["ko", "en"]) {

@@ -72,7 +72,7 @@ test("where storage is forbidden everything works and nothing is remembered", as
   await page.getByTestId("step").click();
   assert.ok((await reader.position(page)) > 0);
   await page.waitForTimeout(400);
-  await reader.ask(page, "ask-records", "Record of every write");
+  await reader.ask(page, "ask-records", "History of all writes");
 });
 
 test("a program that stops in the middle of a visit says so", async (t) => {

@@ -51,7 +51,7 @@ test("another language keeps time, branch, settings and answer", async (t) => {
   await page.getByTestId("play").click();
   await reader.toEnd(page);
   await page.getByTestId("step-back").click();
-  await reader.ask(page, "ask-records", "Record of every write");
+  await reader.ask(page, "ask-records", "History of all writes");
   const facts = async () => ({
     at: await position(page),
     of: await length(page),
@@ -65,7 +65,7 @@ test("another language keeps time, branch, settings and answer", async (t) => {
   await reader.answered(page, /[가-힣]/);
   assert.deepEqual(await facts(), before);
   await page.getByTestId("lang-en").click();
-  await reader.answered(page, "Record of every write");
+  await reader.answered(page, "History of all writes");
   assert.deepEqual(await facts(), before);
 });
 
@@ -91,7 +91,7 @@ test("a link that was cut off says so, and a whole one nothing", async (t) => {
   assert.equal(await notice.isVisible(), false);
   assert.equal(await position(page), 12);
   await page.evaluate(() => { location.hash = "#k35n/two-crashes?gen=hw&rf=none"; });
-  await notice.filter({ hasText: "cut off or changed on its way, rf=none → left out" }).waitFor();
+  await notice.filter({ hasText: "incomplete or altered, rf=none → ignored" }).waitFor();
   const broken = await open(t, { lang: "ko", hash: "k35n/two-crashes" });
   await broken.page.getByTestId("notice").filter({ hasText: "중간에 잘렸거나 바뀐 링크" }).waitFor();
 });

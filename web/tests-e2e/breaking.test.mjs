@@ -80,7 +80,7 @@ test("a cell of the safety map takes its settings over and finds what it says", 
   await table.waitFor();
   await assertAccessible(page, "the safety map");
   assert.equal(await table.locator("tbody button").count(), 144);
-  const figure = "the same, if every disk keeps what it was given";
+  const figure = "the same, if no unflushed data is lost";
   await page.getByTestId("answer").getByRole("button", { name: figure }).click();
   await table.locator("caption", { hasText: figure }).waitFor();
   const row = table.locator("tr", { hasText: /acks=all · rf 3 · min 2$|acks=all · rf 3 · min 2(?! · unclean)/ }).first();
@@ -151,7 +151,7 @@ test("a limit that is hit is said so, and is no certificate", async (t) => {
   const prepare = (page) => page.route("**/worker.js?explorer", (route) => route.fulfill(answer));
   const { page } = await open(t, { lang: "en", prepare });
   const said = await (await ask(page)).innerText();
-  assert.match(said, /A limit \(states\) was hit first/);
+  assert.match(said, /The search hit a limit \(states\)/);
   assert.match(said, /7 states/);
   assert.doesNotMatch(said, /Not with up to/);
 });

@@ -303,6 +303,7 @@ test("one file has everything, and runs from a disk", async (t) => {
   const { page } = await open(t, { path: "figure.html", started: false, expectProblems: true });
   await page.goto(pathToFileURL(join(DIST, "offline.html")).href);
   await isReady(page);
+  assert.equal(await page.locator("select").inputValue(), "two-crashes");
   await page.locator("select").selectOption("second-partition");
   await inside(page, "h3").filter({ hasText: /재시작|restart/ }).waitFor();
   assert.ok(statSync(join(DIST, "offline.html")).size <= 700_000);

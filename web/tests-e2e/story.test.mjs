@@ -218,6 +218,6 @@ test("the card at the end knows how brokers die, and leads to the page for one's
   assert.equal(await lost.innerText(), "not with 3");
   await page.getByLabel("a machine loses power").check();
   assert.equal(await lost.innerText(), "2");
-  const own = page.getByRole("link", { name: "My topic, as it stands" });
+  const own = page.getByRole("link", { name: "Check your own topic" });
   assert.equal(await own.getAttribute("href"), "../before.html?lang=en");
 });

@@ -151,7 +151,7 @@ test("while a film plays a screen reader is told something at most every second 
   await page.clock.runFor(20_000);
   const said = await saidUnhurried(page);
   assert.ok(4 <= said.length, `${said.length} messages`);
-  assert.equal(said[0], "0 ms: Broker 1's process died.");
+  assert.equal(said[0], "0 ms: Broker 1 crashed.");
   const news = said.map((text) => text.replace(/^[^:]*: /, ""));
   assert.equal(new Set(news).size, news.length, `something is told twice: ${said.join("\n")}`);
 });

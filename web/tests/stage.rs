@@ -136,7 +136,7 @@ async fn a_mistake_in_the_editor_is_counted_and_the_page_plays_on() {
     );
     page.set("[data-testid=editor]", "scenario x\ncluster brokerz=2\n", "input").await;
     assert_eq!(page.count("[data-testid=run-text][disabled]"), 1);
-    assert!(page.text("editor-summary").contains("mistakes"), "{}", page.text("editor-summary"));
+    assert!(page.text("editor-summary").contains("errors"), "{}", page.text("editor-summary"));
     page.press("step").await;
     assert!(!page.text("now").is_empty());
 }

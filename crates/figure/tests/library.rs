@@ -195,7 +195,7 @@ fn a_question_has_two_to_four_answers_and_one_is_right() {
 fn a_record_that_is_gone_is_not_said_to_be_there() {
     for (slug, scene, reason) in [
         ("isr-without-record", 2, "The leader lacks m"),
-        ("longest-log", 3, "Another log still had it."),
+        ("longest-log", 3, "another replica still had it."),
     ] {
         let text = library::text(slug).expect("it is in the library");
         let figure = Figure::open(&text, Overrides::default()).expect("it can be read");
@@ -231,11 +231,11 @@ fn a_script_without_texts_is_told_by_the_engine() {
         said,
         [
             "3 brokers, 3 replicas, min.insync.replicas=2.",
-            "The producer was told that m1 is written (acks=all).",
-            "Broker 0's process died.",
+            "The producer got an ack for m1 (acks=all).",
+            "Broker 0 crashed.",
             "The controller elected broker 1 (epoch 1).",
-            "New leader broker 1 begins at HW 0 instead of 1.",
-            "Broker 2 cut m1 (offset 0) from its log.",
+            "New leader broker 1 starts at HW 0 instead of 1.",
+            "Broker 2 truncated m1 (offset 0) from its log.",
         ]
     );
 }

@@ -37,7 +37,7 @@ mod tests {
 
     #[test]
     fn a_move_names_its_replicas() {
-        let told = "An operator moves the partition to the replicas 0, 2.";
+        let told = "An operator reassigns the partition to replicas 0, 2.";
         assert_eq!(step(Lang::En, "reassign 0,2"), told);
         assert_eq!(
             step(Lang::Ko, "reassign 0"),

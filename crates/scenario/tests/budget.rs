@@ -87,7 +87,7 @@ fn a_cluster_has_so_many_replicas_and_no_more() {
         |topic: &TopicConfig| topic.assignments.iter().map(|list| list.len()).sum::<usize>();
     assert_eq!(most.config(&all).topics.iter().map(replicas).sum::<usize>(), 640);
 
-    let says = "a cluster has at most 640 replicas in all: found";
+    let says = "a cluster has at most 640 replicas in total: found";
     let large = LARGE.replace("rf=10", "rf=32");
     assert_eq!(mistake(&large), format!("3:26: {says} `2048`"));
     assert_eq!(mistake(&topics(6, 1)), format!("8:23: {says} `2`"));

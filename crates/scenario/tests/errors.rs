@@ -31,9 +31,9 @@ fn an_empty_text_lacks_everything() {
     check_text(
         "# nothing\n",
         expect![[r#"
-        1:1: the scenario lacks the statement `cluster`; accepted: cluster
-        1:1: the scenario lacks the statement `scenario`; accepted: scenario
-        1:1: the scenario lacks the statement `topic`; accepted: topic
+        1:1: the `cluster` statement is missing; accepted: cluster
+        1:1: the `scenario` statement is missing; accepted: scenario
+        1:1: the `topic` statement is missing; accepted: topic
     "#]],
     );
 }
@@ -45,9 +45,9 @@ fn commands_that_are_to_be_refused() {
          until refused start 1\nexpect refused elect preferred NO\n",
         expect![[r#"
             4:22: there is no such broker: found `9`; accepted: 0, 1, 2
-            5:24: something else must stand here: found `NOT_ENOUGH_REPLICAS`; accepted: UNKNOWN_SERVER_ERROR, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT, PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE, ELECTION_NOT_NEEDED, NO_REASSIGNMENT_IN_PROGRESS, REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, DUPLICATE_VOTER, VOTER_NOT_FOUND
-            6:16: no record of this name was written before this line: found `wait`
-            7:15: no record of this name was written before this line: found `start`
+            5:24: unexpected input: found `NOT_ENOUGH_REPLICAS`; accepted: UNKNOWN_SERVER_ERROR, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT, PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE, ELECTION_NOT_NEEDED, NO_REASSIGNMENT_IN_PROGRESS, REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, DUPLICATE_VOTER, VOTER_NOT_FOUND
+            6:16: no record with this name was written before this line: found `wait`
+            7:15: no record with this name was written before this line: found `start`
             8:32: there is no such partition: found `NO`; accepted: orders-0
         "#]],
     );
@@ -58,81 +58,81 @@ fn statements() {
     check(
         "prodce m2\nkill 1\n\"say\"\n",
         expect![[r#"
-            4:1: there is no such statement: found `prodce`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end; did you mean `produce`?
-            5:1: there is no such statement: found `kill`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end
-            6:1: there is no such statement: found `say`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end; did you mean `say`?
+            4:1: unknown statement: found `prodce`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end, lesson, question, recovery, prevention; did you mean `produce`?
+            5:1: unknown statement: found `kill`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end, lesson, question, recovery, prevention
+            6:1: unknown statement: found `say`; accepted: scenario, title, about, contrast, cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, isolate, reconnect, let, for, end, lesson, question, recovery, prevention; did you mean `say`?
         "#]],
     );
     check(
         "stop 1 clean now\nstop 1\nstop\n",
         expect![[r#"
-        4:14: the statement was complete before this: found `now`; accepted: in, the end of the line
-        5:7: something else must stand here: found the end of the line; accepted: clean, crash, power-cut
-        6:5: something else must stand here: found the end of the line; accepted: a broker number
-    "#]],
+            4:14: unexpected text after the statement: found `now`; accepted: in, the end of the line
+            5:7: unexpected input: found the end of the line; accepted: clean, crash, power-cut
+            6:5: unexpected input: found the end of the line; accepted: a broker id
+        "#]],
     );
     check(
         "wait 5\nwait 5h\nwait 9999999s\nwait ms\n",
         expect![[r#"
-        4:6: something else must stand here: found `5`; accepted: a time such as 500ms, 30s or 2min
-        5:6: something else must stand here: found `5h`; accepted: a time such as 500ms, 30s or 2min
-        6:6: the number is out of range: found `9999999s`; accepted: a time such as 500ms, 30s or 2min
-        7:6: something else must stand here: found `ms`; accepted: a time such as 500ms, 30s or 2min
-    "#]],
+            4:6: unexpected input: found `5`; accepted: a duration such as 500ms, 30s or 2min
+            5:6: unexpected input: found `5h`; accepted: a duration such as 500ms, 30s or 2min
+            6:6: the number is out of range: found `9999999s`; accepted: a duration such as 500ms, 30s or 2min
+            7:6: unexpected input: found `ms`; accepted: a duration such as 500ms, 30s or 2min
+        "#]],
     );
     check(
         "cut 0 0\ncut 0 9\ncut producer controller\nheal 0 contoller\n",
         expect![[r#"
-            4:7: these two are never connected: found `0`
+            4:7: there is no link between these two: found `0`
             5:7: there is no such broker: found `9`; accepted: 0, 1, 2, controller, producer, consumer
-            6:14: these two are never connected: found `controller`
+            6:14: there is no link between these two: found `controller`
             7:8: there is no such broker: found `contoller`; accepted: 0, 1, 2, leader, follower, last-follower, followers, all, controller, producer, consumer; did you mean `controller`?
         "#]],
     );
     check(
         "elect clean\nslow 1\nslow 1 fast\n",
         expect![[r#"
-        4:7: something else must stand here: found `clean`; accepted: preferred, unclean; did you mean `unclean`?
-        5:7: something else must stand here: found the end of the line; accepted: a time such as 500ms, 30s or 2min
-        6:8: something else must stand here: found `fast`; accepted: a time such as 500ms, 30s or 2min
-    "#]],
+            4:7: unexpected input: found `clean`; accepted: preferred, unclean; did you mean `unclean`?
+            5:7: unexpected input: found the end of the line; accepted: a duration such as 500ms, 30s or 2min
+            6:8: unexpected input: found `fast`; accepted: a duration such as 500ms, 30s or 2min
+        "#]],
     );
     check(
         "reassign 0,1\nreassign orders-0 = 1,1\nreassign orders-0 = 1,7\ncancel orders-0\n",
         expect![[r#"
-            4:10: something else must stand here: found `0`; accepted: =
-            5:23: line 5 says the same already: found `1`
+            4:10: unexpected input: found `0`; accepted: =
+            5:23: already specified on line 5: found `1`
             6:23: there is no such broker: found `7`; accepted: 0, 1, 2
-            7:8: something else must stand here: found `orders-0`; accepted: reassignment
+            7:8: unexpected input: found `orders-0`; accepted: reassignment
         "#]],
     );
     check(
         "consume from last\nconsume isolation\nconsume isolation=committed\nconsume from 0 to\n",
         expect![[r#"
-            4:14: something else must stand here: found `last`; accepted: a number from 0 to 1000000, earliest, latest; did you mean `latest`?
-            5:18: something else must stand here: found the end of the line; accepted: =
-            6:19: something else must stand here: found `committed`; accepted: read_committed, read_uncommitted
-            7:16: the statement was complete before this: found `to`; accepted: isolation, in, the end of the line
+            4:14: unexpected input: found `last`; accepted: a number from 0 to 1000000, earliest, latest; did you mean `latest`?
+            5:18: unexpected input: found the end of the line; accepted: =
+            6:19: unexpected input: found `committed`; accepted: read_committed, read_uncommitted
+            7:16: unexpected text after the statement: found `to`; accepted: isolation, in, the end of the line
         "#]],
     );
     check(
         "produce n tx=t2\ncommit t2\nabort t3\n",
         expect![[r#"
-        6:7: nothing was written in such a transaction before: found `t3`; accepted: t2; did you mean `t2`?
+        6:7: no earlier write uses this transaction: found `t3`; accepted: t2; did you mean `t2`?
     "#]],
     );
     check(
         "produce m acks=1 tx=t1\nproduce n tx=t2\ncommit t1\ncommit t2\nabort t3\ncommit\nproduce t2-commit\n",
         expect![[r#"
             4:21: a transaction needs acks=all: found `t1`
-            9:7: something else must stand here: found the end of the line; accepted: a record name
-            10:9: the name is taken since line 7: found `t2-commit`
+            9:7: unexpected input: found the end of the line; accepted: a record name
+            10:9: the name is already used on line 7: found `t2-commit`
         "#]],
     );
     check(
         "grow orders\ngrow order to=2\ngrow orders to=65\nproduce m to orders-1\n",
         expect![[r#"
-            4:12: something else must stand here: found the end of the line; accepted: to
+            4:12: unexpected input: found the end of the line; accepted: to
             5:6: there is no such topic: found `order`; accepted: orders; did you mean `orders`?
             6:16: the number is out of range: found `65`; accepted: a number from 1 to 64
             7:14: there is no such partition: found `orders-1`; accepted: orders-0; did you mean `orders-0`?
@@ -141,7 +141,7 @@ fn statements() {
     check_text(
         &SETUP.replace("strict", "strict placement=x"),
         expect![[r#"
-        2:47: something else must stand here: found `x`; accepted: a number from 0 to 1000000
+        2:47: unexpected input: found `x`; accepted: a number from 0 to 1000000
     "#]],
     );
     check_text(
@@ -155,25 +155,25 @@ fn statements() {
         "produce m2 x0\nproduce 2m\nproduce m3 acks=2\nproduce m4 foo\n",
         expect![[r#"
             4:12: the number is out of range: found `x0`; accepted: a count such as x100
-            5:9: something else must stand here: found `2m`; accepted: a record name
-            6:17: something else must stand here: found `2`; accepted: all, 1, 0
-            7:12: the statement was complete before this: found `foo`; accepted: a count such as x100, to, acks, retries, at, tx, key, value, in, the end of the line
+            5:9: unexpected input: found `2m`; accepted: a record name
+            6:17: unexpected input: found `2`; accepted: all, 1, 0
+            7:12: unexpected text after the statement: found `foo`; accepted: a count such as x100, to, acks, retries, at, tx, key, value, in, the end of the line
         "#]],
     );
     check(
         "set order min.insync.replicas=1\nset orders min.insync.replica=1\n",
         expect![[r#"
         4:5: there is no such topic: found `order`; accepted: orders; did you mean `orders`?
-        5:12: something else must stand here: found `min.insync.replica`; accepted: min.insync.replicas, unclean.leader.election.enable; did you mean `min.insync.replicas`?
+        5:12: unexpected input: found `min.insync.replica`; accepted: min.insync.replicas, unclean.leader.election.enable; did you mean `min.insync.replicas`?
     "#]],
     );
     check(
         "say fr \"x\"\nsay ko\nsay ko \"a\" b\nsay en \"open\n",
         expect![[r#"
-        4:5: something else must stand here: found `fr`; accepted: ko, en
-        5:7: something else must stand here: found the end of the line; accepted: a text in double quotes
-        6:12: the statement was complete before this: found `b`; accepted: in, the end of the line
-        7:8: the text has no closing quote: found `"open`
+        4:5: unexpected input: found `fr`; accepted: ko, en
+        5:7: unexpected input: found the end of the line; accepted: a text in double quotes
+        6:12: unexpected text after the statement: found `b`; accepted: in, the end of the line
+        7:8: missing closing quote: found `"open`
     "#]],
     );
 }
@@ -183,27 +183,27 @@ fn conditions() {
     check(
         "expect\nexpect not\nexpect leder = 1\n",
         expect![[r#"
-            4:7: something else must stand here: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, not
-            5:11: something else must stand here: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size
-            6:8: something else must stand here: found `leder`; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, not; did you mean `leader`?
+            4:7: unexpected input: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, not
+            5:11: unexpected input: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size
+            6:8: unexpected input: found `leder`; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, not; did you mean `leader`?
         "#]],
     );
     check(
         "expect leo 1\nexpect leo 1 = x\nexpect leo 7 = 1\nexpect leo = 1\n",
         expect![[r#"
-        4:13: something else must stand here: found the end of the line; accepted: =
-        5:16: something else must stand here: found `x`; accepted: a number from 0 to 1000000000
-        6:12: there is no such broker: found `7`; accepted: 0, 1, 2
-        7:12: something else must stand here: found `=`; accepted: a broker number
-    "#]],
+            4:13: unexpected input: found the end of the line; accepted: =
+            5:16: unexpected input: found `x`; accepted: a number from 0 to 1000000000
+            6:12: there is no such broker: found `7`; accepted: 0, 1, 2
+            7:12: unexpected input: found `=`; accepted: a broker id
+        "#]],
     );
     check(
         "expect isr 1\nexpect isr = 0,0\nexpect isr has\n",
         expect![[r#"
-        4:12: something else must stand here: found `1`; accepted: =, has
-        5:16: line 5 says the same already: found `0`
-        6:15: something else must stand here: found the end of the line; accepted: a broker number
-    "#]],
+            4:12: unexpected input: found `1`; accepted: =, has
+            5:16: already specified on line 5: found `0`
+            6:15: unexpected input: found the end of the line; accepted: a broker id
+        "#]],
     );
     check(
         "expect leader = 4\nexpect leader orders-1 = 0\n",
@@ -215,15 +215,15 @@ fn conditions() {
     check(
         "produce m x2\nexpect log 0 = m/0\nexpect log 0 = m0\nexpect epochs 0 = 5\n",
         expect![[r#"
-            5:16: something else must stand here: found `m/0`; accepted: a record with its epoch such as m0/5
-            6:16: something else must stand here: found `m0`; accepted: a record with its epoch such as m0/5
-            7:19: something else must stand here: found `5`; accepted: an epoch with its first offset such as 5:0
+            5:16: unexpected input: found `m/0`; accepted: a record with its epoch such as m0/5
+            6:16: unexpected input: found `m0`; accepted: a record with its epoch such as m0/5
+            7:19: unexpected input: found `5`; accepted: an epoch with its first offset such as 5:0
         "#]],
     );
     check(
         "produce m\nexpect refused m NOT_ENOUGH_REPLICA\n",
         expect![[r#"
-        5:18: something else must stand here: found `NOT_ENOUGH_REPLICA`; accepted: UNKNOWN_TOPIC_OR_PARTITION, NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT, NETWORK_EXCEPTION, NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, INVALID_REQUIRED_ACKS, OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH, KAFKA_STORAGE_ERROR; did you mean `NOT_ENOUGH_REPLICAS`?
+        5:18: unexpected input: found `NOT_ENOUGH_REPLICA`; accepted: UNKNOWN_TOPIC_OR_PARTITION, NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT, NETWORK_EXCEPTION, NOT_ENOUGH_REPLICAS, NOT_ENOUGH_REPLICAS_AFTER_APPEND, INVALID_REQUIRED_ACKS, OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH, KAFKA_STORAGE_ERROR; did you mean `NOT_ENOUGH_REPLICAS`?
     "#]],
     );
 }
@@ -233,22 +233,22 @@ fn records_must_have_been_written_before() {
     check(
         "until acked m2\nproduce m2\nexpect acked m3\n",
         expect![[r#"
-        4:13: no record of this name was written before this line: found `m2`
-        6:14: no record of this name was written before this line: found `m3`; accepted: m2; did you mean `m2`?
+        4:13: no record with this name was written before this line: found `m2`
+        6:14: no record with this name was written before this line: found `m3`; accepted: m2; did you mean `m2`?
     "#]],
     );
     check(
         "produce m x2\nproduce m1\nproduce m\n",
         expect![[r#"
-        5:9: the name is taken since line 4: found `m1`
-        6:9: the name is taken since line 4: found `m`
+        5:9: the name is already used on line 4: found `m1`
+        6:9: the name is already used on line 4: found `m`
     "#]],
     );
     // The name may be what the wrong line was about, so its uses are let through.
     check(
         "produce m2 foo\nexpect acked m2\n",
         expect![[r#"
-            4:12: the statement was complete before this: found `foo`; accepted: a count such as x100, to, acks, retries, at, tx, key, value, in, the end of the line
+            4:12: unexpected text after the statement: found `foo`; accepted: a count such as x100, to, acks, retries, at, tx, key, value, in, the end of the line
         "#]],
     );
 }
@@ -258,10 +258,10 @@ fn generations() {
     check(
         "wait 1s in kip102\nwait 1s in kip101+,foo\nwait 1s in\nwait 1s in hw hw\n",
         expect![[r#"
-        4:12: something else must stand here: found `kip102`; accepted: hw, kip101, kip279, kip320, strict, elr; did you mean `kip101`?
-        5:20: something else must stand here: found `foo`; accepted: hw, kip101, kip279, kip320, strict, elr
-        6:11: something else must stand here: found the end of the line; accepted: generations such as hw, kip101+ or ..kip279
-        7:15: the statement was complete before this: found `hw`; accepted: the end of the line
+        4:12: unexpected input: found `kip102`; accepted: hw, kip101, kip279, kip320, strict, elr; did you mean `kip101`?
+        5:20: unexpected input: found `foo`; accepted: hw, kip101, kip279, kip320, strict, elr
+        6:11: unexpected input: found the end of the line; accepted: generations such as hw, kip101+ or ..kip279
+        7:15: unexpected text after the statement: found `hw`; accepted: the end of the line
     "#]],
     );
 }
@@ -271,15 +271,15 @@ fn the_setup_fits_together() {
     check_text(
         "scenario test\n",
         expect![[r#"
-        1:1: the scenario lacks the statement `cluster`; accepted: cluster
-        1:1: the scenario lacks the statement `topic`; accepted: topic
+        1:1: the `cluster` statement is missing; accepted: cluster
+        1:1: the `topic` statement is missing; accepted: topic
     "#]],
     );
     check_text(
         "scenario Test!\ncluster brokers=0 generation=new\n",
         expect![[r#"
-        1:1: the scenario lacks the statement `topic`; accepted: topic
-        1:10: something else must stand here: found `Test!`; accepted: a name of small letters, digits and hyphens
+        1:1: the `topic` statement is missing; accepted: topic
+        1:10: unexpected input: found `Test!`; accepted: a name of lowercase letters, digits and hyphens
         2:17: the number is out of range: found `0`; accepted: a number from 1 to 32
     "#]],
     );
@@ -287,24 +287,24 @@ fn the_setup_fits_together() {
         "scenario a\ncluster brokers=2 generation=hw\ncluster brokers=3 generation=hw\n\
          topic t rf=3\ntopic t partitions=2 rf=2\n",
         expect![[r#"
-            3:9: line 2 says the same already: found `brokers`
-            4:12: more replicas than the 2 brokers there are: found `3`; accepted: a number from 1 to 2
-            5:7: the name is taken since line 4: found `t`
+            3:9: already specified on line 2: found `brokers`
+            4:12: the replication factor exceeds the number of brokers (2): found `3`; accepted: a number from 1 to 2
+            5:7: the name is already used on line 4: found `t`
         "#]],
     );
     check_text(
         "scenario a\ncluster generation=hw\ntopic t partitions=2\n\
          stop 7 crash\nexpect leader t-5 = 8\n",
         expect![[r#"
-            2:22: the statement lacks `brokers=`: found the end of the line; accepted: brokers
-            3:21: the statement lacks `rf=`: found the end of the line; accepted: rf
+            2:22: the setting `brokers=` is missing: found the end of the line; accepted: brokers
+            3:21: the setting `rf=` is missing: found the end of the line; accepted: rf
         "#]],
     );
     check(
         "topic two partitions=2 rf=1\nexpect leader = 1\npreload name=x\n",
         expect![[r#"
-        5:15: the partition must be named, as there are several: found `=`; accepted: orders-0, two-0, two-1
-        6:1: the cluster is set up before the first action: found `preload`
+        5:15: there are several partitions, so name one: found `=`; accepted: orders-0, two-0, two-1
+        6:1: setup must come before the first action: found `preload`
     "#]],
     );
     check(
@@ -312,21 +312,21 @@ fn the_setup_fits_together() {
         expect![[r#"
         4:19: the topic has rf=2: found `1`
         5:8: there is no such partition: found `orders-1`; accepted: orders-0; did you mean `orders-0`?
-        6:8: line 4 says the same already: found `orders`
+        6:8: already specified on line 4: found `orders`
     "#]],
     );
     check(
         "preload name=m records=2 epoch=5\npreload name=n epoch=4\npreload epoch=6\n",
         expect![[r#"
-        5:22: the log has reached epoch 5 already: found `4`
-        6:16: the statement lacks `name=`: found the end of the line; accepted: name
+        5:22: the log has already reached epoch 5: found `4`
+        6:16: the setting `name=` is missing: found the end of the line; accepted: name
     "#]],
     );
     check(
         "set network.delay.ms=5\nset network.delay.ms=6\nset network.dely.ms=1\n",
         expect![[r#"
-            5:5: line 4 says the same already: found `network.delay.ms`
-            6:5: something else must stand here: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, transaction.timeout.ms, boot.ms, restart.pause.ms; did you mean `network.delay.ms`?
+            5:5: already specified on line 4: found `network.delay.ms`
+            6:5: unexpected input: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, transaction.timeout.ms, boot.ms, restart.pause.ms; did you mean `network.delay.ms`?
         "#]],
     );
     check(
@@ -338,16 +338,16 @@ fn the_setup_fits_together() {
     check(
         "stop 1 crash\ntopic late rf=1\nset network.delay.ms=5\n",
         expect![[r#"
-        5:1: the cluster is set up before the first action: found `topic`
-        6:1: the cluster is set up before the first action: found `set`
+        5:1: setup must come before the first action: found `topic`
+        6:1: setup must come before the first action: found `set`
     "#]],
     );
     check(
         "title ko \"a\"\ntitle ko \"b\"\nabout \"c\"\ntitle en \"\\q\"\n",
         expect![[r#"
-        5:7: line 4 says the same already: found `ko`
-        6:7: something else must stand here: found `c`; accepted: ko, en
-        7:11: this needs no backslash: found `q`; accepted: one of \\ \" \n
+        5:7: already specified on line 4: found `ko`
+        6:7: unexpected input: found `c`; accepted: ko, en
+        7:11: invalid escape sequence: found `q`; accepted: one of \\ \" \n
     "#]],
     );
 }
@@ -357,7 +357,7 @@ fn columns_count_characters_not_bytes() {
     check(
         "say ko \"리더가 죽었습니다\" 끝\n",
         expect![[r#"
-        4:20: the statement was complete before this: found `끝`; accepted: in, the end of the line
+        4:20: unexpected text after the statement: found `끝`; accepted: in, the end of the line
     "#]],
     );
 }

@@ -110,13 +110,13 @@ fn errors_name_place_and_cause() {
         ("stop leeder crash", "did you mean `leader`?"),
         ("start late", "4:7: there is no such broker"),
         ("stop leader crsh as old;start old", "did you mean `crash`?"),
-        ("stop 0 crash as leader", "4:17: this word has a meaning already"),
+        ("stop 0 crash as leader", "4:17: this word is reserved"),
         ("topic u rf=1;stop leader crash", "leader:t-0, leader:u-0"),
         ("for b in all", "4:1: each `for` needs its `end`"),
         ("end", "4:1: each `for` needs its `end`"),
         ("for a in all;for b in all;end;end", "5:1: each `for`"),
         ("traffic 500/s", "1/s … 100/s"),
-        ("until leader < 1", "4:14: something else must stand here"),
+        ("until leader < 1", "4:14: unexpected input"),
         ("say en \"{leder}\" always", "did you mean `leader`?"),
     ] {
         let errors = parse(&text(script)).unwrap_err();

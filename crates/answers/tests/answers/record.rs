@@ -102,12 +102,12 @@ fn a_mark_names_the_record_that_stands_there_or_stood_there() {
         record::record(moment, name).map(|answer| answer.title)
     };
     let end = timeline.len();
-    assert_eq!(title(end, "rec-0-3-1").as_deref(), Some("Record of m3"));
+    assert_eq!(title(end, "rec-0-3-1").as_deref(), Some("History of m3"));
     // What is there now comes before what was cut there.
-    assert_eq!(title(end, "rec-0-100-0").as_deref(), Some("Record of z"));
-    assert_eq!(title(end, "rec-0-101-0").as_deref(), Some("Record of xall"));
+    assert_eq!(title(end, "rec-0-100-0").as_deref(), Some("History of z"));
+    assert_eq!(title(end, "rec-0-101-0").as_deref(), Some("History of xall"));
     let crashed = timeline.position_at(9_000);
-    assert_eq!(title(crashed, "rec-0-100-0").as_deref(), Some("Record of x1"));
+    assert_eq!(title(crashed, "rec-0-100-0").as_deref(), Some("History of x1"));
     for name in
         ["", "nobody", "m100", "m-1", "rec-0-101-1", "rec-7-0-0", "rec-0-0-300", "rec-0", "rec-"]
     {

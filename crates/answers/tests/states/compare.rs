@@ -52,20 +52,20 @@ fn the_ends_of_two_generations_differ_by_the_record() {
     expect![[r#"
         Side by side
 
-        What differs (≠: not as in the first column)
-        What | HW cut | KIP-101
+        Differences (≠: differs from the first column)
+        What | HW-based | KIP-101
         m2 | acked, lost | ≠ acked, on the leader *
         ISR | {0} | ≠ {0, 1}
         Broker 0 LEO | 1 | ≠ 2
         Broker 0 HW | 1 | ≠ 2
         Broker 0 Log | m1 (epoch 5) | ≠ m1 (epoch 5), m2 (epoch 5)
 
-        HW cut · 18.01 s
+        HW-based · 18.01 s
           m2, acknowledged with acks=all, is lost.
-          Who lost it: broker 0 (cut to its own HW)
+          Who lost it: broker 0 (truncated to its own HW)
           Last copy: broker 1
         KIP-101 · 18.12 s
-          Every promise was kept.
+          All guarantees held.
     "#]]
     .assert_eq(&plain::write(&answer));
 }
@@ -78,7 +78,7 @@ fn columns_stand_at_the_time_of_the_moment() {
     for question in ["compare hw,kip101,kip279,kip320", "compare gen=hw|gen=elr&min=2"] {
         for (caption, _, notes) in figures(&asked(at(&timeline, position), question)) {
             assert!(caption.ends_with(&format!(" · {time} ms")), "{caption}");
-            assert_eq!(notes[0], "So far every promise is kept.", "{caption}");
+            assert_eq!(notes[0], "All guarantees hold so far.", "{caption}");
         }
     }
     // What a column will lose later is said as what it is.
@@ -92,7 +92,7 @@ fn equal_runs_are_equal_at_every_step() {
     let timeline = run("kip101-loss", Generation::Hw);
     for position in 0..=timeline.len() {
         let answer = asked(at(&timeline, position), "compare |lag=30000");
-        let same = Block::Text("At this moment all columns are alike.".into());
+        let same = Block::Text("All columns are identical at this point.".into());
         assert!(answer.blocks.contains(&same), "{position}: {}", plain::write(&answer));
     }
 }
@@ -113,15 +113,18 @@ fn settings_are_laid_over_those_of_the_run() {
     let timeline = Timeline::play(scenario.into(), own).expect("it fits");
     let answer = asked(at(&timeline, timeline.len()), "compare |gen=elr|min=2&acks=1");
     let captions: Vec<String> = figures(&answer).into_iter().map(|(text, ..)| text).collect();
-    assert!(captions[0].starts_with("HW cut · min.insync.replicas=1 · "), "{captions:?}");
+    assert!(captions[0].starts_with("HW-based · min.insync.replicas=1 · "), "{captions:?}");
     assert!(captions[1].starts_with("ELR · min.insync.replicas=1 · "), "{captions:?}");
-    assert!(captions[2].starts_with("HW cut · min.insync.replicas=2 · acks=1 · "), "{captions:?}");
+    assert!(
+        captions[2].starts_with("HW-based · min.insync.replicas=2 · acks=1 · "),
+        "{captions:?}"
+    );
 }
 
 #[test]
 fn without_settings_the_run_is_compared_with_what_is_furthest_from_it() {
     for (generation, captions) in
-        [(Generation::Hw, ["HW cut", "ELR"]), (Generation::Strict, ["Strict HW", "HW cut"])]
+        [(Generation::Hw, ["HW-based", "ELR"]), (Generation::Strict, ["Strict HW", "HW-based"])]
     {
         let timeline = run("hw-round-trip", generation);
         let found = figures(&asked(at(&timeline, 0), "compare"));
@@ -168,12 +171,9 @@ fn what_can_not_be_done_again_is_counted() {
     let position = timeline.len();
     timeline.act(position, Command::Stop(BrokerId(2), Stop::Crash)).expect("it runs");
     let found = figures(&asked(at(&timeline, timeline.len()), "compare |brokers=2"));
-    assert!(!found[0].2.iter().any(|note| note.contains("could be done here")));
+    assert!(!found[0].2.iter().any(|note| note.contains("could be applied here")));
     assert!(
-        found[1]
-            .2
-            .iter()
-            .any(|note| note == "Only 0 of the 1 things that you did could be done here, too."),
+        found[1].2.iter().any(|note| note == "Only 0 of your 1 actions could be applied here."),
         "{:?}",
         found[1].2
     );

@@ -196,49 +196,49 @@ fn an_answer_reads_well() {
 
         One crash of broker 1 now would lose m2.
 
-        2 of the 9 faults that are possible now break a promise.
+        2 of the 9 faults possible now would violate a guarantee.
 
-        Each fault by itself
+        Results by fault
         Fault | What is lost | acks=all writes meanwhile
-        clean stop of broker 0 | – | taken
-        crash of broker 0 | – | taken
-        power cut of broker 0 | – | taken
-        cut link between broker 0 and the controller | – | taken
-        cut link between broker 0 and broker 1 | – | taken
-        clean stop of broker 1 | – | taken
-        crash of broker 1 | m2 | taken *
-        power cut of broker 1 | m2 | taken *
-        cut link between broker 1 and the controller | – | taken
+        controlled shutdown of broker 0 | – | accepted
+        crash of broker 0 | – | accepted
+        power failure on broker 0 | – | accepted
+        link failure between broker 0 and the controller | – | accepted
+        link failure between broker 0 and broker 1 | – | accepted
+        controlled shutdown of broker 1 | – | accepted
+        crash of broker 1 | m2 | accepted *
+        power failure on broker 1 | m2 | accepted *
+        link failure between broker 1 and the controller | – | accepted
 
         ## crash of broker 1
 
         1 record acknowledged with acks=all is lost
 
         m2: offset 1 · epoch 5
-        Who lost it: broker 0 (cut to its own HW)
+        Who lost it: broker 0 (truncated to its own HW)
         Last copy: broker 1
 
-        ## power cut of broker 1
+        ## power failure on broker 1
 
         1 record acknowledged with acks=all is lost
 
         m2: offset 1 · epoch 5
-        Who lost it: broker 0 (cut to its own HW)
+        Who lost it: broker 0 (truncated to its own HW)
         Last copy: nowhere
 
-        Each fault was played on a copy of this moment until all was at rest. Then the broker was started again or the link mended, and it was played on. Nothing was written but what was under way.
+        Each fault was injected into a copy of the current state, which ran until it settled. Then the broker was restarted or the link restored, and the run continued. Only in-flight writes were included.
     "#]].assert_eq(&text);
     let text = plain::write(&tell_windows(at(&timeline, 0), &windows(&timeline)));
     expect![[r#"
         Danger windows
 
-        In one stretch of this run a single fault would have broken a promise.
+        In one interval of this run a single fault would have violated a guarantee.
 
         Danger windows
-        From | To | By this fault, for one
-        40 ms | 9.115 s | power cut of broker 1
+        From | To | Example fault
+        40 ms | 9.115 s | power failure on broker 1
 
-        Each fault was tried wherever something on the stage changed, 2,553 steps in all.
+        Each fault was injected wherever the visible state changed, 2,553 steps in total.
     "#]]
     .assert_eq(&text);
 }

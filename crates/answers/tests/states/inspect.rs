@@ -81,7 +81,7 @@ fn an_old_leader_is_beside_what_the_controller_has() {
     let position = when(&timeline, elected);
     let answer = asked(&timeline, position, "broker-1");
     let text = plain::write(&answer);
-    assert!(text.contains("takes itself for the leader of orders-0"), "{text}");
+    assert!(text.contains("believes it is the leader of orders-0"), "{text}");
     let partition = rows(&answer, "Partition");
     assert!(partition[0].0.starts_with("Role | stale leader | Leader: Broker "), "{partition:?}");
     assert!(partition.iter().filter(|(_, stands_out)| *stands_out).count() >= 3, "{partition:?}");
@@ -138,7 +138,7 @@ fn epochs_that_the_leader_has_otherwise_stand_out() {
     assert!(plain::write(&answer).contains("orders-0/leader-epoch-checkpoint\n0\n"));
     let before = run("divergence-200", Generation::Hw);
     let answer = asked(&before, 0, "cache-0-0");
-    assert!(plain::write(&answer).contains("Before 0.11 there was no such table"));
+    assert!(plain::write(&answer).contains("Before 0.11 there was no epoch cache"));
 }
 
 #[test]
@@ -146,9 +146,9 @@ fn a_fetch_that_has_to_wait_says_until_when() {
     let timeline = run("cut-link", Generation::Elr);
     let waits = (0..=timeline.len()).find_map(|position| {
         let text = plain::write(&asked(&timeline, position, "broker-3"));
-        text.lines().find(|line| line.contains("and tries again at")).map(str::to_owned)
+        text.lines().find(|line| line.contains("it retries at")).map(str::to_owned)
     });
-    expect!["It fetches from broker 1, from offset 0 on. It was refused or not answered, and tries again at 1 s."].assert_eq(&waits.expect("its link is cut"));
+    expect!["It fetches from broker 1, starting at offset 0. Its fetch was rejected or got no response; it retries at 1 s."].assert_eq(&waits.expect("its link is cut"));
 }
 
 #[test]
@@ -192,7 +192,7 @@ fn a_broker_reads_well() {
         Broker 1 leads orders-0 in epoch 5: LEO 2, HW 1.
 
         Process
-        What | Broker 1 | The controller has
+        What | Broker 1 | Controller's view
         Process | running | active
         Broker epoch | 2 | 2
         Metadata offset | 3 | 3
@@ -201,7 +201,7 @@ fn a_broker_reads_well() {
         ## orders-0
 
         Partition
-        What | Broker 1 | The controller has
+        What | Broker 1 | Controller's view
         Role | Leader | Leader: Broker 1
         Leader epoch | 5 | 5
         Partition epoch | 0 | 0
@@ -211,16 +211,16 @@ fn a_broker_reads_well() {
         What | Broker 1
         LEO | 2
         HW | 1
-        HW in the checkpoint | 1
-        On disk up to | 1
+        Checkpointed HW | 1
+        Flushed up to | 1
         Log start | 0
 
         Followers as the leader sees them
-        Follower | LEO it knows | LEO in truth | Last caught up | ISR
+        Follower | Last known LEO | Actual LEO | Last caught up | ISR
         Broker 0 | 1 | 1 | 10 ms ago | ISR
 
-        Waiting here
-        What | At most until
+        Pending requests
+        What | Deadline
         the write of m2, for HW 2 | 30.01 s
 
         replication-offset-checkpoint
@@ -247,7 +247,7 @@ fn a_broker_reads_well() {
         kafka.cluster:type=Partition,name=InSyncReplicasCount,topic=orders,partition=0 | Broker 1 | 2 | 2 | 
         kafka.cluster:type=Partition,name=ReplicasCount,topic=orders,partition=0 | Broker 1 | 2 | 2 | 
 
-        Compared with the step before. What is and was 0 is left out. Names that end in PerSec are counts since the process began.
+        Compared with the previous step. Metrics that stay at 0 are hidden. Names ending in PerSec are counts since the process started.
     "#]].assert_eq(&plain::write(&asked(&timeline, position, "broker-1")));
     expect![[r#"
         Broker 0
@@ -255,7 +255,7 @@ fn a_broker_reads_well() {
         Broker 0 leads orders-0 in epoch 7: LEO 2, HW 2.
 
         Process
-        What | Broker 0 | The controller has
+        What | Broker 0 | Controller's view
         Process | running | active
         Broker epoch | 4 | 4
         Metadata offset | 12 | 12
@@ -264,7 +264,7 @@ fn a_broker_reads_well() {
         ## orders-0
 
         Partition
-        What | Broker 0 | The controller has
+        What | Broker 0 | Controller's view
         Role | Leader | Leader: Broker 0
         Leader epoch | 7 | 7
         Partition epoch | 4 | 4
@@ -274,16 +274,16 @@ fn a_broker_reads_well() {
         What | Broker 0
         LEO | 2
         HW | 2
-        HW in the checkpoint | 2
-        On disk up to | 1
+        Checkpointed HW | 2
+        Flushed up to | 1
         Log start | 0
 
         Followers as the leader sees them
-        Follower | LEO it knows | LEO in truth | Last caught up | ISR
+        Follower | Last known LEO | Actual LEO | Last caught up | ISR
         Broker 1 | 2 | 2 | 20 ms ago | ISR
 
-        Waiting here
-        What | At most until
+        Pending requests
+        What | Deadline
         Fetch 2 of broker 1 waits | 19.11 s
 
         replication-offset-checkpoint
@@ -316,7 +316,7 @@ fn a_broker_reads_well() {
         kafka.cluster:type=Partition,name=ReplicasCount,topic=orders,partition=0 | Broker 0 | 2 | 2 | 
         kafka.log:type=Log,name=LogEndOffset,topic=orders,partition=0 | Broker 0 | 2 | 2 | 
 
-        Compared with the step before. What is and was 0 is left out. Names that end in PerSec are counts since the process began.
+        Compared with the previous step. Metrics that stay at 0 are hidden. Names ending in PerSec are counts since the process started.
     "#]].assert_eq(&plain::write(&asked(&timeline, timeline.len(), "broker-0")));
 }
 
@@ -337,12 +337,12 @@ fn the_cluster_reads_well() {
     expect![[r#"
         The whole cluster
 
-        1 of 3 brokers run; 0 of 1 partitions have a leader that acts.
+        1 of 3 brokers are running; 0 of 1 partitions have an active leader.
 
         Metrics (JMX)
 
         Broker
-        Broker | Process | The controller has | Broker epoch | Metadata offset
+        Broker | Process | Controller's view | Broker epoch | Metadata offset
         Broker 0 | running | fenced | 11 | 12
         Broker 1 | off | fenced | 2 | 4
         Broker 2 | off | fenced | 3 | 6
@@ -361,7 +361,7 @@ fn the_cluster_reads_well() {
         Topic: orders	TopicId: 1_CmbjMfJkTPHXtXPz4KxA	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2,unclean.leader.election.enable=false
         	Topic: orders	Partition: 0	Leader: none	Replicas: 0,1,2	Isr: 	Elr: 2	LastKnownElr: 0
 
-        Signs of the picture
+        Legend
 
         Metrics (JMX)
         Metric | Where | Was | Now | Change
@@ -379,14 +379,14 @@ fn the_cluster_reads_well() {
         kafka.controller:type=KafkaController,name=BrokerRegistrationState,broker=1 | Controller | 10 | 10 | 
         kafka.controller:type=KafkaController,name=BrokerRegistrationState,broker=2 | Controller | 10 | 10 | 
 
-        Compared with the step before. What is and was 0 is left out. Names that end in PerSec are counts since the process began.
+        Compared with the previous step. Metrics that stay at 0 are hidden. Names ending in PerSec are counts since the process started.
 
-        This run as a scenario, with what you did
+        This run as a scenario, including your actions
         scenario last-replica-standing
         title ko "마지막까지 남은 리더를 믿어도 될까"
         title en "Can you trust the last replica standing?"
         about ko "ack는 디스크에 썼다는 뜻이 아닙니다. 혼자 남은 리더의 전원이 나가면 레코드를 잃을 수 있습니다. ELR이 없으면 그 리더가 다시 뽑히고, ELR이 있으면 레코드를 가진 팔로워를 기다립니다."
-        about en "An ack doesn't mean that a record is on disk. A leader that is left alone can lose it with its power. Without ELR that leader is elected again; with ELR the partition waits for a follower that has the record."
+        about en "An ack doesn't mean that a record is on disk. A leader that is left alone can lose it in a power failure. Without ELR that leader is elected again; with ELR the partition waits for a follower that has the record."
 
         cluster brokers=3 generation=elr
         topic orders partitions=1 rf=3 min.insync.replicas=2 unclean.leader.election.enable=false
@@ -405,16 +405,16 @@ fn the_cluster_reads_well() {
         wait 19ms
         steps 1
         say ko "브로커 1과 2가 m을 디스크에 쓰고 정상 종료했습니다. 컨트롤러는 브로커 2를 ‘리더로 뽑아도 되는 레플리카’(ELR)로 적어 둡니다."
-        say en "Brokers 1 and 2 have written m to disk and stopped cleanly. The controller notes broker 2 in the ELR, the list of replicas that may be elected."
+        say en "Brokers 1 and 2 have flushed m and shut down cleanly. The controller adds broker 2 to the ELR, the list of replicas that may be elected."
         stop 0 power-cut
         wait 9554ms
         steps 1
         say ko "브로커 0의 전원이 나가 메모리에 있던 m이 날아갔습니다. 꺼져 있는 브로커 1과 2의 디스크에는 m이 있습니다."
-        say en "Broker 0 loses power, and m, which was in its memory. Brokers 1 and 2 are off, but they have m on disk."
+        say en "Broker 0 loses power before it has flushed m. Brokers 1 and 2 are down, but they have m on disk."
         start 0
         wait 80ms
         say ko "브로커 0이 먼저 돌아왔지만 리더로 뽑히지 않습니다. 비정상 종료한 브로커 대신 ELR에 있는 브로커 2를 기다립니다."
-        say en "Broker 0 is back first, but it isn't elected. It did not stop cleanly, so the controller waits for broker 2, which is in the ELR."
+        say en "Broker 0 is back first, but it isn't elected. It did not shut down cleanly, so the controller waits for broker 2, which is in the ELR."
         start 1
         start 2
         wait 660ms
