@@ -180,7 +180,7 @@ fn a_bad_text_is_pointed_at() {
         let errors = stderr(&output);
         let mut lines = errors.lines();
         let first = lines.next().unwrap_or_default();
-        assert!(first.starts_with(&format!("{source}:6:1: there is no such statement")), "{first}");
+        assert!(first.starts_with(&format!("{source}:6:1: unknown statement")), "{first}");
         assert!(first.ends_with("did you mean `stop`?"), "{first}");
         let second = lines.next().unwrap_or_default();
         assert!(second.starts_with(&format!("{source}:7:12: there is no such broker")), "{second}");
@@ -563,8 +563,7 @@ fn no_text_of_a_scenario_is_obeyed_by_a_terminal() {
     for command in ["run", "check", "describe"] {
         let output = highwater(&[command, &wrong]);
         assert_eq!((code(&output), stdout(&output)), (2, ""));
-        let expected =
-            "wrong.hw:2:11: control characters may not stand in a scenario: found `U+001B`\n";
+        let expected = "wrong.hw:2:11: control characters are not allowed: found `U+001B`\n";
         assert!(stderr(&output).ends_with(expected), "{}", stderr(&output));
     }
     // Whether a file is called so is not up to the scenario.

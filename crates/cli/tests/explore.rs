@@ -42,12 +42,12 @@ bounds: 2 faults (crash 0, power-cut 0, lag 0, isolation 0, blackout 0, reconfig
 
 violated: 2 faults, 7 steps
    1         The producer writes the next record.
-   2         Broker 1 fetches from its leader and takes the answer.
-   3         Broker 1 fetches from its leader and takes the answer.
-   4         Broker 2 fetches from its leader and takes the answer.
-   5         Broker 2 fetches from its leader and takes the answer.
-   6  fault  Broker 0 is stopped in order.
-   7  fault  Broker 1 is stopped in order.
+   2         Broker 1 fetches from its leader and handles the response.
+   3         Broker 1 fetches from its leader and handles the response.
+   4         Broker 2 fetches from its leader and handles the response.
+   5         Broker 2 fetches from its leader and handles the response.
+   6  fault  Broker 0 does a controlled shutdown.
+   7  fault  Broker 1 does a controlled shutdown.
 
 3,104 distinct states of 6,969 generated, depth 7
 ";
@@ -80,9 +80,9 @@ bounds: 0 faults, 3 admin operations (reconfiguration 0), 2,000,000 states, 64 s
 
 violated: no fault, 3 admin operations, 4 steps
    1         The producer writes the next record.
-   2  admin  An operator moves the partition to the replicas 0.
-   3  admin  An operator moves the partition to the replicas 1.
-   4  admin  Broker 0 is stopped in order.
+   2  admin  An operator reassigns the partition to replicas 0.
+   3  admin  An operator reassigns the partition to replicas 1.
+   4  admin  Broker 0 does a controlled shutdown.
 ";
     let told = text(&output.stdout);
     assert!(told.starts_with(expected), "{told}");
@@ -167,17 +167,17 @@ bounds: 1 fault (blackout 0, reconfiguration 0), 2,000,000 states, 64 steps, 256
 exhausted: no violation within these bounds
 assumptions:
   - There is one partition, with one replica on each broker.
-  - There is one controller, which is always there and knows everything at once.
-  - The producer writes one record at a time and never tries again.
-  - Consumers read at once all that the leader shows.
-  - Any two brokers that run can talk to each other; who doesn't fetch is merely slow.
-  - New metadata reaches a broker at once, unless it is cut off from the controller.
-  - Nothing happens between a follower's question and the answer.
-  - A leader's request for another ISR is answered at once, unless it is cut off.
-  - Nothing is flushed but by a stop in order; a power cut takes everything else.
-  - The high watermark is checkpointed by a stop in order only.
+  - There is one controller, which is always available and sees every change immediately.
+  - The producer writes one record at a time and never retries.
+  - Consumers immediately read everything that the leader exposes.
+  - All running brokers can reach each other; a follower that doesn't fetch is only slow.
+  - New metadata reaches a broker immediately, unless it is disconnected from the controller.
+  - Nothing happens between a follower's request and the response.
+  - A leader's ISR change request gets an immediate response, unless the leader is disconnected.
+  - Only a controlled shutdown flushes the log; a power failure loses everything unflushed.
+  - Only a controlled shutdown checkpoints the high watermark.
   - A follower outside the ISR was caught up too long ago to hold the HW back.
-  - Sessions run out in any order.
+  - Sessions expire in any order.
 
 590 distinct states of 942 generated, depth 14
 ";
@@ -408,9 +408,9 @@ fn the_map_is_a_table() {
     let expected = "\
 Maximum faults: 2. Records produced: 1. Each cell has these four values; `>2` means more than 2.
   lose              the fewest faults that lose an acknowledged record
-  lose-one-unclean  the same, if at most one process ends uncleanly
-  lose-disks-kept   the same, if every disk keeps what it was given
-  block             the fewest faults after which no write succeeds before a repair
+  lose-one-unclean  the same, with at most one unclean shutdown
+  lose-disks-kept   the same, if no unflushed data is lost
+  block             the fewest faults that block writes until one is fixed
 
 rf                              1            2            2
 min.insync.replicas             1            1            2
@@ -447,8 +447,8 @@ fn a_guard_is_shown_by_what_happens_without_it() {
     assert_eq!(without["violation"]["scenario"], Value::Null);
     let told = explore(&["--without", "divergence-check", "--question", "acked-record-lost"]);
     let told = text(&told.stdout);
-    let guard = "\ndisabled guard: A fetch names the epoch of its last record, and a follower whose \
-                 log differs is cut. (divergence-check, KIP-595, after KIP-101)\n";
+    let guard = "\ndisabled guard: A fetch carries the epoch of its last record, and a follower whose \
+                 log diverges truncates it. (divergence-check, KIP-595, after KIP-101)\n";
     assert!(told.contains(guard), "{told}");
     assert!(told.contains("\nviolated: 1 fault, 6 steps\n"), "{told}");
     let fewer = json(&["--faults", "0", "--exhibit", "divergence-check", "--json"]);

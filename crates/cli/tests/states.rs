@@ -35,9 +35,9 @@ fn a_danger_is_told_before_it_comes_true() {
 #[test]
 fn windows_are_listed() {
     let text = asked(&["windows", "kip101-loss"]);
-    assert!(text.contains("\n40 ms | 9.115 s | power cut of broker 1\n"), "{text}");
+    assert!(text.contains("\n40 ms | 9.115 s | power failure on broker 1\n"), "{text}");
     let none = asked(&["windows", "rolling-restart-hw", "--generation", "elr"]);
-    assert!(none.contains("At no moment of this run would a single fault"), "{none}");
+    assert!(none.contains("At no point in this run would a single fault"), "{none}");
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn a_broker_is_inspected() {
     assert!(text.contains("\nHW | 1 | 2 *\n"), "{text}");
     assert!(text.contains("\nreplication-offset-checkpoint\n0\n1\norders 0 1\n"), "{text}");
     let cluster = asked(&["inspect", "kip101-loss"]);
-    assert!(cluster.contains("\n1 of 2 brokers run; 1 of 1 partitions have"), "{cluster}");
+    assert!(cluster.contains("\n1 of 2 brokers are running; 1 of 1 partitions have"), "{cluster}");
     let cache = asked(&["inspect", "kip101-loss", "cache-0-0", "--generation", "elr"]);
     assert!(cache.contains("\norders-0/leader-epoch-checkpoint\n0\n2\n5 0\n"), "{cache}");
 }
@@ -56,7 +56,7 @@ fn a_broker_is_inspected() {
 fn generations_are_compared() {
     let text = asked(&["compare", "kip101-loss", "hw,elr"]);
     assert!(text.contains("\nm2 | acked, lost | ≠ acked, on the leader *\n"), "{text}");
-    assert!(text.contains("\n  Every promise was kept.\n"), "{text}");
+    assert!(text.contains("\n  All guarantees held.\n"), "{text}");
     let settings = asked(&["compare", "acks-min-isr", "gen=hw|gen=elr&min=1", "--at", "1s"]);
     assert!(settings.contains("\nELR · min.insync.replicas=1 · "), "{settings}");
     let alone = asked(&["compare", "kip101-loss"]);

@@ -27,7 +27,8 @@ fn a_slider_keeps_the_selected_side_and_the_other_sliders() {
 
 #[test]
 fn the_controls_statement_changes_nothing_but_the_controls() {
-    let text = |line| format!("scenario a\n{line}\ncluster brokers=3 generation=elr\ntopic t rf=3\n");
+    let text =
+        |line| format!("scenario a\n{line}\ncluster brokers=3 generation=elr\ntopic t rf=3\n");
     let scenario = parse(&text("controls rf, min.insync.replicas unclean")).unwrap();
     let all = [Control::ReplicationFactor, Control::MinInsyncReplicas, Control::Unclean];
     assert_eq!(scenario.controls(), all);
