@@ -52,6 +52,7 @@ pub mod playground;
 pub mod refusal;
 pub mod schedule;
 pub mod searching;
+pub mod site;
 pub mod step;
 pub mod tell;
 
