@@ -24,6 +24,7 @@ use std::rc::Rc;
 
 use highwater_phrase::Lang;
 use highwater_scenario::{Contrast, Overrides, Scenario, ScenarioError, parse};
+use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::PictureSize;
 
@@ -82,6 +83,9 @@ impl Figure {
         let subject = picture::subject(&self.takes);
         for take in &mut self.takes {
             take.subject = subject.clone();
+            // The sides can differ in the size of the group.
+            take.subject.members =
+                Subject::of(take.timeline().last(), take.timeline().events()).members;
             take.course = whole.unwrap_or(take.course);
         }
     }
@@ -144,7 +148,9 @@ impl Figure {
         let other = self.other().filter(|_| compared).map(|other| other.snapshot(scene, beat));
         let is_end = take.scenes().get(scene).is_none_or(|scene| scene.beats.len() <= beat + 1);
         let asked = if is_end { take.asked(scene, lang) } else { None };
-        picture::to_svg(&take.diagram(&view, room, lang).highlight(asked).compare(other.as_ref()))
+        picture::to_svg_with_patterns(
+            &take.diagram(&view, room, lang).highlight(asked).compare(other.as_ref()),
+        )
     }
 
     /// Looks at every moment of every side once.

@@ -43,12 +43,18 @@ pub(crate) fn subject(takes: &[Take]) -> Subject {
             take.timeline().narrations().flat_map(|(_, text)| [text.english(), text.korean()]);
         let text = texts.collect::<String>().to_lowercase();
         let names = |words: [&str; 2]| words.iter().any(|word| text.contains(word));
+        subject.elr |= names(["elr", "eligible leader"]);
         subject.producer |= names(["producer", "프로듀서"]);
         subject.consumer |= names(["consumer", "컨슈머"]) && subject.members.is_empty();
         // The engine's captions attribute elections and ISR changes to the controller.
         subject.controller |= names(["controller", "컨트롤러"]) || take.has_engine_captions();
     }
     subject
+}
+
+/// The same as [`to_svg`], with the patterns that later leader epochs need.
+pub(crate) fn to_svg_with_patterns(diagram: &Diagram<'_>) -> String {
+    to_svg(diagram).replacen("</title>", &format!("</title>{}", svg::WEAVES), 1)
 }
 
 /// A diagram as SVG that takes its style from the page.

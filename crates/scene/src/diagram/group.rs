@@ -27,12 +27,20 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (Some(card), Some(group)) = (canvas.frame.group, &diagram.scene.group) else { return };
     let mut shapes = vec![rect([Style::Peer], card, 7)];
     let names = [Term::ConsumerGroup, Term::Group].map(|term| term.text(diagram.lang));
-    let name = Line::first(&names, Style::Strong, columns.label.right() - card.x - 8);
-    shapes.extend(name.map(|line| line.at(card.x + 8, card.y + columns.label.centre().1)));
+    // Where the name is above a single log, the offsets follow it on the same line.
+    let is_inline = matches!(&columns.partitions[..], [only] if only.area.y > 0);
+    let name = Line::first(
+        &names[usize::from(is_inline)..],
+        Style::Strong,
+        columns.label.right() - card.x - 8,
+    );
+    let y = card.y + columns.label.centre().1;
+    let inline = name.as_ref().filter(|_| is_inline).map(|name| (card.x + name.width() + 16, y));
+    shapes.extend(name.map(|line| line.at(card.x + 8, y)));
     for (partition, column) in diagram.scene.partitions.iter().zip(&columns.partitions) {
         let area = Box4 { h: card.h - column.area.y, ..column.area }.down(card.y);
         if let Some(lane) = group.lanes.iter().find(|lane| lane.partition == partition.id) {
-            shapes.extend(progress(diagram, lane, column, area));
+            shapes.extend(progress(diagram, lane, column, area, inline));
         } else if partition.leader.is_none() {
             let line = Line::first(
                 &[Label::NoLeaderToFollow.text(diagram.lang)],
@@ -51,9 +59,15 @@ pub(super) fn pointer(x: i32, y: i32, state: Style) -> Shape {
     Shape::path(class([Style::Pointer, state]), trace("M# #l4 #h-8z", &[x, y - rise / 2, rise]))
 }
 
-fn progress(diagram: &Diagram<'_>, lane: &GroupLane, column: &Column, area: Box4) -> Vec<Shape> {
-    let has_numbers = area.h >= 2 * LINE;
-    let h = (area.h - 6 - if has_numbers { LINE - 1 } else { 0 }).min(36);
+fn progress(
+    diagram: &Diagram<'_>,
+    lane: &GroupLane,
+    column: &Column,
+    area: Box4,
+    inline: Option<(i32, i32)>,
+) -> Vec<Shape> {
+    let is_below = inline.is_none() && area.h >= 2 * LINE;
+    let h = (area.h - 6 - if is_below { LINE - 1 } else { 0 }).min(36);
     let y = area.y + 3;
     let mut shapes = Vec::new();
     for work in &lane.work {
@@ -78,13 +92,13 @@ fn progress(diagram: &Diagram<'_>, lane: &GroupLane, column: &Column, area: Box4
         (Label::CommittedAt, lane.committed, Style::None, y + h - 4),
         (Label::ReadingAt, Some(lane.position), Style::Off, y + 4),
     ];
-    let (mut x, line_y) = (area.x + 4, y + h + LINE / 2 + 1);
+    let (mut x, line_y) = inline.unwrap_or((area.x + 4, y + h + LINE / 2 + 1));
     for (label, offset, state, pointer_y) in offsets {
         let Some(offset) = offset else { continue };
         shapes.push(pointer(column.window.edge(offset), pointer_y, state));
         let wordings = [format!("{} {offset}", label.text(diagram.lang)), offset.to_string()];
         let line = Line::first(&wordings, Style::Note, area.right() - x - 11);
-        if let Some(line) = line.filter(|_| has_numbers) {
+        if let Some(line) = line.filter(|_| is_below || inline.is_some()) {
             let width = line.width();
             shapes.extend([pointer(x + 4, line_y, state), line.at(x + 11, line_y)]);
             x += width + 19;

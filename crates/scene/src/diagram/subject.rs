@@ -65,6 +65,7 @@ impl Subject {
         for (a, b) in &scene.cuts {
             self.add_link(*a, *b);
         }
+        self.elr &= scene.generation.has_elr();
         self.elr |= scene.partitions.iter().any(|partition| !partition.elr.is_empty());
         self.members.extend(scene.group.iter().flat_map(|group| &group.running));
         self
