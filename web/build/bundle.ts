@@ -27,7 +27,8 @@ export async function bundle(buildId: string): Promise<void> {
     FIGURE_LABELS: JSON.stringify(data.labels),
   };
   await Promise.all([
-    build({ ...common, entryPoints: { workbench: "workbench/main.css", figure: "figure/page.css" } }),
+    build({ ...common, entryPoints: { workbench: "workbench/main.css", figure: "figure/page.css", story: "site/main.css" } }),
+    build({ ...common, format: "iife", entryPoints: { site: "site/main.ts", embed: "embed/main.ts" } }),
     // It has to run in browsers that are too old for everything else.
     build({ ...common, define, target: "es5", entryPoints: ["boot.js"] }),
     build({ ...common, bundle: false, define: { BEFORE_TEXTS: JSON.stringify(data.beforeTexts) }, entryPoints: ["before.js"] }),

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { writeAssets } from "./assets.ts";
 import { bundle } from "./bundle.ts";
 import { compressSite } from "./compress.ts";
-import { fill, hash, isRelease, read, staging, write } from "./site.ts";
+import { data, fill, hash, isRelease, read, staging, write } from "./site.ts";
 
 const modules = readdirSync(staging).filter((name) => name.endsWith("_bg.wasm")).sort();
 const buildId = hash([...modules, "site-data.json"]);
@@ -14,7 +14,9 @@ const buildId = hash([...modules, "site-data.json"]);
 await bundle(buildId);
 writeAssets();
 const bundleId = hash(["workbench.js", "workbench.css", "boot.js"]);
-write("workbench.html", fill(read("workbench.html").toString(), { BUILD_ID: buildId, BUNDLE_ID: bundleId }));
+const app = fill(read("index.html").toString(), { BUILD_ID: buildId, BUNDLE_ID: bundleId, SITE: process.env.HIGHWATER_SITE ?? "" });
+for (const name of ["index.html", "workbench.html"]) write(name, app);
+write("before.html", fill(read("before.html").toString(), { NAVIGATION: data.beforeNavigation }));
 
 const inputs = ["site-data.json", "snippets", ...modules.map((name) => name.replace("_bg.wasm", ".js"))];
 for (const name of inputs) rmSync(join(staging, name), { recursive: true });

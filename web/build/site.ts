@@ -32,6 +32,7 @@ export function fill(template: string, values: Record<string, string>): string {
 export const data = JSON.parse(read("site-data.json").toString()) as {
   catalogVersion: string;
   beforeTexts: Record<string, Record<string, string>>;
+  beforeNavigation: string;
   labels: typeof FIGURE_LABELS;
   scenarios: { slug: string; titleHtml: string; text: string }[];
 };

@@ -61,14 +61,16 @@ export class Picture {
     await new Promise((resolve) => setTimeout(resolve, duration - travel));
   }
 
-  /** Draws a step, sliding the high watermarks and fading in new records. */
+  /** Draws a step, sliding rows and high watermarks and fading in new records. */
   private transitionTo(scene: number, step: number): void {
-    const flags = () => [...this.root.querySelectorAll<SVGElement>(".flag-hw")];
-    const previous = new Map(flags().map((flag) => [flag.dataset.mark, flag.getAttribute("transform")]));
+    // A high watermark is identified by its mark, and a row by its place in the document.
+    const movable = () => new Map([".flag-hw", ".d-row"].flatMap((selector) =>
+      [...this.root.querySelectorAll<SVGElement>(selector)].map((part, index) => [part.dataset.mark ?? index, part] as const)));
+    const previous = movable();
     this.draw(scene, step);
-    for (const flag of flags()) {
-      const [from, to] = [previous.get(flag.dataset.mark), flag.getAttribute("transform")];
-      if (from && to && from !== to) flag.animate({ transform: [from, to].map(cssTransform) }, { duration: 350, easing: "ease-out" });
+    for (const [key, part] of movable()) {
+      const [from, to] = [previous.get(key)?.getAttribute("transform"), part.getAttribute("transform")];
+      if (from && to && from !== to) part.animate({ transform: [from, to].map(cssTransform) }, { duration: 350, easing: "ease-out" });
     }
     for (const record of this.root.querySelectorAll(".fresh")) record.animate({ opacity: [0.2, 1] }, 300);
   }

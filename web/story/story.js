@@ -1,52 +1,4 @@
-// The story's page: old links go to the workbench, words explain themselves and press what they name, the library can be
-// searched, a lecture shows one figure at a time.
-
-const page = document.currentScript;
-const root = new URL(".", page.src);
-const ids = page.dataset.ids.split(" ");
-
-/** The language that a reader chose last, on whichever page, or that the browser asks for first. */
-function preferred() {
-  const languages = [stored("highwater.lang"), ...navigator.languages].map((lang) => lang?.slice(0, 2));
-  return languages.find((lang) => lang === "ko" || lang === "en") ?? "en";
-}
-
-/** What the browser has under a name; with a value, puts that there first. A page that may store nothing has nothing. */
-function stored(name, value) {
-  try {
-    if (value) localStorage.setItem(name, value);
-    return localStorage.getItem(name);
-  } catch {
-    return undefined;
-  }
-}
-
-/** Sends the reader on, who sees nothing of this page meanwhile. */
-function leave(address) {
-  document.documentElement.hidden = true;
-  location.replace(address);
-  return true;
-}
-
-/** The workbench was the front page once. What is no place of the story is a link to it, with all that it says. */
-function forward() {
-  const query = new URLSearchParams(location.search);
-  const isPlace = location.hash.length < 2 || ids.includes(location.hash.slice(1));
-  if (query.has("embed") || !isPlace) {
-    return leave(new URL(`workbench.html${location.search}${location.hash}`, root));
-  }
-  // `en/` names a language, and the site's own address none: there the reader's is taken.
-  const isNamed = new URL(".", location.href).href !== root.href;
-  const wanted = query.get("lang") ?? (isNamed ? undefined : preferred());
-  if (["ko", "en"].includes(wanted) && wanted !== document.documentElement.lang) {
-    const there = new URL(page.dataset.elsewhere, location.href);
-    query.delete("lang");
-    for (const [name, value] of query) there.searchParams.append(name, value);
-    there.hash = location.hash;
-    return leave(there);
-  }
-  return false;
-}
+// The story's page: words explain themselves and press what they name, a lecture shows one figure at a time.
 
 // Words: pressing one shows what the list at the end of the page says of it.
 
@@ -106,34 +58,6 @@ function reachFigures() {
     });
     named.replaceChildren(button);
   }
-}
-
-// Search: the library's lines carry the words that find them, in both languages.
-
-/** Letters and digits are all that counts: "NotEnoughReplicas" finds NOT_ENOUGH_REPLICAS. */
-const plain = (text) => text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "");
-
-/** What is looked for: every word, or the error alone where a line of a log was pasted. */
-function wanted(text) {
-  const error = /\w+(?=Exception)|[A-Z]+(_[A-Z]+)+/.exec(text);
-  return (error ? [error[0]] : text.split(/\s+/)).map(plain);
-}
-
-function letFind() {
-  const form = document.querySelector(".find");
-  const [field, status] = form.children;
-  const lines = [...document.querySelectorAll(".path li")];
-  const texts = lines.map((line) => plain(`${line.textContent} ${line.dataset.find}`));
-  form.hidden = false;
-  form.addEventListener("input", () => {
-    const words = wanted(field.value);
-    lines.forEach((line, at) => (line.hidden = !words.every((word) => texts[at].includes(word))));
-    status.textContent = lines.every((line) => line.hidden) ? status.dataset.missing : "";
-  });
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    document.querySelector(".path li:not([hidden]) a")?.click();
-  });
 }
 
 // A lecture: the figure of one chapter fills the screen, and the keys of a presenter go on and back.
@@ -207,17 +131,13 @@ function lecture() {
   }, { capture: true, signal });
 }
 
-if (!forward()) {
-  addEventListener("hashchange", forward);
+// site.js hides a page that it redirects.
+if (!document.documentElement.hidden) {
   const isLecture = new URLSearchParams(location.search).has("lecture");
   document.documentElement.classList.toggle("lecturing", isLecture);
   addEventListener("DOMContentLoaded", () => {
     explainWords();
     reachFigures();
-    document.querySelector("a[hreflang]").addEventListener("click", ({ currentTarget: { hreflang } }) => {
-      stored("highwater.lang", hreflang);
-    });
-    letFind();
     if (isLecture) lecture();
   });
 }

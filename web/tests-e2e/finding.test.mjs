@@ -10,11 +10,11 @@ const { open } = useBrowser();
 
 const LOG_LINE = "org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected since there are fewer in-sync replicas than required.";
 
-for (const [lang, path] of [["ko", "index.html"], ["en", "en/index.html"]]) {
+for (const [lang, path] of [["ko", "library.html"], ["en", "en/library.html"]]) {
   test(`the library is found by errors, KIPs and symptoms: ${lang}`, async (t) => {
     const { page } = await open(t, { path, started: false });
     const field = page.getByRole("searchbox");
-    const found = () => page.locator(".path li:visible a").evaluateAll((links) => links.map((link) => link.pathname.split("/").at(-1)));
+    const found = () => page.locator(".library li:visible a").evaluateAll((links) => links.map((link) => link.pathname.split("/").at(-1)));
     const all = await found();
     for (const [words, slug] of [
       ["NOT_ENOUGH_REPLICAS", "acks-min-isr"],
@@ -30,7 +30,7 @@ for (const [lang, path] of [["ko", "index.html"], ["en", "en/index.html"]]) {
     await field.fill("zookeeper pineapple");
     assert.deepEqual(await found(), []);
     assert.notEqual(await page.locator(".find [role=status]").innerText(), "");
-    assert.equal(await page.locator(".path h3:visible").count(), 0);
+    assert.equal(await page.locator(".library h2:visible").count(), 0);
     await field.fill("");
     assert.deepEqual(await found(), all);
 
@@ -51,7 +51,7 @@ for (const [lang, path] of [["ko", "index.html"], ["en", "en/index.html"]]) {
 }
 
 test("without a script there is no search, and the whole library", async (t) => {
-  const { page } = await open(t, { path: "en/index.html", started: false, javaScript: false });
+  const { page } = await open(t, { path: "en/library.html", started: false, javaScript: false });
   assert.ok(await page.locator(".find").isHidden());
-  assert.ok(40 < (await page.locator(".path li:visible").count()));
+  assert.ok(40 < (await page.locator(".library li:visible").count()));
 });

@@ -1,4 +1,4 @@
-// The front page: a story with a figure in each chapter, its words, its lecture, and old links to the workbench.
+// The story: a figure in each chapter, its words and its lecture.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,7 +8,7 @@ import { useBrowser } from "./browser.mjs";
 
 const { open } = useBrowser();
 
-const STORIES = { ko: "index.html", en: "en/index.html" };
+const STORIES = { ko: "learn.html", en: "en/learn.html" };
 const CHAPTERS = ["late", "vanish", "epoch", "last", "today", "settings"];
 
 /** The story in a language. */
@@ -151,56 +151,39 @@ test("a lecture fills the screen with one figure after the other", async (t) => 
 
   await page.keyboard.press("Escape");
   await page.locator("h1").waitFor();
-  assert.match(page.url(), /index\.html#vanish$/);
+  assert.match(page.url(), /learn\.html#vanish$/);
   assert.ok(await page.locator("#vanish h2").evaluate((title) => 0 <= title.getBoundingClientRect().top && title.getBoundingClientRect().top < 200));
   // The story is whole again, with its own keys.
   await (await figureOf(page, "vanish")).locator(".go").press("Enter");
   assert.equal((await state(page.locator("#vanish > highwater-figure"))).scene, 2);
 });
 
-test("old links open the workbench as they did, and places of the story don't", async (t) => {
-  // What a page was still loading when it sent its reader on is cut off.
-  const page = await read(t, "ko", { expectProblems: true });
-  const arrives = async (from, to) => {
-    await page.goto("about:blank");
-    await page.goto(new URL(from, start).href, { waitUntil: "commit" });
-    await page.waitForURL(new URL(to, start).href, { waitUntil: "commit" });
-  };
-  const start = page.url();
-  await arrives("./#two-crashes?gen=hw&at=12", "workbench.html#two-crashes?gen=hw&at=12");
-  await arrives("./?lang=en#free-play", "workbench.html?lang=en#free-play");
-  await arrives("./?embed=1", "workbench.html?embed=1");
-  await arrives("./?lang=en#vanish", "en/index.html#vanish");
-  await arrives("./#vanish", "./#vanish");
-  await page.locator("#vanish h2").waitFor();
-});
-
 test("a reader finds the story in a language they know, and can choose the other", async (t) => {
   const prepare = (page) => page.addInitScript(() => {
     addEventListener("pagehide", () => sessionStorage.setItem("unseen", document.documentElement.hidden));
   });
-  const { page } = await open(t, { path: "", locale: "de-DE", started: false, expectProblems: true, prepare });
-  await page.waitForURL("**/en/index.html");
+  const { page } = await open(t, { path: "learn.html", locale: "de-DE", started: false, expectProblems: true, prepare });
+  await page.waitForURL("**/en/learn.html");
   assert.equal(await page.evaluate(() => sessionStorage.getItem("unseen")), "true", "nobody sees the other language first");
   await page.getByRole("link", { name: "한국어" }).click();
-  await page.waitForURL("**/index.html?lang=ko");
+  await page.waitForURL("**/learn.html?lang=ko");
   assert.equal(await page.locator("html").getAttribute("lang"), "ko");
   await page.getByRole("link", { name: "English" }).click();
-  await page.waitForURL("**/en/index.html");
+  await page.waitForURL("**/en/learn.html");
   await page.getByRole("link", { name: "한국어" }).click();
-  await page.waitForURL("**/index.html?lang=ko");
+  await page.waitForURL("**/learn.html?lang=ko");
   // What was chosen holds for the other pages, and for the next visit.
   await page.goto(new URL("before.html", page.url()).href);
   assert.equal(await page.locator("html").getAttribute("lang"), "ko");
   await page.getByRole("link", { name: "English" }).click();
-  await page.goto(new URL("./", page.url()).href);
-  await page.waitForURL("**/en/index.html");
+  await page.goto(new URL("learn.html", page.url()).href);
+  await page.waitForURL("**/en/learn.html");
 });
 
 test("a strict policy is no obstacle to the story", async (t) => {
   const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
   const prepare = (page) =>
-    page.route("**/index.html", async (route) => {
+    page.route("**/learn.html", async (route) => {
       const response = await route.fetch();
       await route.fulfill({ response, headers: { ...response.headers(), "content-security-policy": policy } });
     });

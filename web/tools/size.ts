@@ -42,7 +42,7 @@ async function assessExample(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "front page, every figure", path: "index.html", budget: 490, use: useFigures },
+  { name: "story, every figure", path: "learn.html", budget: 490, use: useFigures },
   { name: "scenario page", path: "ko/two-crashes.html", budget: 380, use: useFigures },
   { name: "figure on another site", path: EMBEDDING_PAGE, budget: 380, use: useFigures },
   { name: "workbench", path: "workbench.html", budget: 450, use: step },

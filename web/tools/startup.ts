@@ -25,7 +25,7 @@ interface Timing {
 
 const FIGURE = { picture: "highwater-figure img, .source img, .picture svg", button: "figure footer .go", effect: ".dots .was, .say .choices" };
 const TARGETS: Target[] = [
-  { path: "index.html", ...FIGURE },
+  { path: "en/index.html", ...FIGURE },
   { path: "ko/two-crashes.html", ...FIGURE },
   { path: EMBEDDING_PAGE, ...FIGURE },
   { path: "workbench.html", picture: ".poster svg, [data-testid=stage], [data-testid=diagram]", button: "[data-testid=step]", effect: "[data-testid=scrubber]" },

@@ -25,7 +25,8 @@ macro_rules! site_texts {
 
 site_texts! {
     LanguageName = SiteLanguageName;
-    Workbench = SiteWorkbench;
+    Challenge = SiteChallenge;
+    LibraryAbout = SiteLibraryAbout;
     Lecture = SiteLecture;
     Trademark = SiteTrademark;
     TableReplicas = SiteTableReplicas;

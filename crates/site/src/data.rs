@@ -4,11 +4,13 @@ use std::path::Path;
 use std::{fs, io};
 
 use highwater_figure::words::LABELS;
+use highwater_phrase::playground::Text;
 use highwater_phrase::site::SiteText;
 use highwater_phrase::{Lang, pack};
 use highwater_scenario::library;
 use serde_json::{Value, json};
 
+use crate::layout::navigation;
 use crate::pages::escaped;
 
 pub(crate) fn write(folder: &Path) -> io::Result<()> {
@@ -19,6 +21,7 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
     let data = json!({
         "catalogVersion": format!("{:x}", pack::VERSION),
         "beforeTexts": Value::from_iter(Lang::ALL.map(|lang| (lang.tag(), before_texts(lang)))),
+        "beforeNavigation": Lang::ALL.map(|lang| navigation(lang, "", Text::NavCluster)).concat(),
         "labels": Value::from_iter(Lang::ALL.map(|lang| (lang.tag(), labels(lang)))),
         "scenarios": Value::from_iter(library::slugs().map(scenario)),
     });

@@ -2,15 +2,16 @@
 //! is building into.
 //!
 //! The scripts get their texts from `data`, and each scenario has a page of its own in each language, with
-//! pictures for those who run no script (`pages`). The front page is a story (`story`), with the library as a path (`finder`)
-//! and what settings are worth as a table (`card`). `myths` is a page of its own, and `listing` the library as data.
+//! pictures for those who run no script (`pages`). The story (`story`) ends with a table of settings (`card`).
+//! `library` and `myths` are pages of their own, and `listing` the library as data.
 //! `played` compares recordings of real clusters with the engine.
 //! It plays scenarios but decides nothing about them.
 
 mod card;
 mod data;
 mod exports;
-mod finder;
+mod layout;
+mod library;
 mod listing;
 mod myths;
 mod pages;
@@ -31,6 +32,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     played::write(&folder)?;
     pages::write(&folder)?;
     story::write(&folder)?;
+    library::write(&folder)?;
     myths::write(&folder)?;
     listing::write(&folder)?;
     Ok(())

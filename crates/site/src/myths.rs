@@ -10,15 +10,15 @@ use std::{fs, io};
 
 use highwater_figure::in_sentences;
 use highwater_phrase::Lang;
+use highwater_phrase::playground::Text;
 use highwater_phrase::site::{self, SiteText};
 use highwater_protocol::Generation;
 use highwater_scenario::format::format_condition;
 use highwater_scenario::{Action, Contrast, Held, Overrides, Scenario, Timeline, library};
 
-use super::pages::{escaped, filled, said};
+use super::layout::{self, Layout};
+use super::pages::{escaped, said};
 use super::story;
-
-const PAGE: &str = include_str!("myths.html");
 
 struct Myth {
     said: SiteText,
@@ -137,18 +137,20 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
 }
 
 fn page(lang: Lang) -> String {
-    let other = lang.pick(Lang::En, Lang::Ko);
-    let values = [
-        ("LANG", lang.tag()),
-        ("OTHER", other.tag()),
-        ("OTHER-NAME", SiteText::LanguageName.text(other)),
-        ("STORY", lang.pick("../index.html?lang=ko", "index.html")),
-        ("TITLE", SiteText::MythsTitle.text(lang)),
-        ("ABOUT", SiteText::MythsAbout.text(lang)),
-    ];
-    let mut values = values.map(|(name, value)| (name, value.to_owned())).to_vec();
-    values.push(("MYTHS", MYTHS.iter().filter_map(|myth| section(myth, lang)).collect()));
-    filled(PAGE, &values)
+    let (title, about) = (SiteText::MythsTitle.text(lang), SiteText::MythsAbout.text(lang));
+    let myths: String = MYTHS.iter().filter_map(|myth| section(myth, lang)).collect();
+    let layout = Layout {
+        name: "myths",
+        lang,
+        root: "../",
+        section: Text::NavLibrary,
+        translation: format!("../{}/myths.html", layout::other(lang).tag()),
+        title,
+        about,
+        scripts: r#"<script src="../figure.js" defer></script>"#.to_owned(),
+        content: format!("<h1>{title}</h1>\n<p class=\"lead\">{about}</p>\n{myths}"),
+    };
+    layout.html()
 }
 
 fn section(myth: &Myth, lang: Lang) -> Option<String> {

@@ -8,10 +8,11 @@ use std::{env, fs, io};
 
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::Lang;
+use highwater_phrase::playground::Text::NavLibrary;
 use highwater_phrase::site::SiteText;
 use highwater_scenario::{Overrides, Text, library};
 
-use super::rescue;
+use super::{layout, rescue};
 
 const PAGE: &str = include_str!("page.html");
 const ANY: &str = include_str!("any.html");
@@ -46,12 +47,13 @@ fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> 
     let figure = Figure::of(Rc::new(scenario), Overrides::default());
     let film = Film { figure: &figure, lang, theme: Palette::Auto, style: STYLE };
     let first = figure.take().map_or(String::new(), |take| take.text(0, lang));
-    let other = lang.pick(Lang::En, Lang::Ko);
+    let other = layout::other(lang);
+    let translation = format!("../{}/{slug}.html", other.tag());
     let notes = library::notes(slug).unwrap_or_default();
     let values = [
         ("LANG", lang.tag().to_owned()),
         ("OTHER", other.tag().to_owned()),
-        ("OTHER-NAME", SiteText::LanguageName.text(other).to_owned()),
+        ("HEADER", layout::header(lang, "../", NavLibrary, Some(&translation))),
         ("SLUG", slug.to_owned()),
         ("TITLE", escaped(&title_of(slug))),
         ("ABOUT", escaped(&about)),
@@ -62,7 +64,6 @@ fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> 
         ("NEXT", next.to_owned()),
         ("NEXT-TITLE", escaped(&title_of(next))),
         ("SITE", site("../")),
-        ("STORY", lang.pick("../index.html?lang=ko", "index.html").to_owned()),
         ("TRY", SiteText::TryIt.text(lang).to_owned()),
     ];
     fs::write(place.join(slug).with_extension("html"), filled(PAGE, &values))?;

@@ -6,6 +6,10 @@ use std::path::Path;
 
 use highwater_lab::page;
 use highwater_lab::witness::Witness;
+use highwater_phrase::Lang;
+use highwater_phrase::playground::Text;
+
+use crate::layout;
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../recordings");
 
@@ -13,10 +17,13 @@ pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
     let folder = folder.join("played");
     fs::create_dir_all(&folder)?;
     let recordings = recordings()?;
+    // These pages have both languages.
+    let header = layout::header(Lang::En, "../", Text::NavLibrary, None);
     for (real, others) in page::newest(&recordings) {
         let name = real.played.name();
         let engine = page::replay(real).map_err(|error| format!("recording {name}: {error}"))?;
-        fs::write(folder.join(format!("{name}.html")), page::page(real, &engine, &others))?;
+        let html = page::page(real, &engine, &others).replacen("<h1>", &format!("{header}<h1>"), 1);
+        fs::write(folder.join(format!("{name}.html")), html)?;
     }
     Ok(fs::write(folder.join("marks.css"), page::marks(&recordings))?)
 }

@@ -1,6 +1,4 @@
-//! The front page: a story in chapters, each with a figure, written by hand in each language (`web/story`).
-//!
-//! What the library knows better is filled in: the figures' first frames, and the library itself as a path.
+//! `learn.html`: a story in chapters, written in each language (`web/story`). Figures and challenges are filled in.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -8,63 +6,65 @@ use std::{fs, io};
 
 use highwater_figure::Figure;
 use highwater_phrase::Lang;
+use highwater_phrase::playground::Text;
 use highwater_phrase::site::SiteText;
+use highwater_playground::challenge::{self, Challenge};
 use highwater_scenario::{Overrides, library};
 
-use super::pages::{escaped, filled, site};
-use super::{card, finder};
+use super::card;
+use super::layout::{self, Layout};
+use super::pages::{escaped, filled};
 
-const SHELL: &str = include_str!("../../../web/story/shell.html");
 const KOREAN: &str = include_str!("../../../web/story/ko.html");
 const ENGLISH: &str = include_str!("../../../web/story/en.html");
 
 /// How a figure is written in the story: `{{FIGURE slug}}`, with further attributes behind the name.
 const FIGURE: &str = "{{FIGURE ";
 
-/// The Korean story is the front page, the English one that of `en`.
 pub(crate) fn write(folder: &Path) -> io::Result<()> {
-    for (name, content) in [
-        (
-            "story.css",
-            concat!(
-                include_str!("../../../web/story/story.css"),
-                include_str!("../../../web/story/card.css")
-            ),
-        ),
-        ("story.js", include_str!("../../../web/story/story.js")),
-    ] {
-        fs::write(folder.join(name), content)?;
-    }
-    fs::create_dir_all(folder.join("en"))?;
-    fs::write(folder.join("index.html"), page(Lang::Ko))?;
-    fs::write(folder.join("en").join("index.html"), page(Lang::En))
+    fs::write(folder.join("story.js"), include_str!("../../../web/story/story.js"))?;
+    fs::write(folder.join("learn.html"), page(Lang::Ko))?;
+    let english = page(Lang::En);
+    fs::write(folder.join("en/learn.html"), &english)?;
+    // A released address.
+    fs::write(folder.join("en/index.html"), english)
 }
 
 fn page(lang: Lang) -> String {
     let text = lang.pick(KOREAN, ENGLISH);
     let root = lang.pick("", "../");
-    let mut values = vec![("ROOT", root.to_owned()), ("PATH", finder::html(lang, root))];
-    values.push(("CARD", card::html(lang, root)));
-    values.extend(figures(text).map(|mark| (mark, figure(mark, lang, root))));
-    let story = filled(text, &values);
-    let other = lang.pick(Lang::En, Lang::Ko);
-    let values = [
-        ("LANG", lang.tag().to_owned()),
-        ("OTHER", other.tag().to_owned()),
-        ("OTHER-NAME", SiteText::LanguageName.text(other).to_owned()),
-        // With its file's name, so that it also opens from a disk.
-        ("ELSEWHERE", lang.pick("en/index.html", "../index.html?lang=ko").to_owned()),
+    let challenges = challenge::ALL.each_ref().map(|it| (format!("CHALLENGE {}", it.id), it));
+    let mut values = vec![
         ("ROOT", root.to_owned()),
-        ("SITE", site(root)),
-        ("TITLE", between(text, "<h1>", "</h1>").to_owned()),
-        ("ABOUT", between(text, "<p class=\"lead\">", "</p>").to_owned()),
-        ("IDS", ids(&story).collect::<Vec<&str>>().join(" ")),
-        ("TRY", SiteText::Workbench.text(lang).to_owned()),
+        ("CARD", card::html(lang, root)),
         ("LECTURE", SiteText::Lecture.text(lang).to_owned()),
-        ("TRADEMARK", SiteText::Trademark.text(lang).to_owned()),
-        ("STORY", story),
     ];
-    filled(SHELL, &values)
+    values.extend(figures(text).map(|mark| (mark, figure(mark, lang, root))));
+    values.extend(challenges.iter().map(|(mark, it)| (&**mark, challenge_link(it, lang, root))));
+    let layout = Layout {
+        name: "learn",
+        lang,
+        root,
+        section: Text::NavLearn,
+        translation: layout::address("learn", layout::other(lang), root),
+        title: between(text, "<h1>", "</h1>"),
+        about: between(text, "<p class=\"lead\">", "</p>"),
+        scripts: format!(
+            r#"<script src="{root}figure.js" async data-preload></script><script src="{root}story.js"></script>"#
+        ),
+        content: filled(text, &values),
+    };
+    layout.html()
+}
+
+fn challenge_link(challenge: &Challenge, lang: Lang, root: &str) -> String {
+    format!(
+        r#"<a class="challenge" href="{}&amp;challenge={}"><b>{}</b> {}</a>"#,
+        layout::playground(lang, root),
+        challenge.id,
+        SiteText::Challenge.text(lang),
+        escaped(challenge.title(lang)),
+    )
 }
 
 /// What stands for figures in a text, in their order, without the braces.
@@ -98,11 +98,6 @@ pub(crate) fn figure(mark: &str, lang: Lang, root: &str) -> String {
     )
 }
 
-/// The places of a page that a link can lead to.
-fn ids(page: &str) -> impl Iterator<Item = &str> {
-    page.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next())
-}
-
 /// What stands between two marks; nothing where they are missing.
 fn between<'t>(text: &'t str, start: &str, end: &str) -> &'t str {
     let rest = text.split_once(start).map_or("", |(_, rest)| rest);
@@ -114,6 +109,11 @@ mod tests {
     use super::*;
 
     const CHAPTERS: [&str; 6] = ["late", "vanish", "epoch", "last", "today", "settings"];
+
+    /// The places of a page that a link can lead to.
+    fn ids(page: &str) -> impl Iterator<Item = &str> {
+        page.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next())
+    }
 
     #[test]
     fn both_stories_have_the_same_chapters_and_figures() {

@@ -239,12 +239,7 @@ impl Player {
         width: i32,
         height: i32,
     ) -> Result<JsValue, JsValue> {
-        let run = self.run();
-        let beat = run.scenes().get(scene).and_then(|scene| scene.beats.get(step));
-        let beat = beat.ok_or_else(|| JsError::new("no such animation step"))?;
-        let view = run.view(scene, step);
-        let sketch = run.sketch(&view, None, None, PictureSize { width, height }, self.lang);
-        let ways = sketch.ways(&beat.travels);
+        let ways = self.run().flights(scene, step, PictureSize { width, height }, self.lang);
         let movements = ways.iter().map(|way| Movement {
             svg: svg::shape(&way.shape),
             x: way.by.0,

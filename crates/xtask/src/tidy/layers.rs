@@ -55,6 +55,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-figure",
             "highwater-lab",
             "highwater-phrase",
+            "highwater-playground",
             "highwater-protocol",
             "highwater-scenario",
             "highwater-scene",

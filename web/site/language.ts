@@ -1,0 +1,38 @@
+// The language of the pages that exist once per language.
+
+const STORAGE_KEY = "highwater.lang";
+
+export function rememberLanguage(lang: string): void {
+  try {
+    localStorage.setItem(STORAGE_KEY, lang);
+  } catch {
+    // Without storage, the choice still travels in the links.
+  }
+}
+
+function storedLanguage(): string | null {
+  try {
+    return localStorage.getItem(STORAGE_KEY);
+  } catch {
+    return null;
+  }
+}
+
+function preferredLanguage(): string {
+  const languages = [storedLanguage(), ...navigator.languages].map((lang) => lang?.slice(0, 2));
+  return languages.find((lang) => lang === "ko" || lang === "en") ?? "en";
+}
+
+/** The page's translation, if the reader should get that instead. Only pages at the top of the site negotiate. */
+export function translatedPage(root: URL): URL | undefined {
+  const alternate = document.querySelector<HTMLLinkElement>("link[rel=alternate]");
+  const query = new URLSearchParams(location.search);
+  const isAtTop = new URL(".", location.href).href === root.href;
+  const wanted = query.get("lang") ?? (isAtTop ? preferredLanguage() : undefined);
+  if (!alternate || alternate.hreflang !== wanted) return undefined;
+  const target = new URL(alternate.href);
+  query.delete("lang");
+  for (const [name, value] of query) target.searchParams.append(name, value);
+  target.hash = location.hash;
+  return target;
+}
