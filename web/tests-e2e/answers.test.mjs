@@ -21,7 +21,7 @@ const toNews = (page, text) =>
 /** Opens the run in which m2 is lost, at the moment at which only its leader is left to lose it. */
 async function openInDanger(t, options = {}) {
   const { page } = await open(t, { lang: "en", hash: LOSS, ...options });
-  await toNews(page, "cut m2");
+  await toNews(page, "truncated m2");
   return page;
 }
 
@@ -46,7 +46,7 @@ test("at every stop the Why button opens one to six timed sentences, with a rule
     assert.ok(count >= 1 && count <= 6, `${count} sentences ${at}`);
     assert.equal(await chain(page).locator(".what [data-seek]").count(), count, at);
     const rules = await chain(page).locator(".rule").allInnerTexts();
-    const isCommand = count === 1 && /process (died|started)/.test(what);
+    const isCommand = count === 1 && /crashed|process started/.test(what);
     assert.ok(isCommand || rules.length > 0, `no rule ${at}: ${what}`);
     // Most rules have a release that brought them.
     ruled += rules.some((rule) => /KIP-\d|Kafka \d|ZooKeeper/.test(rule)) ? 1 : 0;

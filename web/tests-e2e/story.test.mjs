@@ -214,7 +214,7 @@ test("the card at the end knows how brokers die, and leads to the page for one's
   const page = await read(t, "en");
   const lost = page.locator(".card .rf-3 tr", { hasText: "start here" }).locator("td").last();
   assert.equal(await lost.innerText(), "2");
-  await page.getByLabel("a process dies").check();
+  await page.getByLabel("a process crashes").check();
   assert.equal(await lost.innerText(), "not with 3");
   await page.getByLabel("a machine loses power").check();
   assert.equal(await lost.innerText(), "2");
