@@ -43,6 +43,10 @@ fn check_scene(take: &Take, scene: usize) -> Vec<String> {
         snapshot.brokers.iter().flat_map(|broker| &broker.lanes).any(|lane| lane.start < lane.leo);
     let mut all = Vec::new();
     for lang in Lang::ALL {
+        // Sliders and a notice leave this little height.
+        all.extend(defects(
+            &take.diagram(&snapshot, PictureSize { width: 518, height: 170 }, lang).draw(),
+        ));
         let (caption, asked) = (take.text(scene, lang), take.asked(scene, lang));
         for (width, height) in SIZES {
             let diagram =

@@ -85,7 +85,12 @@ impl Peers {
         };
         let left = width(&self.producer).max(width(&self.controllers));
         let right = width(&self.consumers);
-        let needed = if diagram.is_interactive { 480 } else { 400 };
+        let needed = match diagram.size.height {
+            _ if diagram.is_interactive => 480,
+            // A low picture has no height to spare for nodes above and below.
+            ..220 => 270,
+            _ => 400,
+        };
         (diagram.size.width - left - right >= needed).then_some((left, right))
     }
 }

@@ -7,7 +7,7 @@ use highwater_protocol::leader::effective_min_isr;
 use super::Diagram;
 use super::canvas::{Canvas, class, rect};
 use super::frame::HEADING;
-use super::records::tile;
+use super::records::{replaced, tile};
 use super::text::{LINE, Line};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
@@ -136,10 +136,7 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
     let lanes = || diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
     let has = |state| {
         let mut cells = lanes().flat_map(|lane| &lane.cells);
-        diagram.is_interactive
-            || cells.any(|cell| {
-                super::records::state(cell) == state || (cell.scar && state == Style::Lost)
-            })
+        diagram.is_interactive || cells.any(|cell| super::records::state(cell) == state)
     };
     let has_unflushed = diagram.is_interactive || lanes().any(|lane| lane.disk < lane.leo);
     let entries = [
@@ -149,6 +146,21 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         (has(Style::Truncated), Style::Truncated, Term::Truncated.text(lang)),
     ];
     let mut shapes = Vec::new();
+    let shows_replaced = lanes().any(|lane| {
+        let column = canvas.columns.partition(lane.partition);
+        lane.cells.iter().any(|cell| {
+            cell.scar && column.is_some_and(|column| column.cell(cell.offset).is_some())
+        })
+    });
+    if shows_replaced
+        && let Some(line) = Line::first(&[Term::ReplacedLost.text(lang)], Style::Note, area.w - 24)
+    {
+        let sample = Box4 { x, y: y - 3, w: 15, h: 11 };
+        shapes.push(replaced(sample));
+        shapes.extend(tile(sample, Style::Committed, Style::None, false));
+        x += line.width() + 30;
+        shapes.push(line.at(sample.right() + 5, y));
+    }
     // Beside several partitions, the group's offsets may have no room for their names.
     if diagram.scene.group.is_some() && diagram.has_several_partitions() {
         for (label, state) in [(Label::CommittedAt, Style::None), (Label::ReadingAt, Style::Off)] {

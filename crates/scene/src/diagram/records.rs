@@ -55,6 +55,11 @@ pub(super) fn tile(area: Box4, state: Style, hue: Style, is_unflushed: bool) -> 
     shapes
 }
 
+/// The edge of a lost record, showing from behind the one that took its offset.
+pub(super) fn replaced(area: Box4) -> Shape {
+    rect([Style::Tile, Style::Lost], Box4 { x: area.x - 2, y: area.y - 3 - area.h / 6, ..area }, 4)
+}
+
 fn slash(area: Box4, tone: Style) -> Shape {
     let area = area.grown(-2);
     Shape::line(class([Style::Slash, tone]), (area.x, area.bottom()), (area.right(), area.y))
@@ -109,7 +114,8 @@ fn twin<'a>(diagram: &Diagram<'a>, lane: &LaneView) -> Option<&'a LaneView> {
 
 fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top: i32) -> Shape {
     let (diagram, lang) = (canvas.diagram, canvas.diagram.lang);
-    let (state, own) = (state(cell), Box4 { x: 0, y: 0, ..area });
+    let y = if cell.scar { area.h / 7 } else { 0 };
+    let (state, own) = (state(cell), Box4 { x: 0, y, h: area.h - y, ..area });
     let is_here = cell.fate == Fate::Here;
     let mut shapes = tile(own, state, hue(cell.epoch, lane.first_epoch), is_here && !cell.on_disk);
     let weave = pattern(cell.epoch, lane.first_epoch);
@@ -122,7 +128,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     let name = Line::fit(&[&cell.name], Style::Strong, own.w);
     shapes.extend(name.map(|line| line.tone(state).centred(own.centre())));
     if cell.scar {
-        shapes.extend(lost_sign(own));
+        shapes.insert(0, replaced(own));
     }
 
     let mark = Mark::Record { partition: lane.partition, offset: cell.offset, broker: lane.broker };
