@@ -233,6 +233,14 @@ impl Take {
 /// What took the record that a copy misses at an offset, if one is missed there.
 fn removed(cluster: &Cluster, copy: (BrokerId, PartitionId), offset: Offset) -> Option<EventId> {
     if let Some(entry) = cluster.replica(copy.0, copy.1)?.log.entry(offset) {
+        // A lost record is drawn behind the one that took its offset.
+        if let Some((record, removal)) = cluster.ledger().missed_at(copy, offset)
+            && record != entry.record
+            && let Some((batch, _)) = cluster.ledger().batch_of(record)
+            && cluster.ledger().batch(batch).lost_in.is_some()
+        {
+            return Some(removal.event);
+        }
         // A replica can still hold a record that the partition has lost.
         let (batch, _) = cluster.ledger().batch_of(entry.record)?;
         let leader = cluster.replica(cluster.registration(copy.1)?.leader?, copy.1)?;
