@@ -176,22 +176,44 @@ pub(crate) fn now(timeline: &Timeline, milestones: &[Milestone], look: Look) -> 
     Now { tone, sentence, also, event, at: headline.at }
 }
 
-/// What has happened in a live run since the milestone before.
+fn is_decision(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::LeaderElected { .. }
+            | Fact::WentOffline { .. }
+            | Fact::IsrChanged { .. }
+            | Fact::Broken(_)
+    )
+}
+
+/// What happened at the latest milestone of a live run.
 fn at_milestone(timeline: &Timeline, milestones: &[Milestone], look: Look) -> Now {
     let reached = &milestones[..milestones.partition_point(|it| it.from < look.position)];
     let text = |text: Text| text.text(look.lang).to_owned();
     let mut now = quiet(look, look.position, timeline.time_at(look.position));
-    let (what, why) = match reached.split_last() {
+    let (what, why) = match reached.last() {
         None if milestones.is_empty() => (text(Text::Welcome), text(Text::WelcomeHint)),
         None => (text(Text::BeforeFailure), String::new()),
-        Some((last, earlier)) => {
+        Some(last) => {
             let events: Vec<&Event> =
                 (last.from + 1..=look.position).flat_map(|at| timeline.events_at(at)).collect();
-            if let Some(headline) = tell::headline(&events) {
-                (now.tone, now.event) = (tone(&headline.fact), Some(headline.id.0));
+            let headline = tell::headline(&events);
+            now.tone = headline.map_or(Tone::Quiet, |event| tone(&event.fact));
+            now.event = headline.map(|event| event.id.0);
+            // A decision is explained. Faults are summed up, since several come at once.
+            match headline.filter(|event| is_decision(&event.fact)) {
+                Some(event) => {
+                    let state =
+                        timeline.state_at(timeline.position_of(event.id).unwrap_or(look.position));
+                    let Sentence { what, why } =
+                        tell::sentence(&state, event, &removed_by(timeline), look.lang);
+                    (what, why)
+                }
+                None => (
+                    narration::between(timeline, last.from, look.position, look.lang),
+                    String::new(),
+                ),
             }
-            let from = earlier.last().map_or(last.from, |previous| previous.to);
-            (narration::between(timeline, from, look.position, look.lang), String::new())
         }
     };
     Now { sentence: told(timeline, look).unwrap_or(Sentence { what, why }), ..now }

@@ -12,6 +12,9 @@ use yew::prelude::*;
 use super::Ui;
 use crate::intent::Intent;
 
+/// Clearly more than one failover takes.
+const LONG_OUTAGE_MS: u64 = 20_000;
+
 #[component]
 pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
@@ -88,9 +91,10 @@ fn summary(cell: &Cell, lang: Lang) -> (&'static str, String) {
         1.. => ("loss", words::lost(lang, outcome.lost)),
         _ if cell.is_harmed() => ("loss", Text::Harmed.text(lang).into()),
         _ if outcome.completion == Completion::EndedEarly => ("unknown", "?".into()),
-        _ if outcome.ends_without_leader => ("warn", Text::Offline.text(lang).into()),
-        _ if cell.ends_stopped => ("warn", Text::Stopped.text(lang).into()),
+        _ if outcome.ends_without_leader => ("warn long", Text::Offline.text(lang).into()),
+        _ if cell.ends_stopped => ("warn long", Text::Stopped.text(lang).into()),
         _ if !cell.is_clear() => ("unknown", time),
+        _ if outcome.without_writes >= LONG_OUTAGE_MS => ("warn long", time),
         _ if outcome.without_writes >= OUTAGE_MS || outcome.rejected > 0 => ("warn", time),
         _ => ("good", time),
     };
