@@ -76,11 +76,11 @@ fn files_can_be_asked_about() {
 #[test]
 fn what_can_not_be_answered_is_said() {
     let cases: [(&[&str], &str); 9] = [
-        (&["danger"], "no scenario is given"),
-        (&["danger", "kip101-loss", "now"], "one scenario is enough: `now` is one too many"),
-        (&["windows", "kip101-loss", "--at", "1s"], "there is no option `--at` here"),
+        (&["danger"], "error: the following required arguments were not provided:\n  <SCENARIO>"),
+        (&["danger", "kip101-loss", "now"], "error: unexpected argument 'now'"),
+        (&["windows", "kip101-loss", "--at", "1s"], "error: unexpected argument '--at'"),
         (&["inspect", "kip101-loss", "broker-9"], "at 18010 ms there is no `broker-9`"),
-        (&["inspect", "kip101-loss", "broker-0", "1"], "there is no option `1` here"),
+        (&["inspect", "kip101-loss", "broker-0", "1"], "error: unexpected argument '1'"),
         (&["compare", "kip101-loss", "hw"], "2 to 4 columns can be compared, not 1"),
         (
             &["compare", "kip101-loss", "hw,kip101,kip279,kip320,elr"],
