@@ -286,7 +286,7 @@ impl Player {
         html::write(&Answer { blocks: vec![block], ..Answer::default() })
     }
 
-    /// The query of a workbench link that opens the selected side at a scene.
+    /// The query of a playground link that opens the selected side at a scene.
     #[must_use]
     pub fn query(&self, scene: usize) -> String {
         let run = self.run();
