@@ -5,7 +5,6 @@ import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
-import { assertNotSideways } from "./reader.mjs";
 
 const { open } = useBrowser({ prefix: "/notes/highwater/" });
 
@@ -24,7 +23,7 @@ for (const [lang, locale, names] of [
       await links.nth(index).click();
       await page.locator(landmark).waitFor();
       assert.deepEqual(await links.allInnerTexts(), names);
-      await assertNotSideways(page, names[index]);
+      assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 320, names[index]);
     }
   });
 }

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use highwater_protocol::log::ReplicaLog;
 use highwater_protocol::{Offset, PartitionId, RecordId};
 
 use crate::cluster::Cluster;
@@ -27,7 +28,7 @@ pub enum Discrepancy {
 
 impl Cluster {
     /// The acknowledged batches with lost records, and how many those are. Beside the verdicts, which need a new leader,
-    /// this counts records that no replica has any more, and those that `acks=0` never got into a log.
+    /// this counts records that only a replaced leader has, that no replica has, and that `acks=0` never got into a log.
     #[must_use]
     pub fn lost_records(&self) -> BTreeMap<BatchId, u32> {
         let mut lost = BTreeMap::new();
@@ -46,7 +47,8 @@ impl Cluster {
         lost
     }
 
-    /// Whether a record is in no log and not on its way to one, and was not deleted by retention or compaction.
+    /// Whether a record is missing from the leader's log, or from every log if there is no leader. One that is on its way,
+    /// or was deleted by retention or compaction, is not.
     fn is_gone(&self, id: BatchId, index: u32) -> bool {
         let batch = self.ledger().batch(id);
         let Some(append) = batch.acked_append else {
@@ -56,11 +58,15 @@ impl Cluster {
         };
         let (offset, record) = (append.first.plus(index), RecordId(batch.first.0 + index));
         let replicas = self.brokers().iter().filter_map(|broker| broker.replica(batch.partition));
-        !replicas.map(|replica| &replica.log).any(|log| {
+        let keeps = |log: &ReplicaLog| {
             offset < log.start()
                 || log.has_gap(offset)
                 || log.entry(offset).is_some_and(|entry| entry.record == record)
-        })
+        };
+        match self.acting_leader(batch.partition) {
+            Some(leader) => !keeps(&leader.log),
+            None => !replicas.map(|replica| &replica.log).any(keeps),
+        }
     }
 
     /// The records of a partition on which there is such a disagreement, oldest first; `None` while nobody leads.

@@ -267,3 +267,12 @@ fn compacted_records_are_not_missing() {
         expect missing c = none";
     assert_eq!(holds(script, "").outcome().lost, 0);
 }
+
+#[test]
+fn what_a_replaced_leader_acknowledges_is_lost_before_it_truncates() {
+    let script = "produce a;wait 1s;isolate leader;until election-decided;wait 1s;\
+        produce m;wait 1s;expect acked m;expect has 0 m;expect not has leader m";
+    for acks in ["acks=0", "acks=1"] {
+        assert_eq!(holds(script, acks).outcome().lost, 1, "{acks}");
+    }
+}
