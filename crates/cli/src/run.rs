@@ -4,60 +4,68 @@ use std::fmt::Write;
 
 use highwater_answers::{notices, outcome};
 use highwater_engine::Cluster;
-use highwater_phrase::{Label, Lang, caption};
+use highwater_phrase::{Label, Lang, caption, cli};
 use highwater_scenario::{Fit, Held, Overrides, Timeline};
 
-use crate::args::{Form, RunWish};
+use crate::args::{LangArgs, ScenarioArgs};
 use crate::check::{failed_end, failures};
 use crate::outcome::{CommandResult, Exit};
 use crate::{report, source, trace};
 
-pub(crate) fn run(wish: &RunWish) -> CommandResult {
-    let played =
-        source::load(&wish.source).and_then(|scenario| source::play(&scenario, wish.settings));
-    let timeline = match played {
-        Ok(timeline) => timeline,
-        Err(outcome) => return outcome,
-    };
+#[derive(clap::Args)]
+pub(crate) struct RunArgs {
+    #[command(flatten)]
+    scenario: ScenarioArgs,
+    #[command(flatten)]
+    lang: LangArgs,
+    /// Print the final state, metrics and all events as JSON
+    #[arg(long)]
+    json: bool,
+    /// Print numbered events between the captions
+    #[arg(long)]
+    trace: bool,
+}
+
+pub(crate) fn run(args: &RunArgs) -> Result<CommandResult, CommandResult> {
+    let timeline = args.scenario.play()?;
     // Expectations are written for the scenario's own settings; `check` holds other settings to them.
     let failed = match timeline.fit() {
         Fit::Changed => failed_end(&timeline).into_iter().collect(),
         _ => failures(&timeline),
     };
-    let text = match wish.form {
-        Form::Json => report::pretty(&report::of(&timeline)),
-        Form::Text => told(&timeline, wish, &failed),
+    let text = if args.json {
+        report::pretty(&report::of(&timeline))
+    } else {
+        told(&timeline, args, &failed)
     };
     let exit = if failed.is_empty() { Exit::Fine } else { Exit::Failed };
-    CommandResult { text, errors: String::new(), exit }
+    Ok(CommandResult { text, errors: String::new(), exit })
 }
 
-fn told(timeline: &Timeline, wish: &RunWish, failed: &[(u32, String)]) -> String {
-    let lang = wish.lang;
+fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String {
+    let lang = args.lang.get();
     let scenario = timeline.scenario();
     let cluster = timeline.last();
     let generation = cluster.generation();
     let mut text = format!(
-        "{}: {}\n{} {generation} (Kafka {})\n\n{}\n",
+        "{}: {}\n{}\n\n{}\n",
         scenario.slug,
         trace::in_language(&scenario.title, lang),
-        lang.pick("세대", "generation"),
-        generation.releases(),
-        trace::tell(timeline, wish.detail, lang),
+        cli::generation(lang, generation, generation.releases()),
+        trace::tell(timeline, args.trace, lang),
     );
     // Writing to a string can't fail.
     for verdict in verdicts(timeline, lang) {
-        let _ = writeln!(text, "{} {verdict}", lang.pick("판정:", "verdict:"));
+        let _ = writeln!(text, "{}", cli::verdict(lang, verdict));
     }
     for (line, failure) in failed {
-        let word = lang.pick("실패:", "failed:");
-        let _ = writeln!(text, "{word} {}:{line}: {failure}", wish.source);
+        let _ = writeln!(text, "{}", cli::failed(lang, &args.scenario.source, line, failure));
     }
     let result = timeline.outcome();
     let figures =
         outcome::figures(&result, lang).map(|(name, value)| format!("{} {value}", name.text(lang)));
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
-    let own = Overrides { generation: wish.settings.generation, ..Overrides::NONE };
+    let own = Overrides { generation: args.scenario.generation, ..Overrides::NONE };
     if *timeline.overrides() != own
         && let Ok(before) = source::play(scenario, own)
     {
@@ -95,22 +103,11 @@ fn counts(timeline: &Timeline, lang: Lang) -> String {
     let count = |held| timeline.expectations().iter().filter(|e| e.held == held).count();
     let (yes, no) = (count(Held::Yes), count(Held::No));
     let (others, unreached) = (count(Held::NotForThisGeneration), count(Held::NotReached));
-    match lang {
-        Lang::Ko => format!(
-            "기대: {yes}개 성립, {no}개 실패, {unreached}개 미도달, {others}개는 다른 세대용"
-        ),
-        Lang::En => format!(
-            "expectations: {yes} held, {no} failed, {unreached} not reached, \
-             {others} for other generations"
-        ),
-    }
+    cli::expectations(lang, yes, no, unreached, others)
 }
 
 fn ending(cluster: &Cluster, lang: Lang) -> String {
     let time = caption::time(lang, cluster.now());
     let digest = cluster.events_digest();
-    match lang {
-        Lang::Ko => format!("끝: {time}, 다이제스트 {digest:016x}"),
-        Lang::En => format!("end: {time}, digest {digest:016x}"),
-    }
+    cli::end(lang, time, format!("{digest:016x}"))
 }

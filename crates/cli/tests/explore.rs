@@ -42,12 +42,12 @@ bounds: 2 faults (crash 0, power-cut 0, lag 0, isolation 0, blackout 0, reconfig
 
 violated: 2 faults, 7 steps
    1         The producer writes the next record.
-   2         Broker 1 fetches from its leader and takes the answer.
-   3         Broker 1 fetches from its leader and takes the answer.
-   4         Broker 2 fetches from its leader and takes the answer.
-   5         Broker 2 fetches from its leader and takes the answer.
-   6  fault  Broker 0 is stopped in order.
-   7  fault  Broker 1 is stopped in order.
+   2         Broker 1 fetches from its leader and handles the response.
+   3         Broker 1 fetches from its leader and handles the response.
+   4         Broker 2 fetches from its leader and handles the response.
+   5         Broker 2 fetches from its leader and handles the response.
+   6  fault  Broker 0 does a controlled shutdown.
+   7  fault  Broker 1 does a controlled shutdown.
 
 3,104 distinct states of 6,969 generated, depth 7
 ";
@@ -76,13 +76,13 @@ fn with_elr_an_operator_loses_a_record_without_any_fault() {
 question: an acknowledged record is lost (acked-record-lost)
 settings: generation=elr rf=3 min.insync.replicas=2 acks=all unclean.leader.election.enable=false \
 records=2 preloaded=1
-bounds: 0 faults, 3 deeds (reconfiguration 0), 2,000,000 states, 64 steps, 256 MiB
+bounds: 0 faults, 3 admin operations (reconfiguration 0), 2,000,000 states, 64 steps, 256 MiB
 
-violated: no fault, 3 deeds, 4 steps
+violated: no fault, 3 admin operations, 4 steps
    1         The producer writes the next record.
-   2  deed   An operator moves the partition to the replicas 0.
-   3  deed   An operator moves the partition to the replicas 1.
-   4  deed   Broker 0 is stopped in order.
+   2  admin  An operator reassigns the partition to replicas 0.
+   3  admin  An operator reassigns the partition to replicas 1.
+   4  admin  Broker 0 does a controlled shutdown.
 ";
     let told = text(&output.stdout);
     assert!(told.starts_with(expected), "{told}");
@@ -144,7 +144,8 @@ fn what_was_searched_before_is_told() {
     assert_eq!(report["before"][1]["budget"]["faults"]["total"], 2);
     assert_eq!(report["budget"]["deeds"]["total"], 1);
     let told = explore(&diverged);
-    let before = "\nbefore that: 0 faults, 3 deeds (reconfiguration 0): never in ";
+    let before =
+        "\nearlier search: 0 faults, 3 admin operations (reconfiguration 0): no violation in ";
     assert!(text(&told.stdout).contains(before), "{}", text(&told.stdout));
     let asked = json(&["--rf", "2", "--faults", "1", "--json"]);
     assert_eq!(
@@ -163,25 +164,25 @@ settings: generation=strict rf=2 min.insync.replicas=2 acks=all \
 unclean.leader.election.enable=false records=2 preloaded=1
 bounds: 1 fault (blackout 0, reconfiguration 0), 2,000,000 states, 64 steps, 256 MiB
 
-exhausted: it never happens within these bounds
-taken for granted:
+exhausted: no violation within these bounds
+assumptions:
   - There is one partition, with one replica on each broker.
-  - There is one controller, which is always there and knows everything at once.
-  - The producer writes one record at a time and never tries again.
-  - Consumers read at once all that the leader shows.
-  - Any two brokers that run can talk to each other; who doesn't fetch is merely slow.
-  - New metadata reaches a broker at once, unless it is cut off from the controller.
-  - Nothing happens between a follower's question and the answer.
-  - A leader's request for another ISR is answered at once, unless it is cut off.
-  - Nothing is flushed but by a stop in order; a power cut takes everything else.
-  - The high watermark is checkpointed by a stop in order only.
+  - There is one controller, which is always available and sees every change immediately.
+  - The producer writes one record at a time and never retries.
+  - Consumers immediately read everything that the leader exposes.
+  - All running brokers can reach each other; a follower that doesn't fetch is only slow.
+  - New metadata reaches a broker immediately, unless it is disconnected from the controller.
+  - Nothing happens between a follower's request and the response.
+  - A leader's ISR change request gets an immediate response, unless the leader is disconnected.
+  - Only a controlled shutdown flushes the log; a power failure loses everything unflushed.
+  - Only a controlled shutdown checkpoints the high watermark.
   - A follower outside the ISR was caught up too long ago to hold the HW back.
-  - Sessions run out in any order.
+  - Sessions expire in any order.
 
 590 distinct states of 942 generated, depth 14
 ";
     assert_eq!(text(&output.stdout), expected);
-    let progress = "1 faults, depth 14: 590 distinct states of 942 generated, 0 to expand, 1 MiB\n";
+    let progress = "1 fault, depth 14: 590 distinct states of 942 generated, 0 to expand, 1 MiB\n";
     assert_eq!(text(&output.stderr), progress);
     let quiet = explore(&["--rf", "2", "--faults", "1", "--quiet"]);
     assert_eq!((quiet.stderr, quiet.stdout), (Vec::new(), output.stdout));
@@ -193,7 +194,7 @@ fn a_limit_is_neither_a_violation_nor_a_certificate() {
     let output = explore(&arguments);
     assert_eq!(code(&output), 0);
     let told = text(&output.stdout);
-    let limit = "\nlimit hit (states): nothing until here, and nothing is certain beyond it\n";
+    let limit = "\nlimit hit (states): no violation so far, but the search is incomplete\n";
     assert!(told.contains(limit), "{told}");
     assert!(told.ends_with("\n100 distinct states of 157 generated, depth 5\n"), "{told}");
     let report = json(&["--rf", "2", "--depth", "3", "--json"]);
@@ -382,21 +383,21 @@ fn the_usual_bounds_have_as_many_states_as_tlc_counts() {
 fn a_request_that_makes_no_sense_is_refused_with_what_would_do() {
     let cases: [(&[&str], &str); 10] = [
         (&["--rf", "9"], "the replication factor is 1 to 5 here\n"),
-        (&["--rf", "many"], "--rf: rf is a number\n"),
-        (&["--generation", "5.0"], "--generation: generations are hw, kip101,"),
-        (&["--limit", "sneeze=1"], "--limit: a limit is a kind of fault and a number or `free`\n"),
-        (&["--question", "what"], "--question: there is no such question\n"),
-        (&["--reference", "kip966"], "--reference: a reference is hw, kip101, kip279 or kip320\n"),
-        (&["--reference", "hw", "--rf", "2"], "--rf does not belong to this model\n"),
+        (&["--rf", "many"], "invalid value 'many' for '--rf"),
+        (&["--generation", "5.0"], "possible values: hw, kip101,"),
+        (&["--limit", "sneeze=1"], "the kinds are blackout, clean-stop, crash,"),
+        (&["--question", "what"], "possible values: acked-record-lost,"),
+        (&["--reference", "kip966"], "hw, kip101, kip279, kip320]"),
+        (&["--reference", "hw", "--rf", "2"], "cannot be used with '--rf"),
         (&["--reference", "hw", "--replicas", "6"], "bounds are 1 to 5 replicas"),
         (&["no-such"], "there is no scenario `no-such`"),
-        (&["--loud", "1"], "there is no option `--loud` here"),
+        (&["--loud", "1"], "unexpected argument '--loud'"),
     ];
     for (arguments, expected) in cases {
         let output = explore(arguments);
         assert_eq!(code(&output), 2, "{arguments:?}");
         let said = text(&output.stderr);
-        assert!(said.starts_with(expected), "{arguments:?}: {said}");
+        assert!(said.contains(expected), "{arguments:?}: {said}");
     }
 }
 
@@ -405,11 +406,11 @@ fn the_map_is_a_table() {
     let output = explore(&["--map", "--generation", "hw", "--rf", "2", "--faults", "2", "--quiet"]);
     assert_eq!(code(&output), 0, "{}", text(&output.stderr));
     let expected = "\
-Up to 2 fault(s), 1 record(s) produced. Four figures a cell, in this order; `>2` is more than 2.
+Maximum faults: 2. Records produced: 1. Each cell has these four values; `>2` means more than 2.
   lose              the fewest faults that lose an acknowledged record
-  lose-one-unclean  the same, if at most one process ends uncleanly
-  lose-disks-kept   the same, if every disk keeps what it was given
-  block             the fewest faults after which no write succeeds before a repair
+  lose-one-unclean  the same, with at most one unclean shutdown
+  lose-disks-kept   the same, if no unflushed data is lost
+  block             the fewest faults that block writes until one is fixed
 
 rf                              1            2            2
 min.insync.replicas             1            1            2
@@ -429,9 +430,10 @@ hw      acks=1   unclean=true   1/1/>2 1     1/1/1 2      1/1/1 2
     });
     assert_eq!(cells[2], expected);
     let bad = explore(&["--map", "--acks", "all"]);
-    assert_eq!((code(&bad), text(&bad.stderr)), (2, "--acks does not belong to the map\n"));
+    assert_eq!(code(&bad), 2);
+    assert!(text(&bad.stderr).contains("'--map' cannot be used with '--acks"));
     let bad = explore(&["--map", "--rf", "6"]);
-    assert_eq!((code(&bad), text(&bad.stderr)), (2, "`--rf` can't be `6` for a map\n"));
+    assert_eq!((code(&bad), text(&bad.stderr)), (2, "with `--map`, `--rf` takes 1 to 5, not 6\n"));
 }
 
 #[test]
@@ -445,15 +447,16 @@ fn a_guard_is_shown_by_what_happens_without_it() {
     assert_eq!(without["violation"]["scenario"], Value::Null);
     let told = explore(&["--without", "divergence-check", "--question", "acked-record-lost"]);
     let told = text(&told.stdout);
-    let guard = "\nswitched off: A fetch names the epoch of its last record, and a follower whose \
-                 log differs is cut. (divergence-check, KIP-595, after KIP-101)\n";
+    let guard = "\ndisabled guard: A fetch carries the epoch of its last record, and a follower whose \
+                 log diverges truncates it. (divergence-check, KIP-595, after KIP-101)\n";
     assert!(told.contains(guard), "{told}");
     assert!(told.contains("\nviolated: 1 fault, 6 steps\n"), "{told}");
     let fewer = json(&["--faults", "0", "--exhibit", "divergence-check", "--json"]);
     assert_eq!(fewer["budget"]["faults"]["total"], 0);
     assert_eq!(fewer["request"]["rf"], 2);
     let bad = explore(&["--without", "luck"]);
-    assert_eq!((code(&bad), text(&bad.stderr)), (2, "--without: there is no such guard\n"));
+    assert_eq!(code(&bad), 2);
+    assert!(text(&bad.stderr).contains("possible values: broker-epoch,"));
 }
 
 #[test]
@@ -461,7 +464,7 @@ fn how_many_controllers_may_fail_is_computed() {
     let output = explore(&["--controllers", "3", "--lang", "en"]);
     assert_eq!(code(&output), 0);
     let said = text(&output.stdout);
-    assert!(said.starts_with("3 controllers: any 1 may fail at any time"), "{said}");
+    assert!(said.starts_with("A quorum of 3: any 1 may fail at any time"), "{said}");
     assert!(said.contains("controller 1 fails, controller 2 fails."), "{said}");
     for wrong in [&["--controllers", "0"][..], &["--controllers", "3", "--rf", "3"]] {
         assert_eq!(code(&explore(wrong)), 2, "{wrong:?}");

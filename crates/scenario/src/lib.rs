@@ -14,6 +14,7 @@ pub mod choices;
 pub mod condition;
 #[cfg(feature = "texts")]
 pub mod conformance;
+mod controls;
 pub mod deviation;
 pub mod differences;
 pub mod error;
@@ -26,6 +27,7 @@ pub mod judge;
 pub mod library;
 pub mod link;
 mod near;
+pub mod notes;
 pub mod outcome;
 pub mod overrides;
 pub mod parse;
@@ -40,6 +42,7 @@ pub mod timeline;
 mod timings;
 
 pub use branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
+pub use controls::Control;
 pub use deviation::{Deviation, DeviationKind};
 pub use differences::{Difference, differences};
 pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};

@@ -210,6 +210,7 @@ impl ScriptPlayer<'_> {
                 self.played.asked.ask(position, subject, head);
                 Ok(())
             }
+            Action::Controls(_) => Ok(()),
             Action::Reveal => {
                 self.reveal();
                 Ok(())

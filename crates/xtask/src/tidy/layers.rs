@@ -53,7 +53,9 @@ const LAYERS: &[(&str, &[&str])] = &[
         &[
             "highwater-explorer",
             "highwater-figure",
+            "highwater-lab",
             "highwater-phrase",
+            "highwater-playground",
             "highwater-protocol",
             "highwater-scenario",
             "highwater-scene",
@@ -70,6 +72,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-protocol",
         ],
     ),
+    ("highwater-args", &["highwater-protocol", "highwater-scenario"]),
     (
         "highwater-playground",
         &[
@@ -85,9 +88,11 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "highwater-lab",
         &[
+            "highwater-args",
             "highwater-engine",
             "highwater-explorer",
             "highwater-kafka-text",
+            "highwater-phrase",
             "highwater-protocol",
             "highwater-scenario",
         ],
@@ -97,6 +102,7 @@ const LAYERS: &[(&str, &[&str])] = &[
 
 const EVERYTHING_BELOW_WEB: &[&str] = &[
     "highwater-answers",
+    "highwater-args",
     "highwater-before",
     "highwater-engine",
     "highwater-explorer",
