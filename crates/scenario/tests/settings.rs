@@ -276,3 +276,9 @@ fn what_a_replaced_leader_acknowledges_is_lost_before_it_truncates() {
         assert_eq!(holds(script, acks).outcome().lost, 1, "{acks}");
     }
 }
+
+#[test]
+fn an_unreadable_for_is_one_error() {
+    let errors = parse(&text("for b in all\u{1b}[0m;wait 1s;end")).unwrap_err();
+    assert_eq!(errors.iter().map(|error| error.line).collect::<Vec<_>>(), [4]);
+}

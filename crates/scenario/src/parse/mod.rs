@@ -153,7 +153,10 @@ impl ScenarioReader<'_> {
             self.errors.extend(result.err());
         }
         let (preloads, group) = self.resolve(&draft, &script);
-        self.check_loops(&script);
+        // A line that could not be read may have been the `for` or the `end`.
+        if self.errors.is_empty() {
+            self.check_loops(&script);
+        }
         if let Some(Given { value, line }) = draft.controls {
             let (generations, under) = ALWAYS;
             self.script.push(Statement {
