@@ -370,15 +370,14 @@ impl App {
         }
     }
 
-    /// Tells a screen reader what happened, and says whether that is something new; not while the
-    /// film runs fast.
-    fn speak(&mut self, ctx: &Context<App>) -> bool {
+    /// Tells a screen reader what happened, except during fast playback.
+    fn speak(&mut self, ctx: &Context<App>) {
         self.later = None;
         let now = Date::now() as u64;
         let rest = LIVE_MS.saturating_sub(now.saturating_sub(self.live.1));
         let fast = SPEED_NORMAL < self.store.borrow().speed;
         if self.store.borrow().player().playing && (fast || 0 < rest) {
-            return false;
+            return;
         }
         let news = self.store.borrow().now();
         let text = match self.store.borrow().position() {
@@ -386,17 +385,16 @@ impl App {
             _ => caption::at_time(self.store.borrow().lang, news.at, &news.sentence.what),
         };
         if text == self.live.0 {
-            return false;
+            return;
         }
         if 0 < rest {
             // A reader who steps quickly hears where that has led to.
             let link = ctx.link().clone();
             let speak = move || link.send_message(RootMessage::Speak);
             self.later = Some(Timeout::new(rest as u32, speak));
-            return false;
+            return;
         }
         self.live = (text, now);
-        true
     }
 
     /// Writes the address a moment after the last change.

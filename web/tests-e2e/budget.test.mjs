@@ -45,7 +45,7 @@ test("a text that asks for an hour of a large cluster ends with its line, and ca
 
   await reader.toEnd(page);
   await reader.press(page, "produce");
-  await page.getByTestId("notice").filter({ hasText: /full/ }).waitFor();
+  await page.getByTestId("notice").filter({ hasText: /size limit/ }).waitFor();
   await reader.toStart(page);
   await reader.press(page, "produce");
   await page.getByTestId("notice").waitFor({ state: "hidden" });

@@ -100,7 +100,8 @@ test("at 360 px a panel opens below the picture, and leaves it its size", async 
     await tab.tap();
     assert.equal(await tab.getAttribute("aria-pressed"), "true");
     assert.equal((await box(".stage-frame")).height, height);
-    assert.ok((await box(".transport")).y < (await box(".panel")).y);
+    const [transport, panel] = await page.locator(".transport, .panel").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().top));
+    assert.ok(transport < panel);
   }
 });
 

@@ -69,7 +69,8 @@ const PANELS = {
 
 /** A control that stands in a panel, with the panel open. */
 export async function control(page, id) {
-  const [panel] = Object.entries(PANELS).find(([, ids]) => ids.test(id));
+  const [panel] = Object.entries(PANELS).find(([, ids]) => ids.test(id)) ?? [];
+  if (!panel) return page.getByTestId(id);
   const name = page.getByTestId(panel);
   if ((await name.getAttribute("aria-pressed")) === "false") await name.click();
   return page.getByTestId(id);

@@ -45,7 +45,6 @@ pub enum Text {
     Offline = Key::PlayOffline as isize,
     Stopped = Key::PlayStopped as isize,
     Harmed = Key::PlayHarmed as isize,
-    LeaderLacksRecords = Key::PlayLeaderLacksRecords as isize,
     Writable = Key::PlayWritable as isize,
     Blocked = Key::PlayBlocked as isize,
     NoLeader = Key::PlayNoLeader as isize,

@@ -3,10 +3,10 @@
 use std::rc::Rc;
 
 use highwater_answers::outcome::reservation;
-use highwater_engine::Cluster;
+
+use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::{Generation, RecordId};
 use highwater_scenario::availability::Availability;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{
@@ -24,8 +24,6 @@ pub struct Cell {
     pub is_partial: bool,
     /// Whether writes are stopped at the end.
     pub ends_stopped: bool,
-    /// See [`leader_lacks_records`].
-    pub leader_lacks_records: bool,
 }
 
 impl Cell {
@@ -37,7 +35,6 @@ impl Cell {
             is_partial: run.deviations().any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
                 || !history::skipped(text, run).is_empty(),
             ends_stopped: Availability::of(run.last(), run.acks()) != Availability::Writable,
-            leader_lacks_records: leader_lacks_records(run.last()),
         }
     }
 
@@ -45,7 +42,7 @@ impl Cell {
     #[must_use]
     pub fn is_harmed(&self) -> bool {
         let RunOutcome { lost, lost_commits, unprocessed, diverged, .. } = self.outcome;
-        lost + lost_commits + unprocessed > 0 || diverged || self.leader_lacks_records
+        lost + lost_commits + unprocessed > 0 || diverged
     }
 
     /// Whether the run shows that the whole failure loses nothing.
@@ -53,24 +50,6 @@ impl Cell {
     pub fn is_clear(&self) -> bool {
         !self.is_harmed() && !self.is_partial && reservation(&self.outcome).is_none()
     }
-}
-
-/// Whether a leader lacks an acknowledged record. What a deposed leader acknowledges counts as lost only once it truncates.
-#[must_use]
-pub fn leader_lacks_records(cluster: &Cluster) -> bool {
-    cluster.ledger().batches().any(|(_, batch)| {
-        let (Some(append), Some(leader)) =
-            (batch.acked_append, cluster.acting_leader(batch.partition))
-        else {
-            return false;
-        };
-        let (offset, record) =
-            (append.first.plus(batch.count - 1), RecordId(batch.first.0 + batch.count - 1));
-        let log = &leader.log;
-        offset >= log.start()
-            && !log.has_gap(offset)
-            && log.entry(offset).is_none_or(|entry| entry.record != record)
-    })
 }
 
 /// Where the three main controls stand.

@@ -109,7 +109,7 @@ fn writes_to_a_deposed_leader_withhold_the_all_clear() {
         file("playground")
     );
     let cell = Cell::of(&text, &play(&text, ""));
-    assert!(cell.leader_lacks_records && !cell.is_clear());
+    assert!(cell.outcome.lost == 1 && !cell.is_clear());
 }
 
 #[test]

@@ -9,7 +9,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Ui, WithSlot, filtered};
-use crate::intent::Intent;
+use crate::intent::{Intent, Panel};
 
 /// The questions that have a button of their own, with the name that tests find it by.
 const QUESTIONS: [(&str, &str, Label); 6] = [
@@ -35,11 +35,13 @@ pub(crate) fn Questions(ui: &Ui) -> Html {
 #[component]
 pub(crate) fn Answer(WithSlot { ui, slot }: &WithSlot) -> Html {
     let inquiry = &ui.store().inquiry;
+    let name =
+        if ui.store().panel == Some(Panel::Comparing) { Label::AskCompare } else { Label::Answer };
     let waits = inquiry.current().is_none() && !inquiry.has_failed;
     let status = if waits { Label::AnswerComes } else { Label::NoAnswer };
     html! {
         <section class="card answer" tabindex="-1" data-testid="answer" hidden={inquiry.question.is_none()}
-            aria-label={Label::Answer.text(ui.lang)} onclick={filtered(&ui.on, pressed)}>
+            aria-label={name.text(ui.lang)} onclick={filtered(&ui.on, pressed)}>
             <button type="button" class="close" data-testid="answer-close" aria-label={Label::Close.text(ui.lang)}
                 onclick={ui.send(Intent::AskNoMore)}>{ "×" }</button>
             <p class="hint" role="status" hidden={!waits && !inquiry.has_failed}>{ status.text(ui.lang) }</p>

@@ -1,4 +1,4 @@
-//! Form controls whose value follows the store. It is set after rendering, once their options and bounds are in place.
+//! Form controls whose value follows the store.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -18,6 +18,7 @@ pub(super) struct SelectProps {
 #[component]
 pub(super) fn Select(props: &SelectProps) -> Html {
     let node = use_node_ref();
+    // The `selected` attribute stops working once the user has made a choice.
     use_effect_with((node.clone(), props.value.clone()), |(node, value)| {
         if let Some(select) = node.cast::<HtmlSelectElement>() {
             select.set_value(value);
@@ -51,18 +52,11 @@ pub(super) struct RangeProps {
 
 #[component]
 pub(super) fn Range(props: &RangeProps) -> Html {
-    let node = use_node_ref();
-    let (input, value) = (node.clone(), props.value);
-    use_effect(move || {
-        if let Some(input) = input.cast::<HtmlInputElement>() {
-            input.set_value(&value.to_string());
-        }
-    });
     let oninput = filtered(&props.oninput, |event: InputEvent| {
         event.target_unchecked_into::<HtmlInputElement>().value().parse().ok()
     });
     html! {
-        <input type="range" ref={node} data-testid={props.id} aria-label={props.label} aria-valuetext={props.text.clone()}
-            min={props.min.to_string()} max={props.max.to_string()} {oninput} />
+        <input type="range" data-testid={props.id} aria-label={props.label} aria-valuetext={props.text.clone()}
+            min={props.min.to_string()} max={props.max.to_string()} value={props.value.to_string()} {oninput} />
     }
 }

@@ -23,7 +23,7 @@ pub(crate) fn Editor(WithSlot { ui, slot }: &WithSlot) -> Html {
         Intent::EditText(event.target_unchecked_into::<HtmlTextAreaElement>().value())
     });
     html! {
-        <section>
+        <section aria-label={Label::OwnText.text(lang)}>
             <textarea data-testid="editor" spellcheck="false" autocapitalize="off" autocomplete="off" value={text.clone()}
                 aria-label={Label::EditorTitle.text(lang)} aria-describedby="editor-summary" {oninput} />
             <div class="row">

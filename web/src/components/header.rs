@@ -1,7 +1,7 @@
 //! Navigation: the site's header, the link out of a frame, and the drawer's tabs.
 
-use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
+use highwater_phrase::{Label, Lang};
 use yew::prelude::*;
 
 use super::Ui;
@@ -18,7 +18,7 @@ pub(crate) fn Header(ui: &Ui) -> Html {
     });
     html! {
         <header class="site-header">
-            <a class="brand" href={href("./")}>{ "Highwater" }</a>
+            <a class="brand" title={Label::Tagline.text(lang)} href={href("./")}>{ "Highwater" }</a>
             <nav>
                 <a href={href("./")} aria-current="page">{ Text::NavPlayground.text(lang) }</a>
                 <a href={href("learn.html")}>{ Text::NavLearn.text(lang) }</a>

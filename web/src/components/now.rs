@@ -13,15 +13,15 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     let store = ui.store();
     let now = store.now();
     // Traffic soon pushes the lost records out of the picture.
-    let is_live = store.timeline().is_live();
-    let lost = if is_live { store.timeline().score_at(store.position()).lost } else { 0 };
+    let is_milestone = store.timeline().is_live() && now.event.is_some();
+    let lost = if is_milestone { store.timeline().score_at(store.position()).lost } else { 0 };
     html! {
         <section class={classes!("now", (now.tone == Tone::Alarm).then_some("alarm"))} data-testid="now"
             aria-label={Label::Now.text(ui.lang)}>
             <div>
                 <p class="what">
                     if lost > 0 { <span class="loss">{ playground::lost_so_far(ui.lang, lost) }{ " " }</span> }
-                    if is_live && now.event.is_some() { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
+                    if is_milestone { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
                     { &now.sentence.what }
                 </p>
                 <p class="why">{ &now.sentence.why }</p>

@@ -2,7 +2,7 @@
 
 use highwater_phrase::playground::{self as words, Text};
 use highwater_phrase::{Label, grouped};
-use highwater_playground::{grid, strip};
+use highwater_playground::strip;
 use yew::prelude::*;
 
 use super::Ui;
@@ -16,19 +16,15 @@ pub(crate) fn Score(ui: &Ui) -> Html {
         (store.timeline().score_at(store.position()), store.timeline().state_at(store.position()));
     let waiting = strip::waiting(&state);
     let unknown = strip::timed_out(&state);
-    let lost = if score.lost == 0 && grid::leader_lacks_records(&state) {
-        "?".to_owned()
-    } else {
-        grouped(score.lost.into())
-    };
+
     html! {
         <section class="score tile" aria-label={Text::Score.text(lang)}>
             <p class="good">
                 <b data-testid="score-acknowledged">{ grouped(score.acknowledged.into()) }</b>
                 <span>{ Label::OutcomeAcknowledged.text(lang) }</span>
             </p>
-            <p class={classes!((lost != "0").then_some("loss"))}>
-                <b data-testid="score-lost">{ &lost }</b>
+            <p class={classes!((score.lost > 0).then_some("loss"))}>
+                <b data-testid="score-lost">{ grouped(score.lost.into()) }</b>
                 <span>{ Label::OutcomeLost.text(lang) }</span>
                 if score.lost > 0 { { ui.button("why-lost", Label::AskWhy.text(lang), Intent::AskWhyLost) } }
             </p>

@@ -52,7 +52,7 @@ pub(crate) fn Dials(ui: &Ui) -> Html {
             </div>
             <div class="dial">
                 <span>{ "acks" }</span>
-                <span class="segments" role="group" aria-label="acks" data-testid="acks">{ for acks }</span>
+                <span class="segments" role="group" aria-label={Label::AcksForAll.text(lang)} data-testid="acks">{ for acks }</span>
             </div>
             <div class="dial">
                 <span>{ "Kafka" }</span>

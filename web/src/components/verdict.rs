@@ -1,9 +1,9 @@
 //! Whether Kafka's guarantees held: which record was lost, by whom, and where its last copy is.
 
 use highwater_answers::outcome::reservation;
-use highwater_phrase::playground::Text;
+
 use highwater_phrase::{Label, caption};
-use highwater_playground::grid::leader_lacks_records;
+
 use highwater_scenario::Overrides;
 use yew::prelude::*;
 
@@ -24,11 +24,7 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
     score.completion = store.outcome.completion;
     let doubt = reservation(&score)
         .filter(|_| at_end || run.is_live() || score.lost > 0)
-        .map(|label| label.text(lang))
-        .or_else(|| {
-            leader_lacks_records(&run.state_at(position))
-                .then(|| Text::LeaderLacksRecords.text(lang))
-        });
+        .map(|label| label.text(lang));
     let kept = if at_end && !run.is_live() { Label::AllPromisesKept } else { Label::SoFarKept };
     html! {
         <section class={classes!("card", "verdict", broken.then_some("bad"))} data-testid="verdict"
