@@ -27,6 +27,8 @@ pub struct Milestone {
 
 /// Appends the milestones after a position.
 pub fn extend(milestones: &mut Vec<Milestone>, run: &Timeline, after: usize) {
+    let is_violation =
+        |id| run.event(id).is_some_and(|event| matches!(event.fact, Fact::Broken(_)));
     for to in after + 1..=run.len() {
         for event in run.events_at(to) {
             let Some(wait) = wait_for(&event.fact) else { continue };
@@ -37,6 +39,8 @@ pub fn extend(milestones: &mut Vec<Milestone>, run: &Timeline, after: usize) {
                         last.wait = wait;
                     }
                 }
+                // A deposed leader loses a record with every write. Playback stops for the first.
+                Some(last) if is_violation(event.id) && is_violation(last.event) => {}
                 _ => milestones.push(Milestone {
                     at: event.at,
                     from: to - 1,

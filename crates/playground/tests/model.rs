@@ -208,3 +208,11 @@ fn each_challenge_can_be_won_and_is_not_won_on_arrival_or_by_a_near_miss() {
         assert!(!wins(open(miss)), "{miss}");
     }
 }
+
+#[test]
+fn playback_does_not_stop_for_each_lost_record() {
+    let run = open("leader-isolated?acks=1");
+    let mut stops = Vec::new();
+    milestones::extend(&mut stops, &run, 0);
+    assert!(run.outcome().lost > 15 && stops.len() < 8, "{stops:?}");
+}

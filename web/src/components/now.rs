@@ -20,9 +20,9 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
             aria-label={Label::Now.text(ui.lang)}>
             <div>
                 <p class="what">
-                    if lost > 0 { <span class="loss">{ playground::lost_so_far(ui.lang, lost) }{ " " }</span> }
                     if is_milestone { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
                     { &now.sentence.what }
+                    if lost > 0 { <span class="loss">{ " " }{ playground::lost_so_far(ui.lang, lost) }</span> }
                 </p>
                 <p class="why">{ &now.sentence.why }</p>
                 if store.options.detailed { <ul class="also">for what in &now.also { <li>{ what }</li> }</ul> }
