@@ -1,11 +1,11 @@
-// A smoke test in an installed Firefox, through WebDriver BiDi.
+// A smoke test in an installed Firefox, which Playwright can't drive.
 //
 //   npm --prefix web run firefox -- DIST FIREFOX_BINARY [SCREENSHOT.png]
 
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 
-import { firefox } from "playwright-core";
+import { launch } from "puppeteer-core";
 
 import { EMBEDDING_PAGE, Host } from "./host.ts";
 
@@ -13,33 +13,36 @@ const [dist, executablePath, screenshot] = process.argv.slice(2).map((path) => r
 if (!executablePath) throw new Error("usage: firefox.ts DIST FIREFOX_BINARY [SCREENSHOT.png]");
 
 const host = await Host.start(dist);
-const browser = await firefox.launch({ channel: "moz-firefox", executablePath });
+const browser = await launch({ browser: "firefox", executablePath, defaultViewport: { width: 1366, height: 768 } });
 try {
-  const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
-  const errors: Error[] = [];
+  const page = await browser.newPage();
+  const errors: unknown[] = [];
   page.on("pageerror", (error) => errors.push(error));
+  const diagramShows = (text: string) =>
+    page.waitForFunction((text) => document.querySelector("[data-testid=diagram]")?.textContent.includes(text), {}, text);
 
   await page.goto(`${host.url}index.html?lang=en`);
-  const diagram = page.getByTestId("diagram");
-  await diagram.getByText("HW 2").first().waitFor();
-  await diagram.getByRole("button", { name: /crash broker 0/i }).click();
-  await diagram.getByText("leader · epoch 1").waitFor();
-  await page.getByTestId("rf").press("End");
-  await diagram.getByText("Broker 4", { exact: true }).waitFor();
-  await page.getByTestId("advice").waitFor();
+  await diagramShows("HW 5");
+  await page.click("[data-testid=power-0]");
+  await diagramShows("epoch 1");
+  await page.focus("[data-testid=rf]");
+  await page.keyboard.press("End");
+  await diagramShows("Broker 4");
+  await page.waitForSelector("[data-testid=advice]");
   if (screenshot) await page.screenshot({ path: screenshot });
 
   for (const path of ["en/learn.html", EMBEDDING_PAGE]) {
     await page.goto(host.url + path);
-    await page.locator("highwater-figure .go").first().click();
-    await page.locator(".dots .was, .say .choices").first().waitFor();
+    await page.waitForFunction(() => document.querySelector("highwater-figure")?.state);
+    await page.click("highwater-figure >>> .go");
+    await page.waitForFunction(() => document.querySelector("highwater-figure")?.state?.scene === 2);
   }
 
   await page.goto(`${host.url}before.html`);
-  await page.locator("#example").click();
-  await page.locator("#answer h2").waitFor();
+  await page.click("#example");
+  await page.waitForSelector("#answer h2");
   assert.deepEqual(errors, []);
-  console.log(`Firefox ${browser.version()}: the playground, figures and before.html work`);
+  console.log(`${await browser.version()}: the playground, figures and before.html work`);
 } finally {
   await browser.close();
   host.close();
