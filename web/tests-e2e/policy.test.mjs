@@ -46,6 +46,10 @@ test("every other page starts", async (t) => {
     await page.goto(new URL(path, site).href);
     if (path.startsWith("played/")) {
       assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector("table")).borderCollapse), "collapse", path);
+    } else if (path === "index.html") {
+      await page.getByTestId("advice").waitFor();
+    } else if (path.endsWith("library.html")) {
+      await page.getByRole("searchbox").waitFor();
     } else {
       const scene = await page.evaluate(async () => {
         const figure = document.querySelector("highwater-figure");

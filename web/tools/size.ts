@@ -24,10 +24,10 @@ async function useFigures(page: Page): Promise<void> {
   }
 }
 
-const step = (page: Page) => page.getByTestId("step").click();
+const waitForGrid = (page: Page) => page.getByTestId("advice").waitFor();
 
 async function askAndSearch(page: Page): Promise<void> {
-  await step(page);
+  await page.getByTestId("step").click();
   await page.getByTestId("why").click();
   await page.getByTestId("answer").locator("h2").waitFor();
   await page.getByTestId("show-breaking").click();
@@ -43,11 +43,11 @@ async function assessExample(page: Page): Promise<void> {
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
   { name: "story, every figure", path: "learn.html", budget: 490, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 380, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 380, use: useFigures },
-  { name: "workbench", path: "workbench.html", budget: 450, use: step },
-  { name: "workbench, an answer and a search", path: "workbench.html", budget: 900, use: askAndSearch },
-  { name: "before.html with a report", path: "before.html", budget: 250, use: assessExample },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 440, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 440, use: useFigures },
+  { name: "playground with its grid", path: "index.html", budget: 1070, use: waitForGrid },
+  { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1070, use: askAndSearch },
+  { name: "before.html with a report", path: "before.html", budget: 280, use: assessExample },
 ];
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use highwater_scenario::link::TEXT_MAX;
 use highwater_scenario::parse::parse_with_notes;
-use highwater_scenario::{Text, conformance, library, parse};
+use highwater_scenario::{Text, conformance, failures, library, parse};
 
 const SCRIPT: &str = "scenario x\ncluster brokers=1 generation=elr\ntopic t rf=1\nproduce m\n";
 
@@ -68,7 +68,8 @@ fn library_scripts_fit_into_a_link() {
 
 #[test]
 fn every_scenario_file_is_listed() {
-    let listed: Vec<&str> = library::slugs().chain(conformance::slugs()).collect();
+    let listed: Vec<&str> =
+        library::slugs().chain(conformance::slugs()).chain(failures::slugs()).collect();
     let mut paths = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../../scenarios")];
     let mut files = 0;
     while let Some(path) = paths.pop() {
@@ -81,5 +82,5 @@ fn every_scenario_file_is_listed() {
         }
     }
     let grouped = library::GROUPS.iter().flat_map(|group| group.entries()).count();
-    assert_eq!(files, grouped + conformance::slugs().count());
+    assert_eq!(files, grouped + conformance::slugs().count() + failures::slugs().count());
 }
