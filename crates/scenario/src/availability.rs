@@ -13,7 +13,7 @@ use crate::outcome::{lacks_leader, user_partitions};
 pub enum Availability {
     /// Writes are acknowledged.
     Writable,
-    /// There is a leader, and it cannot acknowledge a write.
+    /// There is a leader, but it cannot acknowledge a write, or the traffic has not found it yet.
     Blocked,
     /// No leader is running.
     NoLeader,
@@ -23,7 +23,8 @@ impl Availability {
     /// The availability for a producer with these `acks`.
     #[must_use]
     pub fn of(cluster: &Cluster, acks: Acks) -> Availability {
-        if user_partitions(cluster).all(|id| cluster.accepts_writes(id, acks)) {
+        let is_stalled = acks == Acks::All && traffic_waits_at_replaced_leader(cluster);
+        if !is_stalled && user_partitions(cluster).all(|id| cluster.accepts_writes(id, acks)) {
             Availability::Writable
         } else if lacks_leader(cluster) {
             Availability::NoLeader
@@ -31,6 +32,17 @@ impl Availability {
             Availability::Blocked
         }
     }
+}
+
+/// Traffic is sent in order, so nothing is acknowledged while a batch waits at a broker that no longer leads.
+fn traffic_waits_at_replaced_leader(cluster: &Cluster) -> bool {
+    cluster.traffic().running().any(|traffic| {
+        let leader = cluster.registration(traffic.partition).and_then(|state| state.leader);
+        cluster.producer().pending.iter().any(|(batch, pending)| {
+            pending.to.is_some_and(|broker| Some(broker) != leader)
+                && cluster.ledger().batch(*batch).partition == traffic.partition
+        })
+    })
 }
 
 #[derive(Clone, Copy)]

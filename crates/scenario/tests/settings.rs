@@ -282,3 +282,10 @@ fn an_unreadable_for_is_one_error() {
     let errors = parse(&text("for b in all\u{1b}[0m;wait 1s;end")).unwrap_err();
     assert_eq!(errors.iter().map(|error| error.line).collect::<Vec<_>>(), [4]);
 }
+
+#[test]
+fn an_outage_lasts_until_traffic_leaves_an_isolated_leader() {
+    let outcome = holds("traffic 5/s;wait 3s;isolate leader;wait 1min", "").outcome();
+    // One `request.timeout.ms`, although the election takes only one session timeout.
+    assert_eq!(outcome.without_writes / 1_000, 30);
+}
