@@ -256,7 +256,7 @@ fn a_text_with_mistakes_is_no_figure() {
 }
 
 #[test]
-fn the_film_of_the_readme_is_what_the_tool_makes() {
+fn the_film_of_the_docs_is_what_the_tool_makes() {
     let text = library::text("two-crashes").expect("it is in the library");
     let figure = Figure::open(&text, Overrides::default()).expect("it can be read");
     let film =

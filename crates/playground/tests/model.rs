@@ -10,6 +10,7 @@ use highwater_playground::grid::Cell;
 use highwater_playground::playback::{Playback, packets};
 use highwater_playground::{challenge, milestones, strip};
 use highwater_protocol::BrokerId;
+use highwater_scenario::availability::Availability;
 use highwater_scenario::link::RunLink;
 use highwater_scenario::{Completion, Overrides, Timeline, failures, history, library, parse};
 
@@ -128,7 +129,8 @@ fn the_score_equals_a_count_over_every_state() {
                     "{slug}?{settings}"
                 );
                 let ms = run.time_at(position + 1) - state.now();
-                stopped += ms * u64::from(!state.accepts_writes(PartitionId(0), run.acks()));
+                stopped +=
+                    ms * u64::from(Availability::of(&state, run.acks()) != Availability::Writable);
                 leaderless += ms * u64::from(state.acting_leader(PartitionId(0)).is_none());
             }
             let mut outcome = run.outcome();
