@@ -19,6 +19,8 @@ pub const SPEED_NORMAL: usize = 3;
 pub struct Player {
     /// Whether it plays.
     pub playing: bool,
+    /// Whether it stops at captions only.
+    pub by_caption: bool,
     /// Eighths of a ms of rest that are left at this position.
     rest: u32,
     /// The stretch that is being played.
@@ -101,7 +103,7 @@ impl Player {
                 Motion::Reduced => {
                     self.passed = 0;
                     self.rest = STILL_STEP * 8;
-                    timeline.step_meaningful(position, Direction::Forward)
+                    self.next_stop(timeline, position)
                 }
             };
             if budget == 0 {
@@ -132,13 +134,23 @@ impl Player {
         position
     }
 
+    fn next_stop(&self, timeline: &Timeline, position: usize) -> usize {
+        if self.by_caption {
+            let next = timeline.captions().find(|caption| position < caption.position);
+            next.map_or(timeline.len(), |caption| caption.position)
+        } else {
+            timeline.step_meaningful(position, Direction::Forward)
+        }
+    }
+
     fn stretch_at(&mut self, timeline: &Timeline, position: usize) -> Stretch {
         if let Some(stretch) = self.stretch.filter(|stretch| position < stretch.until) {
             return stretch;
         }
-        let until = timeline.step_meaningful(position, Direction::Forward);
+        let until = self.next_stop(timeline, position);
         let span = timeline.time_at(until).saturating_sub(timeline.time_at(position)) * 1_000;
-        let stretch = Stretch { until, rate: (span / film_ms(span)).max(1) };
+        let ms = if self.by_caption { STILL_STEP.into() } else { film_ms(span) };
+        let stretch = Stretch { until, rate: (span / ms).max(1) };
         self.stretch = Some(stretch);
         stretch
     }

@@ -391,8 +391,13 @@ impl Store {
     #[must_use]
     pub fn now(&self) -> Rc<Now> {
         let by_milestone = self.timeline.is_live() && !self.options.detailed;
+        let by_caption = self.player.by_caption && self.player.playing;
         let look = Look {
-            position: if by_milestone { self.narrated_position() } else { self.position },
+            position: if by_milestone || by_caption {
+                self.narrated_position()
+            } else {
+                self.position
+            },
             lang: self.lang,
             details: self.mode == StepMode::Event && !self.player.playing,
             by_milestone,

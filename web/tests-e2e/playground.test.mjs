@@ -182,12 +182,18 @@ test("a failure keeps the settings, and its advice can be watched", async (t) =>
   assert.equal(await page.locator(".track .lost").count(), 0);
 });
 
-test("Find the worst plays the explorer's answer", async (t) => {
+test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (t) => {
   const { page } = await open(t);
   await click(page, "find-worst");
   await page.getByTestId("search-play").waitFor({ timeout: 90_000 });
-  await reader.toEnd(page);
+  const sentences = new Set();
+  await page.getByTestId("now").filter({ hasText: /producer|broker/i }).waitFor();
+  while ((await text(page, "score-lost")) === "0") {
+    sentences.add(await text(page, "now"));
+    await page.waitForTimeout(100);
+  }
   assert.equal(await text(page, "score-lost"), "1");
+  assert.deepEqual([...sentences].filter((sentence) => sentence.includes("The link")), []);
 });
 
 test("a challenge is judged as it is played", async (t) => {

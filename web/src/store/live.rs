@@ -111,7 +111,7 @@ impl Store {
         }
     }
 
-    /// The last position of a live run about which there is a sentence.
+    /// The last position with a caption or a milestone.
     pub(super) fn narrated_position(&self) -> usize {
         let milestone = self.live.milestones.iter().rfind(|it| it.from < self.position);
         let caption = self.timeline.captions().rfind(|it| it.position <= self.position);

@@ -106,6 +106,8 @@ impl Store {
             let searching = std::mem::take(&mut self.searching);
             self.show_text(Rc::from(text));
             self.searching = searching;
+            // The script cuts links to hold fetches back. That is not part of the failure.
+            self.player.by_caption = !self.options.detailed;
             self.player.play();
         }
     }
