@@ -17,7 +17,7 @@ import { serve } from "./serve.mjs";
 export const DIST = process.env.HIGHWATER_DIST ?? fileURLToPath(new URL("../../dist", import.meta.url));
 
 /** What a page may report without failing a test: `{ pattern: RegExp, reason: string }`. */
-const ALLOWED = [];
+const ALLOWED = [{ pattern: /-card\.svg net::ERR_ABORTED$/, reason: "leaving the library cancels the thumbnails that are still loading" }];
 
 /** Nothing but the page itself shall use the network, the processor or the profile folder. */
 const CHROMIUM_FLAGS = [

@@ -51,7 +51,7 @@ test("of two scenarios asked for in a row, the later one is shown even if it com
 test("an unknown name in a link opens the default scenario and says so", async (t) => {
   const { page } = await open(t, { lang: "en", hash: "no-such-scenario" });
   await page.getByTestId("notice").filter({ hasText: "could not be read" }).waitFor();
-  assert.match(await page.getByTestId("title").innerText(), /acknowledged record/);
+  assert.match(await page.getByTestId("title").innerText(), /A running cluster/);
 });
 
 test("a link that is followed while the page writes its own address is not lost", async (t) => {
