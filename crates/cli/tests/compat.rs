@@ -1,36 +1,58 @@
 //! Texts, links and calls of a released version give what they gave then.
+#![allow(deprecated)]
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::rc::Rc;
 
 use expect_test::expect_file;
 use highwater_scenario::branches::Deed;
 use highwater_scenario::link::{RunLink, read_deeds};
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, library, parse};
+use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, failures, library, parse};
 use serde_json::Value;
 
-const RELEASE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../compat/fdaeafd");
+const RELEASES: [&str; 2] = ["fdaeafd", "588ab220"];
 
-fn read(name: &str) -> String {
-    fs::read_to_string(format!("{RELEASE}/{name}")).expect(name)
+fn folder(release: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../compat").join(release)
+}
+
+fn read(release: &str, name: &str) -> String {
+    fs::read_to_string(folder(release).join(name)).expect(name)
 }
 
 /// The lines below a file's heading.
-fn rows(name: &str) -> Vec<String> {
-    let rows: Vec<String> = read(name).lines().skip(1).map(str::to_owned).collect();
-    assert!(rows.len() >= 50, "{name}");
+fn rows(release: &str, name: &str) -> Vec<String> {
+    let rows: Vec<String> = read(release, name).lines().skip(1).map(str::to_owned).collect();
+    assert!(rows.len() >= 50, "{release}/{name}");
     rows
+}
+
+/// Today's text of a scenario of the library or the playground.
+fn built_in(slug: &str) -> Option<String> {
+    library::text(slug).or_else(|| failures::text(slug).map(str::to_owned))
+}
+
+/// What differs from each release, below its name.
+fn by_release(changes: fn(&str) -> String) -> String {
+    RELEASES.map(|release| format!("# {release}\n{}", changes(release))).concat()
 }
 
 #[test]
 fn released_texts_and_todays_library_play_the_released_runs() {
+    expect_file!["../../../compat/corrected.txt"].assert_eq(&by_release(changed_runs));
+}
+
+fn changed_runs(release: &str) -> String {
     let mut changed = String::new();
-    for row in rows("runs.txt") {
+    for row in rows(release, "runs.txt") {
         let fields: Vec<&str> = row.splitn(3, ' ').collect();
-        let released = parse(&read(&format!("scenarios/{}.hw", fields[0]))).expect(&row);
-        let current = library::load(&released.slug);
+        let released = parse(&read(release, &format!("scenarios/{}.hw", fields[0]))).expect(&row);
+        // A text with a user's actions keeps the name of the scenario that it began as.
+        let current = built_in(&released.slug).filter(|_| !fields[0].starts_with("user-actions"));
+        let current = current.map(|text| parse(&text).expect(&row));
         for (scenario, source) in [released].into_iter().chain(current).zip(["released", "library"])
         {
             let settings = Overrides::read(fields[1]).expect(&row);
@@ -45,16 +67,20 @@ fn released_texts_and_todays_library_play_the_released_runs() {
             }
         }
     }
-    expect_file!["../../../compat/corrected.txt"].assert_eq(&changed);
+    changed
 }
 
 #[test]
 fn released_links_open_the_same_moment() {
+    expect_file!["../../../compat/corrected-links.txt"].assert_eq(&by_release(changed_links));
+}
+
+fn changed_links(release: &str) -> String {
     let mut changed = String::new();
-    for row in rows("links.txt") {
+    for row in rows(release, "links.txt") {
         let (address, expected) = row.split_once(' ').expect(&row);
         let mut link = RunLink::read(address);
-        let text = link.text.as_deref().map(str::to_owned).or_else(|| library::text(&link.slug));
+        let text = link.text.as_deref().map(str::to_owned).or_else(|| built_in(&link.slug));
         let scenario = parse(text.as_deref().unwrap_or(library::FREE_PLAY)).expect(address);
         let run = link.play(Rc::new(scenario)).expect(address);
         let (wanted, unread) = read_deeds(run.scenario(), &link.deeds);
@@ -66,7 +92,7 @@ fn released_links_open_the_same_moment() {
             changed += &format!("{address} {found} {:?}\n", link.notes);
         }
     }
-    expect_file!["../../../compat/corrected-links.txt"].assert_eq(&changed);
+    changed
 }
 
 fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
@@ -82,16 +108,29 @@ fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
 
 #[test]
 fn released_calls_keep_their_exit_codes_and_json_keys() {
-    for row in rows("cli.txt") {
+    for release in RELEASES {
+        check_calls(release);
+    }
+}
+
+fn check_calls(release: &str) {
+    let temporary = Path::new(env!("CARGO_TARGET_TMPDIR")).join(release);
+    if temporary.exists() {
+        fs::remove_dir_all(&temporary).expect("the output of an earlier run can be removed");
+    }
+    fs::create_dir(&temporary).expect("the folder can be created");
+    let argument = |word: &str| word.replace("$TMP", &temporary.to_string_lossy());
+    for row in rows(release, "cli.txt") {
         let fields: Vec<&str> = row.split('\t').collect();
         let call = fields[0];
         let mut command = Command::new(env!("CARGO_BIN_EXE_highwater"));
-        let output = command.args(call.split(' ')).current_dir(RELEASE).output().expect(call);
-        assert_eq!(output.status.code(), fields[1].parse().ok(), "{call}");
+        command.args(call.split(' ').map(argument)).current_dir(folder(release));
+        let output = command.output().expect(call);
+        assert_eq!(output.status.code(), fields[1].parse().ok(), "{release}: {call}");
         let Some(released) = fields.get(2) else { continue };
         let mut keys = BTreeSet::new();
         collect_keys(&serde_json::from_slice(&output.stdout).expect(call), "", &mut keys);
         let missing: Vec<&str> = released.split(' ').filter(|key| !keys.contains(*key)).collect();
-        assert!(missing.is_empty(), "{call}: {missing:?}");
+        assert!(missing.is_empty(), "{release}: {call}: {missing:?}");
     }
 }
