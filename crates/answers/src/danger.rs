@@ -2,6 +2,7 @@
 
 mod fault;
 mod injector;
+mod repair;
 mod told;
 mod trial;
 mod windows;
@@ -10,6 +11,8 @@ pub use fault::Fault;
 pub use injector::FaultInjector;
 pub use trial::{STEPS_MAX, Trial, Until, Writes, steps_max};
 pub use windows::{WINDOW_STEPS_MAX, Windows, windows};
+
+use std::collections::BTreeSet;
 
 use highwater_phrase::{Label, caption, danger as phrase};
 use highwater_scene::mark::Mark;
@@ -45,10 +48,15 @@ fn summary(moment: Moment<'_>, quiet: &Trial, outcomes: &[FaultOutcome]) -> Vec<
     let mut lines = Vec::new();
     let anyway = told::lost(moment, quiet);
     if !anyway.is_empty() {
-        lines.push(phrase::anyway(lang, &joined(&anyway)));
+        lines.push(match quiet.depends_on_order {
+            true => phrase::anyway_by_order(lang, joined(&anyway)),
+            false => phrase::anyway(lang, &joined(&anyway)),
+        });
     }
     let dangerous = || outcomes.iter().filter(|outcome| outcome.is_dangerous());
-    match dangerous().next() {
+    let is_undecided = quiet.is_undecided() || outcomes.iter().any(|outcome| outcome.is_undecided);
+    match dangerous().min_by_key(|outcome| outcome.depends_on_order) {
+        None if is_undecided => lines.push(phrase::undecided(lang)),
         None if !anyway.is_empty() => lines.push(phrase::no_more(lang).to_owned()),
         None => lines.push(phrase::none(lang, outcomes.len() as u32)),
         Some(first) if first.lost.is_empty() => lines.push(phrase::breaks(lang, &first.name)),
@@ -57,6 +65,17 @@ fn summary(moment: Moment<'_>, quiet: &Trial, outcomes: &[FaultOutcome]) -> Vec<
     let count = dangerous().count();
     if 1 < count {
         lines.push(phrase::count(lang, count as u32, outcomes.len() as u32));
+    }
+    let by_order = dangerous().filter(|outcome| outcome.depends_on_order);
+    let by_order: Vec<String> = by_order.map(|outcome| outcome.name.clone()).collect();
+    if !by_order.is_empty() {
+        lines.push(phrase::by_order(lang, joined(&by_order)));
+    }
+    let mut leaderless: BTreeSet<_> = repair::leaderless(&quiet.end).collect();
+    leaderless.extend(outcomes.iter().flat_map(|outcome| &outcome.leaderless));
+    if !leaderless.is_empty() {
+        let names = leaderless.into_iter().map(|id| quiet.end.config().partition_name(id));
+        lines.push(phrase::leaderless(lang, joined(&names.collect::<Vec<_>>())));
     }
     lines.into_iter().map(|line| Block::Text(line.into())).collect()
 }
@@ -69,7 +88,7 @@ fn table(moment: Moment<'_>, outcomes: &[FaultOutcome]) -> Block {
             None => Line::text(outcome.name.clone()),
         };
         Row {
-            cells: vec![fault, outcome.cost(), outcome.writes.as_str().into()],
+            cells: vec![fault, outcome.cost(moment.lang), outcome.writes.as_str().into()],
             stands_out: outcome.is_dangerous(),
         }
     });
@@ -108,19 +127,36 @@ fn choices(moment: Moment<'_>, endangered: &[u8]) -> Block {
 pub fn tell_windows(moment: Moment<'_>, found: &Windows) -> Answer {
     let lang = moment.lang;
     let time = |position| caption::time(lang, moment.timeline.time_at(position));
-    let mut blocks = vec![Block::Text(phrase::windows(lang, found.ranges.len() as u32).into())];
+    let is_dangerous = |((from, _), fault): (&(usize, usize), &Fault)| {
+        let state = moment.timeline.state_at(*from);
+        Trial::play(&state, &Trial::without_fault(&state), *fault, Until::Broken).is_dangerous()
+    };
+    let dangerous: Vec<bool> = found.ranges.iter().zip(&found.examples).map(is_dangerous).collect();
+    let undecided = dangerous.iter().filter(|is_dangerous| !**is_dangerous).count();
+    let count = found.ranges.len() - undecided;
+    let mut blocks = Vec::new();
+    if 0 < count || undecided == 0 && moment.timeline.len() <= found.until {
+        blocks.push(Block::Text(phrase::windows(lang, count as u32).into()));
+    }
+    if 0 < undecided {
+        blocks.push(Block::Text(phrase::windows_undecided(lang).into()));
+    }
     let seek = |position| Line(vec![Piece::Seek(time(position), position)]);
     let start = moment.cluster();
-    let row = |((from, to), fault): (&(usize, usize), &Fault)| Row {
-        cells: vec![seek(*from), seek(*to), fault.name(&start, lang).into()],
-        stands_out: (*from..=*to).contains(&moment.position),
+    let row = |(((from, to), fault), is_dangerous): ((&(usize, usize), &Fault), bool)| {
+        let name = fault.name(&start, lang);
+        let name = if is_dangerous { name } else { phrase::window_undecided(lang, name) };
+        Row {
+            cells: vec![seek(*from), seek(*to), name.into()],
+            stands_out: (*from..=*to).contains(&moment.position),
+        }
     };
     if !found.ranges.is_empty() {
         let head = [Label::WindowFrom, Label::WindowTo, Label::WindowFault];
         blocks.push(Block::Table {
             name: Label::DangerWindows.text(lang).to_owned(),
             head: head.iter().map(|label| label.text(lang).to_owned()).collect(),
-            rows: found.ranges.iter().zip(&found.examples).map(row).collect(),
+            rows: found.ranges.iter().zip(&found.examples).zip(dangerous).map(row).collect(),
         });
     }
     blocks.push(Block::Text(phrase::windows_how(lang, found.steps).into()));

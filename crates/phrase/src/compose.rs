@@ -234,7 +234,8 @@ pub(crate) use text;
 /// Defines a public function for each key: `name(value) = Key;`. Values are inserted as they display, so the id of a
 /// real broker gets no thousands separator.
 macro_rules! messages {
-    ($($name:ident($($value:ident),*) = $key:ident;)*) => {$(
+    ($($(#[$attribute:meta])* $name:ident($($value:ident),*) = $key:ident;)*) => {$(
+        $(#[$attribute])*
         #[doc = concat!("The catalogue entry `", stringify!($key), "`.")]
         #[must_use]
         pub fn $name(lang: $crate::Lang, $($value: impl std::fmt::Display),*) -> String {

@@ -3,7 +3,7 @@
 use highwater_engine::{Node, Stop};
 use highwater_protocol::BrokerId;
 
-use crate::compose::{TextValue, said, template, text};
+use crate::compose::{TextValue, messages, said, template, text};
 use crate::keys::Key;
 use crate::lang::Lang;
 
@@ -32,6 +32,16 @@ impl FaultWord<'_> {
             FaultWord::Elect(partition) => text!(lang, FaultOfElection { partition }),
         }
     }
+}
+
+messages! {
+    #[doc(hidden)] anyway_by_order(records) = DangerAnywayByOrder;
+    #[doc(hidden)] by_order(faults) = DangerByOrder;
+    #[doc(hidden)] undecided() = DangerUndecided;
+    #[doc(hidden)] leaderless(partitions) = DangerLeaderless;
+    #[doc(hidden)] cost_unknown() = DangerCostUnknown;
+    #[doc(hidden)] windows_undecided() = WindowsUndecided;
+    #[doc(hidden)] window_undecided(fault) = WindowUndecided;
 }
 
 /// A fault that loses records.

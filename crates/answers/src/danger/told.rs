@@ -1,13 +1,15 @@
 //! What came of faults, in the words that the verdicts of a run have.
 
 use highwater_engine::verdict::{Loss, Verdict};
-use highwater_engine::{Cluster, EventId};
+use highwater_engine::{Cluster, EventId, PartitionId};
+use highwater_phrase::Lang;
 use highwater_phrase::danger as phrase;
 use highwater_phrase::tell;
 use highwater_phrase::tell::Card;
 use highwater_scene::mark::Mark;
 
 use super::fault::Fault;
+use super::repair::leaderless;
 use super::trial::{Trial, Until, Writes};
 use crate::document::{Block, Line};
 use crate::moment::Moment;
@@ -19,6 +21,12 @@ pub(super) struct FaultOutcome {
     dangerous: bool,
     /// Whether all came to rest.
     pub(super) rested: bool,
+    /// Whether more may be lost than is known.
+    pub(super) is_undecided: bool,
+    /// The partitions without a leader after the repair.
+    pub(super) leaderless: Vec<PartitionId>,
+    /// Whether another order of the repair does less harm.
+    pub(super) depends_on_order: bool,
     /// What became of writes.
     pub(super) writes: String,
     /// The records that are lost by it.
@@ -43,6 +51,9 @@ impl FaultOutcome {
             // The cluster at the trial's end is not kept: there may be hundreds of faults.
             dangerous: trial.is_dangerous(),
             rested: trial.rested,
+            is_undecided: trial.is_undecided(),
+            leaderless: leaderless(&trial.end).collect(),
+            depends_on_order: trial.depends_on_order,
             writes: writes(moment, &trial),
         }
     }
@@ -52,7 +63,10 @@ impl FaultOutcome {
     }
 
     /// What it costs, in a cell of a table.
-    pub(super) fn cost(&self) -> Line {
+    pub(super) fn cost(&self, lang: Lang) -> Line {
+        if self.is_undecided && !self.dangerous {
+            return Line::text(phrase::cost_unknown(lang));
+        }
         let lost = self.lost.join(", ");
         let others = self.cards.iter().skip(self.lost.len()).map(|(_, card)| card.title.clone());
         let others: Vec<String> = others.collect();

@@ -13,8 +13,9 @@ use highwater_scenario::budget;
 
 use super::fault::Fault;
 use super::injector::FaultInjector;
+use super::repair::{RepairOrder, leaderless};
 
-/// How many engine steps a fault gets to come to rest, and again after it was mended; in a large cluster
+/// How many engine steps a fault gets to come to rest, and again after each step of the repair; in a large cluster
 /// [`steps_max`] gives it fewer.
 pub const STEPS_MAX: u32 = 5_000;
 
@@ -68,7 +69,7 @@ pub enum Until {
 /// What came of a fault, or of none.
 #[derive(Clone, Debug)]
 pub struct Trial {
-    /// The cluster at the end.
+    /// The cluster at the end, with everything repaired.
     pub end: Cluster,
     /// What happened in it that removed records or broke something.
     pub noted: Vec<Event>,
@@ -78,6 +79,8 @@ pub struct Trial {
     pub steps: u32,
     /// Whether it has come to rest at the end.
     pub rested: bool,
+    /// Whether another order of the repair violates fewer guarantees.
+    pub(super) depends_on_order: bool,
     baseline: Baseline,
 }
 
@@ -102,17 +105,17 @@ impl Baseline {
 }
 
 impl Trial {
-    /// Plays on without any fault: what is broken then is no fault's doing.
+    /// Lets the cluster settle and repairs it, without any fault: what is broken then is no fault's doing.
     #[must_use]
     pub fn without_fault(start: &Cluster) -> Trial {
         let baseline = Baseline { known: start.verdicts().len(), anyway: Rc::new([]) };
         let mut injector =
             FaultInjector::new(start.clone(), steps_max(start), Cluster::records_are_quiet);
         injector.settle();
-        Trial::new(injector, baseline, Vec::new())
+        Trial::repair(injector, &baseline, Until::Rest)
     }
 
-    /// Plays a fault: it happens, all comes to rest, it is mended, all comes to rest. `quiet` is
+    /// Plays a fault: it happens, the cluster settles, everything is repaired, and it settles again. `quiet` is
     /// what became of the same start without it.
     #[must_use]
     pub fn play(start: &Cluster, quiet: &Trial, fault: Fault, until: Until) -> Trial {
@@ -126,19 +129,63 @@ impl Trial {
         injector.inject(fault);
         let cluster = &injector.cluster;
         let meanwhile = cluster.partitions().map(|id| (id, Writes::of(cluster, id))).collect();
-        if !is_over(cluster) {
-            injector.recover(fault);
-        }
-        Trial::new(injector, baseline.clone(), meanwhile)
+        let trial = match is_over(cluster) {
+            true => Trial::new(injector, &baseline),
+            false => Trial::repair(injector, &baseline, until),
+        };
+        Trial { meanwhile, ..trial }
     }
 
-    fn new<F>(
-        injector: FaultInjector<F>,
-        baseline: Baseline,
-        meanwhile: Vec<(PartitionId, Writes)>,
+    /// Repairs the whole cluster. Where the order can matter, the result is that of the worst order.
+    fn repair<F: Fn(&Cluster) -> bool + Clone>(
+        mut injector: FaultInjector<F>,
+        baseline: &Baseline,
+        until: Until,
     ) -> Trial {
+        injector.repair_controllers();
+        let finish = |mut injector: FaultInjector<F>| {
+            injector.repair_brokers();
+            Trial::new(injector, baseline)
+        };
+        let orders = RepairOrder::all(&injector.cluster);
+        let Some((first, others)) = orders.split_first() else { return finish(injector) };
+        let play = |order| {
+            let mut injector = injector.clone();
+            injector.repair_in_order(order);
+            finish(injector)
+        };
+        let severity = |trial: &Trial| (trial.broken().count(), trial.is_undecided());
+        let mut worst = play(first);
+        let (mut steps, mut fewest) = (worst.steps, worst.broken().count());
+        let step_limit = worst.steps + steps_max(&injector.cluster);
+        for order in others {
+            if until == Until::Broken && worst.is_dangerous() {
+                break;
+            } else if step_limit <= steps {
+                worst.rested = false;
+                break;
+            }
+            let trial = play(order);
+            steps += trial.steps - injector.steps;
+            fewest = fewest.min(trial.broken().count());
+            if severity(&worst) < severity(&trial) {
+                worst = trial;
+            }
+        }
+        Trial { steps, depends_on_order: fewest < worst.broken().count(), ..worst }
+    }
+
+    fn new<F>(injector: FaultInjector<F>, baseline: &Baseline) -> Trial {
         let FaultInjector { cluster, evidence, steps, settled, .. } = injector;
-        Trial { end: cluster, noted: evidence, meanwhile, steps, rested: settled, baseline }
+        Trial {
+            end: cluster,
+            noted: evidence,
+            meanwhile: Vec::new(),
+            steps,
+            rested: settled,
+            depends_on_order: false,
+            baseline: baseline.clone(),
+        }
     }
 
     /// What broke a promise that was kept before, and would be kept without the fault.
@@ -155,6 +202,11 @@ impl Trial {
     #[must_use]
     pub fn is_dangerous(&self) -> bool {
         self.broken().next().is_some()
+    }
+
+    /// Whether more may be lost than the verdicts show: it has not settled, or a partition has no leader.
+    pub(super) fn is_undecided(&self) -> bool {
+        !self.rested || leaderless(&self.end).next().is_some()
     }
 }
 

@@ -16,7 +16,7 @@ const WORK_MAX: u32 = 50_000_000;
 /// The windows of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Windows {
-    /// From which position to which, both included, one fault breaks a promise.
+    /// From which position to which, both included, one fault breaks a promise or has an unknown outcome.
     pub ranges: Vec<(usize, usize)>,
     /// For each of them a fault that does so at its beginning.
     pub examples: Vec<Fault>,
@@ -30,7 +30,7 @@ pub struct Windows {
 
 /// The ranges of positions in which some single fault breaks a promise that is kept without it. It is
 /// looked at wherever something on the stage has changed, and taken to stay so until the next such
-/// position.
+/// position. Where no fault does, but the outcome of one is unknown, that is a range of its own.
 #[must_use]
 pub fn windows(timeline: &Timeline) -> Windows {
     let steps_max = (WORK_MAX / budget::step(timeline.last())).min(WINDOW_STEPS_MAX);
@@ -41,22 +41,16 @@ pub fn windows(timeline: &Timeline) -> Windows {
             found.until = position - 1;
             break;
         }
-        let (fault, steps) = dangerous(timeline, position, last);
+        let (worst, steps) = worst_fault(timeline, position, last);
         found.steps += steps;
-        match (fault, open) {
-            (Some(fault), None) => {
-                open = Some(position);
-                found.examples.push(fault);
-            }
-            (None, Some(from)) => {
-                found.ranges.push((from, position - 1));
-                open = None;
-            }
-            _ => {}
+        if worst.map(|(_, risk)| risk) != open.map(|(_, risk)| risk) {
+            found.ranges.extend(open.map(|(from, _)| (from, position - 1)));
+            found.examples.extend(worst.map(|(fault, _)| fault));
+            open = worst.map(|(_, risk)| (position, risk));
         }
-        last = fault.or(last);
+        last = worst.map(|(fault, _)| fault).or(last);
     }
-    found.ranges.extend(open.map(|from| (from, found.until)));
+    found.ranges.extend(open.map(|(from, _)| (from, found.until)));
     found
 }
 
@@ -67,9 +61,20 @@ fn stops(timeline: &Timeline) -> impl Iterator<Item = usize> {
     std::iter::once(0).chain(changed)
 }
 
-/// A fault that breaks a promise at a position, and how many steps it took to find it or to know
-/// that there is none.
-fn dangerous(timeline: &Timeline, position: usize, last: Option<Fault>) -> (Option<Fault>, u32) {
+/// Why a position is not safe.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Risk {
+    Undecided,
+    Dangerous,
+}
+
+/// A fault that breaks a promise at a position, or else one whose outcome is unknown, and how many steps it took
+/// to find it or to know that there is none.
+fn worst_fault(
+    timeline: &Timeline,
+    position: usize,
+    last: Option<Fault>,
+) -> (Option<(Fault, Risk)>, u32) {
     let state = timeline.state_at(position);
     let mut faults = Fault::possible(&state);
     // What was dangerous a moment ago most likely still is.
@@ -77,11 +82,14 @@ fn dangerous(timeline: &Timeline, position: usize, last: Option<Fault>) -> (Opti
         faults.swap(0, place);
     }
     let quiet = Trial::without_fault(&state);
-    let mut steps = quiet.steps;
-    let found = faults.into_iter().find(|fault| {
-        let trial = Trial::play(&state, &quiet, *fault, Until::Broken);
+    let (mut steps, mut undecided) = (quiet.steps, None);
+    for fault in faults {
+        let trial = Trial::play(&state, &quiet, fault, Until::Broken);
         steps += trial.steps;
-        trial.is_dangerous()
-    });
-    (found, steps)
+        if trial.is_dangerous() {
+            return (Some((fault, Risk::Dangerous)), steps);
+        }
+        undecided = undecided.or(trial.is_undecided().then_some((fault, Risk::Undecided)));
+    }
+    (undecided, steps)
 }

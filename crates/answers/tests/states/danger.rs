@@ -137,6 +137,65 @@ fn what_is_lost_only_by_the_restart_is_found() {
     assert_eq!(lost(trial.broken().map(|(_, verdict)| verdict.clone())), [0, 1]);
 }
 
+/// The answer at the end of a script that follows `SAFE`.
+fn danger_after(text: &str, script: &str) -> String {
+    let timeline = written(&format!("{text}{script}"));
+    plain::write(&danger(at(&timeline, timeline.len())))
+}
+
+#[test]
+fn a_loss_that_shows_only_after_the_whole_repair_is_found() {
+    let followers_crash = "stop followers crash\nwait 15s\n";
+    let quorum = SAFE.replace("brokers=3", "brokers=3 controllers=3");
+    let alone = quorum.replace("rf=3 min.insync.replicas=2", "rf=1");
+    let traffic = format!("traffic 1/s\nwait 4500ms\n{followers_crash}");
+    for (text, script) in [
+        (SAFE, followers_crash),
+        (SAFE, &traffic),
+        (SAFE, "fail-disk followers\nwait 15s\n"),
+        (&alone, "stop c1 crash\nstop c2 crash\nwait 15s\n"),
+        (&alone, "cut c1 c2\ncut c1 c3\ncut c2 c3\nwait 15s\n"),
+        (&alone, "cut leader controller\nwait 15s\n"),
+    ] {
+        let answer = danger_after(text, script);
+        assert!(answer.contains("One power failure on broker"), "{script}{answer}");
+        assert!(answer.contains("now would lose m1, m2"), "{script}{answer}");
+    }
+}
+
+#[test]
+fn an_elr_member_that_kept_its_log_is_repaired_and_elected() {
+    for script in ["stop followers clean\nwait 15s\n", "freeze followers\nwait 15s\n"] {
+        let answer = danger_after(SAFE, script);
+        assert!(answer.contains("No single fault now loses"), "{script}{answer}");
+    }
+}
+
+#[test]
+fn the_worst_order_of_the_repair_counts() {
+    let unclean = SAFE.replace("replicas=2", "replicas=1 unclean.leader.election.enable=true");
+    let stale = "stop followers clean\nwait 15s\nproduce m3\nuntil acked m3\nflush leader\n";
+    let answer = danger_after(&unclean, stale);
+    assert!(answer.contains("One controlled shutdown of broker 0 now would lose m3."), "{answer}");
+    assert!(answer.contains("the loss depends on which broker returns first"), "{answer}");
+    let answer = danger_after(&unclean, &format!("{stale}stop leader clean\nwait 15s\n"));
+    assert!(answer.contains("m3 can be lost, depending on which broker returns first"), "{answer}");
+}
+
+#[test]
+fn a_trial_that_ends_without_a_leader_is_undecided() {
+    // The ELR keeps the former replicas, for which the controller then waits: docs/hazards.md.
+    let timeline = written(&format!("{SAFE}reassign orders-0 = 0\nuntil quiet\n"));
+    let answer = plain::write(&danger(at(&timeline, timeline.len())));
+    assert!(answer.contains("It is not known whether a single fault now would lose"), "{answer}");
+    assert!(answer.contains("orders-0 can be left without a leader"), "{answer}");
+    assert!(answer.contains("crash of broker 0 | unknown |"), "{answer}");
+    let found = windows(&timeline);
+    assert_eq!(found.ranges.last().map(|(_, to)| *to), Some(timeline.len()));
+    let told = plain::write(&tell_windows(at(&timeline, 0), &found));
+    assert!(told.contains("(outcome unknown)") && !told.contains("At no point"), "{told}");
+}
+
 #[test]
 fn what_is_lost_anyway_is_laid_to_no_fault() {
     // The old leader has acknowledged a record alone, and its successor is chosen already.
@@ -226,7 +285,7 @@ fn an_answer_reads_well() {
         Who lost it: broker 0 (truncated to its own HW)
         Last copy: nowhere
 
-        Each fault was injected into a copy of the current state, which ran until it settled. Then the broker was restarted or the link restored, and the run continued. Only in-flight writes were included.
+        Each fault was injected into a copy of the current state, which ran until it settled. Then every broker, controller, link and disk was repaired, and the run continued. Only in-flight writes were included. Losing a disk is not among the faults.
     "#]].assert_eq(&text);
     let text = plain::write(&tell_windows(at(&timeline, 0), &windows(&timeline)));
     expect![[r#"
@@ -238,7 +297,7 @@ fn an_answer_reads_well() {
         From | To | Example fault
         40 ms | 9.115 s | power failure on broker 1
 
-        Each fault was injected wherever the visible state changed, 2,573 steps in total.
+        Each fault was injected wherever the visible state changed, 3,245 steps in total.
     "#]]
     .assert_eq(&text);
 }

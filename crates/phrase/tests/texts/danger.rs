@@ -34,6 +34,17 @@ pub(crate) fn put(page: &mut Page) {
     page.text("windows_limit", |lang| danger::windows_limit(lang, "40 ms", 1_000_000));
     page.text("how", |lang| danger::how(lang).to_owned());
     page.text("no_more", |lang| danger::no_more(lang).to_owned());
+    page.text("anyway_by_order", |lang| danger::anyway_by_order(lang, "m2"));
+    page.text("by_order", |lang| {
+        danger::by_order(lang, F::Stop(BrokerId(1), Stop::Crash).name(lang))
+    });
+    page.text("undecided", danger::undecided);
+    page.text("leaderless", |lang| danger::leaderless(lang, "orders-0"));
+    page.text("cost_unknown", danger::cost_unknown);
+    page.text("windows_undecided", danger::windows_undecided);
+    page.text("window_undecided", |lang| {
+        danger::window_undecided(lang, F::Stop(BrokerId(1), Stop::Crash).name(lang))
+    });
     page.text("writes", |lang| {
         let offline = danger::offline(lang, "orders-0");
         let refused = danger::refused(lang, "orders-1, orders-2");
