@@ -98,10 +98,13 @@ impl<'s> Play<'s> {
         self.steps.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
-    /// Shuts down brokers one after the other.
+    /// Stops brokers one after the other. Those that may not have shut down cleanly crash, if the shape says so.
     pub(crate) fn shut_down(&mut self, brokers: BrokerSet) {
+        let Shape { layout, rules } = self.shape;
+        let uncertain = intersection(layout.elr, layout.down).union(layout.down_in_isr);
         for id in brokers.iter() {
-            self.run(Command::Stop(id, Stop::Clean));
+            let crashes = rules.unclean_shutdown && uncertain.contains(id);
+            self.run(Command::Stop(id, if crashes { Stop::Crash } else { Stop::Clean }));
             self.settle();
         }
     }

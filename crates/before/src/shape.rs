@@ -20,6 +20,8 @@ pub(crate) struct Layout {
     pub(crate) down: BrokerSet,
     /// Shut down after it.
     pub(crate) stopped: BrokerSet,
+    /// Those of them that are down already, although the ISR still lists them.
+    pub(crate) down_in_isr: BrokerSet,
     /// Partition 0, if its size differs: it caps the minimum that the controller applies to the ELR.
     pub(crate) first: Option<Size>,
     pub(crate) target: Option<BrokerList>,
@@ -57,6 +59,8 @@ pub(crate) struct Possibility {
     pub(crate) unclean: bool,
     /// The last leader of an offline partition lost its unflushed records.
     pub(crate) lost_power: bool,
+    /// The stopped ELR members did not shut down cleanly, so they leave the ELR when they register.
+    pub(crate) unclean_shutdown: bool,
     /// A hidden ELR lists the new replicas, because they were replicas before.
     pub(crate) stale_elr: bool,
 }
@@ -157,6 +161,14 @@ impl Layout {
         if known.is_empty() { original } else { known }
     }
 
+    /// Whether a stopped broker other than the last leader is in the ELR, or can be.
+    pub(crate) fn has_stopped_elr_member(&self) -> bool {
+        let is_hidden = self.is_elr_hidden && self.leader.is_none() && self.isr.is_empty();
+        let elr = if is_hidden { self.complete() } else { self.elr };
+        let last_leader = self.last_leader().into_iter().collect();
+        !intersection(elr, self.down).minus(last_leader).union(self.down_in_isr).is_empty()
+    }
+
     /// The replicas that the plan adds.
     pub(crate) fn new_replicas(&self) -> BrokerSet {
         self.target.iter().flatten().copied().collect::<BrokerSet>().minus(self.replicas)
@@ -196,6 +208,7 @@ impl Shape {
         }
         layout.first = layout.first.filter(|_| has_elr);
         layout.is_elr_hidden = false;
-        Shape { layout, rules: Possibility { stale_elr: false, ..rules } }
+        let unclean_shutdown = rules.unclean_shutdown && has_elr;
+        Shape { layout, rules: Possibility { stale_elr: false, unclean_shutdown, ..rules } }
     }
 }

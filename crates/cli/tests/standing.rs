@@ -172,7 +172,9 @@ fn whoever_returns_first_matters_where_nobody_leads() {
     let events = partition["events"].as_array().expect("a list");
     let returns: Vec<&Value> = events.iter().map(|event| &event["event"]).collect();
     assert_eq!(returns, ["first-return"], "{events:#?}");
-    assert_eq!(found["verdict"], "There is no leader for orders-0.");
+    // If neither ELR member shut down cleanly, no leader returns: there is no last known one.
+    let unknown = "Unknown, and relevant here: whether the stopped brokers shut down cleanly.";
+    assert_eq!(found["verdict"], format!("There is no leader for orders-0. {unknown}"));
 }
 
 #[test]

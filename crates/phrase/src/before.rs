@@ -43,6 +43,8 @@ messages! {
     if_no_elr() = BeforeIfNoElr;
     if_version(releases) = BeforeIfVersion;
     if_lost_power() = BeforeIfLostPower;
+    #[doc(hidden)] if_unclean_shutdown() = BeforeIfUncleanShutdown;
+    #[doc(hidden)] if_clean_shutdown() = BeforeIfCleanShutdown;
     if_stale_elr() = BeforeIfStaleElr;
     if_combined() = BeforeIfCombined;
     if_worst() = BeforeIfWorst;
@@ -102,6 +104,7 @@ messages! {
     start_first(ids) = BeforeStartFirst;
     check_log_dirs(ids) = BeforeCheckLogDirs;
     needs_election() = BeforeNeedsElection;
+    #[doc(hidden)] may_need_election() = BeforeMayNeedElection;
     wait_for_replicas() = BeforeWaitForReplicas;
 
     // Restarts, faults and racks

@@ -277,6 +277,7 @@ impl Model {
             None => down.union(layout.isr).union(intersection(layout.elr, layout.replicas)),
         };
         layout.stopped = down.union(with(BrokerState::TakenDown)).minus(layout.down);
+        layout.down_in_isr = down.minus(layout.down);
     }
 
     /// Applies `1=a,2=b` or `1,2=a 3,4=b`. A broker without partitions is added, but not known to run.

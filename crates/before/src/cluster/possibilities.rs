@@ -137,14 +137,17 @@ impl Settings {
             for &min_isr in &self.min_isr {
                 for &unclean in unclean {
                     for lost_power in flag(power_can_fail && layout.leader.is_none()) {
-                        let stale = flag(layout.is_elr_hidden && layout.has_copies_to_make());
-                        all.extend(stale.map(|stale_elr| Possibility {
-                            generation,
-                            min_isr,
-                            unclean,
-                            lost_power,
-                            stale_elr,
-                        }));
+                        for unclean_shutdown in flag(layout.has_stopped_elr_member()) {
+                            let stale = flag(layout.is_elr_hidden && layout.has_copies_to_make());
+                            all.extend(stale.map(|stale_elr| Possibility {
+                                generation,
+                                min_isr,
+                                unclean,
+                                lost_power,
+                                unclean_shutdown,
+                                stale_elr,
+                            }));
+                        }
                     }
                 }
             }
@@ -174,6 +177,7 @@ pub(super) struct Condition {
     pub(super) min_isr: Vec<u8>,
     pub(super) unclean: Vec<bool>,
     pub(super) lost_power: Vec<bool>,
+    pub(super) unclean_shutdown: Vec<bool>,
     pub(super) stale_elr: Vec<bool>,
     /// It also holds in other cases, if unclean election is enabled.
     pub(super) or_unclean: bool,
@@ -203,6 +207,7 @@ impl Condition {
             min_isr: narrowed(holding, all, |one| one.min_isr),
             unclean: narrowed(holding, all, |one| one.unclean),
             lost_power: narrowed(holding, all, |one| one.lost_power),
+            unclean_shutdown: narrowed(holding, all, |one| one.unclean_shutdown),
             stale_elr: narrowed(holding, all, |one| one.stale_elr),
         }
     }
@@ -232,6 +237,7 @@ fn only_difference(a: Possibility, b: Possibility) -> Option<Unknown> {
         (Possibility { min_isr: b.min_isr, ..a }, Some(Unknown::MinIsr)),
         (Possibility { unclean: b.unclean, ..a }, Some(Unknown::Unclean)),
         (Possibility { lost_power: b.lost_power, ..a }, Some(Unknown::Unflushed)),
+        (Possibility { unclean_shutdown: b.unclean_shutdown, ..a }, Some(Unknown::Unflushed)),
         (Possibility { stale_elr: b.stale_elr, ..a }, Some(Unknown::Elr)),
     ];
     neighbours.into_iter().find(|(neighbour, _)| *neighbour == b)?.1

@@ -62,7 +62,7 @@ pub enum Unknown {
     MinIsr,
     /// An inherited `unclean.leader.election.enable`.
     Unclean,
-    /// Whether a stopped leader lost unflushed records.
+    /// Whether stopped brokers shut down cleanly, or lost unflushed records.
     Unflushed,
     /// Which nodes are controllers.
     Quorum,

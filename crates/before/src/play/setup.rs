@@ -128,7 +128,7 @@ impl<'s> Play<'s> {
         self.shut_down(complete.without(last));
         // A leader leaves the ELR when it registers after an unclean shutdown.
         let crashed = layout.last_leader().is_some() && !layout.elr.contains(last);
-        let how = match (rules.lost_power, crashed) {
+        let how = match (rules.lost_power, crashed || rules.unclean_shutdown) {
             (true, _) => Stop::PowerCut,
             (_, true) => Stop::Crash,
             _ => Stop::Clean,

@@ -97,6 +97,7 @@ impl Setup {
             min_isr: minimum,
             unclean,
             lost_power: false,
+            unclean_shutdown: false,
             stale_elr: false,
         };
         let shape = Shape::new(&Layout::healthy(replicas), rules);

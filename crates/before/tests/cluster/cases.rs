@@ -79,6 +79,31 @@ fn states() {
 }
 
 #[test]
+fn a_stopped_elr_member_may_not_have_shut_down_cleanly() {
+    let options = json!({"kafka": "4.4", "unclean": false, "controllers": []});
+    let expected = "A power loss on broker 0 loses the newest acknowledged records of orders-0, \
+        if the stopped ELR members did not shut down cleanly.|.kafka_cleanshutdown|!No single";
+    check("at-risk.txt", options.clone(), false, expected);
+    let text = |text: &str, options: Value| played(text, options).to_text(Lang::En, true);
+    let running = |ids: &[u32]| -> String {
+        ids.iter().map(|id| format!("broker {id} at host:9092\n")).collect()
+    };
+    // A member that runs has registered, and is still in the ELR.
+    let registered = text(&(running(&[0, 2]) + &case("at-risk.txt")), options.clone());
+    assert!(registered.contains("No single failure now loses"), "{registered}");
+    let in_sync = crate::topic("orders", 2, &["0,1,2/0,2"]);
+    let shut_down = text(&in_sync, json!({"kafka": "4.4", "elr": true, "down": [2]}));
+    assert!(shut_down.contains("No single failure now loses"), "{shut_down}");
+    let fenced = format!("{in_sync}2 host 9092 a fenced broker\n");
+    let fenced = text(&fenced, json!({"kafka": "4.4", "elr": true}));
+    assert!(fenced.contains("did not shut down cleanly"), "{fenced}");
+    let offline = case("at-risk.txt").replace("Leader: 0", "Leader: none");
+    let offline = offline.replace("Isr: 0\tElr: 2", "Isr: \tElr: 0,2");
+    let offline = report(&offline, options).to_text(Lang::En, true);
+    assert!(offline.contains("If there is still no leader once every broker"), "{offline}");
+}
+
+#[test]
 fn changes() {
     check("raise-minimum.txt", json!({"setMinIsr": 3}), false, "by itself stops writes");
     for (name, plan, passes, expected) in [

@@ -120,8 +120,16 @@ fn impact(lang: Lang, effect: Effect, partitions: &str) -> String {
 }
 
 fn condition(lang: Lang, condition: &Condition) -> Option<String> {
-    let Condition { unknowns, generations, min_isr, unclean, lost_power, stale_elr, or_unclean } =
-        condition;
+    let Condition {
+        unknowns,
+        generations,
+        min_isr,
+        unclean,
+        lost_power,
+        unclean_shutdown,
+        stale_elr,
+        or_unclean,
+    } = condition;
     let mut parts = Vec::new();
     match generations[..] {
         [] => {}
@@ -144,6 +152,10 @@ fn condition(lang: Lang, condition: &Condition) -> Option<String> {
     }
     parts.extend(unclean.iter().map(|value| format!("unclean.leader.election.enable={value}")));
     parts.extend(lost_power.contains(&true).then(|| text::if_lost_power(lang)));
+    parts.extend(unclean_shutdown.iter().map(|is_unclean| match is_unclean {
+        true => text::if_unclean_shutdown(lang),
+        false => text::if_clean_shutdown(lang),
+    }));
     parts.extend(stale_elr.contains(&true).then(|| text::if_stale_elr(lang)));
     parts.extend(unknowns.contains(&Unknown::Quorum).then(|| text::if_combined(lang)));
     let all = parts.into_iter().reduce(|first, second| text::and(lang, first, second));

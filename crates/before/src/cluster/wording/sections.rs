@@ -90,9 +90,11 @@ impl Analysis {
             needed.into_iter().partition(|id| self.model.brokers[id].is_running());
         section.actions.extend(about(lang, &down, text::start_first));
         section.actions.extend(about(lang, &running, text::check_log_dirs));
-        section
-            .actions
-            .extend(with(Effect::StaysOffline).next().map(|_| text::needs_election(lang)));
+        let is_certain = with(Effect::StaysOffline).map(|group| group.claim.is_certain).max();
+        section.actions.extend(is_certain.map(|is_certain| match is_certain {
+            true => text::needs_election(lang),
+            false => text::may_need_election(lang),
+        }));
         section
             .actions
             .extend(with(Effect::Reassigning).next().map(|_| text::wait_for_replicas(lang)));
