@@ -1,6 +1,7 @@
 //! The analysis of a cluster, through its public interface.
 
 mod advice;
+mod all_clears;
 mod any_paste;
 mod any_plan;
 mod cases;
