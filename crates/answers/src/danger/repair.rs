@@ -10,7 +10,7 @@ use super::injector::FaultInjector;
 /// A repair can stop a broker: it lets a controlled shutdown finish. The next round starts that broker.
 const MAX_ROUNDS: usize = 3;
 
-/// The order in which the replicas of a partition without a leader return. The first eligible one is elected.
+/// The order in which the replicas of a partition that may need a new leader return. The first eligible one is elected.
 #[derive(Clone, PartialEq, Eq)]
 pub(super) struct RepairOrder {
     partition: PartitionId,
@@ -18,10 +18,10 @@ pub(super) struct RepairOrder {
 }
 
 impl RepairOrder {
-    /// For each partition without a leader: the shortest log first, and the longest first. Empty if the order can't matter.
+    /// For each such partition: the shortest log first, and the longest first. Empty if the order can't matter.
     pub(super) fn all(cluster: &Cluster) -> Vec<RepairOrder> {
         let mut orders: Vec<RepairOrder> = Vec::new();
-        for partition in leaderless(cluster) {
+        for partition in cluster.partitions().filter(|id| may_need_election(cluster, *id)) {
             let replicas = cluster.registration(partition).into_iter().flat_map(|it| &it.replicas);
             let mut brokers: Vec<BrokerId> = replicas.copied().collect();
             brokers.retain(|id| !broker_repairs(cluster, *id).is_empty());
@@ -42,6 +42,16 @@ pub(super) fn leaderless(cluster: &Cluster) -> impl Iterator<Item = PartitionId>
     cluster.partitions().filter(|partition| cluster.acting_leader(*partition).is_none())
 }
 
+/// Whether a partition has no leader, or may keep a failed one only because no controller can replace it.
+fn may_need_election(cluster: &Cluster, partition: PartitionId) -> bool {
+    cluster.acting_leader(partition).is_none_or(|leader| {
+        let is_frozen = cluster.frozen_brokers().contains(leader.broker);
+        is_frozen
+            || cluster.is_cut(Node::Broker(leader.broker), Node::Controller)
+            || cluster.voters().iter().any(|node| !node.is_up)
+    })
+}
+
 impl<F: Fn(&Cluster) -> bool> FaultInjector<F> {
     /// Starts the controllers that have their own process, and restores the links between controllers.
     pub(super) fn repair_controllers(&mut self) {
@@ -57,10 +67,10 @@ impl<F: Fn(&Cluster) -> bool> FaultInjector<F> {
         self.apply(&links.chain(starts).collect::<Vec<_>>());
     }
 
-    /// Repairs brokers one at a time, until the partition has a leader.
+    /// Repairs brokers one at a time, until the partition has a leader that stays.
     pub(super) fn repair_in_order(&mut self, order: &RepairOrder) {
         for id in &order.brokers {
-            if self.cluster.acting_leader(order.partition).is_none() {
+            if may_need_election(&self.cluster, order.partition) {
                 self.apply(&broker_repairs(&self.cluster, *id));
             }
         }

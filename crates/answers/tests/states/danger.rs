@@ -183,6 +183,14 @@ fn the_worst_order_of_the_repair_counts() {
 }
 
 #[test]
+fn the_order_also_counts_while_no_controller_can_replace_a_frozen_leader() {
+    let combined = "controllers=3 process.roles=broker,controller generation=strict";
+    let script = "stop 0 crash\nwait 15s\nfreeze 1\ncut 1 controller\nwait 15s\n";
+    let answer = danger_after(&SAFE.replace("generation=elr", combined), script);
+    assert!(answer.contains("One power failure on broker 2 now would lose m1, m2."), "{answer}");
+}
+
+#[test]
 fn a_trial_that_ends_without_a_leader_is_undecided() {
     // The ELR keeps the former replicas, for which the controller then waits: docs/hazards.md.
     let timeline = written(&format!("{SAFE}reassign orders-0 = 0\nuntil quiet\n"));
