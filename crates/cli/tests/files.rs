@@ -27,6 +27,28 @@ fn an_explanation_does_not_pass_a_check() {
 }
 
 #[test]
+fn a_compose_file_gives_the_voters_and_minimums_for_the_topics() {
+    let paste = include_str!("../../before/tests/cases/sole-voter.txt");
+    let dynamic = paste.replace("QUORUM_VOTERS: 1@", "QUORUM_BOOTSTRAP_SERVERS: ");
+    let stricter =
+        paste.replace("NODE_ID: 3\n", "NODE_ID: 3\n      KAFKA_MIN_INSYNC_REPLICAS: 3\n");
+    for (index, (text, option, exit, reason)) in [
+        (paste, "--restart=1", 1, "Broker 1 is the only voter"),
+        (paste, "--restart=2", 0, "Broker 2 can be restarted now"),
+        (&dynamic, "--restart=1", 1, "Broker 1 is the only voter"),
+        (&stricter, "--restart=2", 1, "Broker 3 has min.insync.replicas=3"),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let path = file(&format!("files-voters-{index}.txt"), text);
+        let output = highwater(&["before", "--describe", &path, option]);
+        let said = String::from_utf8_lossy(&output.stdout);
+        assert!(code(&output) == exit && said.contains(reason), "{index}: {said}");
+    }
+}
+
+#[test]
 fn topics_in_the_same_paste_are_still_checked() {
     let topic = "Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1";
     let paste = file("files-mixed.txt", &format!("{EPOCHS}{topic}"));

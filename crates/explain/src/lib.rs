@@ -71,8 +71,10 @@ pub fn explain(inputs: &[Input<'_>], lang: Lang) -> Option<Result<Explanation, E
             sections[index - 1].related.clear();
         }
     }
-    let mut explanation = Explanation { sections, skipped: None, rest: Vec::new() };
+    let mut explanation =
+        Explanation { sections, skipped: None, rest: Vec::new(), broker_settings: Vec::new() };
     if remainders.iter().any(|remainder| remainder.as_deref().is_none_or(has_topics)) {
+        explanation.broker_settings = found.broker_settings;
         let rest = remainders.into_iter().zip(inputs);
         explanation.rest =
             rest.map(|(rest, input)| rest.unwrap_or_else(|| input.text.into())).collect();
@@ -85,6 +87,7 @@ pub fn explain(inputs: &[Input<'_>], lang: Lang) -> Option<Result<Explanation, E
 #[derive(Default)]
 struct Found {
     clusters: Vec<Section>,
+    broker_settings: Vec<(u32, String, String)>,
     checkpoints: Vec<checkpoint::File>,
     groups: Vec<group::Table>,
     skipped: Vec<String>,
@@ -107,7 +110,11 @@ impl Found {
         let mut rest = &lines[..];
         while let Some(line) = rest.first() {
             let length = if let Some(document) = compose.find(rest) {
-                self.clusters.extend(compose::sections(&document, lang)?);
+                self.clusters.extend(compose::sections(
+                    &document,
+                    &mut self.broker_settings,
+                    lang,
+                )?);
                 document.length
             } else if let Some(length) = groups.read(rest, lang)? {
                 length

@@ -17,6 +17,12 @@ messages! {
 
     // Headlines
     incomplete() = BeforeIncomplete;
+    #[doc(hidden)] gap(line, text) = BeforeGap;
+    #[doc(hidden)] quorum_failed(line) = BeforeQuorumFailed;
+    #[doc(hidden)] unreachable(ids) = BeforeUnreachable;
+    #[doc(hidden)] only_voter(id) = BeforeOnlyVoter;
+    #[doc(hidden)] broker_differs(ids, setting) = BeforeBrokerDiffers;
+    #[doc(hidden)] default_differs(setting) = BeforeDefaultDiffers;
     nothing_in_part() = BeforeNothingInPart;
     state_safe() = BeforeStateSafe;
     has_advice() = BeforeHasAdvice;
@@ -47,6 +53,7 @@ messages! {
     #[doc(hidden)] if_clean_shutdown() = BeforeIfCleanShutdown;
     if_stale_elr() = BeforeIfStaleElr;
     if_combined() = BeforeIfCombined;
+    #[doc(hidden)] if_voters_lag() = BeforeIfVotersLag;
     if_worst() = BeforeIfWorst;
 
     // Lists
@@ -94,6 +101,9 @@ messages! {
     taken_down(ids) = BeforeTakenDown;
     lagging(ids) = BeforeLagging;
     stale_voters(ids) = BeforeStaleVoters;
+    #[doc(hidden)] lagging_voters(ids) = BeforeLaggingVoters;
+    #[doc(hidden)] unreachable_voters(ids) = BeforeUnreachableVoters;
+    #[doc(hidden)] some_voter_lags() = BeforeSomeVoterLags;
     now_offline(partitions) = BeforeNowOffline;
     now_rejecting(partitions) = BeforeNowRejecting;
     now_under_replicated(partitions) = BeforeNowUnderReplicated;

@@ -69,7 +69,7 @@ pub fn install_catalog(tag: &str, catalog: String) -> Result<(), JsError> {
 
 fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Answer, InputError> {
     LATEST.set(None);
-    let Check { lang, text, attachments, options } = request;
+    let Check { lang, text, attachments, mut options } = request;
     let typed = (!text.trim().is_empty()).then_some((String::new(), text));
     let files = attachments.into_iter().map(|file| (file.name, decode_lossy(&file.bytes.to_vec())));
     let (names, mut texts): (Vec<String>, Vec<String>) = typed.into_iter().chain(files).unzip();
@@ -80,7 +80,8 @@ fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Answer, Inp
         .map_err(|error| InputError::new("description", error.to_string()))?;
     match &mut explanation {
         Some(explained) if !explained.rest.is_empty() => {
-            texts = std::mem::take(&mut explained.rest)
+            texts = std::mem::take(&mut explained.rest);
+            options.broker_settings = std::mem::take(&mut explained.broker_settings);
         }
         Some(_) if options.plan.is_some() || options.set_min_isr.is_some() => {
             return Err(InputError::new("description", files::needs_topics(lang)));

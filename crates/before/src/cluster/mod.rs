@@ -15,6 +15,7 @@ mod change;
 mod effects;
 mod error;
 mod groups;
+mod inherited;
 mod model;
 mod options;
 mod partitions;

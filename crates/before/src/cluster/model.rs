@@ -3,10 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use highwater_kafka_text::paste::{MAX_PARTITIONS, Paste, PastedTopic, SkipReason};
+use highwater_kafka_text::paste::{
+    MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, SkipReason, SkippedLine, UNCLEAN,
+};
 use highwater_kafka_text::{DescribedPartition, DescriptionError, Wanted};
 use highwater_protocol::BrokerSet;
 
+use super::inherited::Inherited;
 use super::possibilities::Settings;
 use super::{BrokerState, Error, Options};
 use crate::Objection;
@@ -24,6 +27,8 @@ pub(super) struct Model {
     pub(super) topics: Vec<Topic>,
     pub(super) brokers: BTreeMap<u32, Node>,
     pub(super) observers: BTreeSet<u32>,
+    /// The brokers with a setting, as `name=value`, that may apply instead of what is shown for some topic.
+    pub(super) differing: BTreeMap<String, BTreeSet<u32>>,
 }
 
 pub(super) struct Topic {
@@ -103,6 +108,7 @@ impl Model {
             topics: Vec::new(),
             brokers: BTreeMap::new(),
             observers: BTreeSet::new(),
+            differing: BTreeMap::new(),
         };
         for topic in &mut topics {
             model.observers.extend(topic.observers.iter().map(|(_, id)| id));
@@ -118,8 +124,21 @@ impl Model {
         if model.brokers.len() > MAX_CLUSTER_SIZE {
             return Err(too_large());
         }
+        for (id, name, value) in &options.broker_settings {
+            if model.brokers.contains_key(id) {
+                model.paste.add_broker_setting(*id, name, value);
+            }
+        }
+        let running = model.ids(Node::is_running);
+        let inherited = [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.paste, &running));
         for topic in topics {
-            let topic = model.topic(topic, options)?;
+            for setting in &inherited {
+                for value in setting.other_values(&topic) {
+                    let entry = model.differing.entry(format!("{}={value}", setting.name));
+                    entry.or_insert_with(|| setting.brokers[value].clone());
+                }
+            }
+            let topic = model.topic(topic, &inherited, options)?;
             model.topics.push(topic);
         }
         Ok(model)
@@ -153,19 +172,21 @@ impl Model {
 
     fn set_states(&mut self) {
         for (id, listed) in self.paste.brokers.clone() {
+            let answers = !self.paste.unreachable.contains(&id);
             let node = self.node(id);
             node.rack = listed.rack.map(Rc::from);
-            node.is_seen |= listed.is_running.unwrap_or(true);
+            node.is_seen |= listed.is_running.unwrap_or(answers);
         }
         for (id, node) in &mut self.brokers {
             let listed = self.paste.brokers.get(id).and_then(|broker| broker.is_running);
             let seems_to_run =
                 !self.paste.lists_running_brokers && (node.is_seen || node.is_being_added);
-            node.state = match listed.unwrap_or(seems_to_run) {
-                false => BrokerState::Down,
-                true if node.is_out_of_sync => BrokerState::Lagging,
-                true => BrokerState::Up,
-            };
+            node.state =
+                match listed.unwrap_or(seems_to_run) && !self.paste.unreachable.contains(id) {
+                    false => BrokerState::Down,
+                    true if node.is_out_of_sync => BrokerState::Lagging,
+                    true => BrokerState::Up,
+                };
         }
     }
 
@@ -177,7 +198,12 @@ impl Model {
         }
     }
 
-    fn topic(&self, pasted: PastedTopic, options: &Options) -> Result<Topic, Objection> {
+    fn topic(
+        &self,
+        pasted: PastedTopic,
+        inherited: &[Inherited; 2],
+        options: &Options,
+    ) -> Result<Topic, Objection> {
         let replication_factor = pasted.replication_factor.filter(|count| *count > 0);
         let listed = &pasted.described.partitions;
         let replicas = listed
@@ -192,7 +218,8 @@ impl Model {
         }
         // A topic with one replica can inherit the minimum that is meant for larger ones.
         let max_min_isr = replicas.max(self.brokers.len().clamp(1, 2)) as u8;
-        let settings = Rc::new(Settings::of(&pasted, &self.paste, options, max_min_isr)?);
+        let settings =
+            Rc::new(Settings::of(&pasted, &self.paste, inherited, options, max_min_isr)?);
         let mut partitions = pasted.described.partitions;
         partitions.sort_by_key(|partition| partition.number);
         let coverage = match (partitions.last(), pasted.partition_count) {
@@ -224,8 +251,23 @@ impl Model {
 
     /// Whether topics may have been cut off.
     pub(super) fn has_gap(&self) -> bool {
-        self.paste.topic_count > self.topics.len()
-            || self.paste.skipped.iter().any(|line| line.reason == SkipReason::Gap)
+        self.paste.topic_count > self.topics.len() || self.gap().is_some()
+    }
+
+    /// The first line that shows an error or an omission.
+    pub(super) fn gap(&self) -> Option<&SkippedLine> {
+        self.paste.skipped.iter().find(|line| line.reason == SkipReason::Gap)
+    }
+
+    /// Whether the input can support an all-clear. Without a quorum no ISR changes, so it may be stale.
+    pub(super) fn is_reliable(&self) -> bool {
+        self.is_whole() && self.paste.quorum_error.is_none()
+    }
+
+    /// The brokers that a tool could not reach, although the metadata has them running.
+    pub(super) fn unreachable(&self) -> Vec<u32> {
+        let is_seen = |id: &u32| self.brokers.get(id).is_some_and(|node| node.is_seen);
+        self.paste.unreachable.iter().copied().filter(is_seen).collect()
     }
 
     pub(super) fn is_whole(&self) -> bool {

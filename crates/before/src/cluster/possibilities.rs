@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_text::paste::{Hint, MIN_ISR, Paste, PastedTopic, UNCLEAN};
+use highwater_kafka_text::paste::{Hint, Paste, PastedTopic};
 use highwater_protocol::Generation::{self, Elr, Hw, Kip101, Kip279, Kip320, Strict};
 
+use super::inherited::Inherited;
 use super::{Error, Options, Unknown};
 use crate::Objection;
 use crate::shape::{Layout, Possibility};
@@ -94,13 +95,14 @@ impl Settings {
     pub(super) fn of(
         topic: &PastedTopic,
         paste: &Paste,
+        [inherited_min_isr, inherited_unclean]: &[Inherited; 2],
         options: &Options,
         max_min_isr: u8,
     ) -> Result<Settings, Objection> {
         let invalid = |value: &str| {
             Objection::BadMinimum(topic.described.name.clone(), value.chars().take(60).collect())
         };
-        let (values, is_all) = values_of(MIN_ISR, topic, paste);
+        let (values, is_all) = inherited_min_isr.values(topic, paste);
         let parse = |value: &str| {
             value.parse::<u8>().ok().filter(|count| *count > 0).ok_or_else(|| invalid(value))
         };
@@ -108,7 +110,7 @@ impl Settings {
         if !is_all {
             min_isr.extend(options.min_isr.map_or(1..=max_min_isr, |value| value..=value));
         }
-        let (values, is_all) = values_of(UNCLEAN, topic, paste);
+        let (values, is_all) = inherited_unclean.values(topic, paste);
         let stated = values.into_iter().map(|value| value.to_lowercase().parse::<bool>().ok());
         let stated: Vec<Option<bool>> =
             stated.chain((!is_all).then_some(options.unclean)).collect();
@@ -156,19 +158,6 @@ impl Settings {
     }
 }
 
-/// The values that the text gives a setting, and whether it can have no other.
-fn values_of<'a>(name: &str, topic: &'a PastedTopic, paste: &'a Paste) -> (Vec<&'a str>, bool) {
-    let value = |(key, value): &'a (String, String)| (key == name).then_some(value.as_str());
-    let own = topic.described.settings.iter().chain(topic.described.configs.iter().flatten());
-    let own: Vec<&str> = own.filter_map(value).collect();
-    if !own.is_empty() {
-        return (own, true);
-    }
-    let has_default = paste.defaults.iter().find_map(value).is_some();
-    let inherited = paste.defaults.iter().chain(&paste.broker_overrides).filter_map(value);
-    (inherited.collect(), has_default && topic.lists_configs)
-}
-
 /// When a result holds. A list is empty unless it narrows the possibilities.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) struct Condition {
@@ -179,6 +168,8 @@ pub(super) struct Condition {
     pub(super) lost_power: Vec<bool>,
     pub(super) unclean_shutdown: Vec<bool>,
     pub(super) stale_elr: Vec<bool>,
+    /// It holds if the voters that are left have not caught up.
+    pub(super) lagging_voters: bool,
     /// It also holds in other cases, if unclean election is enabled.
     pub(super) or_unclean: bool,
 }
@@ -203,6 +194,7 @@ impl Condition {
         Condition {
             unknowns,
             or_unclean: false,
+            lagging_voters: false,
             generations: narrowed(holding, all, |one| one.generation),
             min_isr: narrowed(holding, all, |one| one.min_isr),
             unclean: narrowed(holding, all, |one| one.unclean),

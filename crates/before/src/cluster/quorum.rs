@@ -20,6 +20,7 @@ pub(super) const MAX_COMBINED: usize = 5;
 
 pub(super) struct Quorum {
     pub(super) voters: BTreeSet<u32>,
+    /// The nodes that are down, and the voters that are too far behind to help commit.
     pub(super) down: BTreeSet<u32>,
     pub(super) is_known: bool,
     /// Whether the voters are unknown although the next event could cost the majority.
@@ -30,12 +31,13 @@ impl Quorum {
     pub(super) fn new(model: &Model, typed: Option<&[u32]>, generations: &[Generation]) -> Quorum {
         let paste = &model.paste;
         let voters: BTreeSet<u32> =
-            typed.map_or_else(|| paste.voters.clone(), |ids| ids.iter().copied().collect());
+            typed.map_or_else(|| voters_in(model), |ids| ids.iter().copied().collect());
         let is_known = typed.is_some() || !voters.is_empty();
         let down: BTreeSet<u32> = model
             .ids(|node| !node.is_running())
             .into_iter()
-            .chain(paste.stale_voters.iter().copied())
+            .chain(paste.stale_voters.union(&paste.lagging_voters).copied())
+            .chain(paste.unreachable.intersection(&voters).copied())
             .collect();
         let has_zookeeper = paste.hints.contains(&Hint::EarlyTool)
             || generations.iter().all(|generation| generation.uses_zookeeper());
@@ -60,6 +62,11 @@ impl Quorum {
                 voters.clone().filter(|id| !down.contains(id)).count(),
                 slots(0..voters.count()),
             )
+    }
+
+    /// Whether a broker may be a voter that the quorum needs, because others are behind and the input doesn't say which.
+    pub(super) fn may_need(&self, model: &Model, id: u32) -> bool {
+        model.paste.has_unnamed_lagging_voter && (!self.is_known || self.voters.contains(&id))
     }
 
     pub(super) fn findings(&self, model: &Model) -> Vec<Group> {
@@ -95,6 +102,34 @@ impl Quorum {
         for (rack, brokers) in model.racks().into_iter().filter(|(_, brokers)| breaks(brokers)) {
             found.push(group(Question::Racks, Some(EventKind::PowerFails), Some(rack), brokers));
         }
+        let lagging = Rc::new(Condition {
+            unknowns: [Unknown::Quorum].into(),
+            lagging_voters: true,
+            ..Condition::default()
+        });
+        let if_lagging = |group: Group| Group {
+            claim: Claim { is_certain: false, condition: lagging.clone(), ..group.claim },
+            ..group
+        };
+        let mut maybe = model.ids(|node| node.is_running());
+        maybe.retain(|id| self.may_need(model, *id) && !breaks(&[*id]));
+        for (rack, brokers) in model.racks() {
+            if !breaks(&brokers) && brokers.iter().any(|id| maybe.contains(id)) {
+                let kind = Some(EventKind::PowerFails);
+                found.push(if_lagging(group(Question::Racks, kind, Some(rack), brokers)));
+            }
+        }
+        if !maybe.is_empty() {
+            found.push(if_lagging(group(Question::Restart, Some(EventKind::Restart), None, maybe)));
+        }
         found
     }
+}
+
+/// The voters that the input gives. Of static lists that differ, the shortest with a broker in it counts.
+fn voters_in(model: &Model) -> BTreeSet<u32> {
+    let paste = &model.paste;
+    let has_broker = |ids: &BTreeSet<u32>| ids.iter().any(|id| model.brokers.contains_key(id));
+    let fewest = paste.static_voters.iter().min_by_key(|ids| (!has_broker(ids), ids.len()));
+    fewest.filter(|_| !paste.has_current_voters).unwrap_or(&paste.voters).clone()
 }

@@ -23,7 +23,7 @@ impl Analysis {
     /// A scenario that plays a finding on one of its partitions and ends by expecting it. The index is that in the report.
     ///
     /// If commands alone don't lead to the finding, the scenario shows the partition and says so. `None` for a quorum that
-    /// no scenario can have.
+    /// no scenario can have, or whose lagging voters are unknown.
     #[must_use]
     pub fn scenario(&self, finding: usize, lang: Lang) -> Option<String> {
         let group = self.groups.get(finding)?;
@@ -111,7 +111,7 @@ impl Analysis {
     /// The voters as combined nodes.
     fn quorum_script(&self, script: &mut Script, group: &Group) -> Option<()> {
         let voters = &self.quorum.voters;
-        if voters.len() > MAX_COMBINED {
+        if voters.len() > MAX_COMBINED || group.claim.condition.lagging_voters {
             return None;
         }
         script.ids = voters.iter().copied().collect();

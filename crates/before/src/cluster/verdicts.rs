@@ -19,7 +19,7 @@ impl Analysis {
 
     /// The risk of an event without findings: a missing partition can be on any broker.
     fn least_risk(&self) -> Risk {
-        if self.model.is_whole() { Risk::Safe } else { Risk::Unknown }
+        if self.model.is_reliable() { Risk::Safe } else { Risk::Unknown }
     }
 
     pub(super) fn brokers(&self) -> Vec<Broker> {
@@ -40,6 +40,12 @@ impl Analysis {
                     findings: Vec::new(),
                 },
             );
+        }
+        // It is simulated as down, but may be serving.
+        for id in self.model.unreachable() {
+            brokers
+                .entry(id)
+                .and_modify(|it| (it.restart, it.loss) = (Risk::Unknown, Risk::Unknown));
         }
         for (index, group) in self.groups.iter().enumerate() {
             let is_restart = match group.claim.question {
@@ -91,9 +97,13 @@ impl Analysis {
             });
             unsafe_ids.extend(slots.iter().map(|slot| instance.ids[usize::from(slot.0)]));
         }
-        let is_whole = self.model.is_whole();
-        let is_safe =
-            |id: &u32| is_whole && !unsafe_ids.contains(id) && self.quorum.survives(&[*id]);
+        let is_reliable = self.model.is_reliable();
+        let is_safe = |id: &u32| {
+            is_reliable
+                && !unsafe_ids.contains(id)
+                && self.quorum.survives(&[*id])
+                && !self.quorum.may_need(&self.model, *id)
+        };
         let (mut order, blocked): (Vec<u32>, Vec<u32>) =
             self.model.brokers.keys().copied().partition(is_safe);
         order.sort_by_key(|id| (self.model.paste.controller == Some(*id), self.model.rack(*id)));
@@ -112,6 +122,7 @@ impl Analysis {
             _ => false,
         };
         self.model.has_gap()
+            || self.model.paste.quorum_error.is_some()
             || self.lacks_partitions(0..self.model.topics.len())
             || self.groups.iter().any(fails)
     }
@@ -137,6 +148,7 @@ impl Analysis {
                 self.groups(Question::Change).next().is_none()
                     && change.down.is_empty()
                     && !self.model.has_gap()
+                    && self.model.paste.quorum_error.is_none()
                     && !self
                         .lacks_partitions(change.instances.iter().map(|instance| instance.topic))
             }
@@ -167,7 +179,8 @@ impl Analysis {
     ) -> BTreeSet<Unknown> {
         let mut unknowns: BTreeSet<Unknown> =
             groups.flat_map(|group| &group.claim.condition.unknowns).copied().collect();
-        unknowns.extend(self.quorum.is_in_doubt.then_some(Unknown::Quorum));
+        let is_in_doubt = self.quorum.is_in_doubt || self.model.paste.quorum_error.is_some();
+        unknowns.extend(is_in_doubt.then_some(Unknown::Quorum));
         unknowns.extend((!self.model.is_whole()).then_some(Unknown::Partitions));
         unknowns
     }

@@ -8,6 +8,7 @@ mod cases;
 mod formats;
 mod properties;
 mod real_cluster;
+mod restarts;
 mod scenarios;
 
 use std::rc::Rc;

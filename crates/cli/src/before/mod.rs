@@ -91,7 +91,7 @@ fn min_isr(text: &str) -> Result<u8, &'static str> {
 
 pub(crate) fn before(args: &BeforeArgs) -> Result<CommandResult, CommandResult> {
     let lang = args.lang.get();
-    let options = options(args)?;
+    let mut options = options(args)?;
     let mut texts = args.describe.iter().map(|file| read(file)).collect::<Result<Vec<_>, _>>()?;
     let mut explanation = files::read(args, &texts)?;
     if let Some(explanation) = &mut explanation {
@@ -99,6 +99,7 @@ pub(crate) fn before(args: &BeforeArgs) -> Result<CommandResult, CommandResult> 
             return files::answer(args, &options, explanation);
         }
         texts = std::mem::take(&mut explanation.rest);
+        options.broker_settings = std::mem::take(&mut explanation.broker_settings);
     }
     let explained = match &explanation {
         Some(explanation) if !args.json => format!("\n{}", explanation.to_text(lang, args.all)),

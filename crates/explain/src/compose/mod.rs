@@ -44,7 +44,12 @@ const SETTINGS: [&str; 10] = [
 /// Other settings are listed if they contain one of these, since they could change a result.
 const RELEVANT: [&str; 7] = ["replica", "sync", "isr", "leader", "flush", "retention", "session"];
 
-pub(crate) fn sections(document: &Document, lang: Lang) -> Parsed<Vec<Section>> {
+/// Also adds what a check of the topics needs to `broker_settings`.
+pub(crate) fn sections(
+    document: &Document,
+    broker_settings: &mut Vec<(u32, String, String)>,
+    lang: Lang,
+) -> Parsed<Vec<Section>> {
     let first_line = document.first_line;
     let root = Yaml::load(&document.yaml, first_line).map_err(|error| {
         let line = error.marker().line().min(document.yaml.lines().count()).saturating_sub(1);
@@ -78,6 +83,7 @@ pub(crate) fn sections(document: &Document, lang: Lang) -> Parsed<Vec<Section>> 
         let creators: Vec<_> =
             servers.iter().chain(others.iter().filter(is_client)).copied().collect();
         let topic = Topic::read(&cluster, &creators, &mut section, lang)?;
+        broker_settings.extend(settings_for_check(&cluster));
         describe(&cluster, &mut section, lang);
         check(&cluster, &topic, &mut section, lang)?;
         section.scenario = scenario::write(&cluster, &topic, &mut section.assumptions, lang);
@@ -86,6 +92,24 @@ pub(crate) fn sections(document: &Document, lang: Lang) -> Parsed<Vec<Section>> 
         Ok(section)
     });
     sections.collect()
+}
+
+/// Each broker's minimum, unclean election and voters. Without a list of voters, every controller is one.
+fn settings_for_check(cluster: &Cluster<'_>) -> Vec<(u32, String, String)> {
+    let controllers = cluster.nodes.iter().filter(|node| node.is_controller);
+    let voters: Vec<_> = controllers.map(|it| format!("{}@{}", it.id, it.service.name)).collect();
+    let mut settings = Vec::new();
+    for Node { id, service, .. } in cluster.brokers() {
+        let given = |name| service.get(name).map(|value| value.text.clone());
+        let voters = given(VOTERS).unwrap_or_else(|| voters.join(","));
+        let voters = (!cluster.uses_zookeeper).then_some(voters);
+        for (name, value) in
+            [(MIN_ISR, given(MIN_ISR)), (UNCLEAN, given(UNCLEAN)), (VOTERS, voters)]
+        {
+            settings.extend(value.map(|value| (*id, name.to_owned(), value)));
+        }
+    }
+    settings
 }
 
 fn describe(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {

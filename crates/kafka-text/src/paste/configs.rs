@@ -1,7 +1,9 @@
 //! Reads `kafka-configs.sh --describe` for topics and brokers (`ConfigCommand`).
 
+use std::collections::BTreeSet;
+
 use super::reader::{Context, Reader};
-use super::{MIN_ISR, Parsed, UNCLEAN, error};
+use super::{MIN_ISR, Parsed, Paste, UNCLEAN, VOTERS, error};
 use crate::described::Wanted;
 
 const HEADINGS: [&str; 5] = [
@@ -15,7 +17,11 @@ const HEADINGS: [&str; 5] = [
 /// Whose settings follow a heading.
 #[derive(Clone, Copy)]
 pub(super) enum Owner {
-    Topic(usize),
+    Topic {
+        index: usize,
+        /// Whether inherited settings are listed too.
+        lists_all: bool,
+    },
     Broker {
         id: u32,
         lists_all: bool,
@@ -79,7 +85,7 @@ impl Reader {
             self.paste.sources.insert("kafka-configs.sh");
             self.context = Context::Configs(owner);
         }
-        let Context::Configs(owner) = self.context else { return Ok(false) };
+        let Context::Configs(owner) = self.context else { return Ok(self.voters_line(text)) };
         if text.contains(" for ") && text.contains(" are") {
             return Err(error(self.line, text, Wanted::SettingHeading));
         }
@@ -106,11 +112,12 @@ impl Reader {
         if !command.contains("kafka-configs") || !words.contains(&"--describe") {
             return Ok(None);
         }
+        let lists_all = words.contains(&"--all");
         Ok(match (entity("--topic", "topics"), entity("--broker", "brokers").map(str::parse)) {
             (Some(name), _) if !name.contains('$') => {
-                Some(Owner::Topic(self.topic(name, self.line)?))
+                Some(Owner::Topic { index: self.topic(name, self.line)?, lists_all })
             }
-            (_, Some(Ok(id))) => Some(Owner::Broker { id, lists_all: words.contains(&"--all") }),
+            (_, Some(Ok(id))) => Some(Owner::Broker { id, lists_all }),
             _ => None,
         })
     }
@@ -123,7 +130,7 @@ impl Reader {
             ("topic", _) => {
                 let index = self.topic(name, self.line)?;
                 self.paste.topics[index].lists_configs = true;
-                Owner::Topic(index)
+                Owner::Topic { index, lists_all }
             }
             ("broker", Ok(id)) => Owner::Broker { id, lists_all },
             ("broker", _) if matches!(name, "in the cluster" | "<default>" | "") => Owner::Cluster,
@@ -143,30 +150,71 @@ impl Reader {
                 return Err(error(self.line, text, Wanted::Setting));
             }
             for setting in list(word).into_iter().filter(|(name, _)| name != "sensitive") {
-                self.setting(owner, setting);
+                self.setting(owner, setting, text);
             }
         }
         Ok(())
     }
 
-    fn setting(&mut self, owner: Owner, (name, value): (String, String)) {
+    /// `line` has the synonyms, which say where the value comes from.
+    fn setting(&mut self, owner: Owner, (name, value): (String, String), line: &str) {
+        let comes_from = |source: &str| line.contains(&format!("{{{source}:{name}="));
         let paste = &mut self.paste;
         match (owner, name.as_str()) {
-            (Owner::Topic(index), _) => paste.topics[index].described.settings.push((name, value)),
-            (Owner::Cluster | Owner::Broker { lists_all: true, .. }, MIN_ISR | UNCLEAN) => {
-                paste.defaults.insert((name, value));
+            (Owner::Topic { index, lists_all }, _) => {
+                let topic = &mut paste.topics[index];
+                let is_relevant = matches!(name.as_str(), MIN_ISR | UNCLEAN);
+                if is_relevant && (!lists_all || comes_from("DYNAMIC_TOPIC_CONFIG")) {
+                    topic.overrides.insert(name.clone());
+                }
+                topic.described.settings.push((name, value));
             }
-            (Owner::Broker { .. }, MIN_ISR | UNCLEAN) => {
-                paste.broker_overrides.insert((name, value));
+            (Owner::Cluster, MIN_ISR | UNCLEAN) => paste.add_default(None, name, value),
+            (Owner::Broker { id, lists_all: true }, MIN_ISR | UNCLEAN) => {
+                let id = (!comes_from("DYNAMIC_DEFAULT_BROKER_CONFIG")).then_some(id);
+                paste.add_default(id, name, value);
             }
             (Owner::Broker { id, .. }, "broker.rack") => self.set_rack(id, &value),
-            (Owner::Broker { .. }, "controller.quorum.voters") => {
-                let ids = value
-                    .split(',')
-                    .filter_map(|voter| voter.split_once('@')?.0.parse::<u32>().ok());
-                paste.voters.extend(ids);
-            }
+            (Owner::Broker { id, .. }, _) => paste.add_broker_setting(id, &name, &value),
             _ => {}
         }
+    }
+
+    /// Reads the voters from a line of `server.properties` or of a container's environment. Every node has the same.
+    fn voters_line(&mut self, text: &str) -> bool {
+        let Some((name, value)) = text.split_once(['=', ':']) else { return false };
+        let name = name.trim_end().rsplit([' ', '"', '\'']).next().unwrap_or_default();
+        let is_voters = name == VOTERS || name.ends_with("_CONTROLLER_QUORUM_VOTERS");
+        is_voters && !text.starts_with('#') && self.paste.add_static_voters(value)
+    }
+}
+
+impl Paste {
+    /// Adds a setting of one broker, which says nothing about the others.
+    #[doc(hidden)]
+    pub fn add_broker_setting(&mut self, id: u32, name: &str, value: &str) {
+        match name {
+            MIN_ISR | UNCLEAN => {
+                self.broker_overrides.insert((name.to_owned(), value.to_owned()));
+                self.broker_settings.insert((Some(id), name.to_owned(), value.to_owned()));
+            }
+            VOTERS => drop(self.add_static_voters(value)),
+            _ => {}
+        }
+    }
+
+    /// Adds a setting of the whole cluster, or one from a broker's full list.
+    pub(super) fn add_default(&mut self, broker: Option<u32>, name: String, value: String) {
+        self.broker_settings.insert((broker, name.clone(), value.clone()));
+        self.defaults.insert((name, value));
+    }
+
+    /// Adds `1@host:9093,2@host:9093`, and returns whether that names any voter.
+    fn add_static_voters(&mut self, value: &str) -> bool {
+        let id = |voter: &str| voter.split_once('@')?.0.trim_matches([' ', '"', '\'']).parse().ok();
+        let ids: BTreeSet<u32> = value.split(',').filter_map(id).collect();
+        let has_any = !ids.is_empty();
+        self.static_voters.extend(has_any.then_some(ids));
+        has_any
     }
 }

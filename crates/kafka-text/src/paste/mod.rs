@@ -4,8 +4,10 @@
 
 mod configs;
 mod fields;
+mod gaps;
 mod kcat;
 mod nodes;
+mod quorum;
 mod reader;
 mod strimzi;
 mod topics;
@@ -22,6 +24,10 @@ pub const MIN_ISR: &str = "min.insync.replicas";
 
 /// The name of the setting.
 pub const UNCLEAN: &str = "unclean.leader.election.enable";
+
+/// The name of the setting.
+#[doc(hidden)]
+pub const VOTERS: &str = "controller.quorum.voters";
 
 /// Everything that a paste says.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -55,6 +61,27 @@ pub struct Paste {
     pub topic_count: usize,
     /// The lines that were not read.
     pub skipped: Vec<SkippedLine>,
+    /// The name and value of each setting in `defaults` and `broker_overrides`, after its broker, unless all have it.
+    #[doc(hidden)]
+    pub broker_settings: BTreeSet<(Option<u32>, String, String)>,
+    /// Each value of `controller.quorum.voters`.
+    #[doc(hidden)]
+    pub static_voters: BTreeSet<BTreeSet<u32>>,
+    /// Whether `kafka-metadata-quorum.sh` gave `voters`. Otherwise they are all the static ones.
+    #[doc(hidden)]
+    pub has_current_voters: bool,
+    /// Voters that fetch, but have not caught up.
+    #[doc(hidden)]
+    pub lagging_voters: BTreeSet<u32>,
+    /// Whether a voter is behind, and the text doesn't say which.
+    #[doc(hidden)]
+    pub has_unnamed_lagging_voter: bool,
+    /// The line on which the quorum failed to answer, or had no leader.
+    #[doc(hidden)]
+    pub quorum_error: Option<usize>,
+    /// The nodes that a tool could not reach.
+    #[doc(hidden)]
+    pub unreachable: BTreeSet<u32>,
 }
 
 /// A topic, and what its header says.
@@ -73,6 +100,9 @@ pub struct PastedTopic {
     pub is_manifest: bool,
     /// Confluent's observers, as partition and broker.
     pub observers: BTreeSet<(u32, u32)>,
+    /// The names of the settings that are known to be its own, not inherited.
+    #[doc(hidden)]
+    pub overrides: BTreeSet<String>,
 }
 
 /// What is said about a broker.

@@ -1,12 +1,8 @@
-//! Reads racks, features and voters (`ClusterTool`, `BrokerApiVersionsCommand`, `FeatureCommand`, `MetadataQuorumCommand`).
+//! Reads racks, features and running brokers (`ClusterTool`, `BrokerApiVersionsCommand`, `FeatureCommand`).
 
 use super::reader::{Context, Reader};
-use super::topics::broker_list;
-use super::{Parsed, error};
+use super::{Parsed, error, gaps};
 use crate::described::Wanted;
-
-/// A voter counts as down if it has not fetched for this long: the default of `controller.quorum.fetch.timeout.ms`.
-const FETCH_TIMEOUT_MS: u64 = 2_000;
 
 impl Reader {
     pub(super) fn nodes_line(&mut self, text: &str) -> Parsed<bool> {
@@ -58,13 +54,17 @@ impl Reader {
         {
             let (rack, fenced) = rack.split_once(" isFenced: ").unwrap_or((rack, "false"));
             self.set_rack(id, rack);
-            if !result.contains("ERROR") {
+            if result.contains("ERROR") {
+                self.paste.unreachable.insert(id);
+            } else {
+                self.paste.unreachable.remove(&id);
                 self.paste.brokers.entry(id).or_default().is_running = Some(fenced == "false");
             }
             self.context = Context::ApiVersions;
             return true;
         }
-        matches!(self.context, Context::ApiVersions) && (text == ")" || text.contains("): "))
+        matches!(self.context, Context::ApiVersions)
+            && (text == ")" || text.contains("): ") && !gaps::is_failure(text))
     }
 
     fn feature(&mut self, words: &[&str]) -> bool {
@@ -92,62 +92,16 @@ impl Reader {
         true
     }
 
-    fn quorum_status(&mut self, text: &str) -> Parsed<bool> {
-        let Some((name, value)) = text.split_once(':') else { return Ok(false) };
-        match name {
-            "LeaderId" => self.paste.controller = value.trim().parse().ok(),
-            "CurrentVoters" => {
-                let ids = voters(value).ok_or_else(|| error(self.line, text, Wanted::WholeRow))?;
-                self.paste.voters.extend(ids);
-            }
-            "ClusterId"
-            | "LeaderEpoch"
-            | "HighWatermark"
-            | "MaxFollowerLag"
-            | "MaxFollowerLagTimeMs"
-            | "CurrentObservers" => {}
-            _ => return Ok(false),
-        }
-        Ok(true)
-    }
-
-    fn replication(&mut self, words: &[&str]) -> bool {
-        if let Some(column) = words.iter().position(|word| *word == "LastFetchTimestamp") {
-            self.context = Context::Replication(column, 0);
-            return true;
-        }
-        let Context::Replication(column, leader_time) = self.context else { return false };
-        let [id, .., status @ ("Leader" | "Follower" | "Observer")] = words else { return false };
-        let (Ok(id), Some(Ok(time))) =
-            (id.parse(), words.get(column).map(|time| time.parse::<i64>()))
-        else {
-            return false;
+    /// Notes the node in a client's warning that it can't connect (`NetworkClient`, librdkafka). Bootstrap servers have no id.
+    pub(super) fn connection_error(&mut self, text: &str) {
+        let id = if text.contains("could not be established") {
+            text.split_once("Connection to node ").and_then(|(_, rest)| rest.split(' ').next())
+        } else if text.contains("|FAIL|") {
+            let thread = text.split_once("[thrd:").and_then(|(_, rest)| rest.split(']').next());
+            thread.and_then(|name| name.rsplit('/').next())
+        } else {
+            None
         };
-        match *status {
-            "Observer" => return true,
-            "Leader" => {
-                self.paste.controller = Some(id);
-                self.context = Context::Replication(column, time);
-            }
-            // With `--human-readable` the times are ages, so the difference has the other sign.
-            _ if time < 0 || time.abs_diff(leader_time) > FETCH_TIMEOUT_MS => {
-                self.paste.stale_voters.insert(id);
-            }
-            _ => {}
-        }
-        self.paste.voters.insert(id);
-        true
-    }
-}
-
-/// `[1,2,3]`, or since 3.9 `[{"id": 1, …}, …]`.
-fn voters(text: &str) -> Option<Vec<u32>> {
-    #[derive(serde::Deserialize)]
-    struct Voter {
-        id: u32,
-    }
-    match serde_json::from_str::<Vec<Voter>>(text) {
-        Ok(voters) => Some(voters.iter().map(|voter| voter.id).collect()),
-        Err(_) => broker_list(text.trim().strip_prefix('[')?.strip_suffix(']')?),
+        self.paste.unreachable.extend(id.and_then(|id| id.parse::<u32>().ok()));
     }
 }

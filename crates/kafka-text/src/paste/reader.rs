@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
 use super::configs::{self, Owner};
+use super::gaps;
+use super::quorum::{QuorumOutput, Table};
 use super::topics::{self, Record};
 use super::{MAX_PARTITIONS, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error, excerpt};
 use crate::described::{DescribedPartition, DescribedTopic, Wanted};
@@ -18,8 +20,7 @@ pub(super) enum Context {
     KcatTopic(usize),
     Endpoints,
     ApiVersions,
-    /// The column of `LastFetchTimestamp`, and the leader's value in it.
-    Replication(usize, i64),
+    Replication(Table),
 }
 
 #[derive(Default)]
@@ -41,6 +42,7 @@ pub(super) struct Reader {
     /// The latest command.
     pub(super) command: String,
     command_continues: bool,
+    pub(super) quorum: QuorumOutput,
 }
 
 impl Reader {
@@ -65,7 +67,13 @@ impl Reader {
             rest = &rest[length..];
         }
         reader.end_record()?;
-        Ok(reader.paste)
+        reader.end_quorum();
+        let mut paste = reader.paste;
+        paste.has_current_voters = !paste.voters.is_empty();
+        if !paste.has_current_voters {
+            paste.voters = paste.static_voters.iter().flatten().copied().collect();
+        }
+        Ok(paste)
     }
 
     fn read_line(&mut self, text: &str) -> Parsed<()> {
@@ -74,6 +82,8 @@ impl Reader {
         }
         let continues = std::mem::take(&mut self.command_continues);
         if topics::is_output(text) {
+            self.quorum.is_awaited = false;
+            self.check_end(text);
             return self.topics_line(text);
         }
         if continues || is_command(text) {
@@ -82,32 +92,41 @@ impl Reader {
                 self.command.clear();
             }
             self.command.extend([text, " "]);
+            self.quorum.is_awaited = self.command.contains("kafka-metadata-quorum");
             self.context = Context::None;
             self.skip(text, SkipReason::Noise);
             return self.end_record();
         }
         let is_log = is_log(text) && !is_logged_output(text);
+        // An exception's message can have a `=`, like a setting.
+        let ends_configs = matches!(self.context, Context::Configs(_))
+            && !text.contains(" sensitive=")
+            && gaps::is_failure(text);
+        self.connection_error(text);
         if !is_log
-            && (self.configs_line(text)? || self.kcat_line(text)? || self.nodes_line(text)?)
+            && (!ends_configs && self.configs_line(text)?
+                || self.kcat_line(text)?
+                || self.nodes_line(text)?)
         {
+            self.quorum.is_awaited = false;
             return self.end_record();
         }
+        let is_failure = gaps::is_failure(text);
         // Another command follows a prompt.
-        if is_prompt(text) {
+        if is_prompt(text) && !is_failure {
             self.command.clear();
+            self.quorum.is_awaited = false;
         }
         let is_noise = is_noise(text) || is_stack_frame(text);
         if !is_log && topics::looks_like_data(text) {
+            self.check_end(text);
             return self.topics_line(text);
         }
-        let follows_frame = self
-            .paste
-            .skipped
-            .last()
-            .is_some_and(|last| last.line + 1 == self.line && last.text.starts_with("at "));
-        if follows_frame && text.starts_with("... ") && text.ends_with(" more") {
+        if self.continues_trace(text) {
             self.skip(text, SkipReason::Noise);
-        } else if is_gap(text) {
+        } else if is_failure && self.quorum_failure(text) {
+            return Ok(());
+        } else if is_failure || gaps::is_omission(text) {
             self.skip(text, SkipReason::Gap);
         } else if is_noise && !is_logged_output(text) {
             self.skip(text, SkipReason::Noise);
@@ -122,6 +141,27 @@ impl Reader {
             return self.end_record();
         }
         Ok(())
+    }
+
+    /// Whether a line continues the stack trace or the warning above it, which has been judged already.
+    fn continues_trace(&self, text: &str) -> bool {
+        const CONNECTION_ERRORS: [&str; 3] = ["java.net.", "java.nio.", "java.io."];
+        let above = self.paste.skipped.last().filter(|last| last.line + 1 == self.line);
+        above.is_some_and(|above| {
+            let is_in_trace = above.text.starts_with("at ")
+                || above.reason == SkipReason::Noise && above.text.starts_with("... ");
+            let is_elision = text.starts_with("... ")
+                && (text.ends_with(" more") || text.ends_with(" frames omitted"));
+            is_in_trace && (is_elision || text.starts_with("Caused by: "))
+                || is_log(&above.text) && CONNECTION_ERRORS.iter().any(|it| text.starts_with(it))
+        })
+    }
+
+    /// Notes a gap at the end of a line with data.
+    fn check_end(&mut self, text: &str) {
+        if gaps::ends_with_gap(text) {
+            self.skip(text, SkipReason::Gap);
+        }
     }
 
     pub(super) fn skip(&mut self, text: &str, reason: SkipReason) {
@@ -161,6 +201,7 @@ impl Reader {
             lists_configs: false,
             is_manifest: false,
             observers: Default::default(),
+            overrides: Default::default(),
         });
         Ok(index)
     }
@@ -227,7 +268,7 @@ fn is_command(line: &str) -> bool {
             .is_some_and(|rest| rest.starts_with(|c: char| c == '-' || c.is_alphabetic()))
     };
     let mut words = line.split_whitespace();
-    line.starts_with("--") && line.contains(char::is_alphabetic) && !line.starts_with("--More")
+    line.starts_with("--") && line.contains(char::is_alphabetic) && !gaps::is_omission(line)
         || words.find(is_tool).is_some() && words.any(|word| word == "\\" || is_option(word))
 }
 
@@ -241,13 +282,6 @@ fn is_logged_output(line: &str) -> bool {
 
 fn is_stack_frame(line: &str) -> bool {
     line.starts_with("at ") && line.ends_with(')')
-}
-
-fn is_gap(line: &str) -> bool {
-    const STARTS: [&str; 10] =
-        ["...", "…", "[...", "(...", "<snip", "--More", "^C", "Error", "Exception in", "% ERROR"];
-    !line.starts_with("Error: JMX") && STARTS.iter().any(|start| line.starts_with(start))
-        || line.contains("ERROR") && line.contains("Exception")
 }
 
 /// A partition whose punctuation or case was changed, or in another tool's format.

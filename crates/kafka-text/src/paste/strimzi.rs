@@ -74,13 +74,16 @@ impl Reader {
                 topic.partition_count = topic.partition_count.or(count("partitions")?);
                 topic.replication_factor = topic.replication_factor.or(count("replicas")?);
                 topic.described.settings.extend(settings(&spec["config"]));
+                topic.overrides.extend(settings(&spec["config"]).map(|(name, _)| name));
                 topic.lists_configs = true;
                 topic.is_manifest = true;
             }
             Some("Kafka") => {
                 self.paste.version =
                     self.paste.version.take().or(scalar(&spec["kafka"]["version"]));
-                self.paste.defaults.extend(settings(&spec["kafka"]["config"]));
+                for (name, value) in settings(&spec["kafka"]["config"]) {
+                    self.paste.add_default(None, name, value);
+                }
             }
             Some(kind) => {
                 self.skip(&format!("kind: {kind}"), SkipReason::Unrecognized);

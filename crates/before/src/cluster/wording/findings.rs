@@ -128,6 +128,7 @@ fn condition(lang: Lang, condition: &Condition) -> Option<String> {
         lost_power,
         unclean_shutdown,
         stale_elr,
+        lagging_voters,
         or_unclean,
     } = condition;
     let mut parts = Vec::new();
@@ -157,7 +158,10 @@ fn condition(lang: Lang, condition: &Condition) -> Option<String> {
         false => text::if_clean_shutdown(lang),
     }));
     parts.extend(stale_elr.contains(&true).then(|| text::if_stale_elr(lang)));
-    parts.extend(unknowns.contains(&Unknown::Quorum).then(|| text::if_combined(lang)));
+    parts.extend(unknowns.contains(&Unknown::Quorum).then(|| match lagging_voters {
+        true => text::if_voters_lag(lang),
+        false => text::if_combined(lang),
+    }));
     let all = parts.into_iter().reduce(|first, second| text::and(lang, first, second));
     let all = all.or_else(|| (!unknowns.is_empty()).then(|| text::if_worst(lang)))?;
     Some(if *or_unclean {

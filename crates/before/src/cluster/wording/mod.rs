@@ -10,7 +10,7 @@ mod sections;
 use highwater_phrase::{Lang, before as text};
 
 use super::groups::Group;
-use super::{Analysis, Broker, BrokerState, OpenQuestion, Question, Report, Risk, Unknown};
+use super::{Analysis, Broker, BrokerState, Effect, OpenQuestion, Question, Report, Risk, Unknown};
 
 /// The connection option of every command.
 const SERVER: &str = "--bootstrap-server localhost:9092";
@@ -53,6 +53,10 @@ impl Analysis {
         if !self.model.is_whole() {
             sentences.push(text::incomplete(lang));
         }
+        sentences.extend(self.model.gap().map(|gap| text::gap(lang, gap.line, &gap.text)));
+        let quorum_error = self.model.paste.quorum_error;
+        sentences.extend(quorum_error.map(|line| text::quorum_failed(lang, line)));
+        sentences.extend(lists::about(lang, &self.model.unreachable(), text::unreachable));
         let mut unknowns = if let Some(broker) =
             brokers.iter().find(|broker| Some(broker.id) == self.restart)
         {
@@ -65,6 +69,9 @@ impl Analysis {
                 _ => text::do_not_restart(lang, broker.id),
             });
             sentences.extend(findings.clone().next().map(say));
+            if findings.clone().any(|group| group.claim.effect == Effect::LosesQuorum) {
+                sentences.extend(self.quorum_weakness(broker.id, lang));
+            }
             sentences.extend(self.other_topics(lang).filter(|_| broker.restart == Risk::Safe));
             self.unknowns_of(findings)
         } else if self.change.is_some() {
@@ -80,7 +87,7 @@ impl Analysis {
         } else {
             sentences.push(match worst {
                 Some(group) => say(group),
-                None if self.model.is_whole() => text::state_safe(lang),
+                None if self.model.is_reliable() => text::state_safe(lang),
                 None => text::nothing_in_part(lang),
             });
             let harmful = brokers
@@ -99,8 +106,17 @@ impl Analysis {
             );
             if worst.is_some() { self.unknowns_of(self.groups.iter()) } else { self.unknowns() }
         };
-        if unknowns.remove(&Unknown::Quorum) {
+        if unknowns.remove(&Unknown::Quorum) && quorum_error.is_none() && !self.quorum.is_known {
             sentences.push(text::quorum_assumed(lang));
+        }
+        if unknowns.contains(&Unknown::MinIsr) || unknowns.contains(&Unknown::Unclean) {
+            sentences.extend(self.model.differing.iter().map(|(setting, ids)| {
+                let ids = lists::ranges(&Vec::from_iter(ids.iter().copied()));
+                match ids.is_empty() {
+                    true => text::default_differs(lang, setting),
+                    false => text::broker_differs(lang, lists::first_few(lang, &ids, 8), setting),
+                }
+            }));
         }
         unknowns.remove(&Unknown::Partitions);
         if !unknowns.is_empty() {
@@ -111,6 +127,12 @@ impl Analysis {
             sentences.push(text::unknown_and_relevant(lang, names.join(", ")));
         }
         sentences.join(" ")
+    }
+
+    /// Why the quorum can't do without a broker.
+    fn quorum_weakness(&self, id: u32, lang: Lang) -> Option<String> {
+        let is_only_voter = self.quorum.voters.iter().eq([&id]);
+        if is_only_voter { Some(text::only_voter(lang, id)) } else { self.lagging_voters(lang) }
     }
 
     fn open_question(&self, unknown: Unknown, lang: Lang) -> OpenQuestion {

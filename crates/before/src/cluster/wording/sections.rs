@@ -63,7 +63,8 @@ impl Analysis {
 
     /// The all-clear for a question without findings.
     fn if_none(&self, question: Question, sentence: String, lang: Lang) -> Option<String> {
-        let sentence = if self.model.is_whole() { sentence } else { text::nothing_in_part(lang) };
+        let sentence =
+            if self.model.is_reliable() { sentence } else { text::nothing_in_part(lang) };
         self.groups(question).next().is_none().then_some(sentence)
     }
 
@@ -74,11 +75,9 @@ impl Analysis {
             about(lang, &with(BrokerState::Down), text::down),
             about(lang, &with(BrokerState::TakenDown), text::taken_down),
             about(lang, &with(BrokerState::Lagging), text::lagging),
-            about(
-                lang,
-                &Vec::from_iter(self.model.paste.stale_voters.iter().copied()),
-                text::stale_voters,
-            ),
+            about(lang, &self.model.unreachable(), text::unreachable),
+            self.lagging_voters(lang),
+            self.model.paste.quorum_error.map(|line| text::quorum_failed(lang, line)),
             self.if_none(Question::Now, text::all_in_sync(lang), lang),
         ];
         section.notes.extend(one_line(states));
@@ -99,6 +98,20 @@ impl Analysis {
             .actions
             .extend(with(Effect::Reassigning).next().map(|_| text::wait_for_replicas(lang)));
         section
+    }
+
+    /// The voters that don't fetch or are behind.
+    pub(super) fn lagging_voters(&self, lang: Lang) -> Option<String> {
+        let paste = &self.model.paste;
+        let list = |ids: &BTreeSet<u32>| Vec::from_iter(ids.iter().copied());
+        let mut unreachable = list(&paste.unreachable);
+        unreachable.retain(|id| self.quorum.is_known && self.quorum.voters.contains(id));
+        one_line([
+            about(lang, &list(&paste.stale_voters), text::stale_voters),
+            about(lang, &list(&paste.lagging_voters), text::lagging_voters),
+            about(lang, &unreachable, text::unreachable_voters),
+            paste.has_unnamed_lagging_voter.then(|| text::some_voter_lags(lang)),
+        ])
     }
 
     fn racks_section(&self, racks: &[Rack], lang: Lang) -> Section {

@@ -1,0 +1,172 @@
+//! Reads the voters of the controller quorum, and how far behind they are (`MetadataQuorumCommand`).
+
+use std::collections::BTreeSet;
+
+use highwater_protocol::quorum::{FETCH_TIMEOUT, NO_OP_INTERVAL};
+
+use super::reader::{Context, Reader};
+use super::topics::broker_list;
+use super::{Parsed, SkipReason, error};
+use crate::described::Wanted;
+
+/// What has been read about the quorum, beyond what the paste keeps.
+#[derive(Default)]
+pub(super) struct QuorumOutput {
+    /// Whether the latest command is `kafka-metadata-quorum.sh`, and has not answered.
+    pub(super) is_awaited: bool,
+    /// The lag of the voter that is furthest behind.
+    max_lag: Lag,
+    /// The line that last gave it.
+    status_line: usize,
+    /// The voters that `--replication` lists.
+    listed: BTreeSet<u32>,
+    /// The line of the last of them.
+    listed_line: usize,
+}
+
+/// The columns of `--replication`, and the leader's values in those with times.
+#[derive(Clone, Copy)]
+pub(super) struct Table {
+    lag: Option<usize>,
+    fetched: usize,
+    caught_up: Option<usize>,
+    leader_fetched: i64,
+    leader_caught_up: i64,
+}
+
+/// How far a voter is behind the leader.
+#[derive(Clone, Copy, Default)]
+struct Lag {
+    records: i64,
+    /// Unknown if it has not caught up under this leader.
+    millis: Option<u64>,
+}
+
+impl Lag {
+    /// The limit is `controller.quorum.fetch.timeout.ms`, as in Strimzi's `KafkaQuorumCheck`. Without a time, it is what
+    /// an idle leader writes meanwhile.
+    fn is_behind(self) -> bool {
+        match self.millis {
+            Some(millis) => millis > FETCH_TIMEOUT,
+            None => self.records > (FETCH_TIMEOUT / NO_OP_INTERVAL) as i64,
+        }
+    }
+}
+
+impl Reader {
+    /// Reads a line of `describe --status`.
+    pub(super) fn quorum_status(&mut self, text: &str) -> Parsed<bool> {
+        let Some((name, value)) = text.split_once(':') else { return Ok(false) };
+        let line = self.line;
+        let damaged = || error(line, text, Wanted::WholeRow);
+        let number = || value.split_whitespace().next()?.parse::<i64>().ok();
+        match name.trim_end() {
+            "LeaderId" => {
+                self.paste.controller = number().and_then(|id| id.try_into().ok());
+                self.paste.quorum_error = self.paste.controller.is_none().then_some(line);
+            }
+            "CurrentVoters" => self.paste.voters.extend(voters(value).ok_or_else(damaged)?),
+            "MaxFollowerLag" => {
+                self.quorum.max_lag = Lag { records: number().ok_or_else(damaged)?, millis: None };
+                self.quorum.status_line = line;
+            }
+            "MaxFollowerLagTimeMs" => {
+                self.quorum.max_lag.millis = number().ok_or_else(damaged)?.try_into().ok();
+                self.quorum.status_line = line;
+            }
+            "ClusterId" | "LeaderEpoch" | "HighWatermark" | "CurrentObservers" => {}
+            _ => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Reads a line of `describe --replication`.
+    pub(super) fn replication(&mut self, words: &[&str]) -> bool {
+        let column = |name| words.iter().position(|word| *word == name);
+        if let Some(fetched) = column("LastFetchTimestamp") {
+            self.context = Context::Replication(Table {
+                lag: column("Lag"),
+                fetched,
+                caught_up: column("LastCaughtUpTimestamp"),
+                leader_fetched: 0,
+                leader_caught_up: 0,
+            });
+            return true;
+        }
+        let Context::Replication(table) = self.context else { return false };
+        let [id, .., status @ ("Leader" | "Follower" | "Observer")] = words else { return false };
+        // `--human-readable` prints `5 ms ago`. The difference between two ages has the other sign.
+        let cells = words.iter().filter(|word| !matches!(**word, "ms" | "ago"));
+        let cell = |column: Option<usize>, absent| match column {
+            Some(column) => cells.clone().nth(column)?.parse::<i64>().ok(),
+            None => Some(absent),
+        };
+        let (Ok(id), Some(records), Some(fetched), Some(caught_up)) = (
+            id.parse(),
+            cell(table.lag, 0),
+            cell(Some(table.fetched), -1),
+            cell(table.caught_up, -1),
+        ) else {
+            return false;
+        };
+        let is_known = caught_up >= 0 && table.leader_caught_up >= 0;
+        let lag =
+            Lag { records, millis: is_known.then(|| caught_up.abs_diff(table.leader_caught_up)) };
+        match *status {
+            "Observer" => return true,
+            "Leader" => {
+                self.paste.controller = Some(id);
+                self.paste.quorum_error = None;
+                let table = Table { leader_fetched: fetched, leader_caught_up: caught_up, ..table };
+                self.context = Context::Replication(table);
+            }
+            _ if fetched < 0 || fetched.abs_diff(table.leader_fetched) > FETCH_TIMEOUT => {
+                self.paste.stale_voters.insert(id);
+            }
+            _ if lag.is_behind() => {
+                self.paste.lagging_voters.insert(id);
+            }
+            _ => {}
+        }
+        self.paste.voters.insert(id);
+        self.quorum.listed.insert(id);
+        self.quorum.listed_line = self.line;
+        true
+    }
+
+    /// Takes an error message, if it is that of `kafka-metadata-quorum.sh`.
+    pub(super) fn quorum_failure(&mut self, text: &str) -> bool {
+        const MARKS: [&str; 3] =
+            ["describeMetadataQuorum", "MetadataQuorumCommand", "DESCRIBE_QUORUM"];
+        self.quorum.is_awaited |= MARKS.iter().any(|mark| text.contains(mark));
+        if self.quorum.is_awaited {
+            // A cluster with ZooKeeper has no quorum to describe.
+            if !text.contains("UnsupportedVersionException") {
+                self.paste.quorum_error.get_or_insert(self.line);
+            }
+            self.skip(text, SkipReason::Unrecognized);
+        }
+        self.quorum.is_awaited
+    }
+
+    /// `--status` doesn't say who is behind. `--replication` does, if it lists every voter and is newer or names one.
+    pub(super) fn end_quorum(&mut self) {
+        let QuorumOutput { max_lag, status_line, listed, listed_line, .. } = &self.quorum;
+        let paste = &mut self.paste;
+        let names_one = !paste.stale_voters.is_empty() || !paste.lagging_voters.is_empty();
+        let is_settled = paste.voters.is_subset(listed) && (status_line < listed_line || names_one);
+        paste.has_unnamed_lagging_voter = max_lag.is_behind() && !is_settled;
+    }
+}
+
+/// `[1,2,3]`, or since 3.9 `[{"id": 1, …}, …]`.
+fn voters(text: &str) -> Option<Vec<u32>> {
+    #[derive(serde::Deserialize)]
+    struct Voter {
+        id: u32,
+    }
+    match serde_json::from_str::<Vec<Voter>>(text) {
+        Ok(voters) => Some(voters.iter().map(|voter| voter.id).collect()),
+        Err(_) => broker_list(text.trim().strip_prefix('[')?.strip_suffix(']')?),
+    }
+}
