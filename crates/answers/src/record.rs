@@ -75,7 +75,7 @@ fn row(subject: &RecordSubject<'_>) -> Row {
         }),
         Line::text(now(subject)),
     ];
-    Row { cells, stands_out: batch.lost_in.is_some() }
+    Row { cells, stands_out: subject.is_lost() }
 }
 
 /// What the producer was told.

@@ -1,8 +1,8 @@
-//! Whether a partition could take a write at this moment.
+//! Whether a partition could take a write or serve a read at this moment.
 
-use highwater_protocol::PartitionId;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::{Acks, admit};
+use highwater_protocol::{BrokerId, PartitionId};
 
 use crate::broker::Broker;
 use crate::cluster::Cluster;
@@ -12,21 +12,72 @@ impl Cluster {
     /// Whether a write to the leader would be acknowledged without an election, an ISR change or a repair first.
     #[must_use]
     pub fn accepts_writes(&self, partition: PartitionId, acks: Acks) -> bool {
-        let Some(replica) = self.acting_leader(partition) else { return false };
-        let (Some(leader), Some(leadership)) = (self.broker(replica.broker), replica.leadership())
+        self.elected_leader(partition).is_some_and(|id| self.acknowledges(id, partition, acks))
+    }
+
+    /// Whether the run's producer gets its writes acknowledged. A leader that the controller has replaced may still
+    /// acknowledge them, and writes may still wait there, or back off, when the partition accepts them again.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn serves_producer(&self, partition: PartitionId, acks: Acks) -> bool {
+        let known = self.producer.metadata.leader(partition).and_then(|known| known.leader);
+        let mut leaders = self.elected_leader(partition).into_iter().chain(known);
+        let serving = leaders.find(|id| self.acknowledges(*id, partition, acks));
+        serving.is_some()
+            && self.producer.pending.iter().all(|(id, pending)| {
+                let batch = self.ledger.batch(*id);
+                batch.partition != partition
+                    || match pending.to {
+                        Some(to) if Some(to) == serving => true,
+                        Some(to) => self.acknowledges(to, partition, batch.acks),
+                        None => pending.attempt == 0 && pending.hindered_by.is_none(),
+                    }
+            })
+    }
+
+    /// Whether the run's consumer can fetch from a partition, or any consumer if the run has none for it. A replaced leader
+    /// that does not know it yet answers, but never has the new leader's records.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn serves_consumer(&self, partition: PartitionId) -> bool {
+        let consumer = self.consumer().filter(|consumer| consumer.partition == partition);
+        let elected = self.acting_leader(partition).map(|replica| replica.broker);
+        let source = consumer.and_then(|consumer| consumer.waits_for).or(elected);
+        source.and_then(|id| self.broker(id)).is_some_and(|broker| {
+            let has_current_log = match broker.acting_leader(partition) {
+                Some(_) => elected.is_none_or(|id| id == broker.id),
+                None => elected.is_some(),
+            };
+            has_current_log
+                && !self.network.frozen.contains(broker.id)
+                && (consumer.is_none() || !self.is_cut(broker.node(), Node::Consumer))
+        })
+    }
+
+    fn elected_leader(&self, partition: PartitionId) -> Option<BrokerId> {
+        self.registration(partition)?.leader
+    }
+
+    /// Whether a broker would acknowledge a write of the producer.
+    fn acknowledges(&self, id: BrokerId, partition: PartitionId, acks: Acks) -> bool {
+        let Some(leader) = self.broker(id) else { return false };
+        let Some(leadership) = leader.acting_leader(partition).and_then(|it| it.leadership())
         else {
             return false;
         };
-        let replicates = |id| {
-            let fetches = |follower: &Broker| {
-                follower.is_up()
-                    && !self.is_stalled(id, partition)
-                    && self.keeps_up(leader, follower)
+        let fetches = |follower: &Broker| {
+            let follows = || {
+                let following = follower.replica(partition).and_then(|it| it.following());
+                following.is_some_and(|it| it.leader == Some(id))
             };
-            id == leader.id || self.broker(id).is_some_and(fetches)
+            follower.is_up()
+                && !self.is_stalled(follower.id, partition)
+                && self.keeps_up(leader, follower)
+                && (self.elected_leader(partition) == Some(id) || follows())
         };
+        let replicates = |member| member == id || self.broker(member).is_some_and(fetches);
         self.admits(leader, partition, acks)
-            && !self.is_stalled(leader.id, partition)
+            && !self.is_stalled(id, partition)
             && !self.is_cut(leader.node(), Node::Producer)
             && (acks != Acks::All || leadership.isr.committed().iter().all(replicates))
     }

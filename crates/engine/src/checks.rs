@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use highwater_protocol::controller::MetadataImage;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerId, BrokerSet, Offset, PartitionId, RecordId};
 
@@ -29,6 +30,10 @@ pub(crate) struct Checks {
     due: SmallMap<PartitionId, EventId>,
     /// The newest record of each key that a consumer group has done.
     newest_done: Rare<SmallMap<(usize, Rc<str>), RecordId>>,
+    /// Batches that were sent with `acks=0` and have not been appended, each with its destination.
+    pub(crate) unappended: Rare<SmallMap<BatchId, BrokerId>>,
+    /// The new leader's log end offset at each verdict that the high watermark went back.
+    pub(crate) log_ends: Rare<SmallMap<EventId, Offset>>,
     /// The invariants that broke, with the event that showed it, oldest first.
     pub(crate) verdicts: Vec<(EventId, Verdict)>,
 }
@@ -78,6 +83,13 @@ impl Checks {
             }
             Fact::DelayedEndApplied { ref ended, .. } => {
                 broken.push(Verdict::TransactionEndedEarly { transaction: ended.clone() });
+            }
+            Fact::ProduceSent { batch, to, .. } if view.ledger.batch(batch).acks == Acks::None => {
+                self.unappended.0.insert(batch, to);
+            }
+            // With `acks=0` the acknowledgement comes first, so only the append shows that a replaced leader got the batch.
+            Fact::Appended { batch, .. } if self.unappended.0.remove(&batch).is_some() => {
+                broken.extend(check_acked(batch, view));
             }
             Fact::Acked { batch } => broken.extend(check_acked(batch, view)),
             Fact::HighWatermarkMoved { partition, to, cause, .. } => {
@@ -172,6 +184,21 @@ impl Checks {
         };
         let verdict = Verdict::ConsumedRecordLost { partition, offset: *offset, leader };
         (!self.verdicts.iter().any(|(_, other)| is_known(other))).then_some(verdict)
+    }
+
+    /// The request of an `acks=0` batch no longer exists, and no broker has appended the batch.
+    pub(crate) fn request_dropped(&mut self, id: BatchId, view: Watched<'_>) -> Option<Verdict> {
+        let (to, batch) = (self.unappended.0.remove(&id)?, view.ledger.batch(id));
+        let first = view.replica(to, batch.partition).map_or(Offset::ZERO, |it| it.log.end());
+        Some(Verdict::AckedRecordLost(Loss {
+            batch: id,
+            partition: batch.partition,
+            first,
+            end: first.plus(batch.count),
+            acks: batch.acks,
+            by: LostBy::NeverHad(to),
+            last_copies: BrokerSet::default(),
+        }))
     }
 
     /// Whether logs have changed below high watermarks.

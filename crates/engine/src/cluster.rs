@@ -109,6 +109,9 @@ impl Cluster {
             }
             Task::Timer(timer, cause) => self.fire(timer, &mut Handling::of(cause, out)),
         }
+        if !self.checks.unappended.0.is_empty() {
+            self.check_unappended(out);
+        }
         true
     }
 

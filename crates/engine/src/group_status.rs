@@ -226,6 +226,19 @@ impl<'a> GroupStatus<'a> {
         before.filter(|(offset, _)| !self.is_processing(id, *offset)).count() as u32
     }
 
+    /// Whether it has moved past a record at this offset without processing it, and will not come back to it.
+    #[doc(hidden)]
+    pub fn has_skipped(self, id: PartitionId) -> impl Fn(Offset, RecordId) -> bool {
+        let log_start = self.cluster.acting_leader(id).map(|leader| leader.log.start());
+        let next = self.progress(id).map(|progress| progress.position).max(log_start);
+        move |offset, record| {
+            Some(offset) < next
+                && !self.has_applied(record)
+                && !self.results().dead_letters.contains(&record)
+                && !self.is_processing(id, offset)
+        }
+    }
+
     /// Records per second that it finished in a partition during the last [`RATE_WINDOW`].
     #[must_use]
     pub fn processing_rate(self, partition: PartitionId) -> u32 {

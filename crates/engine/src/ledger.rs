@@ -121,6 +121,10 @@ pub struct Ledger {
     pub outside: Rare<Outside>,
     /// The keys of records, by batch.
     pub(crate) keys: Rare<SmallMap<BatchId, RecordKey>>,
+    /// When the application passed the first and the last record of a batch to `send`.
+    pub(crate) send_times: Rare<SmallMap<BatchId, (Millis, Millis)>>,
+    /// When whole logs were deleted, by a new disk or a reassignment.
+    pub(crate) deleted_logs: Rare<Vec<(BrokerId, PartitionId, Millis)>>,
 }
 
 impl Ledger {
@@ -186,6 +190,33 @@ impl Ledger {
         let entry = self.batch_mut(batch);
         entry.outcome = ProduceOutcome::Acked(now);
         entry.acked_append = append;
+    }
+
+    /// For each acknowledged record of the producer, oldest first: when the application sent it, and how long it waited for
+    /// the acknowledgement. Buffering and retries are part of that time.
+    #[doc(hidden)]
+    pub fn ack_latencies(&self) -> impl DoubleEndedIterator<Item = (Millis, Millis)> {
+        let acked = self.send_times.0.iter().filter_map(|(id, times)| {
+            let batch = self.batch(*id);
+            let ProduceOutcome::Acked(at) = batch.outcome else { return None };
+            Some((Millis::from(batch.count), *times, at))
+        });
+        acked.flat_map(|(count, (first, last), acked_at)| {
+            (0..count).map(move |index| {
+                let sent_at = first + (last - first) * index / (count - 1).max(1);
+                (sent_at, acked_at - sent_at)
+            })
+        })
+    }
+
+    /// Whether a broker's log of a batch's partition was deleted after the batch had been appended.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn was_log_deleted(&self, broker: BrokerId, batch: &Batch) -> bool {
+        self.deleted_logs.0.iter().any(|(id, partition, at)| {
+            (*id, *partition) == (broker, batch.partition)
+                && batch.acked_append.is_some_and(|append| append.at <= *at)
+        })
     }
 
     /// The batch of this name, or `None`.

@@ -81,6 +81,7 @@ pub mod idempotence;
 mod ids;
 pub mod image;
 pub mod ledger;
+mod losses;
 pub mod metrics;
 pub mod network;
 pub mod processing;

@@ -236,6 +236,11 @@ impl Network {
         })
     }
 
+    /// The messages that are in flight or held back.
+    pub(crate) fn undelivered(&self) -> impl Iterator<Item = &InFlight> {
+        self.in_flight.values().chain(&self.held_back.0.messages)
+    }
+
     /// Keeps a message until its link is mended.
     pub(crate) fn hold_back(&mut self, message: InFlight) {
         self.held_back.0.messages.push(message);

@@ -3,7 +3,7 @@
 //!
 //! A record of which the producer doesn't know whether it exists is never missing: nobody was promised it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use highwater_protocol::log::ReplicaLog;
@@ -11,8 +11,7 @@ use highwater_protocol::{PartitionId, RecordId};
 
 use crate::cluster::Cluster;
 use crate::group_status::GroupStatus;
-use crate::ledger::{Batch, BatchId, ProduceOutcome};
-use crate::network::Message;
+use crate::ledger::{Batch, BatchId};
 use crate::processing::KeyValues;
 use crate::verdict::Verdict;
 
@@ -30,48 +29,6 @@ pub enum Discrepancy {
 }
 
 impl Cluster {
-    /// The acknowledged batches with lost records, and how many those are. Beside the verdicts, which need a new leader,
-    /// this counts records that only a replaced leader has, that no replica has, and that `acks=0` never got into a log.
-    #[must_use]
-    pub fn lost_records(&self) -> BTreeMap<BatchId, u32> {
-        let mut lost = BTreeMap::new();
-        for (id, batch) in self.ledger().batches() {
-            if matches!(batch.outcome, ProduceOutcome::Acked(_)) {
-                let gone = (0..batch.count).filter(|index| self.is_gone(id, *index)).count() as u32;
-                lost.extend((gone > 0).then_some((id, gone)));
-            }
-        }
-        for (_, verdict) in self.verdicts() {
-            if let Verdict::AckedRecordLost(loss) = verdict {
-                let count = lost.entry(loss.batch).or_default();
-                *count = (*count).max(loss.end.0 - loss.first.0);
-            }
-        }
-        lost
-    }
-
-    /// Whether a record is missing from the leader's log, or from every log if there is no leader. One that is on its way,
-    /// or was deleted by retention or compaction, is not.
-    fn is_gone(&self, id: BatchId, index: u32) -> bool {
-        let batch = self.ledger().batch(id);
-        let Some(append) = batch.acked_append else {
-            let mut messages = self.in_flight().map(|(_, sent)| &sent.message);
-            return !messages
-                .any(|it| matches!(it, Message::Produce { batch, .. } if *batch == id));
-        };
-        let (offset, record) = (append.first.plus(index), RecordId(batch.first.0 + index));
-        let replicas = self.brokers().iter().filter_map(|broker| broker.replica(batch.partition));
-        let keeps = |log: &ReplicaLog| {
-            offset < log.start()
-                || log.has_gap(offset)
-                || log.entry(offset).is_some_and(|entry| entry.record == record)
-        };
-        match self.acting_leader(batch.partition) {
-            Some(leader) => !keeps(&leader.log),
-            None => !replicas.map(|replica| &replica.log).any(keeps),
-        }
-    }
-
     /// The records of a partition on which there is such a disagreement, oldest first; `None` while nobody leads.
     #[must_use]
     pub fn discrepancies(&self, id: PartitionId, kind: Discrepancy) -> Option<Vec<RecordId>> {
@@ -95,34 +52,26 @@ impl Cluster {
                 None => committed.filter(|record| self.ledger.is_data(*record)).collect(),
             });
         }
-        let event = |record| self.ledger.outside.0.event_of(record).0 as usize;
-        let mut copies = vec![0_u32; self.ledger().record_count() as usize];
-        for entry in log.entries().iter().filter(|entry| entry.record != RecordId::GAP) {
-            copies[event(entry.record)] += 1;
-        }
-        let was_promised = |batch: &Batch, place: u32| {
-            matches!(batch.outcome, ProduceOutcome::Acked(_))
-                && batch.acked_append.is_some_and(|at| {
-                    let offset = at.first.plus(place);
-                    log.start() <= offset && !log.has_gap(offset)
-                })
-        };
-        let is_amiss = |batch: &Batch, place: u32| {
+        let event = |record| self.ledger.outside.0.event_of(record);
+        let held: BTreeSet<RecordId> =
+            log.entries().iter().map(|entry| event(entry.record)).collect();
+        let duplicated = self.duplicated_records(id);
+        let is_amiss = |(batch_id, batch): (BatchId, &Batch), place: u32| {
             let record = RecordId(batch.first.0 + place);
-            let held = copies[event(record)];
             let is_so = match kind {
-                Discrepancy::Missing => held == 0 && was_promised(batch, place),
-                Discrepancy::Repeated => 1 < held,
+                Discrepancy::Missing => {
+                    self.is_lost(batch_id, place) && !held.contains(&event(record))
+                }
+                Discrepancy::Repeated => duplicated.contains(&event(record)),
                 Discrepancy::Undone | Discrepancy::Redone => {
                     group.is_some_and(|group| 1 < group.times_done(record))
                 }
             };
             is_so.then_some(record)
         };
-        let batches = self.ledger().batches().map(|(_, batch)| batch);
-        let ours = batches.filter(|batch| batch.partition == id);
+        let ours = self.ledger().batches().filter(|(_, batch)| batch.partition == id);
         Some(
-            ours.flat_map(|batch| (0..batch.count).filter_map(|place| is_amiss(batch, place)))
+            ours.flat_map(|it| (0..it.1.count).filter_map(move |place| is_amiss(it, place)))
                 .collect(),
         )
     }

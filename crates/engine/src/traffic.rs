@@ -64,6 +64,8 @@ pub(crate) struct Stream {
     /// Records in the batch that is still being filled, and when it was created.
     pub(crate) buffered: u32,
     pub(crate) buffered_since: Millis,
+    /// When the latest record was written.
+    pub(crate) written_at: Millis,
 }
 
 impl Stream {
@@ -75,6 +77,7 @@ impl Stream {
             written: 0,
             buffered: 0,
             buffered_since: 0,
+            written_at: 0,
         }
     }
 

@@ -67,7 +67,7 @@ pub enum Verdict {
 pub enum LostBy {
     /// The new leader once had it and lost it in this event.
     Removal(BrokerId, EventId),
-    /// The new leader never had it.
+    /// The new leader never had it, or the broker that an `acks=0` request was sent to did not append it.
     NeverHad(BrokerId),
 }
 
@@ -78,7 +78,8 @@ pub struct Loss {
     pub batch: BatchId,
     /// Where.
     pub partition: PartitionId,
-    /// The first lost offset.
+    /// The first lost offset. For an `acks=0` batch that no broker appended, the log end offset of the broker that it was
+    /// sent to.
     pub first: Offset,
     /// The exclusive end of the lost offsets.
     pub end: Offset,

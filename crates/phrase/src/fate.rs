@@ -180,3 +180,10 @@ pub fn part(lang: Lang, offsets: (u32, u32), state: CopyState) -> String {
 pub fn down(lang: Lang, state: &str) -> String {
     text!(lang, FateDown { state })
 }
+
+/// A record that counts as lost while there is no verdict about it.
+#[doc(hidden)]
+#[must_use]
+pub fn lost_without_verdict(lang: Lang) -> String {
+    text!(lang, FateLostWithoutVerdict)
+}

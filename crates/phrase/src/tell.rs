@@ -13,6 +13,8 @@ mod verdict;
 pub(crate) use replication::said as log_ends_said;
 pub use replication::{held, log_ends};
 pub use verdict::Card;
+#[doc(hidden)]
+pub use verdict::loss_cause;
 pub(crate) use verdict::{cut_short, who_lost};
 
 use highwater_engine::event::{Event, Fact, HighWatermarkCause, RemovedBy, Weight};

@@ -58,6 +58,11 @@ impl<'a> RecordSubject<'a> {
         self.places.len() < self.ledger().count as usize
     }
 
+    /// Whether any of the records is lost.
+    pub(super) fn is_lost(&self) -> bool {
+        self.places.clone().any(|place| self.state.is_lost(self.batch, place))
+    }
+
     /// What a reader calls it.
     pub(super) fn name(&self) -> String {
         if self.is_a_part() {

@@ -5,7 +5,7 @@ use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::verdict::{Loss, LostBy, Verdict};
 use highwater_engine::{Event, EventId, Fact};
 use highwater_phrase::fate::{RecordStatement as Said, Term};
-use highwater_phrase::{Label, caption, tell};
+use highwater_phrase::{Label, caption, fate, tell};
 use highwater_protocol::BrokerId;
 use highwater_wire::answers::why_event;
 
@@ -201,10 +201,9 @@ fn taken(subject: &RecordSubject<'_>, event: EventId) -> Option<RemovedBy> {
 /// The verdict that says that the records are lost, if there is one.
 pub(super) fn loss<'s>(subject: &'s RecordSubject<'_>) -> Option<(EventId, &'s Loss)> {
     let batch = subject.ledger();
-    let append = batch.acked_append?;
     subject.state.verdicts().iter().find_map(|(event, verdict)| match verdict {
         Verdict::AckedRecordLost(loss) if loss.batch == subject.batch => {
-            let offsets = subject.offsets(append.first);
+            let offsets = subject.offsets(batch.acked_append.map_or(loss.first, |at| at.first));
             let concerns = offsets.start < loss.end.0 && loss.first.0 < offsets.end;
             concerns.then_some((*event, loss))
         }
@@ -223,15 +222,18 @@ pub(super) fn loser(loss: &Loss) -> Option<BrokerId> {
 fn who_lost(subject: &RecordSubject<'_>) -> Line {
     let lang = subject.lang();
     if let Some((event, loss)) = loss(subject) {
-        let gone = match loss.by {
-            LostBy::Removal(id, event) => Said::Gone(id, taken(subject, event)),
-            LostBy::NeverHad(id) => Said::Gone(id, None),
+        let by = match loss.by {
+            LostBy::Removal(_, event) => taken(subject, event),
+            LostBy::NeverHad(_) => None,
         };
-        let text = gone.say(lang);
+        let text = tell::loss_cause(lang, subject.state.ledger(), loss, by);
         return match subject.past.event(event) {
             Some(event) => with_event(subject, text, event),
             None => Line::text(text),
         };
+    }
+    if subject.is_lost() {
+        return Line::text(fate::lost_without_verdict(lang));
     }
     let is_acked = matches!(subject.ledger().outcome, ProduceOutcome::Acked(_));
     let leader = subject.state.acting_leader(subject.partition()).map(|replica| replica.broker);

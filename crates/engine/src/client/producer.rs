@@ -101,6 +101,7 @@ impl Producer {
         let keyed = key.and_then(|key| self.partition_of(&key.name, wish.partition, turn));
         let partition = keyed.unwrap_or(wish.partition);
         let id = turn.ledger.open(wish.name.clone(), wish.count, partition, wish.acks);
+        turn.ledger.send_times.0.insert(id, (turn.now, turn.now));
         if let Some(key) = key {
             turn.ledger.keys.0.insert(id, key.clone());
         }

@@ -43,6 +43,7 @@ impl Producer {
         }
         stream.buffered += 1;
         stream.written += 1;
+        stream.written_at = turn.now;
         let next = stream.next_at();
         turn.remind(next, ClientTimer::Traffic(partition));
         if stream.buffered == BATCH_RECORDS_MAX {
@@ -66,6 +67,7 @@ impl Producer {
         let more = if count > 1 { "+" } else { "" };
         let name = format!("{NAME_PREFIX}{}{more}", traffic.records + 1);
         let batch = turn.ledger.open(name.into(), count, partition, acks);
+        turn.ledger.send_times.0.insert(batch, (stream.buffered_since, stream.written_at));
         let is_idempotent = sender::is_idempotent_by_default(acks, turn.generation());
         let instance =
             ProducerInstance { acks, is_idempotent, is_traffic: true, transaction: None, at: None };

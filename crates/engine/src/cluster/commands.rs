@@ -32,6 +32,7 @@ impl Cluster {
         let handling = &mut Handling::of(None, out);
         self.carry_out(command, handling);
         self.settle(handling);
+        self.check_unappended(out);
         Ok(())
     }
 

@@ -12,7 +12,7 @@ use crate::command::Node;
 use crate::digest;
 use crate::effects::{BrokerTimer, ControllerTimer, Effect, LostRecords, Timer};
 use crate::event::{Event, Fact, HighWatermarkCause};
-use crate::ids::EventId;
+use crate::ids::{BatchId, EventId};
 use crate::ledger::{self, Append, Ledger};
 use crate::network::{InFlight, Message, waits_for_link};
 use crate::verdict::Verdict;
@@ -62,6 +62,26 @@ impl Cluster {
         self.compare_logs(handling);
     }
 
+    /// Reports the `acks=0` batches whose request was refused or dropped. Their producer is never told.
+    pub(crate) fn check_unappended(&mut self, out: &mut Vec<Event>) {
+        let unappended = self.checks.unappended.0.keys().copied();
+        let dropped: Vec<BatchId> = unappended.filter(|id| !self.has_request(*id)).collect();
+        for batch in dropped {
+            let (checks, view) = self.watch();
+            if let Some(verdict) = checks.request_dropped(batch, view) {
+                let latest = EventId(self.event_count() - 1);
+                self.pronounce(verdict, latest, &mut Handling::of(None, out));
+            }
+        }
+    }
+
+    /// Whether a batch's produce request is in flight, held back by a cut link, or waiting for a frozen broker.
+    fn has_request(&self, id: BatchId) -> bool {
+        let frozen = self.backlog.values().flat_map(|waiting| &waiting.messages);
+        let mut messages = self.network.undelivered().chain(frozen);
+        messages.any(|sent| matches!(sent.message, Message::Produce { batch, .. } if batch == id))
+    }
+
     /// Once all is said that belongs to a change of a log, the logs are compared.
     fn compare_logs(&mut self, handling: &mut Handling<'_>) {
         if !self.checks.is_due() {
@@ -108,6 +128,11 @@ impl Cluster {
         let event = self.emit(Fact::Broken(verdict.clone()), Some(cause), handling.out);
         if let Verdict::AckedRecordLost(loss) = &verdict {
             self.ledger.batch_mut(loss.batch).lost_in = Some(event);
+        }
+        if let Verdict::HighWatermarkWentBack { partition, leader, .. } = verdict
+            && let Some(end) = self.replica(leader, partition).map(|replica| replica.log.end())
+        {
+            self.checks.log_ends.0.insert(event, end);
         }
         self.checks.verdicts.push((event, verdict));
     }
@@ -232,6 +257,9 @@ fn note(ledger: &mut Ledger, fact: &Fact, now: Millis) {
     match *fact {
         Fact::Appended { batch, broker, first, epoch, .. } => {
             ledger.note_append(batch, Append { broker, first, epoch, at: now });
+        }
+        Fact::CopyDeleted { partition, broker } => {
+            ledger.deleted_logs.0.push((broker, partition, now));
         }
         Fact::HighWatermarkMoved {
             partition,

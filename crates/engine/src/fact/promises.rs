@@ -1,11 +1,11 @@
 //! Broken invariants: who dropped the records, and how a copy without them came to lead.
 
-use highwater_protocol::{BrokerId, Offset};
+use highwater_protocol::{BrokerId, ErrorCode, Offset};
 
 use super::{Before, Explanation, Fact, Ground, Rule};
 use crate::config::PartitionId;
 use crate::event::EventId;
-use crate::verdict::{LostBy, Verdict};
+use crate::verdict::{Loss, LostBy, Verdict};
 
 macro_rules! promises {
     ($next:ident $($rest:ident)*; $($before:tt)*) => { $next! { $($rest)*; $($before)* { past;
@@ -25,6 +25,9 @@ impl Before<'_> {
     /// A promise was broken by whatever took the records.
     pub(super) fn broken_under(&self, verdict: &Verdict) -> Rule {
         let Verdict::AckedRecordLost(loss) = verdict else { return Rule::Nobodys };
+        if self.is_unappended(loss) {
+            return Rule::AckNone;
+        }
         let id = match loss.by {
             LostBy::Removal(_, id) => Some(id),
             LostBy::NeverHad(_) => self.last(|fact| matches!(fact, Fact::LeaderElected { .. })),
@@ -35,6 +38,18 @@ impl Before<'_> {
 
     pub(super) fn broken(&self, verdict: &Verdict) -> Explanation {
         match verdict {
+            Verdict::AckedRecordLost(loss @ Loss { by: LostBy::NeverHad(to), .. })
+                if self.is_unappended(loss) =>
+            {
+                let state = self.history.state_after(self.event.id);
+                let leader = state.registration(loss.partition).and_then(|known| known.leader);
+                let error = if leader == Some(*to) {
+                    ErrorCode::NetworkException
+                } else {
+                    ErrorCode::NotLeaderOrFollower
+                };
+                self.failed(loss.batch, error)
+            }
             Verdict::AckedRecordLost(loss) => {
                 let elected = self.elected_at(loss.partition);
                 match loss.by {
@@ -70,6 +85,11 @@ impl Before<'_> {
             }
             Verdict::KeyOrderBroken { .. } | Verdict::TransactionEndedEarly { .. } => self.caused(),
         }
+    }
+
+    /// Whether the loss is of an `acks=0` batch that no broker appended.
+    fn is_unappended(&self, loss: &Loss) -> bool {
+        self.history.latest().ledger().batch(loss.batch).acked_append.is_none()
     }
 
     fn elected_at(&self, id: PartitionId) -> Option<EventId> {

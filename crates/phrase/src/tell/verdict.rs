@@ -2,6 +2,7 @@
 
 use highwater_engine::Node;
 use highwater_engine::event::RemovedBy;
+use highwater_engine::ledger::Ledger;
 use highwater_engine::verdict::{Loss, LostBy, Verdict};
 use highwater_protocol::follower::CutRule;
 use highwater_protocol::{BrokerId, BrokerSet, RecordId};
@@ -28,11 +29,20 @@ impl Teller<'_> {
         match verdict {
             Verdict::AckedRecordLost(loss) => {
                 let (broker, by) = self.loser(loss);
+                let batch = self.cluster.ledger().batch(loss.batch);
+                let what =
+                    text!(lang, VerdictLost { acks: acks(loss.acks), records: self.lost(loss) });
+                if batch.acked_append.is_none() {
+                    return Sentence::new(what, text!(lang, WhyLostUnappended { broker }));
+                }
                 let mut why = match by {
                     Some(RemovedBy::Cut(rule)) => {
                         text!(lang, WhyLostCut { broker, rule: cut_short(rule) })
                     }
                     Some(RemovedBy::PowerCut) => text!(lang, WhyLostPowerCut { broker }),
+                    None if self.cluster.ledger().was_log_deleted(broker, batch) => {
+                        text!(lang, WhyLostEmptyLog { broker })
+                    }
                     None => text!(lang, WhyLostNeverHad { broker }),
                 };
                 why.push(' ');
@@ -44,8 +54,7 @@ impl Teller<'_> {
                     }
                     holders => text!(lang, LastCopyDropped { brokers: TextValue::List(holders) }),
                 });
-                let records = self.lost(loss);
-                Sentence::new(text!(lang, VerdictLost { acks: acks(loss.acks), records }), why)
+                Sentence::new(what, why)
             }
             Verdict::Diverged { leader, follower, offset, .. } => {
                 sentence!(lang, VerdictDiverged { leader, follower, offset })
@@ -54,7 +63,8 @@ impl Teller<'_> {
                 sentence!(lang, VerdictConsumedLost { offset, leader })
             }
             Verdict::HighWatermarkWentBack { leader, from, to, .. } => {
-                sentence!(lang, VerdictHwWentBack { leader, from, to })
+                let sentence = sentence!(lang, VerdictHwWentBack { leader, from, to });
+                Sentence { why: self.lost_below_hw(verdict).unwrap_or(sentence.why), ..sentence }
             }
             Verdict::TransactionEndedEarly { transaction } => {
                 sentence!(lang, VerdictEndedEarly { transaction })
@@ -97,7 +107,10 @@ impl Teller<'_> {
                 rows: vec![
                     row(Key::CardNewLeader, broker(leader)),
                     ("HW".to_owned(), template(lang, "{0} → {1}", &[from.into(), to.into()])),
-                    row(Key::CardMeaning, text!(lang, CardHwMeaning)),
+                    row(
+                        Key::CardMeaning,
+                        self.lost_below_hw(verdict).unwrap_or_else(|| text!(lang, CardHwMeaning)),
+                    ),
                 ],
             },
             Verdict::KeyOrderBroken { key, record, later } => {
@@ -106,6 +119,25 @@ impl Teller<'_> {
                 Card { title: text!(lang, CardKeyOrder), rows: vec![(key.to_string(), order)] }
             }
         }
+    }
+
+    /// Why a high watermark went back, if the new leader lacks committed records and is not merely a round behind.
+    fn lost_below_hw(&self, verdict: &Verdict) -> Option<String> {
+        let Verdict::HighWatermarkWentBack { partition, leader, from, .. } = *verdict else {
+            return None;
+        };
+        let (event, _) = self.cluster.verdicts().iter().rfind(|(_, it)| it == verdict)?;
+        let end = self.cluster.log_end_at_verdict(*event)?;
+        let count = from.0.checked_sub(end.0).filter(|count| *count > 0)?;
+        let is_power_cut = self.cluster.ledger().removals.iter().any(|removal| {
+            (removal.broker, removal.partition, removal.first) == (leader, partition, end)
+                && (self.removed_by)(removal.event) == Some(RemovedBy::PowerCut)
+        });
+        Some(if is_power_cut {
+            text!(self.lang, WhyHwBackPowerCut { count })
+        } else {
+            text!(self.lang, WhyHwBackShortLog { count })
+        })
     }
 
     /// What records are called.
@@ -121,10 +153,9 @@ impl Teller<'_> {
         let offsets = TextValue::Offsets(loss.first.0, loss.end.0);
         let at = match append {
             Some(append) => text!(lang, CardOffsetAndEpoch { offsets, epoch: append.epoch }),
-            None => text!(lang, AtOffset { offsets }),
+            None => text!(lang, FateNeverAppended),
         };
         let acks = acks(loss.acks);
-        let (loser, by) = self.loser(loss);
         let holders = ids(loss.last_copies);
         let brokers = TextValue::List(&holders);
         let last_copy = match (holders.is_empty(), self.is_left(loss)) {
@@ -139,7 +170,10 @@ impl Teller<'_> {
             },
             rows: vec![
                 (template(lang, "{0}", &[self.lost(loss)]), at),
-                row(Key::CardWhoLost, who_lost(lang, loser, by)),
+                row(
+                    Key::CardWhoLost,
+                    loss_cause(lang, self.cluster.ledger(), loss, self.loser(loss).1),
+                ),
                 row(Key::CardLastCopy, last_copy),
             ],
         }
@@ -175,6 +209,19 @@ impl Teller<'_> {
 
 fn ids(brokers: BrokerSet) -> Vec<u8> {
     brokers.iter().map(|id| id.0).collect()
+}
+
+/// Who lacks the records of a verdict and why, in a few words. `by` is what removed them, if anything did.
+#[doc(hidden)]
+#[must_use]
+pub fn loss_cause(lang: Lang, ledger: &Ledger, loss: &Loss, by: Option<RemovedBy>) -> String {
+    let (LostBy::NeverHad(loser) | LostBy::Removal(loser, _)) = loss.by;
+    let (batch, broker) = (ledger.batch(loss.batch), Node::Broker(loser));
+    match by {
+        None if batch.acked_append.is_none() => text!(lang, CardUnappended { broker }),
+        None if ledger.was_log_deleted(loser, batch) => text!(lang, CardEmptyLog { broker }),
+        by => who_lost(lang, loser, by),
+    }
 }
 
 /// Who lacks records, and what took them from it, in a few words.
