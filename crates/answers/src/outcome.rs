@@ -1,7 +1,7 @@
 //! The outcome of a run in words: by itself, and against the run before a setting was changed.
 
 use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
-use highwater_phrase::{Label, Lang, grouped, step};
+use highwater_phrase::{Label, Lang, caption, grouped, step, tradeoffs as words};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Completion, Overrides, RunOutcome, Scenario};
@@ -22,6 +22,39 @@ pub fn figures(outcome: &RunOutcome, lang: Lang) -> [(Label, String); 7] {
         (Label::OutcomeWithoutWrites, duration(lang, outcome.without_writes)),
         (Label::OutcomeWithoutLeader, duration(lang, outcome.without_leader)),
     ]
+}
+
+/// The [`figures`], then the other costs. A run with a consumer group also has the group's figures.
+#[doc(hidden)]
+#[must_use]
+pub fn all_figures(outcome: &RunOutcome, lang: Lang) -> Vec<(String, String)> {
+    let count = |records: u32| grouped(records.into());
+    let latency = |ms: Option<Millis>| ms.map_or("–".to_owned(), |ms| ack_latency(lang, ms));
+    let mut all: Vec<_> =
+        figures(outcome, lang).map(|(name, value)| (name.text(lang).to_owned(), value)).into();
+    all.extend([
+        (words::without_reads(lang), duration(lang, outcome.without_reads)),
+        (words::ack_p50(lang), latency(outcome.ack_latency_p50)),
+        (words::ack_p99(lang), latency(outcome.ack_latency_p99)),
+        (words::storage(lang), format!("{}×", outcome.storage_factor)),
+    ]);
+    if let Some(lag) = outcome.lag {
+        all.extend([
+            (words::unprocessed(lang), count(outcome.unprocessed)),
+            (words::skipped(lang), count(outcome.skipped)),
+            (words::reprocessed(lang), count(outcome.reprocessed)),
+            (words::lag(lang), count(lag)),
+            (words::rebalancing(lang), duration(lang, outcome.rebalancing)),
+        ]);
+    }
+    all
+}
+
+/// A time to acknowledge. Unlike an outage, none at all is given in milliseconds.
+#[doc(hidden)]
+#[must_use]
+pub fn ack_latency(lang: Lang, ms: Millis) -> String {
+    if ms == 0 { caption::time(lang, 0) } else { duration(lang, ms) }
 }
 
 /// What the figures don't show.
@@ -67,20 +100,51 @@ pub fn change(
         lost => Finding::Lost(lost),
     };
     let (worse, better) = findings(before, now);
+    let costs = changed_costs(before, now, lang);
     let (relation, others) = if now.completion == Completion::EndedEarly {
         (Relation::Unknown, Vec::new())
     } else if before.lost > 0 && loss == Finding::NothingLost && !worse.is_empty() {
         (Relation::TradeOff, worse)
     } else {
-        let is_same = (before.lost, before.completion) == (now.lost, now.completion);
+        let is_same =
+            (before.lost, before.completion) == (now.lost, now.completion) && costs.is_empty();
         (if is_same { Relation::Same } else { Relation::Different }, [worse, better].concat())
     };
     let settings = changed_settings(scenario, old_settings, new_settings, lang);
-    let sentence = comparison(lang, &settings, relation, loss, &others);
-    match now.completion {
-        Completion::Deviated => format!("{sentence} {}", Label::OutcomeDeviated.text(lang)),
-        _ => sentence,
+    let mut sentences = vec![comparison(lang, &settings, relation, loss, &others)];
+    if now.completion != Completion::EndedEarly {
+        sentences.extend(costs);
     }
+    if now.completion == Completion::Deviated {
+        sentences.push(Label::OutcomeDeviated.text(lang).to_owned());
+    }
+    sentences.join(" ")
+}
+
+/// A sentence for each cost that has changed and is no [`Finding`].
+fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<String> {
+    let mut costs = Vec::new();
+    let differs = |a: Millis, b: Millis| a.abs_diff(b) >= NOTICEABLE_MS;
+    // A longer outage delays writes and reads alike, which needs no sentence of its own.
+    if !differs(now.without_writes, before.without_writes) {
+        if differs(now.without_reads, before.without_reads) {
+            let [now, before] = [now, before].map(|it| duration(lang, it.without_reads));
+            costs.push(words::reads_changed(lang, now, before));
+        }
+        if let (Some(now), Some(before)) = (now.ack_latency_p50, before.ack_latency_p50)
+            && 4 * now.abs_diff(before) > now.max(before)
+        {
+            costs.push(words::latency_changed(
+                lang,
+                ack_latency(lang, now),
+                ack_latency(lang, before),
+            ));
+        }
+    }
+    if now.storage_factor != before.storage_factor {
+        costs.push(words::storage_changed(lang, now.storage_factor, before.storage_factor));
+    }
+    costs
 }
 
 /// What is worse than before or must be said in any case, and what is better.
@@ -109,18 +173,15 @@ fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, Vec<Finding
     } else if now.went_offline != before.went_offline {
         note(now.went_offline, true, Finding::WentOffline(now.went_offline));
     }
-    // Times follow from the findings above, and are told where those are silent.
-    if worse.is_empty() && better.is_empty() {
-        let differ = |(now, before): &(Millis, Millis)| now.abs_diff(*before) >= NOTICEABLE_MS;
-        let writes = Some((now.without_writes, before.without_writes)).filter(differ);
-        let leader = Some((now.without_leader, before.without_leader)).filter(differ);
-        if let Some((now, before)) = writes.or(leader) {
-            let list = if now > before { &mut worse } else { &mut better };
-            list.push(match writes {
-                Some(_) => Finding::WithoutWrites { now, before },
-                None => Finding::WithoutLeader { now, before },
-            });
-        }
+    // A setting can avoid a loss by delaying writes, so that time is always told.
+    let differ = |(now, before): &(Millis, Millis)| now.abs_diff(*before) >= NOTICEABLE_MS;
+    if let Some((now, before)) = Some((now.without_writes, before.without_writes)).filter(differ) {
+        note(now > before, true, Finding::WithoutWrites { now, before });
+    } else if now.without_reads.abs_diff(before.without_reads) < NOTICEABLE_MS
+        && let Some((now, before)) =
+            Some((now.without_leader, before.without_leader)).filter(differ)
+    {
+        note(now > before, true, Finding::WithoutLeader { now, before });
     }
     (worse, better)
 }

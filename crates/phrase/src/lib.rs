@@ -59,6 +59,8 @@ pub mod searching;
 pub mod site;
 pub mod step;
 pub mod tell;
+#[doc(hidden)]
+pub mod tradeoffs;
 
 pub use compose::grouped;
 pub use label::Label;

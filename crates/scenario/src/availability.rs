@@ -1,21 +1,22 @@
-//! When a cluster could acknowledge writes. This is noted while a run is recorded, so reading it needs no replay.
+//! When a cluster served its clients. This is noted while a run is recorded, so reading it needs no replay.
 
 use std::ops::Range;
 
 use highwater_engine::Cluster;
+use highwater_protocol::group::GroupState;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 
 use crate::outcome::{lacks_leader, user_partitions};
 
-/// The state of the least available partition.
+/// The state of the least available partition, as the producer experiences it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Availability {
     /// Writes are acknowledged.
     Writable,
-    /// There is a leader, but it cannot acknowledge a write, or the traffic has not found it yet.
+    /// There is a leader, but it cannot acknowledge a write, or the producer has not found it yet.
     Blocked,
-    /// No leader is running.
+    /// Writes are not acknowledged, and no leader is running.
     NoLeader,
 }
 
@@ -23,43 +24,56 @@ impl Availability {
     /// The availability for a producer with these `acks`.
     #[must_use]
     pub fn of(cluster: &Cluster, acks: Acks) -> Availability {
-        let is_stalled = acks == Acks::All && traffic_waits_at_replaced_leader(cluster);
-        if !is_stalled && user_partitions(cluster).all(|id| cluster.accepts_writes(id, acks)) {
+        Status::of(cluster).availability(acks)
+    }
+}
+
+/// What holds for all partitions and consumer groups at a moment.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Status {
+    acknowledges_all: bool,
+    acknowledges_leader: bool,
+    pub(crate) has_leader: bool,
+    pub(crate) is_readable: bool,
+    pub(crate) is_rebalancing: bool,
+}
+
+impl Status {
+    fn of(cluster: &Cluster) -> Status {
+        let serves = |acks| user_partitions(cluster).all(|id| cluster.serves_producer(id, acks));
+        let acknowledges_all = serves(Acks::All);
+        Status {
+            acknowledges_all,
+            acknowledges_leader: acknowledges_all || serves(Acks::Leader),
+            has_leader: !lacks_leader(cluster),
+            is_readable: user_partitions(cluster).all(|id| cluster.serves_consumer(id)),
+            is_rebalancing: cluster
+                .groups()
+                .any(|it| !matches!(it.state().state, GroupState::Stable | GroupState::Empty)),
+        }
+    }
+
+    pub(crate) fn availability(self, acks: Acks) -> Availability {
+        let is_writable =
+            if acks == Acks::All { self.acknowledges_all } else { self.acknowledges_leader };
+        if is_writable {
             Availability::Writable
-        } else if lacks_leader(cluster) {
-            Availability::NoLeader
-        } else {
+        } else if self.has_leader {
             Availability::Blocked
+        } else {
+            Availability::NoLeader
         }
     }
 }
 
-/// Traffic is sent in order, so nothing is acknowledged while a batch waits at a broker that no longer leads.
-fn traffic_waits_at_replaced_leader(cluster: &Cluster) -> bool {
-    cluster.traffic().running().any(|traffic| {
-        let leader = cluster.registration(traffic.partition).and_then(|state| state.leader);
-        cluster.producer().pending.iter().any(|(batch, pending)| {
-            pending.to.is_some_and(|broker| Some(broker) != leader)
-                && cluster.ledger().batch(*batch).partition == traffic.partition
-        })
-    })
-}
-
-#[derive(Clone, Copy)]
-struct Change {
-    at: Millis,
-    acks_all: Availability,
-    acks_leader: Availability,
-}
-
-/// Every change of availability, in order.
+/// Every change of the status with its time, in order.
 #[derive(Default)]
-pub(crate) struct AvailabilityLog(Vec<Change>);
+pub(crate) struct AvailabilityLog(Vec<(Millis, Status)>);
 
 impl AvailabilityLog {
     /// The log of a run that continues from this state.
     pub(crate) fn forked_at(&self, state: &Cluster) -> AvailabilityLog {
-        let earlier = self.0.iter().take_while(|change| change.at < state.now());
+        let earlier = self.0.iter().take_while(|(at, _)| *at < state.now());
         let mut log = AvailabilityLog(earlier.copied().collect());
         log.note(state);
         log
@@ -70,32 +84,17 @@ impl AvailabilityLog {
         if state.next_at().is_some_and(|next| next <= state.now()) {
             return;
         }
-        let acks_all = Availability::of(state, Acks::All);
-        let acks_leader = match acks_all {
-            Availability::Blocked => Availability::of(state, Acks::Leader),
-            same => same,
-        };
-        if self
-            .0
-            .last()
-            .is_none_or(|last| (last.acks_all, last.acks_leader) != (acks_all, acks_leader))
-        {
-            self.0.push(Change { at: state.now(), acks_all, acks_leader });
+        let status = Status::of(state);
+        if self.0.last().is_none_or(|(_, last)| *last != status) {
+            self.0.push((state.now(), status));
         }
     }
 
-    pub(crate) fn periods(
-        &self,
-        acks: Acks,
-        until: Millis,
-    ) -> impl Iterator<Item = (Range<Millis>, Availability)> {
-        let ends = self.0.iter().skip(1).map(|next| next.at).chain([until]);
-        let periods = self.0.iter().zip(ends).map(move |(change, end)| {
-            (
-                change.at..end.min(until),
-                if acks == Acks::All { change.acks_all } else { change.acks_leader },
-            )
-        });
-        periods.filter(|(period, _)| !period.is_empty())
+    pub(crate) fn periods(&self, until: Millis) -> impl Iterator<Item = (Range<Millis>, Status)> {
+        let ends = self.0.iter().skip(1).map(|(at, _)| *at).chain([until]);
+        let periods = self.0.iter().zip(ends);
+        periods
+            .map(move |((at, status), end)| (*at..end.min(until), *status))
+            .filter(|(period, _)| !period.is_empty())
     }
 }

@@ -1,8 +1,21 @@
-//! The playground's scenarios: the files of `scenarios/playground/`.
+//! The playground's failures: the files of `scenarios/playground/`. Each can be played on any cluster.
+
+use std::rc::Rc;
+
+use highwater_engine::deployment::Deployment;
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{healthy_with_setup, own_setup, with_setup};
+use crate::format::template_source;
+use crate::roles::BrokerRef;
+use crate::script::{Action, Scenario, Statement};
 
 macro_rules! files {
-    ($($slug:literal),*) => {
-        [$(($slug, include_str!(concat!("../", env!("SCENARIOS"), "/playground/", $slug, ".hw")))),*]
+    ($($name:literal),*) => {
+        &[$(Failure {
+            name: $name,
+            text: include_str!(concat!("../", env!("SCENARIOS"), "/playground/", $name, ".hw")),
+        }),*]
     };
 }
 
@@ -12,60 +25,107 @@ pub const HEALTHY: &str = "playground";
 /// The name of a user's scenario whose cluster the failures are played on.
 pub const OWN_CLUSTER: &str = "my-cluster";
 
-/// The first action of each of them.
-const FIRST_ACTION: &str = "\nconsume from 0\n";
+/// The script of one of the playground's scenarios. It names brokers by role and rack only.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Failure {
+    /// Its name in links and on the command line.
+    pub name: &'static str,
+    /// Its file, which plays it on three brokers.
+    pub text: &'static str,
+}
 
-const FILES: [(&str, &str); 8] = files!(
-    "playground",
-    "leader-crash",
-    "followers-lag",
-    "rolling-restart",
-    "maintenance-crash",
-    "power-cut",
-    "zone-lost",
-    "leader-isolated"
-);
+impl Failure {
+    /// Traffic, and nothing fails.
+    pub const NONE: Failure = (files!("playground"))[0];
 
-/// Their names, in the order of the page.
+    /// The failures that settings are compared by, in the order of the page.
+    pub const COMPARED: &[Failure] = files!(
+        "crash-mid-write",
+        "disk-dies",
+        "stale-replica-returns",
+        "two-disks-die",
+        "long-maintenance",
+        "last-copy-dies",
+        "disks-die-in-maintenance",
+        "slow-broker",
+        "leader-isolated",
+        "zone-lost",
+        "power-cut"
+    );
+
+    /// The other failures that the page offers.
+    pub const OTHERS: &[Failure] = files!("rolling-restart", "followers-lag", "maintenance-crash");
+
+    /// Failures that only their names and links lead to.
+    const UNLISTED: &[Failure] = files!("leader-crash");
+
+    /// Every one of the playground's scenarios.
+    pub fn all() -> impl Iterator<Item = Failure> {
+        [&[Failure::NONE], Failure::COMPARED, Failure::OTHERS, Failure::UNLISTED]
+            .concat()
+            .into_iter()
+    }
+
+    /// The one with this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Failure> {
+        Failure::all().find(|failure| failure.name == name)
+    }
+
+    /// Its file as a scenario.
+    ///
+    /// # Panics
+    /// Never: a test parses every file.
+    #[must_use]
+    pub fn scenario(self) -> Scenario {
+        crate::parse(self.text).expect("the playground's files are valid")
+    }
+
+    /// A scenario with the name and setup of `cluster`, and this script. Traffic and roles refer to the first partition.
+    ///
+    /// The zone that fails is the first broker's rack. A cluster without racks is given those of the failure's file.
+    #[must_use]
+    pub fn on(self, cluster: &Scenario) -> Scenario {
+        let own = self.scenario();
+        let mut deployment = Deployment::clone(&cluster.deployment());
+        if deployment.racks.is_empty() {
+            deployment.racks.clone_from(&own.deployment().racks);
+        }
+        let zone =
+            cluster.brokers.first().and_then(|id| deployment.rack_of_broker(&cluster.brokers, *id));
+
+        let mut scenario = Scenario { contrast: None, ..cluster.clone() };
+        scenario.script.retain(|it| matches!(it.action, Action::KeepTiming(_)));
+        if deployment != Deployment::default() {
+            scenario.script.insert(0, Statement::of(Action::Deploy(Rc::new(deployment))));
+        }
+        for mut statement in own.script {
+            match &mut statement.action {
+                Action::Deploy(_) => continue,
+                Action::Template(template) => {
+                    for item in template.selectors.iter_mut().flat_map(|it| &mut it.include) {
+                        if let (BrokerRef::Rack(rack), Some(zone)) = (item, zone) {
+                            *rack = zone;
+                        }
+                    }
+                    template.source = template_source(&scenario, template);
+                }
+                _ => {}
+            }
+            scenario.script.push(statement);
+        }
+        scenario
+    }
+}
+
+/// The names of the playground's scenarios, in the order of the page.
 pub fn slugs() -> impl Iterator<Item = &'static str> {
-    FILES.iter().map(|(slug, _)| *slug)
+    Failure::all().map(|failure| failure.name)
 }
 
 /// The text of one of them.
 #[must_use]
 pub fn text(slug: &str) -> Option<&'static str> {
-    FILES.iter().find(|(name, _)| *name == slug).map(|(_, text)| *text)
-}
-
-/// The setup of a scenario, if it is [`OWN_CLUSTER`].
-#[must_use]
-pub fn own_setup(text: &str) -> Option<&str> {
-    let is_own = text.lines().next()?.strip_prefix("scenario ")? == OWN_CLUSTER;
-    text.split_once(FIRST_ACTION).filter(|_| is_own).map(|(setup, _)| setup)
-}
-
-/// [`HEALTHY`] after another setup, which has one partition.
-#[must_use]
-pub fn healthy_with_setup(setup: &str) -> Option<String> {
-    replace_setup(HEALTHY, setup)
-}
-
-fn replace_setup(slug: &str, setup: &str) -> Option<String> {
-    let (_, actions) = text(slug)?.split_once(FIRST_ACTION)?;
-    Some([setup, FIRST_ACTION, actions].concat())
-}
-
-/// The actions of one of them after another setup, which has one partition.
-///
-/// The zone that fails is the first broker's rack. A cluster without racks is given two.
-#[must_use]
-pub fn with_setup(slug: &str, setup: &str) -> Option<String> {
-    let text = replace_setup(slug, setup)?;
-    if !text[setup.len()..].contains("rack:a") {
-        return Some(text);
-    }
-    Some(match crate::parse(setup).ok()?.deployment().racks.first() {
-        Some(rack) => text.replace("rack:a", &format!("rack:{rack}")),
-        None => text.replacen("\ncluster ", "\ncluster broker.rack=a,b ", 1),
-    })
+    Failure::named(slug).map(|failure| failure.text)
 }

@@ -263,23 +263,10 @@ fn outcome(cluster: &Cluster, record: &RecordRef) -> Option<ProduceOutcome> {
     find(cluster, record).map(|found| found.batch.outcome)
 }
 
+/// Only a verdict counts, so that `until lost m` waits for the leader that lacks the record.
 fn is_lost(cluster: &Cluster, record: &RecordRef) -> bool {
-    let Some(found) = find(cluster, record) else {
-        return false;
-    };
-    cluster.verdicts().iter().any(|(_, verdict)| {
-        let Verdict::AckedRecordLost(loss) = verdict else {
-            return false;
-        };
-        let Some(append) = found.batch.acked_append else {
-            return false;
-        };
-        let offset_of = |record: u32| append.first.plus(record - found.batch.first.0);
-        loss.batch == found.id
-            && found.records.clone().any(|record| {
-                let offset = offset_of(record);
-                loss.first <= offset && offset < loss.end
-            })
+    find(cluster, record).is_some_and(|mut found| {
+        found.records.any(|record| cluster.has_loss_verdict(found.id, record - found.batch.first.0))
     })
 }
 

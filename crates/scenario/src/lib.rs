@@ -11,6 +11,7 @@ pub mod branches;
 pub mod budget;
 pub mod captions;
 pub mod choices;
+mod compat;
 pub mod condition;
 #[cfg(feature = "texts")]
 pub mod conformance;

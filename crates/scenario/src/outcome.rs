@@ -3,13 +3,14 @@
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::verdict::Verdict;
-use highwater_engine::{Cluster, Fact, PartitionId};
+use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::RecordId;
+use highwater_protocol::group::progress::Distance;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use serde::{Deserialize, Serialize};
 
-use crate::availability::Availability;
+use crate::availability::{Availability, Status};
 use crate::deviation::Deviation;
 use crate::run::ScriptEnd;
 use crate::timeline::Timeline;
@@ -21,20 +22,32 @@ use crate::timeline::Timeline;
 pub struct RunOutcome {
     /// Acknowledged during the run, the lost ones included.
     pub acknowledged: u32,
-    /// Acknowledged or preloaded, and then missing from a leader's log or from every log.
+    /// Acknowledged or preloaded, and then lost; see [`Cluster::lost_records`].
     pub lost: u32,
     /// Failed, and certainly not written.
     pub rejected: u32,
     /// Failed in a way that leaves it open, or still unanswered at the end.
     pub unknown: u32,
-    /// In a log more than once.
+    /// In the leader's log more than once.
     pub duplicated: u32,
-    /// For how long some partition could not acknowledge a write with the strongest `acks` of the run.
+    /// For how long the producer could not get a write with the run's strongest `acks` acknowledged by some partition.
     #[serde(rename = "withoutWritesMs")]
     pub without_writes: Millis,
     /// For how long some partition had no running leader.
     #[serde(rename = "withoutLeaderMs")]
     pub without_leader: Millis,
+    /// For how long the consumer could not fetch from some partition.
+    #[serde(rename = "withoutReadsMs", default)]
+    pub without_reads: Millis,
+    /// The median time from `send` to the acknowledgement; `None` if nothing was acknowledged.
+    #[serde(rename = "ackLatencyP50Ms", default)]
+    pub ack_latency_p50: Option<Millis>,
+    /// The 99th percentile of that time.
+    #[serde(rename = "ackLatencyP99Ms", default)]
+    pub ack_latency_p99: Option<Millis>,
+    /// How many copies of each record are stored: the most replicas of a partition.
+    #[serde(default)]
+    pub storage_factor: u8,
     /// Whether the controller ever found no replica to elect.
     pub went_offline: bool,
     /// Whether some partition has no running leader at the end.
@@ -47,6 +60,15 @@ pub struct RunOutcome {
     pub unprocessed: u32,
     /// Records that some group processed more than once.
     pub reprocessed: u32,
+    /// The unprocessed records that a group has moved past.
+    #[serde(default)]
+    pub skipped: u32,
+    /// How far the groups' committed offsets are behind, as `kafka-consumer-groups.sh` shows it; `None` without a group.
+    #[serde(default)]
+    pub lag: Option<u32>,
+    /// For how long some group was rebalancing, its first join included.
+    #[serde(rename = "rebalancingMs", default)]
+    pub rebalancing: Millis,
     /// How much of the script the numbers cover.
     pub completion: Completion,
 }
@@ -94,33 +116,37 @@ impl Timeline {
     }
 
     fn score(&self, state: &Cluster) -> RunOutcome {
-        let mut outcome = RunOutcome::of_records(state);
-        for (period, availability) in self.availability(state.now()) {
-            if availability == Availability::NoLeader {
-                outcome.without_leader += period.end - period.start;
-            }
-            if availability != Availability::Writable {
-                outcome.without_writes += period.end - period.start;
-            }
+        let time = |applies: &dyn Fn(Status) -> bool| {
+            let periods = self.recording().availability.periods(state.now());
+            periods.filter(|(_, status)| applies(*status)).map(|(it, _)| it.end - it.start).sum()
+        };
+        let acks = self.acks();
+        let mut latencies: Vec<Millis> = state.ledger().ack_latencies().map(|(_, ms)| ms).collect();
+        let replicas = user_partitions(state).filter_map(|id| state.registration(id));
+        RunOutcome {
+            without_writes: time(&|status| status.availability(acks) != Availability::Writable),
+            without_leader: time(&|status| !status.has_leader),
+            without_reads: time(&|status| !status.is_readable),
+            rebalancing: time(&|status| status.is_rebalancing),
+            ack_latency_p50: percentile(&mut latencies, 50),
+            ack_latency_p99: percentile(&mut latencies, 99),
+            storage_factor: replicas.map(|it| it.replicas.len() as u8).max().unwrap_or(0),
+            skipped: skipped(state),
+            lag: group_lag(state),
+            completion: self.completion(),
+            ..RunOutcome::of_records(state)
         }
-        outcome.completion = self.completion();
-        outcome
     }
 
     /// The outcome of the selected branch.
     #[must_use]
     pub fn outcome(&self) -> RunOutcome {
-        let end = self.last();
-        let mut outcome = self.score(end);
-        outcome.went_offline = self.events().any(
-            |event| matches!(event.fact, Fact::WentOffline { partition, .. } if !holds_offsets(end, partition)),
-        );
-        outcome
+        RunOutcome { went_offline: self.recording().went_offline(), ..self.score(self.last()) }
     }
 }
 
 impl RunOutcome {
-    /// What one state tells: all but the times, `went_offline` and `completion`.
+    /// What became of the records in one state. Times, costs, `skipped`, `went_offline` and `completion` are left out.
     #[must_use]
     pub fn of_records(cluster: &Cluster) -> RunOutcome {
         let mut outcome = RunOutcome {
@@ -154,7 +180,8 @@ impl RunOutcome {
                 outcome.reprocessed += u32::from(groups.iter().any(|it| it.times_done(record) > 1));
             }
         }
-        outcome.duplicated = written(cluster).map(|batch| duplicated(cluster, batch)).sum();
+        outcome.duplicated =
+            user_partitions(cluster).map(|id| cluster.duplicated_records(id).len() as u32).sum();
         outcome.diverged = cluster
             .verdicts()
             .iter()
@@ -163,7 +190,7 @@ impl RunOutcome {
     }
 }
 
-fn holds_offsets(cluster: &Cluster, partition: PartitionId) -> bool {
+pub(crate) fn holds_offsets(cluster: &Cluster, partition: PartitionId) -> bool {
     cluster.config().group.0.is_some_and(|group| group.offsets == partition)
 }
 
@@ -188,20 +215,39 @@ fn written(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
     batches.map(|(_, batch)| batch).filter(|batch| is_data(cluster, batch))
 }
 
-/// How many records of a batch some log has at two offsets.
-fn duplicated(cluster: &Cluster, batch: &Batch) -> u32 {
-    let mut starts: Vec<_> = batch.appends.iter().map(|append| append.first).collect();
-    starts.sort_unstable();
-    starts.dedup();
-    let is_duplicated = |index: &u32| {
-        let record = RecordId(batch.first.0 + index);
-        cluster.brokers().iter().filter_map(|broker| broker.replica(batch.partition)).any(
-            |replica| {
-                let entries =
-                    starts.iter().filter_map(|start| replica.log.entry(start.plus(*index)));
-                entries.filter(|entry| entry.record == record).count() > 1
+/// The nearest-rank percentile.
+fn percentile(values: &mut [Millis], percent: usize) -> Option<Millis> {
+    let index = (values.len() * percent).div_ceil(100).checked_sub(1)?;
+    Some(*values.select_nth_unstable(index).1)
+}
+
+/// How many acknowledged records some group has skipped.
+fn skipped(cluster: &Cluster) -> u32 {
+    let of_partition = |id| {
+        let groups: Vec<_> = cluster.subscribers(id).map(|group| group.has_skipped(id)).collect();
+        let batches = written(cluster).filter(|batch| !groups.is_empty() && batch.partition == id);
+        let records = batches.filter_map(|batch| Some((batch, batch.acked_append?))).flat_map(
+            |(batch, append)| {
+                (0..batch.count)
+                    .map(move |it| (append.first.plus(it), RecordId(batch.first.0 + it)))
             },
-        )
+        );
+        records.filter(|(offset, record)| groups.iter().any(|it| it(*offset, *record))).count()
     };
-    if starts.len() > 1 { (0..batch.count).filter(is_duplicated).count() as u32 } else { 0 }
+    user_partitions(cluster).map(of_partition).sum::<usize>() as u32
+}
+
+/// The sum of every group's lag in each partition that has a leader; `None` without a group.
+#[doc(hidden)]
+#[must_use]
+pub fn group_lag(cluster: &Cluster) -> Option<u32> {
+    cluster.groups().next()?;
+    let partitions = cluster.groups().flat_map(|it| it.partitions().map(move |id| (it, id)));
+    let lags = partitions.filter_map(|(group, id)| {
+        let progress = group.progress(id)?;
+        // Before its first commit a group has no lag for the tool, so its consumer's own lag is used.
+        let lag = progress.distance(Distance::Lag).or(progress.distance(Distance::Unread))?;
+        Some(lag.max(0) as u32)
+    });
+    Some(lags.sum())
 }

@@ -8,12 +8,13 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use highwater_engine::command::Command;
-use highwater_engine::{Cluster, Event, EventId, Refusal, Weight};
+use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
 use crate::availability::AvailabilityLog;
 use crate::budget::{self, WORK_MAX};
 use crate::condition::Condition;
+use crate::outcome::holds_offsets;
 
 /// Frames in one chunk, and between two keyframes to begin with.
 const CHUNK: usize = 64;
@@ -54,8 +55,18 @@ struct Chunk {
     events: Vec<Event>,
 }
 
+/// What is kept of a run.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Keep {
+    /// Every frame and event, so that any position can be shown.
+    Frames,
+    /// Only the last state and what its outcome needs.
+    Outcome,
+}
+
 /// A run of a cluster.
 pub(crate) struct Recording {
+    keep: Keep,
     chunks: Vec<Rc<Chunk>>,
     len: usize,
     keyframes: Vec<(usize, Rc<Cluster>)>,
@@ -69,16 +80,21 @@ pub(crate) struct Recording {
     recent: RefCell<Option<(usize, Rc<Cluster>)>>,
     scratch: Vec<Event>,
     pub(crate) availability: AvailabilityLog,
+    /// The first position at which the controller had found no leader for a user's partition.
+    offline_from: Option<usize>,
 }
 
 impl Recording {
-    pub(crate) fn new(start: Cluster) -> Recording {
+    pub(crate) fn new(start: Cluster, keep: Keep) -> Recording {
         let appended = start.ledger().record_count() * start.brokers().len() as u32;
+        let first = (keep == Keep::Frames).then(|| (0, Rc::new(start.clone())));
         Recording {
+            keep,
+            offline_from: None,
             chunks: Vec::new(),
             availability: AvailabilityLog::default().forked_at(&start),
             len: 0,
-            keyframes: vec![(0, Rc::new(start.clone()))],
+            keyframes: first.into_iter().collect(),
             keyframe_every: CHUNK,
             head: start,
             work: 0,
@@ -119,6 +135,11 @@ impl Recording {
 
     pub(crate) fn is_live(&self) -> bool {
         self.head.traffic().running().next().is_some()
+    }
+
+    /// Whether the controller ever found no replica to elect for a user's partition.
+    pub(crate) fn went_offline(&self) -> bool {
+        self.offline_from.is_some()
     }
 
     /// The state after the last frame.
@@ -223,6 +244,8 @@ impl Recording {
         let len = chunks.len() * CHUNK;
         let keyframes = self.keyframes.iter().filter(|(at, _)| *at <= len);
         let mut fork = Recording {
+            keep: self.keep,
+            offline_from: self.offline_from.filter(|from| *from <= len),
             availability: self.availability.forked_at(&self.state_at(len)),
             chunks,
             len,
@@ -301,6 +324,26 @@ impl Recording {
 
     /// Notes what just became of `head`; `events` is left empty.
     fn push(&mut self, cause: FrameCause, events: &mut Vec<Event>) {
+        let appended = budget::appended(events);
+        self.appended += appended;
+        self.work += budget::step(&self.head) + appended;
+        let goes_offline = |event: &Event| match event.fact {
+            Fact::WentOffline { partition, .. } => !holds_offsets(&self.head, partition),
+            _ => false,
+        };
+        if self.offline_from.is_none() && events.iter().any(goes_offline) {
+            self.offline_from = Some(self.len + 1);
+        }
+        self.availability.note(&self.head);
+        match self.keep {
+            Keep::Frames => self.keep_frame(cause, events),
+            Keep::Outcome => events.clear(),
+        }
+        self.len += 1;
+        self.keep_keyframe();
+    }
+
+    fn keep_frame(&mut self, cause: FrameCause, events: &mut Vec<Event>) {
         let end = self.head.event_count();
         let start = end - events.len() as u32;
         let least = match cause {
@@ -309,9 +352,6 @@ impl Recording {
             FrameCause::Step | FrameCause::Time => Weight::Detail,
         };
         let weight = events.iter().map(|event| event.fact.weight()).fold(least, Ord::max);
-        let appended = budget::appended(events);
-        self.appended += appended;
-        self.work += budget::step(&self.head) + appended;
         let (at, work) = (self.head.now(), self.work);
         let frame = Frame { at, events: start..end, weight, cause, work };
         if self.len.is_multiple_of(CHUNK) {
@@ -323,13 +363,10 @@ impl Recording {
             chunk.frames.push(frame);
             chunk.events.append(events);
         }
-        self.len += 1;
-        self.availability.note(&self.head);
-        self.keep_keyframe();
     }
 
     fn keep_keyframe(&mut self) {
-        if !self.len.is_multiple_of(self.keyframe_every) {
+        if self.keep == Keep::Outcome || !self.len.is_multiple_of(self.keyframe_every) {
             return;
         }
         self.keyframes.push((self.len, Rc::new(self.head.clone())));
@@ -364,7 +401,8 @@ mod tests {
         let head = "scenario s\ncluster brokers=9 generation=strict\ntopic t rf=9\n";
         let scenario = parse(&format!("{head}{preloads}")).expect("it reads");
         let config = Overrides::default().config(&scenario);
-        let mut recording = Recording::new(Cluster::start(config).expect("it fits together"));
+        let mut recording =
+            Recording::new(Cluster::start(config).expect("it fits together"), Keep::Frames);
         recording.go_on(ms);
         recording
     }

@@ -151,6 +151,13 @@ pub struct Statement {
 }
 
 impl Statement {
+    /// An action for every generation and setting. It has no line until its scenario is formatted and parsed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of(action: Action) -> Statement {
+        Statement { line: 0, generations: Generations::ALL, under: Overrides::NONE, action }
+    }
+
     /// Whether it is for a run of this generation under these settings ([`Scenario::settings`]).
     #[must_use]
     pub fn is_for(&self, generation: Generation, settings: &Overrides) -> bool {

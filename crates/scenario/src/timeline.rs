@@ -6,11 +6,14 @@
 //! made again from what was done. Nothing here knows how a position is shown.
 
 mod live;
+mod play;
+
+#[doc(hidden)]
+pub use play::Summary;
 
 use std::rc::Rc;
 
 use highwater_engine::command::Command;
-use highwater_engine::start::ConfigError;
 use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
 use highwater_protocol::lag::Millis;
 
@@ -19,12 +22,10 @@ pub use crate::branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
 use crate::captions::Caption;
 use crate::deviation::Deviation;
 use crate::fit::Fit;
-use crate::generations::Generations;
-use crate::outcome::RunOutcome;
 use crate::overrides::Overrides;
 use crate::prediction::Prediction;
 use crate::recording::{Frame, Recording};
-use crate::run::{self, Executed, Expectation, Played, ScriptEnd};
+use crate::run::{Executed, Expectation, Played, ScriptEnd};
 use crate::script::{Scenario, Text};
 
 /// Which way to step.
@@ -54,67 +55,6 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// Plays a scenario to the end of its script, and on until the cluster is quiet. Under settings that the
-    /// text was not written for, it goes on past lines that can't be done: see [`Timeline::deviations`].
-    ///
-    /// # Errors
-    /// A [`ConfigError`] for a scenario that was put together by hand and does not fit; one that
-    /// was read from text always does.
-    pub fn play(scenario: Rc<Scenario>, overrides: Overrides) -> Result<Timeline, ConfigError> {
-        let run = Timeline::play_as(Rc::clone(&scenario), overrides, scenario.fit(&overrides))?;
-        if run.fit() == Fit::OtherGeneration && !run.tells_the_same_story()? {
-            return Timeline::play_as(scenario, overrides, Fit::Changed);
-        }
-        Ok(run)
-    }
-
-    /// Plays a scenario as if these were its own settings: a line that can't be done ends the script.
-    ///
-    /// # Errors
-    /// As [`Timeline::play`].
-    pub fn play_strict(
-        scenario: Rc<Scenario>,
-        overrides: Overrides,
-    ) -> Result<Timeline, ConfigError> {
-        Timeline::play_as(scenario, overrides, Fit::Authored)
-    }
-
-    /// Whether the captions can be trusted under another Kafka version: the script held, and either its author
-    /// has told versions apart or the records fare as under its own.
-    fn tells_the_same_story(&self) -> Result<bool, ConfigError> {
-        let tells_apart =
-            self.scenario.script.iter().any(|line| line.generations != Generations::ALL);
-        if tells_apart || !self.played.is_as_expected() {
-            return Ok(self.played.is_as_expected());
-        }
-        let own = Overrides { generation: None, ..self.overrides };
-        let own = Timeline::play_strict(Rc::clone(&self.scenario), own)?;
-        Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last()))
-    }
-
-    fn play_as(
-        scenario: Rc<Scenario>,
-        overrides: Overrides,
-        fit: Fit,
-    ) -> Result<Timeline, ConfigError> {
-        let start = Cluster::deploy(overrides.config(&scenario), scenario.deployment())?;
-        let mut recording = Recording::new(start);
-        let played = run::play(&scenario, &overrides, fit, &mut recording);
-        recording.settle(usize::MAX);
-        let end = recording.len();
-        Ok(Timeline {
-            scenario,
-            overrides,
-            played,
-            original: recording,
-            other: None,
-            branches: Branches::new(end),
-            selected: BranchId(0),
-            deeds: Vec::new(),
-            undone: Vec::new(),
-        })
-    }
-
     /// The scenario.
     #[must_use]
     pub fn scenario(&self) -> &Rc<Scenario> {

@@ -1,7 +1,8 @@
 //! Writes a cluster as a scenario, and says where the playground differs from it.
 
 use highwater_phrase::{Lang, files as text};
-use highwater_scenario::failures;
+use highwater_scenario::failures::{self, Failure};
+use highwater_scenario::{format, parse};
 
 use super::cluster::{Cluster, VOTERS};
 use super::topic::{MIN_ISR, Topic, UNCLEAN};
@@ -63,5 +64,5 @@ pub(super) fn write(
         title = text::scenario_title(lang),
         rf = topic.rf.min(brokers.len() as u32),
     );
-    failures::healthy_with_setup(&setup)
+    Some(format(&Failure::NONE.on(&parse(&setup).ok()?)))
 }

@@ -1,8 +1,9 @@
 use std::rc::Rc;
 
 use highwater_explain::examples::COMPOSE;
+use highwater_scenario::failures::Failure;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Overrides, ScriptEnd, Timeline, failures, parse};
+use highwater_scenario::{Overrides, ScriptEnd, Timeline, format, parse};
 
 use crate::{assert_fails, assert_says, sections};
 
@@ -127,12 +128,12 @@ fn aliases_cannot_expand_without_limit() {
 
 #[test]
 fn every_slider_position_and_every_failure_plays() {
-    let failures: Vec<_> = failures::slugs().collect();
+    let failures: Vec<_> = Failure::all().collect();
     for (shift, file) in [COMPOSE, SEPARATE, ZOOKEEPER, HEREDOC, SINGLE].into_iter().enumerate() {
         let own = scenario(file);
         let moved = failures.iter().cycle().skip(shift).zip(Position::all().map(Some));
-        for (slug, position) in failures.iter().map(|slug| (slug, None)).chain(moved) {
-            let text = failures::with_setup(slug, failures::own_setup(&own).unwrap()).unwrap();
+        for (failure, position) in failures.iter().map(|it| (it, None)).chain(moved) {
+            let text = format(&failure.on(&parse(&own).unwrap()));
             let scenario = Rc::new(parse(&text).expect(&text));
             let settings = position.map(|it| it.settings(&scenario, &Overrides::NONE));
             let timeline = Timeline::play(scenario, settings.unwrap_or_default()).unwrap();

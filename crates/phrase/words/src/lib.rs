@@ -41,7 +41,8 @@ catalogues!(
     "picture/",
     "playground/",
     "producer/",
-    "site/"
+    "site/",
+    "tradeoffs/"
 );
 
 /// The particles that a mark can have. In packed words each is a letter: the first is `a`.

@@ -7,6 +7,9 @@ mod application;
 mod claim;
 mod command;
 mod group;
+mod template;
+
+pub(crate) use template::template_source;
 
 use std::fmt::{self, Write};
 

@@ -32,6 +32,8 @@ impl Timeline {
         &self,
         until: Millis,
     ) -> impl Iterator<Item = (Range<Millis>, Availability)> {
-        self.recording().availability.periods(self.acks(), until)
+        let acks = self.acks();
+        let periods = self.recording().availability.periods(until);
+        periods.map(move |(period, status)| (period, status.availability(acks)))
     }
 }

@@ -1,0 +1,107 @@
+//! What each setting buys and what it costs: the score, the table of failures, the stress test and the charts.
+
+use crate::compose::messages;
+
+messages! {
+    // The figures of an outcome
+    without_reads() = TradeWithoutReads;
+    to_acknowledge() = TradeToAcknowledge;
+    ack_p50() = TradeAckP50;
+    ack_p99() = TradeAckP99;
+    storage() = TradeStorage;
+    unprocessed() = TradeUnprocessed;
+    skipped() = TradeSkipped;
+    reprocessed() = TradeReprocessed;
+    lag() = TradeLag;
+    rebalancing() = TradeRebalancing;
+    lost_of() = TradeLostOf;
+    rejected(count) = TradeRejected;
+    unknown(count) = TradeUnknown;
+    not_processed_yet(count) = TradeNotProcessedYet;
+    simulated() = TradeSimulated;
+    latency_note() = TradeLatencyNote;
+    latency_changed(time, before) = TradeLatencyChanged;
+    reads_changed(time, before) = TradeReadsChanged;
+    storage_changed(count, before) = TradeStorageChanged;
+
+    // What each control costs
+    rf_one() = TradeRfOne;
+    rf_many(count) = TradeRfMany;
+    min_ignored(acks) = TradeMinIgnored;
+    min_unreachable() = TradeMinUnreachable;
+    min_one() = TradeMinOne;
+    min_all(count) = TradeMinAll;
+    min_some(count, down) = TradeMinSome;
+    unclean_off() = TradeUncleanOff;
+    unclean_on() = TradeUncleanOn;
+    acks_none() = TradeAcksNone;
+    acks_leader(time) = TradeAcksLeader;
+    acks_all(time) = TradeAcksAll;
+    see_difference() = TradeSeeDifference;
+
+    // The table of failures
+    tab_failures() = TradeTabFailures;
+    tab_settings() = TradeTabSettings;
+    tab_stress() = TradeTabStress;
+    more() = TradeMore;
+    failure() = TradeFailure;
+    yours() = TradeYours;
+    unclean() = TradeUnclean;
+    pin() = TradePin;
+    unpin() = TradeUnpin;
+    seconds_legend() = TradeSecondsLegend;
+    press_cell() = TradePressCell;
+    partial_legend() = TradePartialLegend;
+    not_applicable() = TradeNotApplicable;
+    reads_stop(time) = TradeReadsStop;
+    slow_acks() = TradeSlowAcks;
+    same_settings(lost, outages, total) = TradeSameSettings;
+    gain_and_cost(settings, gains, costs) = TradeGainAndCost;
+    gain_only(settings, gains) = TradeGainOnly;
+    cost_only(settings, costs) = TradeCostOnly;
+    no_difference(settings) = TradeNoDifference;
+    one_failure() = TradeOneFailure;
+    some_failures(count) = TradeSomeFailures;
+    avoids_loss(failures) = TradeAvoidsLoss;
+    avoids_loss_by_waiting(failures) = TradeAvoidsLossByWaiting;
+    adds_loss(failures) = TradeAddsLoss;
+    smaller_loss(failures) = TradeSmallerLoss;
+    larger_loss(failures) = TradeLargerLoss;
+    shorter_writes(failures) = TradeShorterWrites;
+    longer_writes(failures) = TradeLongerWrites;
+    shorter_reads(failures) = TradeShorterReads;
+    longer_reads(failures) = TradeLongerReads;
+    faster_acks(failures) = TradeFasterAcks;
+    slower_acks(failures) = TradeSlowerAcks;
+    other_latency(time, before) = TradeOtherLatency;
+    other_storage(count, before) = TradeOtherStorage;
+
+    // The stress test
+    stress_title(count) = TradeStressTitle;
+    stress_progress(done, count) = TradeStressProgress;
+    stress_legend() = TradeStressLegend;
+    stress_caveat() = TradeStressCaveat;
+    stress_undecided() = TradeStressUndecided;
+    stress_mix(count, faults) = TradeStressMix;
+    change_mix() = TradeChangeMix;
+    fault_crash() = TradeFaultCrash;
+    fault_power_cut() = TradeFaultPowerCut;
+    fault_lost_disk() = TradeFaultLostDisk;
+    fault_isolation() = TradeFaultIsolation;
+    fault_lag() = TradeFaultLag;
+    fault_maintenance() = TradeFaultMaintenance;
+    max_faults() = TradeMaxFaults;
+    incidents(count) = TradeIncidents;
+    new_incidents(seed) = TradeNewIncidents;
+    watch_incident() = TradeWatchIncident;
+    incident(number) = TradeIncident;
+    with_loss() = TradeWithLoss;
+    first_loss() = TradeFirstLoss;
+    interval() = TradeInterval;
+    undecided() = TradeUndecided;
+
+    // The charts
+    chart_isr(size, min) = TradeChartIsr;
+    chart_latency(time) = TradeChartLatency;
+    chart_lag(count) = TradeChartLag;
+}

@@ -1,0 +1,151 @@
+//! Plays a scenario, either to be watched or only for its outcome. Both use the same script runner.
+
+use std::rc::Rc;
+
+use highwater_engine::Cluster;
+use highwater_engine::start::ConfigError;
+
+use super::Timeline;
+use crate::availability::Availability;
+use crate::branches::{BranchId, Branches};
+use crate::deviation::DeviationKind;
+use crate::fit::Fit;
+use crate::generations::Generations;
+use crate::history;
+use crate::outcome::RunOutcome;
+use crate::overrides::Overrides;
+use crate::recording::{Keep, Recording};
+use crate::run::{self, ScriptEnd};
+use crate::script::Scenario;
+
+impl Timeline {
+    /// Plays a scenario to the end of its script, and on until the cluster is quiet. Under settings that the
+    /// text was not written for, it goes on past lines that can't be done: see [`Timeline::deviations`].
+    ///
+    /// # Errors
+    /// A [`ConfigError`] for a scenario that was put together by hand and does not fit; one that
+    /// was read from text always does.
+    pub fn play(scenario: Rc<Scenario>, overrides: Overrides) -> Result<Timeline, ConfigError> {
+        Timeline::play_fitted(scenario, overrides, Keep::Frames)
+    }
+
+    /// Plays a scenario as if these were its own settings: a line that can't be done ends the script.
+    ///
+    /// # Errors
+    /// As [`Timeline::play`].
+    pub fn play_strict(
+        scenario: Rc<Scenario>,
+        overrides: Overrides,
+    ) -> Result<Timeline, ConfigError> {
+        Timeline::play_as(scenario, overrides, Fit::Authored, Keep::Frames)
+    }
+
+    /// What the selected branch came to, given the text that it was played from.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn summary(&self, text: &str) -> Summary {
+        Summary {
+            outcome: self.outcome(),
+            script_end: self.script_end().clone(),
+            has_deviations: self.deviations().next().is_some(),
+            is_partial: self
+                .deviations()
+                .any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
+                || !history::skipped(text, self).is_empty(),
+            ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
+        }
+    }
+
+    fn play_fitted(
+        scenario: Rc<Scenario>,
+        overrides: Overrides,
+        keep: Keep,
+    ) -> Result<Timeline, ConfigError> {
+        let fit = scenario.fit(&overrides);
+        let run = Timeline::play_as(Rc::clone(&scenario), overrides, fit, keep)?;
+        if run.fit() == Fit::OtherGeneration && !run.tells_the_same_story()? {
+            return Timeline::play_as(scenario, overrides, Fit::Changed, keep);
+        }
+        Ok(run)
+    }
+
+    /// Whether the captions can be trusted under another Kafka version: the script held, and either its author
+    /// has told versions apart or the records fare as under its own.
+    fn tells_the_same_story(&self) -> Result<bool, ConfigError> {
+        let tells_apart =
+            self.scenario.script.iter().any(|line| line.generations != Generations::ALL);
+        if tells_apart || !self.played.is_as_expected() {
+            return Ok(self.played.is_as_expected());
+        }
+        let own = Overrides { generation: None, ..self.overrides };
+        let own = Timeline::play_as(Rc::clone(&self.scenario), own, Fit::Authored, Keep::Outcome)?;
+        Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last()))
+    }
+
+    fn play_as(
+        scenario: Rc<Scenario>,
+        overrides: Overrides,
+        fit: Fit,
+        keep: Keep,
+    ) -> Result<Timeline, ConfigError> {
+        let start = Cluster::deploy(overrides.config(&scenario), scenario.deployment())?;
+        let mut recording = Recording::new(start, keep);
+        let played = run::play(&scenario, &overrides, fit, &mut recording);
+        recording.settle(usize::MAX);
+        let end = recording.len();
+        Ok(Timeline {
+            scenario,
+            overrides,
+            played,
+            original: recording,
+            other: None,
+            branches: Branches::new(end),
+            selected: BranchId(0),
+            deeds: Vec::new(),
+            undone: Vec::new(),
+        })
+    }
+}
+
+/// The result of a run that nobody watches. Playing for it keeps no frames, events or earlier states.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Summary {
+    /// The outcome.
+    pub outcome: RunOutcome,
+    /// How the script ended.
+    pub script_end: ScriptEnd,
+    /// Whether any line went differently.
+    pub has_deviations: bool,
+    /// Whether a step or a user's action did not apply, which makes it a different failure.
+    pub is_partial: bool,
+    /// Whether writes are stopped at the end.
+    pub ends_stopped: bool,
+}
+
+impl Summary {
+    /// The summary of [`Timeline::play`]. `text` marks a user's actions, and is empty for a scenario that has none.
+    ///
+    /// # Errors
+    /// As [`Timeline::play`].
+    pub fn play(
+        scenario: &Rc<Scenario>,
+        text: &str,
+        overrides: Overrides,
+    ) -> Result<Summary, ConfigError> {
+        Ok(Timeline::play_fitted(Rc::clone(scenario), overrides, Keep::Outcome)?.summary(text))
+    }
+
+    /// The summary of [`Timeline::play_strict`].
+    ///
+    /// # Errors
+    /// As [`Timeline::play`].
+    pub fn play_strict(
+        scenario: &Rc<Scenario>,
+        overrides: Overrides,
+    ) -> Result<Summary, ConfigError> {
+        let run = Timeline::play_as(Rc::clone(scenario), overrides, Fit::Authored, Keep::Outcome)?;
+        Ok(run.summary(""))
+    }
+}
