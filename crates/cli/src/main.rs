@@ -9,13 +9,16 @@ mod before;
 mod check;
 mod describe;
 mod explore;
+mod failures;
 mod list;
 mod outcome;
 mod output;
 mod run;
 mod source;
+mod stress;
 mod svg;
 mod sweep;
+mod table;
 mod trace;
 
 use std::process::ExitCode;
@@ -37,6 +40,10 @@ enum Command {
     Run(run::RunArgs),
     /// Run a scenario at every replication factor up to 5, min.insync.replicas and unclean setting
     Sweep(sweep::SweepArgs),
+    /// Run every failure of the playground under your settings, beside RF 3, minimum 2 and acks=all
+    Failures(failures::FailuresArgs),
+    /// Run the same random incidents at every replication factor, minimum and unclean setting
+    Stress(stress::StressArgs),
     /// Run scenarios and report failed expectations
     Check(check::CheckArgs),
     /// Print what Kafka's tools and checkpoint files would show
@@ -84,6 +91,8 @@ fn execute(command: &Command) -> Result<CommandResult, CommandResult> {
         Command::List(args) => Ok(list::list(args)),
         Command::Run(args) => run::run(args),
         Command::Sweep(args) => sweep::sweep(args),
+        Command::Failures(args) => failures::failures(args),
+        Command::Stress(args) => stress::stress(args),
         Command::Check(args) => check::check(args),
         Command::Describe(args) => describe::describe(args),
         Command::Why(args) => ask::why(args),

@@ -6,9 +6,10 @@
 //! come from names of files and arguments, since no scenario has any.
 
 use std::borrow::Cow;
-use std::io::{self, ErrorKind, Write};
+use std::io::{self, ErrorKind, IsTerminal, Write};
 
 use highwater_scenario::parse::is_control;
+use unicode_width::UnicodeWidthStr;
 
 use crate::outcome::{CommandResult, Exit};
 
@@ -28,6 +29,29 @@ pub(crate) fn write(outcome: &CommandResult) -> Exit {
 /// Tells how far a command has come; that it can't be told changes nothing.
 pub(crate) fn progress(line: &str) {
     let _ = put(&mut io::stderr(), &format!("{line}\n"));
+}
+
+/// One line of progress that is rewritten in place and erased at the end. Only a terminal gets it.
+#[derive(Default)]
+pub(crate) struct ProgressLine {
+    width: usize,
+}
+
+impl ProgressLine {
+    pub(crate) fn show(&mut self, text: &str) {
+        if io::stderr().is_terminal() {
+            self.width = self.width.max(text.width());
+            let _ = write!(io::stderr(), "\r{text}");
+        }
+    }
+}
+
+impl Drop for ProgressLine {
+    fn drop(&mut self) {
+        if self.width > 0 {
+            let _ = write!(io::stderr(), "\r{}\r", " ".repeat(self.width));
+        }
+    }
 }
 
 fn put(to: &mut impl Write, text: &str) -> io::Result<()> {

@@ -53,8 +53,8 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
         let _ = writeln!(text, "{}", cli::failed(lang, &args.scenario.source, line, failure));
     }
     let result = timeline.outcome();
-    let figures =
-        outcome::figures(&result, lang).map(|(name, value)| format!("{} {value}", name.text(lang)));
+    let figures = outcome::all_figures(&result, lang).into_iter();
+    let figures: Vec<String> = figures.map(|(name, value)| format!("{name} {value}")).collect();
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
     let own = Overrides { generation: args.scenario.generation, ..Overrides::NONE };
     if *timeline.overrides() != own

@@ -1,15 +1,16 @@
 //! `highwater sweep`: the outcome of one scenario at every position of the three main settings.
 
-use highwater_answers::outcome::{figures, remarks};
+use highwater_answers::outcome::{all_figures, remarks};
 use highwater_args::{AcksArgs, BrokersArgs, generation};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_report::SweepRow;
-use highwater_scenario::{Completion, Overrides, RunOutcome};
-use unicode_width::UnicodeWidthStr;
+use highwater_scenario::sweep::Position;
+use highwater_scenario::{Completion, Overrides};
 
 use crate::args::LangArgs;
 use crate::outcome::{CommandResult, Exit};
+use crate::table::Align;
 use crate::{report, source};
 
 #[derive(clap::Args)]
@@ -61,17 +62,20 @@ pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
 }
 
 fn table(rows: &[SweepRow], lang: Lang) -> String {
-    let names = figures(&RunOutcome::default(), lang).map(|(name, _)| name.text(lang));
-    let head = [&["rf", "min-isr", "unclean"][..], &names].concat();
-    let mut text = head.join("  ") + "\n";
+    let first = rows.first().map(|row| row.outcome).unwrap_or_default();
+    let names = all_figures(&first, lang).into_iter().map(|(name, _)| name);
+    let mut lines = vec![POSITION_NAMES.map(str::to_owned).into_iter().chain(names).collect()];
     for SweepRow { at, outcome, .. } in rows {
-        let settings = [at.rf.to_string(), at.min_isr.to_string(), at.unclean.to_string()];
-        let cells = settings.into_iter().chain(figures(outcome, lang).map(|(_, value)| value));
-        let aligned = cells
-            .zip(&head)
-            .map(|(cell, name)| " ".repeat(name.width().saturating_sub(cell.width())) + &cell);
+        let values = all_figures(outcome, lang).into_iter().map(|(_, value)| value);
         let remarks = remarks(outcome).map(|label| label.text(lang).to_owned());
-        text += &(aligned.chain(remarks).collect::<Vec<_>>().join("  ") + "\n");
+        lines.push(position_cells(*at).into_iter().chain(values).chain(remarks).collect());
     }
-    text
+    crate::table::table(&lines, Align::Right)
+}
+
+/// The headings of [`position_cells`].
+pub(crate) const POSITION_NAMES: [&str; 3] = ["rf", "min-isr", "unclean"];
+
+pub(crate) fn position_cells(at: Position) -> [String; 3] {
+    [at.rf.to_string(), at.min_isr.to_string(), at.unclean.to_string()]
 }

@@ -98,3 +98,62 @@ fn a_text_with_fixed_numbers_says_what_went_differently() {
         prints(&format!("svg {wrong} --scene 1"), 0, warning);
     }
 }
+
+fn json(call: &str) -> Value {
+    serde_json::from_str(&output(call, 0)).expect(call)
+}
+
+#[test]
+fn each_of_the_failures_is_a_scenario_that_run_plays_with_the_same_outcome() {
+    let flags = "--rf 2 --min-isr 1 --unclean true --acks 1 --json";
+    let report = json(&format!("failures {flags}"));
+    let failures = report["failures"].as_array().unwrap();
+    assert_eq!((failures.len(), &report["rf"], &report["acks"]), (11, &2.into(), &"1".into()));
+    for failure in failures {
+        let name = failure["scenario"].as_str().unwrap();
+        assert_eq!(failure["outcome"], json(&format!("run {name} {flags}"))["outcome"], "{name}");
+    }
+    assert_eq!([&failures[0]["result"], &failures[0]["baseline"]["result"]], ["lost", "survived"]);
+    prints("failures --rf 1 --min-isr 1", 0, "does not count as survived");
+    prints("failures --rf 4 --brokers 3", 2, "needs 4 brokers");
+}
+
+#[test]
+fn stress_counts_the_incidents_that_it_can_print() {
+    let call = "stress --seed 5 --mix lost-disk=10,lag=0 --max-faults 4";
+    let output = highwater(&format!("{call} --incidents 4 --json").split(' ').collect::<Vec<_>>());
+    assert!(output.stderr.is_empty(), "progress is for terminals only");
+    let report: Value = serde_json::from_slice(&output.stdout).unwrap();
+    let positions = report["positions"].as_array().unwrap();
+    assert_eq!((positions.len(), &report["mix"]["lost-disk"]), (30, &10.into()));
+    let with_loss: Vec<u32> = (1..=4)
+        .filter(|number| {
+            let text = self::output(&format!("{call} --print-incident {number}"), 0);
+            let path = file(&format!("incident-{number}.hw"), &text);
+            json(&format!("run {path} --rf 1 --min-isr 1 --json"))["outcome"]["lost"] != 0
+        })
+        .collect();
+    assert!(!with_loss.is_empty());
+    assert_eq!(positions[0]["incidentsWithLoss"], with_loss.len());
+    assert_eq!(positions[0]["lossIncidents"], Value::from(with_loss));
+}
+
+#[test]
+fn stress_refuses_what_it_cannot_play() {
+    prints("stress --incidents 0", 2, "1..=10000");
+    prints("stress --mix disk=1", 2, "unknown fault `disk`; expected crash, power-cut, lost-disk");
+    prints("stress --mix crash", 2, "such as `lost-disk=3`");
+    prints("stress --max-faults 6", 2, "from 1 to 5");
+}
+
+#[test]
+fn a_loss_is_explained_by_its_cause() {
+    prints(
+        "run power-cut --trace",
+        0,
+        "A power failure removed the end of its log. Committed records lost: 3.",
+    );
+    prints("run disk-dies --rf 1", 0, "started again with an empty log");
+    prints("record power-cut #8 --acks 0", 0, "did not append it");
+    prints("run lag-zero", 0, "unprocessed 4, skipped 4");
+}

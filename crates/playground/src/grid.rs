@@ -3,15 +3,13 @@
 use std::rc::Rc;
 
 use highwater_answers::outcome::reservation;
-
+use highwater_engine::start::ConfigError;
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::availability::Availability;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{
-    DeviationKind, Overrides, RunOutcome, Scenario, Timeline, history, parse,
-};
+use highwater_scenario::timeline::Summary;
+use highwater_scenario::{Overrides, RunOutcome, Scenario, Timeline, parse};
 use serde::{Deserialize, Serialize};
 
 /// The result of one run.
@@ -30,12 +28,25 @@ impl Cell {
     /// The result of a run of this text.
     #[must_use]
     pub fn of(text: &str, run: &Timeline) -> Cell {
-        Cell {
-            outcome: run.outcome(),
-            is_partial: run.deviations().any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
-                || !history::skipped(text, run).is_empty(),
-            ends_stopped: Availability::of(run.last(), run.acks()) != Availability::Writable,
-        }
+        Cell::of_summary(&run.summary(text))
+    }
+
+    /// Plays a scenario for its result alone. `text` is as for [`Summary::play`].
+    ///
+    /// # Errors
+    /// If the scenario and settings describe no valid cluster.
+    #[doc(hidden)]
+    pub fn play(
+        scenario: &Rc<Scenario>,
+        text: &str,
+        settings: Overrides,
+    ) -> Result<Cell, ConfigError> {
+        Ok(Cell::of_summary(&Summary::play(scenario, text, settings)?))
+    }
+
+    fn of_summary(summary: &Summary) -> Cell {
+        let Summary { outcome, is_partial, ends_stopped, .. } = *summary;
+        Cell { outcome, is_partial, ends_stopped }
     }
 
     /// Whether records or offset commits were lost or left unprocessed, or replicas diverged.
@@ -100,10 +111,9 @@ impl Request {
             .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
         let scenario = Rc::new(scenario);
         let play = |settings: &String| {
-            let run = Overrides::read(settings)
+            Overrides::read(settings)
                 .ok()
-                .and_then(|it| Timeline::play(Rc::clone(&scenario), it).ok());
-            run.map(|run| Cell::of(&self.text, &run))
+                .and_then(|it| Cell::play(&scenario, &self.text, it).ok())
                 .ok_or_else(|| format!("invalid settings `{settings}`"))
         };
         self.settings.iter().map(play).collect()

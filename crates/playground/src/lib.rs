@@ -3,7 +3,17 @@
 pub mod actions;
 pub mod advice;
 pub mod challenge;
+#[doc(hidden)]
+pub mod charts;
+#[doc(hidden)]
+pub mod comparison;
+#[doc(hidden)]
+pub mod costs;
 pub mod grid;
+#[doc(hidden)]
+pub mod label;
 pub mod milestones;
 pub mod playback;
+#[doc(hidden)]
+pub mod stress;
 pub mod strip;

@@ -3,12 +3,17 @@
 //! The `highwater` command and the npm package both call this crate, so their results are equal.
 
 mod check;
+#[doc(hidden)]
+pub mod comparison;
 mod json;
+#[doc(hidden)]
+pub mod stress;
 mod sweep;
 
 use std::rc::Rc;
 
 use highwater_engine::start::ConfigError;
+use highwater_scenario::timeline::Summary;
 use highwater_scenario::{Fit, Overrides, Scenario, Timeline};
 
 pub use check::{applicable_failures, failures};
@@ -25,6 +30,16 @@ pub fn play(scenario: &Rc<Scenario>, settings: Overrides) -> Result<Timeline, Co
         Timeline::play(Rc::clone(scenario), overrides)
     } else {
         Timeline::play_strict(Rc::clone(scenario), overrides)
+    }
+}
+
+/// The result of [`play`], without a timeline.
+fn summarize(scenario: &Rc<Scenario>, settings: Overrides) -> Result<Summary, ConfigError> {
+    let overrides = settings.without_defaults(scenario);
+    if scenario.fit(&overrides) == Fit::Changed {
+        Summary::play(scenario, "", overrides)
+    } else {
+        Summary::play_strict(scenario, overrides)
     }
 }
 

@@ -7,7 +7,7 @@ use highwater_scenario::sweep::Position;
 use highwater_scenario::{Overrides, RunOutcome, Scenario};
 use serde::Serialize;
 
-use crate::{json, play};
+use crate::{json, play, summarize};
 
 /// The structure of `sweep --json`. Field names are a public interface.
 #[derive(Serialize)]
@@ -41,13 +41,16 @@ pub fn sweep<'a>(
     let _ids = scenario.enter_node_ids();
     let mut positions = Vec::new();
     for at in Position::all() {
-        let run = play(scenario, at.settings(scenario, base))?;
-        positions.push(SweepRow {
-            at,
-            script: json::script(run.script_end(), scenario),
-            outcome: run.outcome(),
-            deviations: json::outcome::deviations(&run),
-        });
+        let settings = at.settings(scenario, base);
+        let run = summarize(scenario, settings)?;
+        // A deviation is described by the state at its position, which only a timeline has.
+        let deviations = if run.has_deviations {
+            json::outcome::deviations(&play(scenario, settings)?)
+        } else {
+            Vec::new()
+        };
+        let script = json::script(&run.script_end, scenario);
+        positions.push(SweepRow { at, script, outcome: run.outcome, deviations });
     }
     let generation = base.generation.unwrap_or(scenario.generation).name();
     Ok(SweepReport { scenario: &scenario.slug, generation, positions })

@@ -1,0 +1,66 @@
+//! `highwater failures`: every failure of the playground under some settings, beside the usual ones.
+
+use highwater_args::{SettingsArgs, generation};
+use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_playground::comparison::Comparison;
+use highwater_playground::grid::Cell;
+use highwater_playground::label::CellLabel;
+use highwater_protocol::Generation;
+use highwater_report::comparison;
+use highwater_scenario::Overrides;
+
+use crate::args::LangArgs;
+use crate::outcome::CommandResult;
+use crate::table::{Align, table};
+use crate::trace::in_language;
+
+#[derive(clap::Args)]
+pub(crate) struct FailuresArgs {
+    /// Replication rules; by default the latest
+    #[arg(long, value_parser = generation())]
+    generation: Option<Generation>,
+    #[command(flatten)]
+    settings: SettingsArgs,
+    #[command(flatten)]
+    lang: LangArgs,
+    /// Print JSON
+    #[arg(long)]
+    json: bool,
+}
+
+pub(crate) fn failures(args: &FailuresArgs) -> Result<CommandResult, CommandResult> {
+    let settings = args.settings.overrides().map_err(CommandResult::bad_input)?;
+    let settings = Overrides { generation: args.generation, ..settings };
+    let text =
+        if args.json { comparison::json(&settings) } else { text(&settings, args.lang.get()) };
+    text.map(CommandResult::fine).map_err(CommandResult::bad_input)
+}
+
+fn text(settings: &Overrides, lang: Lang) -> Result<String, String> {
+    let scenarios = Comparison::scenarios(None);
+    let comparison = comparison::compare(&scenarios, settings)?;
+    let label = |cell: &Cell, other: &Cell| {
+        let CellLabel { headline, details, .. } = CellLabel::beside(cell, other, lang);
+        [vec![headline], details].concat().join(", ")
+    };
+    let mut rows = vec![vec![
+        words::failure(lang),
+        String::new(),
+        words::yours(lang),
+        "3 / 2 / all".to_owned(),
+    ]];
+    rows.extend(comparison.rows.iter().map(|row| {
+        vec![
+            row.failure.name.to_owned(),
+            in_language(&row.failure.title, lang).to_owned(),
+            label(&row.cell, &row.reference),
+            label(&row.reference, &row.cell),
+        ]
+    }));
+    let mut notes =
+        vec![comparison.sentence(lang), words::seconds_legend(lang), words::latency_note(lang)];
+    if comparison.rows.iter().any(|row| row.cell.is_partial) {
+        notes.push(words::partial_legend(lang));
+    }
+    Ok(format!("{}\n{}\n", table(&rows, Align::Left), notes.join("\n")))
+}

@@ -1,0 +1,179 @@
+//! Every failure under two settings, side by side.
+
+mod sentence;
+
+use std::rc::Rc;
+
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::{Overrides, Scenario, format};
+use serde::Serialize;
+
+use crate::grid::Cell;
+use crate::label::{differs, slow_ack};
+
+/// A failure on a particular cluster.
+#[derive(Clone, Debug)]
+pub struct FailureScenario {
+    /// The failure's name.
+    pub name: &'static str,
+    /// The failure's title.
+    pub title: highwater_scenario::Text,
+    /// The scenario.
+    pub scenario: Rc<Scenario>,
+    /// Its text.
+    pub text: Rc<str>,
+}
+
+impl FailureScenario {
+    /// A failure on a user's cluster, or on that of its own file.
+    #[must_use]
+    pub fn new(failure: Failure, cluster: Option<&Scenario>) -> FailureScenario {
+        let own = failure.scenario();
+        let title = own.title.clone();
+        let scenario = cluster.map_or(own, |cluster| failure.on(cluster));
+        let text = if cluster.is_some() { format(&scenario).into() } else { failure.text.into() };
+        FailureScenario { name: failure.name, title, scenario: Rc::new(scenario), text }
+    }
+
+    /// These settings without those that the scenario has anyway, so that equal runs have equal settings.
+    #[must_use]
+    pub fn settings(&self, settings: &Overrides) -> Overrides {
+        Overrides {
+            generation: settings.generation.filter(|it| *it != self.scenario.generation),
+            acks: settings.acks.filter(|it| *it != Acks::All),
+            ..settings.without_defaults(&self.scenario)
+        }
+    }
+
+    /// Plays it for its result.
+    #[must_use]
+    pub fn play(&self, settings: &Overrides) -> Option<Cell> {
+        Cell::play(&self.scenario, "", self.settings(settings)).ok()
+    }
+}
+
+/// Replication factor 3, minimum 2, unclean election off and `acks=all`, on the same cluster and release.
+#[must_use]
+pub fn baseline(settings: &Overrides) -> Overrides {
+    Overrides {
+        brokers: settings.brokers.map(|count| count.max(3)),
+        replication_factor: Some(3),
+        min_insync_replicas: Some(2),
+        unclean: Some(UncleanElection::Disabled),
+        acks: Some(Acks::All),
+        ..*settings
+    }
+}
+
+/// What became of the records in one failure.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FailureResult {
+    /// The whole failure was played, and nothing was lost.
+    Survived,
+    /// Records were lost.
+    Lost,
+    /// Part of the failure needs a broker that these settings don't have.
+    NotApplicable,
+    /// The run ended early or without a leader.
+    Undecided,
+}
+
+impl FailureResult {
+    /// The result of a run.
+    #[must_use]
+    pub fn of(cell: &Cell) -> FailureResult {
+        if cell.is_harmed() {
+            FailureResult::Lost
+        } else if cell.is_partial {
+            FailureResult::NotApplicable
+        } else if cell.is_clear() {
+            FailureResult::Survived
+        } else {
+            FailureResult::Undecided
+        }
+    }
+}
+
+/// One failure under both settings.
+#[derive(Clone, Copy, Debug)]
+pub struct Row<'a> {
+    /// The failure.
+    pub failure: &'a FailureScenario,
+    /// Its result under the settings in question.
+    pub cell: Cell,
+    /// Its result under those that they are compared with.
+    pub reference: Cell,
+}
+
+/// The healthy run and every compared failure under two settings.
+#[derive(Clone, Debug)]
+pub struct Comparison<'a> {
+    settings: Overrides,
+    reference: Overrides,
+    healthy: Row<'a>,
+    /// In the order of [`Failure::COMPARED`].
+    pub rows: Vec<Row<'a>>,
+}
+
+impl<'a> Comparison<'a> {
+    /// The scenarios that a comparison needs: the healthy run, then [`Failure::COMPARED`].
+    #[must_use]
+    pub fn scenarios(cluster: Option<&Scenario>) -> Vec<FailureScenario> {
+        let failures = [&Failure::NONE].into_iter().chain(Failure::COMPARED);
+        failures.map(|failure| FailureScenario::new(*failure, cluster)).collect()
+    }
+
+    /// Compares the runs of [`Comparison::scenarios`]; `None` while `result` lacks one.
+    pub fn new(
+        scenarios: &'a [FailureScenario],
+        settings: Overrides,
+        reference: Overrides,
+        result: impl Fn(&FailureScenario, &Overrides) -> Option<Cell>,
+    ) -> Option<Comparison<'a>> {
+        let mut rows = scenarios.iter().map(|failure| {
+            let (cell, reference) = (result(failure, &settings)?, result(failure, &reference)?);
+            Some(Row { failure, cell, reference })
+        });
+        let healthy = rows.next()??;
+        Some(Comparison { settings, reference, healthy, rows: rows.collect::<Option<_>>()? })
+    }
+
+    /// A failure that tells the two settings apart better than the one with these results does.
+    #[must_use]
+    pub fn clearer_failure(&self, cell: &Cell, reference: &Cell) -> Option<&'a FailureScenario> {
+        // Of equally clear failures, `max_by_key` takes the last.
+        let rows = self.rows.iter().rev();
+        let best = rows.max_by_key(|row| Contrast::of(&row.cell, &row.reference))?;
+        (Contrast::of(&best.cell, &best.reference) > Contrast::of(cell, reference))
+            .then_some(best.failure)
+    }
+}
+
+/// The most important way in which two runs of a failure differ.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Contrast {
+    None,
+    Availability,
+    Loss,
+}
+
+impl Contrast {
+    fn of(a: &Cell, b: &Cell) -> Contrast {
+        let (first, second) = (&a.outcome, &b.outcome);
+        if a.is_harmed() && b.is_clear() || a.is_clear() && b.is_harmed() {
+            Contrast::Loss
+        } else if !a.is_partial
+            && !b.is_partial
+            && (differs(first.without_writes, second.without_writes)
+                || differs(first.without_reads, second.without_reads)
+                || slow_ack(a).is_some() != slow_ack(b).is_some())
+        {
+            Contrast::Availability
+        } else {
+            Contrast::None
+        }
+    }
+}

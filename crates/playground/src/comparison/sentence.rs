@@ -1,0 +1,128 @@
+//! One sentence on what settings gain and cost over all failures.
+
+use std::cmp::Ordering;
+
+use highwater_answers::outcome::{ack_latency, changed_settings};
+use highwater_phrase::{Lang, step, tradeoffs as words};
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Overrides;
+
+use super::{Comparison, Row};
+use crate::advice::OUTAGE_MS;
+use crate::label::{differs, reads_compared, slow_ack};
+
+/// Says in how many failures something is better, or worse.
+type Phrase = fn(Lang, String) -> String;
+
+/// Compares one cost of the settings with that of the reference, in one failure. Less is better.
+type Measure = fn(&Row<'_>) -> Ordering;
+
+const MEASURES: [(Measure, Phrase, Phrase); 5] = [
+    (has_loss, words::avoids_loss, words::adds_loss),
+    (waits_instead_of_losing, words::avoids_loss_by_waiting, words::adds_loss),
+    (size_of_loss, words::smaller_loss, words::larger_loss),
+    (write_outage, words::shorter_writes, words::longer_writes),
+    (read_outage, words::shorter_reads, words::longer_reads),
+];
+
+impl Comparison<'_> {
+    /// The sentence below the table.
+    #[must_use]
+    pub fn sentence(&self, lang: Lang) -> String {
+        let failure = self.healthy.failure;
+        if failure.settings(&self.settings) == failure.settings(&self.reference) {
+            let count = |is_so: fn(&&Row<'_>) -> bool| self.rows.iter().filter(is_so).count();
+            let lost = count(|row| row.cell.is_harmed());
+            let outages = count(|row| row.cell.outcome.without_writes >= OUTAGE_MS);
+            return words::same_settings(lang, lost, outages, self.rows.len());
+        }
+        let with_acks = |it: &Overrides| Overrides { acks: it.acks.or(Some(Acks::All)), ..*it };
+        let (before, now) = (with_acks(&self.reference), with_acks(&self.settings));
+        let settings = changed_settings(&failure.scenario, &before, &now, lang);
+        let [gains, costs] = [Ordering::Less, Ordering::Greater].map(|direction| {
+            Some(self.differences(direction, lang))
+                .filter(|it| !it.is_empty())
+                .map(|it| step::list(lang, &it))
+        });
+        match (gains, costs) {
+            (Some(gains), Some(costs)) => words::gain_and_cost(lang, settings, gains, costs),
+            (Some(gains), None) => words::gain_only(lang, settings, gains),
+            (None, Some(costs)) => words::cost_only(lang, settings, costs),
+            (None, None) => words::no_difference(lang, settings),
+        }
+    }
+
+    /// The costs that are less than the reference's, or those that are greater.
+    fn differences(&self, direction: Ordering, lang: Lang) -> Vec<String> {
+        let phrase = |(measure, better, worse): (Measure, Phrase, Phrase)| {
+            let failures = match self.rows.iter().filter(|row| measure(row) == direction).count() {
+                0 => return None,
+                1 => words::one_failure(lang),
+                count => words::some_failures(lang, count),
+            };
+            Some(if direction == Ordering::Less { better } else { worse }(lang, failures))
+        };
+        let mut phrases: Vec<String> = MEASURES.into_iter().filter_map(phrase).collect();
+        let (own, theirs) = (self.healthy.cell.outcome, self.healthy.reference.outcome);
+        match own.ack_latency_p50.zip(theirs.ack_latency_p50) {
+            Some((own, theirs)) if own.cmp(&theirs) == direction => {
+                let [own, theirs] = [own, theirs].map(|ms| ack_latency(lang, ms));
+                phrases.push(words::other_latency(lang, own, theirs));
+            }
+            _ => phrases.extend(phrase((has_slow_acks, words::faster_acks, words::slower_acks))),
+        }
+        if own.storage_factor.cmp(&theirs.storage_factor) == direction {
+            phrases.push(words::other_storage(lang, own.storage_factor, theirs.storage_factor));
+        }
+        phrases
+    }
+}
+
+fn has_loss(row: &Row<'_>) -> Ordering {
+    if row.cell.is_harmed() && !row.reference.is_harmed() {
+        Ordering::Greater
+    } else if avoids_loss(row) && write_outage(row) != Ordering::Greater {
+        Ordering::Less
+    } else {
+        Ordering::Equal
+    }
+}
+
+/// Never greater: [`has_loss`] counts every new loss.
+fn waits_instead_of_losing(row: &Row<'_>) -> Ordering {
+    let waits = avoids_loss(row) && write_outage(row) == Ordering::Greater;
+    if waits { Ordering::Less } else { Ordering::Equal }
+}
+
+fn avoids_loss(row: &Row<'_>) -> bool {
+    row.cell.is_clear() && row.reference.is_harmed()
+}
+
+fn size_of_loss(row: &Row<'_>) -> Ordering {
+    match (row.cell.outcome.lost, row.reference.outcome.lost) {
+        (own @ 1.., theirs @ 1..) => where_applicable(row, own.cmp(&theirs)),
+        _ => Ordering::Equal,
+    }
+}
+
+fn write_outage(row: &Row<'_>) -> Ordering {
+    let (own, theirs) = (row.cell.outcome.without_writes, row.reference.outcome.without_writes);
+    if differs(own, theirs) { where_applicable(row, own.cmp(&theirs)) } else { Ordering::Equal }
+}
+
+fn read_outage(row: &Row<'_>) -> Ordering {
+    where_applicable(row, reads_compared(&row.cell, &row.reference))
+}
+
+fn has_slow_acks(row: &Row<'_>) -> Ordering {
+    if write_outage(row) != Ordering::Equal {
+        return Ordering::Equal;
+    }
+    where_applicable(row, slow_ack(&row.cell).is_some().cmp(&slow_ack(&row.reference).is_some()))
+}
+
+/// The side that played only part of a failure can't be the better one.
+fn where_applicable(row: &Row<'_>, order: Ordering) -> Ordering {
+    let better = if order == Ordering::Less { &row.cell } else { &row.reference };
+    if better.is_partial { Ordering::Equal } else { order }
+}

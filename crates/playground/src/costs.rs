@@ -1,0 +1,53 @@
+//! The line below each control: what its value buys, and what it costs.
+
+use highwater_answers::outcome::ack_latency;
+use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_protocol::leader::effective_min_isr;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Overrides;
+
+use crate::comparison::FailureScenario;
+use crate::grid::position;
+
+/// One line for each control.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Costs {
+    /// The replication factor.
+    pub rf: String,
+    /// `min.insync.replicas`.
+    pub min_isr: String,
+    /// Unclean election.
+    pub unclean: String,
+    /// `acks`, with the time that it takes on a healthy cluster.
+    pub acks: String,
+}
+
+impl Costs {
+    /// The lines for these settings, given the run without a failure.
+    #[must_use]
+    pub fn of(healthy: &FailureScenario, settings: &Overrides, lang: Lang) -> Costs {
+        let at = position(&healthy.scenario, settings);
+        let acks = settings.acks.unwrap_or(Acks::All);
+        let generation = settings.generation.unwrap_or(healthy.scenario.generation);
+        let (rf, min) =
+            (usize::from(at.rf), effective_min_isr(at.min_isr.into(), at.rf.into(), generation));
+        let latency = healthy.play(settings).and_then(|cell| cell.outcome.ack_latency_p50);
+        let latency = latency.map_or("–".to_owned(), |ms| ack_latency(lang, ms));
+        Costs {
+            rf: if rf == 1 { words::rf_one(lang) } else { words::rf_many(lang, rf) },
+            min_isr: match min {
+                _ if acks != Acks::All => words::min_ignored(lang, acks.name()),
+                _ if min > rf => words::min_unreachable(lang),
+                1 => words::min_one(lang),
+                _ if min == rf => words::min_all(lang, min),
+                _ => words::min_some(lang, min, rf - min + 1),
+            },
+            unclean: if at.unclean { words::unclean_on(lang) } else { words::unclean_off(lang) },
+            acks: match acks {
+                Acks::None => words::acks_none(lang),
+                Acks::Leader => words::acks_leader(lang, latency),
+                Acks::All => words::acks_all(lang, latency),
+            },
+        }
+    }
+}

@@ -1,0 +1,129 @@
+//! The few words and the colour with which a table shows one run.
+
+use std::cmp::Ordering;
+
+use highwater_answers::outcome::ack_latency;
+use highwater_phrase::outcome::duration;
+use highwater_phrase::playground::{Text, lost};
+use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Completion;
+
+use crate::advice::OUTAGE_MS;
+use crate::grid::Cell;
+
+/// Clearly more than one failover takes.
+const LONG_OUTAGE_MS: Millis = 20_000;
+/// Outages that differ by less are the same: a producer's backoff alone can differ by a second.
+const DIFFERENT_MS: Millis = 2_000;
+/// A median time to acknowledge that no healthy cluster has.
+const SLOW_ACK_MS: Millis = 250;
+
+/// How bad a result is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Severity {
+    /// Nothing was lost, and writes went on.
+    Good,
+    /// Writes stopped, failed or were slow.
+    Outage,
+    /// Writes stopped for long, or did not resume.
+    LongOutage,
+    /// Records were lost.
+    Loss,
+    /// The run does not show that nothing is lost.
+    Unknown,
+}
+
+/// What a cell says.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct CellLabel {
+    /// Its colour.
+    pub severity: Severity,
+    /// The worst that happened.
+    pub headline: String,
+    /// What else sets it apart from the cell beside it.
+    pub details: Vec<String>,
+}
+
+impl CellLabel {
+    /// The label of a cell that stands alone.
+    #[must_use]
+    pub fn of(cell: &Cell, lang: Lang) -> CellLabel {
+        let outcome = &cell.outcome;
+        let time = short_duration(lang, outcome.without_writes);
+        let has_outage = outcome.without_writes >= OUTAGE_MS;
+        let mut details = Vec::new();
+        let (severity, mut headline) = match outcome.lost {
+            1.. => (Severity::Loss, lost(lang, outcome.lost)),
+            _ if cell.is_harmed() => (Severity::Loss, Text::Harmed.text(lang).into()),
+            _ if outcome.completion == Completion::EndedEarly => (Severity::Unknown, "?".into()),
+            _ if outcome.ends_without_leader => {
+                (Severity::LongOutage, Text::Offline.text(lang).into())
+            }
+            _ if cell.ends_stopped => (Severity::LongOutage, Text::Stopped.text(lang).into()),
+            _ if cell.is_partial && !has_outage => (Severity::Unknown, words::not_applicable(lang)),
+            _ if !cell.is_clear() => (Severity::Unknown, time),
+            _ if outcome.without_writes >= LONG_OUTAGE_MS => (Severity::LongOutage, time),
+            _ if has_outage || outcome.rejected > 0 => (Severity::Outage, time),
+            _ if let Some(latency) = slow_ack(cell) => {
+                details.push(words::slow_acks(lang));
+                (Severity::Outage, ack_latency(lang, latency))
+            }
+            _ => (Severity::Good, time),
+        };
+        if cell.is_partial {
+            headline.push('*');
+        }
+        CellLabel { severity, headline, details }
+    }
+
+    /// The label of a cell beside the same failure under other settings. Where only one of them loses records, each shows
+    /// both its loss and its outage.
+    #[must_use]
+    pub fn beside(cell: &Cell, other: &Cell, lang: Lang) -> CellLabel {
+        let (own, theirs) = (&cell.outcome, &other.outcome);
+        let mut label = CellLabel::of(cell, lang);
+        if own.lost == 0 && theirs.lost > 0 && cell.is_clear() {
+            label.details.push(lost(lang, 0));
+        }
+        if differs(own.without_writes, theirs.without_writes) {
+            label.details.extend((own.lost > 0).then(|| short_duration(lang, own.without_writes)));
+        } else if reads_compared(cell, other).is_ne() {
+            label.details.push(words::reads_stop(lang, short_duration(lang, own.without_reads)));
+        }
+        if own.rejected > 0 {
+            label.details.push(words::rejected(lang, own.rejected));
+        }
+        label
+    }
+}
+
+/// Whether two outages are noticeably different.
+pub(crate) fn differs(a: Millis, b: Millis) -> bool {
+    a.abs_diff(b) >= DIFFERENT_MS
+}
+
+/// How the read outages compare, where neither the write outages nor the losses already say so.
+pub(crate) fn reads_compared(cell: &Cell, other: &Cell) -> Ordering {
+    let (own, theirs) = (&cell.outcome, &other.outcome);
+    let order = own.without_reads.cmp(&theirs.without_reads);
+    let is_new = differs(own.without_reads, theirs.without_reads)
+        && !differs(own.without_writes, theirs.without_writes)
+        && order != own.lost.cmp(&theirs.lost);
+    if is_new { order } else { Ordering::Equal }
+}
+
+/// The median time to acknowledge, if writes were slow although they never stopped.
+pub(crate) fn slow_ack(cell: &Cell) -> Option<Millis> {
+    let outcome = &cell.outcome;
+    outcome.ack_latency_p50.filter(|ms| *ms >= SLOW_ACK_MS && outcome.without_writes < OUTAGE_MS)
+}
+
+/// A duration in whole seconds.
+#[must_use]
+pub fn short_duration(lang: Lang, ms: Millis) -> String {
+    match ms {
+        1..1_000 => format!("<{}", duration(lang, 1_000)),
+        _ => duration(lang, (ms + 500) / 1_000 * 1_000),
+    }
+}

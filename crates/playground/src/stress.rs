@@ -1,0 +1,87 @@
+//! The stress test: the same random incidents at every position of the settings.
+
+mod estimate;
+mod incident;
+mod mix;
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Overrides;
+use highwater_scenario::sweep::Position;
+use serde::{Deserialize, Serialize};
+
+pub use estimate::Estimate;
+pub use incident::{BROKERS, Incidents};
+pub use mix::{Fault, Mix, WEIGHT_MAX};
+
+use crate::grid::Cell;
+
+/// The most incidents of one test.
+pub const INCIDENTS_MAX: u32 = 10_000;
+
+/// What one incident did at one position.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Trial {
+    /// How many acknowledged records were lost.
+    pub lost: u32,
+    /// The time without writes.
+    pub without_writes: Millis,
+    /// Whether the run shows neither a loss nor that there is none.
+    pub is_undecided: bool,
+}
+
+/// Plays one incident at each position. The other settings are those of `base`.
+#[must_use]
+pub fn play(
+    incidents: &Incidents,
+    number: u32,
+    positions: &[Position],
+    base: &Overrides,
+) -> Vec<Trial> {
+    let scenario = Rc::new(incidents.scenario(number));
+    let trial =
+        |position: &Position| match Cell::play(&scenario, "", position.settings(&scenario, base)) {
+            Ok(cell) => Trial {
+                lost: cell.outcome.lost,
+                without_writes: cell.outcome.without_writes,
+                is_undecided: cell.outcome.lost == 0 && !cell.is_clear(),
+            },
+            Err(_) => Trial { lost: 0, without_writes: 0, is_undecided: true },
+        };
+    positions.iter().map(trial).collect()
+}
+
+/// The settings of a user that apply to every position.
+#[must_use]
+pub fn base_settings(settings: &Overrides) -> Overrides {
+    let Overrides { generation, acks, replica_lag_time_max, .. } = *settings;
+    Overrides { generation, acks, replica_lag_time_max, ..Overrides::NONE }
+}
+
+/// A request to a worker.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Request {
+    /// The seed and the mix.
+    pub incidents: Incidents,
+    /// Which incidents to play.
+    pub numbers: Range<u32>,
+    /// Where.
+    pub positions: Vec<Position>,
+    /// The other settings, as in a link.
+    pub settings: String,
+}
+
+impl Request {
+    /// The trials of each incident.
+    ///
+    /// # Errors
+    /// If the settings can't be read.
+    pub fn run(&self) -> Result<Vec<Vec<Trial>>, String> {
+        let base = Overrides::read(&self.settings)
+            .map_err(|_| format!("invalid settings `{}`", self.settings))?;
+        let numbers = self.numbers.clone();
+        Ok(numbers.map(|number| play(&self.incidents, number, &self.positions, &base)).collect())
+    }
+}

@@ -1,0 +1,114 @@
+//! Draws an incident: faults on distinct brokers that begin and end at random times, and so overlap.
+
+use std::hash::{Hash, Hasher};
+use std::ops::Range;
+
+use highwater_engine::digest::StableHasher;
+use highwater_engine::traffic::Traffic;
+use highwater_engine::{Command, PartitionId, Stop};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
+use highwater_protocol::{BrokerId, Generation};
+use highwater_scenario::roles::{BrokerRef, Selector, Template, TemplateKind};
+use highwater_scenario::{Action, Scenario, Statement};
+use oorandom::Rand32;
+use serde::{Deserialize, Serialize};
+
+use super::{Fault, Mix};
+
+/// The size of the cluster.
+pub const BROKERS: u8 = 5;
+
+/// When a fault begins.
+const START_MS: Range<u32> = 10_000..45_000;
+/// How long it lasts: longer than a session, and than a controlled shutdown with ZooKeeper.
+const DURATION_MS: Range<u32> = 20_000..60_000;
+/// Maintenance is planned and long, so it begins first, and the other faults strike during it.
+const MAINTENANCE_START_MS: Range<u32> = 3_000..10_000;
+const MAINTENANCE_DURATION_MS: Range<u32> = 45_000..65_000;
+/// The delay of a lagging broker, each way. From half of `replica.lag.time.max.ms` on, followers leave the ISR.
+const LAG_MS: Range<u32> = 1_000..25_000;
+/// How long the cluster runs after the last repair, at least.
+const RECOVERY_MS: Millis = 10_000;
+
+/// An endless series of incidents.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Incidents {
+    /// What tells one series from another.
+    pub seed: u64,
+    /// What they are made of.
+    pub mix: Mix,
+}
+
+impl Default for Incidents {
+    fn default() -> Incidents {
+        Incidents { seed: 1, mix: Mix::default() }
+    }
+}
+
+impl Incidents {
+    /// The incident with this number, which counts from 1. It does not depend on the settings that it is played under.
+    #[must_use]
+    pub fn scenario(&self, number: u32) -> Scenario {
+        let mut hasher = StableHasher::new(self.seed);
+        number.hash(&mut hasher);
+        let mut random = Rand32::new(hasher.finish());
+
+        let mut scenario = Scenario::free_play(BROKERS, 3);
+        scenario.slug = format!("incident-{}-{number}", self.seed).into();
+        scenario.generation = Generation::Elr;
+
+        let (faults, mut unharmed) = (self.mix.weighted(), scenario.brokers.clone());
+        let mut timed = Vec::new();
+        for _ in 0..random.rand_range(1..u32::from(self.mix.max_faults()) + 1) {
+            let broker = unharmed.remove(random.rand_range(0..unharmed.len() as u32) as usize);
+            let fault = faults[random.rand_range(0..faults.len() as u32) as usize];
+            let (starts, durations) = match fault {
+                Fault::Maintenance => (MAINTENANCE_START_MS, MAINTENANCE_DURATION_MS),
+                _ => (START_MS, DURATION_MS),
+            };
+            let start = Millis::from(random.rand_range(starts));
+            let end = start + Millis::from(random.rand_range(durations));
+            let (begin, repair) = actions(fault, broker, random.rand_range(LAG_MS).into());
+            timed.extend(begin.into_iter().map(|action| (start, action)));
+            timed.push((end, repair));
+        }
+        timed.sort_by_key(|(at, _)| *at);
+
+        let traffic = Traffic { partition: PartitionId(0), rate: 1, acks: Acks::All };
+        let (mut script, mut now) = (vec![Action::Command(Command::StartTraffic(traffic))], 0);
+        for (at, action) in timed {
+            script.extend((at > now).then(|| Action::Wait(at - now)));
+            script.push(action);
+            now = at;
+        }
+        script.push(Action::Wait(RECOVERY_MS));
+        scenario.script = script.into_iter().map(Statement::of).collect();
+        scenario
+    }
+}
+
+/// What begins a fault, and what repairs it.
+fn actions(fault: Fault, broker: BrokerId, lag: Millis) -> (Vec<Action>, Action) {
+    let stop = |how| Action::Command(Command::Stop(broker, how));
+    let start = Action::Command(Command::Start(broker));
+    let slow = |ms| Action::Command(Command::Slow(broker, ms));
+    let links = |kind, word: &str| {
+        let selectors = vec![Selector { include: vec![BrokerRef::Id(broker)], except: Vec::new() }];
+        let source = format!("{word} {}", broker.0).into();
+        Action::Template(Box::new(Template { kind, selectors, name: None, source }))
+    };
+    match fault {
+        Fault::Crash => (vec![stop(Stop::Crash)], start),
+        Fault::PowerCut => (vec![stop(Stop::PowerCut)], start),
+        Fault::LostDisk => {
+            (vec![stop(Stop::Crash), Action::Command(Command::ReplaceDisk(broker))], start)
+        }
+        Fault::Isolation => (
+            vec![links(TemplateKind::Isolate, "isolate")],
+            links(TemplateKind::Reconnect, "reconnect"),
+        ),
+        Fault::Lag => (vec![slow(lag)], slow(0)),
+        Fault::Maintenance => (vec![stop(Stop::Clean)], start),
+    }
+}

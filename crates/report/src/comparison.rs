@@ -1,0 +1,77 @@
+//! Every failure of the playground under some settings, beside replication factor 3, minimum 2 and `acks=all`.
+
+use highwater_phrase::Lang;
+use highwater_playground::comparison::{Comparison, FailureResult, FailureScenario, baseline};
+use highwater_playground::grid::{Cell, position};
+use highwater_protocol::produce::Acks;
+use highwater_scenario::sweep::Position;
+use highwater_scenario::{Overrides, RunOutcome};
+use serde::Serialize;
+
+/// The structure of `failures --json`. Field names are a public interface.
+#[derive(Serialize)]
+struct Report<'a> {
+    generation: &'static str,
+    #[serde(flatten)]
+    at: Position,
+    acks: &'static str,
+    summary: String,
+    failures: Vec<Entry<'a>>,
+}
+
+#[derive(Serialize)]
+struct Entry<'a> {
+    scenario: &'static str,
+    title: &'a str,
+    #[serde(flatten)]
+    run: Run,
+    baseline: Run,
+}
+
+#[derive(Serialize)]
+struct Run {
+    result: FailureResult,
+    applies: bool,
+    outcome: RunOutcome,
+}
+
+impl Run {
+    fn of(cell: &Cell) -> Run {
+        Run { result: FailureResult::of(cell), applies: !cell.is_partial, outcome: cell.outcome }
+    }
+}
+
+/// Plays [`Comparison::scenarios`] under the settings and under the baseline.
+///
+/// # Errors
+/// If the settings describe no valid cluster.
+pub fn compare<'a>(
+    scenarios: &'a [FailureScenario],
+    settings: &Overrides,
+) -> Result<Comparison<'a>, String> {
+    Comparison::new(scenarios, *settings, baseline(settings), FailureScenario::play)
+        .ok_or_else(|| format!("no cluster can be started with `{}`", settings.write()))
+}
+
+/// The output of `highwater failures --json`.
+///
+/// # Errors
+/// As [`compare`].
+pub fn json(settings: &Overrides) -> Result<String, String> {
+    let scenarios = Comparison::scenarios(None);
+    let comparison = compare(&scenarios, settings)?;
+    let failures = comparison.rows.iter().map(|row| Entry {
+        scenario: row.failure.name,
+        title: row.failure.title.english(),
+        run: Run::of(&row.cell),
+        baseline: Run::of(&row.reference),
+    });
+    let cluster = &scenarios[0].scenario;
+    Ok(crate::pretty(&Report {
+        generation: settings.generation.unwrap_or(cluster.generation).name(),
+        at: position(cluster, settings),
+        acks: settings.acks.unwrap_or(Acks::All).name(),
+        summary: comparison.sentence(Lang::En),
+        failures: failures.collect(),
+    }))
+}

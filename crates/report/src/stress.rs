@@ -1,0 +1,91 @@
+//! The same random incidents at every position of the three main settings.
+
+use std::collections::BTreeMap;
+
+use highwater_playground::stress::{self, Estimate, Fault, INCIDENTS_MAX, Incidents, Trial};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Overrides;
+use highwater_scenario::sweep::Position;
+use serde::Serialize;
+
+/// The structure of `stress --json`. Field names are a public interface.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StressReport {
+    seed: u64,
+    incidents: u32,
+    generation: &'static str,
+    acks: &'static str,
+    mix: BTreeMap<&'static str, u8>,
+    max_faults: u8,
+    /// In the order of [`Position::all`].
+    pub positions: Vec<StressRow>,
+}
+
+/// The result at one position.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StressRow {
+    /// Its settings.
+    #[serde(flatten)]
+    pub at: Position,
+    /// Its figures.
+    #[serde(skip)]
+    pub estimate: Estimate,
+    incidents_with_loss: u32,
+    incidents_undecided: u32,
+    loss_percent_interval: (u32, u32),
+    mean_without_writes_ms: Millis,
+    without_writes_margin_ms: Millis,
+    /// The numbers of the incidents that lost records.
+    pub loss_incidents: Vec<u32>,
+}
+
+/// Plays the first `count` incidents, and calls `on_progress` with the number of each one that is done.
+///
+/// # Errors
+/// If `count` is out of range.
+pub fn run(
+    incidents: &Incidents,
+    count: u32,
+    base: &Overrides,
+    mut on_progress: impl FnMut(u32),
+) -> Result<StressReport, String> {
+    if !(1..=INCIDENTS_MAX).contains(&count) {
+        return Err(format!("the number of incidents must be from 1 to {INCIDENTS_MAX}"));
+    }
+    let positions: Vec<Position> = Position::all().collect();
+    let mut trials: Vec<Vec<Trial>> = Vec::new();
+    for number in 1..=count {
+        trials.push(stress::play(incidents, number, &positions, base));
+        on_progress(number);
+    }
+    let row = |(index, at): (usize, &Position)| {
+        let trials = trials.iter().map(|incident| incident[index]);
+        let estimate = Estimate::of(trials.clone())?;
+        Some(StressRow {
+            at: *at,
+            estimate,
+            incidents_with_loss: estimate.with_loss,
+            incidents_undecided: estimate.undecided,
+            loss_percent_interval: estimate.loss_interval,
+            mean_without_writes_ms: estimate.without_writes,
+            without_writes_margin_ms: estimate.without_writes_margin,
+            loss_incidents: (1..)
+                .zip(trials)
+                .filter(|(_, it)| it.lost > 0)
+                .map(|(at, _)| at)
+                .collect(),
+        })
+    };
+    Ok(StressReport {
+        seed: incidents.seed,
+        incidents: count,
+        generation: base.generation.unwrap_or(incidents.scenario(1).generation).name(),
+        acks: base.acks.unwrap_or(Acks::All).name(),
+        mix: Fault::ALL.map(|fault| (fault.name(), incidents.mix.weight(fault))).into(),
+        max_faults: incidents.mix.max_faults(),
+        positions: positions.iter().enumerate().filter_map(row).collect(),
+    })
+}
