@@ -3,11 +3,11 @@
 mod asking;
 mod effects;
 mod focus;
-mod grid;
 mod observers;
 mod port;
 mod share;
 mod view;
+mod workers;
 
 pub(crate) use effects::beginning;
 
@@ -33,7 +33,7 @@ use crate::{fetch, keys, page, prefs};
 /// The whole page.
 pub struct App {
     store: Rc<RefCell<Store>>,
-    grid: grid::GridWorker,
+    workers: workers::RunWorkers,
     on: Callback<Intent>,
     onkeydown: Callback<KeyboardEvent>,
     /// What was asked for and has not arrived yet.
@@ -86,8 +86,8 @@ pub enum RootMessage {
     Reply(Result<FromExplorer, String>),
     /// The program that answers replied.
     Answered(Result<FromAnswers, String>),
-    /// The grid's worker replied.
-    Cells(Result<Vec<highwater_playground::grid::Cell>, String>),
+    /// A worker has played runs for a table.
+    Runs(workers::RunsResponse),
     /// A screen reader can be told something again.
     Speak,
 }
@@ -134,7 +134,7 @@ impl Component for App {
             revealed: None,
             asker: None,
             revisions: view::Revisions::default(),
-            grid: grid::GridWorker::default(),
+            workers: workers::RunWorkers::new(),
             store: Rc::new(RefCell::new(store)),
         };
         app.document.update(&app.store.borrow());
@@ -156,8 +156,8 @@ impl Component for App {
                 self.store.borrow_mut().apply(Intent::Share);
                 share::open(&self.store.borrow(), &self.on);
             }
-            RootMessage::Cells(cells) => {
-                self.grid.receive(&mut self.store.borrow_mut().grid, cells)
+            RootMessage::Runs(response) => {
+                self.workers.receive(&mut self.store.borrow_mut(), response)
             }
             // site.js forwards this address to the Write page.
             RootMessage::Intent(Intent::Address(fragment)) if fragment == crate::store::WRITE => {
@@ -186,7 +186,7 @@ impl Component for App {
                 }
             }
             RootMessage::Intent(intent) => {
-                if matches!(intent, Intent::OpenFreePlay | Intent::Failure(_)) {
+                if intent.opens_another_run() {
                     self.wanted = None;
                 }
                 self.store.borrow_mut().apply(intent);
@@ -216,7 +216,8 @@ impl Component for App {
         self.go_on(ctx);
         if is_new {
             self.document.update(&self.store.borrow());
-            self.grid.request(&self.store.borrow(), ctx.link().callback(RootMessage::Cells));
+            let on_response = ctx.link().callback(RootMessage::Runs);
+            self.workers.request(&mut self.store.borrow_mut(), &on_response);
         }
         if is_input || !self.store.borrow().player().playing {
             self.show_address();
@@ -276,9 +277,6 @@ impl App {
                 let had_focus = page::focused().is_some_and(|had| place.contains(Some(&had)));
                 place.set_inner_html(&told);
                 *shown = told;
-                if slot == Slot::Question {
-                    effects::plot(&place);
-                }
                 let question = self.store.borrow().inquiry.question.clone();
                 // An answer that only follows the film stays where it is.
                 if slot == Slot::Question && question != self.revealed {

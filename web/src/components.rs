@@ -6,6 +6,9 @@ mod about;
 mod actions;
 mod answer;
 mod breaking;
+mod cell;
+mod charts;
+mod comparison;
 mod controls;
 mod diagram;
 mod failures;
@@ -22,6 +25,7 @@ mod script;
 mod settings;
 mod shapes;
 mod stage;
+mod stress;
 mod timeline;
 mod transport;
 mod verdict;
@@ -32,6 +36,7 @@ pub(crate) use {
     actions::Actions,
     answer::{Answer, Questions},
     breaking::Explorer,
+    comparison::FailureTable,
     diagram::DiagramStage,
     failures::{ChallengeBanner, Failures},
     grid::SettingsGrid,
@@ -45,6 +50,7 @@ pub(crate) use {
     script::Script,
     settings::{Dials, MoreSettings},
     stage::{ControllerStrip, DetailedStage},
+    stress::StressTest,
     transport::Transport,
     verdict::Verdict,
 };

@@ -3,10 +3,12 @@
 use highwater_engine::Command;
 use highwater_engine::Node;
 use highwater_phrase::Lang;
+use highwater_playground::stress::Fault;
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::link::RunLink;
+use highwater_scenario::sweep::Position;
 use highwater_scenario::{BranchId, Direction, PredictedValue};
 
 /// How far a step goes.
@@ -28,6 +30,10 @@ impl StepMode {
 /// What stands beside the picture, one at a time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Panel {
+    /// The run under every replication factor and minimum.
+    Grid,
+    /// The stress test.
+    Stress,
     /// What the run is played under, and what came of it.
     Settings,
     /// Questions about this moment.
@@ -93,6 +99,19 @@ pub enum SearchWish {
     Play,
 }
 
+/// A change of the stress test.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum StressChange {
+    /// Another weight of a fault.
+    Weight(Fault, u8),
+    /// The most brokers that an incident hits.
+    MaxFaults(u8),
+    /// How many incidents.
+    Count(u32),
+    /// The incidents of the next seed.
+    NextSeed,
+}
+
 /// What a reader wants.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Intent {
@@ -106,6 +125,16 @@ pub enum Intent {
     OpenFreePlay,
     /// One of the playground's failures, under the current settings.
     Failure(&'static str),
+    /// A failure under the settings that the table compares with. The current ones take their place.
+    ReferenceFailure(&'static str),
+    /// A failure under the current settings, compared with those before the last change.
+    ClearerFailure(&'static str),
+    /// Compare with the current settings from now on, or with the usual ones again.
+    TogglePin,
+    /// Another stress test.
+    Stress(StressChange),
+    /// The stress test's incident with this number, at a position of the settings.
+    Incident(u32, Position),
     /// The grid's history under these settings.
     Watch(highwater_scenario::Overrides),
     /// Switch between the diagram and the detailed view.
@@ -160,7 +189,7 @@ pub enum Intent {
     OpenMenu(u8),
     /// Close it.
     CloseMenu,
-    /// Another panel beside the picture, or none.
+    /// Another panel beside the picture; without one, the table of failures is shown.
     Show(Option<Panel>),
     /// Speak another language.
     Language(Lang),
@@ -176,4 +205,18 @@ pub enum Intent {
     SearchFor(String),
     /// Pause, and open the Share dialog.
     Share,
+}
+
+impl Intent {
+    /// Whether it replaces the run at once, so that a scenario that is still being fetched is no longer wanted.
+    pub(crate) fn opens_another_run(&self) -> bool {
+        matches!(
+            self,
+            Intent::OpenFreePlay
+                | Intent::Failure(_)
+                | Intent::ReferenceFailure(_)
+                | Intent::ClearerFailure(_)
+                | Intent::Incident(..)
+        )
+    }
 }

@@ -48,6 +48,11 @@ pub(crate) fn focused() -> Option<Element> {
     document()?.active_element()
 }
 
+/// How many threads the machine runs at once.
+pub(crate) fn processors() -> usize {
+    web_sys::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize)
+}
+
 /// Whether the reader asked the system for less motion.
 pub(crate) fn reduced_motion() -> bool {
     fits("(prefers-reduced-motion: reduce)")

@@ -5,13 +5,16 @@
 
 mod acting;
 mod asking;
+mod failures;
 mod grid;
 mod live;
 mod opening;
 mod predicting;
+mod runs;
 mod searching;
 mod settings;
 mod stepping;
+mod stress;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,6 +22,9 @@ use std::rc::Rc;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
 use highwater_playground::challenge::Challenge;
+use highwater_playground::charts::Charts;
+use highwater_playground::comparison::FailureScenario;
+use highwater_playground::grid::Cell;
 use highwater_protocol::BrokerId;
 use highwater_scenario::link::{self, Note, RunLink};
 use highwater_scenario::{Overrides, PredictedValue, RunOutcome, Scenario, Timeline};
@@ -36,7 +42,9 @@ pub use live::Live;
 pub use opening::WRITE;
 pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
+pub use runs::Runs;
 pub use settings::explored;
+pub use stress::Stress;
 
 /// Where the scenario comes from.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -105,6 +113,18 @@ pub struct Store {
     pub live: Live,
     /// The history under other settings.
     pub grid: Grid,
+    /// The results of the grid and of the table of failures.
+    pub runs: Runs,
+    /// The stress test.
+    pub stress: Stress,
+    /// The samples of the charts.
+    pub charts: Charts,
+    /// Every failure, on the cluster that they are played on.
+    failures: Rc<[FailureScenario]>,
+    /// The one that is shown, if the user has not acted in it.
+    pub failure: Option<&'static str>,
+    /// The settings that the table of failures compares with, if they are not the usual ones.
+    pub pinned: Option<Overrides>,
     /// The run with the user's actions as a text, if it can be written as one.
     pub history: Option<Rc<str>>,
     /// The user's actions that had no effect under these settings.
@@ -124,8 +144,8 @@ pub struct Store {
     last_set: Option<Setting>,
     /// The settings before that change, as text.
     pub changed_from: Option<Rc<str>>,
-    /// The settings and the outcome that this run is compared with.
-    compared_with: Option<(Overrides, RunOutcome)>,
+    /// The settings and the result that this run is compared with.
+    compared_with: Option<(Overrides, Cell)>,
     /// The outcome of the whole run.
     pub outcome: RunOutcome,
     /// What that change came to, as HTML.
@@ -186,6 +206,12 @@ impl Store {
             challenge: challenge.map(|it| (it, false)),
             live: Live::default(),
             grid: Grid::default(),
+            runs: Runs::default(),
+            stress: Stress::default(),
+            charts: Charts::default(),
+            failures: failures::on_cluster_of(opened.timeline.scenario()),
+            failure: None,
+            pinned: None,
             history: None,
             skipped: Vec::new(),
             subject: Subject::default(),
@@ -218,7 +244,7 @@ impl Store {
             mistakes_told: Rc::from(""),
             shown: RefCell::new(None),
         };
-        store.compared_with = store.outcome_under(Overrides::NONE);
+        store.compared_with = store.result_under(Overrides::NONE);
         store.new_run();
         store.look_over(&link);
         store.start_at(opened.at);
@@ -230,6 +256,8 @@ impl Store {
 
     /// Carries out a wish.
     pub fn apply(&mut self, intent: Intent) {
+        let run = self.run;
+        let is_tick = matches!(intent, Intent::Tick(_));
         match intent {
             // Fetching is not the store's work: what is asked for here comes back as `Brought`.
             Intent::OpenLibrary(_) | Intent::Address(_) => {}
@@ -277,6 +305,11 @@ impl Store {
             Intent::Language(lang) => self.lang = lang,
             Intent::Resize(width, height) => self.size = (width, height),
             Intent::Failure(slug) => self.open_failure(slug, self.dial_settings()),
+            Intent::ReferenceFailure(name) => self.open_reference_failure(name),
+            Intent::ClearerFailure(name) => self.open_clearer_failure(name),
+            Intent::TogglePin => self.pinned = self.pinned.xor(Some(self.dial_settings())),
+            Intent::Stress(change) => self.stress.change(change),
+            Intent::Incident(number, at) => self.open_incident(number, at),
             Intent::Watch(settings) => self.watch(settings),
             Intent::ToggleDetailed => self.options.detailed = !self.options.detailed,
             Intent::AskWhyLost => self.ask_why_lost(),
@@ -287,6 +320,9 @@ impl Store {
             Intent::Search(wish) => self.wish_of_search(wish),
             Intent::SearchFor(what) => self.search_for(&what),
             Intent::Share => self.player.playing = false,
+        }
+        if !is_tick || run != self.run {
+            self.update_stress();
         }
     }
 
@@ -299,6 +335,8 @@ impl Store {
         self.inquiry.is_old = true;
         self.update_history();
         self.live = Live::of(&self.timeline);
+        self.charts = Charts::default();
+        self.sample_charts();
         self.subject = Subject::of(self.timeline.last(), self.timeline.events());
         self.subject.producer |= self.source == Source::FreePlay;
         self.course = if self.timeline.is_live() {

@@ -196,7 +196,7 @@ test("from all records to one: who lost it and who held the last copy are told a
 test("two to four columns stand side by side, each with its verdict, and follow the film", async (t) => {
   const { page } = await open(t, { lang: "en", hash: LOSS });
   await reader.toEnd(page);
-  await page.getByTestId("show-comparing").click();
+  await page.getByTestId("show-more").selectOption("comparing");
   const answer = await answered(page, "Side by side");
   const columns = answer.locator("figure.column");
   const choose = async (question, count) => {
@@ -284,15 +284,12 @@ test("what was answered about another run than the one that is shown is shaded n
   assert.equal(await shaded.count(), 0);
 });
 
-test("what a dashboard would show stands along the film, and on a phone in the answer", async (t) => {
+test("the answer about the whole cluster has what a dashboard would show", async (t) => {
   for (const width of [1366, 390]) {
     const { page } = await open(t, { lang: "en", hash: "backpressure", width, height: 768 });
     await reader.toEnd(page);
     await ask(page, "ask-inspect", "The whole cluster");
-    const plotted = (place) => page.locator(place).getByRole("img", { name: "LAG ≤ 4" }).isVisible();
-    assert.deepEqual([await plotted("#plots"), await plotted(".answered")], [width === 1366, width === 390]);
-    await page.getByTestId("answer-close").click();
-    assert.equal(await page.locator("#plots svg").count(), 0);
+    assert.ok(await page.locator(".answered").getByRole("img", { name: "LAG ≤ 4" }).isVisible());
   }
 });
 
@@ -335,7 +332,7 @@ const KINDS = {
   "a record": (page) => page.getByTestId("answer").locator("[data-ask='record m2']").click(),
   "the cluster": (page) => reader.press(page, "ask-inspect"),
   "a broker": (page) => page.getByTestId("answer").locator("[data-ask='inspect broker-1']").click(),
-  "columns": (page) => page.getByTestId("show-comparing").click(),
+  "columns": (page) => page.getByTestId("show-more").selectOption("comparing"),
   "the table": (page) => reader.press(page, "ask-table"),
   "the safety map": (page) => reader.press(page, "ask-map"),
   "the lab": (page) => reader.press(page, "ask-lab"),

@@ -37,9 +37,9 @@ test("a docker-compose file opens in the playground, and a failure keeps its clu
   const { page, answer } = await paste(t, (await example("compose.yaml")).replaceAll("NODE_ID: ", "NODE_ID: 70"));
   const tab = await follow(page, answer.getByRole("button", { name: "Open this cluster" }));
   await tab.getByTestId("min-isr").fill("3");
-  for (const failure of ["zone-lost", "leader-crash"]) {
-    await tab.getByTestId(`failure-${failure}`).click();
-    await tab.locator(`[data-testid="failure-${failure}"][aria-pressed="true"]`).waitFor();
+  for (const failure of ["zone-lost", "crash-mid-write"]) {
+    await tab.getByTestId(`yours-${failure}`).click();
+    await tab.locator(`[data-testid="yours-${failure}"][aria-current="true"]`).waitFor();
     assert.match(await tab.getByTestId("diagram").textContent(), /703/);
     assert.equal(await tab.getByTestId("min-isr").inputValue(), "3");
   }

@@ -187,7 +187,7 @@ async function exploring() {
       type: "longtask",
     });
   });
-  await page.getByTestId("show-breaking").click();
+  await page.getByTestId("show-more").selectOption("breaking");
   await page.getByTestId("search-question").selectOption("2");
   await page.getByTestId("search-faults").selectOption("2");
   const taken = await page.evaluate(async () => {

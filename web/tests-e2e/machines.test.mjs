@@ -52,7 +52,7 @@ test("the explorer's finding is played with the configured ids", async (t) => {
 test("a consumer is paused and resumed", async (t) => {
   const { page } = await open(t, { hash: link("group consumers=1\nwait 5s") });
   await reader.toEnd(page);
-  await page.getByTestId("show-breaking").click();
+  await page.getByTestId("show-more").selectOption("breaking");
   await page.getByRole("button", { name: "Pause consumer 1" }).click();
   assert.match(await picture(page), /paused/i);
   await page.getByRole("button", { name: "Resume consumer 1" }).click();

@@ -10,7 +10,7 @@ import * as reader from "./reader.mjs";
 
 const { open } = useBrowser(DETAILED);
 
-const ANSWERS = ["why", "ask-records", "ask-danger", "ask-inspect", "show-comparing", "ask-table"];
+const ANSWERS = ["why", "ask-records", "ask-danger", "ask-inspect", "comparing", "ask-table"];
 
 /** Every combination, as `{ width, theme, lang, motion, answer }`; each value of each has an answer and has none. */
 function cells() {
@@ -36,6 +36,7 @@ for (const { width, theme, lang, motion, answer } of cells()) {
     await page.getByTestId("now").waitFor();
     if (answer) {
       if (answer.startsWith("ask-")) await reader.press(page, answer);
+      else if (answer === "comparing") await reader.show(page, answer);
       else await page.getByTestId(answer).click();
       await page.getByTestId("answer").locator("h2").waitFor();
     }

@@ -95,18 +95,19 @@ test("a link is cut and healed in the picture, and the menu has the other faults
   assert.equal(await reader.focused(page), "menu-2");
 });
 
-test("three presses from arrival lose a record, explain it and cure it", async (t) => {
+test("a few presses from arrival lose a record, explain it and cure it", async (t) => {
   const { page } = await open(t, MOVING);
-  await click(page, "cell-3-1");
+  await click(page, "show-grid");
+  await click(page, "cell-2-1");
   await playUntil(page, "score-lost", /[1-9]/);
-  await shows(page, "advice", /min.insync.replicas=2 would have lost nothing.*more without writes.*this failure only/);
+  await shows(page, "advice", /replication.factor=3 would have lost nothing.*storage for 3 replicas.*this failure only/);
   await click(page, "why-lost");
   await page.getByTestId("answer").locator(".chain, .fate").first().waitFor();
   const moment = await reader.position(page);
-  await page.getByTestId("min-isr").fill("2");
+  await page.getByTestId("rf").fill("3");
   assert.equal(await text(page, "score-lost"), "0");
   assert.equal(await reader.position(page), moment);
-  assert.match(await text(page, "unfinished"), /min.insync.replicas=2/);
+  assert.match(await text(page, "unfinished"), /replication.factor=3/);
 });
 
 /** Crashes two leaders in turn, and starts the first one again. */
@@ -139,6 +140,7 @@ test("the cells equal `highwater sweep` on the history's text", async (t) => {
   const { page } = await open(t, { held: true, hash: "followers-lag" });
   await toSecond(page, 85);
   await click(page, "power-1");
+  await click(page, "show-grid");
   const folder = await mkdtemp(join(tmpdir(), "highwater-"));
   t.after(() => rm(folder, { recursive: true }));
   const file = join(folder, "history.hw");
@@ -164,6 +166,7 @@ test("an action that cannot be replayed is reported, and there is no all-clear",
   const { page } = await open(t, { held: true });
   await click(page, "power-1");
   await page.getByTestId("rf").fill("1");
+  await click(page, "show-grid");
   await shows(page, "remarks", /stop follower-1 crash.*cannot be replayed/);
   await shows(page, "advice", "does not show");
   assert.equal(await page.getByTestId("cell-1-1").getAttribute("class"), "unknown");
@@ -173,7 +176,8 @@ test("an action that cannot be replayed is reported, and there is no all-clear",
 test("a failure keeps the settings, and its advice can be watched", async (t) => {
   const { page } = await open(t, { held: true });
   await click(page, "acks-1");
-  await click(page, "failure-leader-isolated");
+  await reader.fail(page, "leader-isolated");
+  await click(page, "show-grid");
   await reader.toEnd(page);
   assert.ok(Number(await text(page, "score-lost")) > 0);
   assert.equal(await page.locator(".track .lost").count(), 1);
@@ -199,7 +203,7 @@ test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (
 
 test("a challenge is judged as it is played", async (t) => {
   const { page } = await open(t, { query: { challenge: "settings" }, held: true });
-  await click(page, "failure-rolling-restart");
+  await reader.fail(page, "rolling-restart");
   await reader.toEnd(page);
   assert.equal(await page.getByTestId("challenge").getAttribute("data-won"), "false");
   await page.getByTestId("min-isr").fill("2");
@@ -256,7 +260,7 @@ for (const [width, theme, lang] of [[320, "light", "en"], [320, "dark", "ko"], [
     const { page } = await open(t, { width, theme, lang, hash: "followers-lag?min=1" });
     const { y, height } = await page.getByTestId("diagram").boundingBox();
     assert.ok(y + height <= 768);
-    await page.getByTestId("advice").waitFor();
+    await page.getByTestId("tradeoff").waitFor();
     for (const second of [3, 30, 74]) {
       await toSecond(page, second);
       await reader.assertNotSideways(page, `${second} s`);

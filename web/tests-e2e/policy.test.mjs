@@ -12,12 +12,12 @@ const { open } = useBrowser({ headers: { "content-security-policy": policy } });
 
 test("the workbench draws, answers and searches", async (t) => {
   const { page } = await open(t, { lang: "en", hash: "two-crashes" });
-  await page.getByTestId("advice").waitFor();
+  await page.getByTestId("tradeoff").waitFor();
   await reader.toEnd(page);
   const group = page.locator("[data-testid=diagram] g[style*=translate]").first();
   assert.notEqual(await group.evaluate((element) => getComputedStyle(element).transform), "none");
   await reader.ask(page, "ask-inspect", "The whole cluster");
-  await page.getByTestId("show-comparing").click();
+  await page.getByTestId("show-more").selectOption("comparing");
   await page.locator(".answered table").first().waitFor();
   await reader.press(page, "search");
   await page.getByTestId("search-answer").locator("h3").waitFor();
@@ -47,7 +47,7 @@ test("every other page starts", async (t) => {
     if (path.startsWith("played/")) {
       assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector("table")).borderCollapse), "collapse", path);
     } else if (path === "index.html") {
-      await page.getByTestId("advice").waitFor();
+      await page.getByTestId("tradeoff").waitFor();
     } else if (path === "write.html") {
       await page.getByTestId("share").click();
       await page.getByRole("radio", { name: "velog" }).check();

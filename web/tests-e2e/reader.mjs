@@ -61,19 +61,27 @@ export async function answered(page, heading) {
 
 /** The panels that stand beside the picture one at a time, and what stands in them. */
 const PANELS = {
-  "show-settings": /^(brokers|lag|reset-settings|difference|verdict)$/,
-  "show-answers": /^ask-/,
-  "show-breaking": /^(search|produce$|consume$|branch|undo$)/,
-  "show-scenario": /^(script|about)/,
+  settings: /^(brokers|lag|reset-settings|difference|verdict)$/,
+  answers: /^ask-/,
+  breaking: /^(search|produce$|consume$|branch|undo$)/,
+  scenario: /^(script|about)/,
 };
 
 /** A control that stands in a panel, with the panel open. */
 export async function control(page, id) {
   const [panel] = Object.entries(PANELS).find(([, ids]) => ids.test(id)) ?? [];
   if (!panel) return page.getByTestId(id);
-  const name = page.getByTestId(panel);
-  if ((await name.getAttribute("aria-pressed")) === "false") await name.click();
+  if ((await page.getByTestId("show-more").inputValue()) !== panel) await show(page, panel);
   return page.getByTestId(id);
+}
+
+/** Opens a panel from the menu beside the tabs. */
+export const show = (page, panel) => page.getByTestId("show-more").selectOption(panel);
+
+/** Plays a failure, by its button or from the menu. */
+export async function fail(page, name) {
+  const button = page.getByTestId(`failure-${name}`);
+  await ((await button.count()) ? button.click() : page.getByTestId("scenario-picker").selectOption(name));
 }
 
 /** Presses a control that stands in a panel. */

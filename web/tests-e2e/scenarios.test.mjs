@@ -54,11 +54,11 @@ test("changing the generation plays the same script again and says what came out
 
 test("every scenario ends under every generation as it does natively", async (t) => {
   const { page } = await open(t, { lang: "en" });
-  const options = page.getByTestId("scenario-picker").locator("option");
+  const options = page.getByTestId("scenario-picker").locator("optgroup[label=Library] option");
   const offered = await options.evaluateAll((found) => found.map((option) => option.value));
   // The conformance scenarios are pinned, too, and not offered.
   const runs = PINNED.filter(([slug]) => offered.includes(slug));
-  const scenarios = offered.filter((slug) => !["free-play", "own-text"].includes(slug));
+  const scenarios = offered.filter((slug) => slug !== "free-play");
   assert.equal(runs.length, scenarios.length * 6, `pinned runs of ${offered}`);
   const different = [];
   for (const [slug, generation, , expected] of runs) {

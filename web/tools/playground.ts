@@ -48,7 +48,7 @@ async function open(hash: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   await page.addInitScript(instrument);
   await page.goto(`${host.url}workbench.html?lang=en#${hash}`);
-  await page.getByTestId("advice").waitFor();
+  await page.getByTestId("tradeoff").waitFor();
   return page;
 }
 
@@ -87,13 +87,47 @@ const timeInput = (page: Page, id: string, value: string, done: string) => page.
   [value, done],
 );
 
+/** The time from a press on the stress test's tab until it has finished, and the longest task of the page meanwhile. */
+const timeStress = (page: Page) => page.getByTestId("show-stress").evaluate(async (tab: HTMLElement) => {
+  const [start, tasks] = [performance.now(), [0]];
+  let last = start;
+  const timer = setInterval(() => {
+    tasks.push(performance.now() - last);
+    last = performance.now();
+  });
+  await new Promise((finish) => {
+    new MutationObserver((_, observer) => {
+      if (document.querySelector("[data-testid=stress][aria-busy=false]")) finish(observer.disconnect());
+    }).observe(document.body, { attributes: true, childList: true, subtree: true });
+    tab.click();
+  });
+  clearInterval(timer);
+  return { total: performance.now() - start, pause: Math.max(...tasks) };
+});
+
 const [dist] = process.argv.slice(2);
 if (!dist) throw new Error("usage: playground.ts DIST");
 const host = await Host.start(resolve(process.env.INIT_CWD ?? ".", dist));
 const browser = await launch();
 console.log("| what | result |\n|---|--:|");
 
+// Each page is new, so that no run is cached and the stress test's workers have yet to start.
+const [tables, stresses, pauses]: number[][] = [[], [], []];
+for (let round = 0; round < 5; round += 1) {
+  const fresh = await open("crash-mid-write");
+  tables.push(await timeInput(fresh, "rf", "5", "[data-testid=failure-table][aria-busy=false]"));
+  const { total, pause } = await timeStress(fresh);
+  stresses.push(total);
+  pauses.push(pause);
+  await fresh.close();
+}
+report("slider to the table of failures, median", quantile(tables, 0.5), "ms");
+report("100 incidents at 15 positions, median", quantile(stresses, 0.5), "ms");
+report("longest pause of the page meanwhile, median", quantile(pauses, 0.5), "ms");
+
 const page = await open(`own-text?text=${encodeURIComponent(HISTORY)}`);
+await page.getByTestId("show-grid").click();
+await page.getByTestId("advice").waitFor();
 await page.getByTestId("scrubber").fill("1195");
 const [sliders, grids]: number[][] = [[], []];
 for (let move = 0; move < 21; move += 1) {

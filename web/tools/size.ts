@@ -24,13 +24,13 @@ async function useFigures(page: Page): Promise<void> {
   }
 }
 
-const waitForGrid = (page: Page) => page.getByTestId("advice").waitFor();
+const waitForTable = (page: Page) => page.getByTestId("tradeoff").waitFor();
 
 async function askAndSearch(page: Page): Promise<void> {
   await page.getByTestId("step").click();
   await page.getByTestId("why").click();
   await page.getByTestId("answer").locator("h2").waitFor();
-  await page.getByTestId("show-breaking").click();
+  await page.getByTestId("show-more").selectOption("breaking");
   await page.getByTestId("search").click();
   await page.getByTestId("search-answer").locator("h3").waitFor();
 }
@@ -50,7 +50,7 @@ const VISITS: Visit[] = [
   { name: "story, every figure", path: "learn.html", budget: 620, use: useFigures },
   { name: "scenario page", path: "ko/two-crashes.html", budget: 580, use: useFigures },
   { name: "figure on another site", path: EMBEDDING_PAGE, budget: 580, use: useFigures },
-  { name: "playground with its grid", path: "index.html", budget: 1300, use: waitForGrid },
+  { name: "playground with its table", path: "index.html", budget: 1300, use: waitForTable },
   { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1300, use: askAndSearch },
   { name: "the editor and Share", path: "write.html", budget: 1300, use: share },
   { name: "before.html with a report", path: "before.html", budget: 850, use: assessExample },

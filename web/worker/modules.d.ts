@@ -4,7 +4,8 @@ declare module "wasm:answers" {
   export function answer(request: unknown): unknown;
   export function explore(request: unknown): unknown;
   export function cancelSearch(): void;
-  export function sweep(request: unknown): unknown;
+  export function sweep(requests: unknown): unknown;
+  export function playIncidents(request: unknown): unknown;
   export function missingCatalog(request: unknown): string | undefined;
   export function installCatalog(lang: string, catalog: string): void;
   export default function init(options: { module_or_path: URL }): Promise<unknown>;

@@ -1,6 +1,6 @@
 // The services that run in a worker, or on the page's thread where no worker can start.
 
-import initAnswers, { answer, cancelSearch, explore, installCatalog, missingCatalog, sweep } from "wasm:answers";
+import initAnswers, { answer, cancelSearch, explore, installCatalog, missingCatalog, playIncidents, sweep } from "wasm:answers";
 import initForesee, * as foresee from "wasm:foresee";
 
 import { fetchCatalog, moduleOptions } from "./assets.ts";
@@ -14,7 +14,7 @@ export interface Service {
 
 let answersModule: Promise<unknown> | undefined;
 
-/** On the page's thread two services share this module's instance. */
+/** On the page's thread several services share this module's instance. */
 function loadAnswers(): Promise<unknown> {
   answersModule ??= initAnswers(moduleOptions("answers"));
   answersModule.catch(() => (answersModule = undefined));
@@ -44,6 +44,9 @@ export async function load(name: string): Promise<Service> {
     case "grid":
       await loadAnswers();
       return { handle: sweep };
+    case "stress":
+      await loadAnswers();
+      return { handle: playIncidents };
     case "foresee":
       await initForesee(moduleOptions("foresee"));
       return { handle: assessWithCatalog };

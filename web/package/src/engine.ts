@@ -1,12 +1,12 @@
 // Synchronous calls into the module. `load` or `loadSync` must have run first.
 
 import { catalogs, scenarios, wasm } from "package:data";
-import init, { initSync, installCatalog, ParsedScenario, playgroundScenarios } from "wasm:api";
+import init, { compareFailures, initSync, installCatalog, ParsedScenario, playgroundScenarios, stress as runStress } from "wasm:api";
 
 import { ScenarioError } from "./error.ts";
-import { checkNames, ordinal, toQuery } from "./options.ts";
-import type { RunReport, SweepReport } from "./report.ts";
-import type { Picture, Problem, RenderOptions, Scenario, Settings, SweepSettings } from "./types.ts";
+import { checkNames, ordinal, toQuery, wholeNumber } from "./options.ts";
+import type { FailuresReport, RunReport, StressReport, SweepReport } from "./report.ts";
+import type { Picture, Problem, RenderOptions, Scenario, Settings, StressOptions, SweepSettings } from "./types.ts";
 
 export { checkControls } from "wasm:api";
 
@@ -72,6 +72,22 @@ export function run(text: string, settings?: Settings | string): RunReport {
 export function sweep(text: string, settings: SweepSettings = {}): SweepReport {
   checkNames(settings, ["generation", "brokers", "acks"]);
   return JSON.parse(withScenario(text, (scenario) => scenario.sweep(toQuery(settings)))) as SweepReport;
+}
+
+export function failures(settings?: Settings | string): FailuresReport {
+  return JSON.parse(compareFailures(toQuery(settings))) as FailuresReport;
+}
+
+export function stress(options: StressOptions = {}): StressReport {
+  checkNames(options, ["seed", "incidents", "mix", "maxFaults", "generation", "acks"]);
+  const { seed = 1, incidents = 100, mix = {}, maxFaults, generation, acks } = options;
+  checkNames(mix, ["crash", "power-cut", "lost-disk", "isolation", "lag", "maintenance"]);
+  return JSON.parse(runStress(toQuery({ generation, acks }), {
+    seed: wholeNumber("seed", seed, 0, Number.MAX_SAFE_INTEGER),
+    incidents: wholeNumber("incidents", incidents, 1, 10_000),
+    mix: Object.entries(mix).map(([fault, weight]) => [fault, wholeNumber(`weight of ${fault}`, weight, 0, 10)]),
+    maxFaults: maxFaults === undefined ? undefined : wholeNumber("maxFaults", maxFaults, 1, 5),
+  })) as StressReport;
 }
 
 export function render(text: string, options: RenderOptions = {}): Picture {

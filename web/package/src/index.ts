@@ -1,7 +1,7 @@
 // The engine API for Node and browsers. The first call loads the engine.
 
-import type { RunReport, SweepReport } from "./report.ts";
-import type { Picture, Problem, RenderOptions, Scenario, Settings, SweepSettings } from "./types.ts";
+import type { FailuresReport, RunReport, StressReport, SweepReport } from "./report.ts";
+import type { Picture, Problem, RenderOptions, Scenario, Settings, StressOptions, SweepSettings } from "./types.ts";
 
 export { ScenarioError } from "./error.ts";
 export type * from "./report.ts";
@@ -43,6 +43,16 @@ export async function run(text: string, settings?: Settings | string): Promise<R
 /** Runs a scenario at every replication factor up to 5, `min.insync.replicas` and unclean setting. */
 export async function sweep(text: string, settings?: SweepSettings): Promise<SweepReport> {
   return (await engine()).sweep(text, settings);
+}
+
+/** Runs every failure of the playground under these settings, beside replication factor 3, minimum 2 and `acks=all`. */
+export async function failures(settings?: Settings | string): Promise<FailuresReport> {
+  return (await engine()).failures(settings);
+}
+
+/** Runs the same random incidents at every position of `sweep`. It takes seconds, on the calling thread. */
+export async function stress(options?: StressOptions): Promise<StressReport> {
+  return (await engine()).stress(options);
 }
 
 /** Draws a scene, or an animation of all scenes, as SVG. */

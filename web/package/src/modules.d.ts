@@ -8,6 +8,8 @@ declare module "wasm:api" {
   export function initSync(options: { module: BufferSource }): unknown;
   export function installCatalog(lang: string, catalog: string): void;
   export function playgroundScenarios(): [name: string, text: string][];
+  export function compareFailures(settings: string): string;
+  export function stress(settings: string, options: { seed: number; incidents: number; mix: [string, number][]; maxFaults?: number }): string;
   export function checkControls(names: string): void;
 
   export class ParsedScenario {

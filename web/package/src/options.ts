@@ -23,6 +23,13 @@ export function ordinal(name: string, value: string | number | undefined): numbe
   return Number(value);
 }
 
+export function wholeNumber(name: string, value: number, least: number, most: number): number {
+  if (!Number.isInteger(value) || value < least || value > most) {
+    throw new RangeError(`invalid ${name} \`${value}\`; expected a whole number from ${least} to ${most}`);
+  }
+  return value;
+}
+
 /** Settings in the form of a link. */
 export function toQuery(settings: Settings | string = {}): string {
   if (typeof settings === "string") return settings;

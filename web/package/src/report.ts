@@ -1,6 +1,6 @@
 // The JSON of crates/report. A test type-checks real reports against these declarations.
 
-import type { Generation } from "./types.ts";
+import type { Fault, Generation } from "./types.ts";
 
 /** What `highwater run --json` prints. Times are simulated milliseconds. */
 export interface RunReport {
@@ -34,6 +34,54 @@ export interface SweepReport {
   positions: { rf: number; minIsr: number; unclean: boolean; script: ScriptEnd; outcome: Outcome; deviations: Deviation[] }[];
 }
 
+/** What `highwater failures --json` prints. */
+export interface FailuresReport {
+  generation: Generation;
+  rf: number;
+  minIsr: number;
+  unclean: boolean;
+  acks: "0" | "1" | "all";
+  /** One English sentence on gain and cost against the baseline. */
+  summary: string;
+  /** `baseline` is the same failure with replication factor 3, minimum 2, unclean election off and `acks=all`. */
+  failures: ({ scenario: string; title: string; baseline: FailureRun } & FailureRun)[];
+}
+
+export interface FailureRun {
+  /** Only `survived` shows that the failure loses nothing. */
+  result: "survived" | "lost" | "not-applicable" | "undecided";
+  /** `false` if part of the failure needs a broker that these settings don't have. */
+  applies: boolean;
+  outcome: Outcome;
+}
+
+/** What `highwater stress --json` prints. */
+export interface StressReport {
+  seed: number;
+  incidents: number;
+  generation: Generation;
+  acks: "0" | "1" | "all";
+  mix: Record<Fault, number>;
+  maxFaults: number;
+  positions: StressPosition[];
+}
+
+export interface StressPosition {
+  rf: number;
+  minIsr: number;
+  unclean: boolean;
+  incidentsWithLoss: number;
+  /** These ended early or without a leader. */
+  incidentsUndecided: number;
+  /** The 95% interval of the share with a loss. Its upper end counts undecided incidents as losses. */
+  lossPercentInterval: number[];
+  meanWithoutWritesMs: number;
+  /** Half the width of that mean's 95% interval. */
+  withoutWritesMarginMs: number;
+  /** The numbers of the incidents with a loss, from 1. */
+  lossIncidents: number[];
+}
+
 export type ScriptEnd =
   | { end: "finished" }
   | { end: "stuck" | "stopped"; line: number; condition: string }
@@ -52,12 +100,21 @@ export interface Outcome {
   duplicated: number;
   withoutWritesMs: number;
   withoutLeaderMs: number;
+  withoutReadsMs: number;
+  /** From `send` to the acknowledgement, in simulated round trips; `null` if nothing was acknowledged. */
+  ackLatencyP50Ms: number | null;
+  ackLatencyP99Ms: number | null;
+  storageFactor: number;
   wentOffline: boolean;
   endsWithoutLeader: boolean;
   diverged: boolean;
   lostCommits: number;
   unprocessed: number;
   reprocessed: number;
+  skipped: number;
+  /** `null` without a consumer group. */
+  lag: number | null;
+  rebalancingMs: number;
   /** Only a `complete` run shows that a failure is harmless. */
   completion: "complete" | "deviated" | "ended-early";
 }

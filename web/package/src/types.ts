@@ -21,6 +21,19 @@ export interface Settings {
 /** The settings that a sweep does not vary. */
 export type SweepSettings = Pick<Settings, "generation" | "brokers" | "acks">;
 
+export type Fault = "crash" | "power-cut" | "lost-disk" | "isolation" | "lag" | "maintenance";
+
+export interface StressOptions extends Pick<Settings, "generation" | "acks"> {
+  /** By default 1. */
+  seed?: number;
+  /** From 1 to 10,000; by default 100. */
+  incidents?: number;
+  /** Weights from 0 to 10. Faults that are left out keep theirs. */
+  mix?: Partial<Record<Fault, number>>;
+  /** The most brokers, of five, that one incident hits. */
+  maxFaults?: number;
+}
+
 export interface RenderOptions {
   /** An object, or the form of a link: `rf=3&min=2`. */
   settings?: Settings | string;

@@ -40,14 +40,6 @@ pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
     })
 }
 
-/// Has an answer's plots under the line of the film, along which they are drawn.
-pub(super) fn plot(answer: &Element) {
-    let plots = answer.query_selector(".plots").ok().flatten();
-    if let Some(under) = page::element("plots") {
-        under.set_inner_html(&plots.map_or(String::new(), |plots| plots.outer_html()));
-    }
-}
-
 /// What the document shows already, so that it is touched only when something has changed.
 #[derive(Default)]
 pub(super) struct DocumentState {

@@ -7,8 +7,9 @@ use yew::prelude::*;
 use super::App;
 use crate::components::{
     About, Actions, Answer, BrokerMenu, ChallengeBanner, ControllerStrip, DetailedStage,
-    DiagramStage, Dials, Explorer, Failures, Header, MoreSettings, Narration, Notices, OpenFull,
-    Outcome, Questions, Quiz, Score, Script, SettingsGrid, Tabs, Transport, Ui, Verdict,
+    DiagramStage, Dials, Explorer, FailureTable, Failures, Header, MoreSettings, Narration,
+    Notices, OpenFull, Outcome, Questions, Quiz, Score, Script, SettingsGrid, StressTest, Tabs,
+    Transport, Ui, Verdict,
 };
 use crate::intent::Panel;
 use crate::store::Slot;
@@ -105,7 +106,9 @@ impl App {
             <div class="drawer tile" id="drawer" hidden={store.options.embed && store.inquiry.question.is_none()}>
                 if !store.options.embed { <Tabs ..run() /> }
                 <div class="panel">
-                    if store.panel.is_none() && !store.options.embed { <SettingsGrid ..run() /> }
+                    if store.panel.is_none() && !store.options.embed { <FailureTable ..run() /> }
+                    if !closed(Panel::Grid) { <SettingsGrid ..run() /> }
+                    if !closed(Panel::Stress) { <StressTest ..run() /> }
                     <div hidden={closed(Panel::Settings)}>
                         <MoreSettings ..run() />
                         <Outcome ..run() />

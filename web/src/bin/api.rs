@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::{Lang, pack};
+use highwater_playground::stress::{Incidents, Mix};
 use highwater_report::{self as report, applicable_failures};
 use highwater_scenario::{
     Control, Overrides, Scenario, ScenarioError, Text, Timeline, encoding, failures,
@@ -118,6 +119,40 @@ pub fn install_catalog(lang: &str, catalog: String) -> Result<(), JsError> {
 #[wasm_bindgen(js_name = playgroundScenarios)]
 pub fn playground_scenarios() -> Result<JsValue, JsError> {
     to_js(&failures::slugs().map(|slug| (slug, failures::text(slug))).collect::<Vec<_>>())
+}
+
+/// The output of `highwater failures --json`.
+#[wasm_bindgen(js_name = compareFailures)]
+pub fn compare_failures(settings: &str) -> Result<String, JsError> {
+    report::comparison::json(&overrides(settings)?).map_err(|error| JsError::new(&error))
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct StressOptions {
+    seed: u64,
+    incidents: u32,
+    mix: Vec<(String, u8)>,
+    max_faults: Option<u8>,
+}
+
+/// The output of `highwater stress --json`.
+#[wasm_bindgen]
+pub fn stress(settings: &str, options: JsValue) -> Result<String, JsError> {
+    let options: StressOptions = serde_wasm_bindgen::from_value(options)?;
+    let settings = overrides(settings)?;
+    let run = || {
+        let mix =
+            Mix::default().with_weights(options.mix.iter().map(|(name, it)| (&**name, *it)))?;
+        let mix = mix.with_max_faults(options.max_faults.unwrap_or(mix.max_faults()))?;
+        report::stress::run(
+            &Incidents { seed: options.seed, mix },
+            options.incidents,
+            &settings,
+            drop,
+        )
+    };
+    run().map(|it| report::pretty(&it)).map_err(|error| JsError::new(&error))
 }
 
 /// Validates the value of a figure's `controls` attribute.

@@ -8,10 +8,13 @@ use super::filtered;
 #[derive(PartialEq, Properties)]
 pub(super) struct SelectProps {
     pub id: &'static str,
-    pub label: &'static str,
+    pub label: AttrValue,
     /// The value and the text of each option.
     pub options: Vec<(String, String)>,
-    pub value: String,
+    /// More options, each list under its heading.
+    #[prop_or_default]
+    pub groups: Vec<(String, Vec<(String, String)>)>,
+    pub value: AttrValue,
     pub onchange: Callback<String>,
 }
 
@@ -24,13 +27,20 @@ pub(super) fn Select(props: &SelectProps) -> Html {
             select.set_value(value);
         }
     });
-    let onchange = props
-        .onchange
-        .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value());
+    let option = |(value, text): &(String, String)| html! { <option key={value.as_str()} value={value.clone()}>{ text }</option> };
+    let shown = props.value.clone();
+    let onchange = props.onchange.reform(move |event: Event| {
+        // A choice that leaves the value as it is must not stay selected, or it could not be made again.
+        let select = event.target_unchecked_into::<HtmlSelectElement>();
+        let chosen = select.value();
+        select.set_value(&shown);
+        chosen
+    });
     html! {
-        <select ref={node} data-testid={props.id} aria-label={props.label} {onchange}>
-            for (value, text) in &props.options {
-                <option key={value.as_str()} value={value.clone()}>{ text }</option>
+        <select ref={node} data-testid={props.id} aria-label={&props.label} {onchange}>
+            <>{ for props.options.iter().map(option) }</>
+            for (label, options) in &props.groups {
+                <optgroup label={label.clone()}>{ for options.iter().map(option) }</optgroup>
             }
         </select>
     }
@@ -38,8 +48,8 @@ pub(super) fn Select(props: &SelectProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct RangeProps {
-    pub id: &'static str,
-    pub label: &'static str,
+    pub id: AttrValue,
+    pub label: AttrValue,
     #[prop_or_default]
     pub min: u64,
     pub max: u64,
@@ -56,7 +66,7 @@ pub(super) fn Range(props: &RangeProps) -> Html {
         event.target_unchecked_into::<HtmlInputElement>().value().parse().ok()
     });
     html! {
-        <input type="range" data-testid={props.id} aria-label={props.label} aria-valuetext={props.text.clone()}
+        <input type="range" data-testid={&props.id} aria-label={&props.label} aria-valuetext={props.text.clone()}
             min={props.min.to_string()} max={props.max.to_string()} value={props.value.to_string()} {oninput} />
     }
 }

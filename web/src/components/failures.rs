@@ -1,9 +1,10 @@
 //! What to try: the one-press failures, the library, and a challenge.
 
-use highwater_phrase::Label;
 use highwater_phrase::playground::Text;
+use highwater_phrase::{Label, tradeoffs as words};
+use highwater_scenario::failures::Failure;
+use highwater_scenario::library;
 use highwater_scenario::link::{FREE_PLAY, OWN_TEXT};
-use highwater_scenario::{failures, library, parse};
 use yew::prelude::*;
 
 use super::controls::Select;
@@ -11,46 +12,54 @@ use super::{Ui, filtered};
 use crate::intent::{Intent, SearchWish};
 use crate::store::Source;
 
+/// How many failures have a button. The others are in the menu.
+const BUTTONS: usize = 3;
+
 #[component]
 pub(crate) fn Failures(ui: &Ui) -> Html {
-    let titles = use_memo((), |()| {
-        let slugs = failures::slugs().filter(|slug| *slug != failures::HEALTHY);
-        slugs
-            .filter_map(|slug| Some((slug, parse(failures::text(slug)?).ok()?.title)))
-            .collect::<Vec<_>>()
-    });
     let (store, lang) = (ui.store(), ui.lang);
-    let chips = titles.iter().map(|(slug, title)| {
-        let is_shown = store.history == store.failure_text(slug);
-        ui.toggle(
-            &format!("failure-{slug}"),
-            lang.pick(title.korean(), title.english()),
-            is_shown,
-            Intent::Failure(slug),
-        )
+    let title = |failure: &Failure| {
+        let title = store.failure_named(failure.name).map(|it| &it.title);
+        title.map_or("", |it| lang.pick(it.korean(), it.english()))
+    };
+    let (first, rest) = Failure::COMPARED.split_at(BUTTONS);
+    let chips = first.iter().map(|it| {
+        let is_shown = store.failure == Some(it.name);
+        ui.toggle(&format!("failure-{}", it.name), title(it), is_shown, Intent::Failure(it.name))
     });
+    let in_menu = || rest.iter().chain(Failure::OTHERS);
     let value = match &store.source {
+        _ if let Some(failure) = in_menu().find(|it| store.failure == Some(it.name)) => {
+            failure.name
+        }
         Source::Library(slug) if library::entry(slug).is_some() => slug,
         Source::FreePlay => FREE_PLAY,
         _ => OWN_TEXT,
     };
-    let options: Vec<_> = [(OWN_TEXT, Text::More.text(lang))]
-        .into_iter()
-        .chain(library::slugs().zip(Label::LibraryTitles.text(lang).split(" | ")))
-        .chain([(FREE_PLAY, Label::FreePlay.text(lang))])
-        .map(|(slug, title)| (slug.to_owned(), title.to_owned()))
-        .collect();
-    let onchange = filtered(&ui.on, |slug: String| match &*slug {
+    let owned = |(name, title): (&str, &str)| (name.to_owned(), title.to_owned());
+    let scenarios = library::slugs()
+        .zip(Label::LibraryTitles.text(lang).split(" | "))
+        .chain([(FREE_PLAY, Label::FreePlay.text(lang))]);
+    let groups = vec![
+        (
+            Text::Failures.text(lang).to_owned(),
+            in_menu().map(|it| owned((it.name, title(it)))).collect(),
+        ),
+        (Text::NavLibrary.text(lang).to_owned(), scenarios.map(owned).collect()),
+    ];
+    let options = vec![(OWN_TEXT.to_owned(), words::more(lang))];
+    let onchange = filtered(&ui.on, |name: String| match &*name {
         FREE_PLAY => Some(Intent::OpenFreePlay),
         OWN_TEXT => None,
-        _ => Some(Intent::OpenLibrary(slug)),
+        _ if let Some(failure) = Failure::named(&name) => Some(Intent::Failure(failure.name)),
+        _ => Some(Intent::OpenLibrary(name)),
     });
     html! {
-        <div class={classes!("chips", "scroll", (value != OWN_TEXT).then_some("from-library"))} role="group"
+        <div class={classes!("chips", "scroll", (value != OWN_TEXT).then_some("from-menu"))} role="group"
             aria-label={Text::Failures.text(lang)}>
             { for chips }
+            <Select id="scenario-picker" label={Label::Scenario.text(lang)} {options} {groups} value={value.to_owned()} {onchange} />
             { ui.toggle("find-worst", Text::FindWorst.text(lang), store.searching.is_working(), Intent::Search(SearchWish::Worst)) }
-            <Select id="scenario-picker" label={Label::Scenario.text(lang)} {options} value={value.to_owned()} {onchange} />
         </div>
     }
 }

@@ -1,11 +1,12 @@
 //! Navigation: the site's header, the link out of a frame, and the drawer's tabs.
 
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang};
+use highwater_phrase::{Label, Lang, tradeoffs as words};
 use yew::prelude::*;
 
-use super::Ui;
+use super::controls::Select;
 use super::script::editor_href;
+use super::{Ui, filtered};
 use crate::intent::{Intent, Panel};
 use crate::store::Source;
 
@@ -64,20 +65,34 @@ pub(crate) fn OpenFull(ui: &Ui) -> Html {
     }
 }
 
-const TABS: [(Option<Panel>, &str, Text); 6] = [
-    (None, "show-grid", Text::TabGrid),
-    (Some(Panel::Settings), "show-settings", Text::TabDetails),
-    (Some(Panel::Answers), "show-answers", Text::TabInspect),
-    (Some(Panel::Breaking), "show-breaking", Text::TabExplore),
-    (Some(Panel::Comparing), "show-comparing", Text::TabCompare),
-    (Some(Panel::Scenario), "show-scenario", Text::TabText),
+/// The panels in the menu beside the tabs.
+const MENU: [(Panel, &str, Text); 5] = [
+    (Panel::Settings, "settings", Text::TabDetails),
+    (Panel::Answers, "answers", Text::TabInspect),
+    (Panel::Breaking, "breaking", Text::TabExplore),
+    (Panel::Comparing, "comparing", Text::TabCompare),
+    (Panel::Scenario, "scenario", Text::TabText),
 ];
 
 #[component]
 pub(crate) fn Tabs(ui: &Ui) -> Html {
-    let open = ui.store().panel;
-    let tabs = TABS.map(|(panel, id, name)| {
-        ui.toggle(id, name.text(ui.lang), panel == open, Intent::Show(panel))
+    let (open, lang) = (ui.store().panel, ui.lang);
+    let tabs = [
+        (None, "show-failures", words::tab_failures(lang)),
+        (Some(Panel::Grid), "show-grid", words::tab_settings(lang)),
+        (Some(Panel::Stress), "show-stress", words::tab_stress(lang)),
+    ]
+    .map(|(panel, id, name)| ui.toggle(id, &name, panel == open, Intent::Show(panel)));
+    let value = MENU.iter().find(|(panel, ..)| open == Some(*panel)).map_or("", |(_, id, _)| id);
+    let items = MENU.map(|(_, id, name)| (id.to_owned(), name.text(lang).to_owned()));
+    let options: Vec<_> = [(String::new(), words::more(lang))].into_iter().chain(items).collect();
+    let onchange = filtered(&ui.on, |chosen: String| {
+        MENU.iter().find(|(_, id, _)| *id == chosen).map(|(panel, ..)| Intent::Show(Some(*panel)))
     });
-    html! { <div class="panels" role="group">{ for tabs }</div> }
+    html! {
+        <div class={classes!("panels", (!value.is_empty()).then_some("from-menu"))} role="group">
+            { for tabs }
+            <Select id="show-more" label={words::more(lang)} {options} {value} {onchange} />
+        </div>
+    }
 }

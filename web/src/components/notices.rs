@@ -1,13 +1,14 @@
 //! What a change of settings did, and whatever did not go as asked.
 
 use highwater_answers::{changed, notices};
-use highwater_phrase::{Label, Lang, caption, playground, refusal};
+use highwater_phrase::{Label, Lang, caption, playground, refusal, tradeoffs};
 use highwater_scenario::ScriptEnd;
 use highwater_scenario::link::Note;
 use yew::prelude::*;
 
 use super::Ui;
 use super::about::numbered_line;
+use crate::intent::Intent;
 use crate::store::Notice;
 
 #[component]
@@ -23,11 +24,19 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     let lines = [
         ("notice", store.notice.as_ref().map(|notice| text(notice, lang)).unwrap_or_default()),
         ("remarks", remarks.join(" ")),
-        ("unfinished", result.unwrap_or_default()),
     ];
+    let clearer = store.clearer_failure().filter(|_| result.is_some()).map(|failure| {
+        let title = lang.pick(failure.title.korean(), failure.title.english());
+        html! {
+            <>{ " " }{ tradeoffs::see_difference(lang) }{ " " }{ ui.button("clearer", title, Intent::ClearerFailure(failure.name)) }</>
+        }
+    });
     html! {
         <div role="status">
             for (id, line) in lines { <p class="notice" data-testid={id} hidden={line.is_empty()}>{ &line }</p> }
+            <p class="notice" hidden={result.is_none()}>
+                <span data-testid="unfinished">{ result.unwrap_or_default() }</span>{ clearer.unwrap_or_default() }
+            </p>
         </div>
     }
 }

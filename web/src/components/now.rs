@@ -1,10 +1,10 @@
 //! The sentence below the picture.
 
 use highwater_phrase::{Label, playground};
+use highwater_playground::label::short_duration;
 use yew::prelude::*;
 
 use super::Ui;
-use super::grid::short_duration;
 use crate::intent::Intent;
 use crate::shown::Tone;
 

@@ -1,7 +1,7 @@
 //! The outcome of the whole run, what the last change of a setting did to it, and what went differently.
 
 use highwater_answers::{notices, outcome};
-use highwater_phrase::Label;
+use highwater_phrase::{Label, tradeoffs};
 use yew::prelude::*;
 
 use super::Ui;
@@ -15,17 +15,18 @@ pub(crate) fn Outcome(ui: &Ui) -> Html {
     let notes = notices::min_above_rf(timeline, lang)
         .into_iter()
         .chain(notices::errors(timeline, lang))
-        .chain(deviations);
-    let figure = |(name, value): (Label, String)| {
-        let is_loss = name == Label::OutcomeLost && store.outcome.lost > 0;
-        html! { <div class={classes!(is_loss.then_some("loss"))}><dt>{ name.text(lang) }</dt><dd>{ value }</dd></div> }
+        .chain(deviations)
+        .chain([tradeoffs::latency_note(lang)]);
+    let figure = |(name, value): (String, String)| {
+        let is_loss = name == Label::OutcomeLost.text(lang) && store.outcome.lost > 0;
+        html! { <div class={classes!(is_loss.then_some("loss"))}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     let title = Label::OutcomeTitle.text(lang);
     html! {
         <section class="card outcome" data-testid="outcome" aria-label={title}>
             <h2>{ title }</h2>
             <p data-testid="outcome-change">{ store.outcome_change().unwrap_or_default() }</p>
-            <dl>{ for outcome::figures(&store.outcome, lang).map(figure) }</dl>
+            <dl>{ for outcome::all_figures(&store.outcome, lang).into_iter().map(figure) }</dl>
             { for notes.map(|note| html! { <p class="hint" data-testid="outcome-note">{ note }</p> }) }
         </section>
     }

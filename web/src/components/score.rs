@@ -1,43 +1,97 @@
-//! The score at the moment that is shown.
+//! The score at the moment that is shown: the producer's, or the consumer groups' if the run has any.
 
-use highwater_phrase::playground::{self as words, Text};
-use highwater_phrase::{Label, grouped};
+use highwater_answers::outcome::ack_latency;
+use highwater_engine::Cluster;
+use highwater_phrase::playground::{self, Text};
+use highwater_phrase::{Label, grouped, tradeoffs as words};
+use highwater_playground::label::short_duration;
 use highwater_playground::strip;
+use highwater_scenario::RunOutcome;
 use yew::prelude::*;
 
 use super::Ui;
-use super::grid::short_duration;
 use crate::intent::Intent;
 
 #[component]
 pub(crate) fn Score(ui: &Ui) -> Html {
-    let (store, lang) = (ui.store(), ui.lang);
-    let (score, state) =
-        (store.timeline().score_at(store.position()), store.timeline().state_at(store.position()));
-    let waiting = strip::waiting(&state);
-    let unknown = strip::timed_out(&state);
-
+    let store = ui.store();
+    let (run, position) = (store.timeline(), store.position());
+    let score = run.score_at(position);
     html! {
-        <section class="score tile" aria-label={Text::Score.text(lang)}>
-            <p class="good">
-                <b data-testid="score-acknowledged">{ grouped(score.acknowledged.into()) }</b>
-                <span>{ Label::OutcomeAcknowledged.text(lang) }</span>
-            </p>
-            <p class={classes!((score.lost > 0).then_some("loss"))}>
-                <b data-testid="score-lost">{ grouped(score.lost.into()) }</b>
-                <span>{ Label::OutcomeLost.text(lang) }</span>
-                if score.lost > 0 { { ui.button("why-lost", Label::AskWhy.text(lang), Intent::AskWhyLost) } }
-            </p>
-            <p class={classes!((score.rejected > 0).then_some("warn"))}>
-                <b data-testid="score-rejected">{ grouped(score.rejected.into()) }</b>
-                <span>{ Label::OutcomeRejected.text(lang) }</span>
-                if unknown > 0 { <small>{ format!("{unknown} {}", Label::OutcomeUnknown.text(lang)) }</small> }
-            </p>
-            <p class={classes!((score.without_writes > 0).then_some("warn"))}>
-                <b data-testid="score-outage">{ short_duration(lang, score.without_writes) }</b>
-                <span>{ Label::OutcomeWithoutWrites.text(lang) }</span>
-                if waiting > 0 { <small data-testid="score-waiting">{ words::waiting(lang, waiting) }</small> }
-            </p>
+        <section class="score tile" aria-label={Text::Score.text(ui.lang)}>
+            if run.last().groups().next().is_some() {
+                { of_groups(ui, &score) }
+            } else {
+                { of_producer(ui, &score, &run.state_at(position)) }
+            }
         </section>
     }
+}
+
+fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
+    let lang = ui.lang;
+    let (waiting, timed_out) = (strip::waiting(state), strip::timed_out(state));
+    let lost_of = html! {
+        <>{ words::lost_of(lang) }{ " " }<span data-testid="score-acknowledged">{ grouped(score.acknowledged.into()) }</span></>
+    };
+    let why = html! { if score.lost > 0 { { why_lost(ui, Label::AskWhy.text(lang)) } } };
+    let failed = html! {
+        <small>
+            if waiting > 0 { <span data-testid="score-waiting">{ playground::waiting(lang, waiting) }</span> }
+            if score.rejected > 0 { <span data-testid="score-rejected">{ words::rejected(lang, score.rejected) }</span> }
+            if timed_out > 0 { <span>{ words::unknown(lang, timed_out) }</span> }
+        </small>
+    };
+    let latency = score.ack_latency_p50.map_or("–".to_owned(), |ms| ack_latency(lang, ms));
+    let simulated = html! { <small class="hint" title={words::latency_note(lang)}>{ words::simulated(lang) }</small> };
+    let (writes, reads) = (score.without_writes, score.without_reads);
+    html! {
+        <>
+            { figure("lost", grouped(score.lost.into()), lost_of, (score.lost > 0).then_some("loss"), why) }
+            { figure("outage", short_duration(lang, writes), Label::OutcomeWithoutWrites.text(lang), warn(writes > 0), failed) }
+            { figure("reads", short_duration(lang, reads), words::without_reads(lang), warn(reads > 0), Html::default()) }
+            { figure("latency", latency, words::to_acknowledge(lang), None, simulated) }
+        </>
+    }
+}
+
+fn of_groups(ui: &Ui, score: &RunOutcome) -> Html {
+    let lang = ui.lang;
+    let count = |records: u32| grouped(records.into());
+    let backlog = score.unprocessed.saturating_sub(score.skipped);
+    let lost =
+        html! { if score.lost > 0 { { why_lost(ui, &playground::lost(lang, score.lost)) } } };
+    let unprocessed =
+        html! { if backlog > 0 { <small>{ words::not_processed_yet(lang, backlog) }</small> } };
+    let is_loss = score.skipped + score.lost > 0;
+    html! {
+        <>
+            { figure("skipped", count(score.skipped), words::skipped(lang), is_loss.then_some("loss"), lost) }
+            { figure("reprocessed", count(score.reprocessed), words::reprocessed(lang), warn(score.reprocessed > 0), Html::default()) }
+            { figure("lag", count(score.lag.unwrap_or(0)), words::lag(lang), None, unprocessed) }
+            { figure("rebalancing", short_duration(lang, score.rebalancing), words::rebalancing(lang), None, Html::default()) }
+        </>
+    }
+}
+
+fn figure(
+    id: &str,
+    value: String,
+    name: impl Into<Html>,
+    class: Option<&'static str>,
+    note: Html,
+) -> Html {
+    html! {
+        <p class={classes!(class)}>
+            <b data-testid={format!("score-{id}")}>{ value }</b><span>{ name.into() }</span>{ note }
+        </p>
+    }
+}
+
+fn warn(applies: bool) -> Option<&'static str> {
+    applies.then_some("warn")
+}
+
+fn why_lost(ui: &Ui, text: &str) -> Html {
+    ui.button("why-lost", text, Intent::AskWhyLost)
 }

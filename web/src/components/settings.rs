@@ -2,6 +2,7 @@
 
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, caption};
+use highwater_playground::costs::Costs;
 use highwater_playground::grid;
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
@@ -38,6 +39,23 @@ pub(crate) fn Dials(ui: &Ui) -> Html {
     let onchange = filtered(&ui.on, |name: String| {
         Generation::by_name(&name).map(Setting::Generation).map(Intent::Set)
     });
+    let costs = Costs::of(&store.compared_failures()[0], &store.dial_settings(), lang);
+    let last = match store.last_set() {
+        Some(Setting::MinInsyncReplicas(_)) => "min-isr",
+        Some(Setting::Unclean(_)) => "unclean",
+        Some(Setting::Acks(_)) => "acks",
+        _ => "rf",
+    };
+    let costs = [
+        ("rf", costs.rf),
+        ("min-isr", costs.min_isr),
+        ("unclean", costs.unclean),
+        ("acks", costs.acks),
+    ];
+    // A narrow page has room for the line of the control that was moved last.
+    let costs = costs.map(|(id, text)| html! {
+        <small class={classes!("cost", (id == last).then_some("last"))} data-testid={format!("cost-{id}")}>{ text }</small>
+    });
     html! {
         <section class="dials tile" aria-label={Label::Settings.text(lang)}>
             { count(ui, "rf", "replication.factor", (at.rf, most), Setting::ReplicationFactor) }
@@ -58,6 +76,7 @@ pub(crate) fn Dials(ui: &Ui) -> Html {
                 <span>{ "Kafka" }</span>
                 <Select id="generation" label="Kafka" {options} value={config.generation.name()} {onchange} />
             </div>
+            if !store.options.embed { <>{ for costs }</> }
         </section>
     }
 }

@@ -5,12 +5,13 @@
 use std::ops;
 
 use highwater_phrase::{Label, caption, playground};
+use highwater_playground::label::short_duration;
 use highwater_playground::strip;
 use highwater_scenario::availability::Availability;
 use yew::prelude::*;
 
+use super::charts::Charts;
 use super::controls::Range;
-use super::grid::short_duration;
 use super::{Ui, percent};
 use crate::intent::Intent;
 use crate::shown::TickKind;
@@ -37,7 +38,8 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
     };
     let wait = store.live.clock.waiting_for(&store.live.milestones);
     html! {
-        <div class="scrub">
+        <div class="scrub" ~style={format!("--now:{}", percent(value, max.max(1)))}>
+            if !store.options.embed { <Charts ..ui.clone() /> }
             <p class="clock">
                 <span data-testid="clock">{ if run.is_live() { short_duration(lang, now) } else { caption::time(lang, now) } }</span>
                 if let Some((next, _)) = wait {
@@ -46,11 +48,10 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
             </p>
             <div class="track" aria-hidden="true">
                 { (*marks).clone() }
-                <i class="future" ~style={format!("left:{}", percent(value, max.max(1)))} />
+                <i class="future" />
             </div>
             <Range id="scrubber" label={Label::Timeline.text(lang)} {value} {max} {oninput}
                 text={caption::position(lang, position as u32, run.len() as u32, now)} />
-            <div id="plots" />
         </div>
     }
 }

@@ -1,62 +1,25 @@
 //! The history of the run, and its results under other settings.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use highwater_phrase::playground::Text;
-use highwater_playground::grid::{Cell, Request, candidates};
+use highwater_playground::grid::{Cell, candidates};
 use highwater_scenario::{Completion, Overrides, Scenario, failures, history, parse};
 
 use super::{Notice, Source, Store};
 use crate::intent::Setting;
 
 /// The failure that the grid shows until something has happened.
-const EXAMPLE: &str = "followers-lag";
-/// How many runs one request has. A newer history waits for at most that many.
-const BATCH: usize = 5;
+const EXAMPLE: &str = "two-disks-die";
 
-/// The runs of one history that the worker has played.
+/// The history that the grid shows.
 #[derive(Default)]
 pub struct Grid {
     text: Rc<str>,
     /// The history; `None` if the run cannot be written as one.
     pub scenario: Option<Rc<Scenario>>,
-    /// Whether it is an example rather than the run in the picture.
-    pub is_example: bool,
-    /// Whether the worker failed.
-    pub has_failed: bool,
-    cells: BTreeMap<String, Cell>,
-}
-
-impl Grid {
-    /// The result under these settings, once it is known.
-    #[must_use]
-    pub fn cell(&self, settings: &Overrides) -> Option<Cell> {
-        self.cells.get(&settings.write()).copied()
-    }
-
-    pub(super) fn is_of(&self, text: &str) -> bool {
-        *self.text == *text
-    }
-
-    /// The next runs that are needed around these settings.
-    #[must_use]
-    pub fn next_request(&self, current: &Overrides) -> Option<Request> {
-        let scenario = self.scenario.as_ref().filter(|_| !self.has_failed)?;
-        let needed = candidates(scenario, current).into_iter().map(|it| it.write());
-        let settings: Vec<String> =
-            needed.filter(|key| !self.cells.contains_key(key)).take(BATCH).collect();
-        (!settings.is_empty()).then(|| Request { text: self.text.to_string(), settings })
-    }
-
-    /// Takes a response, unless it is about an earlier history.
-    pub fn receive(&mut self, request: Request, response: Result<Vec<Cell>, String>) {
-        match response {
-            _ if !self.is_of(&request.text) => {}
-            Ok(cells) => self.cells.extend(request.settings.into_iter().zip(cells)),
-            Err(_) => self.has_failed = true,
-        }
-    }
+    /// The example that stands in for the run in the picture, if any.
+    pub example: Option<highwater_scenario::Text>,
 }
 
 impl Store {
@@ -67,17 +30,29 @@ impl Store {
         if !self.skipped.is_empty() && self.outcome.completion == Completion::Complete {
             self.outcome.completion = Completion::Deviated;
         }
-        let is_example = self.history == self.failure_text(failures::HEALTHY);
-        let text = if is_example { self.failure_text(EXAMPLE) } else { self.history.clone() };
-        let text = text.as_deref().unwrap_or_default();
-        if !self.grid.is_of(text) {
-            self.grid = Grid {
-                text: text.into(),
-                scenario: parse(text).ok().map(Rc::new),
-                ..Grid::default()
-            };
+        self.failure = self.find_failure();
+        let is_healthy = self.failure == Some(failures::HEALTHY);
+        let example = self.failure_named(EXAMPLE).filter(|_| is_healthy).cloned();
+        let text = example.as_ref().map(|it| Rc::clone(&it.text)).or(self.history.clone());
+        let text = text.unwrap_or_default();
+        if self.grid.text != text {
+            self.grid = Grid { scenario: parse(&text).ok().map(Rc::new), text, example: None };
         }
-        self.grid.is_example = is_example;
+        self.grid.example = example.map(|it| it.title);
+        let texts = self.failures.iter().map(|it| &it.text).chain([&self.grid.text]);
+        self.runs.keep_only(texts.cloned());
+    }
+
+    /// The result of the grid's history under these settings, once it is known.
+    #[must_use]
+    pub fn grid_cell(&self, settings: &Overrides) -> Option<Cell> {
+        self.runs.cell(&self.grid.text, settings)
+    }
+
+    /// The runs of the grid and its advice.
+    pub(super) fn grid_runs(&self) -> Vec<(&str, Overrides)> {
+        let settings = self.grid.scenario.iter().flat_map(|it| candidates(it, &self.overrides));
+        settings.map(|settings| (&*self.grid.text, settings)).collect()
     }
 
     /// Makes the user's actions part of the script, before it is replayed under other settings.
@@ -95,12 +70,16 @@ impl Store {
 
     /// Plays the grid's history under these settings, from just before its first fault.
     pub(super) fn watch(&mut self, settings: Overrides) {
-        if self.grid.is_example {
+        if self.grid.example.is_some() {
             return self.open_failure(EXAMPLE, settings);
         }
         self.last_set = None;
         self.rerun(settings, Setting::Acks(settings.acks));
         self.last_set = None;
+        self.play_from_first_fault();
+    }
+
+    pub(super) fn play_from_first_fault(&mut self) {
         match self.live.milestones.first() {
             Some(first) => self.go_to_time(first.at.saturating_sub(400)),
             None => self.go_to(0),

@@ -6,6 +6,7 @@ use highwater_playground::playback::{OPENING_MS, Playback};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Timeline, failures};
 
+use super::failures::is_own_cluster;
 use super::{Notice, Store};
 use crate::player::{Motion, SPEEDS};
 
@@ -49,7 +50,7 @@ impl Store {
 
     /// Begins a run that was just opened. A live one plays by itself.
     pub(super) fn start_at(&mut self, position: usize) {
-        let is_own_cluster = failures::own_setup(&self.text).is_some();
+        let is_own_cluster = is_own_cluster(&self.scenario) && self.timeline.is_live();
         if position == 0 && (is_own_cluster || failures::text(&self.scenario.slug).is_some()) {
             self.go_to_time(OPENING_MS);
         } else {
@@ -79,6 +80,14 @@ impl Store {
         self.timeline.extend_until(time.max(1).next_multiple_of(PIECE_MS));
         milestones::extend(&mut self.live.milestones, &self.timeline, self.live.scanned);
         self.live.scanned = self.timeline.len();
+        self.sample_charts();
+    }
+
+    /// An embedded page has no charts.
+    pub(super) fn sample_charts(&mut self) {
+        if !self.options.embed {
+            self.charts.extend(&self.timeline);
+        }
     }
 
     pub(super) fn tick_live(&mut self, ms: u32) {

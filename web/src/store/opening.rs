@@ -6,6 +6,7 @@ use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Note, OWN_TEXT, RunLink};
 use highwater_scenario::{Overrides, Timeline, failures, parse};
 
+use super::failures::on_cluster_of;
 use super::{Notice, Source, Store};
 use crate::intent::{Intent, Panel};
 
@@ -93,36 +94,24 @@ impl Store {
         }
     }
 
-    /// Shows what a link or the picker asks for.
+    /// Shows what a link or the picker asks for. The failures are played on its cluster if that is the user's own.
     fn show(&mut self, link: &RunLink, file: Option<&str>) {
         let opened = open(link, file);
+        self.failures = on_cluster_of(opened.timeline.scenario());
+        self.start(opened, link);
+    }
+
+    /// Shows a failure or an incident. The failures stay on the cluster that they are on.
+    pub(super) fn show_on_same_cluster(&mut self, link: &RunLink) {
+        self.start(open(link, None), link);
+        self.compared_with = None;
+    }
+
+    fn start(&mut self, opened: Opened, link: &RunLink) {
         let at = opened.at;
         self.take(opened);
         self.look_over(link);
         self.start_at(at);
-    }
-
-    /// One of the playground's scenarios, on the user's own cluster if that is open.
-    pub(crate) fn failure_text(&self, slug: &str) -> Option<Rc<str>> {
-        match failures::own_setup(&self.text) {
-            Some(setup) => failures::with_setup(slug, setup).map(Rc::from),
-            None => failures::text(slug).map(Rc::from),
-        }
-    }
-
-    /// Opens one of the playground's scenarios shortly before its first fault.
-    pub(super) fn open_failure(&mut self, slug: &str, settings: Overrides) {
-        let text = self.failure_text(slug);
-        let Some(scenario) = text.as_deref().and_then(|text| parse(text).ok()) else { return };
-        let overrides = Overrides {
-            generation: settings.generation.filter(|it| *it != scenario.generation),
-            ..settings.without_defaults(&scenario)
-        };
-        let text = text.filter(|_| *scenario.slug == *failures::OWN_CLUSTER);
-        let name = if text.is_some() { OWN_TEXT } else { slug };
-        self.show(&RunLink { slug: name.to_owned(), text, overrides, ..RunLink::default() }, None);
-        self.compared_with = None;
-        self.player.playing |= slug != failures::HEALTHY;
     }
 
     /// Shows a scenario that somebody wrote, or that was found.
@@ -153,7 +142,7 @@ impl Store {
         self.guesses.forget();
         self.last_set = None;
         self.changed_from = None;
-        self.compared_with = self.outcome_under(Overrides::NONE);
+        self.compared_with = self.result_under(Overrides::NONE);
         self.menu = None;
         self.pan = None;
         self.position = 0;

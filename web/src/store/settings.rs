@@ -5,9 +5,10 @@ use std::rc::Rc;
 use highwater_answers::outcome;
 use highwater_engine::config::ClusterConfig;
 use highwater_explorer::map;
+use highwater_playground::grid::Cell;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::{Overrides, RunOutcome, Timeline};
+use highwater_scenario::{Overrides, Timeline};
 
 use super::Store;
 use crate::intent::Setting;
@@ -24,27 +25,44 @@ impl Store {
     pub fn outcome_change(&self) -> Option<String> {
         let (settings, before) =
             self.compared_with.as_ref().filter(|_| self.timeline.deeds().is_empty())?;
-        let now = (&self.overrides, &self.outcome);
+        let (before, now) = (&before.outcome, (&self.overrides, &self.outcome));
         (*settings != self.overrides)
             .then(|| outcome::change(&self.scenario, (settings, before), now, self.lang))
     }
 
     /// The settings that the controls show, to carry over to another scenario.
-    pub(super) fn dial_settings(&self) -> Overrides {
-        let shown = self.scenario.settings(&self.overrides.in_force(&self.scenario));
+    #[must_use]
+    pub fn dial_settings(&self) -> Overrides {
+        self.explicit(&self.overrides)
+    }
+
+    /// The same before the last change of a setting, unless that was taken back.
+    pub(super) fn dial_settings_before(&self) -> Option<Overrides> {
+        let (before, _) = self.compared_with.as_ref()?;
+        Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
+    }
+
+    /// The setting that was changed last.
+    #[must_use]
+    pub fn last_set(&self) -> Option<Setting> {
+        self.last_set
+    }
+
+    fn explicit(&self, settings: &Overrides) -> Overrides {
+        let shown = self.scenario.settings(&settings.in_force(&self.scenario));
+        // The run shows the script's own `acks` only while the user has chosen none.
+        let scripted = self.overrides.acks.is_none().then(|| self.timeline.acks());
         Overrides {
-            acks: Some(self.timeline.acks()).filter(|acks| *acks != Acks::All),
+            acks: settings.acks.or(scripted).filter(|acks| *acks != Acks::All),
             group: Overrides::NONE.group,
             ..shown
         }
     }
 
-    /// The outcome of the script under some settings, without the reader's actions.
-    pub(super) fn outcome_under(&self, settings: Overrides) -> Option<(Overrides, RunOutcome)> {
-        if let Some(cell) = self.grid.cell(&settings).filter(|_| self.grid.is_of(&self.text)) {
-            return Some((settings, cell.outcome));
-        }
-        Some((settings, Timeline::play(Rc::clone(&self.scenario), settings).ok()?.outcome()))
+    /// The result of the script under some settings, without the reader's actions.
+    pub(super) fn result_under(&self, settings: Overrides) -> Option<(Overrides, Cell)> {
+        let known = self.runs.cell(&self.text, &settings);
+        Some((settings, known.or_else(|| Cell::play(&self.scenario, &self.text, settings).ok())?))
     }
 
     pub(super) fn set(&mut self, setting: Setting) {
@@ -86,7 +104,7 @@ impl Store {
         // While one slider is dragged, the run before the drag is what the reader compares with.
         if !self.last_set.is_some_and(|last| same_kind(last, setting)) {
             self.changed_from = (!is_live).then(|| before.write().into());
-            self.compared_with = self.outcome_under(before);
+            self.compared_with = self.result_under(before);
             self.last_set = Some(setting);
         }
         self.menu = None;

@@ -28,6 +28,14 @@ test("run, sweep and render give the native command's results", async () => {
   assert.equal((await api.render(text, { animated: true })).svg, nativeOutput("svg two-crashes --animated --lang en"));
 });
 
+test("failures and stress give the native command's results", async () => {
+  assert.deepEqual(await api.failures({ rf: 2, acks: 1 }), JSON.parse(nativeOutput("failures --json --rf 2 --acks 1")));
+  const options = { seed: 9, incidents: 3, mix: { lag: 7 }, maxFaults: 4, acks: 1 };
+  assert.deepEqual(await api.stress(options), JSON.parse(nativeOutput("stress --json --seed 9 --incidents 3 --mix lag=7 --max-faults 4 --acks 1")));
+  await assert.rejects(api.stress({ incidents: 0 }), /invalid incidents `0`/);
+  await assert.rejects(api.stress({ mix: { disk: 1 } }), /unknown option `disk`/);
+});
+
 test("parse describes a scenario, or rejects it with the place of the error", async () => {
   assert.deepEqual((await api.parse(GOOD)).topics, [{ name: "orders", partitions: 1, rf: 3, minIsr: 2 }]);
   const error = await api.parse(MISSPELLED).catch((error) => error);
@@ -59,7 +67,7 @@ test("a consumer type-checks, and real results match the types", async () => {
   const runs = await Promise.all([text, library["ghost-member"], library["unclean-election"], FAILING].map((text) => api.run(text)));
   for (const name of ["markdown-it", "unified"]) symlinkSync(join(web, "node_modules", name), join(project, "node_modules", name));
   write("consumer.ts", `
-    import { run, type Picture, type RunReport, type Scenario, type SweepReport } from "highwater";
+    import { run, type FailuresReport, type Picture, type StressReport, type RunReport, type Scenario, type SweepReport } from "highwater";
     import { copyAssets } from "highwater/assets";
     import { defineElements } from "highwater/elements";
     import markdownItHighwater from "highwater/markdown-it";
@@ -69,6 +77,8 @@ test("a consumer type-checks, and real results match the types", async () => {
 
     const runs: RunReport[] = ${JSON.stringify(runs)};
     const sweep: SweepReport = ${JSON.stringify(await api.sweep(text))};
+    const failures: FailuresReport = ${JSON.stringify(await api.failures({ rf: 1 }))};
+    const stress: StressReport = ${JSON.stringify(await api.stress({ incidents: 2 }))};
     const scenario: Scenario = ${JSON.stringify(await api.parse(text))};
     const picture: Picture = ${JSON.stringify(await api.render(text))};
 

@@ -9,6 +9,7 @@ use std::cell::RefCell;
 use highwater_answers::session::Session;
 use highwater_explorer::session::KafkaSearch;
 use highwater_phrase::{Lang, pack};
+use highwater_playground::{grid, stress};
 use highwater_wire::answers::Request;
 use highwater_wire::explorer::{FromExplorer, ToExplorer};
 use serde_wasm_bindgen::{from_value, to_value};
@@ -65,10 +66,17 @@ pub fn explore(request: JsValue) -> Result<JsValue, JsValue> {
     Ok(to_value(&response.ok_or("no search is running")?)?)
 }
 
-/// Plays cells of the grid.
+/// Plays cells of the grid and of the table of failures.
 #[wasm_bindgen]
-pub fn sweep(request: JsValue) -> Result<JsValue, JsValue> {
-    Ok(to_value(&from_value::<highwater_playground::grid::Request>(request)?.run()?)?)
+pub fn sweep(requests: JsValue) -> Result<JsValue, JsValue> {
+    let requests: Vec<grid::Request> = from_value(requests)?;
+    Ok(to_value(&requests.iter().map(grid::Request::run).collect::<Result<Vec<_>, _>>()?)?)
+}
+
+/// Plays incidents of the stress test.
+#[wasm_bindgen(js_name = playIncidents)]
+pub fn play_incidents(request: JsValue) -> Result<JsValue, JsValue> {
+    Ok(to_value(&from_value::<stress::Request>(request)?.run()?)?)
 }
 
 /// Ends the current search and frees its memory.

@@ -1,0 +1,53 @@
+//! The charts above the timeline, each with its value at the moment that is shown.
+
+use highwater_answers::outcome::ack_latency;
+use highwater_phrase::tradeoffs as words;
+use highwater_playground::charts::{self, Chart, HEIGHT, Sample, WIDTH};
+use yew::prelude::*;
+
+use super::Ui;
+
+#[component]
+pub(super) fn Charts(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let run = store.timeline();
+    let drawn = use_memo((store.run(), run.len(), lang), |_| {
+        let plain = |chart: Chart| plot(&chart, chart.top.to_string());
+        [
+            Some(plain(store.charts.isr(run))),
+            charts::latency(run).map(|chart| plot(&chart, ack_latency(lang, chart.top))),
+            store.charts.lag(run).map(plain),
+        ]
+    });
+    let state = run.state_at(store.position());
+    let now = Sample::of(&state);
+    let unknown = || "–".to_owned();
+    let latency = charts::latest_latency(&state).map_or_else(unknown, |ms| ack_latency(lang, ms));
+    let labels = [
+        ("isr", words::chart_isr(lang, now.isr, now.min_isr), now.isr < now.min_isr),
+        ("latency", words::chart_latency(lang, latency), false),
+        ("lag", words::chart_lag(lang, now.lag.map_or_else(unknown, |lag| lag.to_string())), false),
+    ];
+    let rows = labels.into_iter().zip(drawn.iter()).filter_map(|((id, label, is_low), plot)| {
+        let plot = plot.clone()?;
+        Some(html! {
+            <div key={id} class={classes!("chart", is_low.then_some("warn"))} data-testid={format!("chart-{id}")}>
+                <span>{ label }</span>{ plot }
+            </div>
+        })
+    });
+    html! { <div class="charts">{ for rows }</div> }
+}
+
+/// The lines of a chart, and the value at its top.
+fn plot(chart: &Chart, top: String) -> Html {
+    html! {
+        <>
+            <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none" aria-hidden="true">
+                <path class="limit" d={chart.limit.clone()} />
+                <path d={chart.line.clone()} />
+            </svg>
+            <small>{ format!("≤ {top}") }</small>
+        </>
+    }
+}

@@ -1,0 +1,96 @@
+//! Every failure under the user's settings, beside the usual or the pinned ones.
+
+use highwater_phrase::playground::Text;
+use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_playground::comparison::FailureScenario;
+use highwater_playground::grid::Cell;
+use highwater_playground::label::CellLabel;
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Overrides;
+use yew::prelude::*;
+
+use super::Ui;
+use super::cell::CellButton;
+use crate::intent::Intent;
+
+#[component]
+pub(crate) fn FailureTable(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    if store.runs.has_failed {
+        return html! { <p role="status" data-testid="no-grid">{ Text::GridFailed.text(lang) }</p> };
+    }
+    let (own, reference) = (store.dial_settings(), store.reference());
+    let comparison = store.comparison(reference);
+    let reference_name = short_name(&reference, &own, lang);
+    let row = |failure: &FailureScenario| {
+        let (name, title) =
+            (failure.name, lang.pick(failure.title.korean(), failure.title.english()));
+        let [cell, other] = [own, reference].map(|it| store.failure_cell(failure, &it));
+        let label = |cell: Option<Cell>, other: Option<Cell>| {
+            Some(CellLabel::beside(&cell?, &other?, lang))
+        };
+        let is_current = store.failure == Some(name);
+        let yours = CellButton {
+            id: format!("yours-{name}"),
+            name: format!("{title}, {}", words::yours(lang)),
+            label: label(cell, other),
+            result: cell,
+            is_current,
+            intent: Some(Intent::Failure(name)),
+        };
+        let theirs = CellButton {
+            id: format!("reference-{name}"),
+            name: format!("{title}, {reference_name}"),
+            label: label(other, cell),
+            result: other,
+            is_current: false,
+            intent: Some(Intent::ReferenceFailure(name)),
+        };
+        html! {
+            <tr key={name} class={classes!(is_current.then_some("current"))}>
+                <th scope="row">{ title }</th><td>{ yours.view(ui) }</td><td>{ theirs.view(ui) }</td>
+            </tr>
+        }
+    };
+    let is_partial = comparison
+        .iter()
+        .flat_map(|it| &it.rows)
+        .any(|it| it.cell.is_partial || it.reference.is_partial);
+    let pin = if store.pinned.is_some() { words::unpin(lang) } else { words::pin(lang) };
+    html! {
+        <section class="grid failures" data-testid="failure-table" aria-busy={comparison.is_none().to_string()}>
+            <p class="advice">
+                if let Some(comparison) = &comparison { <span data-testid="tradeoff">{ comparison.sentence(lang) }</span> }
+            </p>
+            <table>
+                <thead><tr>
+                    <th scope="col">{ ui.button("pin", &pin, Intent::TogglePin) }</th>
+                    <th scope="col">{ words::yours(lang) }</th>
+                    <th scope="col" data-testid="reference" title="replication.factor / min.insync.replicas / acks">{ &reference_name }</th>
+                </tr></thead>
+                <tbody>{ for store.compared_failures().iter().skip(1).map(row) }</tbody>
+            </table>
+            <p class="hint">
+                { words::seconds_legend(lang) }{ " " }{ words::press_cell(lang) }
+                if is_partial { { " " }{ words::partial_legend(lang) } }
+                { " " }{ words::latency_note(lang) }
+            </p>
+        </section>
+    }
+}
+
+/// `3 / 2 / all`, with unclean election if it is on, and with the release if `other` has another.
+fn short_name(settings: &Overrides, other: &Overrides, lang: Lang) -> String {
+    let parts = [
+        settings.replication_factor.map(|count| count.to_string()),
+        settings.min_insync_replicas.map(|count| count.to_string()),
+        Some(settings.acks.unwrap_or(Acks::All).name().to_owned()),
+        (settings.unclean == Some(UncleanElection::Enabled)).then(|| words::unclean(lang)),
+        settings
+            .generation
+            .filter(|it| Some(*it) != other.generation)
+            .map(|it| it.releases().to_owned()),
+    ];
+    parts.into_iter().flatten().collect::<Vec<_>>().join(" / ")
+}

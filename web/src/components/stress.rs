@@ -1,0 +1,120 @@
+//! The stress test: the share of random incidents that lose records at each position, and the mix behind it.
+
+use highwater_phrase::playground::{Text, lost};
+use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_playground::grid;
+use highwater_playground::label::{CellLabel, Severity, short_duration};
+use highwater_playground::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX};
+use highwater_scenario::sweep::{Position, RF_MAX};
+use yew::prelude::*;
+
+use super::cell::{CellButton, position_name, position_table};
+use super::controls::{Range, Select};
+use super::{Ui, filtered};
+use crate::intent::{Intent, StressChange};
+use crate::store::Stress;
+
+/// The numbers of incidents to choose from.
+const COUNTS: [u32; 3] = [100, 300, 1_000];
+
+#[component]
+pub(crate) fn StressTest(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let stress = &store.stress;
+    if stress.has_failed {
+        return html! { <p role="status" data-testid="no-grid">{ Text::GridFailed.text(lang) }</p> };
+    }
+    let here = grid::position(store.scenario(), store.overrides());
+    let mut positions = Position::all();
+    let has_undecided = positions.any(|at| stress.trials(at).any(|(_, trial)| trial.is_undecided));
+    let (done, count) = (stress.done(), stress.count);
+    html! {
+        <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
+            <h2>{ words::stress_title(lang, count) }</h2>
+            <progress max={count.to_string()} value={done.to_string()} aria-label={words::stress_progress(lang, done, count)} />
+            { position_table(here.unclean, |at| cell(stress, at, here, lang).view(ui)) }
+            <p class="hint">
+                <b>{ words::stress_caveat(lang) }</b>{ " " }{ words::stress_legend(lang) }{ " " }{ words::press_cell(lang) }
+                if has_undecided { { " " }{ words::stress_undecided(lang) } }
+            </p>
+            <p class="hint" data-testid="mix">{ stress.incidents.mix.describe(lang) }</p>
+            { mix_controls(ui, stress) }
+            if here.min_isr <= here.rf && here.rf <= RF_MAX { { incident_picker(ui, stress, here) } }
+        </section>
+    }
+}
+
+/// Pressing it opens the first incident with a loss, or else the one with the longest outage.
+fn cell(stress: &Stress, at: Position, here: Position, lang: Lang) -> CellButton {
+    let label = Estimate::of(stress.trials(at).map(|(_, trial)| trial)).map(|estimate| CellLabel {
+        severity: match (estimate.with_loss, estimate.undecided) {
+            (1.., _) => Severity::Loss,
+            (0, 1..) => Severity::Unknown,
+            (0, 0) => Severity::Good,
+        },
+        headline: estimate.share_text() + if estimate.undecided > 0 { "?" } else { "" },
+        details: vec![estimate.interval_text(), estimate.outage_text(lang)],
+    });
+    let longest = || stress.trials(at).max_by_key(|(_, trial)| trial.without_writes);
+    let example = stress.trials(at).find(|(_, trial)| trial.lost > 0).or_else(longest);
+    CellButton {
+        id: format!("stress-{}-{}", at.rf, at.min_isr),
+        name: position_name(at),
+        label,
+        result: None,
+        is_current: at == here,
+        intent: example.map(|(number, _)| Intent::Incident(number, at)),
+    }
+}
+
+/// Every incident at the user's position, those with a loss first.
+fn incident_picker(ui: &Ui, stress: &Stress, at: Position) -> Html {
+    let lang = ui.lang;
+    let mut trials: Vec<(u32, Trial)> = stress.trials(at).collect();
+    trials.sort_by_key(|(_, trial)| trial.lost == 0);
+    let option = |(number, trial): (u32, Trial)| {
+        let loss = if trial.is_undecided { words::undecided(lang) } else { lost(lang, trial.lost) };
+        let outage = short_duration(lang, trial.without_writes);
+        (number.to_string(), format!("{}: {loss}, {outage}", words::incident(lang, number)))
+    };
+    let label = words::watch_incident(lang);
+    let options: Vec<_> = [(String::new(), label.clone())]
+        .into_iter()
+        .chain(trials.into_iter().map(option))
+        .collect();
+    let onchange =
+        filtered(&ui.on, move |number: String| Some(Intent::Incident(number.parse().ok()?, at)));
+    html! { <Select id="incident" {label} {options} value="" {onchange} /> }
+}
+
+fn mix_controls(ui: &Ui, stress: &Stress) -> Html {
+    let (lang, mix, on) = (ui.lang, stress.incidents.mix, ui.on.reform(Intent::Stress));
+    let weight = |fault: Fault| {
+        let share = format!("{}%", mix.percent(fault));
+        html! {
+            <label class="slider">
+                <span>{ fault.title(lang) }</span><b>{ &share }</b>
+                <Range id={format!("weight-{}", fault.name())} label={fault.title(lang)} text={share.clone()}
+                    max={u64::from(WEIGHT_MAX)} value={u64::from(mix.weight(fault))}
+                    oninput={on.reform(move |weight| StressChange::Weight(fault, weight as u8))} />
+            </label>
+        }
+    };
+    let options = COUNTS.map(|count| (count.to_string(), words::incidents(lang, count))).to_vec();
+    html! {
+        <details class="mix">
+            <summary data-testid="change-mix">{ words::change_mix(lang) }</summary>
+            <div>
+                { for Fault::ALL.map(weight) }
+                <label class="slider">
+                    <span>{ words::max_faults(lang) }</span><b>{ mix.max_faults() }</b>
+                    <Range id="max-faults" label={words::max_faults(lang)} min={1} max={u64::from(BROKERS)}
+                        value={u64::from(mix.max_faults())} oninput={on.reform(|count| StressChange::MaxFaults(count as u8))} />
+                </label>
+                <Select id="incidents" label={words::incidents(lang, stress.count)} {options} value={stress.count.to_string()}
+                    onchange={filtered(&on, |count: String| count.parse().ok().map(StressChange::Count))} />
+                { ui.button("next-seed", &words::new_incidents(lang, stress.incidents.seed), Intent::Stress(StressChange::NextSeed)) }
+            </div>
+        </details>
+    }
+}

@@ -1,0 +1,104 @@
+//! The playground's failures: opening one, and comparing all of them under two settings.
+
+use std::rc::Rc;
+
+use highwater_playground::comparison::{Comparison, FailureScenario, baseline};
+use highwater_playground::grid::Cell;
+use highwater_scenario::failures::{Failure, HEALTHY, OWN_CLUSTER};
+use highwater_scenario::link::{OWN_TEXT, RunLink};
+use highwater_scenario::{Overrides, Scenario, format, parse};
+
+use super::Store;
+
+/// Every failure, on the cluster of this scenario if that is the user's own. Those of a [`Comparison`] come first.
+pub(super) fn on_cluster_of(scenario: &Scenario) -> Rc<[FailureScenario]> {
+    let cluster = Some(scenario).filter(|it| is_own_cluster(it));
+    Failure::all().map(|failure| FailureScenario::new(failure, cluster)).collect()
+}
+
+pub(super) fn is_own_cluster(scenario: &Scenario) -> bool {
+    *scenario.slug == *OWN_CLUSTER
+}
+
+impl Store {
+    /// The healthy run, then the failures of the table.
+    #[must_use]
+    pub fn compared_failures(&self) -> &[FailureScenario] {
+        &self.failures[..=Failure::COMPARED.len()]
+    }
+
+    /// The failure with this name.
+    #[must_use]
+    pub fn failure_named(&self, name: &str) -> Option<&FailureScenario> {
+        self.failures.iter().find(|failure| failure.name == name)
+    }
+
+    /// The failure that the history is, if it is one.
+    pub(super) fn find_failure(&self) -> Option<&'static str> {
+        let mut history = Rc::clone(self.history.as_ref()?);
+        // A link may carry the user's cluster in another spelling.
+        if is_own_cluster(&self.scenario) {
+            history = format(&parse(&history).ok()?).into();
+        }
+        self.failures.iter().find(|failure| failure.text == history).map(|failure| failure.name)
+    }
+
+    /// The settings that the table compares the current ones with.
+    #[must_use]
+    pub fn reference(&self) -> Overrides {
+        self.pinned.unwrap_or_else(|| baseline(&self.dial_settings()))
+    }
+
+    /// The result of a failure under these settings, once it is known.
+    #[must_use]
+    pub fn failure_cell(&self, failure: &FailureScenario, settings: &Overrides) -> Option<Cell> {
+        self.runs.cell(&failure.text, &failure.settings(settings))
+    }
+
+    /// The current settings beside others, once every run is known.
+    #[must_use]
+    pub fn comparison(&self, reference: Overrides) -> Option<Comparison<'_>> {
+        let result = |failure: &FailureScenario, it: &Overrides| self.failure_cell(failure, it);
+        Comparison::new(self.compared_failures(), self.dial_settings(), reference, result)
+    }
+
+    /// The runs of a comparison of these settings.
+    pub(super) fn failure_runs(&self, settings: &[Overrides]) -> Vec<(&str, Overrides)> {
+        let failures = self.compared_failures().iter();
+        failures.flat_map(|it| settings.iter().map(|side| (&*it.text, it.settings(side)))).collect()
+    }
+
+    /// A failure in which the last change of a setting makes more of a difference than in this run.
+    #[must_use]
+    pub fn clearer_failure(&self) -> Option<&FailureScenario> {
+        let (_, before) = self.compared_with.as_ref()?;
+        let now = Cell::of(&self.text, &self.timeline);
+        self.comparison(self.dial_settings_before()?)?.clearer_failure(&now, before)
+    }
+
+    /// Opens a failure shortly before its first fault.
+    pub(super) fn open_failure(&mut self, name: &str, settings: Overrides) {
+        let Some(failure) = self.failure_named(name) else { return };
+        let text = is_own_cluster(&failure.scenario).then(|| Rc::clone(&failure.text));
+        let slug = if text.is_some() { OWN_TEXT } else { name }.to_owned();
+        let overrides = failure.settings(&settings);
+        self.show_on_same_cluster(&RunLink { slug, text, overrides, ..RunLink::default() });
+        self.player.playing |= name != HEALTHY;
+    }
+
+    /// The controls move to the reference, so the settings that they had become the reference.
+    pub(super) fn open_reference_failure(&mut self, name: &str) {
+        let (own, reference) = (self.dial_settings(), self.reference());
+        self.open_failure(name, reference);
+        let healthy = &self.failures[0];
+        let is_usual = healthy.settings(&own) == healthy.settings(&baseline(&reference));
+        self.pinned = (!is_usual).then_some(own);
+    }
+
+    pub(super) fn open_clearer_failure(&mut self, name: &str) {
+        let before = self.dial_settings_before();
+        self.open_failure(name, self.dial_settings());
+        let before = self.failure_named(name).zip(before).map(|(it, before)| it.settings(&before));
+        self.compared_with = before.and_then(|before| self.result_under(before));
+    }
+}

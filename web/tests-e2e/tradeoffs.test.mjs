@@ -1,0 +1,129 @@
+// What each setting buys and costs: the table of failures, the stress test, the score and the charts.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { test } from "node:test";
+import { promisify } from "node:util";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768, held: true } });
+
+const text = (page, id) => page.getByTestId(id).innerText();
+const click = (page, id) => page.getByTestId(id).click();
+const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
+const finished = (page, id) => page.locator(`[data-testid=${id}][aria-busy=false]`).waitFor({ timeout: 90_000 });
+const toSecond = (page, second) => reader.seek(page, second * 4);
+
+async function command(line) {
+  const { stdout } = await promisify(execFile)("cargo", ["run", "-q", "-p", "highwater-cli", "--", ...line.split(" "), "--json"]);
+  return JSON.parse(stdout);
+}
+
+test("the table equals `highwater failures`", async (t) => {
+  const { page } = await open(t);
+  await page.getByTestId("rf").fill("2");
+  await click(page, "acks-1");
+  const { failures, summary } = await command("failures --rf 2 --acks 1");
+  await shows(page, "tradeoff", summary);
+  for (const { scenario, outcome, baseline } of failures) {
+    for (const [column, { acknowledged, lost }] of [["yours", outcome], ["reference", baseline.outcome]]) {
+      const title = await page.getByTestId(`${column}-${scenario}`).getAttribute("title");
+      assert.ok(title.startsWith(`acknowledged: ${acknowledged}\nlost: ${lost}\n`), `${column}-${scenario}: ${title}`);
+    }
+  }
+});
+
+test("both columns can be watched, and watching the reference keeps the user's settings", async (t) => {
+  const { page } = await open(t);
+  await click(page, "acks-1");
+  await click(page, "yours-crash-mid-write");
+  await toSecond(page, 5);
+  await shows(page, "now", "The moment is chosen");
+  await reader.toEnd(page);
+  assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["1", "20 ms"]);
+  await click(page, "reference-crash-mid-write");
+  await reader.toEnd(page);
+  assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["0", "40 ms"]);
+  assert.equal(await text(page, "reference"), "3 / 2 / 1");
+  await click(page, "reference-crash-mid-write");
+  assert.equal(await text(page, "reference"), "3 / 2 / all");
+});
+
+test("pinned settings stay while the controls move", async (t) => {
+  const { page } = await open(t);
+  await page.getByTestId("rf").fill("5");
+  await click(page, "pin");
+  await page.getByTestId("rf").fill("4");
+  await shows(page, "tradeoff", "4× the storage instead of 5×");
+  await click(page, "pin");
+  await shows(page, "tradeoff", "4× the storage instead of 3×");
+});
+
+test("a change that makes no difference is one press from a failure where it does", async (t) => {
+  const { page } = await open(t);
+  await click(page, "failure-disk-dies");
+  await click(page, "unclean");
+  await shows(page, "cost-unclean", "may lose records");
+  await shows(page, "unfinished", "the outcome is the same");
+  await click(page, "clearer");
+  assert.equal(await text(page, "title"), "A stale replica returns");
+  await shows(page, "unfinished", /20 acknowledged records are lost.*Reads stop for 12/);
+  assert.equal(await page.getByTestId("clearer").count(), 0);
+});
+
+test("the charts and the score follow the moment", async (t) => {
+  const { page } = await open(t, { hash: "two-disks-die" });
+  const labels = () => Promise.all(["isr", "latency"].map((id) => page.getByTestId(`chart-${id}`).locator("span").innerText()));
+  assert.deepEqual(await labels(), ["ISR 3 · min 2", "Ack time 40 ms"]);
+  await toSecond(page, 25);
+  assert.equal((await labels())[0], "ISR 1 · min 2");
+  assert.deepEqual([await text(page, "score-outage"), await text(page, "score-reads")], ["22 s", "8 s"]);
+  await shows(page, "chart-lag", "Consumer lag 0");
+});
+
+test("a consumer scenario has the group's score", async (t) => {
+  const { page } = await open(t, { hash: "lag-zero" });
+  await reader.toEnd(page);
+  const figures = await Promise.all(["skipped", "reprocessed", "lag", "rebalancing"].map((id) => text(page, `score-${id}`)));
+  assert.deepEqual(figures, ["4", "0", "0", "3 s"]);
+});
+
+test("the stress test equals `highwater stress`, and its incidents open", { timeout: 240_000 }, async (t) => {
+  const { page } = await open(t);
+  await click(page, "show-stress");
+  await click(page, "change-mix");
+  await page.getByTestId("max-faults").fill("3");
+  await page.getByTestId("weight-lost-disk").fill("6");
+  await shows(page, "mix", /up to 3 of 5 brokers.*lost disk 40%/);
+  const { positions } = await command("stress --max-faults 3 --mix lost-disk=6");
+  await finished(page, "stress");
+  for (const { rf, minIsr, incidentsWithLoss, lossPercentInterval } of positions.filter((it) => !it.unclean)) {
+    const cell = await text(page, `stress-${rf}-${minIsr}`);
+    assert.deepEqual(cell.match(/\d+/g).slice(0, 3).map(Number), [incidentsWithLoss, ...lossPercentInterval], cell);
+  }
+  const [first, second] = positions.find((it) => it.rf === 2).lossIncidents;
+  await click(page, "stress-2-1");
+  assert.deepEqual([await text(page, "title"), await page.getByTestId("rf").inputValue()], [`Incident ${first}`, "2"]);
+  await reader.toEnd(page);
+  assert.ok(Number(await text(page, "score-lost")) > 0);
+  await page.getByTestId("incident").selectOption(String(second));
+  assert.equal(await text(page, "title"), `Incident ${second}`);
+});
+
+for (const [width, theme, lang] of [[320, "light", "en"], [390, "dark", "ko"]]) {
+  test(`at ${width} px, ${theme}, ${lang}, every tab fits, and axe finds nothing`, { timeout: 240_000 }, async (t) => {
+    const { page } = await open(t, { width, theme, lang, held: false, hash: "long-maintenance?min=3&unclean=on" });
+    await reader.toEnd(page);
+    for (const [tab, id] of [["failures", "failure-table"], ["grid", "grid"], ["stress", "stress"]]) {
+      await click(page, `show-${tab}`);
+      await finished(page, id);
+      await reader.assertNotSideways(page, tab);
+      await assertAccessible(page, tab);
+    }
+    await click(page, "acks-1");
+    assert.ok(await page.getByTestId("cost-acks").isVisible());
+  });
+}
