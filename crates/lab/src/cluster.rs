@@ -262,6 +262,34 @@ impl RealCluster {
         Ok(())
     }
 
+    /// Gives a stopped broker empty log directories. With KRaft they are formatted, which gives them new directory ids.
+    pub(crate) fn replace_disk(
+        &mut self,
+        broker: BrokerId,
+        clients: &mut Clients,
+    ) -> LabResult<()> {
+        if self.stopping.contains(&broker) {
+            self.stop_broker(broker, Stop::Clean)?;
+        }
+        if let Some(disk) = self.disks.get_mut(&broker) {
+            disk.erase().map_err(LabFailure::while_to("erase a disk"))?;
+        }
+        // A directory that had failed works again.
+        for dir in 1..=self.plan.deployment.log_dirs {
+            files::link_log_dir(broker, dir, &files::log_dir(broker, dir))?;
+        }
+        if self.uses_zookeeper() {
+            return Ok(());
+        }
+        let machine = Machine::Broker(broker);
+        let properties = format!("{FOLDER}/{}", files::properties_of(machine));
+        let mut words = vec!["format", "-t", files::CLUSTER_ID, "-c", &properties];
+        if self.plan.controllers.machines().contains(&machine) {
+            words.push("--no-initial-controllers");
+        }
+        clients.tool("kafka.tools.StorageTool", &words).map(drop)
+    }
+
     /// Ends the process of one of several controllers. Its whole log is left, as in the scenario.
     pub(crate) fn stop_controller(&mut self, called: BrokerId, how: Stop) -> LabResult<()> {
         self.end(self.plan.controllers.machine(called), how)

@@ -1,6 +1,6 @@
 //! Holds what the engine did against what a real cluster did.
 
-use crate::witness::Witness;
+use crate::witness::{DIRECTORY_ASSIGNED, Witness};
 
 /// What differs, a line each, but for what may.
 #[must_use]
@@ -48,6 +48,9 @@ pub fn differences(real: &Witness, engine: &Witness) -> Vec<String> {
 
 /// The states of a partition without what is chance.
 fn of_consequence(states: &[String]) -> Vec<String> {
+    // A broker with a new disk reports the new directory of its replica. The engine has no directory ids.
+    let states: Vec<String> =
+        states.iter().filter(|state| !state.ends_with(DIRECTORY_ASSIGNED)).cloned().collect();
     // Each broker with several log directories reports where it created its replica, which changes nothing shown here.
     let reports = states.iter().skip(1).take_while(|state| **state == states[0]).count();
     let states = without_order_of_return(&states[reports..]);
@@ -129,6 +132,15 @@ mod tests {
     fn of(states: &[&str]) -> Witness {
         let states = states.iter().map(|state| (*state).to_owned()).collect();
         Witness { states: vec![("orders-0".to_owned(), states)], ..Witness::default() }
+    }
+
+    #[test]
+    fn a_state_may_repeat_only_for_a_directory_assignment() {
+        let (full, shrunk) = ("leader 0 epoch 1 isr 0,1", "leader 0 epoch 1 isr 0");
+        let engine = of(&[full, shrunk]);
+        let assigned = of(&[full, shrunk, "leader 0 epoch 1 isr 0 directory-assigned"]);
+        assert_eq!(differences(&assigned, &engine), Vec::<String>::new());
+        assert_eq!(differences(&of(&[full, shrunk, shrunk]), &engine).len(), 1);
     }
 
     #[test]

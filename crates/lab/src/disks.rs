@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
+use std::io;
 use std::path::PathBuf;
 
 use highwater_kafka_text::checkpoint::{EpochLine, parse_epochs, parse_offsets};
@@ -67,6 +68,18 @@ impl LogDirectory {
         Ok(())
     }
 
+    /// Removes every file. The directories stay, since each can be a mount point.
+    pub(crate) fn erase(&mut self) -> io::Result<()> {
+        self.flushed.clear();
+        for folder in &self.folders {
+            for entry in fs::read_dir(folder)? {
+                let path = entry?.path();
+                if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }?;
+            }
+        }
+        Ok(())
+    }
+
     /// The folders of partitions; the metadata log is none of them.
     fn partitions(&self) -> Vec<PathBuf> {
         let entries = self.folders.iter().flat_map(fs::read_dir).flatten().flatten();
@@ -111,5 +124,29 @@ impl LogDirectory {
         let line =
             lines.iter().find(|line| format!("{}-{}", line.topic, line.partition) == partition)?;
         Some(line.offset)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn erasing_empties_every_directory_and_keeps_it() {
+        let root = std::env::temp_dir().join(format!("highwater-disk-{}", std::process::id()));
+        let folders = vec![root.join("1"), root.join("2")];
+        for folder in &folders {
+            fs::create_dir_all(folder.join("orders-0")).unwrap();
+            fs::write(folder.join("orders-0/00000000000000000000.log"), "").unwrap();
+            fs::write(folder.join(".kafka_cleanshutdown"), "").unwrap();
+        }
+        let mut disk = LogDirectory::at(folders.clone());
+        disk.flush();
+        assert_eq!(disk.flushed.len(), 2);
+
+        disk.erase().unwrap();
+        assert!(disk.flushed.is_empty());
+        assert!(folders.iter().all(|folder| fs::read_dir(folder).unwrap().next().is_none()));
+        fs::remove_dir_all(root).unwrap();
     }
 }

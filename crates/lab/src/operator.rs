@@ -85,6 +85,7 @@ impl<'a> Operator<'a> {
                 thread::sleep(self.restart_pause);
                 self.start(*broker, cluster, clients)?;
             }
+            Command::ReplaceDisk(broker) => cluster.replace_disk(*broker, clients)?,
             Command::StopController(controller, how) => {
                 cluster.stop_controller(*controller, *how)?
             }

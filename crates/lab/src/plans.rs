@@ -21,6 +21,7 @@ use crate::files::{ClusterPlan, Keeper};
 use crate::jars;
 use crate::keepers::Keepers;
 use crate::members::{GROUP, MembersPlan, group_id};
+use crate::network::Machine;
 use crate::play::PlayPlan;
 
 /// What a record of few letters takes in a log, in a batch of its own: from 70 to 90 bytes. So segments of up to four have the
@@ -113,8 +114,12 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     };
     let changes_voters = wish.scenario.script.iter().any(|statement| {
         let Action::Command(command) = &statement.action else { return false };
-        let is_change =
-            matches!(command, Command::ChangeVoters(..) | Command::ReplaceControllerDisk(_));
+        let is_change = match command {
+            Command::ChangeVoters(..) | Command::ReplaceControllerDisk(_) => true,
+            // A combined node keeps its controller's log on the same disk.
+            Command::ReplaceDisk(id) => controllers.machines().contains(&Machine::Broker(*id)),
+            _ => false,
+        };
         is_change
             && statement.is_for(wish.generation, &wish.scenario.settings(&Overrides::default()))
     });

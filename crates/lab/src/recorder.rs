@@ -36,9 +36,14 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
         played.names.partitions().map(|(id, name)| (id, name.to_owned())).collect();
     for (id, name) in partitions {
         let epoch = |real| played.names.epoch(id, real);
-        let states = registrations.of(&name).iter();
-        let lines = states.map(|known| state(known, epoch(known.leader_epoch).0)).collect();
-        witness.states.push((name.clone(), lines));
+        let lines = registrations.of(&name).iter().enumerate().map(|(index, known)| {
+            let mut line = state(known, epoch(known.leader_epoch).0);
+            if registrations.is_directory_assignment(&name, index) {
+                line.push_str(witness::DIRECTORY_ASSIGNED);
+            }
+            line
+        });
+        witness.states.push((name.clone(), lines.collect()));
         if is_internal(&name) {
             continue;
         }

@@ -20,6 +20,8 @@ const UNCHANGED: i64 = -2;
 pub(crate) struct Registrations {
     /// By name, `orders-0`.
     states: BTreeMap<String, Vec<PartitionRegistration>>,
+    /// The states that only assign a replica to a log directory, by partition and index.
+    directory_assignments: BTreeSet<(String, usize)>,
     /// Who is registered and not fenced.
     pub(crate) active: BTreeSet<BrokerId>,
     /// The names of topics by Kafka's ids.
@@ -30,6 +32,11 @@ impl Registrations {
     /// Every state of a partition, oldest first.
     pub(crate) fn of(&self, partition: &str) -> &[PartitionRegistration] {
         self.states.get(partition).map_or(&[], Vec::as_slice)
+    }
+
+    /// Whether the state with this index only assigns a replica to a log directory.
+    pub(crate) fn is_directory_assignment(&self, partition: &str, index: usize) -> bool {
+        self.directory_assignments.contains(&(partition.to_owned(), index))
     }
 
     /// Adds a state that is known as a whole.
@@ -60,8 +67,12 @@ impl Registrations {
                 self.push(self.name(data), created(data));
             }
             "PARTITION_CHANGE_RECORD" => {
-                let states = self.states.entry(self.name(data)).or_default();
+                let name = self.name(data);
+                let states = self.states.entry(name.clone()).or_default();
                 if let Some(next) = states.last().map(|state| state.merge(&change(data))) {
+                    if changes_only_directories(data) {
+                        self.directory_assignments.insert((name, states.len()));
+                    }
                     states.push(next);
                 }
             }
@@ -135,6 +146,12 @@ fn created(data: &Value) -> PartitionRegistration {
     }
 }
 
+/// Whether a `PartitionChangeRecord` changes `directories` and no other field.
+fn changes_only_directories(data: &Value) -> bool {
+    let fields = data.as_object().into_iter().flatten().map(|(name, _)| name.as_str());
+    fields.filter(|name| !["topicId", "partitionId"].contains(name)).eq(["directories"])
+}
+
 fn change(data: &Value) -> PartitionChange {
     let recovery = |state: i64| match state {
         0 => Some(LeaderRecoveryState::Recovered),
@@ -182,5 +199,19 @@ Dumping 00000000000000000000.log
         assert_eq!((states[1].leader, states[1].leader_epoch), (Some(BrokerId(1)), LeaderEpoch(1)));
         assert_eq!(states[1].elr, [BrokerId(0)]);
         assert_eq!(read.active, [BrokerId(1)].into());
+    }
+
+    #[test]
+    fn a_directory_assignment_changes_nothing_else() {
+        let dump = r#"
+payload: {"type":"TOPIC_RECORD","data":{"name":"orders","topicId":"t"}}
+payload: {"type":"PARTITION_RECORD","data":{"partitionId":0,"topicId":"t","replicas":[0,1],"isr":[0,1],"leader":0}}
+payload: {"type":"PARTITION_CHANGE_RECORD","data":{"partitionId":0,"topicId":"t","directories":["a","b"]}}
+payload: {"type":"PARTITION_CHANGE_RECORD","data":{"partitionId":0,"topicId":"t","isr":[0],"directories":["a","c"]}}
+payload: {"type":"PARTITION_CHANGE_RECORD","data":{"partitionId":0,"topicId":"t","isr":[0]}}
+"#;
+        let read = Registrations::read(dump);
+        let found = [0, 1, 2, 3].map(|index| read.is_directory_assignment("orders-0", index));
+        assert_eq!(found, [false, true, false, false]);
     }
 }

@@ -41,6 +41,9 @@ pub struct Occasion {
     pub date: String,
 }
 
+/// The end of a state's line if the controller only assigned a replica to a log directory.
+pub(crate) const DIRECTORY_ASSIGNED: &str = " directory-assigned";
+
 /// A partition's state in one line: what is always there first, then what is there at the moment.
 #[must_use]
 pub fn state(registration: &PartitionRegistration, leader_epoch: u32) -> String {
