@@ -1,34 +1,60 @@
-// Addresses, links and the figure's API as released at fdaeafd.
+// Addresses, links, browser storage and the figure's API as they were released.
 
 import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { written } from "./author.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
-import { position } from "./reader.mjs";
+import { keysOf, missing, released, RELEASES } from "./released.mjs";
 
 const { open } = useBrowser();
-const released = (name) => readFileSync(new URL(`../../compat/fdaeafd/${name}`, import.meta.url), "utf8").trim();
 
-test("every released address exists", () => {
-  const addresses = released("addresses.txt").split("\n");
-  assert.ok(addresses.length > 400);
-  assert.deepEqual(addresses.filter((address) => !existsSync(join(DIST, address))), []);
-});
+/** On a live run the scrubber's value is a time. Its English text begins with the position in every run. */
+async function position(page) {
+  const text = await page.getByTestId("scrubber").getAttribute("aria-valuetext");
+  return Number(/\d[\d,]*/.exec(text)[0].replaceAll(",", ""));
+}
+
+for (const release of RELEASES) {
+  test(`every address of ${release} exists`, () => {
+    const addresses = released(release, "addresses.txt").split("\n");
+    assert.ok(addresses.length > 400);
+    assert.deepEqual(addresses.filter((address) => !existsSync(join(DIST, address))), []);
+  });
+
+  test(`links of ${release} open at their position`, async (t) => {
+    const links = released(release, "links.txt").split("\n").filter((_, row) => row % 8 === 1);
+    for (const [hash] of links.map((row) => row.split(" "))) {
+      const { page } = await open(t, { hash, lang: "en" });
+      assert.equal(await position(page), Number(/at=(\d+)/.exec(hash)[1]), hash);
+      assert.ok(await page.getByTestId("notice").isHidden(), hash);
+    }
+  });
+}
 
 test("library.json keeps its keys", () => {
-  const [first] = JSON.parse(readFileSync(join(DIST, "library.json"), "utf8")).scenarios;
+  const library = JSON.parse(readFileSync(join(DIST, "library.json"), "utf8"));
   const keys = "slug title about lesson questions errors kips releases page picture film workbench".split(" ");
-  assert.deepEqual(keys.filter((key) => !(key in first)), []);
+  assert.deepEqual(missing(keys, Object.keys(library.scenarios[0])), []);
+  assert.deepEqual(missing(released("588ab220", "library-keys.txt").split("\n"), keysOf(library)), []);
 });
 
-test("released links open at their position", async (t) => {
-  const links = released("links.txt").split("\n").filter((_, row) => row % 8 === 1);
-  for (const [hash] of links.map((row) => row.split(" "))) {
-    const { page } = await open(t, { hash });
-    assert.equal(await position(page), Number(/at=(\d+)/.exec(hash)[1]), hash);
-    assert.ok(await page.getByTestId("notice").isHidden(), hash);
+test("stored drafts and the stored language are read", async (t) => {
+  const storage = JSON.parse(released("588ab220", "storage.json"));
+  const prepare = (page) => page.addInitScript((entries) => Object.assign(localStorage, entries), storage);
+  // The browser asks for Korean, and the stored choice is English.
+  const { page } = await open(t, { prepare, locale: "ko-KR" });
+  assert.equal(await page.locator("html").getAttribute("lang"), "en");
+
+  const drafts = Object.entries(storage).filter(([key]) => key.startsWith("highwater.draft."));
+  assert.equal(drafts.length, 2);
+  for (const [key, entry] of drafts) {
+    const hash = `draft=${key.split(".").at(-1)}`;
+    const { page } = await open(t, { prepare, locale: "ko-KR", path: "write.html", hash, started: false });
+    assert.equal(await written(page), JSON.parse(entry).text);
+    assert.equal(await page.getByLabel("Drafts").locator("option").count(), drafts.length);
   }
 });
 
@@ -37,7 +63,7 @@ test("the figure keeps its attributes, methods and events", async (t) => {
     <highwater-figure scenario="two-crashes" scene="2" side="2" lang="en" theme="dark"></highwater-figure>
     <highwater-figure src="mine.hw" settings="min=1" lang="ko"></highwater-figure>
     <script src="figure.js" defer></script>`;
-  const text = released("scenarios/acks-min-isr.hw");
+  const text = released("fdaeafd", "scenarios/acks-min-isr.hw");
   const prepare = async (page) => {
     await page.route("**/note.html", (route) => route.fulfill({ body, contentType: "text/html" }));
     await page.route("**/mine.hw", (route) => route.fulfill({ body: text }));

@@ -5,3 +5,4 @@ import "./package/command.mjs";
 import "./package/plugins.mjs";
 import "./package/bundled.mjs";
 import "./package/archives.mjs";
+import "./package/compat.mjs";

@@ -1,0 +1,57 @@
+// The npm package as released at 588ab220, the first release that has one.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { keysOf, missing, released } from "../released.mjs";
+import { command, importInstalled, spawn, web, write } from "./project.mjs";
+
+const RELEASE = "588ab220";
+const npm = JSON.parse(released(RELEASE, "npm.json"));
+const api = await importInstalled("highwater");
+
+test("released exports and the names in the library stay", async () => {
+  for (const [entry, exports] of Object.entries(npm.exports)) {
+    const module = await importInstalled(entry);
+    assert.deepEqual(Object.fromEntries(Object.keys(exports).map((name) => [name, typeof module[name]])), exports, entry);
+  }
+  assert.deepEqual(missing(npm.library, Object.keys(await api.library())), []);
+});
+
+test("released types can be imported", () => {
+  const imports = Object.entries(npm.types).map(([entry, names], index) => {
+    return `import type { ${names.map((name) => `${name} as ${name}${index}`).join(", ")} } from "${entry}";\n`;
+  });
+  const flags = ["--noEmit", "--skipLibCheck", "--module", "nodenext"];
+  const { status, stdout } = spawn(`${web}node_modules/.bin/tsc`, ...flags, write("released.ts", imports.join("")));
+  assert.equal(status, 0, stdout);
+});
+
+test("released calls accept their options and keep the keys of their results", async () => {
+  for (const { name, file, options, rejects, digest, keys } of npm.calls) {
+    const call = `${name} ${file} ${JSON.stringify(options)}`;
+    const result = await api[name](released(RELEASE, file), options).catch((error) => error);
+    assert.equal(result instanceof Error ? result.name : undefined, rejects, `${call}: ${result.message}`);
+    assert.equal(result.digest, digest, call);
+    if (keys) assert.deepEqual(missing(keys.split(" "), keysOf(result)), [], call);
+  }
+});
+
+test("released plugins accept their options", async () => {
+  const { default: MarkdownIt } = await import("markdown-it");
+  const value = released(RELEASE, "scenarios/template-failover.hw");
+  const options = { lang: "ko", theme: "dark" };
+  const markdownIt = (await importInstalled("highwater/markdown-it")).default;
+  const html = new MarkdownIt().use(markdownIt, { ...options, script: "/figure.js" }).render(`\`\`\`hw\n${value}\n\`\`\``);
+  for (const part of ["<highwater-figure ", 'lang="ko"', 'theme="dark"', '<script src="/figure.js"']) assert.ok(html.includes(part), part);
+
+  const tree = { type: "root", children: [{ type: "code", lang: "hw", value }] };
+  (await importInstalled("highwater/remark")).default(options)(tree, {});
+  const [{ tagName, properties }] = tree.children[0].data.hChildren;
+  assert.deepEqual([tagName, properties.lang, properties.theme], ["highwater-figure", "ko", "dark"]);
+});
+
+test("released commands keep their exit codes", () => {
+  for (const file of ["stuck.hw", "scenarios/template-contrast.hw"]) write(`released/${file}`, released(RELEASE, file));
+  for (const [call, code] of Object.entries(npm.commands)) assert.equal(command(...call.split(" ")).status, code, call);
+});
