@@ -6,13 +6,6 @@ use crate::effects::{BrokerTimer, ClientTimer, Timer};
 use crate::ids::{EventId, MessageId};
 use crate::table::Queue;
 
-/// At the same millisecond messages come before timers. (Kafka leaves the order open.)
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-enum Rank {
-    Message,
-    Timer,
-}
-
 /// Something to do at a time.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) enum Task {
@@ -21,14 +14,20 @@ pub(crate) enum Task {
     Timer(Timer, Option<EventId>),
 }
 
-type Key = (Millis, Rank, u32);
+/// When something is due, and the number of its entry.
+type Key = (Millis, u32);
 
-/// What is to be done, in order: by time, messages first, and then as it was entered.
+/// What is to be done, in order: by time, messages first, and then as it was entered. (Kafka leaves the order within a
+/// millisecond open.)
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Agenda {
-    /// What is due soon, and time limits by how long they are: mostly nothing comes of them, there are many, and each is due
-    /// after nearly all of its kind that were entered before.
-    queues: [Queue<Key, Task>; 4],
+    /// The number of a message is that of its entry.
+    messages: Queue<Key, ()>,
+    /// Timers with their causes. Timeouts have a queue for each length: there are many, and each is due after nearly all of
+    /// its kind that were entered before.
+    timers: [Queue<Key, (Timer, Option<EventId>)>; 4],
+    /// The key and the queue of the earliest timer.
+    next_timer: Option<(Key, usize)>,
     entries: u32,
 }
 
@@ -45,56 +44,74 @@ fn queue_of(timer: Timer) -> usize {
 
 impl Agenda {
     pub(crate) fn new() -> Agenda {
-        Agenda { queues: [const { Queue::new() }; 4], entries: 0 }
+        let timers = [const { Queue::new() }; 4];
+        Agenda { messages: Queue::new(), timers, next_timer: None, entries: 0 }
     }
 
     /// When the next thing happens.
+    #[inline]
     pub(crate) fn next_at(&self) -> Option<Millis> {
-        self.next().map(|((at, _, _), _)| *at)
+        match (self.messages.first_key(), self.next_timer) {
+            (Some(&(due, _)), Some(((at, _), _))) => Some(due.min(at)),
+            (Some(&(at, _)), None) | (None, Some(((at, _), _))) => Some(at),
+            (None, None) => None,
+        }
     }
 
-    /// The key of the next thing, and its queue.
-    fn next(&self) -> Option<(&Key, usize)> {
-        let keys = self.queues.iter().zip(0..);
-        keys.filter_map(|(queue, place)| Some((queue.first_key()?, place))).min()
-    }
-
+    #[inline]
     pub(crate) fn take_next(&mut self) -> Option<(Millis, Task)> {
-        let (_, place) = self.next()?;
-        self.queues[place].pop_first().map(|((at, _, _), task)| (at, task))
+        match (self.messages.first_key(), self.next_timer) {
+            (Some(&(due, _)), Some(((at, _), queue))) if at < due => self.take_timer(queue),
+            (None, Some((_, queue))) => self.take_timer(queue),
+            _ => {
+                let ((due, number), ()) = self.messages.pop_first()?;
+                Some((due, Task::Deliver(MessageId(number))))
+            }
+        }
+    }
+
+    fn take_timer(&mut self, queue: usize) -> Option<(Millis, Task)> {
+        let ((at, _), (timer, cause)) = self.timers[queue].pop_first()?;
+        self.next_timer = None;
+        for queue in 0..self.timers.len() {
+            if let Some(&key) = self.timers[queue].first_key() {
+                self.note_timer(key, queue);
+            }
+        }
+        Some((at, Task::Timer(timer, cause)))
+    }
+
+    /// Makes a timer the next one if it is earlier.
+    fn note_timer(&mut self, key: Key, queue: usize) {
+        if self.next_timer.is_none_or(|(next, _)| key < next) {
+            self.next_timer = Some((key, queue));
+        }
     }
 
     /// Enters a message; returns its number.
     pub(crate) fn enter_message(&mut self, due: Millis) -> MessageId {
         self.entries += 1;
-        let id = MessageId(self.entries);
-        self.queues[0].insert((due, Rank::Message, self.entries), Task::Deliver(id));
-        id
+        self.messages.insert((due, self.entries), ());
+        MessageId(self.entries)
     }
 
     pub(crate) fn enter_timer(&mut self, at: Millis, timer: Timer, cause: Option<EventId>) {
         self.entries += 1;
-        let key = (at, Rank::Timer, self.entries);
-        self.queues[queue_of(timer)].insert(key, Task::Timer(timer, cause));
+        let (key, queue) = ((at, self.entries), queue_of(timer));
+        self.timers[queue].insert(key, (timer, cause));
+        self.note_timer(key, queue);
     }
 
     /// The timers.
     pub(crate) fn timers(&self) -> impl Iterator<Item = &Timer> {
-        self.queues.iter().flat_map(Queue::values).filter_map(|task| match task {
-            Task::Timer(timer, _) => Some(timer),
-            Task::Deliver(_) => None,
-        })
+        self.timers.iter().flat_map(Queue::values).map(|(timer, _)| timer)
     }
 
     /// Forgets all messages, and what timers come from.
     pub(crate) fn forget_the_past(&mut self) {
-        for queue in &mut self.queues {
-            queue.retain(|task| matches!(task, Task::Timer(..)));
-            for task in queue.values_mut() {
-                if let Task::Timer(_, cause) = task {
-                    *cause = None;
-                }
-            }
+        self.messages = Queue::new();
+        for (_, cause) in self.timers.iter_mut().flat_map(Queue::values_mut) {
+            *cause = None;
         }
     }
 }

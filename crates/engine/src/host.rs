@@ -99,8 +99,10 @@ impl Hosts {
 
     /// Whether a replica is offline, or will be at its next write.
     pub(crate) fn is_unwritable(&self, broker: BrokerId, partition: PartitionId) -> bool {
-        self.is_offline(broker, partition)
-            || self.faults.contains_key(&(broker, self.dir_of(broker, partition)))
+        let is_healthy = self.offline.is_empty() && self.faults.is_empty();
+        !is_healthy
+            && (self.is_offline(broker, partition)
+                || self.faults.contains_key(&(broker, self.dir_of(broker, partition))))
     }
 
     pub(crate) fn online_dirs(&self, broker: BrokerId) -> impl Iterator<Item = Dir> {

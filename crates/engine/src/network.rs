@@ -19,7 +19,7 @@ use crate::consumer::{ConsumerAnswer, ConsumerRequest};
 use crate::ids::{BatchId, EventId};
 use crate::image::{KnownLeader, MetadataImage};
 use crate::ledger::Append;
-use crate::table::{Rare, SmallMap, SmallSet};
+use crate::table::{Queue, Rare, SmallMap, SmallSet};
 
 pub use crate::ids::MessageId;
 
@@ -183,7 +183,7 @@ pub(crate) struct Stalled {
 /// What is under way, and who can reach whom.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(crate) struct Network {
-    pub(crate) in_flight: SmallMap<MessageId, InFlight>,
+    pub(crate) in_flight: Queue<MessageId, InFlight>,
     pub(crate) cut_links: SmallSet<(Node, Node)>,
     /// Brokers whose process takes connections.
     pub(crate) listening: BrokerSet,
@@ -203,7 +203,13 @@ pub(crate) fn waits_for_link(a: Node, b: Node) -> bool {
 }
 
 impl Network {
+    #[inline]
     pub(crate) fn is_cut(&self, a: Node, b: Node) -> bool {
+        let is_whole = self.cut_links.is_empty() && self.headless.0.is_empty();
+        !is_whole && self.has_cut_between(a, b)
+    }
+
+    fn has_cut_between(&self, a: Node, b: Node) -> bool {
         let ends = (a.min(b), a.max(b));
         self.cut_links.contains(&ends)
             || matches!(ends, (Node::Broker(id), Node::Controller) if self.headless.0.contains(id))
@@ -222,8 +228,7 @@ impl Network {
 
     /// Takes the message out that was sent first.
     pub(crate) fn take_first(&mut self) -> Option<InFlight> {
-        let first = self.in_flight.keys().next().copied()?;
-        self.in_flight.remove(&first)
+        self.in_flight.pop_first().map(|(_, message)| message)
     }
 
     /// Whether a broker has something to say to another that has not arrived yet.
@@ -271,12 +276,12 @@ impl Network {
 
     /// Loses what is under way between two nodes.
     pub(crate) fn lose_between(&mut self, a: Node, b: Node) {
-        self.in_flight.retain(|_, message| !message.is_between(a, b));
+        self.in_flight.retain(|message| !message.is_between(a, b));
     }
 
     /// Loses what is under way from and to a node.
     pub(crate) fn lose_all_of(&mut self, node: Node) {
-        self.in_flight.retain(|_, m| m.from != node && m.to != node);
+        self.in_flight.retain(|m| m.from != node && m.to != node);
     }
 
     /// Whether an offset commit of a consumer has yet to reach the coordinator.
@@ -288,7 +293,7 @@ impl Network {
 
     /// Drops the messages of a consumer that closes, except for its offset commits and their responses.
     pub(crate) fn lose_all_but_commits_of(&mut self, node: Node) {
-        self.in_flight.retain(|_, m| {
+        self.in_flight.retain(|m| {
             (m.from != node && m.to != node)
                 || matches!(m.message, Message::Produce { .. } | Message::ProduceAnswer { .. })
         });

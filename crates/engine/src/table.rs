@@ -185,6 +185,10 @@ impl<K: Ord> SmallSet<K> {
         self.0.contains_key(member)
     }
 
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
     /// Keeps the members for which `keep` holds.
     pub fn retain(&mut self, mut keep: impl FnMut(&K) -> bool) {
         self.0.retain(|member, ()| keep(member));
@@ -211,6 +215,12 @@ impl<K: Ord> FromIterator<K> for SmallSet<K> {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Queue<K, V>(VecDeque<(K, V)>);
 
+impl<K: Ord, V> Default for Queue<K, V> {
+    fn default() -> Queue<K, V> {
+        Queue::new()
+    }
+}
+
 impl<K: Ord, V> Queue<K, V> {
     /// A queue with nothing to do.
     pub(crate) const fn new() -> Queue<K, V> {
@@ -219,11 +229,22 @@ impl<K: Ord, V> Queue<K, V> {
 
     /// Puts something in. Keys differ.
     pub(crate) fn insert(&mut self, key: K, value: V) {
-        let index = match self.0.back() {
-            Some((last, _)) if key < *last => self.0.partition_point(|(known, _)| *known < key),
-            _ => self.0.len(),
+        if self.0.back().is_none_or(|(last, _)| *last < key) {
+            self.0.push_back((key, value));
+        } else {
+            let index = self.0.partition_point(|(known, _)| *known < key);
+            self.0.insert(index, (key, value));
+        }
+    }
+
+    /// Takes something out. It is mostly the next thing, which moves nothing.
+    pub(crate) fn remove(&mut self, key: &K) -> Option<V> {
+        let entry = if self.first_key() == Some(key) {
+            self.0.pop_front()
+        } else {
+            self.0.remove(self.0.binary_search_by(|(known, _)| known.cmp(key)).ok()?)
         };
-        self.0.insert(index, (key, value));
+        entry.map(|(_, value)| value)
     }
 
     /// Takes the next thing out.
@@ -234,6 +255,11 @@ impl<K: Ord, V> Queue<K, V> {
     /// The key of the next thing.
     pub(crate) fn first_key(&self) -> Option<&K> {
         self.0.front().map(|(key, _)| key)
+    }
+
+    /// The entries, in order.
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
+        self.0.iter().map(|(key, value)| (key, value))
     }
 
     /// Everything that is to be done, in order.
@@ -284,10 +310,11 @@ mod tests {
             queue.insert(key, key);
         }
         queue.retain(|value| *value != 4);
+        assert_eq!([1, 3, 4].map(|key| queue.remove(&key)), [Some(1), Some(3), None]);
         let mut out = Vec::new();
         while let Some((key, _)) = queue.pop_first() {
             out.push(key);
         }
-        assert_eq!(out, [1, 2, 3, 5]);
+        assert_eq!(out, [2, 5]);
     }
 }

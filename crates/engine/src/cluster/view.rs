@@ -195,6 +195,7 @@ impl Cluster {
     }
 
     /// When the next thing happens.
+    #[inline]
     #[must_use]
     pub fn next_at(&self) -> Option<Millis> {
         self.agenda.next_at()
