@@ -44,6 +44,7 @@ use crate::event::Event;
 use crate::host::Hosts;
 use crate::ledger::Ledger;
 use crate::network::Network;
+use crate::pool::FetchBuffers;
 use crate::quorum::ControllerQuorum;
 use crate::table::Rare;
 use crate::transactions::TransactionCoordinator;
@@ -77,6 +78,7 @@ pub struct Cluster {
     pub(crate) events: (u32, u64),
     /// What the node whose turn it was has done; empty between turns.
     pub(crate) effects: Effects,
+    pub(crate) buffers: FetchBuffers,
     /// The consumer group.
     pub(crate) group: Rare<GroupNode>,
 }
@@ -133,6 +135,7 @@ impl Cluster {
             ledger: &mut self.ledger,
             hosts: &mut self.hosts,
             effects: &mut self.effects,
+            buffers: &mut self.buffers,
             zookeeper: quorum::acting(&mut self.controller, &mut self.quorum.active),
         };
         let nodes = Nodes {

@@ -84,6 +84,7 @@ pub mod ledger;
 mod losses;
 pub mod metrics;
 pub mod network;
+mod pool;
 pub mod processing;
 pub mod publishing;
 mod quiet;

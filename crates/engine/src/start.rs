@@ -105,6 +105,7 @@ impl Cluster {
             checks: Checks::default(),
             events: (0, 0),
             effects: Effects::default(),
+            buffers: Default::default(),
             group: Default::default(),
         };
         cluster.fill_logs();

@@ -14,6 +14,7 @@ use crate::event::Fact;
 use crate::host::Hosts;
 use crate::ledger::Ledger;
 use crate::network::{IsrReply, IsrRequest, Message, Network, waits_for_link};
+use crate::pool::FetchBuffers;
 
 /// What a node has at hand while it is its turn.
 pub(crate) struct Turn<'a> {
@@ -26,6 +27,7 @@ pub(crate) struct Turn<'a> {
     pub(crate) ledger: &'a mut Ledger,
     pub(crate) hosts: &'a mut Hosts,
     pub(crate) effects: &'a mut Effects,
+    pub(crate) buffers: &'a mut FetchBuffers,
     pub(crate) zookeeper: &'a mut ControllerNode,
 }
 

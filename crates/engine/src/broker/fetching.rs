@@ -12,7 +12,7 @@ use super::state::{Broker, Fetcher};
 use crate::command::{Node, Stop};
 use crate::effects::{BrokerTimer, Effect, LostRecords};
 use crate::event::{Fact, HighWatermarkCause, RemovedBy};
-use crate::network::{EpochAnswer, EpochQuestion, FetchAnswerPart, FetchPart, Message};
+use crate::network::{EpochAnswer, EpochQuestion, FetchAnswerPart, Message};
 use crate::turn::Turn;
 
 impl Broker {
@@ -34,10 +34,22 @@ impl Broker {
             _ => {}
         }
         let follower = self.id;
-        let questions = self.epoch_questions(leader, turn.now);
-        let fetches = self.fetch_parts(leader, turn);
+        let (mut questions, mut fetches) = (Vec::new(), turn.buffers.requests.take());
+        for (&partition, replica) in self.replicas.iter() {
+            let Some(following) = replica.following() else { continue };
+            if following.leader != Some(leader) || !self.may_ask(partition, turn.now) {
+                continue;
+            }
+            if let FollowPhase::Truncating { asked } = following.phase {
+                questions.push(EpochQuestion { partition, asked });
+            } else if let Some(request) =
+                replica.fetch_request(self.epoch.unwrap_or_default(), turn.generation())
+            {
+                fetches.push((partition, request));
+            }
+        }
         if questions.is_empty() && fetches.is_empty() {
-            return;
+            return turn.buffers.requests.release(fetches);
         }
         if !turn.reaches(leader) {
             return self.back_off(leader, turn);
@@ -74,31 +86,6 @@ impl Broker {
         self.delayed.get(&partition).is_none_or(|until| *until <= now)
     }
 
-    fn epoch_questions(&self, leader: BrokerId, now: Millis) -> Vec<EpochQuestion> {
-        let copies = self.replicas.iter().filter(|(id, _)| self.may_ask(**id, now));
-        let asks = copies.filter_map(|(partition, replica)| {
-            let following = replica.following().filter(|f| f.leader == Some(leader))?;
-            match following.phase {
-                FollowPhase::Truncating { asked } => {
-                    Some(EpochQuestion { partition: *partition, asked })
-                }
-                _ => None,
-            }
-        });
-        asks.collect()
-    }
-
-    fn fetch_parts(&self, leader: BrokerId, turn: &Turn<'_>) -> Vec<FetchPart> {
-        let epoch = self.epoch.unwrap_or_default();
-        let copies = self.replicas.iter().filter(|(id, _)| self.may_ask(**id, turn.now));
-        copies
-            .filter(|(_, replica)| replica.following().is_some_and(|f| f.leader == Some(leader)))
-            .filter_map(|(id, replica)| {
-                Some((*id, replica.fetch_request(epoch, turn.generation())?))
-            })
-            .collect()
-    }
-
     /// An answer to a fetch came.
     pub(super) fn on_fetch_answer(
         &mut self,
@@ -107,9 +94,10 @@ impl Broker {
         turn: &mut Turn<'_>,
     ) {
         self.fetchers.insert(leader, Fetcher::Idle);
-        for (partition, request, reply) in answers {
-            self.take_fetch_reply(leader, partition, (request, &reply), turn);
+        for (partition, request, reply) in &answers {
+            self.take_fetch_reply(leader, *partition, (request, reply), turn);
         }
+        turn.buffers.responses.release(answers);
         self.pump(leader, turn);
     }
 
@@ -117,7 +105,7 @@ impl Broker {
         &mut self,
         leader: BrokerId,
         partition: PartitionId,
-        (request, reply): (FetchRequest, &FetchReply),
+        (request, reply): (&FetchRequest, &FetchReply),
         turn: &mut Turn<'_>,
     ) {
         let (broker, generation) = (self.id, turn.generation());
@@ -125,7 +113,7 @@ impl Broker {
         if replica.following().is_none_or(|following| following.leader != Some(leader)) {
             return;
         }
-        match replica.accept_fetch(&request, reply, generation) {
+        match replica.accept_fetch(request, reply, generation) {
             FetchOutcome::Ignored => {}
             FetchOutcome::Cut(cut) => self.note_cut(partition, cut, turn),
             FetchOutcome::Refused(_, reaction) => {

@@ -119,14 +119,16 @@ impl Broker {
         requests: Vec<FetchPart>,
         turn: &mut Turn<'_>,
     ) {
-        let mut answers = Vec::with_capacity(requests.len());
+        let mut answers = turn.buffers.responses.take();
         for (partition, request) in &requests {
             let reply = self.serve_fetch(*partition, request, turn);
             answers.push((*partition, *request, reply));
         }
         if answers.iter().any(|(_, _, reply)| reply.brings_news()) {
+            turn.buffers.requests.release(requests);
             self.answer_fetch(follower, answers, turn);
         } else {
+            turn.buffers.responses.release(answers);
             let expires = turn.now + turn.config.timings.replica_fetch_wait_max;
             self.parked.retain(|parked| parked.follower != follower);
             self.parked.push(ParkedFetch { follower, requests, expires });

@@ -68,29 +68,24 @@ impl Broker {
         (from, to): (Offset, Offset),
         ledger: &Ledger,
     ) {
-        let Some(replica) = self.replica(partition) else { return };
-        let (mut ended, mut fenced) = (Vec::new(), Vec::new());
+        let Some(replica) = self.replicas.get(&partition) else { return };
+        let mut fenced = Vec::new();
         for (index, entry) in replica.log.range(from, to).iter().enumerate() {
             let Some((id, place)) = ledger.batch_of(entry.record) else { continue };
             let batch = ledger.batch(id);
             if let (Some(numbered), true) = (batch.numbered, place + 1 == batch.count) {
                 let last = from.plus(index as u32);
-                ended.push((numbered, Offset(last.0.saturating_sub(place))));
+                let states = self.producers.get_or_insert_with(partition, Default::default);
+                states.note_append(&numbered, Offset(last.0.saturating_sub(place)));
             } else if let TransactionPart::Marker(id, _) = batch.part
                 && ledger.transactions().get(id).is_fenced()
             {
                 fenced.push(id.producer());
             }
         }
-        if ended.is_empty() && fenced.is_empty() {
-            return;
-        }
-        let states = self.producers.get_or_insert_with(partition, Default::default);
-        for (numbered, first) in ended {
-            states.note_append(&numbered, first);
-        }
         // A transaction is written in epoch 0, and a marker that fences its producer has the next one.
         for producer in fenced {
+            let states = self.producers.get_or_insert_with(partition, Default::default);
             states.note_marker(producer, ProducerEpoch(1));
         }
     }

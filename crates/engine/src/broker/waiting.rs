@@ -3,7 +3,7 @@
 //! Kafka calls it purgatory (`DelayedProduce`, `DelayedFetch`). When a request is done is decided in
 //! `highwater_protocol::{produce, leader, read, list_offsets}`.
 
-use highwater_protocol::fetch::{FetchReply, FetchRequest};
+use highwater_protocol::fetch::FetchReply;
 use highwater_protocol::group::position::{PositionCheck, validate_position};
 use highwater_protocol::leader::check_leader_epoch;
 use highwater_protocol::list_offsets::{ListOffset, OffsetSpec, RequestVersion};
@@ -11,7 +11,7 @@ use highwater_protocol::read::{self, Isolation, ReaderKind};
 use highwater_protocol::replica_selector::preferred_read_replica;
 use highwater_protocol::{BrokerId, ErrorCode, PartitionId, client};
 
-use super::state::{Broker, DelayedProduce};
+use super::state::{Broker, DelayedProduce, ParkedFetch};
 use crate::command::Node;
 use crate::consumer::{Asks, ConsumerAnswer, ConsumerRequest, LogEdge};
 use crate::event::Fact;
@@ -25,39 +25,35 @@ use crate::turn::Turn;
 impl Broker {
     /// Answers the waiting writes of a partition that are done.
     pub(super) fn complete_produce(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
-        let min_insync = self.min_insync(partition);
-        let Some(replica) = self.replica(partition) else { return };
-        let waiting = self.delayed_produce.iter().filter(|write| write.partition == partition);
-        let done: Vec<_> = waiting
-            .filter_map(|write| {
-                let required = write.required;
-                Some((*write, replica.completion_of(required, min_insync, turn.generation())?))
-            })
-            .collect();
-        for (write, result) in done {
-            self.answer_delayed(write, result, turn);
-        }
+        let (min_insync, generation) = (self.min_insync(partition), turn.generation());
+        self.answer_delayed(turn, |broker, write| {
+            let replica = broker.replica(partition).filter(|_| write.partition == partition)?;
+            replica.completion_of(write.required, min_insync, generation)
+        });
     }
 
     /// Gives up on writes that have waited too long.
     pub(super) fn expire_produce(&mut self, turn: &mut Turn<'_>) {
-        let waiting = self.delayed_produce.iter();
-        let expired: Vec<_> = waiting.filter(|write| write.expires <= turn.now).copied().collect();
-        self.counters.expired_produces += expired.len() as u32;
-        for write in expired {
-            self.answer_delayed(write, Err(ErrorCode::RequestTimedOut), turn);
-        }
+        let (now, before) = (turn.now, self.delayed_produce.len());
+        self.answer_delayed(turn, |_, write| {
+            (write.expires <= now).then_some(Err(ErrorCode::RequestTimedOut))
+        });
+        self.counters.expired_produces += (before - self.delayed_produce.len()) as u32;
     }
 
+    /// Answers the waiting writes that have a result, oldest first.
     fn answer_delayed(
         &mut self,
-        write: DelayedProduce,
-        result: Result<(), ErrorCode>,
         turn: &mut Turn<'_>,
+        result_of: impl Fn(&Broker, &DelayedProduce) -> Option<Result<(), ErrorCode>>,
     ) {
-        self.delayed_produce.retain(|other| *other != write);
-        let DelayedProduce { batch, attempt, append, .. } = write;
-        self.answer_produce((batch, attempt), result, Some(append), turn);
+        let mut waiting = std::mem::take(&mut self.delayed_produce);
+        waiting.retain(|write| {
+            let Some(result) = result_of(self, write) else { return true };
+            self.answer_produce((write.batch, write.attempt), result, Some(write.append), turn);
+            false
+        });
+        self.delayed_produce = waiting;
     }
 
     pub(super) fn answer_produce(
@@ -159,47 +155,46 @@ impl Broker {
     /// Looks again at the followers' fetches that wait for this partition; the log is read anew, what the leader knows of
     /// the follower is not updated again.
     pub(super) fn wake_fetches(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
-        let asks = |requests: &[(PartitionId, FetchRequest)]| {
-            requests.iter().any(|(id, _)| *id == partition)
-        };
-        let concerned = self.parked.iter().filter(|parked| asks(&parked.requests));
-        let concerned: Vec<BrokerId> = concerned.map(|parked| parked.follower).collect();
-        for follower in concerned {
-            let answers = self.reread(follower, turn);
-            if answers.iter().any(|(_, _, reply)| reply.brings_news()) {
-                self.unpark(follower, answers, turn);
+        let mut index = 0;
+        while let Some(parked) = self.parked.get(index) {
+            if parked.requests.iter().any(|(id, _)| *id == partition) {
+                let answers = self.reread(parked, turn);
+                if answers.iter().any(|(_, _, reply)| reply.brings_news()) {
+                    self.unpark(index, answers, turn);
+                    continue;
+                }
+                turn.buffers.responses.release(answers);
             }
+            index += 1;
         }
     }
 
     /// A follower's fetch has waited long enough: it is answered with what there is.
     pub(super) fn expire_parked(&mut self, follower: BrokerId, turn: &mut Turn<'_>) {
-        let mut waiting = self.parked.iter();
-        if waiting.any(|parked| parked.follower == follower && parked.expires <= turn.now) {
+        let is_due = |it: &ParkedFetch| it.follower == follower && it.expires <= turn.now;
+        if let Some(index) = self.parked.iter().position(is_due) {
             self.counters.expired_fetches += 1;
-            let answers = self.reread(follower, turn);
-            self.unpark(follower, answers, turn);
+            let answers = self.reread(&self.parked[index], turn);
+            self.unpark(index, answers, turn);
         }
     }
 
-    fn reread(&self, follower: BrokerId, turn: &Turn<'_>) -> Vec<FetchAnswerPart> {
-        let parked = self.parked.iter().find(|parked| parked.follower == follower);
-        let requests = parked.map_or(&[][..], |parked| &parked.requests);
-        let generation = turn.generation();
-        let read = |(id, request): &(PartitionId, FetchRequest)| {
+    fn reread(&self, parked: &ParkedFetch, turn: &mut Turn<'_>) -> Vec<FetchAnswerPart> {
+        let mut answers = turn.buffers.responses.take();
+        for (id, request) in &parked.requests {
+            let limit = self.fetch_limit(*id, parked.follower, turn);
             let reply = match self.replica(*id) {
-                Some(replica) => {
-                    replica.answer_fetch(request, self.fetch_limit(*id, follower, turn), generation)
-                }
+                Some(replica) => replica.answer_fetch(request, limit, turn.generation()),
                 None => FetchReply::Error(ErrorCode::NotLeaderOrFollower),
             };
-            (*id, *request, reply)
-        };
-        requests.iter().map(read).collect()
+            answers.push((*id, *request, reply));
+        }
+        answers
     }
 
-    fn unpark(&mut self, follower: BrokerId, answers: Vec<FetchAnswerPart>, turn: &mut Turn<'_>) {
-        self.parked.retain(|parked| parked.follower != follower);
+    fn unpark(&mut self, index: usize, answers: Vec<FetchAnswerPart>, turn: &mut Turn<'_>) {
+        let ParkedFetch { follower, requests, .. } = self.parked.remove(index);
+        turn.buffers.requests.release(requests);
         self.answer_fetch(follower, answers, turn);
     }
 
