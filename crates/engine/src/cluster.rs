@@ -21,6 +21,7 @@ mod recovery;
 mod settle;
 mod shares;
 mod shutdown;
+mod step_kind;
 mod transactions;
 mod view;
 mod written;
@@ -54,6 +55,8 @@ pub use crate::ledger::BATCH_RECORDS_MAX;
 pub(crate) use causes::Causes;
 pub(crate) use group::{CoordinatedGroup, GroupNode};
 pub(crate) use settle::Handling;
+#[doc(hidden)]
+pub use step_kind::StepKind;
 
 /// The whole cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -100,21 +103,32 @@ impl Nodes<'_> {
 impl Cluster {
     /// Does the next thing that is due; its events are added to `out`. Returns false when there is nothing left to do.
     pub fn step(&mut self, out: &mut Vec<Event>) -> bool {
-        let Some((at, task)) = self.agenda.take_next() else { return false };
+        self.take_step(out).is_some()
+    }
+
+    /// As [`Cluster::step`], but tells what kind of step it was.
+    #[doc(hidden)]
+    pub fn take_step(&mut self, out: &mut Vec<Event>) -> Option<StepKind> {
+        let (at, task) = self.agenda.take_next()?;
         self.now = at;
+        let mut kind = StepKind::Other;
         match task {
             Task::Deliver(id) => {
                 if let Some(message) = self.network.in_flight.remove(&id) {
+                    kind = self.kind_of_delivery(&message.message);
                     let handling = &mut Handling::of(message.cause, out);
                     self.deliver(message, handling);
                 }
             }
-            Task::Timer(timer, cause) => self.fire(timer, &mut Handling::of(cause, out)),
+            Task::Timer(timer, cause) => {
+                kind = self.kind_of_timer(timer);
+                self.fire(timer, &mut Handling::of(cause, out));
+            }
         }
         if !self.checks.unappended.0.is_empty() {
             self.check_unappended(out);
         }
-        true
+        Some(kind)
     }
 
     /// Steps while the next thing lies before or at `until`, then moves the time there.

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use highwater_engine::Cluster;
+use highwater_engine::cluster::StepKind;
 use highwater_protocol::group::GroupState;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
@@ -68,33 +69,90 @@ impl Status {
 
 /// Every change of the status with its time, in order.
 #[derive(Default)]
-pub(crate) struct AvailabilityLog(Vec<(Millis, Status)>);
+pub(crate) struct AvailabilityLog {
+    changes: Vec<(Millis, Status)>,
+    /// Whether the last entry is known to hold for the last state that was noted.
+    is_current: bool,
+}
 
 impl AvailabilityLog {
     /// The log of a run that continues from this state.
     pub(crate) fn forked_at(&self, state: &Cluster) -> AvailabilityLog {
-        let earlier = self.0.iter().take_while(|(at, _)| *at < state.now());
-        let mut log = AvailabilityLog(earlier.copied().collect());
-        log.note(state);
+        let earlier = self.changes.iter().take_while(|(at, _)| *at < state.now());
+        let mut log = AvailabilityLog { changes: earlier.copied().collect(), is_current: false };
+        log.note(state, StepKind::Other);
         log
     }
 
-    /// Notes a state, unless it ends within its millisecond.
-    pub(crate) fn note(&mut self, state: &Cluster) {
-        if state.next_at().is_some_and(|next| next <= state.now()) {
-            return;
+    /// Notes the state after a step, unless it ends within its millisecond.
+    #[inline]
+    pub(crate) fn note(&mut self, state: &Cluster, step: StepKind) {
+        self.is_current &= step == StepKind::Replication;
+        if !self.is_current && state.next_at().is_none_or(|next| state.now() < next) {
+            self.evaluate(state);
         }
+        debug_assert!(
+            !self.is_current
+                || self.changes.last().is_some_and(|(_, last)| *last == Status::of(state)),
+            "replication changes no status"
+        );
+    }
+
+    fn evaluate(&mut self, state: &Cluster) {
         let status = Status::of(state);
-        if self.0.last().is_none_or(|(_, last)| *last != status) {
-            self.0.push((state.now(), status));
+        if self.changes.last().is_none_or(|(_, last)| *last != status) {
+            self.changes.push((state.now(), status));
         }
+        self.is_current = true;
     }
 
     pub(crate) fn periods(&self, until: Millis) -> impl Iterator<Item = (Range<Millis>, Status)> {
-        let ends = self.0.iter().skip(1).map(|(at, _)| *at).chain([until]);
-        let periods = self.0.iter().zip(ends);
+        let ends = self.changes.iter().skip(1).map(|(at, _)| *at).chain([until]);
+        let periods = self.changes.iter().zip(ends);
         periods
             .map(move |((at, status), end)| (*at..end.min(until), *status))
             .filter(|(period, _)| !period.is_empty())
+    }
+}
+
+#[cfg(all(test, feature = "texts"))]
+mod tests {
+    use std::rc::Rc;
+
+    use highwater_protocol::Generation;
+
+    use super::*;
+    use crate::sweep::Position;
+    use crate::{Overrides, Scenario, Timeline, library, parse};
+
+    fn assert_same_as_evaluating_every_state(scenario: &Rc<Scenario>, overrides: Overrides) {
+        let run = Timeline::play(Rc::clone(scenario), overrides).expect("it starts");
+        let mut expected = AvailabilityLog::default();
+        for position in 0..=run.len() {
+            expected.note(&run.state_at(position), StepKind::Other);
+        }
+        let actual = &run.recording().availability;
+        assert!(actual.changes == expected.changes, "{} with {overrides:?}", scenario.slug);
+    }
+
+    #[test]
+    fn skipping_replication_steps_misses_no_change_in_the_library() {
+        for slug in library::slugs() {
+            let scenario = Rc::new(library::load(slug).expect("the library parses"));
+            for generation in Generation::ALL {
+                let overrides = Overrides { generation: Some(generation), ..Overrides::default() };
+                assert_same_as_evaluating_every_state(&scenario, overrides);
+            }
+        }
+    }
+
+    #[test]
+    fn skipping_replication_steps_misses_no_change_in_an_incident() {
+        let text = include_str!("../benches/random-incident.hw");
+        let scenario = Rc::new(parse(text).expect("it parses"));
+        for position in Position::all() {
+            let overrides = position.settings(&scenario, &Overrides::default());
+            assert_same_as_evaluating_every_state(&scenario, overrides);
+        }
     }
 }

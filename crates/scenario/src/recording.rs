@@ -7,6 +7,7 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
+use highwater_engine::cluster::StepKind;
 use highwater_engine::command::Command;
 use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
 use highwater_protocol::lag::Millis;
@@ -74,6 +75,8 @@ pub(crate) struct Recording {
     head: Cluster,
     /// What it has cost so far.
     work: u32,
+    /// [`budget::step`] of `head`.
+    step_cost: u32,
     /// How many records were appended to logs, at least.
     appended: u32,
     /// The state that was asked for last: the next one is likely to be a little later.
@@ -96,6 +99,7 @@ impl Recording {
             len: 0,
             keyframes: first.into_iter().collect(),
             keyframe_every: CHUNK,
+            step_cost: budget::step(&start),
             head: start,
             work: 0,
             appended,
@@ -251,18 +255,18 @@ impl Recording {
             len,
             keyframes: keyframes.cloned().collect(),
             keyframe_every: self.keyframe_every,
+            step_cost: budget::step(&self.state_at(len)),
             head: Cluster::clone(&self.state_at(len)),
             work: 0,
             appended: self.appended,
             recent: RefCell::new(None),
             scratch: Vec::new(),
         };
-        let mut events = Vec::new();
         while fork.len < position
             && let Some(frame) = self.frame(fork.len)
         {
-            replay(&mut fork.head, frame, &mut events);
-            fork.push(frame.cause.clone(), &mut events);
+            replay(&mut fork.head, frame, &mut fork.scratch);
+            fork.push(frame.cause.clone(), StepKind::Other);
         }
         // Looks were counted, too, and nothing counts twice.
         fork.work = position.checked_sub(1).and_then(|i| self.frame(i)).map_or(0, |f| f.work);
@@ -272,13 +276,9 @@ impl Recording {
 
     /// Does the next thing; false when there is none.
     pub(crate) fn step(&mut self) -> bool {
-        let mut events = std::mem::take(&mut self.scratch);
-        let went = self.head.step(&mut events);
-        if went {
-            self.push(FrameCause::Step, &mut events);
-        }
-        self.scratch = events;
-        went
+        let Some(kind) = self.head.take_step(&mut self.scratch) else { return false };
+        self.push(FrameCause::Step, kind);
+        true
     }
 
     /// Carries out a command, if there is room for more.
@@ -288,7 +288,8 @@ impl Recording {
         }
         let mut events = Vec::new();
         self.head.submit(&command, &mut events)?;
-        self.push(FrameCause::Command(Rc::new(command)), &mut events);
+        self.scratch.append(&mut events);
+        self.push(FrameCause::Command(Rc::new(command)), StepKind::Other);
         Ok(())
     }
 
@@ -300,9 +301,7 @@ impl Recording {
         }
         if self.head.now() < until && !self.is_full() {
             self.head.run_until(until, &mut self.scratch);
-            let mut events = std::mem::take(&mut self.scratch);
-            self.push(FrameCause::Time, &mut events);
-            self.scratch = events;
+            self.push(FrameCause::Time, StepKind::Other);
         }
     }
 
@@ -322,28 +321,39 @@ impl Recording {
         true
     }
 
-    /// Notes what just became of `head`; `events` is left empty.
-    fn push(&mut self, cause: FrameCause, events: &mut Vec<Event>) {
-        let appended = budget::appended(events);
+    /// Notes what just became of `head`, with the events in `scratch`, which is left empty.
+    fn push(&mut self, cause: FrameCause, kind: StepKind) {
+        if kind == StepKind::Other {
+            self.step_cost = budget::step(&self.head);
+            self.note_offline();
+        }
+        debug_assert_eq!(self.step_cost, budget::step(&self.head), "replication opens no batch");
+        let appended = budget::appended(&self.scratch);
         self.appended += appended;
-        self.work += budget::step(&self.head) + appended;
+        self.work += self.step_cost + appended;
+        self.availability.note(&self.head, kind);
+        match self.keep {
+            Keep::Frames => self.keep_frame(cause),
+            Keep::Outcome => self.scratch.clear(),
+        }
+        self.len += 1;
+        if self.keep == Keep::Frames && self.len.is_multiple_of(self.keyframe_every) {
+            self.keep_keyframe();
+        }
+    }
+
+    fn note_offline(&mut self) {
         let goes_offline = |event: &Event| match event.fact {
             Fact::WentOffline { partition, .. } => !holds_offsets(&self.head, partition),
             _ => false,
         };
-        if self.offline_from.is_none() && events.iter().any(goes_offline) {
+        if self.offline_from.is_none() && self.scratch.iter().any(goes_offline) {
             self.offline_from = Some(self.len + 1);
         }
-        self.availability.note(&self.head);
-        match self.keep {
-            Keep::Frames => self.keep_frame(cause, events),
-            Keep::Outcome => events.clear(),
-        }
-        self.len += 1;
-        self.keep_keyframe();
     }
 
-    fn keep_frame(&mut self, cause: FrameCause, events: &mut Vec<Event>) {
+    fn keep_frame(&mut self, cause: FrameCause) {
+        let events = &mut self.scratch;
         let end = self.head.event_count();
         let start = end - events.len() as u32;
         let least = match cause {
@@ -366,9 +376,6 @@ impl Recording {
     }
 
     fn keep_keyframe(&mut self) {
-        if self.keep == Keep::Outcome || !self.len.is_multiple_of(self.keyframe_every) {
-            return;
-        }
         self.keyframes.push((self.len, Rc::new(self.head.clone())));
         let most = budget::states_max(&self.head, self.appended).clamp(1, KEYFRAMES_MAX);
         while most < self.keyframes.len() {
