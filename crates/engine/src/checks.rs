@@ -67,6 +67,7 @@ impl<'a> Watched<'a> {
 
 impl Checks {
     /// Looks at a fact that has just become an event. What broke is added to `broken`.
+    #[inline]
     pub(crate) fn look(
         &mut self,
         event: EventId,
@@ -219,12 +220,11 @@ impl Checks {
                         && follower.leader_epoch == leader.leader_epoch
                         && following.is_some_and(|f| f.leader == Some(leader.broker))
                 });
-                let offset =
-                    follower.and_then(|follower| self.differ(*partition, leader, follower));
-                broken.extend(offset.map(|offset| {
+                if let Some(offset) = follower.and_then(|it| self.differ(*partition, leader, it)) {
                     let (partition, leader, follower) = (*partition, leader.broker, broker.id);
-                    (*event, Verdict::Diverged { partition, leader, follower, offset })
-                }));
+                    broken
+                        .push((*event, Verdict::Diverged { partition, leader, follower, offset }));
+                }
             }
         }
         // Its room is kept.
@@ -237,21 +237,17 @@ impl Checks {
     /// know of the epoch yet will have to cut first. Returns where they differ, if that is news.
     fn differ(&mut self, id: PartitionId, ours: &Replica, theirs: &Replica) -> Option<Offset> {
         let follower = theirs.broker;
-        let from = self.agreed.get(&(id, follower)).copied().unwrap_or_default();
-        let from = from.max(ours.log.start()).max(theirs.log.start());
+        let agreed = self.agreed.get_or_insert_with((id, follower), Default::default);
+        let from = (*agreed).max(ours.log.start()).max(theirs.log.start());
         let to = ours.log.high_watermark().min(theirs.log.high_watermark());
-        let (left, right) = (ours.log.range(from, to), theirs.log.range(from, to));
-        match left.iter().zip(right).position(|(a, b)| !a.agrees_with(*b)) {
-            None => {
-                self.agreed.insert((id, follower), from.max(to));
-                None
-            }
-            Some(index) => {
-                let offset = from.plus(index as u32);
-                self.agreed.insert((id, follower), offset);
-                self.diverged.insert((id, follower)).then_some(offset)
-            }
+        *agreed = from.max(to);
+        if to <= from {
+            return None;
         }
+        let (left, right) = (ours.log.range(from, to), theirs.log.range(from, to));
+        let index = left.iter().zip(right).position(|(a, b)| !a.agrees_with(*b))?;
+        *agreed = from.plus(index as u32);
+        self.diverged.insert((id, follower)).then_some(*agreed)
     }
 }
 

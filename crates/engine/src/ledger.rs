@@ -228,7 +228,11 @@ impl Ledger {
     /// The batch that a record belongs to, and its place in it.
     #[must_use]
     pub fn batch_of(&self, record: RecordId) -> Option<(BatchId, u32)> {
-        let after = self.batches.partition_point(|batch| batch.first <= record);
+        // Replication mostly asks for the newest batch.
+        let after = match self.batches.last() {
+            Some(newest) if newest.first <= record => self.batches.len(),
+            _ => self.batches.partition_point(|batch| batch.first <= record),
+        };
         let id = BatchId(after.checked_sub(1)? as u16);
         let place = record.0 - self.batch(id).first.0;
         (place < self.batch(id).count).then_some((id, place))

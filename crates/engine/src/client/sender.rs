@@ -37,7 +37,7 @@ impl Producer {
                 self.drain_queue(index, turn);
             }
         }
-        if !self.traffic.0.streams.is_empty() {
+        if self.traffic.0.buffered() > 0 {
             self.send_buffered(turn);
         }
     }
