@@ -17,10 +17,22 @@ mod watermark;
 
 pub use state::{Broker, DelayedProduce, Disk, Fetcher, IsrRequests, ParkedFetch, Process};
 
+use highwater_protocol::BrokerId;
+
 use crate::command::Node;
 use crate::effects::BrokerTimer;
 use crate::network::Message;
 use crate::turn::Turn;
+
+/// The index of a broker in a cluster's list. That is its id, unless the ids have gaps.
+#[inline]
+pub(crate) fn position(brokers: &[Broker], id: BrokerId) -> Option<usize> {
+    let index = usize::from(id.0);
+    if brokers.get(index).is_some_and(|broker| broker.id == id) {
+        return Some(index);
+    }
+    brokers.iter().position(|broker| broker.id == id)
+}
 
 impl Broker {
     /// Takes a message. The answer to a registration is for a process that is not up yet, all else for one that is.

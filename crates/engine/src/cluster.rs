@@ -32,7 +32,7 @@ use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 
 use crate::agenda::{Agenda, Task};
-use crate::broker::Broker;
+use crate::broker::{self, Broker};
 use crate::checks::Checks;
 use crate::client::Producer;
 use crate::client::member::GroupConsumer;
@@ -96,7 +96,7 @@ pub(crate) struct Nodes<'a> {
 
 impl Nodes<'_> {
     pub(crate) fn broker(&mut self, id: BrokerId) -> Option<&mut Broker> {
-        self.brokers.iter_mut().find(|broker| broker.id == id)
+        broker::position(self.brokers, id).map(|index| &mut self.brokers[index])
     }
 }
 

@@ -2,6 +2,7 @@
 //!
 //! A handler only lists them. What they lead to, and which event is the cause of which, is the cluster's business.
 
+use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 use highwater_protocol::lag::Millis;
@@ -127,7 +128,7 @@ pub(crate) enum ControllerTimer {
 
 /// What was done so far in a turn. Between turns there is nothing in it but room: it is no part of a cluster's state.
 #[derive(Debug, Default)]
-pub(crate) struct Effects(pub(crate) Vec<Effect>);
+pub(crate) struct Effects(pub(crate) VecDeque<Effect>);
 
 impl Clone for Effects {
     fn clone(&self) -> Effects {
@@ -149,25 +150,28 @@ impl Hash for Effects {
 }
 
 impl Effects {
+    #[inline]
     pub(crate) fn fact(&mut self, fact: Fact) {
-        self.0.push(Effect::Fact(fact));
+        self.0.push_back(Effect::Fact(fact));
     }
 
+    #[inline]
     pub(crate) fn send(&mut self, from: Node, to: Node, message: Message) {
-        self.0.push(Effect::Send { from, to, message });
+        self.0.push_back(Effect::Send { from, to, message });
     }
 
+    #[inline]
     pub(crate) fn timer(&mut self, at: Millis, timer: Timer) {
-        self.0.push(Effect::Timer(at, timer));
+        self.0.push_back(Effect::Timer(at, timer));
     }
 
     /// Everybody who lacks records of the metadata log gets them.
     pub(crate) fn publish(&mut self) {
-        self.0.push(Effect::Publish(None));
+        self.0.push_back(Effect::Publish(None));
     }
 
     /// One broker gets them, be it that it lacks none.
     pub(crate) fn publish_to(&mut self, broker: BrokerId) {
-        self.0.push(Effect::Publish(Some(broker)));
+        self.0.push_back(Effect::Publish(Some(broker)));
     }
 }

@@ -147,6 +147,7 @@ macro_rules! facts {
             }
 
             /// The partition that it is about: the one that it carries. A verdict names its own.
+            #[inline]
             #[must_use]
             pub fn partition(&self) -> Option<PartitionId> {
                 match self {

@@ -228,16 +228,23 @@ impl<K: Ord, V> Queue<K, V> {
     }
 
     /// Puts something in. Keys differ.
+    #[inline]
     pub(crate) fn insert(&mut self, key: K, value: V) {
         if self.0.back().is_none_or(|(last, _)| *last < key) {
             self.0.push_back((key, value));
         } else {
-            let index = self.0.partition_point(|(known, _)| *known < key);
-            self.0.insert(index, (key, value));
+            self.insert_before_last(key, value);
         }
     }
 
+    #[cold]
+    fn insert_before_last(&mut self, key: K, value: V) {
+        let index = self.0.partition_point(|(known, _)| *known < key);
+        self.0.insert(index, (key, value));
+    }
+
     /// Takes something out. It is mostly the next thing, which moves nothing.
+    #[inline]
     pub(crate) fn remove(&mut self, key: &K) -> Option<V> {
         let entry = if self.first_key() == Some(key) {
             self.0.pop_front()

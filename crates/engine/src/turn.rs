@@ -44,11 +44,13 @@ impl Turn<'_> {
         self.config.generation
     }
 
+    #[inline]
     pub(crate) fn fact(&mut self, fact: Fact) {
         self.effects.fact(fact);
     }
 
     /// Sends a message, unless the link is cut and nothing waits for it; says whether it is whole.
+    #[inline]
     pub(crate) fn send(&mut self, to: Node, message: Message) -> bool {
         let is_whole = !self.network.is_cut(self.node, to);
         if is_whole || waits_for_link(self.node, to) {

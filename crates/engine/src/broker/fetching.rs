@@ -195,7 +195,7 @@ impl Broker {
         turn: &mut Turn<'_>,
     ) {
         let removal = LostRecords { broker: self.id, partition, by, from, to, entries };
-        turn.effects.0.push(Effect::Removal(removal));
+        turn.effects.0.push_back(Effect::Removal(removal));
     }
 
     /// The leader has said where epochs end.

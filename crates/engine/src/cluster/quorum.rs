@@ -252,7 +252,7 @@ impl Cluster {
             let all = std::mem::take(&mut self.effects.0).into_iter();
             let timers;
             (timers, effects) = all.partition(|effect| matches!(effect, Effect::Timer(..)));
-            self.effects.0 = timers;
+            self.effects.0 = timers.into();
         }
         self.quorum.decisions.push(Rc::new(Decision { update, effects }));
         let record = RecordId(self.quorum.decisions.len() as u32);

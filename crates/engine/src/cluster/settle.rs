@@ -7,6 +7,7 @@ use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 
 use super::{Causes, Cluster};
+use crate::broker;
 use crate::checks::{Checks, Watched};
 use crate::command::Node;
 use crate::digest;
@@ -38,28 +39,27 @@ impl Cluster {
         self.start_recoveries();
         self.tend_group();
         self.poll_transactions();
-        let mut effects = std::mem::take(&mut self.effects);
-        for effect in effects.0.drain(..) {
+        while let Some(effect) = self.effects.0.pop_front() {
             match effect {
                 Effect::Fact(fact) => {
-                    let about = fact.partition();
-                    if about.is_none() {
-                        self.compare_logs(handling);
-                    }
-                    self.happen(fact, about, handling);
+                    self.happen(fact, handling);
                 }
                 Effect::Removal(removal) => self.remove(removal, handling),
                 Effect::Send { from, to, message } => self.post((from, to), message, handling),
-                Effect::Timer(at, timer) => {
-                    let cause = handling.causes.of_errand(None).filter(|_| !is_periodic(timer));
-                    self.agenda.enter_timer(at, timer, cause);
-                }
+                Effect::Timer(at, timer) => self.set_timer(at, timer, handling),
                 Effect::Publish(to) => self.publish(to, handling),
             }
         }
-        // The list is empty again; its room is kept.
-        self.effects = effects;
-        self.compare_logs(handling);
+        if self.checks.is_due() {
+            self.compare_logs(handling);
+        }
+    }
+
+    // Inlined into `settle`, it makes the compiler copy every effect field by field.
+    #[inline(never)]
+    fn set_timer(&mut self, at: Millis, timer: Timer, handling: &Handling<'_>) {
+        let cause = handling.causes.of_errand(None).filter(|_| !is_periodic(timer));
+        self.agenda.enter_timer(at, timer, cause);
     }
 
     /// Reports the `acks=0` batches whose request was refused or dropped. Their producer is never told.
@@ -84,9 +84,6 @@ impl Cluster {
 
     /// Once all is said that belongs to a change of a log, the logs are compared.
     fn compare_logs(&mut self, handling: &mut Handling<'_>) {
-        if !self.checks.is_due() {
-            return;
-        }
         let (checks, view) = self.watch();
         for (event, verdict) in checks.compare(view) {
             self.pronounce(verdict, event, handling);
@@ -104,12 +101,11 @@ impl Cluster {
         (&mut self.checks, view)
     }
 
-    fn happen(
-        &mut self,
-        fact: Fact,
-        about: Option<PartitionId>,
-        handling: &mut Handling<'_>,
-    ) -> EventId {
+    fn happen(&mut self, fact: Fact, handling: &mut Handling<'_>) -> EventId {
+        let about = fact.partition();
+        if about.is_none() && self.checks.is_due() {
+            self.compare_logs(handling);
+        }
         let cause = handling.causes.of_fact(about);
         let id = self.emit(fact, cause, handling.out);
         handling.causes.note(id, about);
@@ -118,8 +114,8 @@ impl Cluster {
         let mut broken = Vec::new();
         let (checks, view) = self.watch();
         checks.look(id, fact, view, &mut broken);
-        for verdict in broken {
-            self.pronounce(verdict, id, handling);
+        if !broken.is_empty() {
+            broken.into_iter().for_each(|verdict| self.pronounce(verdict, id, handling));
         }
         id
     }
@@ -137,18 +133,18 @@ impl Cluster {
         self.checks.verdicts.push((event, verdict));
     }
 
+    #[inline]
     fn emit(&mut self, fact: Fact, cause: Option<EventId>, out: &mut Vec<Event>) -> EventId {
         let (count, history) = self.events;
-        let event = Event { id: EventId(count), at: self.now, cause, fact };
-        self.events = (count + 1, digest::chain(history, &event));
-        out.push(event);
+        let event = out.push_mut(Event { id: EventId(count), at: self.now, cause, fact });
+        self.events = (count + 1, digest::chain(history, event));
         EventId(count)
     }
 
     fn remove(&mut self, removal: LostRecords, handling: &mut Handling<'_>) {
         let LostRecords { broker, partition, by, from, to, entries } = removal;
         let fact = Fact::Removed { partition, broker, by, from, to };
-        let event = self.happen(fact, Some(partition), handling);
+        let event = self.happen(fact, handling);
         if !entries.is_empty() {
             let removal = ledger::Removal { broker, partition, first: to, entries, event };
             self.ledger.removals.push(removal);
@@ -232,7 +228,8 @@ impl Cluster {
     /// After a broker's turn: who would connect to it now, and whose metadata it shares.
     pub(crate) fn note_broker(&mut self, id: BrokerId) {
         let newest = self.controller.controller.image();
-        let Some(broker) = self.brokers.iter_mut().find(|broker| broker.id == id) else { return };
+        let Some(index) = broker::position(&self.brokers, id) else { return };
+        let broker = &mut self.brokers[index];
         if broker.image.offset == newest.offset && !Rc::ptr_eq(&broker.image, newest) {
             // The same records make the same metadata, which is kept once.
             debug_assert_eq!(&broker.image, newest, "metadata come from records alone");

@@ -10,7 +10,7 @@ use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerId, Generation, Offset, PartitionId};
 
 use super::Cluster;
-use crate::broker::Broker;
+use crate::broker::{self, Broker};
 use crate::client::Producer;
 use crate::command::Node;
 use crate::config::ClusterConfig;
@@ -58,9 +58,10 @@ impl Cluster {
     }
 
     /// A broker.
+    #[inline]
     #[must_use]
     pub fn broker(&self, id: BrokerId) -> Option<&Broker> {
-        self.brokers.iter().find(|broker| broker.id == id)
+        broker::position(&self.brokers, id).map(|index| &self.brokers[index])
     }
 
     /// A broker's copy of a partition.
@@ -226,7 +227,7 @@ impl Cluster {
     }
 
     pub(crate) fn broker_mut(&mut self, id: BrokerId) -> Option<&mut Broker> {
-        self.brokers.iter_mut().find(|broker| broker.id == id)
+        broker::position(&self.brokers, id).map(|index| &mut self.brokers[index])
     }
 }
 
