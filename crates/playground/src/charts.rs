@@ -19,6 +19,10 @@ const SAMPLE_MS: Millis = 500;
 /// The most samples of a scripted run.
 const SAMPLES_MAX: usize = 200;
 
+/// The least that the top of a chart stands for, so that the values of a healthy cluster are drawn low.
+const LATENCY_TOP_MS: Millis = 100;
+const LAG_TOP: u64 = 5;
+
 /// The values of the charts in one state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Sample {
@@ -97,7 +101,7 @@ impl Charts {
     /// The consumer lag; `None` if nothing consumes.
     #[must_use]
     pub fn lag(&self, run: &Timeline) -> Option<Chart> {
-        let top = self.0.iter().filter_map(|(_, it)| it.lag).max()?;
+        let top = self.0.iter().filter_map(|(_, it)| it.lag).max()?.max(LAG_TOP);
         let line = steps(self.0.iter().map(|(at, it)| (*at, it.lag)), end(run), top);
         Some(Chart { line, limit: String::new(), top })
     }
@@ -107,7 +111,7 @@ impl Charts {
 #[must_use]
 pub fn latency(run: &Timeline) -> Option<Chart> {
     let latencies = || run.last().ledger().ack_latencies();
-    let top = latencies().map(|(_, ms)| ms).max()?;
+    let top = latencies().map(|(_, ms)| ms).max()?.max(LATENCY_TOP_MS);
     let place = |time| if run.is_live() { time } else { run.position_at(time) as u64 };
     let mut points: Vec<_> = latencies().map(|(sent, ms)| (place(sent), Some(ms))).collect();
     points.sort_unstable();

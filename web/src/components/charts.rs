@@ -39,7 +39,7 @@ pub(super) fn Charts(ui: &Ui) -> Html {
     html! { <div class="charts">{ for rows }</div> }
 }
 
-/// The lines of a chart, and the value at its top.
+/// The lines of a chart, and its scale.
 fn plot(chart: &Chart, top: String) -> Html {
     html! {
         <>
@@ -47,7 +47,7 @@ fn plot(chart: &Chart, top: String) -> Html {
                 <path class="limit" d={chart.limit.clone()} />
                 <path d={chart.line.clone()} />
             </svg>
-            <small>{ format!("≤ {top}") }</small>
+            <small>{ format!("0–{top}") }</small>
         </>
     }
 }

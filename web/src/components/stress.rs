@@ -1,7 +1,7 @@
 //! The stress test: the share of random incidents that lose records at each position, and the mix behind it.
 
 use highwater_phrase::playground::{Text, lost};
-use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_phrase::tradeoffs as words;
 use highwater_playground::grid;
 use highwater_playground::label::{CellLabel, Severity, short_duration};
 use highwater_playground::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX};
@@ -32,39 +32,42 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
         <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
             <h2>{ words::stress_title(lang, count) }</h2>
             <progress max={count.to_string()} value={done.to_string()} aria-label={words::stress_progress(lang, done, count)} />
-            { position_table(here.unclean, |at| cell(stress, at, here, lang).view(ui)) }
+            { position_table(here.unclean, |at| cell(ui, stress, at, here)) }
             <p class="hint">
                 <b>{ words::stress_caveat(lang) }</b>{ " " }{ words::stress_legend(lang) }{ " " }{ words::press_cell(lang) }
                 if has_undecided { { " " }{ words::stress_undecided(lang) } }
             </p>
+            if here.min_isr <= here.rf && here.rf <= RF_MAX { { incident_picker(ui, stress, here) } }
             <p class="hint" data-testid="mix">{ stress.incidents.mix.describe(lang) }</p>
             { mix_controls(ui, stress) }
-            if here.min_isr <= here.rf && here.rf <= RF_MAX { { incident_picker(ui, stress, here) } }
         </section>
     }
 }
 
 /// Pressing it opens the first incident with a loss, or else the one with the longest outage.
-fn cell(stress: &Stress, at: Position, here: Position, lang: Lang) -> CellButton {
-    let label = Estimate::of(stress.trials(at).map(|(_, trial)| trial)).map(|estimate| CellLabel {
+fn cell(ui: &Ui, stress: &Stress, at: Position, here: Position) -> Html {
+    let estimate = Estimate::of(stress.trials(at).map(|(_, trial)| trial));
+    let label = estimate.map(|estimate| CellLabel {
         severity: match (estimate.with_loss, estimate.undecided) {
             (1.., _) => Severity::Loss,
             (0, 1..) => Severity::Unknown,
             (0, 0) => Severity::Good,
         },
         headline: estimate.share_text() + if estimate.undecided > 0 { "?" } else { "" },
-        details: vec![estimate.interval_text(), estimate.outage_text(lang)],
+        details: vec![estimate.interval_text(), estimate.outage_text(ui.lang)],
     });
     let longest = || stress.trials(at).max_by_key(|(_, trial)| trial.without_writes);
     let example = stress.trials(at).find(|(_, trial)| trial.lost > 0).or_else(longest);
-    CellButton {
+    let button = CellButton {
         id: format!("stress-{}-{}", at.rf, at.min_isr),
         name: position_name(at),
         label,
         result: None,
         is_current: at == here,
         intent: example.map(|(number, _)| Intent::Incident(number, at)),
-    }
+    };
+    let share = estimate.map_or(0, |it| it.with_loss * 100 / it.incidents);
+    html! { <div ~style={format!("--share:{share}")}>{ button.view(ui) }</div> }
 }
 
 /// Every incident at the user's position, those with a loss first.
