@@ -17,6 +17,7 @@ impl Cluster {
 
     /// Whether the run's producer gets its writes acknowledged. A leader that the controller has replaced may still
     /// acknowledge them, and writes may still wait there, or back off, when the partition accepts them again.
+    /// Writes that wait for more than `acks` are left out.
     #[doc(hidden)]
     #[must_use]
     pub fn serves_producer(&self, partition: PartitionId, acks: Acks) -> bool {
@@ -27,6 +28,7 @@ impl Cluster {
             && self.producer.pending.iter().all(|(id, pending)| {
                 let batch = self.ledger.batch(*id);
                 batch.partition != partition
+                    || batch.acks > acks
                     || match pending.to {
                         Some(to) if Some(to) == serving => true,
                         Some(to) => self.acknowledges(to, partition, batch.acks),

@@ -2,6 +2,7 @@ use std::rc::Rc;
 
 use highwater_explain::examples::COMPOSE;
 use highwater_scenario::failures::Failure;
+use highwater_scenario::outcome::Completion;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Overrides, ScriptEnd, Timeline, format, parse};
 
@@ -25,19 +26,19 @@ fn assert_setup(text: &str, part: &str) {
 fn a_file_becomes_its_cluster() {
     assert_setup(
         COMPOSE,
-        "brokers=1,2,3 generation=elr controllers=3 process.roles=broker,controller quorum=static broker.rack=east,east,west\ntopic orders rf=3 min.insync.replicas=2 ",
+        "brokers=1,2,3 generation=elr controllers=3 quorum=static process.roles=broker,controller broker.rack=east,east,west\ntopic orders partitions=1 rf=3 min.insync.replicas=2 ",
     );
     assert_setup(
         SEPARATE,
-        "brokers=101,205 generation=strict controllers=1 quorum=static\ntopic orders rf=1 min.insync.replicas=1 ",
+        "brokers=101,205 generation=strict controllers=1 quorum=static\ntopic orders partitions=1 rf=1 min.insync.replicas=1 ",
     );
     assert_setup(
         ZOOKEEPER,
-        "brokers=1001,1002,1003 generation=hw controllers=3\ntopic clicks rf=2 min.insync.replicas=1 unclean.leader.election.enable=true",
+        "brokers=1001,1002,1003 generation=hw controllers=3\ntopic clicks partitions=1 rf=2 min.insync.replicas=1 unclean.leader.election.enable=true",
     );
     assert_setup(
         HEREDOC,
-        "brokers=1,2 generation=elr controllers=1 process.roles=broker,controller\ntopic lab rf=2 min.insync.replicas=2 ",
+        "brokers=1,2 generation=elr controllers=1 process.roles=broker,controller\ntopic lab partitions=1 rf=2 min.insync.replicas=2 ",
     );
 }
 
@@ -84,7 +85,7 @@ fn the_tag_gives_the_version() {
     ] {
         let text = SINGLE.replace("apache/kafka", image);
         assert_says(&text, &[&format!("Kafka {release} cluster")]);
-        assert_setup(&text, &format!("generation={generation} "));
+        assert_setup(&text, &format!("generation={generation}"));
     }
 }
 
@@ -137,7 +138,17 @@ fn every_slider_position_and_every_failure_plays() {
             let scenario = Rc::new(parse(&text).expect(&text));
             let settings = position.map(|it| it.settings(&scenario, &Overrides::NONE));
             let timeline = Timeline::play(scenario, settings.unwrap_or_default()).unwrap();
-            assert_eq!(*timeline.script_end(), ScriptEnd::Finished, "{position:?}\n{text}");
+            // These disks also hold the metadata log, and the engine does not model its loss.
+            let empties_controllers =
+                own.contains("broker,controller") && text.contains("replace-disk");
+            match timeline.script_end() {
+                ScriptEnd::Refused { refusal, .. } if empties_controllers => {
+                    assert!(refusal.to_string().contains("could lose committed metadata"));
+                    assert_eq!(timeline.completion(), Completion::EndedEarly);
+                    continue;
+                }
+                end => assert_eq!(*end, ScriptEnd::Finished, "{position:?}\n{text}"),
+            }
             assert!(timeline.is_live());
         }
     }
