@@ -38,7 +38,7 @@ fn a_file_becomes_its_cluster() {
     );
     assert_setup(
         HEREDOC,
-        "brokers=1,2 generation=elr controllers=1 process.roles=broker,controller\ntopic lab partitions=1 rf=2 min.insync.replicas=2 ",
+        "brokers=1,2 generation=elr controllers=1 quorum=dynamic process.roles=broker,controller\ntopic lab partitions=1 rf=2 min.insync.replicas=2 ",
     );
 }
 
