@@ -22,7 +22,6 @@ use std::rc::Rc;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
 use highwater_playground::challenge::Challenge;
-use highwater_playground::charts::Charts;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::grid::Cell;
 use highwater_protocol::BrokerId;
@@ -117,8 +116,6 @@ pub struct Store {
     pub runs: Runs,
     /// The stress test.
     pub stress: Stress,
-    /// The samples of the charts.
-    pub charts: Charts,
     /// Every failure, on the cluster that they are played on.
     failures: Rc<[FailureScenario]>,
     /// The one that is shown, if the user has not acted in it.
@@ -208,7 +205,6 @@ impl Store {
             grid: Grid::default(),
             runs: Runs::default(),
             stress: Stress::default(),
-            charts: Charts::default(),
             failures: failures::on_cluster_of(opened.timeline.scenario()),
             failure: None,
             pinned: None,
@@ -335,8 +331,6 @@ impl Store {
         self.inquiry.is_old = true;
         self.update_history();
         self.live = Live::of(&self.timeline);
-        self.charts = Charts::default();
-        self.sample_charts();
         self.subject = Subject::of(self.timeline.last(), self.timeline.events());
         self.subject.producer |= self.source == Source::FreePlay;
         self.course = if self.timeline.is_live() {

@@ -81,7 +81,9 @@ test("the charts and the score follow the moment", async (t) => {
   await toSecond(page, 25);
   assert.equal((await labels())[0], "ISR 1 · min 2");
   assert.deepEqual([await text(page, "score-outage"), await text(page, "score-reads")], ["22 s", "8 s"]);
-  await shows(page, "chart-lag", "Consumer lag 0");
+  await shows(page, "chart-lag", /Consumer lag 0/);
+  await page.getByTestId("rf").fill("5");
+  await shows(page, "chart-isr", /0–5$/);
 });
 
 test("a consumer scenario has the group's score", async (t) => {

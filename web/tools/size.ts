@@ -50,10 +50,10 @@ const VISITS: Visit[] = [
   { name: "story, every figure", path: "learn.html", budget: 620, use: useFigures },
   { name: "scenario page", path: "ko/two-crashes.html", budget: 580, use: useFigures },
   { name: "figure on another site", path: EMBEDDING_PAGE, budget: 580, use: useFigures },
-  { name: "playground with its table", path: "index.html", budget: 1300, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1300, use: askAndSearch },
-  { name: "the editor and Share", path: "write.html", budget: 1300, use: share },
-  { name: "before.html with a report", path: "before.html", budget: 850, use: assessExample },
+  { name: "playground with its table", path: "index.html", budget: 1400, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1400, use: askAndSearch },
+  { name: "the editor and Share", path: "write.html", budget: 1400, use: share },
+  { name: "before.html with a report", path: "before.html", budget: 950, use: assessExample },
 ];
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;

@@ -1,5 +1,6 @@
 //! The charts above the timeline, each with its value at the moment that is shown.
 
+use gloo::timers::callback::Timeout;
 use highwater_answers::outcome::ack_latency;
 use highwater_phrase::tradeoffs as words;
 use highwater_playground::charts::{self, Chart, HEIGHT, Sample, WIDTH};
@@ -7,17 +8,46 @@ use yew::prelude::*;
 
 use super::Ui;
 
+/// Sampling replays the run. It waits this long, so that it neither delays the picture nor runs during a drag.
+const REDRAW_MS: u32 = 50;
+
+/// The samples so far, and the number of their run.
+#[derive(Default)]
+struct Samples {
+    run: u64,
+    charts: charts::Charts,
+}
+
+impl Samples {
+    /// Samples the rest of the current run, and draws ISR size, time to acknowledge and lag.
+    fn draw(&mut self, ui: &Ui) -> [Option<Html>; 3] {
+        let store = ui.store();
+        let run = store.timeline();
+        if self.run != store.run() {
+            *self = Samples { run: store.run(), ..Samples::default() };
+        }
+        self.charts.extend(run);
+        let plain = |chart: Chart| plot(&chart, chart.top.to_string());
+        [
+            Some(plain(self.charts.isr(run))),
+            charts::latency(run).map(|chart| plot(&chart, ack_latency(ui.lang, chart.top))),
+            self.charts.lag(run).map(plain),
+        ]
+    }
+}
+
 #[component]
 pub(super) fn Charts(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let run = store.timeline();
-    let drawn = use_memo((store.run(), run.len(), lang), |_| {
-        let plain = |chart: Chart| plot(&chart, chart.top.to_string());
-        [
-            Some(plain(store.charts.isr(run))),
-            charts::latency(run).map(|chart| plot(&chart, ack_latency(lang, chart.top))),
-            store.charts.lag(run).map(plain),
-        ]
+    let samples = use_mut_ref(Samples::default);
+    let drawn = use_state(|| samples.borrow_mut().draw(ui));
+    use_effect_with((store.run(), run.len(), lang), {
+        let (ui, drawn) = (ui.clone(), drawn.setter());
+        move |_| {
+            let timer = Timeout::new(REDRAW_MS, move || drawn.set(samples.borrow_mut().draw(&ui)));
+            move || drop(timer)
+        }
     });
     let state = run.state_at(store.position());
     let now = Sample::of(&state);

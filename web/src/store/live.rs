@@ -80,14 +80,6 @@ impl Store {
         self.timeline.extend_until(time.max(1).next_multiple_of(PIECE_MS));
         milestones::extend(&mut self.live.milestones, &self.timeline, self.live.scanned);
         self.live.scanned = self.timeline.len();
-        self.sample_charts();
-    }
-
-    /// An embedded page has no charts.
-    pub(super) fn sample_charts(&mut self) {
-        if !self.options.embed {
-            self.charts.extend(&self.timeline);
-        }
     }
 
     pub(super) fn tick_live(&mut self, ms: u32) {
