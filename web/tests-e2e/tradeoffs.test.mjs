@@ -57,9 +57,9 @@ test("pinned settings stay while the controls move", async (t) => {
   await page.getByTestId("rf").fill("5");
   await click(page, "pin");
   await page.getByTestId("rf").fill("4");
-  await shows(page, "tradeoff", "4× the storage instead of 5×");
+  await shows(page, "tradeoff", "less storage (4× instead of 5×)");
   await click(page, "pin");
-  await shows(page, "tradeoff", "4× the storage instead of 3×");
+  await shows(page, "tradeoff", "more storage (4× instead of 3×)");
 });
 
 test("a change that makes no difference is one press from a failure where it does", async (t) => {
@@ -83,6 +83,7 @@ test("the charts and the score follow the moment", async (t) => {
   assert.deepEqual([await text(page, "score-outage"), await text(page, "score-reads")], ["22 s", "8 s"]);
   await shows(page, "chart-lag", /Consumer lag 0/);
   await page.getByTestId("rf").fill("5");
+  await page.clock.runFor(100);
   await shows(page, "chart-isr", /0–5$/);
 });
 

@@ -28,6 +28,7 @@ messages! {
     rf_one() = TradeRfOne;
     rf_many(count) = TradeRfMany;
     min_ignored(acks) = TradeMinIgnored;
+    min_uncommitted(acks) = TradeMinUncommitted;
     min_unreachable() = TradeMinUnreachable;
     min_one() = TradeMinOne;
     min_all(count) = TradeMinAll;
@@ -74,13 +75,20 @@ messages! {
     faster_acks(failures) = TradeFasterAcks;
     slower_acks(failures) = TradeSlowerAcks;
     other_latency(time, before) = TradeOtherLatency;
-    other_storage(count, before) = TradeOtherStorage;
+    no_wait() = TradeNoWait;
+    less_storage(count, before) = TradeLessStorage;
+    more_storage(count, before) = TradeMoreStorage;
+
+    // The grid
+    price_reads(time) = TradePriceReads;
+    depends_on_moment(acks) = TradeDependsOnMoment;
 
     // The stress test
     stress_title(count) = TradeStressTitle;
     stress_progress(done, count) = TradeStressProgress;
     stress_legend() = TradeStressLegend;
     stress_caveat() = TradeStressCaveat;
+    stress_spared(count) = TradeStressSpared;
     stress_undecided() = TradeStressUndecided;
     stress_mix(count, faults) = TradeStressMix;
     change_mix() = TradeChangeMix;

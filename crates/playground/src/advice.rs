@@ -1,9 +1,9 @@
 //! The smallest change of settings that would have avoided a loss or an outage, and its price.
 
 use highwater_answers::outcome::changed_settings;
-use highwater_phrase::Lang;
 use highwater_phrase::outcome::duration;
 use highwater_phrase::playground::{self as words, Text};
+use highwater_phrase::{Lang, tradeoffs};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Completion, Overrides, Scenario};
 
@@ -91,6 +91,7 @@ fn price(
 ) -> String {
     let (a, b) = (position(scenario, from), position(scenario, to));
     let longer = after.outcome.without_writes.saturating_sub(before.outcome.without_writes);
+    let longer_reads = after.outcome.without_reads.saturating_sub(before.outcome.without_reads);
     let rejected = after.outcome.rejected.saturating_sub(before.outcome.rejected);
     let fixed = |text: Text| text.text(lang).to_owned();
     let costs = [
@@ -98,6 +99,11 @@ fn price(
         (
             !after.ends_stopped && longer >= OUTAGE_MS,
             words::price_time(lang, &duration(lang, longer)),
+        ),
+        // A longer wait for a leader stops both, and is named once.
+        (
+            longer_reads >= longer + OUTAGE_MS,
+            tradeoffs::price_reads(lang, duration(lang, longer_reads)),
         ),
         (rejected > 0, words::price_rejected(lang, rejected)),
         (b.rf > a.rf, words::price_replicas(lang, b.rf.into())),

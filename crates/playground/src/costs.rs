@@ -36,6 +36,9 @@ impl Costs {
         Costs {
             rf: if rf == 1 { words::rf_one(lang) } else { words::rf_many(lang, rf) },
             min_isr: match min {
+                2.. if acks != Acks::All && generation.gates_high_watermark() => {
+                    words::min_uncommitted(lang, acks.name())
+                }
                 _ if acks != Acks::All => words::min_ignored(lang, acks.name()),
                 _ if min > rf => words::min_unreachable(lang),
                 1 => words::min_one(lang),

@@ -161,6 +161,12 @@ fn advice_names_the_smallest_change_and_its_price() {
         ("followers-lag", "min=1", "min.insync.replicas=2", "more without writes"),
         ("leader-isolated", "acks=1", "acks=all", "waits for the ISR"),
         ("maintenance-crash", "", "replication.factor=4", "storage for 4"),
+        (
+            "stale-replica-returns",
+            "unclean=on",
+            "unclean.leader.election.enable=false",
+            "more without reads",
+        ),
         ("power-cut", "", "", "avoid this loss"),
         ("leader-crash", "", "", "most of this outage"),
         ("rolling-restart", "", "", "lose nothing"),

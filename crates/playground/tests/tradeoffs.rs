@@ -112,17 +112,19 @@ fn the_sentence_names_gain_and_cost() {
     let scenarios = Comparison::scenarios(None);
     for (text, gain, cost) in [
         ("acks=1", "acks in 20 ms instead of 40 ms", "a new loss"),
-        ("rf=2", "2× the storage instead of 3×", "a new loss"),
-        ("rf=4", "a loss avoided", "4× the storage instead of 3×"),
+        ("acks=0", "no wait for acks", "a new loss"),
+        ("rf=2", "less storage (2× instead of 3×)", "a new loss"),
+        ("rf=4", "a loss avoided", "more storage (4× instead of 3×)"),
         ("min=1", "shorter write outages", "a new loss"),
         ("min=3", "a loss avoided by holding back writes", "longer write outages"),
         ("unclean=on", "shorter read outages", "a new loss"),
     ] {
         let sentence = compare(&scenarios, text).sentence(Lang::En);
-        let (gains, costs) = sentence.split_once("at the cost of").expect(&sentence);
+        let (gains, costs) = sentence.split_once("Cost:").expect(&sentence);
         assert!(gains.contains(gain) && costs.contains(cost), "{sentence}");
     }
-    assert!(compare(&scenarios, "rf=3").sentence(Lang::En).contains("lose records in 2 of 11"));
+    let usual = compare(&scenarios, "rf=3").sentence(Lang::En);
+    assert!(usual.contains("lose records in 2 of 11 failures, and stop writes in 7 more"));
 }
 
 #[test]
@@ -170,7 +172,9 @@ fn the_line_below_a_control_follows_its_value() {
     assert!(costs("rf=5").rf.contains("5× the storage"));
     assert!(costs("rf=5&min=3").min_isr.contains("3 replicas down stop writes"));
     assert!(costs("min=3").min_isr.contains("any replica down"));
-    assert!(costs("acks=1").min_isr.contains("acks=1"));
+    // Since 3.7 the high watermark stops below the minimum.
+    assert!(costs("acks=1").min_isr.contains("acks=1 writes go on uncommitted"));
+    assert!(costs("acks=1&gen=kip320").min_isr.contains("Does not hold back"));
     assert!(costs("").acks.starts_with("40 ms") && costs("acks=1").acks.starts_with("20 ms"));
     // Kafka caps the minimum at the replication factor since 3.7.
     assert!(costs("min=4&gen=kip320").min_isr.contains("every write fails"));

@@ -1,9 +1,11 @@
 //! The same failure under every replication factor and minimum, and the smallest change that helps.
 
 use highwater_phrase::playground::{self as words, Text};
+use highwater_phrase::tradeoffs;
 use highwater_playground::advice::advise;
 use highwater_playground::grid;
 use highwater_playground::label::CellLabel;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::sweep::Position;
 use yew::prelude::*;
 
@@ -37,6 +39,7 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
         }
         .view(ui)
     };
+    let acks = store.timeline().acks();
     html! {
         <section class="grid" data-testid="grid" aria-busy={visible.contains(&None).to_string()}>
             <h2>{ Text::GridTitle.text(lang) }</h2>
@@ -49,7 +52,10 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
                     if let Some((settings, name)) = advice.change {
                         { ui.button("apply-advice", &name, Intent::Watch(settings)) }{ " " }
                     }
-                    { advice.text }{ " " }<span class="hint">{ Text::ThisFailureOnly.text(lang) }</span>
+                    { advice.text }{ " " }<span class="hint">
+                        { Text::ThisFailureOnly.text(lang) }
+                        if acks != Acks::All { { " " }{ tradeoffs::depends_on_moment(lang, acks.name()) } }
+                    </span>
                 </p>
             }
             <p class="hint">

@@ -27,6 +27,7 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
     let here = grid::position(store.scenario(), store.overrides());
     let mut positions = Position::all();
     let has_undecided = positions.any(|at| stress.trials(at).any(|(_, trial)| trial.is_undecided));
+    let spared = stress.incidents.mix.max_faults() + 1;
     let (done, count) = (stress.done(), stress.count);
     html! {
         <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
@@ -34,7 +35,9 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
             <progress max={count.to_string()} value={done.to_string()} aria-label={words::stress_progress(lang, done, count)} />
             { position_table(here.unclean, |at| cell(ui, stress, at, here)) }
             <p class="hint">
-                <b>{ words::stress_caveat(lang) }</b>{ " " }{ words::stress_legend(lang) }{ " " }{ words::press_cell(lang) }
+                <b>{ words::stress_caveat(lang) }</b>
+                if spared <= RF_MAX { { " " }<b data-testid="spared">{ words::stress_spared(lang, spared) }</b> }
+                { " " }{ words::stress_legend(lang) }{ " " }{ words::press_cell(lang) }
                 if has_undecided { { " " }{ words::stress_undecided(lang) } }
             </p>
             if here.min_isr <= here.rf && here.rf <= RF_MAX { { incident_picker(ui, stress, here) } }

@@ -33,7 +33,8 @@ impl Comparison<'_> {
         if failure.settings(&self.settings) == failure.settings(&self.reference) {
             let count = |is_so: fn(&&Row<'_>) -> bool| self.rows.iter().filter(is_so).count();
             let lost = count(|row| row.cell.is_harmed());
-            let outages = count(|row| row.cell.outcome.without_writes >= OUTAGE_MS);
+            let outages =
+                count(|row| !row.cell.is_harmed() && row.cell.outcome.without_writes >= OUTAGE_MS);
             return words::same_settings(lang, lost, outages, self.rows.len());
         }
         let with_acks = |it: &Overrides| Overrides { acks: it.acks.or(Some(Acks::All)), ..*it };
@@ -65,6 +66,7 @@ impl Comparison<'_> {
         let mut phrases: Vec<String> = MEASURES.into_iter().filter_map(phrase).collect();
         let (own, theirs) = (self.healthy.cell.outcome, self.healthy.reference.outcome);
         match own.ack_latency_p50.zip(theirs.ack_latency_p50) {
+            Some((0, 1..)) if direction == Ordering::Less => phrases.push(words::no_wait(lang)),
             Some((own, theirs)) if own.cmp(&theirs) == direction => {
                 let [own, theirs] = [own, theirs].map(|ms| ack_latency(lang, ms));
                 phrases.push(words::other_latency(lang, own, theirs));
@@ -72,7 +74,9 @@ impl Comparison<'_> {
             _ => phrases.extend(phrase((has_slow_acks, words::faster_acks, words::slower_acks))),
         }
         if own.storage_factor.cmp(&theirs.storage_factor) == direction {
-            phrases.push(words::other_storage(lang, own.storage_factor, theirs.storage_factor));
+            let storage =
+                if direction == Ordering::Less { words::less_storage } else { words::more_storage };
+            phrases.push(storage(lang, own.storage_factor, theirs.storage_factor));
         }
         phrases
     }
