@@ -86,9 +86,11 @@ impl CellLabel {
         if own.lost == 0 && theirs.lost > 0 && cell.is_clear() {
             label.details.push(lost(lang, 0));
         }
-        if differs(own.without_writes, theirs.without_writes) {
-            label.details.extend((own.lost > 0).then(|| short_duration(lang, own.without_writes)));
-        } else if reads_compared(cell, other).is_ne() {
+        if own.lost > 0 && (theirs.lost == 0 || differs(own.without_writes, theirs.without_writes))
+        {
+            label.details.push(short_duration(lang, own.without_writes));
+        }
+        if reads_compared(cell, other).is_ne() {
             label.details.push(words::reads_stop(lang, short_duration(lang, own.without_reads)));
         }
         if own.rejected > 0 {

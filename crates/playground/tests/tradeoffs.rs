@@ -151,6 +151,10 @@ fn a_loss_that_is_avoided_by_waiting_shows_both() {
         (CellLabel::beside(&two, &one, Lang::En), CellLabel::beside(&one, &two, Lang::En));
     assert!(waits.headline.ends_with(" s") && waits.details == ["0 lost"], "{waits:?}");
     assert!(loses.headline.ends_with(" lost") && loses.details[0].ends_with(" s"), "{loses:?}");
+
+    // An outage that is the same on both sides is not left out beside the loss.
+    let [one, all] = ["acks=1", ""].map(|acks| cell("crash-mid-write", acks));
+    assert_eq!(CellLabel::beside(&one, &all, Lang::En).details, ["10 s"]);
 }
 
 #[test]
