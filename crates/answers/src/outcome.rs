@@ -124,22 +124,19 @@ pub fn change(
 /// A sentence for each cost that has changed and is no [`Finding`].
 fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<String> {
     let mut costs = Vec::new();
-    let differs = |a: Millis, b: Millis| a.abs_diff(b) >= NOTICEABLE_MS;
-    // A longer outage delays writes and reads alike, which needs no sentence of its own.
-    if !differs(now.without_writes, before.without_writes) {
-        if differs(now.without_reads, before.without_reads) {
-            let [now, before] = [now, before].map(|it| duration(lang, it.without_reads));
-            costs.push(words::reads_changed(lang, now, before));
-        }
-        if let (Some(now), Some(before)) = (now.ack_latency_p50, before.ack_latency_p50)
-            && 4 * now.abs_diff(before) > now.max(before)
-        {
-            costs.push(words::latency_changed(
-                lang,
-                ack_latency(lang, now),
-                ack_latency(lang, before),
-            ));
-        }
+    let writes = now.without_writes.abs_diff(before.without_writes);
+    let reads = now.without_reads.abs_diff(before.without_reads);
+    // A longer outage delays writes, reads and acks alike, which needs no sentence of its own.
+    if reads >= NOTICEABLE_MS.max(2 * writes) {
+        let [now, before] = [now, before].map(|it| duration(lang, it.without_reads));
+        costs.push(words::reads_changed(lang, now, before));
+    }
+    if writes < NOTICEABLE_MS
+        && let (Some(now), Some(before)) = (now.ack_latency_p50, before.ack_latency_p50)
+        && 4 * now.abs_diff(before) > now.max(before)
+    {
+        let [now, before] = [now, before].map(|ms| ack_latency(lang, ms));
+        costs.push(words::latency_changed(lang, now, before));
     }
     if now.storage_factor != before.storage_factor {
         costs.push(words::storage_changed(lang, now.storage_factor, before.storage_factor));
