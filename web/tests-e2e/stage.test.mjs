@@ -41,6 +41,8 @@ test("a reader moves along a long log by the keyboard, and back to its ends", as
   await page.keyboard.press("Home");
   assert.ok((await offsets(page)).includes(0));
   for (let step = 0; step < 3; step += 1) await page.keyboard.press("PageUp");
+  // The last press may not have been drawn yet.
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   const middle = await offsets(page);
   assert.ok(!middle.includes(0) && !middle.includes(200), `${middle}`);
   await assertAccessible(page, "a part of a log that the reader chose");
