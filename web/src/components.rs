@@ -58,7 +58,7 @@ pub(crate) use {
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_phrase::{Lang, Locale};
 use yew::prelude::*;
 
 use crate::intent::Intent;
@@ -95,9 +95,12 @@ pub(crate) struct WithClock {
 
 impl Ui {
     fn store(&self) -> Ref<'_, Store> {
-        let store = self.store.borrow();
-        store.timeline().last().deployment().node_ids.select();
-        store
+        self.store.borrow()
+    }
+
+    /// The language, with the ids of the shown cluster's brokers.
+    fn locale(&self) -> Locale {
+        Locale::of(self.lang, self.store().timeline().last())
     }
 
     fn send(&self, intent: Intent) -> Callback<MouseEvent> {

@@ -7,8 +7,9 @@ use highwater_engine::config::ClusterConfig;
 use highwater_explorer::kafka::{Forbidden, Guard};
 use highwater_explorer::lab;
 use highwater_explorer::map::Measure;
+use highwater_phrase::Locale;
+use highwater_phrase::schedule;
 use highwater_phrase::searching::Figures;
-use highwater_phrase::{Lang, schedule};
 use highwater_protocol::produce::Acks;
 use highwater_wire::explorer::{Finding, FoundStep, FromExplorer, Search};
 
@@ -122,9 +123,9 @@ impl Searching {
 
 /// A schedule that was found, as a scenario that tells its steps in a language.
 #[must_use]
-pub fn told(text: &str, steps: &[FoundStep], lang: Lang, question: Forbidden) -> String {
-    let tag = lang.tag();
-    let title = schedule::question(lang, question.name());
+pub fn told(text: &str, steps: &[FoundStep], locale: &Locale, question: Forbidden) -> String {
+    let tag = locale.lang.tag();
+    let title = schedule::question(locale.lang, question.name());
     let mut told = String::with_capacity(text.len() * 2);
     let faults = steps.iter().filter(|step| step.is_fault).count();
     let mut steps = steps.iter();
@@ -139,7 +140,7 @@ pub fn told(text: &str, steps: &[FoundStep], lang: Lang, question: Forbidden) ->
         if line.starts_with("# ")
             && let Some(step) = steps.next()
         {
-            let sentence = schedule::step(lang, &step.word, step.number);
+            let sentence = locale.search_step(&step.word, step.number);
             // Faults are counted as the answer counts them.
             let count = if step.is_fault {
                 fault += 1;
@@ -157,6 +158,7 @@ pub fn told(text: &str, steps: &[FoundStep], lang: Lang, question: Forbidden) ->
 #[expect(missing_docs, reason = "the runner finds tests in public modules only")]
 pub mod tests {
     use highwater_explorer::map::{MapBounds, MapPlace};
+    use highwater_phrase::Lang;
     use highwater_protocol::Generation;
     use highwater_protocol::control::UncleanElection;
 
@@ -192,7 +194,7 @@ pub mod tests {
         let text = scenario.expect("the engine can play it");
         highwater_scenario::parse(&text).expect("it is a scenario");
         for lang in Lang::ALL {
-            let told = told(&text, &steps, lang, question);
+            let told = told(&text, &steps, &Locale::new(lang, &Default::default()), question);
             let scenario = highwater_scenario::parse(&told).expect("it is a scenario");
             let title = lang.pick(scenario.title.ko.as_deref(), scenario.title.en.as_deref());
             assert_eq!(title, Some(schedule::question(lang, question.name())));

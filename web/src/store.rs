@@ -324,7 +324,6 @@ impl Store {
 
     /// Notes what follows from another timeline or branch.
     fn new_run(&mut self) {
-        self.timeline.last().deployment().node_ids.select();
         self.run += 1;
         self.invalid_text = None;
         self.outcome = self.timeline.outcome();

@@ -2,14 +2,17 @@
 
 use std::rc::Rc;
 
+use highwater_phrase::Locale;
 use highwater_phrase::difference::{AnswerWord, DifferenceWord, EndWord, FateWord};
-use highwater_phrase::{Label, Lang, refusal};
+use highwater_phrase::{Label, Lang};
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::condition::Condition;
 use highwater_scenario::differences::{BatchFate, ProduceAnswer as Told};
 use highwater_scenario::format::format_condition;
 use highwater_scenario::{Difference, Overrides, Scenario, ScriptEnd, Timeline, differences};
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::end;
 use crate::document::{Answer, Block, Line, Piece};
 use crate::moment::Moment;
 
@@ -23,7 +26,8 @@ pub fn changed(moment: Moment<'_>, before: Overrides) -> Option<Answer> {
     let scenario = moment.timeline.scenario();
     let before = Timeline::play(Rc::clone(scenario), before).ok()?;
     let found = differences(&before, moment.timeline);
-    let line = |found| Line(vec![Piece::Text(difference(found, moment.timeline, moment.lang))]);
+    let line =
+        |found| Line(vec![Piece::Text(difference(found, moment.timeline, &moment.locale()))]);
     let mut blocks: Vec<Block> =
         found.iter().take(LINES_MAX).map(|found| Block::Text(line(found))).collect();
     if blocks.is_empty() {
@@ -35,69 +39,75 @@ pub fn changed(moment: Moment<'_>, before: Overrides) -> Option<Answer> {
 
 /// How a script ended, with its own words.
 pub(crate) fn ended(end: &ScriptEnd, scenario: &Scenario, lang: Lang) -> EndWord {
-    self::end(end, lang, |_, condition| format_condition(scenario, condition))
+    script_end(end, &Locale::new(lang, &scenario.deployment().node_ids), |_, condition| {
+        format_condition(scenario, condition)
+    })
 }
 
 /// How a script ended; `text` writes the condition of a line that was never fulfilled.
 #[must_use]
-pub fn end(end: &ScriptEnd, lang: Lang, text: impl Fn(u32, &Condition) -> String) -> EndWord {
+#[doc(hidden)]
+pub fn script_end(
+    end: &ScriptEnd,
+    locale: &Locale,
+    text: impl Fn(u32, &Condition) -> String,
+) -> EndWord {
     match end {
         ScriptEnd::Finished => EndWord::Finished,
         ScriptEnd::Stuck { line, condition } => EndWord::Stuck(*line, text(*line, condition)),
         ScriptEnd::Stopped { line, condition } => EndWord::Stopped(*line, text(*line, condition)),
-        ScriptEnd::Refused { line, refusal: why } => {
-            EndWord::Refused(*line, refusal::say(lang, why))
-        }
+        ScriptEnd::Refused { line, refusal: why } => EndWord::Refused(*line, locale.refusal(why)),
         ScriptEnd::TooLong { line } => EndWord::TooLong(*line),
     }
 }
 
 /// A difference in a sentence; `timeline` knows the partitions' names.
-fn difference(difference: &Difference, timeline: &Timeline, lang: Lang) -> String {
+fn difference(difference: &Difference, timeline: &Timeline, locale: &Locale) -> String {
     let name = |id| timeline.last().config().partition_name(id);
     let broker = |id: Option<BrokerId>| id.map(|id| id.0);
     match difference {
         Difference::End(change) => {
-            DifferenceWord::End(ended(&change.after, timeline.scenario(), lang)).say(lang)
+            DifferenceWord::End(ended(&change.after, timeline.scenario(), locale.lang))
+                .localize(locale)
         }
         Difference::Fate(name, change) => {
             let (before, after) = (fate(change.before), fate(change.after));
-            DifferenceWord::Fate { name, before, after }.say(lang)
+            DifferenceWord::Fate { name, before, after }.localize(locale)
         }
         Difference::Answer(name, change) => {
             let (before, after) = (answer(change.before), answer(change.after));
-            DifferenceWord::Answer { name, before, after }.say(lang)
+            DifferenceWord::Answer { name, before, after }.localize(locale)
         }
         Difference::Leader(id, change) => {
             let (before, after) = (broker(change.before), broker(change.after));
-            DifferenceWord::Leader { partition: &name(*id), before, after }.say(lang)
+            DifferenceWord::Leader { partition: &name(*id), before, after }.localize(locale)
         }
         Difference::LeaderEpoch(id, change) => {
             let (before, after) = (change.before.0, change.after.0);
-            DifferenceWord::Epoch { partition: &name(*id), before, after }.say(lang)
+            DifferenceWord::Epoch { partition: &name(*id), before, after }.localize(locale)
         }
         Difference::Isr(id, change) => {
             let (before, after) = (members(change.before), members(change.after));
             let partition = &name(*id);
-            DifferenceWord::Isr { partition, before: &before, after: &after }.say(lang)
+            DifferenceWord::Isr { partition, before: &before, after: &after }.localize(locale)
         }
         Difference::LogEnd(_, id, change) => {
             let (before, after) = (change.before.map(|o| o.0), change.after.map(|o| o.0));
-            DifferenceWord::LogEnd { broker: id.0, before, after }.say(lang)
+            DifferenceWord::LogEnd { broker: id.0, before, after }.localize(locale)
         }
         Difference::HighWatermark(_, id, change) => {
             let (before, after) = (change.before.map(|o| o.0), change.after.map(|o| o.0));
-            DifferenceWord::HighWatermark { broker: id.0, before, after }.say(lang)
+            DifferenceWord::HighWatermark { broker: id.0, before, after }.localize(locale)
         }
         Difference::Consumed(change) => {
             let (before, after) = (change.before.map(|o| o.0), change.after.map(|o| o.0));
-            DifferenceWord::Consumed { before, after }.say(lang)
+            DifferenceWord::Consumed { before, after }.localize(locale)
         }
         Difference::Verdicts(change) => {
-            DifferenceWord::Verdicts { before: change.before, after: change.after }.say(lang)
+            DifferenceWord::Verdicts { before: change.before, after: change.after }.localize(locale)
         }
         Difference::UncleanElections(change) => {
-            DifferenceWord::Unclean { before: change.before, after: change.after }.say(lang)
+            DifferenceWord::Unclean { before: change.before, after: change.after }.localize(locale)
         }
     }
 }

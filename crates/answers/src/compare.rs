@@ -67,7 +67,7 @@ fn name(moment: Moment<'_>, column: &Column<'_>) -> String {
 /// What is not the same in every column, as a table; what differs from the first one is marked.
 fn differences(moment: Moment<'_>, columns: &[Column<'_>], names: &[String]) -> Block {
     let lang = moment.lang;
-    let rows: Vec<Row> = facts::rows(columns, lang)
+    let rows: Vec<Row> = facts::rows(columns, moment.locale())
         .into_iter()
         .filter(|row| row.cells.iter().any(|cell| *cell != row.cells[0]))
         .map(|row| {

@@ -108,17 +108,16 @@ fn unsettled(moment: Moment<'_>, outcomes: &[FaultOutcome], steps: u32) -> Optio
 }
 
 fn choices(moment: Moment<'_>, endangered: &[u8]) -> Block {
+    let locale = &moment.locale();
     let lang = moment.lang;
     let mut choices = vec![
         (Label::DangerWindows.text(lang).to_owned(), "windows".to_owned()),
         (Label::WholeCluster.text(lang).to_owned(), "inspect cluster".to_owned()),
     ];
     let brokers = endangered.iter();
-    choices.extend(
-        brokers.map(|id| {
-            (caption::broker(lang, *id), format!("inspect {}", Mark::Broker(*id).text()))
-        }),
-    );
+    choices.extend(brokers.map(|id| {
+        (locale.broker(*id), format!("inspect {}", Mark::Broker(*id).name(&locale.ids)))
+    }));
     Block::Choices(choices)
 }
 

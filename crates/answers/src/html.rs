@@ -3,12 +3,16 @@
 //! Everything that is not written here is escaped. A place in the picture is `data-mark`, a question
 //! `data-ask`, a position `data-seek`; what pressing these does is the page's business.
 
+use highwater_protocol::node_ids::NodeIds;
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::write;
 use crate::document::{Answer, Block, ChainStep, Line, Piece, Row};
 
-/// Writes an answer.
+/// Writes an answer about a cluster with these broker ids.
 #[must_use]
-pub fn write(answer: &Answer) -> String {
-    let mut out = Html(String::new());
+pub fn render(answer: &Answer, ids: &NodeIds) -> String {
+    let mut out = Html(String::new(), ids.clone());
     if !answer.title.is_empty() {
         out.element("h2", "", |out| out.text(&answer.title));
     }
@@ -18,7 +22,8 @@ pub fn write(answer: &Answer) -> String {
     out.0
 }
 
-struct Html(String);
+/// The text so far, and the ids that marks are written with.
+struct Html(String, NodeIds);
 
 impl Html {
     fn text(&mut self, text: &str) {
@@ -113,7 +118,9 @@ impl Html {
         match piece {
             Piece::Text(text) => self.text(text),
             // It can have the focus, so that the keyboard finds its place, too.
-            Piece::Marked(text, mark) => self.pressable("mark", "data-mark", &mark.text(), text),
+            Piece::Marked(text, mark) => {
+                self.pressable("mark", "data-mark", &mark.name(&self.1), text)
+            }
             Piece::Ask(text, question) => self.pressable("link", "data-ask", question, text),
             Piece::Seek(text, position) => {
                 self.pressable("link", "data-seek", &position.to_string(), text);
@@ -232,7 +239,7 @@ mod tests {
             endangered: Vec::new(),
         };
         assert_eq!(
-            write(&answer),
+            render(&answer, &NodeIds::default()),
             "<h2>&lt;script>&quot;&amp;</h2><p><button class=\"link\" type=\"button\" \
              data-ask=\"record x&quot; onclick=&quot;x\">&lt;b></button></p>"
         );

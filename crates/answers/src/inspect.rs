@@ -13,8 +13,8 @@ mod waiting;
 use std::rc::Rc;
 
 use highwater_engine::{Cluster, PartitionId};
-use highwater_phrase::{Label, Lang, caption};
-use highwater_protocol::{BrokerId, BrokerSet};
+use highwater_phrase::{Label, Lang};
+use highwater_protocol::BrokerId;
 use highwater_scene::mark::Mark;
 use highwater_scene::{Scene, View};
 
@@ -24,11 +24,12 @@ use crate::moment::Moment;
 /// A broker or an epoch cache by its mark, or everything by `cluster`; `None` if it doesn't exist.
 #[must_use]
 pub fn inspect(moment: Moment<'_>, mark: &str) -> Option<Answer> {
+    let locale = &moment.locale();
     let looked = InspectedMoment::at(moment);
     if mark == "cluster" {
         return Some(cluster::answer(&looked));
     }
-    match Mark::parse(mark)? {
+    match Mark::named(mark, &locale.ids)? {
         Mark::Broker(id) => broker::answer(&looked, BrokerId(id)),
         Mark::EpochCache { broker, partition } => {
             cache::answer(&looked, BrokerId(broker), PartitionId(partition))
@@ -62,10 +63,16 @@ impl<'a> InspectedMoment<'a> {
 
     /// A broker by name, as its place in the picture; nobody where there is none.
     fn broker(&self, id: Option<BrokerId>) -> Line {
+        let locale = &self.moment.locale();
         match id {
-            Some(id) => Line::marked(caption::broker(self.lang, id.0), Mark::Broker(id.0)),
+            Some(id) => Line::marked(locale.broker(id.0), Mark::Broker(id.0)),
             None => Line::text(Label::Nobody.text(self.lang)),
         }
+    }
+
+    /// Brokers in braces.
+    fn set(&self, brokers: &[BrokerId]) -> String {
+        self.moment.locale().broker_set(&brokers.iter().map(|id| id.0).collect::<Vec<u8>>())
     }
 
     fn table(&self, name: String, head: &[Label], rows: Vec<Row>) -> Block {
@@ -74,7 +81,8 @@ impl<'a> InspectedMoment<'a> {
 
     /// A table of what a broker has, and of what somebody else has of the same.
     fn beside_table(&self, name: Label, broker: BrokerId, truth: Label, rows: Vec<Row>) -> Block {
-        let mut head = vec![self.say(Label::CompareRow), caption::broker(self.lang, broker.0)];
+        let locale = &self.moment.locale();
+        let mut head = vec![self.say(Label::CompareRow), locale.broker(broker.0)];
         if rows.iter().any(|row| 2 < row.cells.len()) {
             head.push(self.say(truth));
         }
@@ -83,10 +91,11 @@ impl<'a> InspectedMoment<'a> {
 
     /// What can be looked at next, but for what was looked at already.
     fn choices(&self, but: &str) -> Block {
+        let locale = &self.moment.locale();
         let mut choices = vec![(self.say(Label::WholeCluster), "inspect cluster".to_owned())];
         let ids = self.cluster.brokers().iter().map(|broker| broker.id.0);
         choices.extend(ids.map(|id| {
-            (caption::broker(self.lang, id), format!("inspect {}", Mark::Broker(id).text()))
+            (locale.broker(id), format!("inspect {}", Mark::Broker(id).name(&locale.ids)))
         }));
         choices.push((self.say(Label::Danger), "danger".to_owned()));
         choices.retain(|(_, question)| question.strip_prefix("inspect ") != Some(but));
@@ -97,12 +106,6 @@ impl<'a> InspectedMoment<'a> {
 /// What stands in a cell where there is nothing to be said.
 fn nothing() -> Line {
     Line::text("–")
-}
-
-/// A set of brokers, whatever the order in which somebody keeps it.
-fn set(ids: &[BrokerId]) -> String {
-    let ids: BrokerSet = ids.iter().copied().collect();
-    caption::set(&ids.iter().map(|id| id.0).collect::<Vec<u8>>())
 }
 
 /// A row of a value, what somebody takes it for, and what it is; it stands out where these differ.

@@ -10,6 +10,7 @@
 
 pub mod changed;
 pub mod compare;
+mod compat;
 pub mod danger;
 mod document;
 mod guards;

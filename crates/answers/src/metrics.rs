@@ -3,7 +3,8 @@
 //! The values are the engine's; here they are only put into a table.
 
 use highwater_engine::metrics::{Metric, MetricSource};
-use highwater_phrase::{Label, Lang, caption};
+use highwater_phrase::Label;
+use highwater_phrase::Locale;
 use highwater_scenario::Direction;
 
 use crate::document::{Block, Line, Row};
@@ -24,8 +25,8 @@ pub fn table(moment: Moment<'_>, source: Option<MetricSource>) -> Vec<Block> {
         let before = before.map(|metric| metric.value);
         match before.map(|before| metric.value - before) {
             None | Some(0) if metric.value == 0 => {}
-            Some(0) => same.push(row(metric, before, Some(0), lang)),
-            change => changed.push(row(metric, before, change, lang)),
+            Some(0) => same.push(row(metric, before, Some(0), &moment.locale())),
+            change => changed.push(row(metric, before, change, &moment.locale())),
         }
     }
     changed.append(&mut same);
@@ -44,10 +45,10 @@ pub fn table(moment: Moment<'_>, source: Option<MetricSource>) -> Vec<Block> {
 }
 
 /// A broker whose process has just started had no metrics before.
-fn row(metric: &Metric, was: Option<i64>, change: Option<i64>, lang: Lang) -> Row {
+fn row(metric: &Metric, was: Option<i64>, change: Option<i64>, locale: &Locale) -> Row {
     let at = match metric.source {
-        MetricSource::Controller => Label::Controller.text(lang).to_owned(),
-        MetricSource::Broker(broker) => caption::broker(lang, broker.0),
+        MetricSource::Controller => Label::Controller.text(locale.lang).to_owned(),
+        MetricSource::Broker(broker) => locale.broker(broker.0),
     };
     let was = was.map_or("–".to_owned(), |was| was.to_string());
     let text = match change {

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::{Cluster, Event};
-use highwater_phrase::Lang;
+use highwater_phrase::{Lang, Locale};
 use highwater_scenario::Timeline;
 
 /// A position of a run, and the language of the answer.
@@ -22,6 +22,11 @@ impl<'a> Moment<'a> {
     #[must_use]
     pub fn cluster(&self) -> Rc<Cluster> {
         self.timeline.state_at(self.position)
+    }
+
+    /// The language, with the ids of the run's brokers.
+    pub(crate) fn locale(&self) -> Locale {
+        Locale::of(self.lang, self.timeline.last())
     }
 
     /// What has happened so far, the latest first, each with the position that it led to.

@@ -10,7 +10,8 @@ mod records;
 use std::cmp::Reverse;
 
 use highwater_engine::{Cluster, Event, EventId, PartitionId, Weight};
-use highwater_phrase::step::{self, Clause};
+use highwater_phrase::Locale;
+use highwater_phrase::step::Clause;
 use highwater_phrase::{Lang, tell};
 use highwater_protocol::control::UncleanElection;
 use highwater_scenario::Timeline;
@@ -94,7 +95,6 @@ fn grouped<K: PartialEq, V>(
 /// The text of one of a run's captions.
 #[must_use]
 pub fn caption(timeline: &Timeline, caption: &Caption, lang: Lang) -> String {
-    let _ids = timeline.scenario().enter_node_ids();
     if let Some(text) = &caption.text {
         return lang.pick(text.korean(), text.english()).to_owned();
     }
@@ -105,7 +105,7 @@ pub fn caption(timeline: &Timeline, caption: &Caption, lang: Lang) -> String {
 /// One sentence on what happened between two positions.
 #[must_use]
 pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> String {
-    let _ids = timeline.last().deployment().node_ids.enter();
+    let locale = &Locale::of(lang, timeline.last());
     let (before, after) = (timeline.state_at(from), timeline.state_at(to));
     if to == 0 {
         return opening(&after, lang).unwrap_or_default();
@@ -118,21 +118,22 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
     user_partitions(&after).for_each(|partition| step.describe_partition(partition));
     let clauses = step.chosen();
     if !clauses.is_empty() {
-        return step::sentence(lang, &clauses);
+        return locale.join_clauses(&clauses);
     }
     match tell::headline(&events).filter(|event| event.fact.weight() > Weight::Detail) {
         Some(event) => {
             let state = timeline.state_at(timeline.position_of(event.id).unwrap_or(to));
             tell::sentence(&state, event, &|id| tell::removed_by(timeline.event(id)?), lang).what
         }
-        None => step::sentence(lang, &[Clause::Nothing]),
+        None => locale.join_clauses(&[Clause::Nothing]),
     }
 }
 
 fn opening(cluster: &Cluster, lang: Lang) -> Option<String> {
+    let locale = &Locale::of(lang, cluster);
     let config = cluster.config();
     let (topic, _) = config.partition(user_partitions(cluster).next()?)?;
     let existing = topic.assignments.partition_point(|replicas| !replicas.is_empty());
     let unclean = config.unclean(topic) == UncleanElection::Enabled;
-    Some(step::opening(lang, &topic.assignments[..existing], topic.min_insync_replicas, unclean))
+    Some(locale.opening(&topic.assignments[..existing], topic.min_insync_replicas, unclean))
 }

@@ -1,6 +1,7 @@
 //! What a reader is told about a script that did not play as it is written.
 
 use highwater_engine::Cluster;
+use highwater_phrase::Locale;
 use highwater_phrase::step::{Clause, Records};
 use highwater_phrase::{Label, Lang, outcome};
 use highwater_scenario::condition::{Claim, Condition, Polarity};
@@ -19,7 +20,6 @@ pub fn errors(timeline: &Timeline, lang: Lang) -> Vec<String> {
 /// The [`errors`], each with its line.
 #[must_use]
 pub fn errors_by_line(timeline: &Timeline, lang: Lang) -> Vec<(u32, String)> {
-    let _ids = timeline.scenario().enter_node_ids();
     let (scenario, end) = (timeline.scenario(), timeline.script_end());
     let ended = match end {
         ScriptEnd::Finished => None,
@@ -77,21 +77,21 @@ pub fn min_above_rf(timeline: &Timeline, lang: Lang) -> Option<String> {
 /// One line that went differently.
 #[must_use]
 pub fn deviation(timeline: &Timeline, deviation: &Deviation, lang: Lang) -> String {
-    let _ids = timeline.last().deployment().node_ids.enter();
+    let locale = &Locale::of(lang, timeline.last());
     let (scenario, line) = (timeline.scenario(), deviation.line);
     match &deviation.kind {
         DeviationKind::UnfilledRole(Role::Leader) => Label::SkippedNoLeader.text(lang).to_owned(),
         DeviationKind::UnfilledRole(_) => Label::SkippedNoFollower.text(lang).to_owned(),
         DeviationKind::Overridden(command) => {
-            outcome::skipped(lang, line, &format_command(scenario, command), None)
+            locale.skipped_command(line, &format_command(scenario, command), None)
         }
         DeviationKind::CommandSkipped(command, why) => {
-            outcome::skipped(lang, line, &format_command(scenario, command), Some(why))
+            locale.skipped_command(line, &format_command(scenario, command), Some(why))
         }
         DeviationKind::WaitGivenUp { wanted, found } => {
             let state = timeline.state_at(deviation.position);
             let instead = found.parts().into_iter().find_map(|part| instead(&state, part));
-            outcome::given_up(lang, line, &format_condition(scenario, wanted), instead.as_ref())
+            locale.abandoned_wait(line, &format_condition(scenario, wanted), instead.as_ref())
         }
     }
 }

@@ -9,6 +9,7 @@ use std::ops::RangeInclusive;
 
 use highwater_explorer::map::Measure;
 use highwater_protocol::Generation;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Overrides;
 use highwater_scene::mark::Mark;
 use highwater_wire::answers::event_asked;
@@ -73,11 +74,11 @@ impl fmt::Display for QuestionError {
 }
 
 impl Question {
-    /// Reads a question.
+    /// Reads a question about a cluster with these broker ids.
     ///
     /// # Errors
     /// A [`QuestionError`] that says what is wrong with it.
-    pub fn read(text: &str) -> Result<Question, QuestionError> {
+    pub fn parse(text: &str, ids: &NodeIds) -> Result<Question, QuestionError> {
         let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
         let rest = rest.trim();
         if verb == "compare" {
@@ -88,10 +89,10 @@ impl Question {
                 event.trim().parse().map_err(|_| QuestionError::Unknown(text.to_owned()))?;
             return Ok(Question::WhyEvent(event));
         }
-        Question::simple(verb, rest).ok_or_else(|| QuestionError::Unknown(text.to_owned()))
+        Question::simple(verb, rest, ids).ok_or_else(|| QuestionError::Unknown(text.to_owned()))
     }
 
-    fn simple(verb: &str, rest: &str) -> Option<Question> {
+    fn simple(verb: &str, rest: &str, ids: &NodeIds) -> Option<Question> {
         let named = |question: fn(String) -> Question| {
             (!rest.is_empty()).then(|| question(rest.to_owned()))
         };
@@ -107,7 +108,7 @@ impl Question {
             "unmet" => Some(Question::Unmet),
             "lab" => Some(Question::Guards),
             "windows" if rest.is_empty() => Some(Question::Windows),
-            mark if rest.is_empty() => Some(match Mark::parse(mark)? {
+            mark if rest.is_empty() => Some(match Mark::named(mark, ids)? {
                 Mark::Record { .. } => Question::Record(mark.to_owned()),
                 Mark::Broker(_) | Mark::EpochCache { .. } => Question::Inspect(mark.to_owned()),
                 Mark::Leo { .. }
@@ -158,7 +159,7 @@ mod tests {
 
     #[test]
     fn questions_are_read() {
-        let read = |text| Question::read(text).expect("a question");
+        let read = |text| Question::parse(text, &NodeIds::default()).expect("a question");
         assert_eq!(read("why event 12"), Question::WhyEvent(12));
         assert_eq!(read("why hw-1-0"), Question::Why("hw-1-0".to_owned()));
         assert_eq!(read("hw-1-0"), Question::Why("hw-1-0".to_owned()));
@@ -170,7 +171,7 @@ mod tests {
 
     #[test]
     fn columns_are_generations_or_settings() {
-        let read = |text| Question::read(text).expect("a question");
+        let read = |text| Question::parse(text, &NodeIds::default()).expect("a question");
         let of = Overrides::of_generation;
         let two = Question::Compare(vec![of(Generation::Hw), of(Generation::Elr)]);
         assert_eq!(read("compare hw, elr"), two);
@@ -183,7 +184,8 @@ mod tests {
 
     #[test]
     fn what_is_no_question_is_said() {
-        let said = |text| Question::read(text).expect_err("a mistake").to_string();
+        let said =
+            |text| Question::parse(text, &NodeIds::default()).expect_err("a mistake").to_string();
         for text in [
             "",
             "why",

@@ -59,6 +59,7 @@ pub fn records(moment: Moment<'_>) -> Answer {
 }
 
 fn row(subject: &RecordSubject<'_>) -> Row {
+    let locale = &subject.locale();
     let batch = subject.ledger();
     let lang = subject.lang();
     let name = batch.name.to_string();
@@ -69,9 +70,11 @@ fn row(subject: &RecordSubject<'_>) -> Row {
         Line::text(batch.acks.name()),
         Line::text(answer(subject)),
         Line::text(match batch.committed_at {
-            Some(_) if terms::is_preloaded(subject) => RecordStatement::FromTheStart.say(lang),
+            Some(_) if terms::is_preloaded(subject) => {
+                RecordStatement::FromTheStart.localize(locale)
+            }
             Some(at) => caption::time(lang, at),
-            None => RecordStatement::NotPassed.say(lang),
+            None => RecordStatement::NotPassed.localize(locale),
         }),
         Line::text(now(subject)),
     ];
@@ -86,13 +89,18 @@ fn answer(subject: &RecordSubject<'_>) -> String {
 
 /// Where the records are now, in a few words: for the leader, and by broker.
 fn now(subject: &RecordSubject<'_>) -> String {
+    let locale = &subject.locale();
     let lang = subject.lang();
     let word = changed::fate(differences::fate(&subject.state, &subject.ledger().name));
     let holders = subject.holders();
     match holders.as_slice() {
         [] => word.text(lang).to_owned(),
         brokers => {
-            format!("{} · {}", word.text(lang), RecordStatement::HeldBy { brokers }.say(lang))
+            format!(
+                "{} · {}",
+                word.text(lang),
+                RecordStatement::HeldBy { brokers }.localize(locale)
+            )
         }
     }
 }

@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use highwater_phrase::{Label, Lang};
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::{Overrides, Timeline, link, parse};
 use highwater_wire::answers::{Answered, FromAnswers, Request, ToAnswers};
 
@@ -51,7 +52,6 @@ impl Session {
     /// # Errors
     /// The reason why it can't be done.
     pub fn respond(&mut self, request: &Request) -> Result<FromAnswers, String> {
-        let _ids = self.run.as_ref().map(|(timeline, _)| timeline.scenario().enter_node_ids());
         match request {
             Request::Run { lang, settings, actions, fingerprint, scenario } => {
                 // Whatever comes of it, the page no longer shows the run before.
@@ -70,7 +70,7 @@ impl Session {
             Request::Ask { position, question } => self.ask(*position, question),
             Request::Changed { from } => self.changed(from),
             Request::Check { lang, scenario } => {
-                Ok(reply(&mistakes::mistakes(scenario, *lang), &[]))
+                Ok(reply(&mistakes::mistakes(scenario, *lang), &[], &NodeIds::default()))
             }
         }
     }
@@ -78,15 +78,16 @@ impl Session {
     fn ask(&mut self, position: usize, question: &str) -> Result<FromAnswers, String> {
         if let Some(lang) = self.lost {
             let blocks = vec![Block::Text(Label::RunLost.text(lang).into())];
-            return Ok(reply(&Answer { blocks, ..Answer::default() }, &[]));
+            return Ok(reply(&Answer { blocks, ..Answer::default() }, &[], &NodeIds::default()));
         }
         let (timeline, lang) = self.run.as_mut().ok_or(NO_RUN)?;
         timeline.extend_to(position);
         let moment = Moment { timeline, position: position.min(timeline.len()), lang: *lang };
-        let asked = Question::read(question).map_err(|error| error.to_string())?;
+        let ids = timeline.last().node_ids();
+        let asked = Question::parse(question, ids).map_err(|error| error.to_string())?;
         if asked == Question::Windows {
             let found = self.windows.get_or_insert_with(|| danger::windows(timeline));
-            return Ok(reply(&danger::tell_windows(moment, found), &found.ranges));
+            return Ok(reply(&danger::tell_windows(moment, found), &found.ranges, ids));
         }
         let answer = match &asked {
             Question::Compare(settings) => {
@@ -95,7 +96,7 @@ impl Session {
             asked => answer(moment, asked),
         };
         let answer = answer.ok_or_else(|| format!("`{question}` is not here"))?;
-        Ok(reply(&answer, &[]))
+        Ok(reply(&answer, &[], ids))
     }
 
     fn changed(&self, settings: &str) -> Result<FromAnswers, String> {
@@ -103,7 +104,7 @@ impl Session {
         let moment = Moment { timeline, position: timeline.len(), lang: *lang };
         let answer = changed::changed(moment, overrides(settings)?)
             .ok_or_else(|| format!("`{settings}` does not fit the scenario"))?;
-        Ok(reply(&answer, &[]))
+        Ok(reply(&answer, &[], timeline.last().node_ids()))
     }
 }
 
@@ -127,18 +128,17 @@ fn play(text: &str, settings: &str, deeds: &str) -> Result<Timeline, String> {
     }
 }
 
-fn reply(answer: &Answer, windows: &[(usize, usize)]) -> FromAnswers {
+fn reply(answer: &Answer, windows: &[(usize, usize)], ids: &NodeIds) -> FromAnswers {
     FromAnswers::Answered(Answered {
         endangered: answer.endangered.clone(),
         windows: windows.to_vec(),
-        html: html::write(answer).into(),
+        html: html::render(answer, ids).into(),
     })
 }
 
 /// Answers a question; `None` if what it asks about does not exist at the moment.
 #[must_use]
 pub fn answer(moment: Moment<'_>, question: &Question) -> Option<Answer> {
-    let _ids = moment.timeline.last().deployment().node_ids.enter();
     match question {
         Question::WhyEvent(event) => why::event(moment, *event),
         Question::Why(mark) => why::mark(moment, mark),

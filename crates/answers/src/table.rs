@@ -15,7 +15,7 @@ pub(crate) fn table(moment: Moment<'_>) -> Answer {
     let lang = moment.lang;
     let label = |label: Label| label.text(lang).to_owned();
     let scene = Scene::of(&moment.cluster(), View { recent: &[], course: &[], pan: None });
-    let table = describe::table(&scene, lang);
+    let table = describe::scene_table(&scene, &moment.locale());
     let row = |cells: Vec<String>| Row {
         cells: cells.into_iter().map(Line::from).collect(),
         stands_out: false,

@@ -21,12 +21,13 @@ use past::Past;
 /// Why an event happened; `None` if it has not, yet.
 #[must_use]
 pub fn event(moment: Moment<'_>, number: u32) -> Option<Answer> {
+    let locale = &moment.locale();
     let past = Past::of(moment);
     let id = EventId(number);
     let fact = &past.event(id)?.fact;
     let mut blocks = vec![Block::Steps(steps::of(past, id, moment.lang))];
     blocks.extend(fact.batch().map(|batch| ask_record(moment, batch)));
-    Some(Answer { title: cause::Title::Event.say(moment.lang), blocks, ..Answer::default() })
+    Some(Answer { title: cause::Title::Event.localize(locale), blocks, ..Answer::default() })
 }
 
 /// Why what stands at a mark is as it is; `None` for a mark of something that isn't there.

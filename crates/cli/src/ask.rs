@@ -2,6 +2,7 @@
 //! run, answered as text.
 
 use highwater_answers::{Moment, Question, plain, session};
+use highwater_protocol::node_ids::NodeIds;
 
 use crate::args::{LangArgs, ScenarioArgs, TimeArgs, number};
 use crate::outcome::CommandResult;
@@ -86,7 +87,8 @@ pub(crate) fn windows(args: &QueryArgs) -> Result<CommandResult, CommandResult> 
 }
 
 fn parse_question(verb: &str, subject: &str) -> Result<Question, CommandResult> {
-    Question::read(&format!("{verb} {subject}"))
+    // After a verb, a mark is looked up when the question is answered.
+    Question::parse(&format!("{verb} {subject}"), &NodeIds::default())
         .map_err(|error| CommandResult::bad_input(error.to_string()))
 }
 

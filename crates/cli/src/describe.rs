@@ -94,16 +94,16 @@ fn everything(cluster: &Cluster) -> String {
     let mut text = String::new();
     section(&mut text, "kafka-topics.sh --describe", &topics::describe(cluster));
     for broker in cluster.brokers() {
-        let id = broker.id;
-        let name = format!("broker {id}: replication-offset-checkpoint");
+        let (id, node_id) = (broker.id, cluster.node_ids().get(broker.id));
+        let name = format!("broker {node_id}: replication-offset-checkpoint");
         section(&mut text, &name, &checkpoint::replication_offsets(cluster, id));
         if let Some(marker) = checkpoint::clean_shutdown(cluster, id) {
-            section(&mut text, &format!("broker {id}: .kafka_cleanshutdown"), &marker);
+            section(&mut text, &format!("broker {node_id}: .kafka_cleanshutdown"), &marker);
         }
         for partition in broker.replicas.keys() {
             if let Some(epochs) = checkpoint::leader_epochs(cluster, id, *partition) {
                 let partition = cluster.config().partition_name(*partition);
-                let name = format!("broker {id}: {partition}/leader-epoch-checkpoint");
+                let name = format!("broker {node_id}: {partition}/leader-epoch-checkpoint");
                 section(&mut text, &name, &epochs);
             }
         }
@@ -115,10 +115,10 @@ fn everything(cluster: &Cluster) -> String {
 fn files(cluster: &Cluster) -> String {
     let mut text = String::new();
     for broker in cluster.brokers() {
-        let id = broker.id;
+        let (id, node_id) = (broker.id, cluster.node_ids().get(broker.id));
         let mut file = |name: &str, body: Option<String>| {
             if let Some(body) = body {
-                section(&mut text, &format!("broker {id}: {name}"), &body);
+                section(&mut text, &format!("broker {node_id}: {name}"), &body);
             }
         };
         let offsets = checkpoint::replication_offsets(cluster, id);

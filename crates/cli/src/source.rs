@@ -21,13 +21,10 @@ pub(crate) fn load(source: &str) -> Result<Rc<Scenario>, CommandResult> {
                 .map_err(|error| CommandResult::bad_input(format!("{source}:{error}")))?
         }
     };
-    parse(&text).inspect(|scenario| scenario.deployment().node_ids.select()).map(Rc::new).map_err(
-        |errors| {
-            let lines: Vec<String> =
-                errors.iter().map(|error| format!("{source}:{error}")).collect();
-            CommandResult::bad_input(lines.join("\n"))
-        },
-    )
+    parse(&text).map(Rc::new).map_err(|errors| {
+        let lines: Vec<String> = errors.iter().map(|error| format!("{source}:{error}")).collect();
+        CommandResult::bad_input(lines.join("\n"))
+    })
 }
 
 fn unreadable(source: &str, error: &std::io::Error) -> CommandResult {

@@ -2,6 +2,7 @@
 //!
 //! The simulation numbers large ids from 0 and uses small ones as they are. The small ones here do not start at 0,
 //! or a position that is printed instead of an id would look right.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use std::collections::BTreeSet;
 use std::path::Path;

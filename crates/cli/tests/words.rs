@@ -1,4 +1,5 @@
 //! Every word that the explorer has for machines is a sentence for people, in both languages.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use highwater_explorer::kafka::{Assumption, Disturbance, Forbidden, Guard, MoveTarget, Step};
 use highwater_explorer::map::Measure;

@@ -6,11 +6,11 @@ mod producer;
 
 pub use producer::{ProducerCommand, ProducerRefusal};
 
-use std::fmt;
 use std::rc::Rc;
 
 use highwater_protocol::control::{RackId, UncleanElection};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::read::Isolation;
@@ -285,70 +285,82 @@ pub enum Refusal {
     MetadataAtRisk,
 }
 
-impl fmt::Display for Node {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Node {
+    /// Its name in a scenario: `101`, `c1`, `producer`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn name(self, ids: &NodeIds) -> String {
         match self {
-            Node::Broker(id) => write!(f, "{id}"),
-            Node::Controller => f.write_str("controller"),
-            Node::Producer => f.write_str("producer"),
-            Node::Consumer => f.write_str("consumer"),
-            Node::Voter(id) => write!(f, "c{}", id.0),
-            Node::Member(id) => write!(f, "g{id}"),
+            Node::Broker(id) => ids.get(id).to_string(),
+            Node::Controller => "controller".to_owned(),
+            Node::Producer => "producer".to_owned(),
+            Node::Consumer => "consumer".to_owned(),
+            Node::Voter(id) => format!("c{}", id.0),
+            Node::Member(id) => format!("g{id}"),
         }
     }
 }
 
-impl fmt::Display for Refusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Refusal {
+    /// The reason in English, for errors and logs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn message(&self, ids: &NodeIds) -> String {
         match self {
-            Refusal::NoSuchBroker(id) => write!(f, "there is no broker {id}"),
-            Refusal::NoSuchPartition(id) => write!(f, "there is no partition number {}", id.0),
-            Refusal::NotRunning(id) => write!(f, "broker {id} is not running"),
-            Refusal::AlreadyStopping(id) => write!(f, "broker {id} is stopping already"),
-            Refusal::AlreadyRunning(id) => write!(f, "broker {id} is running already"),
-            Refusal::StillRunning(id) => write!(f, "broker {id} is still running"),
-            Refusal::NotRegistered(id) => write!(f, "broker {id} is not registered"),
+            Refusal::NoSuchBroker(id) => format!("there is no broker {}", ids.get(*id)),
+            Refusal::NoSuchPartition(id) => format!("there is no partition number {}", id.0),
+            Refusal::NotRunning(id) => format!("broker {} is not running", ids.get(*id)),
+            Refusal::AlreadyStopping(id) => format!("broker {} is stopping already", ids.get(*id)),
+            Refusal::AlreadyRunning(id) => format!("broker {} is running already", ids.get(*id)),
+            Refusal::StillRunning(id) => format!("broker {} is still running", ids.get(*id)),
+            Refusal::NotRegistered(id) => format!("broker {} is not registered", ids.get(*id)),
             Refusal::NoUnregistering => {
-                f.write_str("with ZooKeeper, a registration ends with its session")
+                "with ZooKeeper, a registration ends with its session".to_owned()
             }
-            Refusal::NameTaken(name) => write!(f, "a record called {name} exists already"),
-            Refusal::BadCount(most) => write!(f, "a batch has 1 to {most} records"),
-            Refusal::NoSuchLink(a, b) => write!(f, "{a} and {b} are never connected"),
+            Refusal::NameTaken(name) => format!("a record called {name} exists already"),
+            Refusal::BadCount(most) => format!("a batch has 1 to {most} records"),
+            Refusal::NoSuchLink(a, b) => {
+                format!("{} and {} are never connected", a.name(ids), b.name(ids))
+            }
             Refusal::LinkUnchanged(a, b) => {
-                write!(f, "the link between {a} and {b} is in that state already")
+                format!(
+                    "the link between {} and {} is in that state already",
+                    a.name(ids),
+                    b.name(ids)
+                )
             }
-            Refusal::Producer(refusal) => refusal.fmt(f),
-            Refusal::NoTransactions => f.write_str("there are no transactions before 0.11"),
-            Refusal::TransactionNeedsAcksAll => f.write_str("a transaction needs acks=all"),
-            Refusal::NoOpenTransaction(name) => write!(f, "no transaction {name} is open"),
+            Refusal::Producer(refusal) => refusal.to_string(),
+            Refusal::NoTransactions => "there are no transactions before 0.11".to_owned(),
+            Refusal::TransactionNeedsAcksAll => "a transaction needs acks=all".to_owned(),
+            Refusal::NoOpenTransaction(name) => format!("no transaction {name} is open"),
             Refusal::NotAllAcked(name) => {
-                write!(f, "not everything in transaction {name} was acknowledged")
+                format!("not everything in transaction {name} was acknowledged")
             }
-            Refusal::NoRoom(most) => write!(f, "this run has room for {most} partitions"),
-            Refusal::BadRate(most) => write!(f, "traffic has 1 to {most} records per second"),
-            Refusal::Frozen(id) => write!(f, "broker {id} is frozen"),
-            Refusal::HostUnchanged(id) => write!(f, "broker {id} is in that state already"),
-            Refusal::NoSuchLogDir(dir) => write!(f, "there is no log directory {dir}"),
-            Refusal::NeedsElr => f.write_str("unclean.recovery.strategy needs ELR"),
+            Refusal::NoRoom(most) => format!("this run has room for {most} partitions"),
+            Refusal::BadRate(most) => format!("traffic has 1 to {most} records per second"),
+            Refusal::Frozen(id) => format!("broker {} is frozen", ids.get(*id)),
+            Refusal::HostUnchanged(id) => {
+                format!("broker {} is in that state already", ids.get(*id))
+            }
+            Refusal::NoSuchLogDir(dir) => format!("there is no log directory {dir}"),
+            Refusal::NeedsElr => "unclean.recovery.strategy needs ELR".to_owned(),
             Refusal::MetadataAtRisk => {
-                f.write_str("that could lose committed metadata, which is not modelled")
+                "that could lose committed metadata, which is not modelled".to_owned()
             }
-            Refusal::Full => f.write_str("this run is full"),
-            Refusal::NoSuchController(id) => write!(f, "there is no controller c{}", id.0),
+            Refusal::Full => "this run is full".to_owned(),
+            Refusal::NoSuchController(id) => format!("there is no controller c{}", id.0),
             Refusal::ControllerUnchanged(id) => {
-                write!(f, "controller c{} is in that state already", id.0)
+                format!("controller c{} is in that state already", id.0)
             }
-            Refusal::NoActiveController => f.write_str("no controller is active"),
+            Refusal::NoActiveController => "no controller is active".to_owned(),
             Refusal::FixedVoters => {
-                f.write_str("an emptied controller is modelled only where voters can be changed")
+                "an emptied controller is modelled only where voters can be changed".to_owned()
             }
-            Refusal::NoSuchMember(id) => write!(f, "there is no consumer g{id}"),
-            Refusal::Application(refusal) => refusal.fmt(f),
-            Refusal::NotDeletable => {
-                f.write_str("only a leader deletes, and only what is committed")
-            }
-            Refusal::MemberUnchanged(id) => write!(f, "consumer g{id} is in that state already"),
-            Refusal::BadMinInsyncReplicas => f.write_str("min.insync.replicas is at least 1"),
+            Refusal::NoSuchMember(id) => format!("there is no consumer g{id}"),
+            Refusal::Application(refusal) => refusal.to_string(),
+            Refusal::NotDeletable => "only a leader deletes, and only what is committed".to_owned(),
+            Refusal::MemberUnchanged(id) => format!("consumer g{id} is in that state already"),
+            Refusal::BadMinInsyncReplicas => "min.insync.replicas is at least 1".to_owned(),
         }
     }
 }

@@ -55,7 +55,6 @@ use highwater_protocol::follower::CutRule;
 use highwater_protocol::generation::IsrChange;
 use highwater_protocol::group::MemberGone;
 use highwater_protocol::lag::Millis;
-use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
 use highwater_protocol::{BrokerEpoch, BrokerId, BrokerList, ErrorCode, LeaderEpoch, Offset};
@@ -135,8 +134,7 @@ macro_rules! facts {
 
             /// What it carries, by name. Two values with one name belong together.
             #[must_use]
-            pub fn values(&self) -> Vec<(&'static str, Value<'_>)> {
-                let _ids = self.is_about_controllers().then(|| NodeIds::default().enter());
+            pub fn fields(&self) -> Vec<(&'static str, Value<'_>)> {
                 match self {
                     $($(Fact::$fact $({ $($field),* })? $(($verdict))? => vec![
                         $(("name", Value::Word($setting)),)?

@@ -65,6 +65,7 @@ mod checks;
 pub mod client;
 pub mod cluster;
 pub mod command;
+mod compat;
 pub mod config;
 pub mod consumer;
 mod controller;

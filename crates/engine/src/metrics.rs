@@ -103,7 +103,10 @@ impl Cluster {
         .collect();
         metrics.extend(registered().filter(|_| has_quorum).map(|broker| Metric {
             source: MetricSource::Controller,
-            name: format!("{state}BrokerRegistrationState,broker={}", broker.id),
+            name: format!(
+                "{state}BrokerRegistrationState,broker={}",
+                self.node_ids().get(broker.id)
+            ),
             value: registration_state(broker),
         }));
         metrics
@@ -184,7 +187,8 @@ impl Cluster {
                 source: MetricSource::Broker(broker),
                 name: format!(
                     "kafka.server:type=FetcherLagMetrics,name=ConsumerLag,\
-                     clientId=ReplicaFetcherThread-0-{leader},topic={},partition={number}",
+                     clientId=ReplicaFetcherThread-0-{},topic={},partition={number}",
+                    self.node_ids().get(leader),
                     topic.name
                 ),
                 value: lag.map_or(-1, |lag| i64::from(*lag)),

@@ -95,7 +95,6 @@ impl Film<'_> {
     /// One scene, standing still. `None` if there is no such scene.
     #[must_use]
     pub fn still(&self, scene: usize) -> Option<String> {
-        let _ids = self.figure.scenario().enter_node_ids();
         let take = self.figure.take().filter(|take| scene < take.scenes().len())?;
         let mut out = self.head("", self.height(take, scene..scene + 1));
         self.picture(&mut out, take, scene, usize::MAX);
@@ -107,7 +106,6 @@ impl Film<'_> {
     /// All scenes, playing.
     #[must_use]
     pub fn playing(&self) -> String {
-        let _ids = self.figure.scenario().enter_node_ids();
         let Some(take) = self.figure.take() else { return String::new() };
         let mut clock = LayerTimes::default();
         let mut layers: Vec<_> =
@@ -153,7 +151,7 @@ impl Film<'_> {
             let _ = write!(out, r#"<g transform="translate(0 {PICTURE_Y})" class="stage ways">"#);
             for (way, number) in ways.iter().zip(1..) {
                 clock.way(id, number, way.by);
-                out.push_str(&svg::shape(&way.shape));
+                out.push_str(&self.element(&way.shape));
             }
             out.push_str("</g>");
         }
@@ -161,6 +159,10 @@ impl Film<'_> {
     }
 
     /// The style sheet with the theme's colours.
+    fn element(&self, shape: &Shape) -> String {
+        svg::element(shape, &self.figure.scenario().deployment().node_ids)
+    }
+
     fn css(&self) -> String {
         let colours = match self.theme {
             Palette::Light => String::new(),
@@ -190,7 +192,7 @@ impl Film<'_> {
             whole => whole.concat(),
         };
         let bold = [Style::Text, Style::Bold, Style::None];
-        out.push_str(&svg::shape(&Shape::Text {
+        out.push_str(&self.element(&Shape::Text {
             class: bold,
             anchor: Anchor::Start,
             x: 18,
@@ -199,7 +201,7 @@ impl Film<'_> {
         }));
         let sides = self.figure.sides();
         if let Some(side) = sides.get(self.figure.side()) {
-            out.push_str(&svg::shape(&Shape::Text {
+            out.push_str(&self.element(&Shape::Text {
                 class: [Style::Small, Style::None, Style::None],
                 anchor: Anchor::End,
                 x: WIDTH - 18,

@@ -8,6 +8,7 @@
 //! verdict and no rule: what is lost, the engine says, and why, [`highwater_answers`].
 
 mod beat;
+mod compat;
 mod controls;
 mod film;
 mod picture;
@@ -145,7 +146,6 @@ impl Figure {
         compared: bool,
         lang: Lang,
     ) -> String {
-        let _ids = self.scenario().enter_node_ids();
         let Some(take) = self.take() else { return String::new() };
         let view = take.snapshot(scene, beat);
         let other = self.other().filter(|_| compared).map(|other| other.snapshot(scene, beat));

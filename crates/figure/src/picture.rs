@@ -65,5 +65,5 @@ pub(crate) fn to_svg_with_patterns(diagram: &Diagram<'_>) -> String {
 /// A diagram as SVG that takes its style from the page.
 pub(crate) fn to_svg(diagram: &Diagram<'_>) -> String {
     let head = svg::PictureHead { title: &diagram.describe(), style: "" };
-    svg::write(&diagram.draw().picture, &[], head)
+    svg::document(&diagram.draw().picture, &[], head, diagram.node_ids())
 }

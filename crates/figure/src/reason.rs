@@ -7,6 +7,7 @@ use std::rc::Rc;
 use highwater_answers::{Block, ChainStep, Moment, why};
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{Cluster, EventId, PartitionId};
+use highwater_phrase::Locale;
 use highwater_phrase::caption;
 use highwater_phrase::figure::Temptation;
 use highwater_phrase::{Label, Lang};
@@ -58,7 +59,6 @@ impl Take {
     /// names; otherwise that of a follower that is behind its leader.
     #[must_use]
     pub fn asked(&self, scene: usize, lang: Lang) -> Option<Mark> {
-        let _ids = self.timeline().scenario().enter_node_ids();
         let view = self.view(scene, usize::MAX);
         let text = self.text(scene, lang);
         let mark = |lane: &LaneView| Mark::HighWatermark {
@@ -91,7 +91,7 @@ impl Take {
     /// Why what stands at a mark is as it is at the end of a scene.
     #[must_use]
     pub fn why(&self, scene: usize, mark: Mark, lang: Lang) -> Option<Reason> {
-        let _ids = self.timeline().scenario().enter_node_ids();
+        let locale = &Locale::of(lang, self.timeline().last());
         let position = self.scenes().get(scene)?.position;
         let moment = Moment { timeline: self.timeline(), position, lang };
         let answer = match mark {
@@ -100,10 +100,13 @@ impl Take {
                 match removed(&moment.cluster(), place, Offset(offset)) {
                     Some(event) => why::event(moment, event.0)?,
                     // What is there is drawn by whether it is committed.
-                    None => why::mark(moment, &Mark::HighWatermark { broker, partition }.text())?,
+                    None => why::mark(
+                        moment,
+                        &Mark::HighWatermark { broker, partition }.name(&locale.ids),
+                    )?,
                 }
             }
-            _ => why::mark(moment, &mark.text())?,
+            _ => why::mark(moment, &mark.name(&locale.ids))?,
         };
         let chains = answer.blocks.iter().filter_map(|block| match block {
             Block::Steps(steps) => steps.first(),
@@ -144,10 +147,10 @@ impl Take {
     /// What the reader is asked before a scene, if anything.
     #[must_use]
     pub fn question(&self, scene: usize, lang: Lang) -> Option<Riddle> {
-        let _ids = self.timeline().scenario().enter_node_ids();
+        let locale = &Locale::of(lang, self.timeline().last());
         let prediction = self.prediction(scene)?;
         let choices = Take::choices(prediction);
-        let said = choices.iter().map(|choice| value(*choice, lang)).collect();
+        let said = choices.iter().map(|choice| value(*choice, locale)).collect();
         let text = words::question(prediction, self.timeline().scenario(), lang);
         Some(Riddle { text, choices: said })
     }
@@ -155,7 +158,7 @@ impl Take {
     /// What came of an answer: a wrong one hears why it was tempting, and what happens instead.
     #[must_use]
     pub fn judge(&self, scene: usize, choice: usize, lang: Lang) -> Option<Judgement> {
-        let _ids = self.timeline().scenario().enter_node_ids();
+        let locale = &Locale::of(lang, self.timeline().last());
         let prediction = self.prediction(scene)?;
         let guess = *Take::choices(prediction).get(choice)?;
         let is_right = guess == prediction.truth;
@@ -163,7 +166,7 @@ impl Take {
         if is_right {
             said.push(Label::PredictedRight.text(lang).to_owned());
         } else {
-            said.push(caption::predicted_wrong(lang, &value(prediction.truth, lang)));
+            said.push(caption::predicted_wrong(lang, &value(prediction.truth, locale)));
             said.extend(self.temptation(prediction, guess, lang));
         }
         said.extend(self.reason(scene, prediction, lang));
@@ -177,6 +180,7 @@ impl Take {
         guess: PredictedValue,
         lang: Lang,
     ) -> Option<String> {
+        let locale = &Locale::of(lang, self.timeline().last());
         let state = self.timeline().state_at(prediction.position);
         let tempted = match (&*prediction.subject, guess) {
             (Subject::Lost(record), PredictedValue::Lost(lost)) => {
@@ -192,7 +196,7 @@ impl Take {
                     true => Temptation::Unpromised(&name),
                     false => Temptation::Kept(&name, copies as u32),
                 };
-                return Some(tempted.say(lang));
+                return Some(tempted.localize(locale));
             }
             (Subject::HighWatermark(id, partition), PredictedValue::Number(at)) => {
                 let after = self.timeline().state_at(prediction.revealed_at);
@@ -209,7 +213,7 @@ impl Take {
             (_, PredictedValue::Leader(Some(id))) => Temptation::Replica(id.0),
             _ => return None,
         };
-        Some(tempted.say(lang))
+        Some(tempted.localize(locale))
     }
 
     /// What brought the true answer about.
@@ -263,13 +267,13 @@ fn is_leader(view: &View, lane: &LaneView) -> bool {
 }
 
 /// An answer in words.
-fn value(value: PredictedValue, lang: Lang) -> String {
+fn value(value: PredictedValue, locale: &Locale) -> String {
     match value {
-        PredictedValue::Leader(Some(id)) => caption::broker(lang, id.0),
-        PredictedValue::Leader(None) => Label::Nobody.text(lang).to_owned(),
+        PredictedValue::Leader(Some(id)) => locale.broker(id.0),
+        PredictedValue::Leader(None) => Label::Nobody.text(locale.lang).to_owned(),
         PredictedValue::Number(offset) => offset.to_string(),
-        PredictedValue::Lost(true) => Label::IsLost.text(lang).to_owned(),
-        PredictedValue::Lost(false) => Label::IsNotLost.text(lang).to_owned(),
+        PredictedValue::Lost(true) => Label::IsLost.text(locale.lang).to_owned(),
+        PredictedValue::Lost(false) => Label::IsNotLost.text(locale.lang).to_owned(),
     }
 }
 

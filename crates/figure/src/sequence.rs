@@ -3,7 +3,9 @@
 use std::fmt::Write;
 
 use highwater_engine::Node;
-use highwater_phrase::{Lang, caption};
+use highwater_phrase::Lang;
+use highwater_phrase::Locale;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::sketch::travel::{Freight, News, Travel};
 
 use crate::{Figure, in_sentences};
@@ -12,13 +14,14 @@ impl Figure {
     /// What travels in each scene, with its first sentence above.
     #[must_use]
     pub fn sequence(&self, lang: Lang) -> String {
-        let _ids = self.scenario().deployment().node_ids.enter();
         let Some(take) = self.take() else { return String::new() };
+        let locale = Locale::of(lang, take.timeline().last());
+        let id = |node| participant(node, &locale.ids);
         let brokers = take.timeline().last().brokers().iter().map(|broker| Node::Broker(broker.id));
         let nodes: Vec<Node> = [Node::Producer].into_iter().chain(brokers).collect();
         let mut out = String::from("sequenceDiagram\n");
         for node in &nodes {
-            let _ = writeln!(out, "  participant {} as {}", id(*node), caption::node(lang, *node));
+            let _ = writeln!(out, "  participant {} as {}", id(*node), locale.node(*node));
         }
         let ends = (nodes.first().copied().map(id), nodes.last().copied().map(id));
         for (index, shot) in take.scenes().iter().enumerate() {
@@ -29,26 +32,27 @@ impl Figure {
                 let _ = writeln!(out, "  Note over {first},{last}: {said}");
             }
             for travel in shot.beats.iter().flat_map(|beat| &beat.travels) {
-                let _ = writeln!(out, "  {}", arrow(travel, take.view(index, usize::MAX)));
+                let _ =
+                    writeln!(out, "  {}", arrow(travel, take.view(index, usize::MAX), &locale.ids));
             }
         }
         out
     }
 }
 
-fn id(node: Node) -> String {
+fn participant(node: Node, ids: &NodeIds) -> String {
     match node {
-        Node::Broker(id) => format!("B{id}"),
+        Node::Broker(id) => format!("B{}", ids.get(id)),
         Node::Producer => "P".to_owned(),
         Node::Consumer => "C".to_owned(),
         Node::Controller => "K".to_owned(),
-        Node::Voter(id) => format!("K{id}"),
+        Node::Voter(id) => format!("K{}", id.0),
         Node::Member(id) => format!("G{id}"),
     }
 }
 
-fn arrow(travel: &Travel, view: highwater_scene::Scene) -> String {
-    let (from, to) = (id(travel.from), id(travel.to));
+fn arrow(travel: &Travel, view: highwater_scene::Scene, ids: &NodeIds) -> String {
+    let (from, to) = (participant(travel.from, ids), participant(travel.to, ids));
     match &travel.freight {
         Freight::Records(span, _) => {
             let lanes = view.brokers.iter().flat_map(|broker| &broker.lanes);

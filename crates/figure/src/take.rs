@@ -8,11 +8,9 @@ use highwater_engine::{EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
 use highwater_scenario::{Fit, Overrides, RunOutcome, Scenario, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
-use highwater_scene::draw::Picture;
 use highwater_scene::model::Span;
-use highwater_scene::sketch::travel::Flight;
 use highwater_scene::sketch::{PictureSize, Sketch};
-use highwater_scene::{Mark, Scene as View, View as Look, course, svg};
+use highwater_scene::{Mark, Scene as View, View as Look, course};
 
 use crate::beat::{Beat, Beats};
 use crate::in_language;
@@ -114,7 +112,6 @@ impl Take {
     /// What a reader is warned of in a scene: an error of the text in all of them, else what went differently in it.
     #[must_use]
     pub fn warning(&self, scene: usize, lang: Lang) -> Option<String> {
-        let _ids = self.timeline().scenario().enter_node_ids();
         let last = self.scenes.len().saturating_sub(1);
         let scene_of =
             |position| self.scenes.partition_point(|shot| shot.position < position).min(last);
@@ -210,7 +207,6 @@ impl Take {
     /// What is said in a scene.
     #[must_use]
     pub fn text(&self, scene: usize, lang: Lang) -> String {
-        let _ids = self.timeline().last().deployment().node_ids.enter();
         match self.scenes.get(scene).map(|scene| &scene.said) {
             Some(ShotText::Author(text)) => in_language(lang, text).unwrap_or_default().to_owned(),
             Some(ShotText::Event(id)) => self.tell(*id, lang).what,
@@ -284,13 +280,5 @@ impl Take {
         lang: Lang,
     ) -> Sketch<'a> {
         Sketch { scene: view, course: self.course, room, asked, other, lang }
-    }
-
-    /// A picture as SVG that takes its style from where it is put.
-    #[must_use]
-    pub fn svg(sketch: &Sketch<'_>, ways: &[Flight], style: &str) -> String {
-        let picture: Picture = sketch.draw();
-        let shapes: Vec<_> = ways.iter().map(|way| way.shape.clone()).collect();
-        svg::write(&picture, &shapes, svg::PictureHead { title: &sketch.describe(), style })
     }
 }

@@ -1,5 +1,6 @@
 //! What a script asks and what a figure's buttons say, as words of `highwater-phrase`.
 
+use highwater_phrase::Locale;
 use highwater_phrase::caption::PredictWord;
 use highwater_phrase::{Label, Lang};
 use highwater_scenario::condition::Claim;
@@ -31,17 +32,18 @@ pub const LABELS: [Label; 19] = [
 /// What a script asks.
 #[must_use]
 pub fn question(asked: &Prediction, scenario: &Scenario, lang: Lang) -> String {
-    let _ids = scenario.enter_node_ids();
+    let locale = &Locale::new(lang, &scenario.deployment().node_ids);
     let word = match &*asked.subject {
         Subject::Leader(partition) => {
-            return PredictWord::Leader(&scenario.partition_name(*partition)).ask(lang);
+            return PredictWord::Leader(&scenario.partition_name(*partition)).localize(locale);
         }
-        Subject::Done(record) => return PredictWord::Done(&record.to_string()).ask(lang),
-        Subject::EpochEnd(epoch, _) => return PredictWord::EpochEnd(epoch.0).ask(lang),
-        Subject::Lost(record) => return PredictWord::Lost(&record.to_string()).ask(lang),
+        Subject::Done(record) => return PredictWord::Done(&record.to_string()).localize(locale),
+        Subject::EpochEnd(epoch, _) => return PredictWord::EpochEnd(epoch.0).localize(locale),
+        Subject::Lost(record) => return PredictWord::Lost(&record.to_string()).localize(locale),
         Subject::HighWatermark(broker, _) => match asked.when.as_ref().map(|when| &when.claim) {
             Some(Claim::Acked(record)) => {
-                return PredictWord::HighWatermarkAcked(broker.0, &record.to_string()).ask(lang);
+                return PredictWord::HighWatermarkAcked(broker.0, &record.to_string())
+                    .localize(locale);
             }
             Some(Claim::Leo(_, other, offset)) => {
                 PredictWord::HighWatermarkAt(broker.0, other.0, offset.0)
@@ -49,5 +51,5 @@ pub fn question(asked: &Prediction, scenario: &Scenario, lang: Lang) -> String {
             _ => PredictWord::HighWatermark(broker.0),
         },
     };
-    word.ask(lang)
+    word.localize(locale)
 }

@@ -1,4 +1,5 @@
 //! The diagram of every scene in the library can be read, and shows what its caption is about.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 #[path = "../../scene/tests/shapes/mod.rs"]
 mod shapes;

@@ -1,4 +1,5 @@
 //! Every scenario of the library as a figure: it can be watched, asked and switched, in both languages.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use highwater_figure::{Figure, Film, Palette, STYLE, Take};
 use highwater_phrase::Lang;

@@ -5,6 +5,7 @@
 //! never translates: Kafka's tools speak English only.
 
 pub mod checkpoint;
+mod compat;
 pub mod described;
 pub mod election;
 pub mod groups;

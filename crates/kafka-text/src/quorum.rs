@@ -21,9 +21,10 @@ pub const CONTROLLER: u32 = 3000;
 /// A combined node has one id for both roles. Other controllers take the ids from [`CONTROLLER`] on that no broker has.
 fn controller_id(cluster: &Cluster, controller: BrokerId) -> u32 {
     if let Some(broker) = cluster.deployment().broker_of(cluster.config(), controller) {
-        return broker.node_id();
+        return cluster.node_ids().get(broker);
     }
-    let is_free = |id: &u32| cluster.brokers().iter().all(|broker| broker.id.node_id() != *id);
+    let is_free =
+        |id: &u32| cluster.brokers().iter().all(|broker| cluster.node_ids().get(broker.id) != *id);
     (CONTROLLER..).filter(is_free).nth(controller.0.into()).unwrap_or(CONTROLLER)
 }
 
@@ -157,7 +158,7 @@ fn observers(cluster: &Cluster, end: i64) -> impl Iterator<Item = QuorumNode> {
             .last_metadata_fetch(Node::Broker(broker.id))
             .filter(|time| cluster.now() < time + OBSERVER_SESSION_TIMEOUT)?;
         let (log_end, last_fetch) = (end - i64::from(lacks) + no_ops(fetched), fetched as i64);
-        let id = broker.id.node_id();
+        let id = cluster.node_ids().get(broker.id);
         let status = "Observer";
         Some(QuorumNode { id, disk: 0, log_end, last_fetch, last_caught_up: last_fetch, status })
     };

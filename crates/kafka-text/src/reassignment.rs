@@ -8,6 +8,8 @@ use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::BrokerId;
 use highwater_protocol::control::PartitionRegistration;
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{executed, generated, json, refused, verified};
 use crate::topics::{list_of, partitions_in_order};
 
 /// A partition and the replicas that it has or shall have.
@@ -22,7 +24,7 @@ pub struct Assignment {
 }
 
 impl Assignment {
-    fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         format!("{}-{}", self.topic, self.partition)
     }
 }
@@ -47,69 +49,13 @@ pub enum Moving {
     No,
 }
 
-/// The file of `--reassignment-json-file`: compact, partitions in order.
-#[must_use]
-pub fn json(assignments: &[Assignment]) -> String {
-    let entry = |assignment: &Assignment| {
-        let any = vec!["\"any\""; assignment.replicas.len()].join(",");
-        format!(
-            "{{\"topic\":\"{}\",\"partition\":{},\"replicas\":[{}],\"log_dirs\":[{any}]}}",
-            assignment.topic,
-            assignment.partition,
-            list_of(&assignment.replicas)
-        )
-    };
-    let entries: Vec<String> = sorted(assignments).into_iter().map(entry).collect();
-    format!("{{\"version\":1,\"partitions\":[{}]}}", entries.join(","))
-}
-
-fn sorted(assignments: &[Assignment]) -> Vec<&Assignment> {
+pub(crate) fn sorted(assignments: &[Assignment]) -> Vec<&Assignment> {
     let mut sorted: Vec<&Assignment> = assignments.iter().collect();
     sorted.sort_by(|a, b| (&a.topic, a.partition).cmp(&(&b.topic, b.partition)));
     sorted
 }
 
-/// `--generate`: what there is, and what the tool proposes.
-#[must_use]
-pub fn generated(current: &[Assignment], proposed: &[Assignment]) -> String {
-    format!(
-        "Current partition replica assignment\n{}\n\n\
-         Proposed partition reassignment configuration\n{}\n",
-        json(current),
-        json(proposed)
-    )
-}
-
-/// `--execute`: what there was, for a way back, and what was started.
-#[must_use]
-pub fn executed(current: &[Assignment]) -> String {
-    let started: Vec<String> = sorted(current).into_iter().map(Assignment::name).collect();
-    format!(
-        "{}Successfully started partition {} for {}\n",
-        way_back(current),
-        reassignments(started.len()),
-        started.join(",")
-    )
-}
-
-/// `--execute` where the controller refused partitions: the name of each and its message.
-#[must_use]
-pub fn refused(current: &[Assignment], refusals: &[(String, String)]) -> String {
-    let mut lines: Vec<String> =
-        refusals.iter().map(|(name, message)| format!("{name}: {message}")).collect();
-    lines.sort();
-    format!("{}Error reassigning partition(s):\n{}\n", way_back(current), lines.join("\n"))
-}
-
-fn way_back(current: &[Assignment]) -> String {
-    format!(
-        "Current partition replica assignment\n\n{}\n\n\
-         Save this to use as the --reassignment-json-file option during rollback\n",
-        json(current)
-    )
-}
-
-fn reassignments(count: usize) -> &'static str {
+pub(crate) fn reassignments(count: usize) -> &'static str {
     if count == 1 { "reassignment" } else { "reassignments" }
 }
 
@@ -118,51 +64,6 @@ pub const ALREADY_MOVING: &str = "Cannot execute because there is an existing pa
 assignment.  Use --additional to override this and create a new partition assignment in addition \
 to the existing one. The --additional flag can also be used to change the throttle by resubmitting \
 the current reassignment.\n";
-
-/// `--verify`: how each partition stands. `brokers` are those whose throttles the tool clears once
-/// nothing is moving any more; it asks all that it knows.
-#[must_use]
-pub fn verified(standings: &[PartitionStanding], brokers: &[BrokerId]) -> String {
-    let mut standings: Vec<&PartitionStanding> = standings.iter().collect();
-    standings.sort_by(|a, b| a.target.cmp(&b.target));
-    let mut text = "Status of partition reassignment:\n".to_owned();
-    for standing in &standings {
-        text.push_str(&status(standing));
-        text.push('\n');
-    }
-    if standings.iter().all(|standing| standing.moving == Moving::No) {
-        let mut topics: Vec<&str> = standings.iter().map(|s| s.target.topic.as_str()).collect();
-        topics.dedup();
-        let (broker, topic) = (plural("broker", brokers.len()), plural("topic", topics.len()));
-        text.push_str(&format!(
-            "Clearing broker-level throttles on {broker} {}\n\
-             Clearing topic-level throttles on {topic} {}\n",
-            list_of(brokers),
-            topics.join(",")
-        ));
-    }
-    text
-}
-
-fn plural(word: &str, count: usize) -> String {
-    if count == 1 { word.to_owned() } else { format!("{word}s") }
-}
-
-fn status(standing: &PartitionStanding) -> String {
-    let name = standing.target.name();
-    if standing.moving == Moving::Yes {
-        format!("Reassignment of partition {name} is still in progress.")
-    } else if standing.current == standing.target.replicas {
-        format!("Reassignment of partition {name} is completed.")
-    } else {
-        format!(
-            "There is no active reassignment of partition {name}, but replica set is {} rather \
-             than {}.",
-            list_of(&standing.current),
-            list_of(&standing.target.replicas)
-        )
-    }
-}
 
 /// `--cancel`: the partitions whose reassignment was taken back. The tool ends its last line, about
 /// moves between log directories, without a line break.
@@ -185,7 +86,7 @@ pub fn list(cluster: &Cluster) -> String {
     for (topic, number, id) in partitions_in_order(cluster) {
         let known = cluster.registration(id).filter(|known| known.is_reassigning());
         if let Some(known) = known {
-            lines.push(line(&format!("{topic}-{number}"), known));
+            lines.push(line(cluster, &format!("{topic}-{number}"), known));
         }
     }
     if lines.is_empty() {
@@ -194,11 +95,11 @@ pub fn list(cluster: &Cluster) -> String {
     format!("Current partition reassignments:\n{}", lines.concat())
 }
 
-fn line(name: &str, known: &PartitionRegistration) -> String {
-    let mut text = format!("{name}: replicas: {}.", list_of(&known.replicas));
+fn line(cluster: &Cluster, name: &str, known: &PartitionRegistration) -> String {
+    let mut text = format!("{name}: replicas: {}.", list_of(cluster, &known.replicas));
     for (word, brokers) in [("adding", &known.adding), ("removing", &known.removing)] {
         if !brokers.is_empty() {
-            text.push_str(&format!(" {word}: {}.", list_of(brokers)));
+            text.push_str(&format!(" {word}: {}.", list_of(cluster, brokers)));
         }
     }
     text.push('\n');

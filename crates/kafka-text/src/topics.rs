@@ -165,8 +165,8 @@ fn replication_factor(partition: &PartitionRegistration) -> usize {
 }
 
 /// Broker ids as Kafka's tools print them.
-pub(crate) fn list_of(ids: &[BrokerId]) -> String {
-    ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
+pub(crate) fn list_of(cluster: &Cluster, brokers: &[BrokerId]) -> String {
+    cluster.node_ids().join(brokers.iter().copied())
 }
 
 /// The leader as the answering broker's cache has it: one without a live endpoint is none.
@@ -177,24 +177,28 @@ fn visible_leader(cluster: &Cluster, partition: &PartitionRegistration) -> Optio
 fn partition(cluster: &Cluster, topic: &TopicConfig, number: usize, id: PartitionId) -> String {
     let Some(partition) = cluster.registration(id) else { return String::new() };
     let leader = visible_leader(cluster, partition);
-    let leader = leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
+    let leader = leader
+        .map_or_else(|| "none".to_owned(), |leader| cluster.node_ids().get(leader).to_string());
     let mut line = format!(
         "\tTopic: {}\tPartition: {number}\tLeader: {leader}\tReplicas: {}\tIsr: {}",
         topic.name,
-        list_of(&partition.replicas),
-        list_of(&partition.isr),
+        list_of(cluster, &partition.replicas),
+        list_of(cluster, &partition.isr),
     );
     if partition.is_reassigning() {
         line.push_str(&format!(
             "\tAdding Replicas: {}\tRemoving Replicas: {}",
-            list_of(&partition.adding),
-            list_of(&partition.removing)
+            list_of(cluster, &partition.adding),
+            list_of(cluster, &partition.removing)
         ));
     }
     // The two columns came with 3.8.
     if Generation::Strict <= cluster.generation() {
-        let last_known = partition.last_known_elr;
-        line.push_str(&format!("\tElr: {}\tLastKnownElr: {last_known}", list_of(&partition.elr)));
+        let last_known = partition.last_known_elr.text(cluster.node_ids());
+        line.push_str(&format!(
+            "\tElr: {}\tLastKnownElr: {last_known}",
+            list_of(cluster, &partition.elr)
+        ));
     }
     line.push('\n');
     line

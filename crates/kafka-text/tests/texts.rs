@@ -1,4 +1,5 @@
 //! What the tools print, compared letter by letter.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use std::rc::Rc;
 

@@ -10,6 +10,7 @@ use std::time::Duration;
 use highwater_engine::command::Stop;
 use highwater_engine::deployment::Deployment;
 use highwater_protocol::BrokerId;
+use highwater_protocol::node_ids::NodeIds;
 
 use crate::class_archive;
 use crate::clients::Clients;
@@ -137,6 +138,10 @@ impl RealCluster {
 
     pub(crate) fn deployment(&self) -> &Deployment {
         &self.plan.deployment
+    }
+
+    pub(crate) fn node_ids(&self) -> &NodeIds {
+        &self.plan.deployment.node_ids
     }
 
     fn java(&self, machine: Machine, jars: &Path) -> Command {
@@ -392,7 +397,7 @@ impl RealCluster {
     /// Everything that was written about partitions and brokers up to now.
     pub(crate) fn registrations(&mut self, clients: &mut Clients) -> LabResult<&Registrations> {
         if self.plan.keeper == Keeper::ZooKeeper {
-            self.known = (0, zookeeper::read(&files::folder_of(Machine::Keeper)));
+            self.known = (0, zookeeper::read(&files::folder_of(Machine::Keeper), self.node_ids()));
             return Ok(&self.known.1);
         }
         let segments = crate::segments::segments(&self.plan.controllers.metadata());
@@ -404,7 +409,7 @@ impl RealCluster {
             let words = ["--cluster-metadata-decoder", "--files", &files.join(",")];
             // The controller may be in the middle of a batch; then the next look finds more.
             if let Ok(dump) = clients.tool(self.plan.release.dump_tool(), &words) {
-                self.known = (size, Registrations::read(&dump));
+                self.known = (size, Registrations::read(&dump, self.node_ids()));
             }
         }
         Ok(&self.known.1)

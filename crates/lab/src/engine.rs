@@ -15,7 +15,7 @@ use highwater_scenario::{
 
 use crate::names::names_of;
 use crate::segments::MARKER;
-use crate::witness::{self, Occasion, Witness, is_internal, log, state};
+use crate::witness::{self, Occasion, Witness, is_internal, log, state_line};
 
 /// How long a cluster gets at the end of a script to finish what is under way.
 pub(crate) const SETTLE_MS: Millis = 3_000;
@@ -54,7 +54,6 @@ pub(crate) fn script_end(run: &Timeline) -> usize {
 /// # Errors
 /// Why the scenario can't be played.
 pub fn witness(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witness, String> {
-    let _ids = scenario.deployment().node_ids.enter();
     let overrides = Overrides::of_generation(generation);
     let timeline = Timeline::play_strict(Rc::new(settled(scenario)), overrides)
         .map_err(|error| error.to_string())?;
@@ -77,7 +76,9 @@ pub fn witness(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witnes
             let now = cluster.registration(*id);
             if now != known[place].as_ref() {
                 known[place] = now.cloned();
-                let line = now.map(|now| state(now, now.leader_epoch.0));
+                let line = now.map(|now| {
+                    state_line(now, now.leader_epoch.0, &scenario.deployment().node_ids)
+                });
                 witness.states[place].1.extend(line);
             }
         }
@@ -138,20 +139,18 @@ fn logs(cluster: &Cluster, partition: PartitionId, name: &str) -> Vec<(String, S
     let mut logs = Vec::new();
     for broker in cluster.brokers() {
         let Some(replica) = broker.replica(partition) else { continue };
+        let id = cluster.node_ids().get(broker.id);
         let has_epochs = cluster.generation().has_epoch_cache();
         let entries = replica.log.entries().iter();
         // Compaction leaves gaps.
         let records = entries
             .filter(|entry| entry.record != RecordId::GAP)
             .map(|entry| (name_of(cluster, entry.record), has_epochs.then_some(entry.epoch.0)));
-        logs.push((format!("{name} at {}", broker.id), log(&records.collect::<Vec<_>>())));
+        logs.push((format!("{name} at {id}"), log(&records.collect::<Vec<_>>())));
         if has_epochs {
             let entries = replica.log.epochs().entries().iter();
             let lines = entries.map(|entry| format!("{}:{}", entry.epoch, entry.start));
-            logs.push((
-                format!("{name} epochs at {}", broker.id),
-                lines.collect::<Vec<_>>().join(" "),
-            ));
+            logs.push((format!("{name} epochs at {id}"), lines.collect::<Vec<_>>().join(" ")));
         }
     }
     logs

@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 use highwater_engine::deployment::Deployment;
 use highwater_protocol::BrokerId;
 use highwater_protocol::log_dirs::Dir;
+use highwater_protocol::node_ids::NodeIds;
 
 use crate::clients::Clients;
 use crate::failure::{LabFailure, LabResult};
@@ -88,14 +89,14 @@ pub(crate) fn write_settings(plan: &ClusterPlan) -> LabResult<()> {
 
 fn properties(plan: &ClusterPlan, machine: Machine) -> String {
     let folder = folder_of(machine);
-    let address = machine.address();
+    let (address, ids) = (machine.address(), &plan.deployment.node_ids);
     let keeper = Machine::Keeper.address();
     let mut text = String::new();
     let mut set = |name: &str, value: &dyn std::fmt::Display| _ = writeln!(text, "{name}={value}");
     match (plan.keeper, machine) {
         (Keeper::ZooKeeper, Machine::Broker(_) | Machine::ControllingBroker) => {
             let id = if let Machine::Broker(id) = machine { id } else { CONTROLLING_BROKER };
-            set("broker.id", &id);
+            set("broker.id", &ids.get(id));
             set("zookeeper.connect", &format!("{keeper}:2181"));
             set("listeners", &format!("PLAINTEXT://{address}:9092"));
         }
@@ -114,13 +115,13 @@ fn properties(plan: &ClusterPlan, machine: Machine) -> String {
             };
             let keepers = plan.controllers.machines().into_iter();
             let voters = keepers.map(|one| {
-                let id = if with_id { format!("{}@", node_id(one)) } else { String::new() };
+                let id = if with_id { format!("{}@", node_id(one, ids)) } else { String::new() };
                 format!("{id}{}:9093", one.address())
             });
             set(name, &voters.collect::<Vec<_>>().join(","));
             set("controller.listener.names", &"CONTROLLER");
             set("listener.security.protocol.map", &"CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT");
-            set("node.id", &node_id(machine));
+            set("node.id", &node_id(machine, ids));
             if matches!(machine, Machine::Broker(_))
                 && plan.controllers.machines().contains(&machine)
             {
@@ -152,11 +153,11 @@ fn properties(plan: &ClusterPlan, machine: Machine) -> String {
 }
 
 /// Kafka's id of a node.
-pub(crate) fn node_id(machine: Machine) -> u32 {
-    let is_free = |id: &u32| (0..=BrokerId::MAX.0).all(|broker| BrokerId(broker).node_id() != *id);
+pub(crate) fn node_id(machine: Machine, ids: &NodeIds) -> u32 {
+    let is_free = |id: &u32| (0..=BrokerId::MAX.0).all(|broker| ids.get(BrokerId(broker)) != *id);
     let controller = |index| (CONTROLLER_ID..).filter(is_free).nth(index).unwrap_or(CONTROLLER_ID);
     match machine {
-        Machine::Broker(id) => id.node_id(),
+        Machine::Broker(id) => ids.get(id),
         Machine::Voter(id) => controller(id.0.into()),
         _ => controller(0),
     }
@@ -203,7 +204,8 @@ pub(crate) fn format(plan: &ClusterPlan, clients: &mut Clients) -> LabResult<()>
     let Some((&first, others)) = keepers.split_first() else { return Ok(()) };
     let properties = format!("{FOLDER}/{}", properties_of(first));
     let feature = format!("eligible.leader.replicas.version={elr}");
-    let initial = voters::initial(&keepers);
+    let ids = &plan.deployment.node_ids;
+    let initial = voters::initial(&keepers, ids);
     let mut words = vec!["format", "-t", CLUSTER_ID, "-c", &properties];
     if plan.release.has_features() {
         words.extend(["--feature", &feature]);
@@ -217,17 +219,17 @@ pub(crate) fn format(plan: &ClusterPlan, clients: &mut Clients) -> LabResult<()>
     }
     clients.tool("kafka.tools.StorageTool", &words)?;
     let made = folder_of(first);
-    others.iter().try_for_each(|machine| format_like(&made, *machine))?;
+    others.iter().try_for_each(|machine| format_like(&made, *machine, ids))?;
     plan.brokers.iter().try_for_each(|&id| {
         let broker = Machine::Broker(id);
         for dir in 2..=plan.deployment.log_dirs {
             let directory_id = directory_id(broker).replace('x', &format!("x{dir}")).split_off(1);
-            write_meta_properties(&made, &log_dir(id, dir), broker, &directory_id)?;
+            write_meta_properties(&made, &log_dir(id, dir), broker, &directory_id, ids)?;
         }
         if keepers.contains(&broker) {
             return Ok(());
         }
-        format_like(&made, broker)?;
+        format_like(&made, broker, ids)?;
         // Who votes is a matter of the controllers.
         let metadata = folder_of(broker).join(keepers::METADATA);
         let is_there = fs::exists(&metadata).unwrap_or(false);
@@ -241,10 +243,10 @@ pub(crate) fn directory_id(machine: Machine) -> String {
     format!("{:A>21}A", format!("{}x", machine.name()))
 }
 
-fn format_like(made: &Path, machine: Machine) -> LabResult<()> {
+fn format_like(made: &Path, machine: Machine, ids: &NodeIds) -> LabResult<()> {
     let folder = folder_of(machine);
     run("cp", &["-rT", &made.display().to_string(), &folder.display().to_string()])?;
-    write_meta_properties(made, &folder, machine, &directory_id(machine))
+    write_meta_properties(made, &folder, machine, &directory_id(machine), ids)
 }
 
 fn write_meta_properties(
@@ -252,12 +254,13 @@ fn write_meta_properties(
     folder: &Path,
     machine: Machine,
     directory_id: &str,
+    ids: &NodeIds,
 ) -> LabResult<()> {
     let file = folder.join("meta.properties");
     let text = fs::read_to_string(template.join("meta.properties"))
         .map_err(LabFailure::while_to("read meta.properties"))?;
     let own = text.lines().map(|line| match line.split_once('=') {
-        Some(("node.id", _)) => format!("node.id={}\n", node_id(machine)),
+        Some(("node.id", _)) => format!("node.id={}\n", node_id(machine, ids)),
         Some(("directory.id", _)) => format!("directory.id={directory_id}\n"),
         _ => format!("{line}\n"),
     });

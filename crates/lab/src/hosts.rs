@@ -45,7 +45,11 @@ pub(crate) fn apply(
         HostAction::Throttle(per_minute) => {
             let bytes = |records| (u64::from(records) * QUOTA_BYTES_PER_RECORD / 60).max(1);
             let rate = per_minute.map_or(i64::MAX.unsigned_abs(), bytes);
-            return clients.ask(&["throttle", &broker.to_string(), &rate.to_string()]);
+            return clients.ask(&[
+                "throttle",
+                &cluster.node_ids().get(broker).to_string(),
+                &rate.to_string(),
+            ]);
         }
     }
     Ok(Reply::Done(String::new()))

@@ -41,6 +41,7 @@ mod voters;
 mod zookeeper;
 
 pub mod compare;
+mod compat;
 pub mod engine;
 pub mod page;
 pub mod program;

@@ -110,8 +110,6 @@ pub(crate) fn play(
     say: &mut dyn FnMut(&str),
 ) -> LabResult<Performance> {
     let scenario = &*wish.scenario;
-    // This process has one cluster.
-    scenario.deployment().node_ids.select();
     let engine = engine(&wish.scenario, wish.generation)?;
     // Clusters start one at a time: a burst of starting JVMs makes the running ones miss their timeouts.
     let start_lock = File::open(cache)

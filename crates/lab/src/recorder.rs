@@ -16,7 +16,7 @@ use crate::group_sight::pairs;
 use crate::members::{Diary, GROUP};
 use crate::play::{Performance, PlayPlan};
 use crate::sight::told;
-use crate::witness::{self, Occasion, Witness, is_internal, log, state};
+use crate::witness::{self, Occasion, Witness, is_internal, log, state_line};
 
 /// What the cluster did, as a recording.
 pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Witness> {
@@ -32,12 +32,13 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
         },
         ..Witness::default()
     };
+    let ids = &plan.scenario.deployment().node_ids;
     let partitions: Vec<_> =
         played.names.partitions().map(|(id, name)| (id, name.to_owned())).collect();
     for (id, name) in partitions {
         let epoch = |real| played.names.epoch(id, real);
         let lines = registrations.of(&name).iter().enumerate().map(|(index, known)| {
-            let mut line = state(known, epoch(known.leader_epoch).0);
+            let mut line = state_line(known, epoch(known.leader_epoch).0, ids);
             if registrations.is_directory_assignment(&name, index) {
                 line.push_str(witness::DIRECTORY_ASSIGNED);
             }
@@ -56,12 +57,14 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
                 .into_iter()
                 .map(|record| (record.value, record.epoch.map(|real| epoch(LeaderEpoch(real)).0)));
             let records: Vec<_> = records.collect();
-            witness.logs.push((format!("{name} at {broker}"), log(&records)));
+            witness.logs.push((format!("{name} at {}", ids.get(broker)), log(&records)));
             if plan.generation.has_epoch_cache() {
                 let lines = disk.epochs(&name).into_iter();
                 let lines = lines.map(|line| format!("{}:{}", epoch(line.epoch), line.start));
                 let lines: Vec<String> = lines.collect();
-                witness.logs.push((format!("{name} epochs at {broker}"), lines.join(" ")));
+                witness
+                    .logs
+                    .push((format!("{name} epochs at {}", ids.get(broker)), lines.join(" ")));
             }
         }
     }

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_protocol::control::{
     LastKnownElr, LeaderField, LeaderRecoveryState, PartitionChange, PartitionRegistration,
 };
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, BrokerList, LeaderEpoch, PartitionEpoch};
 use serde_json::Value;
 
@@ -45,31 +46,31 @@ impl Registrations {
     }
 
     /// Reads what `DumpLogSegments --cluster-metadata-decoder` prints.
-    pub(crate) fn read(dump: &str) -> Registrations {
+    pub(crate) fn read(dump: &str, ids: &NodeIds) -> Registrations {
         let mut read = Registrations::default();
         let payloads = dump.lines().filter_map(|line| line.split_once("payload: "));
         for (_, payload) in payloads {
             if let Ok(record) = serde_json::from_str::<Value>(payload) {
                 let kind = record["type"].as_str().unwrap_or_default();
-                read.apply(kind, &record["data"]);
+                read.apply(kind, &record["data"], ids);
             }
         }
         read
     }
 
-    fn apply(&mut self, kind: &str, data: &Value) {
-        let broker = broker_of(&data["brokerId"]);
+    fn apply(&mut self, kind: &str, data: &Value, ids: &NodeIds) {
+        let broker = broker_of(&data["brokerId"], ids);
         match kind {
             "TOPIC_RECORD" => {
                 self.topics.insert(text(&data["topicId"]), text(&data["name"]));
             }
             "PARTITION_RECORD" => {
-                self.push(self.name(data), created(data));
+                self.push(self.name(data), created(data, ids));
             }
             "PARTITION_CHANGE_RECORD" => {
                 let name = self.name(data);
                 let states = self.states.entry(name.clone()).or_default();
-                if let Some(next) = states.last().map(|state| state.merge(&change(data))) {
+                if let Some(next) = states.last().map(|state| state.merge(&change(data, ids))) {
                     if changes_only_directories(data) {
                         self.directory_assignments.insert((name, states.len()));
                     }
@@ -122,24 +123,24 @@ fn text(value: &Value) -> String {
 }
 
 /// A broker's id; nothing for Kafka's negative ones.
-pub(crate) fn broker_of(value: &Value) -> Option<BrokerId> {
+pub(crate) fn broker_of(value: &Value, ids: &NodeIds) -> Option<BrokerId> {
     let id = value.as_u64()?;
-    (0..=u8::MAX).map(BrokerId).find(|broker| u64::from(broker.node_id()) == id)
+    (0..=u8::MAX).map(BrokerId).find(|broker| u64::from(ids.get(*broker)) == id)
 }
 
 /// A list of brokers, if there is one.
-pub(crate) fn brokers_of(value: &Value) -> Option<BrokerList> {
-    Some(value.as_array()?.iter().filter_map(broker_of).collect())
+pub(crate) fn brokers_of(value: &Value, ids: &NodeIds) -> Option<BrokerList> {
+    Some(value.as_array()?.iter().filter_map(|id| broker_of(id, ids)).collect())
 }
 
-fn created(data: &Value) -> PartitionRegistration {
-    let list = |name: &str| brokers_of(&data[name]).unwrap_or_default();
+fn created(data: &Value, ids: &NodeIds) -> PartitionRegistration {
+    let list = |name: &str| brokers_of(&data[name], ids).unwrap_or_default();
     let number = |name: &str| data[name].as_u64().unwrap_or(0) as u32;
     PartitionRegistration {
         adding: list("addingReplicas"),
         removing: list("removingReplicas"),
         elr: list("eligibleLeaderReplicas"),
-        leader: broker_of(&data["leader"]),
+        leader: broker_of(&data["leader"], ids),
         leader_epoch: LeaderEpoch(number("leaderEpoch")),
         partition_epoch: PartitionEpoch(number("partitionEpoch")),
         ..PartitionRegistration::new(list("replicas"), list("isr"))
@@ -152,29 +153,29 @@ fn changes_only_directories(data: &Value) -> bool {
     fields.filter(|name| !["topicId", "partitionId"].contains(name)).eq(["directories"])
 }
 
-fn change(data: &Value) -> PartitionChange {
+fn change(data: &Value, ids: &NodeIds) -> PartitionChange {
     let recovery = |state: i64| match state {
         0 => Some(LeaderRecoveryState::Recovered),
         1 => Some(LeaderRecoveryState::Recovering),
         _ => None,
     };
-    let mut elr = brokers_of(&data["eligibleLeaderReplicas"]);
+    let mut elr = brokers_of(&data["eligibleLeaderReplicas"], ids);
     elr.iter_mut().for_each(|elr| elr.sort_unstable());
     PartitionChange {
-        isr: brokers_of(&data["isr"]),
+        isr: brokers_of(&data["isr"], ids),
         elr,
         last_known_elr: data["lastKnownElr"].as_array().map(|list| match list.first() {
             None => LastKnownElr::Empty,
-            Some(leader) => LastKnownElr::of(broker_of(leader)),
+            Some(leader) => LastKnownElr::of(broker_of(leader, ids)),
         }),
         leader: match data["leader"].as_i64().unwrap_or(UNCHANGED) {
             UNCHANGED => LeaderField::Unchanged,
             NO_LEADER => LeaderField::Set(None),
-            _ => LeaderField::Set(broker_of(&data["leader"])),
+            _ => LeaderField::Set(broker_of(&data["leader"], ids)),
         },
-        replicas: brokers_of(&data["replicas"]),
-        removing: brokers_of(&data["removingReplicas"]),
-        adding: brokers_of(&data["addingReplicas"]),
+        replicas: brokers_of(&data["replicas"], ids),
+        removing: brokers_of(&data["removingReplicas"], ids),
+        adding: brokers_of(&data["addingReplicas"], ids),
         recovery: data["leaderRecoveryState"].as_i64().and_then(recovery),
     }
 }
@@ -193,7 +194,7 @@ Dumping 00000000000000000000.log
 | offset: 4 payload: {"type":"BROKER_REGISTRATION_CHANGE_RECORD","version":2,"data":{"brokerId":1,"fenced":-1}}
 | offset: 5 payload: {"type":"PARTITION_CHANGE_RECORD","version":2,"data":{"partitionId":0,"topicId":"t","isr":[1],"leader":1,"eligibleLeaderReplicas":[0]}}
 "#;
-        let read = Registrations::read(dump);
+        let read = Registrations::read(dump, &NodeIds::default());
         let states = read.of("orders-0");
         assert_eq!(states.len(), 2);
         assert_eq!((states[1].leader, states[1].leader_epoch), (Some(BrokerId(1)), LeaderEpoch(1)));
@@ -210,7 +211,7 @@ payload: {"type":"PARTITION_CHANGE_RECORD","data":{"partitionId":0,"topicId":"t"
 payload: {"type":"PARTITION_CHANGE_RECORD","data":{"partitionId":0,"topicId":"t","isr":[0],"directories":["a","c"]}}
 payload: {"type":"PARTITION_CHANGE_RECORD","data":{"partitionId":0,"topicId":"t","isr":[0]}}
 "#;
-        let read = Registrations::read(dump);
+        let read = Registrations::read(dump, &NodeIds::default());
         let found = [0, 1, 2, 3].map(|index| read.is_directory_assignment("orders-0", index));
         assert_eq!(found, [false, true, false, false]);
     }

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem;
 
 use highwater_protocol::control::{LeaderRecoveryState, PartitionRegistration};
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::produce::leaves_open;
 use highwater_protocol::{BrokerId, BrokerList, BrokerSet, ErrorCode, LeaderEpoch, PartitionId};
 use highwater_scenario::condition::{
@@ -92,7 +93,7 @@ impl Observer<'_> {
             Claim::Gone(record) => {
                 let brokers = self.cluster.brokers();
                 let holders = brokers.into_iter().filter(|id| self.holds(*id, record)).collect();
-                Ok(same(&list(&holders), "none"))
+                Ok(same(&list(&holders, self.cluster.node_ids()), "none"))
             }
             Claim::Has(broker, record) => Ok(is(self.holds(*broker, record), "it doesn't")),
             Claim::Up(broker) => Ok(is(self.cluster.runs(*broker), "it has ended")),
@@ -160,8 +161,9 @@ impl Observer<'_> {
             Claim::Verdicts(_) => Ok(Sight::Hidden),
             Claim::Quiet => Ok(Sight::So),
             _ => {
+                let ids = self.cluster.node_ids().clone();
                 let known = self.cluster.registrations(self.clients)?;
-                Ok(registered(self.names, claim, known))
+                Ok(registered(self.names, claim, known, &ids))
             }
         }
     }
@@ -231,7 +233,10 @@ impl Observer<'_> {
         let Some(leader) = self.leader(record)? else {
             return Ok(Sight::NotSo("nobody leads".to_owned()));
         };
-        Ok(is(self.holds(leader, record), &format!("leader {leader} doesn't have it")))
+        Ok(is(
+            self.holds(leader, record),
+            &format!("leader {} doesn't have it", self.cluster.node_ids().get(leader)),
+        ))
     }
 
     /// A record is lost once a leader was found without it after its producer heard of success.
@@ -308,7 +313,7 @@ impl Observer<'_> {
 }
 
 /// What the controller, or ZooKeeper, has written.
-fn registered(names: &ClusterNames, claim: &Claim, known: &Registrations) -> Sight {
+fn registered(names: &ClusterNames, claim: &Claim, known: &Registrations, ids: &NodeIds) -> Sight {
     if let Claim::Fenced(broker) | Claim::Fetching(_, broker) = claim {
         let is_active = known.active.contains(broker);
         let is_claimed = is_active != matches!(claim, Claim::Fenced(_));
@@ -323,24 +328,24 @@ fn registered(names: &ClusterNames, claim: &Claim, known: &Registrations) -> Sig
         return Sight::Hidden;
     };
     match claim {
-        Claim::Leader(_, wanted) => same(&name(state.leader), name(*wanted)),
+        Claim::Leader(_, wanted) => same(&name(state.leader, ids), name(*wanted, ids)),
         Claim::Epoch(_, wanted) => same(&names.epoch(partition, state.leader_epoch), wanted),
         Claim::PartitionEpoch(_, wanted) => same(&state.partition_epoch.0, wanted.0),
-        Claim::Isr(_, wanted) => same(&set(&state.isr), set(&wanted.iter().collect())),
+        Claim::Isr(_, wanted) => same(&set(&state.isr, ids), set(&wanted.iter().collect(), ids)),
         Claim::IsrSize(_, wanted) => same(&state.isr.len(), wanted),
-        Claim::IsrHas(_, broker) => is(state.isr.contains(broker), &list(&state.isr)),
-        Claim::IsrOrder(_, wanted) => same(&list(&state.isr), list(wanted)),
-        Claim::Elr(_, wanted) => same(&set(&state.elr), set(&wanted.iter().collect())),
+        Claim::IsrHas(_, broker) => is(state.isr.contains(broker), &list(&state.isr, ids)),
+        Claim::IsrOrder(_, wanted) => same(&list(&state.isr, ids), list(wanted, ids)),
+        Claim::Elr(_, wanted) => same(&set(&state.elr, ids), set(&wanted.iter().collect(), ids)),
         Claim::Replicas(which, _, wanted) => {
             let found = match which {
                 ReplicaList::All => &state.replicas,
                 ReplicaList::Adding => &state.adding,
                 ReplicaList::Removing => &state.removing,
             };
-            same(&list(found), list(wanted))
+            same(&list(found, ids), list(wanted, ids))
         }
         Claim::LastKnownLeader(_, wanted) => {
-            same(&name(state.last_known_elr.leader()), name(*wanted))
+            same(&name(state.last_known_elr.leader(), ids), name(*wanted, ids))
         }
         Claim::Recovering(_) => {
             is(state.recovery == LeaderRecoveryState::Recovering, state.recovery.name())
@@ -394,8 +399,8 @@ pub(crate) fn same(found: &impl ToString, wanted: impl ToString) -> Sight {
     if found == wanted.to_string() { Sight::So } else { Sight::NotSo(found) }
 }
 
-fn name(broker: Option<BrokerId>) -> String {
-    broker.map_or_else(|| "none".to_owned(), |broker| broker.to_string())
+fn name(broker: Option<BrokerId>, ids: &NodeIds) -> String {
+    broker.map_or_else(|| "none".to_owned(), |broker| ids.get(broker).to_string())
 }
 
 fn called(controller: Option<BrokerId>) -> String {
@@ -403,11 +408,10 @@ fn called(controller: Option<BrokerId>) -> String {
 }
 
 /// Brokers in their order.
-pub(crate) fn list(brokers: &BrokerList) -> String {
-    let ids: Vec<String> = brokers.iter().map(ToString::to_string).collect();
-    if ids.is_empty() { "none".to_owned() } else { ids.join(",") }
+pub(crate) fn list(brokers: &BrokerList, ids: &NodeIds) -> String {
+    if brokers.is_empty() { "none".to_owned() } else { ids.join(brokers.iter().copied()) }
 }
 
-fn set(brokers: &BrokerList) -> String {
-    list(&brokers.iter().copied().collect::<BrokerSet>().iter().collect())
+fn set(brokers: &BrokerList, ids: &NodeIds) -> String {
+    list(&brokers.iter().copied().collect::<BrokerSet>().iter().collect(), ids)
 }

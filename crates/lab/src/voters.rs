@@ -5,6 +5,7 @@
 use std::fs;
 
 use highwater_protocol::BrokerId;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::quorum::VoterChange;
 
 use crate::clients::{Clients, Reply};
@@ -16,9 +17,9 @@ use crate::network::Machine;
 const QUORUM_TOOL: &str = "org.apache.kafka.tools.MetadataQuorumCommand";
 
 /// What `--initial-controllers` takes: the first voters, with their disks.
-pub(crate) fn initial(voters: &[Machine]) -> String {
+pub(crate) fn initial(voters: &[Machine], ids: &NodeIds) -> String {
     let voter = |machine: &Machine| {
-        let (id, address) = (files::node_id(*machine), machine.address());
+        let (id, address) = (files::node_id(*machine, ids), machine.address());
         format!("{id}@{address}:9093:{}", files::directory_id(*machine))
     };
     voters.iter().map(voter).collect::<Vec<_>>().join(",")
@@ -42,7 +43,7 @@ pub(crate) fn change(
     let addresses = cluster.addresses();
     let machine = cluster.controllers().machine(called);
     let asked = ["tool", QUORUM_TOOL, "--bootstrap-server", &addresses];
-    let id = files::node_id(machine).to_string();
+    let id = files::node_id(machine, cluster.node_ids()).to_string();
     match change {
         VoterChange::Add => {
             let settings = format!("{FOLDER}/{}", files::properties_of(machine));
@@ -84,7 +85,7 @@ mod tests {
     fn the_first_voters_are_named_with_their_disks() {
         let voters = [1, 2].map(|id| Machine::Voter(BrokerId(id)));
         assert_eq!(
-            initial(&voters),
+            initial(&voters, &NodeIds::default()),
             "101@10.99.0.111:9093:AAAAAAAAAcontroller1xA,102@10.99.0.112:9093:AAAAAAAAAcontroller2xA"
         );
     }

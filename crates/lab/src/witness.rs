@@ -6,7 +6,11 @@ use std::fmt::{self, Write as _};
 
 use highwater_protocol::BrokerList;
 use highwater_protocol::control::{LeaderRecoveryState, PartitionRegistration};
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Overrides;
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::state;
 
 /// What a cluster did.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -46,14 +50,19 @@ pub(crate) const DIRECTORY_ASSIGNED: &str = " directory-assigned";
 
 /// A partition's state in one line: what is always there first, then what is there at the moment.
 #[must_use]
-pub fn state(registration: &PartitionRegistration, leader_epoch: u32) -> String {
-    let leader = registration.leader.map_or_else(|| "none".to_owned(), |leader| leader.to_string());
+pub(crate) fn state_line(
+    registration: &PartitionRegistration,
+    leader_epoch: u32,
+    ids: &NodeIds,
+) -> String {
+    let leader =
+        registration.leader.map_or_else(|| "none".to_owned(), |leader| ids.get(leader).to_string());
     let mut text =
-        format!("leader {leader} epoch {leader_epoch} isr {}", brokers(&registration.isr));
+        format!("leader {leader} epoch {leader_epoch} isr {}", brokers(&registration.isr, ids));
     let mut more = |name: &str, list: &BrokerList| {
         if !list.is_empty() {
             // Writing to a string can't fail.
-            let _ = write!(text, " {name} {}", brokers(list));
+            let _ = write!(text, " {name} {}", brokers(list, ids));
         }
     };
     more("elr", &registration.elr);
@@ -61,7 +70,7 @@ pub fn state(registration: &PartitionRegistration, leader_epoch: u32) -> String 
     more("adding", &registration.adding);
     more("removing", &registration.removing);
     if let Some(leader) = registration.last_known_elr.leader() {
-        let _ = write!(text, " last-known-leader {leader}");
+        let _ = write!(text, " last-known-leader {}", ids.get(leader));
     }
     if registration.recovery == LeaderRecoveryState::Recovering {
         text.push_str(" recovering");
@@ -128,11 +137,10 @@ fn run_length(records: &[(String, Option<u32>)]) -> usize {
 }
 
 /// Brokers in ascending order: Kafka's own order of an ISR depends on who answered first.
-fn brokers(list: &BrokerList) -> String {
+fn brokers(list: &BrokerList, ids: &NodeIds) -> String {
     let mut sorted = list.clone();
     sorted.sort_unstable();
-    let ids: Vec<String> = sorted.iter().map(ToString::to_string).collect();
-    if ids.is_empty() { "none".to_owned() } else { ids.join(",") }
+    if sorted.is_empty() { "none".to_owned() } else { ids.join(sorted) }
 }
 
 impl fmt::Display for Witness {

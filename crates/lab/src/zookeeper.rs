@@ -7,6 +7,7 @@ use std::fs;
 use std::path::Path;
 
 use highwater_protocol::control::PartitionRegistration;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, BrokerList, LeaderEpoch, PartitionEpoch};
 use serde_json::Value;
 
@@ -25,14 +26,14 @@ const CREATE_2: i32 = 15;
 const CLOSE_SESSION: i32 = -11;
 
 /// Reads the logs in ZooKeeper's folder.
-pub(crate) fn read(folder: &Path) -> Registrations {
+pub(crate) fn read(folder: &Path, ids: &NodeIds) -> Registrations {
     let entries = fs::read_dir(folder.join("version-2")).into_iter().flatten().flatten();
     let mut logs: Vec<_> = entries
         .filter(|entry| entry.file_name().to_string_lossy().starts_with("log."))
         .map(|entry| entry.path())
         .collect();
     logs.sort();
-    let mut tree = Tree::default();
+    let mut tree = Tree { ids: ids.clone(), ..Tree::default() };
     for bytes in logs.iter().filter_map(|log| fs::read(log).ok()) {
         let mut rest = ByteReader(bytes.get(HEAD..).unwrap_or_default());
         while tree.next_change(&mut rest).is_some() {}
@@ -43,6 +44,7 @@ pub(crate) fn read(folder: &Path) -> Registrations {
 /// What is known of ZooKeeper's tree.
 #[derive(Default)]
 struct Tree {
+    ids: NodeIds,
     registrations: Registrations,
     /// The replicas of partitions, by name.
     replicas: BTreeMap<String, ReplicaMove>,
@@ -83,7 +85,7 @@ impl Tree {
             }
             DELETE => {
                 let path = string(&mut change)?;
-                let broker = path.strip_prefix("/brokers/ids/")?.parse().ok().map(BrokerId)?;
+                let broker = self.broker(path.strip_prefix("/brokers/ids/")?)?;
                 self.forget(broker);
             }
             CLOSE_SESSION => {
@@ -103,6 +105,11 @@ impl Tree {
         Some(())
     }
 
+    /// The broker whose id is the name of a node.
+    fn broker(&self, name: &str) -> Option<BrokerId> {
+        broker_of(&name.parse::<u32>().ok()?.into(), &self.ids)
+    }
+
     fn forget(&mut self, broker: BrokerId) {
         self.sessions.remove(&broker);
         self.registrations.active.remove(&broker);
@@ -112,7 +119,7 @@ impl Tree {
         let path: Vec<&str> = path.split('/').skip(1).collect();
         match path[..] {
             ["brokers", "ids", broker] => {
-                let broker = BrokerId(broker.parse().ok()?);
+                let broker = self.broker(broker)?;
                 self.sessions.insert(broker, session);
                 self.registrations.active.insert(broker);
             }
@@ -120,7 +127,7 @@ impl Tree {
             ["brokers", "topics", topic, "partitions", number, "state"] => {
                 let name = format!("{topic}-{number}");
                 let moving = self.replicas.get(&name).cloned().unwrap_or_default();
-                self.registrations.push(name, state(data, moving, version));
+                self.registrations.push(name, state(data, moving, version, &self.ids));
             }
             _ => {}
         }
@@ -128,8 +135,9 @@ impl Tree {
     }
 
     fn assign(&mut self, topic: &str, data: &Value) {
-        let lists =
-            |field: &str, number: &str| brokers_of(&data[field][number]).unwrap_or_default();
+        let lists = |field: &str, number: &str| {
+            brokers_of(&data[field][number], &self.ids).unwrap_or_default()
+        };
         for number in data["partitions"].as_object().into_iter().flat_map(|all| all.keys()) {
             let moving = ReplicaMove {
                 replicas: lists("partitions", number),
@@ -141,14 +149,17 @@ impl Tree {
     }
 }
 
-fn state(data: &Value, moving: ReplicaMove, version: u32) -> PartitionRegistration {
+fn state(data: &Value, moving: ReplicaMove, version: u32, ids: &NodeIds) -> PartitionRegistration {
     PartitionRegistration {
-        leader: broker_of(&data["leader"]),
+        leader: broker_of(&data["leader"], ids),
         leader_epoch: LeaderEpoch(data["leader_epoch"].as_u64().unwrap_or(0) as u32),
         partition_epoch: PartitionEpoch(version),
         adding: moving.adding,
         removing: moving.removing,
-        ..PartitionRegistration::new(moving.replicas, brokers_of(&data["isr"]).unwrap_or_default())
+        ..PartitionRegistration::new(
+            moving.replicas,
+            brokers_of(&data["isr"], ids).unwrap_or_default(),
+        )
     }
 }
 

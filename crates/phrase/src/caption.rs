@@ -5,6 +5,11 @@
 use highwater_engine::Node;
 use highwater_protocol::produce::Acks;
 
+use crate::Locale;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::caption::{broker, link, node, parked};
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::set;
 use crate::compose::{TextValue, grouped, template, text};
 use crate::lang::Lang;
 
@@ -67,71 +72,73 @@ pub enum MessageWord {
 impl MessageWord {
     /// A caption short enough for the picture.
     #[must_use]
-    pub fn short(&self, lang: Lang) -> String {
-        let same = |text, value: TextValue<'_>| template(lang, text, &[value]);
+    #[doc(hidden)]
+    pub fn short_text(&self, locale: &Locale) -> String {
+        let same = |text, value: TextValue<'_>| template(locale.lang, text, &[value]);
         match *self {
             MessageWord::Fetch { offset } => same("Fetch {0}", offset.into()),
             MessageWord::FetchMany { partitions } => same("Fetch ×{0}", partitions.into()),
             MessageWord::Records { count: 0, hw } => same("HW {0}", hw.into()),
-            MessageWord::Records { count, hw } => text!(lang, ShortRecords { count, hw }),
-            MessageWord::RecordsMany { count, .. } => text!(lang, ShortRecordsMany { count }),
+            MessageWord::Records { count, hw } => text!(locale, ShortRecords { count, hw }),
+            MessageWord::RecordsMany { count, .. } => text!(locale, ShortRecordsMany { count }),
             MessageWord::Diverging { epoch, end }
             | MessageWord::EpochEndAnswer { answer: Some((epoch, end)) } => {
-                text!(lang, ShortEpochEnds { epoch, end })
+                text!(locale, ShortEpochEnds { epoch, end })
             }
             MessageWord::Error { name } => short_error(name),
-            MessageWord::EpochEnd { epoch } => text!(lang, ShortEpochEnd { epoch }),
-            MessageWord::LogBounds => text!(lang, ShortLogBounds),
+            MessageWord::EpochEnd { epoch } => text!(locale, ShortEpochEnd { epoch }),
+            MessageWord::LogBounds => text!(locale, ShortLogBounds),
             MessageWord::LogBoundsAnswer { bounds: Some((start, end)) } => {
-                template(lang, "{0}–{1}", &[start.into(), end.into()])
+                template(locale.lang, "{0}–{1}", &[start.into(), end.into()])
             }
             MessageWord::EpochEndAnswer { answer: None }
-            | MessageWord::LogBoundsAnswer { bounds: None } => text!(lang, ShortNotKnown),
+            | MessageWord::LogBoundsAnswer { bounds: None } => text!(locale, ShortNotKnown),
             MessageWord::Produce { ref name, count } => {
                 same("{0}", TextValue::Records(name, count))
             }
             MessageWord::Ack { ref name } => same("{0} ack", name.into()),
-            MessageWord::Read { offset } => text!(lang, ShortRead { offset }),
+            MessageWord::Read { offset } => text!(locale, ShortRead { offset }),
             MessageWord::ReadAnswer { from, to } => same("{0}", TextValue::Offsets(from, to)),
             MessageWord::LogEdge { name, offset: None } => same("{0}?", name.into()),
             MessageWord::LogEdge { name, offset: Some(offset) } => {
-                template(lang, "{0} {1}", &[name.into(), offset.into()])
+                template(locale.lang, "{0} {1}", &[name.into(), offset.into()])
             }
-            MessageWord::AlterIsr { ref isr } => same("ISR {0}?", TextValue::Set(isr)),
-            MessageWord::IsrAnswer { ref isr } => same("ISR {0}", TextValue::Set(isr)),
+            MessageWord::AlterIsr { ref isr } => format!("ISR {}?", locale.broker_set(isr)),
+            MessageWord::IsrAnswer { ref isr } => format!("ISR {}", locale.broker_set(isr)),
             MessageWord::IsrMany { partitions } => same("ISR ×{0}", partitions.into()),
-            MessageWord::Register | MessageWord::Registered => text!(lang, ShortRegister),
-            MessageWord::Ready => text!(lang, ShortReady),
-            MessageWord::WantShutdown | MessageWord::MayShutdown => text!(lang, ShortShutdown),
-            MessageWord::Metadata => text!(lang, ShortMetadata),
-            MessageWord::NewEpoch { epoch } => text!(lang, EpochCaption { epoch }),
+            MessageWord::Register | MessageWord::Registered => text!(locale, ShortRegister),
+            MessageWord::Ready => text!(locale, ShortReady),
+            MessageWord::WantShutdown | MessageWord::MayShutdown => text!(locale, ShortShutdown),
+            MessageWord::Metadata => text!(locale, ShortMetadata),
+            MessageWord::NewEpoch { epoch } => text!(locale, EpochCaption { epoch }),
         }
     }
 
     /// The whole of it, with sender and receiver.
     #[must_use]
-    pub fn long(&self, lang: Lang, from: Node, to: Node) -> String {
-        let content = self.content(lang);
-        template(lang, "{0} → {1}: {2}", &[from.into(), to.into(), (&content).into()])
+    #[doc(hidden)]
+    pub fn long_text(&self, locale: &Locale, from: Node, to: Node) -> String {
+        let content = self.content(locale);
+        format!("{} → {}: {content}", locale.node(from), locale.node(to))
     }
 
-    fn content(&self, lang: Lang) -> String {
+    fn content(&self, locale: &Locale) -> String {
         match *self {
-            MessageWord::Fetch { offset } => text!(lang, FullFetch { offset }),
-            MessageWord::Records { count, hw } => text!(lang, FullRecords { count, hw }),
-            MessageWord::Diverging { epoch, end } => text!(lang, FullDiverging { epoch, end }),
-            MessageWord::EpochEnd { epoch } => text!(lang, FullEpochEnd { epoch }),
+            MessageWord::Fetch { offset } => text!(locale, FullFetch { offset }),
+            MessageWord::Records { count, hw } => text!(locale, FullRecords { count, hw }),
+            MessageWord::Diverging { epoch, end } => text!(locale, FullDiverging { epoch, end }),
+            MessageWord::EpochEnd { epoch } => text!(locale, FullEpochEnd { epoch }),
             MessageWord::EpochEndAnswer { answer: Some((epoch, end)) } => {
-                text!(lang, FullEpochEndAnswer { epoch, end })
+                text!(locale, FullEpochEndAnswer { epoch, end })
             }
             MessageWord::Error { name } => name.to_owned(),
             MessageWord::Produce { ref name, count } => {
-                text!(lang, FullProduce { records: TextValue::Records(name, count) })
+                text!(locale, FullProduce { records: TextValue::Records(name, count) })
             }
             MessageWord::ReadAnswer { from, to } => {
-                text!(lang, FullReadAnswer { offsets: TextValue::Offsets(from, to) })
+                text!(locale, FullReadAnswer { offsets: TextValue::Offsets(from, to) })
             }
-            _ => self.short(lang),
+            _ => self.short_text(locale),
         }
     }
 }
@@ -165,18 +172,6 @@ pub fn time(lang: Lang, time: u64) -> String {
     text!(lang, Seconds { seconds: &seconds })
 }
 
-/// A broker's name.
-#[must_use]
-pub fn broker(lang: Lang, id: u8) -> String {
-    text!(lang, BrokerCaption { broker: id })
-}
-
-/// What a reader calls one of those who talk.
-#[must_use]
-pub fn node(lang: Lang, node: Node) -> String {
-    template(lang, "{0}", &[node.into()])
-}
-
 /// What a producer waits for, as configurations write it, with the key.
 #[must_use]
 pub fn acks(acks: Acks) -> &'static str {
@@ -185,12 +180,6 @@ pub fn acks(acks: Acks) -> &'static str {
         Acks::Leader => "acks=1",
         Acks::All => "acks=all",
     }
-}
-
-/// A set of brokers in braces.
-#[must_use]
-pub fn set(brokers: &[u8]) -> String {
-    template(Lang::En, "{0}", &[TextValue::Set(brokers)])
 }
 
 /// A label with an epoch: `에포크 6`.
@@ -224,15 +213,6 @@ pub fn records(lang: Lang, count: u32) -> String {
 #[must_use]
 pub fn next_offset(lang: Lang, offset: u32) -> String {
     text!(lang, NextOffset { offset })
-}
-
-/// A leader's long poll: a fetch that waits for something to return.
-#[must_use]
-pub fn parked(lang: Lang, follower: u8, offset: Option<u32>) -> String {
-    match offset {
-        Some(offset) => text!(lang, ParkedAt { follower, offset }),
-        None => text!(lang, Parked { follower }),
-    }
 }
 
 /// The page's live region when play stops at a time.
@@ -287,19 +267,23 @@ pub enum PredictWord<'a> {
 impl PredictWord<'_> {
     /// The question.
     #[must_use]
-    pub fn ask(self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(self, locale: &Locale) -> String {
         match self {
-            PredictWord::Leader(partition) => text!(lang, PredictLeader { partition }),
-            PredictWord::HighWatermark(broker) => text!(lang, PredictHw { broker }),
+            PredictWord::Leader(partition) => text!(locale, PredictLeader { partition }),
+            PredictWord::HighWatermark(broker) => text!(locale, PredictHw { broker }),
             PredictWord::HighWatermarkAcked(broker, name) => {
-                text!(lang, PredictHwAcked { broker, name })
+                text!(locale, PredictHwAcked { broker, name })
             }
             PredictWord::HighWatermarkAt(broker, other, leo) => {
-                text!(lang, PredictHwAt { broker, other: highwater_protocol::BrokerId(other), leo })
+                text!(
+                    locale,
+                    PredictHwAt { broker, other: highwater_protocol::BrokerId(other), leo }
+                )
             }
-            PredictWord::Lost(name) => text!(lang, PredictLost { name }),
-            PredictWord::Done(name) => text!(lang, PredictDone { name }),
-            PredictWord::EpochEnd(epoch) => text!(lang, PredictEpochEnd { epoch }),
+            PredictWord::Lost(name) => text!(locale, PredictLost { name }),
+            PredictWord::Done(name) => text!(locale, PredictDone { name }),
+            PredictWord::EpochEnd(epoch) => text!(locale, PredictEpochEnd { epoch }),
         }
     }
 }
@@ -314,15 +298,6 @@ pub fn predicted_wrong(lang: Lang, outcome: &str) -> String {
 #[must_use]
 pub fn predict_score(lang: Lang, right: u32, all: u32) -> String {
     text!(lang, PredictScore { right, all })
-}
-
-/// A menu item that cuts or mends a link.
-#[must_use]
-pub fn link(lang: Lang, to: Node, cut: bool) -> String {
-    match cut {
-        false => text!(lang, CutLinkTo { to }),
-        true => text!(lang, MendLinkTo { to }),
-    }
 }
 
 /// Line and column of a mistake.
@@ -356,11 +331,38 @@ pub fn millis(millis: u64) -> String {
     template(Lang::En, "{0} ms", &[millis.into()])
 }
 
+impl Locale {
+    /// A broker's name.
+    #[must_use]
+    pub fn broker(&self, id: u8) -> String {
+        text!(self, BrokerCaption { broker: id })
+    }
+
+    /// A leader's long poll: a fetch that waits for something to return.
+    #[must_use]
+    pub fn parked_fetch(&self, follower: u8, offset: Option<u32>) -> String {
+        match offset {
+            Some(offset) => text!(self, ParkedAt { follower, offset }),
+            None => text!(self, Parked { follower }),
+        }
+    }
+
+    /// A menu item that cuts or mends a link.
+    #[must_use]
+    pub fn link_menu_item(&self, to: Node, cut: bool) -> String {
+        match cut {
+            false => text!(self, CutLinkTo { to }),
+            true => text!(self, MendLinkTo { to }),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use highwater_protocol::BrokerId;
 
     use super::*;
+    use crate::locale::tests::locale;
 
     #[test]
     fn times_are_short() {
@@ -373,14 +375,14 @@ mod tests {
     #[test]
     fn messages_have_short_and_long_captions() {
         let fetch = MessageWord::Fetch { offset: 3 };
-        assert_eq!(fetch.short(Lang::Ko), "Fetch 3");
+        assert_eq!(fetch.short_text(&locale(Lang::Ko)), "Fetch 3");
         let to = Node::Broker(BrokerId(1));
         assert_eq!(
-            fetch.long(Lang::Ko, Node::Broker(BrokerId(2)), to),
+            fetch.long_text(&locale(Lang::Ko), Node::Broker(BrokerId(2)), to),
             "브로커 2 → 브로커 1: Fetch, 오프셋 3부터"
         );
         let answer = MessageWord::Records { count: 1, hw: 2 };
-        assert_eq!(answer.short(Lang::Ko), "1건 · HW 2");
-        assert_eq!(MessageWord::Records { count: 0, hw: 2 }.short(Lang::En), "HW 2");
+        assert_eq!(answer.short_text(&locale(Lang::Ko)), "1건 · HW 2");
+        assert_eq!(MessageWord::Records { count: 0, hw: 2 }.short_text(&locale(Lang::En)), "HW 2");
     }
 }

@@ -11,7 +11,12 @@ use highwater_protocol::BrokerId;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::quorum::VoterChange;
 
+use crate::Locale;
+use crate::argument::List;
+use crate::argument::Set;
 use crate::caption::acks;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::cause::{log_end_of, root};
 use crate::compose::{TextValue, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -26,18 +31,6 @@ pub enum Actor {
     Reader,
 }
 
-/// Where a chain of causes begins: with a command and who gave it, or with what only time brings.
-#[must_use]
-pub fn root(lang: Lang, root: Root, command: Option<(Actor, &Command)>) -> String {
-    match (root, command) {
-        (Root::Command(_), Some((actor, command))) => wish(lang, actor.key(), command),
-        (Root::Command(_) | Root::Time, _) => text!(lang, RootTime),
-        (Root::PreferredTask, _) => text!(lang, RootPreferredTask),
-        (Root::UncleanTask, _) => text!(lang, RootUncleanTask),
-        (Root::Fetching, _) => text!(lang, RootFetching),
-    }
-}
-
 impl Actor {
     fn key(self) -> Key {
         match self {
@@ -47,79 +40,85 @@ impl Actor {
     }
 }
 
-fn wish(lang: Lang, by: Key, command: &Command) -> String {
+fn wish(locale: &Locale, by: Key, command: &Command) -> String {
     match command {
-        Command::Stop(broker, how) => stop(lang, by, *broker, *how),
+        Command::Stop(broker, how) => stop(locale, by, *broker, *how),
         Command::Restart(broker, how) => {
-            format!("{} {}", stop(lang, by, *broker, *how), text!(lang, RootStartsAgain))
+            format!("{} {}", stop(locale, by, *broker, *how), text!(locale, RootStartsAgain))
         }
-        Command::Start(broker) => text!(lang, RootStart { by, broker }),
+        Command::Start(broker) => text!(locale, RootStart { by, broker }),
         Command::Produce(produce) => {
             let records = TextValue::Records(&produce.name, produce.count);
-            text!(lang, RootProduce { by, records, acks: acks(produce.acks) })
+            text!(locale, RootProduce { by, records, acks: acks(produce.acks) })
         }
-        Command::StartTraffic(traffic) => text!(lang, RootStartTraffic { by, rate: traffic.rate }),
-        Command::StopTraffic => text!(lang, RootStopTraffic { by }),
-        Command::Host(broker, action) => crate::hosts::cause(lang, by, *broker, *action),
+        Command::StartTraffic(traffic) => {
+            text!(locale, RootStartTraffic { by, rate: traffic.rate })
+        }
+        Command::StopTraffic => text!(locale, RootStopTraffic { by }),
+        Command::Host(broker, action) => crate::hosts::cause(locale, by, *broker, *action),
         Command::SetRecoveryStrategy(_, value) => {
-            text!(lang, RootSet { by, name: "unclean.recovery.strategy", value: value.name() })
+            text!(locale, RootSet { by, name: "unclean.recovery.strategy", value: value.name() })
         }
-        Command::Consume(..) | Command::ConsumeInRack(..) => text!(lang, RootConsume { by }),
-        Command::CutLink(a, b) => text!(lang, RootCutLink { by, a, b }),
-        Command::HealLink(a, b) => text!(lang, RootHealLink { by, a, b }),
-        Command::Slow(broker, 0) => text!(lang, RootNormalSpeed { by, broker }),
-        Command::Slow(broker, millis) => text!(lang, RootSlow { by, broker, millis }),
+        Command::Consume(..) | Command::ConsumeInRack(..) => text!(locale, RootConsume { by }),
+        Command::CutLink(a, b) => text!(locale, RootCutLink { by, a, b }),
+        Command::HealLink(a, b) => text!(locale, RootHealLink { by, a, b }),
+        Command::Slow(broker, 0) => text!(locale, RootNormalSpeed { by, broker }),
+        Command::Slow(broker, millis) => text!(locale, RootSlow { by, broker, millis }),
         Command::SetMinInsyncReplicas(_, value) => {
-            text!(lang, RootSet { by, name: "min.insync.replicas", value })
+            text!(locale, RootSet { by, name: "min.insync.replicas", value })
         }
         Command::SetUncleanElection(_, value) => {
             let value = switch(*value == UncleanElection::Enabled);
-            text!(lang, RootSet { by, name: "unclean.leader.election.enable", value })
+            text!(locale, RootSet { by, name: "unclean.leader.election.enable", value })
         }
         Command::SetIdempotence(value) => {
             let value = switch(*value == Idempotence::On);
-            text!(lang, RootSet { by, name: "enable.idempotence", value })
+            text!(locale, RootSet { by, name: "enable.idempotence", value })
         }
-        Command::Elect(_, Election::Unclean) => text!(lang, RootElectUnclean { by }),
-        Command::Elect(_, Election::Preferred) => text!(lang, RootElectPreferred { by }),
-        Command::Reassign(_, replicas) => text!(lang, RootReassign { by, replicas }),
-        Command::CancelReassignment(_) => text!(lang, RootCancelReassignment { by }),
+        Command::Elect(_, Election::Unclean) => text!(locale, RootElectUnclean { by }),
+        Command::Elect(_, Election::Preferred) => text!(locale, RootElectPreferred { by }),
+        Command::Reassign(_, replicas) => text!(locale, RootReassign { by, replicas }),
+        Command::CancelReassignment(_) => text!(locale, RootCancelReassignment { by }),
         Command::Producer(ProducerCommand::SetMaxInFlight(value)) => {
-            text!(lang, RootSet { by, name: "max.in.flight.requests.per.connection", value })
+            text!(locale, RootSet { by, name: "max.in.flight.requests.per.connection", value })
         }
-        Command::Producer(ProducerCommand::Crash) => text!(lang, RootCrashProducer { by }),
-        Command::Producer(ProducerCommand::Start) => text!(lang, RootStartProducer { by }),
+        Command::Producer(ProducerCommand::Crash) => text!(locale, RootCrashProducer { by }),
+        Command::Producer(ProducerCommand::Start) => text!(locale, RootStartProducer { by }),
         Command::Producer(ProducerCommand::Begin { name, .. }) => {
-            text!(lang, RootBeginTransaction { by, name })
+            text!(locale, RootBeginTransaction { by, name })
         }
-        Command::Producer(ProducerCommand::Deliver(name)) => text!(lang, RootDeliver { by, name }),
+        Command::Producer(ProducerCommand::Deliver(name)) => {
+            text!(locale, RootDeliver { by, name })
+        }
         Command::EndTransaction(name, end)
         | Command::Producer(ProducerCommand::EndDelayed(name, end)) => match end {
-            TransactionEnd::Commit => text!(lang, RootCommit { by, name }),
-            TransactionEnd::Abort => text!(lang, RootAbort { by, name }),
+            TransactionEnd::Commit => text!(locale, RootCommit { by, name }),
+            TransactionEnd::Abort => text!(locale, RootAbort { by, name }),
         },
-        Command::Grow(_, count) => text!(lang, RootGrow { by, count }),
-        Command::Flush(broker) => text!(lang, RootFlush { by, broker }),
-        Command::Unregister(broker) => text!(lang, RootUnregister { by, broker }),
+        Command::Grow(_, count) => text!(locale, RootGrow { by, count }),
+        Command::Flush(broker) => text!(locale, RootFlush { by, broker }),
+        Command::Unregister(broker) => text!(locale, RootUnregister { by, broker }),
         Command::StopController(controller, _) => {
-            text!(lang, RootStopController { by, controller })
+            text!(locale, RootStopController { by, controller })
         }
-        Command::StartController(controller) => text!(lang, RootStartController { by, controller }),
+        Command::StartController(controller) => {
+            text!(locale, RootStartController { by, controller })
+        }
         Command::ChangeVoters(controller, VoterChange::Add) => {
-            text!(lang, RootAddController { by, controller })
+            text!(locale, RootAddController { by, controller })
         }
         Command::ChangeVoters(controller, VoterChange::Remove) => {
-            text!(lang, RootRemoveController { by, controller })
+            text!(locale, RootRemoveController { by, controller })
         }
         Command::ReplaceControllerDisk(controller) => {
-            text!(lang, RootEmptyController { by, controller })
+            text!(locale, RootEmptyController { by, controller })
         }
-        Command::Application(command) => crate::application::root(lang, by, command),
-        Command::StopMember(member, _) => text!(lang, RootStopMember { by, member }),
-        Command::StartMember(member) => text!(lang, RootStartMember { by, member }),
-        Command::SlowMember(member, _) => text!(lang, RootSlowMember { by, member }),
-        Command::DeleteRecords(_, offset) => text!(lang, RootDeleteRecords { by, offset }),
-        Command::ReplaceDisk(broker) => text!(lang, RootReplaceDisk { by, broker }),
+        Command::Application(command) => crate::application::root(locale.lang, by, command),
+        Command::StopMember(member, _) => text!(locale, RootStopMember { by, member }),
+        Command::StartMember(member) => text!(locale, RootStartMember { by, member }),
+        Command::SlowMember(member, _) => text!(locale, RootSlowMember { by, member }),
+        Command::DeleteRecords(_, offset) => text!(locale, RootDeleteRecords { by, offset }),
+        Command::ReplaceDisk(broker) => text!(locale, RootReplaceDisk { by, broker }),
     }
 }
 
@@ -127,11 +126,11 @@ fn switch(on: bool) -> &'static str {
     if on { "true" } else { "false" }
 }
 
-fn stop(lang: Lang, by: Key, broker: BrokerId, how: Stop) -> String {
+fn stop(locale: &Locale, by: Key, broker: BrokerId, how: Stop) -> String {
     match how {
-        Stop::Clean => text!(lang, RootStopClean { by, broker }),
-        Stop::Crash => text!(lang, RootStopCrash { by, broker }),
-        Stop::PowerCut => text!(lang, RootStopPower { by, broker }),
+        Stop::Clean => text!(locale, RootStopClean { by, broker }),
+        Stop::Crash => text!(locale, RootStopCrash { by, broker }),
+        Stop::PowerCut => text!(locale, RootStopPower { by, broker }),
     }
 }
 
@@ -162,17 +161,18 @@ pub enum Title {
 impl Title {
     /// The title.
     #[must_use]
-    pub fn say(self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(self, locale: &Locale) -> String {
         match self {
-            Title::Event => text!(lang, WhyTitle),
-            Title::HighWatermark { broker, at } => text!(lang, WhyHw { broker, hw: at }),
-            Title::LogEnd { broker, at } => text!(lang, WhyLeo { broker, leo: at }),
-            Title::Leads { broker, epoch } => text!(lang, WhyLeads { broker, epoch }),
-            Title::Follows { broker, epoch } => text!(lang, WhyFollows { broker, epoch }),
-            Title::Idle { broker } => text!(lang, WhyIdle { broker }),
-            Title::InIsr { broker } => text!(lang, WhyInIsr { broker }),
-            Title::InElr { broker } => text!(lang, WhyInElr { broker }),
-            Title::Outside { broker } => text!(lang, WhyOutside { broker }),
+            Title::Event => text!(locale, WhyTitle),
+            Title::HighWatermark { broker, at } => text!(locale, WhyHw { broker, hw: at }),
+            Title::LogEnd { broker, at } => text!(locale, WhyLeo { broker, leo: at }),
+            Title::Leads { broker, epoch } => text!(locale, WhyLeads { broker, epoch }),
+            Title::Follows { broker, epoch } => text!(locale, WhyFollows { broker, epoch }),
+            Title::Idle { broker } => text!(locale, WhyIdle { broker }),
+            Title::InIsr { broker } => text!(locale, WhyInIsr { broker }),
+            Title::InElr { broker } => text!(locale, WhyInElr { broker }),
+            Title::Outside { broker } => text!(locale, WhyOutside { broker }),
         }
     }
 }
@@ -206,42 +206,41 @@ pub enum StandingWord<'a> {
 impl StandingWord<'_> {
     /// The sentence.
     #[must_use]
-    pub fn say(&self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(&self, locale: &Locale) -> String {
         match *self {
             StandingWord::HeldBy { ends, at, log_end, holders } => {
-                let ends = tell::log_ends_said(lang, ends);
+                let ends = tell::log_ends_said(locale, ends);
                 text!(
-                    lang,
-                    StateHeldBy {
-                        ends: &ends,
-                        hw: at,
-                        leo: log_end,
-                        brokers: TextValue::List(holders)
-                    }
+                    locale,
+                    StateHeldBy { ends: &ends, hw: at, leo: log_end, brokers: List(holders) }
                 )
             }
             StandingWord::AllCommitted { ends, at } => {
-                text!(lang, StateAllCommitted { ends: &tell::log_ends_said(lang, ends), hw: at })
+                text!(
+                    locale,
+                    StateAllCommitted { ends: &tell::log_ends_said(locale, ends), hw: at }
+                )
             }
             StandingWord::BehindLeader { at, leader, leaders } => {
-                text!(lang, StateBehindLeader { hw: at, leader, leaders_hw: leaders })
+                text!(locale, StateBehindLeader { hw: at, leader, leaders_hw: leaders })
             }
             StandingWord::LikeLeader { at, leader } => {
-                text!(lang, StateLikeLeader { hw: at, leader })
+                text!(locale, StateLikeLeader { hw: at, leader })
             }
-            StandingWord::Still { at } => text!(lang, StateStill { hw: at }),
-            StandingWord::Down { at } => text!(lang, StateDown { hw: at }),
-            StandingWord::LogAsBegun { at: 0 } => text!(lang, StateLogEmpty),
-            StandingWord::LogAsBegun { at } => text!(lang, StateLogAsBegun { leo: at }),
+            StandingWord::Still { at } => text!(locale, StateStill { hw: at }),
+            StandingWord::Down { at } => text!(locale, StateDown { hw: at }),
+            StandingWord::LogAsBegun { at: 0 } => text!(locale, StateLogEmpty),
+            StandingWord::LogAsBegun { at } => text!(locale, StateLogAsBegun { leo: at }),
             StandingWord::RoleAsBegun { replicas, leader: Some(leader) } => {
-                text!(lang, StateRoleAsBegun { replicas: TextValue::List(replicas), leader })
+                text!(locale, StateRoleAsBegun { replicas: List(replicas), leader })
             }
-            StandingWord::RoleAsBegun { leader: None, .. } => text!(lang, StateNoRoleAsBegun),
+            StandingWord::RoleAsBegun { leader: None, .. } => text!(locale, StateNoRoleAsBegun),
             StandingWord::IsrAsBegun { isr } => {
-                text!(lang, StateIsrAsBegun { isr: TextValue::Set(isr) })
+                text!(locale, StateIsrAsBegun { isr: Set(isr) })
             }
             StandingWord::OutsideAsBegun { isr } => {
-                text!(lang, StateOutsideAsBegun { isr: TextValue::Set(isr) })
+                text!(locale, StateOutsideAsBegun { isr: Set(isr) })
             }
         }
     }
@@ -272,40 +271,37 @@ pub enum Detail<'a> {
 impl Detail<'_> {
     /// The sentence.
     #[must_use]
-    pub fn say(&self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(&self, locale: &Locale) -> String {
         match *self {
             Detail::Candidates { replicas, isr, elr: None, alive } => text!(
-                lang,
-                WhyCandidates {
-                    replicas: TextValue::List(replicas),
-                    isr: TextValue::Set(isr),
-                    alive: TextValue::Set(alive)
-                }
+                locale,
+                WhyCandidates { replicas: List(replicas), isr: Set(isr), alive: Set(alive) }
             ),
             Detail::Candidates { replicas, isr, elr: Some(elr), alive } => text!(
-                lang,
+                locale,
                 WhyCandidatesElr {
-                    replicas: TextValue::List(replicas),
-                    isr: TextValue::Set(isr),
-                    elr: TextValue::Set(elr),
-                    alive: TextValue::Set(alive)
+                    replicas: List(replicas),
+                    isr: Set(isr),
+                    elr: Set(elr),
+                    alive: Set(alive)
                 }
             ),
             Detail::SessionOver { setting, millis } => {
-                text!(lang, WhySessionOver { setting, millis })
+                text!(locale, WhySessionOver { setting, millis })
             }
             Detail::HwFromCheckpoint { hw, checkpoint } => {
-                text!(lang, WhyHwFromCheckpoint { hw, checkpoint })
+                text!(locale, WhyHwFromCheckpoint { hw, checkpoint })
             }
             Detail::ElrEmptied { isr, min_isr, elr } => {
-                text!(lang, WhyElrEmptied { isr, min_isr, elr: TextValue::Set(elr) })
+                text!(locale, WhyElrEmptied { isr, min_isr, elr: Set(elr) })
             }
             Detail::ElrLeft { brokers } => {
-                text!(lang, WhyElrLeft { brokers: TextValue::List(brokers) })
+                text!(locale, WhyElrLeft { brokers: List(brokers) })
             }
-            Detail::Silent { broker, millis } => text!(lang, WhySilent { broker, millis }),
-            Detail::ReadsUpTo { lso, hw } => text!(lang, WhyReadUpTo { lso, hw }),
-            Detail::WaitedFor { required, at } => text!(lang, WhyWaitedFor { required, hw: at }),
+            Detail::Silent { broker, millis } => text!(locale, WhySilent { broker, millis }),
+            Detail::ReadsUpTo { lso, hw } => text!(locale, WhyReadUpTo { lso, hw }),
+            Detail::WaitedFor { required, at } => text!(locale, WhyWaitedFor { required, hw: at }),
         }
     }
 }
@@ -328,9 +324,23 @@ pub fn ask_record(lang: Lang, name: &str) -> String {
     text!(lang, AskRecord { name })
 }
 
-/// A log end among those that a minimum is taken of, as [`StandingWord`] and the news of a high watermark
-/// write it: to find it there.
-#[must_use]
-pub fn log_end_of(lang: Lang, broker: u8, end: u32) -> String {
-    text!(lang, BrokersLeo { broker, leo: end })
+impl Locale {
+    /// Where a chain of causes begins: with a command and who gave it, or with what only time brings.
+    #[must_use]
+    pub fn root_cause(&self, root: Root, command: Option<(Actor, &Command)>) -> String {
+        match (root, command) {
+            (Root::Command(_), Some((actor, command))) => wish(self, actor.key(), command),
+            (Root::Command(_) | Root::Time, _) => text!(self, RootTime),
+            (Root::PreferredTask, _) => text!(self, RootPreferredTask),
+            (Root::UncleanTask, _) => text!(self, RootUncleanTask),
+            (Root::Fetching, _) => text!(self, RootFetching),
+        }
+    }
+
+    /// A log end among those that a minimum is taken of, as [`StandingWord`] and the news of a high watermark
+    /// write it: to find it there.
+    #[must_use]
+    pub fn log_end_of(&self, broker: u8, end: u32) -> String {
+        text!(self, BrokersLeo { broker, leo: end })
+    }
 }

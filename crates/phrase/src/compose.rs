@@ -2,11 +2,12 @@
 //!
 //! Only appends; the one look backwards is a particle's, at what has been written before it.
 
+use std::borrow::Cow;
 use std::rc::Rc;
 
-use highwater_engine::Node;
-use highwater_protocol::{BrokerId, ErrorCode, LeaderEpoch, Offset};
+use highwater_protocol::{ErrorCode, LeaderEpoch, Offset};
 
+use crate::argument::Context;
 use crate::keys::Key;
 use crate::lang::Lang;
 use crate::pack::{self, PackedText};
@@ -14,59 +15,25 @@ use crate::particle::Particle;
 use crate::tell::Sentence;
 
 /// Something that a text is told.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub(crate) enum TextValue<'a> {
     /// A number, with commas between thousands.
     Number(u64),
-    /// A broker, by its `node.id`.
-    Broker(BrokerId),
     /// As it is.
-    Text(&'a str),
-    /// Brokers with commas.
-    List(&'a [u8]),
-    /// Brokers in braces.
-    Set(&'a [u8]),
-    /// The same, as the engine lists them.
-    Brokers(&'a [BrokerId]),
+    Text(Cow<'a, str>),
     /// One offset, or the first and the last one of several. The end is exclusive.
     Offsets(u32, u32),
     /// Records by name; several of one batch by its name and number.
     Records(&'a str, u32),
-    /// One of those who talk.
-    Node(Node),
     /// Another text, without values.
     Said(Key),
 }
 
 impl TextValue<'_> {
-    /// Many callers pass a broker as a plain number.
-    pub(crate) fn into_broker(self) -> Self {
-        match self {
-            TextValue::Number(id) if let Ok(id) = id.try_into() => TextValue::Broker(BrokerId(id)),
-            other => other,
-        }
-    }
-
-    /// Controllers share the type of brokers, and have numbers of their own.
-    pub(crate) fn into_controller(self) -> Self {
-        if let TextValue::Broker(id) = self { id.0.into() } else { self }
-    }
-
-    fn put(self, out: &mut String, lang: Lang) {
-        match self {
+    fn put(&self, out: &mut String, lang: Lang) {
+        match *self {
             TextValue::Number(number) => out.push_str(&grouped(number)),
-            TextValue::Broker(id) => out.push_str(&id.to_string()),
-            TextValue::Text(text) => out.push_str(text),
-            TextValue::List(brokers) => put_list(out, brokers),
-            TextValue::Set(brokers) => {
-                out.push('{');
-                put_list(out, brokers);
-                out.push('}');
-            }
-            TextValue::Brokers(brokers) => {
-                let ids: Vec<u8> = brokers.iter().map(|id| id.0).collect();
-                TextValue::Set(&ids).put(out, lang);
-            }
+            TextValue::Text(ref text) => out.push_str(text),
             TextValue::Offsets(first, end) => {
                 out.push_str(&grouped(first.into()));
                 if first + 1 < end {
@@ -75,35 +42,11 @@ impl TextValue<'_> {
                 }
             }
             TextValue::Records(name, count) if count > 1 => {
-                let values = [TextValue::Text(name), TextValue::Number(count.into())];
-                fill(out, lang, entry(lang, Key::BatchOf).what, &values);
+                fill(out, lang, entry(lang, Key::BatchOf).what, &[name.into(), count.into()]);
             }
             TextValue::Records(name, _) => out.push_str(name),
-            TextValue::Node(Node::Broker(id)) => {
-                fill(out, lang, entry(lang, Key::NodeBroker).what, &[id.into()]);
-            }
-            TextValue::Node(Node::Voter(id)) => {
-                fill(out, lang, entry(lang, Key::NodeVoter).what, &[id.0.into()]);
-            }
-            TextValue::Node(Node::Member(id)) => {
-                fill(out, lang, entry(lang, Key::NodeMember).what, &[id.into()]);
-            }
-            TextValue::Node(Node::Controller) => {
-                TextValue::Said(Key::NodeController).put(out, lang)
-            }
-            TextValue::Node(Node::Producer) => TextValue::Said(Key::NodeProducer).put(out, lang),
-            TextValue::Node(Node::Consumer) => TextValue::Said(Key::NodeConsumer).put(out, lang),
             TextValue::Said(key) => out.push_str(said(lang, key)),
         }
-    }
-}
-
-fn put_list(out: &mut String, brokers: &[u8]) {
-    for (index, broker) in brokers.iter().enumerate() {
-        if index > 0 {
-            out.push_str(", ");
-        }
-        out.push_str(&BrokerId(*broker).to_string());
     }
 }
 
@@ -121,9 +64,10 @@ values_from! {
     u8: number => TextValue::Number(number.into());
     u32: number => TextValue::Number(number.into());
     u64: number => TextValue::Number(number);
-    Option<u32>: number => number.map_or(TextValue::Text("–"), TextValue::from);
-    &'a str: text => TextValue::Text(text);
-    &'a String: text => TextValue::Text(text);
+    Option<u32>: number => number.map_or("–".into(), TextValue::from);
+    &'a str: text => TextValue::Text(Cow::Borrowed(text));
+    String: text => TextValue::Text(Cow::Owned(text));
+    &'a String: text => TextValue::Text(Cow::Borrowed(text));
     &u8: number => TextValue::Number((*number).into());
     &u32: number => TextValue::Number((*number).into());
     &u64: number => TextValue::Number(*number);
@@ -131,14 +75,9 @@ values_from! {
     &Offset: offset => TextValue::Number(offset.0.into());
     LeaderEpoch: epoch => TextValue::Number(epoch.0.into());
     &LeaderEpoch: epoch => TextValue::Number(epoch.0.into());
-    BrokerId: broker => TextValue::Broker(broker);
-    &BrokerId: broker => TextValue::Broker(*broker);
-    &'a Vec<BrokerId>: brokers => TextValue::Brokers(brokers);
-    Node: node => TextValue::Node(node);
-    &Node: node => TextValue::Node(*node);
-    ErrorCode: error => TextValue::Text(error.name());
-    &ErrorCode: error => TextValue::Text(error.name());
-    &'a Rc<str>: text => TextValue::Text(text);
+    ErrorCode: error => error.name().into();
+    &ErrorCode: error => error.name().into();
+    &'a Rc<str>: text => TextValue::Text(Cow::Borrowed(text));
     Key: key => TextValue::Said(key);
 }
 
@@ -185,12 +124,14 @@ pub(crate) fn said(lang: Lang, key: Key) -> &'static str {
 }
 
 /// What is said under a key. Called by [`text!`], which counts the values.
-pub(crate) fn say(lang: Lang, key: Key, values: &[TextValue<'_>]) -> String {
+pub(crate) fn say(context: impl Context, key: Key, values: &[TextValue<'_>]) -> String {
+    let lang = context.lang();
     template(lang, entry(lang, key).what, values)
 }
 
 /// What is said under a key, and why. Called by [`sentence!`], which counts the values.
-pub(crate) fn say_and_why(lang: Lang, key: Key, values: &[TextValue<'_>]) -> Sentence {
+pub(crate) fn say_and_why(context: impl Context, key: Key, values: &[TextValue<'_>]) -> Sentence {
+    let lang = context.lang();
     let PackedText { what, why } = entry(lang, key);
     Sentence { what: template(lang, what, values), why: template(lang, why, values) }
 }
@@ -263,10 +204,11 @@ macro_rules! with_values {
             $crate::compose::takes($crate::keys::Key::$key, concat!($($(stringify!($name), ", ",)*)?)),
             "words/en.txt names other values for this key, or in another order",
         );
+        let context = $lang;
         $say(
-            $lang,
+            context,
             $crate::keys::Key::$key,
-            &[$($($crate::compose::by_name!($name, $crate::compose::TextValue::from($crate::compose::value!($name $($value)?))),)*)?],
+            &[$($($crate::argument::Argument::resolve($crate::compose::by_name!($name, $crate::compose::value!($name $($value)?)), context),)*)?],
         )
     }};
 }
@@ -275,16 +217,16 @@ pub(crate) use with_values;
 /// A value's name says whether it is a broker or a controller.
 macro_rules! by_name {
     (broker, $value:expr) => {
-        $value.into_broker()
+        $crate::argument::IntoBroker::into_broker($value)
     };
     (leader, $value:expr) => {
-        $value.into_broker()
+        $crate::argument::IntoBroker::into_broker($value)
     };
     (follower, $value:expr) => {
-        $value.into_broker()
+        $crate::argument::IntoBroker::into_broker($value)
     };
     (controller, $value:expr) => {
-        $value.into_controller()
+        $crate::argument::IntoController::into_controller($value)
     };
     ($other:ident, $value:expr) => {
         $value
@@ -313,7 +255,7 @@ mod tests {
 
     #[test]
     fn particles_look_at_what_was_written() {
-        let values = [3_u8.into(), 2_u32.into(), TextValue::Set(&[1, 2])];
+        let values = [3_u8.into(), 2_u32.into(), "{1, 2}".into()];
         assert_eq!(ko("브로커 {0a} m{1c} {2e}", &values), "브로커 3이 m2를 {1, 2}로");
         assert_eq!(ko("“{0}”{f}고", &["끝".into()]), "“끝”이라고");
     }

@@ -3,6 +3,7 @@
 use highwater_engine::{Node, Stop};
 use highwater_protocol::BrokerId;
 
+use crate::Locale;
 use crate::compose::{TextValue, messages, said, template, text};
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -21,15 +22,16 @@ pub enum FaultWord<'a> {
 impl FaultWord<'_> {
     /// Its name.
     #[must_use]
-    pub fn name(self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(self, locale: &Locale) -> String {
         match self {
-            FaultWord::Stop(broker, Stop::Clean) => text!(lang, FaultOfClean { broker }),
-            FaultWord::Stop(broker, Stop::Crash) => text!(lang, FaultOfCrash { broker }),
-            FaultWord::Stop(broker, Stop::PowerCut) => text!(lang, FaultOfPower { broker }),
+            FaultWord::Stop(broker, Stop::Clean) => text!(locale, FaultOfClean { broker }),
+            FaultWord::Stop(broker, Stop::Crash) => text!(locale, FaultOfCrash { broker }),
+            FaultWord::Stop(broker, Stop::PowerCut) => text!(locale, FaultOfPower { broker }),
             FaultWord::Cut(broker, other) => {
-                text!(lang, FaultOfLink { broker: Node::Broker(broker), other })
+                text!(locale, FaultOfLink { broker: Node::Broker(broker), other })
             }
-            FaultWord::Elect(partition) => text!(lang, FaultOfElection { partition }),
+            FaultWord::Elect(partition) => text!(locale, FaultOfElection { partition }),
         }
     }
 }

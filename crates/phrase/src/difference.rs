@@ -3,6 +3,8 @@
 use highwater_engine::Node;
 use highwater_protocol::BrokerId;
 
+use crate::Locale;
+use crate::argument::Set;
 use crate::compose::{TextValue, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -111,61 +113,59 @@ impl EndWord {
 impl DifferenceWord<'_> {
     /// The difference in a sentence.
     #[must_use]
-    pub fn say(&self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(&self, locale: &Locale) -> String {
         match *self {
-            DifferenceWord::End(ref end) => end.say(lang),
+            DifferenceWord::End(ref end) => end.say(locale.lang),
             DifferenceWord::Fate { name, before: FateWord::Lost, after: FateWord::Kept } => {
-                text!(lang, DiffersSaved { name })
+                text!(locale, DiffersSaved { name })
             }
             DifferenceWord::Fate { name, before: FateWord::Kept, after: FateWord::Lost } => {
-                text!(lang, DiffersLost { name })
+                text!(locale, DiffersLost { name })
             }
             DifferenceWord::Fate { name, before, after } => {
-                text!(lang, DiffersFate { name, before: fate(before), after: fate(after) })
+                text!(locale, DiffersFate { name, before: fate(before), after: fate(after) })
             }
             DifferenceWord::Answer { name, before, after } => {
                 text!(
-                    lang,
+                    locale,
                     DiffersAnswer {
                         name,
-                        before: &answer(lang, before),
-                        after: &answer(lang, after)
+                        before: &answer(locale.lang, before),
+                        after: &answer(locale.lang, after)
                     }
                 )
             }
             DifferenceWord::Leader { partition, before, after } => {
                 text!(
-                    lang,
-                    DiffersLeader { partition, before: leader(before), after: leader(after) }
-                )
-            }
-            DifferenceWord::Epoch { partition, before, after } => {
-                text!(lang, DiffersEpoch { partition, before, after })
-            }
-            DifferenceWord::Isr { partition, before, after } => {
-                text!(
-                    lang,
-                    DiffersIsr {
+                    locale,
+                    DiffersLeader {
                         partition,
-                        before: TextValue::Set(before),
-                        after: TextValue::Set(after)
+                        before: leader(locale, before),
+                        after: leader(locale, after)
                     }
                 )
             }
+            DifferenceWord::Epoch { partition, before, after } => {
+                text!(locale, DiffersEpoch { partition, before, after })
+            }
+            DifferenceWord::Isr { partition, before, after } => {
+                text!(locale, DiffersIsr { partition, before: Set(before), after: Set(after) })
+            }
             DifferenceWord::LogEnd { broker, before, after } => {
-                text!(lang, DiffersLogEnd { broker, before, after })
+                text!(locale, DiffersLogEnd { broker, before, after })
             }
             DifferenceWord::HighWatermark { broker, before, after } => {
-                text!(lang, DiffersHighWatermark { broker, before, after })
+                text!(locale, DiffersHighWatermark { broker, before, after })
             }
             DifferenceWord::Consumed { before, after } => {
-                text!(lang, DiffersConsumed { before, after })
+                text!(locale, DiffersConsumed { before, after })
             }
             DifferenceWord::Verdicts { before, after } => {
-                text!(lang, DiffersVerdicts { before, after })
+                text!(locale, DiffersVerdicts { before, after })
             }
             DifferenceWord::Unclean { before, after } => {
-                text!(lang, DiffersUnclean { before, after })
+                text!(locale, DiffersUnclean { before, after })
             }
         }
     }
@@ -190,20 +190,20 @@ fn answer(lang: Lang, answer: AnswerWord) -> String {
     }
 }
 
-fn leader(leader: Option<u8>) -> TextValue<'static> {
-    leader
-        .map_or(TextValue::Said(Key::LeaderNone), |id| TextValue::Node(Node::Broker(BrokerId(id))))
+fn leader(locale: &Locale, leader: Option<u8>) -> TextValue<'static> {
+    leader.map_or(Key::LeaderNone.into(), |id| locale.node(Node::Broker(BrokerId(id))).into())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::locale::tests::locale;
 
     #[test]
     fn a_saved_record_is_said_in_a_sentence() {
         let saved =
             DifferenceWord::Fate { name: "m2", before: FateWord::Lost, after: FateWord::Kept };
-        assert_eq!(saved.say(Lang::Ko), "m2가 사라지지 않고 남습니다.");
-        assert_eq!(saved.say(Lang::En), "m2 is kept instead of lost.");
+        assert_eq!(saved.localize(&locale(Lang::Ko)), "m2가 사라지지 않고 남습니다.");
+        assert_eq!(saved.localize(&locale(Lang::En)), "m2 is kept instead of lost.");
     }
 }

@@ -6,6 +6,8 @@ use highwater_engine::event::RemovedBy;
 use highwater_protocol::BrokerId;
 use highwater_protocol::follower::CutRule;
 
+use crate::Locale;
+use crate::argument::List;
 use crate::compose::{TextValue, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -106,30 +108,31 @@ pub enum RecordStatement<'a> {
 impl RecordStatement<'_> {
     /// The text.
     #[must_use]
-    pub fn say(&self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(&self, locale: &Locale) -> String {
         match *self {
             RecordStatement::Append { broker, first, end, epoch } => {
-                text!(lang, FateAppend { broker, offsets: TextValue::Offsets(first, end), epoch })
+                text!(locale, FateAppend { broker, offsets: TextValue::Offsets(first, end), epoch })
             }
-            RecordStatement::NeverAppended => text!(lang, FateNeverAppended),
-            RecordStatement::FromTheStart => text!(lang, FateFromTheStart),
-            RecordStatement::Passed { hw } => text!(lang, FatePassed { hw }),
-            RecordStatement::NotPassed => text!(lang, FateNotPassed),
-            RecordStatement::Read { broker } => text!(lang, FateRead { broker }),
-            RecordStatement::Hidden { broker } => text!(lang, FateHidden { broker }),
-            RecordStatement::NotRead => text!(lang, FateNotRead),
-            RecordStatement::NotGone => text!(lang, FateNotGone),
-            RecordStatement::Gone(loser, by) => who_lost(lang, loser, by),
-            RecordStatement::PromiseKept => text!(lang, FatePromiseKept),
-            RecordStatement::PromiseOpen => text!(lang, FatePromiseOpen),
-            RecordStatement::NoPromise => text!(lang, FateNoPromise),
+            RecordStatement::NeverAppended => text!(locale, FateNeverAppended),
+            RecordStatement::FromTheStart => text!(locale, FateFromTheStart),
+            RecordStatement::Passed { hw } => text!(locale, FatePassed { hw }),
+            RecordStatement::NotPassed => text!(locale, FateNotPassed),
+            RecordStatement::Read { broker } => text!(locale, FateRead { broker }),
+            RecordStatement::Hidden { broker } => text!(locale, FateHidden { broker }),
+            RecordStatement::NotRead => text!(locale, FateNotRead),
+            RecordStatement::NotGone => text!(locale, FateNotGone),
+            RecordStatement::Gone(loser, by) => who_lost(locale, loser, by),
+            RecordStatement::PromiseKept => text!(locale, FatePromiseKept),
+            RecordStatement::PromiseOpen => text!(locale, FatePromiseOpen),
+            RecordStatement::NoPromise => text!(locale, FateNoPromise),
             RecordStatement::HeldBy { brokers } => {
-                text!(lang, CardLastCopyOn { brokers: TextValue::List(brokers) })
+                text!(locale, CardLastCopyOn { brokers: List(brokers) })
             }
             RecordStatement::HeldLastBy { brokers } => {
-                text!(lang, CardLastCopyGone { brokers: TextValue::List(brokers) })
+                text!(locale, CardLastCopyGone { brokers: List(brokers) })
             }
-            RecordStatement::Nowhere => text!(lang, Nowhere),
+            RecordStatement::Nowhere => text!(locale, Nowhere),
         }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! The sentences of its scenes are the author's, and those of its reasons are in [`crate::cause`].
 
+use crate::Locale;
 use crate::compose::text;
 use crate::lang::Lang;
 
@@ -43,14 +44,15 @@ pub enum Temptation<'a> {
 impl Temptation<'_> {
     /// As a sentence.
     #[must_use]
-    pub fn say(self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(self, locale: &Locale) -> String {
         match self {
-            Temptation::Kept(name, count) => text!(lang, TemptKept { name, count }),
-            Temptation::Lost(name) => text!(lang, TemptLost { name }),
-            Temptation::Unpromised(name) => text!(lang, TemptUnpromised { name }),
-            Temptation::LogEnd(at) => text!(lang, TemptLogEnd { at }),
-            Temptation::LeadersHighWatermark(at) => text!(lang, TemptLeadersHw { at }),
-            Temptation::Replica(broker) => text!(lang, TemptReplica { broker }),
+            Temptation::Kept(name, count) => text!(locale, TemptKept { name, count }),
+            Temptation::Lost(name) => text!(locale, TemptLost { name }),
+            Temptation::Unpromised(name) => text!(locale, TemptUnpromised { name }),
+            Temptation::LogEnd(at) => text!(locale, TemptLogEnd { at }),
+            Temptation::LeadersHighWatermark(at) => text!(locale, TemptLeadersHw { at }),
+            Temptation::Replica(broker) => text!(locale, TemptReplica { broker }),
         }
     }
 }

@@ -3,6 +3,7 @@
 use highwater_engine::host::HostAction;
 use highwater_protocol::BrokerId;
 
+use crate::Locale;
 use crate::compose::{messages, said, sentence, text};
 use crate::keys::Key;
 use crate::{Lang, Sentence};
@@ -75,31 +76,31 @@ pub fn menu_item(lang: Lang, action: HostAction) -> String {
     }
 }
 
-pub(crate) fn event(lang: Lang, broker: BrokerId, action: HostAction) -> Sentence {
+pub(crate) fn event(locale: &Locale, broker: BrokerId, action: HostAction) -> Sentence {
     match action {
-        HostAction::Freeze => sentence!(lang, HostFrozen { broker }),
-        HostAction::Resume => sentence!(lang, HostResumed { broker }),
-        HostAction::FillDisk(dir) => sentence!(lang, HostDiskFull { broker, dir }),
-        HostAction::FailDisk(dir) => sentence!(lang, HostDiskFailed { broker, dir }),
-        HostAction::RepairDisk => sentence!(lang, HostDiskRepaired { broker }),
+        HostAction::Freeze => sentence!(locale, HostFrozen { broker }),
+        HostAction::Resume => sentence!(locale, HostResumed { broker }),
+        HostAction::FillDisk(dir) => sentence!(locale, HostDiskFull { broker, dir }),
+        HostAction::FailDisk(dir) => sentence!(locale, HostDiskFailed { broker, dir }),
+        HostAction::RepairDisk => sentence!(locale, HostDiskRepaired { broker }),
         HostAction::Throttle(Some(limit)) => {
-            sentence!(lang, HostThrottled { broker, rate: &rate(lang, limit) })
+            sentence!(locale, HostThrottled { broker, rate: &rate(locale.lang, limit) })
         }
-        HostAction::Throttle(None) => sentence!(lang, HostUnthrottled { broker }),
+        HostAction::Throttle(None) => sentence!(locale, HostUnthrottled { broker }),
     }
 }
 
-pub(crate) fn cause(lang: Lang, by: Key, broker: BrokerId, action: HostAction) -> String {
+pub(crate) fn cause(locale: &Locale, by: Key, broker: BrokerId, action: HostAction) -> String {
     match action {
-        HostAction::Freeze => text!(lang, RootFreeze { by, broker }),
-        HostAction::Resume => text!(lang, RootResume { by, broker }),
-        HostAction::FillDisk(_) => text!(lang, RootFillDisk { by, broker }),
-        HostAction::FailDisk(_) => text!(lang, RootFailDisk { by, broker }),
-        HostAction::RepairDisk => text!(lang, RootRepairDisk { by, broker }),
+        HostAction::Freeze => text!(locale, RootFreeze { by, broker }),
+        HostAction::Resume => text!(locale, RootResume { by, broker }),
+        HostAction::FillDisk(_) => text!(locale, RootFillDisk { by, broker }),
+        HostAction::FailDisk(_) => text!(locale, RootFailDisk { by, broker }),
+        HostAction::RepairDisk => text!(locale, RootRepairDisk { by, broker }),
         HostAction::Throttle(Some(limit)) => {
-            text!(lang, RootThrottle { by, broker, rate: &rate(lang, limit) })
+            text!(locale, RootThrottle { by, broker, rate: &rate(locale.lang, limit) })
         }
-        HostAction::Throttle(None) => text!(lang, RootUnthrottle { by, broker }),
+        HostAction::Throttle(None) => text!(locale, RootUnthrottle { by, broker }),
     }
 }
 

@@ -1,5 +1,9 @@
 //! What a broker is and knows.
 
+use crate::Locale;
+use crate::argument::Set;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::inspect::{copies, no_copy};
 use crate::compose::{TextValue, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -63,27 +67,28 @@ pub enum WaitWord<'a> {
 impl StandWord {
     /// The sentence.
     #[must_use]
-    pub fn say(self, lang: Lang, copy: CopyWord<'_>) -> String {
+    #[doc(hidden)]
+    pub fn localize(self, locale: &Locale, copy: CopyWord<'_>) -> String {
         let CopyWord { broker, partition, leo, hw } = copy;
         match self {
             StandWord::Leads { epoch } => {
-                text!(lang, StandsLeader { broker, partition, epoch, leo, hw })
+                text!(locale, StandsLeader { broker, partition, epoch, leo, hw })
             }
             StandWord::Believes { epoch, leader: Some(leader) } => {
-                text!(lang, StandsStale { broker, partition, epoch, leader, leo, hw })
+                text!(locale, StandsStale { broker, partition, epoch, leader, leo, hw })
             }
             StandWord::Believes { epoch, leader: None } => {
-                text!(lang, StandsAlone { broker, partition, epoch, leo, hw })
+                text!(locale, StandsAlone { broker, partition, epoch, leo, hw })
             }
             StandWord::Chosen { epoch } => {
-                text!(lang, StandsChosen { broker, partition, epoch, leo, hw })
+                text!(locale, StandsChosen { broker, partition, epoch, leo, hw })
             }
             StandWord::Follows { leader } => {
-                text!(lang, StandsFollower { broker, partition, leader, leo, hw })
+                text!(locale, StandsFollower { broker, partition, leader, leo, hw })
             }
-            StandWord::Idle => text!(lang, StandsIdle { broker, partition, leo, hw }),
-            StandWord::Starting => text!(lang, StandsStarting { broker, partition, leo, hw }),
-            StandWord::Off => text!(lang, StandsOff { broker, partition, leo, hw }),
+            StandWord::Idle => text!(locale, StandsIdle { broker, partition, leo, hw }),
+            StandWord::Starting => text!(locale, StandsStarting { broker, partition, leo, hw }),
+            StandWord::Off => text!(locale, StandsOff { broker, partition, leo, hw }),
         }
     }
 }
@@ -91,12 +96,13 @@ impl StandWord {
 impl FetchWord {
     /// The sentence.
     #[must_use]
-    pub fn say(self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(self, locale: &Locale) -> String {
         match self {
-            FetchWord::Fetching { leader, offset } => text!(lang, FetchGoesOn { leader, offset }),
-            FetchWord::Asking { leader, epoch } => text!(lang, FetchAsks { leader, epoch }),
-            FetchWord::Failed => text!(lang, FetchFails),
-            FetchWord::NoLeader => text!(lang, FetchNobody),
+            FetchWord::Fetching { leader, offset } => text!(locale, FetchGoesOn { leader, offset }),
+            FetchWord::Asking { leader, epoch } => text!(locale, FetchAsks { leader, epoch }),
+            FetchWord::Failed => text!(locale, FetchFails),
+            FetchWord::NoLeader => text!(locale, FetchNobody),
         }
     }
 }
@@ -104,13 +110,14 @@ impl FetchWord {
 impl WaitWord<'_> {
     /// In a few words.
     #[must_use]
-    pub fn say(self, lang: Lang) -> String {
+    #[doc(hidden)]
+    pub fn localize(self, locale: &Locale) -> String {
         match self {
             WaitWord::Write { name, count, hw } => {
-                text!(lang, WaitsForHw { records: TextValue::Records(name, count), hw })
+                text!(locale, WaitsForHw { records: TextValue::Records(name, count), hw })
             }
-            WaitWord::Reader { offset } => text!(lang, WaitsToRead { offset }),
-            WaitWord::Isr { isr } => text!(lang, WaitsForIsr { isr: TextValue::Set(isr) }),
+            WaitWord::Reader { offset } => text!(locale, WaitsToRead { offset }),
+            WaitWord::Isr { isr } => text!(locale, WaitsForIsr { isr: Set(isr) }),
         }
     }
 }
@@ -125,18 +132,6 @@ pub fn pauses(lang: Lang, until: &str) -> String {
 #[must_use]
 pub fn ago(lang: Lang, time: &str) -> String {
     text!(lang, Ago { time })
-}
-
-/// How many copies of how many partitions a broker has, and how many of them lead.
-#[must_use]
-pub fn copies(lang: Lang, broker: u8, copies: u32, leads: u32) -> String {
-    text!(lang, StandsCopies { broker, copies, leads })
-}
-
-/// A broker without a copy.
-#[must_use]
-pub fn no_copy(lang: Lang, broker: u8) -> String {
-    text!(lang, StandsNowhere { broker })
 }
 
 /// How many brokers run, and how many partitions have a leader.
@@ -159,4 +154,18 @@ pub fn cache(lang: Lang) -> &'static str {
 #[must_use]
 pub fn no_cache(lang: Lang) -> &'static str {
     said(lang, Key::CacheNone)
+}
+
+impl Locale {
+    /// How many copies of how many partitions a broker has, and how many of them lead.
+    #[must_use]
+    pub fn replica_summary(&self, broker: u8, copies: u32, leads: u32) -> String {
+        text!(self, StandsCopies { broker, copies, leads })
+    }
+
+    /// A broker without a copy.
+    #[must_use]
+    pub fn no_replicas(&self, broker: u8) -> String {
+        text!(self, StandsNowhere { broker })
+    }
 }

@@ -11,7 +11,7 @@
 //! 1. Write its entry in `words/en.txt`, with the names of its values, and at the same place in
 //!    `words/ko.txt`; the top of these files says how.
 //! 2. Say it where it belongs: `sentence!(lang, Key { value, other: expression })`, or `text!` where there
-//!    is no why. A label gets a row in `label/` instead.
+//!    is no why. A text that names a broker takes a `Locale` in place of `lang`. A label gets a row in `label/` instead.
 //! 3. Show it in `tests/texts`, and read what `UPDATE_EXPECT=1 cargo test -p highwater-phrase` makes of it.
 //!
 //! A name that a key doesn't have ends the build: in a file of words with its line, in the code at its
@@ -21,19 +21,21 @@
 //! point number and never prints a debug form.
 //!
 //! ```
-//! use highwater_phrase::{Lang, schedule};
+//! use highwater_phrase::{Lang, caption};
 //!
-//! assert_eq!(schedule::step(Lang::En, "start", Some(1)), "Broker 1 starts again.");
-//! assert_eq!(schedule::step(Lang::Ko, "start", Some(1)), "브로커 1이 다시 시작합니다.");
+//! assert_eq!(caption::time(Lang::En, 3_250), "3.25 s");
+//! assert_eq!(caption::time(Lang::Ko, 3_250), "3.25초");
 //! ```
 
 pub mod application;
+mod argument;
 pub mod before;
 pub mod caption;
 pub mod cause;
 pub mod cli;
 pub mod cluster;
 pub mod compare;
+mod compat;
 mod compose;
 pub mod danger;
 pub mod difference;
@@ -47,6 +49,7 @@ pub mod inspect;
 mod keys;
 pub mod label;
 mod lang;
+mod locale;
 pub mod operator;
 pub mod outcome;
 pub mod pack;
@@ -65,4 +68,5 @@ pub mod tradeoffs;
 pub use compose::grouped;
 pub use label::Label;
 pub use lang::Lang;
+pub use locale::Locale;
 pub use tell::Sentence;

@@ -2,24 +2,14 @@
 //!
 //! The page never asks for that, and so it is apart from what the page needs ([`schedule`]).
 
-use crate::compose::{TextValue, said, text};
+use crate::Locale;
+use crate::argument::List;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::operator::step;
+use crate::compose::{said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
 use crate::schedule;
-
-/// A step as the explorer writes it, `power-cut 0` or `reassign 0,2`, as a sentence.
-#[must_use]
-pub fn step(lang: Lang, step: &str) -> String {
-    let (word, value) = step.split_once(' ').unwrap_or((step, ""));
-    match word {
-        "reassign" => {
-            let replicas: Vec<u8> = value.split(',').filter_map(|id| id.parse().ok()).collect();
-            text!(lang, StepReassign { replicas: TextValue::List(&replicas) })
-        }
-        "cancel-reassignment" => text!(lang, StepCancelReassignment),
-        _ => schedule::step(lang, word, value.parse().ok()),
-    }
-}
 
 /// Something that an answer takes for granted, as a sentence.
 #[must_use]
@@ -31,18 +21,35 @@ pub fn assumption(lang: Lang, word: &str) -> &str {
     }
 }
 
+impl Locale {
+    /// A step as the explorer writes it, `power-cut 0` or `reassign 0,2`, as a sentence.
+    #[must_use]
+    pub fn operator_step(&self, step: &str) -> String {
+        let (word, value) = step.split_once(' ').unwrap_or((step, ""));
+        match word {
+            "reassign" => {
+                let replicas: Vec<u8> = value.split(',').filter_map(|id| id.parse().ok()).collect();
+                text!(self, StepReassign { replicas: List(&replicas) })
+            }
+            "cancel-reassignment" => text!(self, StepCancelReassignment),
+            _ => self.search_step(word, value.parse().ok()),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::locale::tests::locale;
 
     #[test]
     fn a_move_names_its_replicas() {
         let told = "An operator reassigns the partition to replicas 0, 2.";
-        assert_eq!(step(Lang::En, "reassign 0,2"), told);
+        assert_eq!(locale(Lang::En).operator_step("reassign 0,2"), told);
         assert_eq!(
-            step(Lang::Ko, "reassign 0"),
+            locale(Lang::Ko).operator_step("reassign 0"),
             "운영자가 파티션의 레플리카를 0으로 재할당합니다."
         );
-        assert_eq!(step(Lang::En, "start 1"), "Broker 1 starts again.");
+        assert_eq!(locale(Lang::En).operator_step("start 1"), "Broker 1 starts again.");
     }
 }

@@ -4,10 +4,13 @@ use highwater_engine::Refusal;
 use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
 
+use crate::Locale;
+use crate::caption;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::outcome::{given_up, skipped};
 use crate::compose::text;
 use crate::lang::Lang;
 use crate::step::{Clause, Records, joined};
-use crate::{caption, refusal};
 
 /// One part of an outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -133,28 +136,30 @@ pub fn min_above_rf(lang: Lang, generation: Generation, min_isr: u8, rf: u8) -> 
     })
 }
 
-/// A command that the cluster refused, or else that the reader's setting has replaced.
-#[must_use]
-pub fn skipped(lang: Lang, line: u32, command: &str, why: Option<&Refusal>) -> String {
-    match why {
-        Some(why) => text!(lang, SkippedRefused { line, command, why: &refusal::say(lang, why) }),
-        None => text!(lang, SkippedOverridden { line, command }),
-    }
-}
-
-/// A wait that was given up, and what is so instead.
-#[must_use]
-pub fn given_up(lang: Lang, line: u32, condition: &str, instead: Option<&Clause>) -> String {
-    match instead {
-        Some(instead) => {
-            text!(lang, WaitGivenUpInstead { line, condition, instead: &instead.say(lang) })
-        }
-        None => text!(lang, WaitGivenUp { line, condition }),
-    }
-}
-
 /// An expectation that does not hold.
 #[must_use]
 pub fn failed(lang: Lang, line: u32, expected: &str, found: &str) -> String {
     text!(lang, ExpectationFailed { line, expected, found })
+}
+
+impl Locale {
+    /// A command that the cluster refused, or else that the reader's setting has replaced.
+    #[must_use]
+    pub fn skipped_command(&self, line: u32, command: &str, why: Option<&Refusal>) -> String {
+        match why {
+            Some(why) => text!(self, SkippedRefused { line, command, why: &self.refusal(why) }),
+            None => text!(self, SkippedOverridden { line, command }),
+        }
+    }
+
+    /// A wait that was given up, and what is so instead.
+    #[must_use]
+    pub fn abandoned_wait(&self, line: u32, condition: &str, instead: Option<&Clause>) -> String {
+        match instead {
+            Some(instead) => {
+                text!(self, WaitGivenUpInstead { line, condition, instead: &instead.say(self) })
+            }
+            None => text!(self, WaitGivenUp { line, condition }),
+        }
+    }
 }

@@ -2,8 +2,11 @@
 
 use highwater_engine::Node;
 
+use crate::Locale;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::picture::{leader, link, menu, name, no_link, power, record};
 use crate::compose::text;
-use crate::{Label, Lang, caption};
+use crate::{Label, Lang};
 
 /// A label without arguments.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -62,19 +65,6 @@ impl Term {
     }
 }
 
-/// A node's name as a heading.
-#[must_use]
-pub fn name(lang: Lang, node: Node) -> String {
-    match node {
-        Node::Broker(id) => caption::broker(lang, id.0),
-        Node::Producer => Label::Producer.text(lang).to_owned(),
-        Node::Consumer => Label::Consumer.text(lang).to_owned(),
-        Node::Controller => Label::Controller.text(lang).to_owned(),
-        Node::Voter(id) => format!("{} {}", Label::Controller.text(lang), id.0),
-        Node::Member(id) => format!("{} {id}", Label::Consumer.text(lang)),
-    }
-}
-
 /// The ISR's size against the effective minimum, longest wording first.
 #[must_use]
 pub fn isr(lang: Lang, size: u32, min: u32) -> [String; 4] {
@@ -103,24 +93,10 @@ pub fn behind(lang: Lang, count: u32) -> String {
     text!(lang, DiagramBehind { count })
 }
 
-/// The nodes to which a broker's links are cut, if any.
-#[must_use]
-pub fn no_link(lang: Lang, nodes: &[Node]) -> Option<String> {
-    let names = nodes.iter().map(|node| name(lang, *node).to_lowercase());
-    let names = &*names.reduce(|a, b| format!("{a}, {b}"))?;
-    Some(text!(lang, DiagramNoLink { names }))
-}
-
 /// The record that the consumer read last.
 #[must_use]
 pub fn read(lang: Lang, name: &str) -> String {
     text!(lang, DiagramRead { name })
-}
-
-/// The leader according to the controller.
-#[must_use]
-pub fn leader(lang: Lang, broker: u8) -> String {
-    text!(lang, DiagramLeader { broker })
 }
 
 /// What did not fit into the picture, if anything.
@@ -132,33 +108,62 @@ pub fn hidden(lang: Lang, brokers: u32, partitions: u32) -> Option<String> {
     brokers.into_iter().chain(partitions).reduce(|a, b| format!("{a} · {b}"))
 }
 
-/// The name of a power button.
-#[must_use]
-pub fn power(lang: Lang, node: Node, is_up: bool) -> String {
-    let name = &*name(lang, node).to_lowercase();
-    if is_up { text!(lang, DiagramCrash { name }) } else { text!(lang, DiagramStart { name }) }
-}
-
 /// The status of a consumer behind an open transaction.
 #[must_use]
 pub fn waits_at_lso(lang: Lang, offset: u32) -> String {
     text!(lang, WaitsAtLso { offset })
 }
 
-/// The name of a broker's menu button.
-#[must_use]
-pub fn menu(lang: Lang, broker: u8) -> String {
-    text!(lang, DiagramMenu { broker })
-}
+impl Locale {
+    /// A node's name as a heading.
+    #[must_use]
+    pub fn heading(&self, node: Node) -> String {
+        match node {
+            Node::Broker(id) => self.broker(id.0),
+            Node::Producer => Label::Producer.text(self.lang).to_owned(),
+            Node::Consumer => Label::Consumer.text(self.lang).to_owned(),
+            Node::Controller => Label::Controller.text(self.lang).to_owned(),
+            Node::Voter(id) => format!("{} {}", Label::Controller.text(self.lang), id.0),
+            Node::Member(id) => format!("{} {id}", Label::Consumer.text(self.lang)),
+        }
+    }
 
-/// The name of the button on a link.
-#[must_use]
-pub fn link(lang: Lang, a: Node, b: Node, is_cut: bool) -> String {
-    if is_cut { text!(lang, DiagramHeal { a, b }) } else { text!(lang, DiagramCut { a, b }) }
-}
+    /// The nodes to which a broker's links are cut, if any.
+    #[must_use]
+    pub fn cut_links(&self, nodes: &[Node]) -> Option<String> {
+        let names = nodes.iter().map(|node| self.heading(*node).to_lowercase());
+        let names = &*names.reduce(|a, b| format!("{a}, {b}"))?;
+        Some(text!(self, DiagramNoLink { names }))
+    }
 
-/// The name of the button on a record.
-#[must_use]
-pub fn record(lang: Lang, name: &str, broker: u8, offset: u32, state: &str) -> String {
-    text!(lang, DiagramRecord { name, broker, offset, state })
+    /// The leader according to the controller.
+    #[must_use]
+    pub fn leader_label(&self, broker: u8) -> String {
+        text!(self, DiagramLeader { broker })
+    }
+
+    /// The name of a power button.
+    #[must_use]
+    pub fn power_button(&self, node: Node, is_up: bool) -> String {
+        let name = &*self.heading(node).to_lowercase();
+        if is_up { text!(self, DiagramCrash { name }) } else { text!(self, DiagramStart { name }) }
+    }
+
+    /// The name of a broker's menu button.
+    #[must_use]
+    pub fn menu_button(&self, broker: u8) -> String {
+        text!(self, DiagramMenu { broker })
+    }
+
+    /// The name of the button on a link.
+    #[must_use]
+    pub fn link_button(&self, a: Node, b: Node, is_cut: bool) -> String {
+        if is_cut { text!(self, DiagramHeal { a, b }) } else { text!(self, DiagramCut { a, b }) }
+    }
+
+    /// The name of the button on a record.
+    #[must_use]
+    pub fn record_button(&self, name: &str, broker: u8, offset: u32, state: &str) -> String {
+        text!(self, DiagramRecord { name, broker, offset, state })
+    }
 }

@@ -3,33 +3,14 @@
 //! The explorer names all of these by short words for machines; the words are what is turned into
 //! sentences here. A word that is not known is shown as it is, so that nothing is ever hidden.
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{narrated, schedule::step};
+use highwater_protocol::node_ids::NodeIds;
+
+use crate::Locale;
 use crate::compose::{said, template, text};
 use crate::keys::Key;
 use crate::lang::Lang;
-use crate::operator;
-
-/// A step of a schedule as a sentence: its word, and the broker or the value that belongs to it.
-#[must_use]
-pub fn step(lang: Lang, word: &str, number: Option<u8>) -> String {
-    let n = number.unwrap_or_default();
-    match word {
-        "write" => text!(lang, StepWrite),
-        "exchange" => text!(lang, StepExchange { broker: n }),
-        "drop" => text!(lang, StepDrop { broker: n }),
-        "fence" => text!(lang, StepFence { broker: n }),
-        "start" => text!(lang, StepStart { broker: n }),
-        "rejoin" => text!(lang, StepRejoin { broker: n }),
-        "preferred-election" => text!(lang, StepPreferredElection),
-        "clean-stop" => text!(lang, StepCleanStop { broker: n }),
-        "crash" => text!(lang, StepCrash { broker: n }),
-        "power-cut" => text!(lang, StepPowerCut { broker: n }),
-        "blackout" => text!(lang, StepBlackout),
-        "lag" => text!(lang, StepLag { broker: n }),
-        "isolate" => text!(lang, StepIsolate { broker: n }),
-        "set-min-insync-replicas" => text!(lang, StepSetMinInsyncReplicas { value: n }),
-        other => template(lang, "{0} {1}", &[other.into(), n.into()]),
-    }
-}
 
 /// What shall never happen, as a phrase.
 #[must_use]
@@ -99,7 +80,8 @@ pub fn measure(lang: Lang, word: &str) -> &str {
 /// The scenario of a schedule with its title and a sentence for each step, in both languages. The
 /// explorer marks the steps by comments: `# 4. power-cut 0`.
 #[must_use]
-pub fn narrated(scenario: &str) -> String {
+#[doc(hidden)]
+pub fn with_captions(scenario: &str, ids: &NodeIds) -> String {
     let mut told = String::with_capacity(2 * scenario.len());
     for line in scenario.lines() {
         told.push_str(line);
@@ -108,7 +90,7 @@ pub fn narrated(scenario: &str) -> String {
             let say = |lang| question(lang, word);
             put_both(&mut told, "title", say(Lang::Ko), say(Lang::En));
         } else if let Some(words) = marked(line) {
-            let say = |lang| operator::step(lang, words);
+            let say = |lang| Locale::new(lang, ids).operator_step(words);
             put_both(&mut told, "say", &say(Lang::Ko), &say(Lang::En));
         }
     }
@@ -130,24 +112,56 @@ fn put_both(out: &mut String, statement: &str, ko: &str, en: &str) {
     }
 }
 
+impl Locale {
+    /// A step of a schedule as a sentence: its word, and the broker or the value that belongs to it.
+    #[must_use]
+    pub fn search_step(&self, word: &str, number: Option<u8>) -> String {
+        let n = number.unwrap_or_default();
+        match word {
+            "write" => text!(self, StepWrite),
+            "exchange" => text!(self, StepExchange { broker: n }),
+            "drop" => text!(self, StepDrop { broker: n }),
+            "fence" => text!(self, StepFence { broker: n }),
+            "start" => text!(self, StepStart { broker: n }),
+            "rejoin" => text!(self, StepRejoin { broker: n }),
+            "preferred-election" => text!(self, StepPreferredElection),
+            "clean-stop" => text!(self, StepCleanStop { broker: n }),
+            "crash" => text!(self, StepCrash { broker: n }),
+            "power-cut" => text!(self, StepPowerCut { broker: n }),
+            "blackout" => text!(self, StepBlackout),
+            "lag" => text!(self, StepLag { broker: n }),
+            "isolate" => text!(self, StepIsolate { broker: n }),
+            "set-min-insync-replicas" => text!(self, StepSetMinInsyncReplicas { value: n }),
+            other => template(self.lang, "{0} {1}", &[other.into(), n.into()]),
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::locale::tests::locale;
 
     #[test]
     fn steps_are_sentences_with_the_right_particles() {
         assert_eq!(
-            step(Lang::Ko, "crash", Some(1)),
+            locale(Lang::Ko).search_step("crash", Some(1)),
             "브로커 1의 프로세스가 죽습니다. 페이지 캐시는 남습니다."
         );
-        assert_eq!(step(Lang::Ko, "lag", Some(2)), "브로커 2가 오래 뒤처져 리더가 ISR에서 뺍니다.");
-        assert_eq!(step(Lang::Ko, "lag", Some(1)), "브로커 1이 오래 뒤처져 리더가 ISR에서 뺍니다.");
-        assert_eq!(step(Lang::En, "start", Some(0)), "Broker 0 starts again.");
+        assert_eq!(
+            locale(Lang::Ko).search_step("lag", Some(2)),
+            "브로커 2가 오래 뒤처져 리더가 ISR에서 뺍니다."
+        );
+        assert_eq!(
+            locale(Lang::Ko).search_step("lag", Some(1)),
+            "브로커 1이 오래 뒤처져 리더가 ISR에서 뺍니다."
+        );
+        assert_eq!(locale(Lang::En).search_step("start", Some(0)), "Broker 0 starts again.");
     }
 
     #[test]
     fn an_unknown_word_is_shown() {
-        assert_eq!(step(Lang::En, "sneeze", Some(3)), "sneeze 3");
+        assert_eq!(locale(Lang::En).search_step("sneeze", Some(3)), "sneeze 3");
         assert_eq!(question(Lang::Ko, "what"), "what");
         assert_eq!(assumption(Lang::Ko, "that"), "that");
         assert_eq!(guard(Lang::Ko, "luck"), "luck");
@@ -168,6 +182,6 @@ mod tests {
                     say ko \"브로커 2가 다시 시작합니다.\"\n\
                     say en \"Broker 2 starts again.\"\n\
                     start 2\n";
-        assert_eq!(narrated(plain), told);
+        assert_eq!(with_captions(plain, &NodeIds::default()), told);
     }
 }

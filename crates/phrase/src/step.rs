@@ -6,7 +6,9 @@ use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Fact, Node, Stop};
 use highwater_protocol::{BrokerId, BrokerList, ErrorCode, Offset};
 
-use crate::caption;
+use crate::Locale;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::step::{opening, sentence};
 use crate::compose::text;
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -69,98 +71,106 @@ pub enum Clause {
 
 impl Clause {
     /// As a part of a sentence.
-    pub(crate) fn say(&self, lang: Lang) -> String {
-        let who = |nodes: &[Node]| self::nodes(lang, nodes);
+    pub(crate) fn say(&self, locale: &Locale) -> String {
+        let who = |nodes: &[Node]| self::nodes(locale, nodes);
         match self {
-            Clause::Stopped(nodes, Stop::Crash) => text!(lang, StepCrashed { who: &who(nodes) }),
+            Clause::Stopped(nodes, Stop::Crash) => text!(locale, StepCrashed { who: &who(nodes) }),
             Clause::Stopped(nodes, Stop::PowerCut) => {
-                text!(lang, StepLostPower { who: &who(nodes) })
+                text!(locale, StepLostPower { who: &who(nodes) })
             }
-            Clause::Stopped(nodes, Stop::Clean) => text!(lang, StepShutDown { who: &who(nodes) }),
-            Clause::ShuttingDown(nodes) => text!(lang, StepShuttingDown { who: &who(nodes) }),
-            Clause::Started(nodes) => text!(lang, StepStarted { who: &who(nodes) }),
-            Clause::Restarted(nodes) => text!(lang, StepRestarted { who: &who(nodes) }),
-            Clause::Halted(nodes) => text!(lang, StepHalted { who: &who(nodes) }),
+            Clause::Stopped(nodes, Stop::Clean) => text!(locale, StepShutDown { who: &who(nodes) }),
+            Clause::ShuttingDown(nodes) => text!(locale, StepShuttingDown { who: &who(nodes) }),
+            Clause::Started(nodes) => text!(locale, StepStarted { who: &who(nodes) }),
+            Clause::Restarted(nodes) => text!(locale, StepRestarted { who: &who(nodes) }),
+            Clause::Halted(nodes) => text!(locale, StepHalted { who: &who(nodes) }),
             Clause::Disconnected(node, others) => {
-                text!(lang, StepDisconnected { who: node, others: &who(others) })
+                text!(locale, StepDisconnected { who: node, others: &who(others) })
             }
             Clause::Reconnected(node, others) => {
-                text!(lang, StepReconnected { who: node, others: &who(others) })
+                text!(locale, StepReconnected { who: node, others: &who(others) })
             }
-            Clause::Host(nodes, action) => crate::hosts::clause(lang, &who(nodes), *action),
-            Clause::ReadReplica(broker) => text!(lang, StepReadReplica { broker }),
-            Clause::Slowed(nodes) => text!(lang, StepSlowed { who: &who(nodes) }),
-            Clause::Elected(leader, ElectedFrom::Elr) => text!(lang, StepElectedFromElr { leader }),
+            Clause::Host(nodes, action) => crate::hosts::clause(locale.lang, &who(nodes), *action),
+            Clause::ReadReplica(broker) => text!(locale, StepReadReplica { broker }),
+            Clause::Slowed(nodes) => text!(locale, StepSlowed { who: &who(nodes) }),
+            Clause::Elected(leader, ElectedFrom::Elr) => {
+                text!(locale, StepElectedFromElr { leader })
+            }
             Clause::Elected(leader, ElectedFrom::AnyReplica) => {
-                text!(lang, StepElectedUncleanly { leader })
+                text!(locale, StepElectedUncleanly { leader })
             }
-            Clause::Elected(leader, _) => text!(lang, StepElected { leader }),
-            Clause::Leader(leader) => text!(lang, FoundLeader { leader }),
-            Clause::NoLeader => text!(lang, StepNoLeader),
-            Clause::NoEligibleLeader => text!(lang, StepNoEligibleLeader),
-            Clause::AwaitingElection => text!(lang, StepAwaitingElection),
-            Clause::Isr { isr, elr } if elr.is_empty() => text!(lang, StepIsr { isr }),
-            Clause::Isr { isr, elr } => text!(lang, StepIsrAndElr { isr, elr }),
-            Clause::Reassigned(replicas) => text!(lang, StepReassigned { replicas }),
-            Clause::Configured(name, value) => text!(lang, StepConfigured { name: *name, value }),
+            Clause::Elected(leader, _) => text!(locale, StepElected { leader }),
+            Clause::Leader(leader) => text!(locale, FoundLeader { leader }),
+            Clause::NoLeader => text!(locale, StepNoLeader),
+            Clause::NoEligibleLeader => text!(locale, StepNoEligibleLeader),
+            Clause::AwaitingElection => text!(locale, StepAwaitingElection),
+            Clause::Isr { isr, elr } if elr.is_empty() => text!(locale, StepIsr { isr }),
+            Clause::Isr { isr, elr } => text!(locale, StepIsrAndElr { isr, elr }),
+            Clause::Reassigned(replicas) => text!(locale, StepReassigned { replicas }),
+            Clause::Configured(name, value) => text!(locale, StepConfigured { name: *name, value }),
             Clause::Written { records, result, holders } => {
-                written(lang, &records.say(lang), *result, holders)
+                written(locale, &records.say(locale.lang), *result, holders)
             }
             Clause::SentWithoutAck(records) => {
-                text!(lang, StepSentWithoutAck { records: &records.say(lang) })
+                text!(locale, StepSentWithoutAck { records: &records.say(locale.lang) })
             }
-            Clause::Lost(records) => text!(lang, StepLost { records: &records.say(lang) }),
-            Clause::NotLost(name) => text!(lang, FoundNotLost { name }),
-            Clause::LostCommit => text!(lang, StepLostCommit),
-            Clause::Diverged(offset) => text!(lang, StepDiverged { offset }),
+            Clause::Lost(records) => text!(locale, StepLost { records: &records.say(locale.lang) }),
+            Clause::NotLost(name) => text!(locale, FoundNotLost { name }),
+            Clause::LostCommit => text!(locale, StepLostCommit),
+            Clause::Diverged(offset) => text!(locale, StepDiverged { offset }),
             Clause::Truncated(nodes, records) => {
-                text!(lang, StepTruncated { who: &who(nodes), records: &records.say(lang) })
+                text!(
+                    locale,
+                    StepTruncated { who: &who(nodes), records: &records.say(locale.lang) }
+                )
             }
             Clause::Unflushed(nodes, records) => {
-                text!(lang, StepUnflushed { who: &who(nodes), records: &records.say(lang) })
+                text!(
+                    locale,
+                    StepUnflushed { who: &who(nodes), records: &records.say(locale.lang) }
+                )
             }
-            Clause::Fetched(nodes) => text!(lang, StepFetched { who: &who(nodes) }),
-            Clause::NoReplica(broker) => text!(lang, FoundNoReplica { broker }),
-            Clause::LogEnd(broker, offset) => text!(lang, FoundLogEnd { broker, offset }),
-            Clause::LeaderHighWatermark(offset) => text!(lang, StepLeaderHw { offset }),
-            Clause::HighWatermarkHeld(offset) => text!(lang, StepHwHeld { offset }),
+            Clause::Fetched(nodes) => text!(locale, StepFetched { who: &who(nodes) }),
+            Clause::NoReplica(broker) => text!(locale, FoundNoReplica { broker }),
+            Clause::LogEnd(broker, offset) => text!(locale, FoundLogEnd { broker, offset }),
+            Clause::LeaderHighWatermark(offset) => text!(locale, StepLeaderHw { offset }),
+            Clause::HighWatermarkHeld(offset) => text!(locale, StepHwHeld { offset }),
             Clause::FollowerHighWatermark(nodes, offset) => {
-                text!(lang, StepFollowerHw { who: &who(nodes), offset })
+                text!(locale, StepFollowerHw { who: &who(nodes), offset })
             }
-            Clause::Consumed(offset) => text!(lang, StepConsumed { offset }),
+            Clause::Consumed(offset) => text!(locale, StepConsumed { offset }),
             Clause::Processed(records) => {
-                text!(lang, StepProcessed { records: &records.say(lang) })
+                text!(locale, StepProcessed { records: &records.say(locale.lang) })
             }
             Clause::ProcessedBy(group, records) => {
-                text!(lang, AppStepProcessed { group, records: &records.say(lang) })
+                text!(locale, AppStepProcessed { group, records: &records.say(locale.lang) })
             }
-            Clause::Application(fact) => crate::application::clause(lang, fact),
-            Clause::Committed(offset) => text!(lang, StepCommitted { offset }),
-            Clause::CommitFailed => text!(lang, StepCommitFailed),
+            Clause::Application(fact) => crate::application::clause(locale.lang, fact),
+            Clause::Committed(offset) => text!(locale, StepCommitted { offset }),
+            Clause::CommitFailed => text!(locale, StepCommitFailed),
             Clause::ActiveController(Some(controller)) => {
-                text!(lang, StepActiveController { controller })
+                text!(locale, StepActiveController { controller })
             }
-            Clause::ActiveController(None) => text!(lang, StepNoController),
+            Clause::ActiveController(None) => text!(locale, StepNoController),
             Clause::In(partition, clause) => {
-                text!(lang, StepIn { partition, clause: &clause.say(lang) })
+                text!(locale, StepIn { partition, clause: &clause.say(locale) })
             }
-            Clause::Nothing => text!(lang, StepNothing),
+            Clause::Nothing => text!(locale, StepNothing),
         }
     }
 }
 
-fn written(lang: Lang, records: &str, result: ProduceOutcome, holders: &[Node]) -> String {
-    let who = &nodes(lang, holders);
+fn written(locale: &Locale, records: &str, result: ProduceOutcome, holders: &[Node]) -> String {
+    let who = &nodes(locale, holders);
     match result {
-        ProduceOutcome::Acked(_) if holders.is_empty() => text!(lang, StepAcked { records }),
-        ProduceOutcome::Acked(_) => text!(lang, StepAckedOn { records, who }),
-        ProduceOutcome::Pending if holders.is_empty() => text!(lang, StepPending { records }),
-        ProduceOutcome::Pending => text!(lang, StepPendingOn { records, who }),
+        ProduceOutcome::Acked(_) if holders.is_empty() => text!(locale, StepAcked { records }),
+        ProduceOutcome::Acked(_) => text!(locale, StepAckedOn { records, who }),
+        ProduceOutcome::Pending if holders.is_empty() => text!(locale, StepPending { records }),
+        ProduceOutcome::Pending => text!(locale, StepPendingOn { records, who }),
         ProduceOutcome::Refused(ErrorCode::NotEnoughReplicas) => {
-            text!(lang, StepRejectedByMinIsr { records })
+            text!(locale, StepRejectedByMinIsr { records })
         }
-        ProduceOutcome::Refused(error) => text!(lang, StepRejected { records, error }),
-        ProduceOutcome::Unknown(error) => text!(lang, StepUnknown { records, error }),
+        ProduceOutcome::Refused(error) => text!(locale, StepRejected { records, error }),
+        ProduceOutcome::Unknown(error) => text!(locale, StepUnknown { records, error }),
     }
 }
 
@@ -178,19 +188,19 @@ impl Records {
 }
 
 /// `brokers 1 and 2`, `broker 3 and controller 3`
-fn nodes(lang: Lang, nodes: &[Node]) -> String {
+fn nodes(locale: &Locale, nodes: &[Node]) -> String {
     let mut nodes = nodes.to_vec();
     nodes.sort_unstable();
     nodes.dedup();
     let brokers = nodes.partition_point(|node| matches!(node, Node::Broker(_)));
     let mut parts = Vec::new();
     if brokers > 1 {
-        let ids: Vec<String> = nodes.drain(..brokers).map(|node| node.to_string()).collect();
-        let ids = if nodes.is_empty() { list(lang, &ids) } else { ids.join(", ") };
-        parts.push(text!(lang, SeveralBrokers { ids: &ids }));
+        let ids: Vec<String> = nodes.drain(..brokers).map(|node| node.name(&locale.ids)).collect();
+        let ids = if nodes.is_empty() { list(locale.lang, &ids) } else { ids.join(", ") };
+        parts.push(text!(locale, SeveralBrokers { ids: &ids }));
     }
-    parts.extend(nodes.into_iter().map(|node| caption::node(lang, node)));
-    list(lang, &parts)
+    parts.extend(nodes.into_iter().map(|node| locale.node(node)));
+    list(locale.lang, &parts)
 }
 
 /// `a, b and c`
@@ -213,51 +223,53 @@ pub(crate) fn joined(lang: Lang, mut clauses: Vec<String>) -> String {
     }
 }
 
-/// Clauses as one sentence.
-#[must_use]
-pub fn sentence(lang: Lang, clauses: &[Clause]) -> String {
-    let mut parts: Vec<String> = Vec::new();
-    let mut subject = None;
-    for clause in clauses {
-        // "Broker 1 started and became the leader" names the broker once.
-        let text = clause.say(lang);
-        let predicate =
-            subject.take().and_then(|subject: String| text.strip_prefix(&(subject + " ")));
-        match (parts.last_mut(), predicate) {
-            (Some(first), Some(second))
-                if matches!(
-                    clause,
-                    Clause::Elected(..) | Clause::Truncated(..) | Clause::Fetched(_)
-                ) =>
-            {
-                *first = text!(lang, StepSameSubject { first: &*first, second });
+impl Locale {
+    /// Clauses as one sentence.
+    #[must_use]
+    pub fn join_clauses(&self, clauses: &[Clause]) -> String {
+        let mut parts: Vec<String> = Vec::new();
+        let mut subject = None;
+        for clause in clauses {
+            // "Broker 1 started and became the leader" names the broker once.
+            let text = clause.say(self);
+            let predicate =
+                subject.take().and_then(|subject: String| text.strip_prefix(&(subject + " ")));
+            match (parts.last_mut(), predicate) {
+                (Some(first), Some(second))
+                    if matches!(
+                        clause,
+                        Clause::Elected(..) | Clause::Truncated(..) | Clause::Fetched(_)
+                    ) =>
+                {
+                    *first = text!(self, StepSameSubject { first: &*first, second });
+                }
+                _ => parts.push(text),
             }
-            _ => parts.push(text),
+            if let Clause::Started(who) = clause {
+                subject = Some(text!(self, StepSubject { who: &nodes(self, who) }));
+            }
         }
-        if let Clause::Started(who) = clause {
-            subject = Some(text!(lang, StepSubject { who: &nodes(lang, who) }));
+        let mut clauses = joined(self.lang, parts);
+        // No English clause begins with a name; a Korean one may.
+        if let (Lang::En, Some(first)) = (self.lang, clauses.get_mut(..1)) {
+            first.make_ascii_uppercase();
         }
+        text!(self, StepSentence { clauses: &clauses })
     }
-    let mut clauses = joined(lang, parts);
-    // No English clause begins with a name; a Korean one may.
-    if let (Lang::En, Some(first)) = (lang, clauses.get_mut(..1)) {
-        first.make_ascii_uppercase();
-    }
-    text!(lang, StepSentence { clauses: &clauses })
-}
 
-/// What there is at the start, given the replicas of each partition of a topic.
-#[must_use]
-pub fn opening(lang: Lang, partitions: &[BrokerList], min_isr: u8, unclean: bool) -> String {
-    let unclean = if unclean { Key::SwitchedOn } else { Key::SwitchedOff };
-    let rf = partitions.first().map_or(0, Vec::len) as u32;
-    match partitions {
-        [replicas] if let Some(leader) = replicas.first() => {
-            text!(lang, StepOpening { leader, rf, min_isr, unclean })
+    /// What there is at the start, given the replicas of each partition of a topic.
+    #[must_use]
+    pub fn opening(&self, partitions: &[BrokerList], min_isr: u8, unclean: bool) -> String {
+        let unclean = if unclean { Key::SwitchedOn } else { Key::SwitchedOff };
+        let rf = partitions.first().map_or(0, Vec::len) as u32;
+        match partitions {
+            [replicas] if let Some(leader) = replicas.first() => {
+                text!(self, StepOpening { leader, rf, min_isr, unclean })
+            }
+            _ => text!(
+                self,
+                StepOpeningSeveral { partitions: partitions.len() as u32, rf, min_isr, unclean }
+            ),
         }
-        _ => text!(
-            lang,
-            StepOpeningSeveral { partitions: partitions.len() as u32, rf, min_isr, unclean }
-        ),
     }
 }

@@ -10,8 +10,8 @@ mod group;
 mod replication;
 mod verdict;
 
+pub use replication::log_ends;
 pub(crate) use replication::said as log_ends_said;
-pub use replication::{held, log_ends};
 pub use verdict::Card;
 #[doc(hidden)]
 pub use verdict::loss_cause;
@@ -25,7 +25,11 @@ use highwater_engine::{Cluster, EventId, Node, Stop};
 use highwater_protocol::ErrorCode;
 use highwater_protocol::control::{PreviousShutdown, UncleanElection};
 use highwater_protocol::generation::IsrChange;
+use highwater_protocol::node_ids::NodeIds;
 
+use crate::Locale;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::tell::held;
 use crate::compose::{TextValue, sentence, text};
 
 use crate::lang::Lang;
@@ -66,7 +70,8 @@ pub fn sentence(
     removed_by: RemovedByEvent<'_>,
     lang: Lang,
 ) -> Sentence {
-    let mut sentence = Teller { cluster, removed_by, lang }.fact(&event.fact);
+    let locale = &Locale::of(lang, cluster);
+    let mut sentence = Teller { cluster, removed_by, locale }.fact(&event.fact);
     if let Some(id) = event.fact.partition()
         && cluster.config().must_name(id)
     {
@@ -100,7 +105,7 @@ pub fn cards(
     removed_by: RemovedByEvent<'_>,
     lang: Lang,
 ) -> Vec<(EventId, bool, Card)> {
-    let teller = Teller { cluster, removed_by, lang };
+    let teller = Teller { cluster, removed_by, locale: &Locale::of(lang, cluster) };
     let card = |(event, verdict): &(EventId, Verdict)| {
         (*event, verdict.breaks_a_promise(), teller.card(verdict))
     };
@@ -112,7 +117,7 @@ pub fn cards(
 struct Teller<'a> {
     cluster: &'a Cluster,
     removed_by: RemovedByEvent<'a>,
-    lang: Lang,
+    locale: &'a Locale,
 }
 
 impl Teller<'_> {
@@ -137,17 +142,17 @@ impl Teller<'_> {
     }
 
     fn fact(&self, fact: &Fact) -> Sentence {
-        let lang = self.lang;
+        let locale = self.locale;
         match fact {
             Fact::ProduceSent { batch, to, attempt, .. } => self.sent(*batch, *to, *attempt),
             Fact::Appended { batch, broker, first, end, epoch, .. } => {
                 let (records, offsets) = (self.records(*batch), TextValue::Offsets(first.0, end.0));
-                sentence!(lang, Appended { broker, records, offsets, epoch, end })
+                sentence!(locale, Appended { broker, records, offsets, epoch, end })
             }
             Fact::Recognized { batch, broker, first, .. } => {
                 let end = first.plus(self.cluster.ledger().batch(*batch).count);
                 let (records, offsets) = (self.records(*batch), TextValue::Offsets(first.0, end.0));
-                sentence!(lang, Recognized { broker, records, offsets })
+                sentence!(locale, Recognized { broker, records, offsets })
             }
             Fact::Acked { batch } => self.acked(*batch),
             Fact::Refused { batch, error } => self.refused(*batch, *error),
@@ -155,237 +160,249 @@ impl Teller<'_> {
             Fact::WillRetry { batch, error } => self.will_retry(*batch, *error),
             Fact::LeaderLearned { client, leader, epoch, .. } => match (client, leader) {
                 (Node::Consumer, Some(leader)) => {
-                    sentence!(lang, ConsumerLearnedLeader { leader, epoch })
+                    sentence!(locale, ConsumerLearnedLeader { leader, epoch })
                 }
-                (Node::Consumer, None) => sentence!(lang, ConsumerLearnedNoLeader),
-                (_, Some(leader)) => sentence!(lang, ProducerLearnedLeader { leader, epoch }),
-                (_, None) => sentence!(lang, ProducerLearnedNoLeader),
+                (Node::Consumer, None) => sentence!(locale, ConsumerLearnedNoLeader),
+                (_, Some(leader)) => sentence!(locale, ProducerLearnedLeader { leader, epoch }),
+                (_, None) => sentence!(locale, ProducerLearnedNoLeader),
             },
             Fact::Consumed { from, to, broker, hidden, .. } => {
                 let offsets = TextValue::Offsets(from.0, to.0);
                 match hidden {
-                    0 => sentence!(lang, Consumed { offsets, broker }),
-                    _ => sentence!(lang, ConsumedWithHidden { offsets, hidden }),
+                    0 => sentence!(locale, Consumed { offsets, broker }),
+                    _ => sentence!(locale, ConsumedWithHidden { offsets, hidden }),
                 }
             }
             Fact::ConsumerStarted { edge, to, .. } => {
-                sentence!(lang, ReadingStarted { edge: edge.name(), offset: to })
+                sentence!(locale, ReadingStarted { edge: edge.name(), offset: to })
             }
             Fact::OffsetWithheld { broker, error, .. } => self.withheld(*broker, *error),
-            Fact::ConsumerReset { from, to, .. } => sentence!(lang, Reset { from, to }),
+            Fact::ConsumerReset { from, to, .. } => sentence!(locale, Reset { from, to }),
             Fact::TransactionEnded { transaction, end } => self.ended(transaction, *end),
             Fact::TransactionBegun { transaction, after } => {
-                sentence!(lang, TransactionBegun { transaction, after })
+                sentence!(locale, TransactionBegun { transaction, after })
             }
             Fact::DelayedEndApplied { transaction, end, ended } => {
-                sentence!(lang, DelayedEndApplied { transaction, end: end.name(), ended })
+                sentence!(locale, DelayedEndApplied { transaction, end: end.name(), ended })
             }
             Fact::DelayedEndIgnored { transaction, end } => {
-                sentence!(lang, DelayedEndIgnored { transaction, end: end.name() })
+                sentence!(locale, DelayedEndIgnored { transaction, end: end.name() })
             }
-            Fact::MaxInFlightSet { value } => sentence!(lang, MaxInFlightSet { value }),
-            Fact::ProducerCrashed => sentence!(lang, ProducerCrashed),
-            Fact::ProducerStarted => sentence!(lang, ProducerStarted),
+            Fact::MaxInFlightSet { value } => sentence!(locale, MaxInFlightSet { value }),
+            Fact::ProducerCrashed => sentence!(locale, ProducerCrashed),
+            Fact::ProducerStarted => sentence!(locale, ProducerStarted),
 
             Fact::FetchSent { follower, leader } => {
-                sentence!(lang, FetchSent { follower, leader })
+                sentence!(locale, FetchSent { follower, leader })
             }
             Fact::FetchNoted { leader, follower, log_end, .. } => {
-                sentence!(lang, FetchNoted { leader, follower, leo: log_end })
+                sentence!(locale, FetchNoted { leader, follower, leo: log_end })
             }
             Fact::FetchAnswered { follower, leader } => {
-                sentence!(lang, FetchAnswered { leader, follower })
+                sentence!(locale, FetchAnswered { leader, follower })
             }
             Fact::FetchRefused { leader, follower, error, .. } => Sentence::new(
-                text!(lang, FetchRefused { leader, follower, error: self.error(*error) }),
-                replication::refused(lang, *error),
+                text!(locale, FetchRefused { leader, follower, error: self.error(*error) }),
+                replication::refused(locale.lang, *error),
             ),
             Fact::DivergenceReported { leader, follower, at, .. } => {
-                sentence!(lang, Diverged { leader, follower, epoch: at.epoch, end: at.end })
+                sentence!(locale, Diverged { leader, follower, epoch: at.epoch, end: at.end })
             }
             Fact::EpochAsked { follower, leader, epoch, .. } => {
-                sentence!(lang, EpochAsked { follower, leader, epoch })
+                sentence!(locale, EpochAsked { follower, leader, epoch })
             }
             Fact::EpochAnswered { leader, asked, answer, .. } => match answer {
                 Some(at) if at.epoch == *asked => {
-                    sentence!(lang, EpochEndsAt { leader, epoch: at.epoch, end: at.end })
+                    sentence!(locale, EpochEndsAt { leader, epoch: at.epoch, end: at.end })
                 }
                 Some(at) => {
                     let (epoch, end) = (at.epoch, at.end);
-                    sentence!(lang, EpochUnknownEndsAt { leader, asked, epoch, end })
+                    sentence!(locale, EpochUnknownEndsAt { leader, asked, epoch, end })
                 }
-                None => sentence!(lang, EpochUnknown { leader, asked }),
+                None => sentence!(locale, EpochUnknown { leader, asked }),
             },
             Fact::Replicated { broker, from, to, .. } => {
                 sentence!(
-                    lang,
+                    locale,
                     Replicated { broker, offsets: TextValue::Offsets(from.0, to.0), leo: to }
                 )
             }
             Fact::FollowerSettled { broker, log_end, .. } => {
-                sentence!(lang, Settled { broker, leo: log_end })
+                sentence!(locale, Settled { broker, leo: log_end })
             }
             Fact::Removed { partition, broker, by, from, to } => {
                 let records = self.removed(*partition, *broker, *from, *to);
                 match by {
-                    RemovedBy::PowerCut => sentence!(lang, PowerCut { broker, records: &records }),
+                    RemovedBy::PowerCut => {
+                        sentence!(locale, PowerCut { broker, records: &records })
+                    }
                     RemovedBy::Cut(rule) if from == to => {
-                        replication::nothing_cut(lang, *broker, *to, *rule)
+                        replication::nothing_cut(locale, *broker, *to, *rule)
                     }
                     RemovedBy::Cut(rule) => Sentence::new(
-                        text!(lang, Cut { broker, records: &records }),
-                        replication::why_cut(lang, *to, *rule),
+                        text!(locale, Cut { broker, records: &records }),
+                        replication::why_cut(locale.lang, *to, *rule),
                     ),
                 }
             }
             Fact::HighWatermarkMoved { partition, broker, from, to, cause } => match cause {
                 HighWatermarkCause::LeaderMinimum { held_by } => {
                     let ends = log_ends(self.cluster, *partition, *broker, *held_by);
-                    let ends = log_ends_said(lang, &ends);
-                    sentence!(lang, LeaderHw { broker, from, to, ends: &ends })
+                    let ends = log_ends_said(locale, &ends);
+                    sentence!(locale, LeaderHw { broker, from, to, ends: &ends })
                 }
                 HighWatermarkCause::FollowerResponse { leader_value: leaders_hw } => {
                     let replica = self.cluster.replica(*broker, *partition);
                     let leo = replica.map_or(*to, |replica| replica.log.end());
-                    sentence!(lang, FollowerHw { broker, from, to, leaders_hw, leo })
+                    sentence!(locale, FollowerHw { broker, from, to, leaders_hw, leo })
                 }
             },
             Fact::LastStable { broker, at: lso, high_watermark: hw, .. } if lso < hw => {
-                sentence!(lang, LastStableBehind { broker, lso, hw })
+                sentence!(locale, LastStableBehind { broker, lso, hw })
             }
             Fact::LastStable { broker, at: lso, high_watermark: hw, .. } => {
-                sentence!(lang, LastStableAtHw { broker, lso, hw })
+                sentence!(locale, LastStableAtHw { broker, lso, hw })
             }
-            Fact::HighWatermarkHeld { broker, at, why, .. } => held(lang, *broker, *at, *why),
+            Fact::HighWatermarkHeld { broker, at, why, .. } => {
+                locale.held_high_watermark(*broker, *at, *why)
+            }
 
             Fact::IsrChangeProposed { leader, isr, .. } => match self.isr_change() {
-                IsrChange::AlterPartition => sentence!(lang, IsrProposed { leader, isr }),
-                IsrChange::ZooKeeperWrite => sentence!(lang, IsrWritten { leader, isr }),
+                IsrChange::AlterPartition => sentence!(locale, IsrProposed { leader, isr }),
+                IsrChange::ZooKeeperWrite => sentence!(locale, IsrWritten { leader, isr }),
             },
             Fact::IsrChangeRefused { leader, error, .. } => match self.isr_change() {
-                IsrChange::AlterPartition => sentence!(lang, IsrRefused { leader, error }),
-                IsrChange::ZooKeeperWrite => sentence!(lang, IsrConflict { leader }),
+                IsrChange::AlterPartition => sentence!(locale, IsrRefused { leader, error }),
+                IsrChange::ZooKeeperWrite => sentence!(locale, IsrConflict { leader }),
             },
             Fact::IsrChanged { from, to, elr, by, .. } => Sentence::new(
-                control::isr_changed(lang, from, to),
+                control::isr_changed(locale, from, to),
                 self.why_isr_changed(from, to, elr, *by),
             ),
-            Fact::ElrChanged { from, to, .. } => sentence!(lang, ElrChanged { from, to }),
+            Fact::ElrChanged { from, to, .. } => sentence!(locale, ElrChanged { from, to }),
             Fact::LeaderElected { leader, before, epoch, from, .. } => {
                 if *before == Some(*leader) {
-                    return sentence!(lang, EpochRaised { leader, epoch });
+                    return sentence!(locale, EpochRaised { leader, epoch });
                 }
-                Sentence::new(text!(lang, Elected { leader, epoch }), control::elected(lang, *from))
+                Sentence::new(
+                    text!(locale, Elected { leader, epoch }),
+                    control::elected(locale.lang, *from),
+                )
             }
             Fact::WentOffline { partition, .. } => self.offline(*partition),
             Fact::ReplicasChanged { replicas, adding, removing, .. } => {
                 if adding.is_empty() && removing.is_empty() {
-                    return sentence!(lang, ReplicasNow { replicas });
+                    return sentence!(locale, ReplicasNow { replicas });
                 }
-                sentence!(lang, Moving { adding, removing })
+                sentence!(locale, Moving { adding, removing })
             }
             Fact::PartitionCreated { partition, replicas } => {
                 let known = self.cluster.registration(*partition);
                 let leader = known.and_then(|known| known.leader).map_or(0, |id| id.0);
-                sentence!(lang, PartitionCreated { replicas, leader })
+                sentence!(locale, PartitionCreated { replicas, leader })
             }
-            Fact::CopyDeleted { broker, .. } => sentence!(lang, CopyDeleted { broker }),
-            Fact::RequestRefused { error, .. } => sentence!(lang, RequestRefused { error }),
-            Fact::ElectionRefused { error, .. } => sentence!(lang, ElectionRefused { error }),
+            Fact::CopyDeleted { broker, .. } => sentence!(locale, CopyDeleted { broker }),
+            Fact::RequestRefused { error, .. } => sentence!(locale, RequestRefused { error }),
+            Fact::ElectionRefused { error, .. } => sentence!(locale, ElectionRefused { error }),
             Fact::BecameLeader { broker, epoch, log_end: leo, high_watermark: hw, .. } => {
-                sentence!(lang, BecameLeader { broker, epoch, leo, hw })
+                sentence!(locale, BecameLeader { broker, epoch, leo, hw })
             }
             Fact::BecameFollower { broker, leader, epoch, log_end: leo, .. } => match leader {
-                Some(leader) => sentence!(lang, BecameFollower { broker, leader, epoch, leo }),
-                None => sentence!(lang, BecameIdle { broker, leo }),
+                Some(leader) => sentence!(locale, BecameFollower { broker, leader, epoch, leo }),
+                None => sentence!(locale, BecameIdle { broker, leo }),
             },
 
             Fact::CutRefused { broker, log_end, leader_end, .. } => {
-                sentence!(lang, CutRefused { broker, leo: log_end, end: leader_end })
+                sentence!(locale, CutRefused { broker, leo: log_end, end: leader_end })
             }
 
-            Fact::ShutdownStarted { broker } => sentence!(lang, ShutdownStarted { broker }),
+            Fact::ShutdownStarted { broker } => sentence!(locale, ShutdownStarted { broker }),
             Fact::ShutdownAccepted { broker: _ } => Sentence::default(),
             Fact::Stopped { broker, how } => match how {
-                Stop::Clean => sentence!(lang, StoppedClean { broker }),
-                Stop::Crash => sentence!(lang, StoppedCrash { broker }),
-                Stop::PowerCut => sentence!(lang, StoppedPowerCut { broker }),
+                Stop::Clean => sentence!(locale, StoppedClean { broker }),
+                Stop::Crash => sentence!(locale, StoppedCrash { broker }),
+                Stop::PowerCut => sentence!(locale, StoppedPowerCut { broker }),
             },
-            Fact::Started { broker } => sentence!(lang, Started { broker }),
+            Fact::Started { broker } => sentence!(locale, Started { broker }),
             Fact::Registered { broker, .. } if self.has_zookeeper() => {
-                sentence!(lang, RegisteredZk { broker })
+                sentence!(locale, RegisteredZk { broker })
             }
             Fact::Registered { broker, previous, .. } => match previous {
-                PreviousShutdown::Clean => sentence!(lang, RegisteredClean { broker }),
-                PreviousShutdown::Unclean => sentence!(lang, RegisteredUnclean { broker }),
+                PreviousShutdown::Clean => sentence!(locale, RegisteredClean { broker }),
+                PreviousShutdown::Unclean => sentence!(locale, RegisteredUnclean { broker }),
             },
-            Fact::RestartUnnoticed { broker } => sentence!(lang, RestartUnnoticed { broker }),
+            Fact::RestartUnnoticed { broker } => sentence!(locale, RestartUnnoticed { broker }),
             Fact::RegistrationRefused { broker, .. } if self.has_zookeeper() => {
-                sentence!(lang, RegisteredTwice { broker })
+                sentence!(locale, RegisteredTwice { broker })
             }
             Fact::RegistrationRefused { broker, error } => {
-                sentence!(lang, RegistrationRefused { broker, error })
+                sentence!(locale, RegistrationRefused { broker, error })
             }
             Fact::Fenced { broker } if self.has_zookeeper() => {
-                sentence!(lang, SessionEnded { broker })
+                sentence!(locale, SessionEnded { broker })
             }
-            Fact::Fenced { broker } => sentence!(lang, WasFenced { broker }),
-            Fact::Unregistered { broker } => sentence!(lang, Unregistered { broker }),
+            Fact::Fenced { broker } => sentence!(locale, WasFenced { broker }),
+            Fact::Unregistered { broker } => sentence!(locale, Unregistered { broker }),
             Fact::Unfenced { broker } if self.has_zookeeper() => {
-                sentence!(lang, SessionNoticed { broker })
+                sentence!(locale, SessionNoticed { broker })
             }
-            Fact::Unfenced { broker } => sentence!(lang, Unfenced { broker }),
+            Fact::Unfenced { broker } => sentence!(locale, Unfenced { broker }),
             Fact::MetadataApplied { broker } => {
-                Sentence::new(text!(lang, MetadataApplied { broker }), "")
+                Sentence::new(text!(locale, MetadataApplied { broker }), "")
             }
-            Fact::LinkCut { a, b } => sentence!(lang, LinkWasCut { a, b }),
-            Fact::LinkHealed { a, b } => Sentence::new(text!(lang, LinkHealed { a, b }), ""),
+            Fact::LinkCut { a, b } => sentence!(locale, LinkWasCut { a, b }),
+            Fact::LinkHealed { a, b } => Sentence::new(text!(locale, LinkHealed { a, b }), ""),
             Fact::Slowed { broker, extra: 0 } => {
-                Sentence::new(text!(lang, NormalSpeed { broker }), "")
+                Sentence::new(text!(locale, NormalSpeed { broker }), "")
             }
-            Fact::Slowed { broker, extra: millis } => sentence!(lang, Slowed { broker, millis }),
+            Fact::Slowed { broker, extra: millis } => sentence!(locale, Slowed { broker, millis }),
             Fact::MinInsyncReplicasSet { topic, value } => {
-                sentence!(lang, MinIsrSet { topic, value })
+                sentence!(locale, MinIsrSet { topic, value })
             }
             Fact::UncleanElectionSet { topic, value } => match value {
-                UncleanElection::Enabled => sentence!(lang, UncleanOn { topic }),
-                UncleanElection::Disabled => sentence!(lang, UncleanOff { topic }),
+                UncleanElection::Enabled => sentence!(locale, UncleanOn { topic }),
+                UncleanElection::Disabled => sentence!(locale, UncleanOff { topic }),
             },
             Fact::IdempotenceSet { value } => match value {
-                Idempotence::On => sentence!(lang, IdempotenceOn),
-                Idempotence::Off => sentence!(lang, IdempotenceOff),
+                Idempotence::On => sentence!(locale, IdempotenceOn),
+                Idempotence::Off => sentence!(locale, IdempotenceOff),
             },
-            Fact::Flushed { broker } => sentence!(lang, Flushed { broker }),
-            Fact::HostChanged { broker, action } => crate::hosts::event(lang, *broker, *action),
-            Fact::LogDirOffline { broker, dir } => sentence!(lang, LogDirOffline { broker, dir }),
-            Fact::HaltedByLogDir { broker, dir } => sentence!(lang, HaltedByLogDir { broker, dir }),
-            Fact::ReadReplicaChosen { broker, .. } => sentence!(lang, ReadReplicaChosen { broker }),
+            Fact::Flushed { broker } => sentence!(locale, Flushed { broker }),
+            Fact::HostChanged { broker, action } => crate::hosts::event(locale, *broker, *action),
+            Fact::LogDirOffline { broker, dir } => sentence!(locale, LogDirOffline { broker, dir }),
+            Fact::HaltedByLogDir { broker, dir } => {
+                sentence!(locale, HaltedByLogDir { broker, dir })
+            }
+            Fact::ReadReplicaChosen { broker, .. } => {
+                sentence!(locale, ReadReplicaChosen { broker })
+            }
             Fact::RecoveryStrategySet { topic, value } => {
-                sentence!(lang, RecoveryStrategySet { topic, value: value.name() })
+                sentence!(locale, RecoveryStrategySet { topic, value: value.name() })
             }
             Fact::UncleanRecovery { broker, log_end: leo, .. } => {
-                sentence!(lang, UncleanRecovery { broker, leo })
+                sentence!(locale, UncleanRecovery { broker, leo })
             }
 
             Fact::ControllerStopped { controller, how: _ } => {
-                sentence!(lang, ControllerStopped { controller })
+                sentence!(locale, ControllerStopped { controller })
             }
             Fact::ControllerStarted { controller } => {
-                Sentence::new(text!(lang, ControllerStarted { controller }), "")
+                Sentence::new(text!(locale, ControllerStarted { controller }), "")
             }
-            Fact::ControllerLost { controller } => sentence!(lang, ControllerLost { controller }),
+            Fact::ControllerLost { controller } => sentence!(locale, ControllerLost { controller }),
             Fact::VotersChanged { voters } => {
-                let _ids = highwater_protocol::node_ids::NodeIds::default().enter();
-                sentence!(lang, VotersChanged { voters })
+                // Controllers have numbers of their own.
+                let locale = &Locale::new(locale.lang, &NodeIds::default());
+                sentence!(locale, VotersChanged { voters })
             }
             Fact::VotersRefused { controller, error } => {
-                sentence!(lang, VotersRefused { controller, error })
+                sentence!(locale, VotersRefused { controller, error })
             }
             Fact::ControllerEmptied { controller } => {
-                sentence!(lang, ControllerEmptied { controller })
+                sentence!(locale, ControllerEmptied { controller })
             }
             Fact::ControllerElected { controller, epoch } => {
-                sentence!(lang, ControllerElected { controller, epoch })
+                sentence!(locale, ControllerElected { controller, epoch })
             }
 
             fact @ (Fact::MemberStarted { .. }
@@ -403,9 +420,9 @@ impl Teller<'_> {
             | highwater_engine::application_fact!()
             | Fact::PutAside { .. }
             | Fact::WorkDone { .. }
-            | Fact::OffsetCommitted { .. }) => group::said(lang, fact),
+            | Fact::OffsetCommitted { .. }) => group::said(locale, fact),
             Fact::OffsetCommitRefused { member, offset, error, .. } => {
-                sentence!(lang, OffsetCommitRefused { member, offset, error: self.error(*error) })
+                sentence!(locale, OffsetCommitRefused { member, offset, error: self.error(*error) })
             }
 
             Fact::Broken(verdict) => self.verdict(verdict),

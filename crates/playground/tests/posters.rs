@@ -1,4 +1,5 @@
 //! The pictures that the page shows until its module arrives. `UPDATE_EXPECT=1` writes them.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use std::rc::Rc;
 

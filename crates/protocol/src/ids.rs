@@ -14,12 +14,6 @@ impl BrokerId {
     pub const MAX: BrokerId = BrokerId(31);
 }
 
-impl fmt::Display for BrokerId {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}", self.node_id())
-    }
-}
-
 /// A partition, by its place among all that the cluster has or has room for, in order of topics and
 /// partition numbers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -184,19 +178,6 @@ impl FromIterator<BrokerId> for BrokerSet {
 impl fmt::Debug for BrokerSet {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_set().entries(self.iter().map(|b| b.0)).finish()
-    }
-}
-
-impl fmt::Display for BrokerSet {
-    /// `1,2,3`, as Kafka's tools print lists.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (index, broker) in self.iter().enumerate() {
-            if index > 0 {
-                f.write_str(",")?;
-            }
-            write!(f, "{broker}")?;
-        }
-        Ok(())
     }
 }
 

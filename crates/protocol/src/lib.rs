@@ -41,6 +41,7 @@
 
 pub mod client;
 pub mod compaction;
+mod compat;
 pub mod control;
 pub mod controller;
 pub mod epoch_cache;

@@ -1,21 +1,16 @@
 //! The configured ids of brokers, such as 101 or 1001.
 //!
 //! A [`BrokerId`] is at most 31. A cluster with larger ids numbers its brokers from 0, in the same order, and no rule
-//! depends on more than that order. The configured ids only appear in text. Like a locale, they are selected for a
-//! scope with [`NodeIds::enter`], because the published functions that write text take a bare `BrokerId`.
+//! depends on more than that order. The configured ids only appear in text, and whatever writes a broker is given them.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
+pub use crate::compat::Scope;
 use crate::ids::{BrokerId, BrokerSet};
 
 /// The `node.id` of each broker. By default it is the [`BrokerId`] itself.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct NodeIds(Rc<[u32]>);
-
-thread_local! {
-    static CURRENT: RefCell<NodeIds> = RefCell::default();
-}
 
 impl NodeIds {
     /// The largest `node.id`.
@@ -53,38 +48,11 @@ impl NodeIds {
         (0..=BrokerId::MAX.0).map(BrokerId).find(|broker| self.get(*broker) == id)
     }
 
-    /// Displays brokers with these ids on this thread, until the result is dropped.
-    pub fn enter(&self) -> Scope {
-        Scope(CURRENT.replace(self.clone()))
-    }
-
-    /// The same until others are selected, for a program that shows one cluster at a time.
-    pub fn select(&self) {
-        CURRENT.set(self.clone());
-    }
-}
-
-/// Restores the previous ids when it is dropped.
-#[must_use = "the ids apply only while this value lives"]
-#[derive(Debug)]
-pub struct Scope(NodeIds);
-
-impl Drop for Scope {
-    fn drop(&mut self) {
-        self.0.select();
-    }
-}
-
-impl BrokerId {
-    /// The inverse of [`BrokerId::node_id`].
+    /// `1,2,3`, as Kafka's tools print lists.
+    #[doc(hidden)]
     #[must_use]
-    pub fn with_node_id(id: u32) -> Option<BrokerId> {
-        (0..=u8::MAX).map(BrokerId).find(|broker| broker.node_id() == id)
-    }
-
-    /// The number that users see: its `node.id` in the current scope.
-    #[must_use]
-    pub fn node_id(self) -> u32 {
-        CURRENT.with_borrow(|ids| ids.get(self))
+    pub fn join(&self, brokers: impl IntoIterator<Item = BrokerId>) -> String {
+        let ids: Vec<String> = brokers.into_iter().map(|id| self.get(id).to_string()).collect();
+        ids.join(",")
     }
 }

@@ -29,7 +29,6 @@ pub fn failures(timeline: &Timeline) -> Vec<(u32, String)> {
 }
 
 fn failed_end(timeline: &Timeline) -> Option<(u32, String)> {
-    let _ids = timeline.scenario().enter_node_ids();
     match timeline.script_end() {
         ScriptEnd::Finished => None,
         ScriptEnd::Stuck { line, condition } => {
@@ -40,7 +39,9 @@ fn failed_end(timeline: &Timeline) -> Option<(u32, String)> {
             let condition = format_condition(timeline.scenario(), condition);
             Some((*line, format!("stopped by {condition}, and no `finally` follows")))
         }
-        ScriptEnd::Refused { line, refusal } => Some((*line, format!("refused: {refusal}"))),
+        ScriptEnd::Refused { line, refusal } => {
+            Some((*line, format!("refused: {}", refusal.message(timeline.last().node_ids()))))
+        }
         ScriptEnd::TooLong { line } => Some((*line, "the run is too long".to_owned())),
     }
 }

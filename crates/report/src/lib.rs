@@ -46,6 +46,5 @@ fn summarize(scenario: &Rc<Scenario>, settings: Overrides) -> Result<Summary, Co
 /// The output of `highwater run --json`.
 #[must_use]
 pub fn run_json(timeline: &Timeline) -> String {
-    let _ids = timeline.last().deployment().node_ids.enter();
     pretty(&json::of(timeline))
 }

@@ -38,7 +38,6 @@ pub fn sweep<'a>(
     scenario: &'a Rc<Scenario>,
     base: &Overrides,
 ) -> Result<SweepReport<'a>, ConfigError> {
-    let _ids = scenario.enter_node_ids();
     let mut positions = Vec::new();
     for at in Position::all() {
         let settings = at.settings(scenario, base);

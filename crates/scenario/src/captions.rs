@@ -44,17 +44,17 @@ fn value(name: &str, cluster: &Cluster, names: &Names) -> Option<String> {
     let partition = user_partitions(cluster).next()?;
     let state = cluster.registration(partition)?;
     match name {
-        "leader" => list(state.leader.iter()),
-        "followers" => list(state.replicas.iter().filter(|id| Some(**id) != state.leader)),
-        "isr" => list(state.isr.iter()),
+        "leader" => list(cluster, state.leader.iter()),
+        "followers" => list(cluster, state.replicas.iter().filter(|id| Some(**id) != state.leader)),
+        "isr" => list(cluster, state.isr.iter()),
         "hw" => Some(cluster.acting_leader(partition)?.log.high_watermark().to_string()),
         "rf" => Some(state.replicas.len().to_string()),
         "min" => Some(cluster.min_insync_replicas(partition).to_string()),
-        _ => list(names.get(name)?.iter()),
+        _ => list(cluster, names.get(name)?.iter()),
     }
 }
 
-fn list<'a>(brokers: impl Iterator<Item = &'a BrokerId>) -> Option<String> {
-    let ids: Vec<String> = brokers.map(BrokerId::to_string).collect();
+fn list<'a>(cluster: &Cluster, brokers: impl Iterator<Item = &'a BrokerId>) -> Option<String> {
+    let ids: Vec<String> = brokers.map(|id| cluster.node_ids().get(*id).to_string()).collect();
     (!ids.is_empty()).then(|| ids.join(", "))
 }

@@ -1,6 +1,18 @@
 //! Released functions that the product no longer uses. They are re-exported at their old paths.
 
+use highwater_protocol::node_ids::Scope;
+
+use crate::Scenario;
 use crate::failures::{HEALTHY, OWN_CLUSTER, text};
+
+impl Scenario {
+    /// Displays brokers with its ids until the result is dropped.
+    #[deprecated(note = "use `NodeIds::get` on the ids of its deployment")]
+    #[expect(deprecated, reason = "an adapter for released callers")]
+    pub fn enter_node_ids(&self) -> Scope {
+        self.deployment().node_ids.enter()
+    }
+}
 
 /// The first action of each of the playground's scenarios.
 const FIRST_ACTION: &str = "\nconsume from 0\n";

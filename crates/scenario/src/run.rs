@@ -38,7 +38,6 @@ pub(crate) fn play(
     fit: Fit,
     recording: &mut Recording,
 ) -> Played {
-    let _ids = scenario.deployment().node_ids.enter();
     let played = Played {
         fit,
         end: ScriptEnd::Finished,

@@ -13,7 +13,7 @@ use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::retention::Retention;
-use highwater_protocol::{BrokerId, BrokerList, Generation, node_ids};
+use highwater_protocol::{BrokerId, BrokerList, Generation};
 
 use crate::choices::GroupOverrides;
 use crate::condition::Condition;
@@ -301,9 +301,11 @@ impl Scenario {
         })
     }
 
-    /// Displays brokers with its ids until the result is dropped.
-    pub fn enter_node_ids(&self) -> node_ids::Scope {
-        self.deployment().node_ids.enter()
+    /// A broker's `node.id`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn node_id(&self, broker: BrokerId) -> u32 {
+        self.deployment().node_ids.get(broker)
     }
 
     /// How its cluster is deployed.

@@ -1,10 +1,13 @@
 //! The scene in words: labels for assistive technology, and the table that equals the picture.
 
 use highwater_engine::Node;
+use highwater_phrase::Locale;
 use highwater_phrase::hosts::HostState;
 use highwater_phrase::{Label, Lang, caption};
 use highwater_protocol::BrokerId;
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{broker, cut_notes, table};
 use crate::model::{
     BrokerView, CellRun, Fate, GroupLane, LaneView, MembershipView, ProcessView, RoleView, Scene,
     Span, WorkView,
@@ -23,49 +26,52 @@ pub struct DescriptionTable {
 
 /// The table that equals the picture.
 #[must_use]
-pub fn table(scene: &Scene, lang: Lang) -> DescriptionTable {
+#[doc(hidden)]
+pub fn scene_table(scene: &Scene, locale: &Locale) -> DescriptionTable {
     let several = 1 < scene.partitions.len();
     let mut labels = vec![Label::Broker];
     if several {
         labels.push(Label::Partition);
     }
     labels.extend([Label::Role, Label::Membership]);
-    let mut head: Vec<String> = labels.iter().map(|label| label.text(lang).to_owned()).collect();
+    let mut head: Vec<String> =
+        labels.iter().map(|label| label.text(locale.lang).to_owned()).collect();
     head.extend(["LEO".to_owned(), "HW".to_owned()]);
-    head.extend([Label::Log, Label::EpochTable].map(|label| label.text(lang).to_owned()));
+    head.extend([Label::Log, Label::EpochTable].map(|label| label.text(locale.lang).to_owned()));
     let mut rows = Vec::new();
     for broker in &scene.brokers {
         for lane in &broker.lanes {
-            rows.push(row(broker, lane, several, lang));
+            rows.push(row(broker, lane, several, locale));
         }
         if broker.lanes.is_empty() {
             let mut cells =
-                vec![BrokerId(broker.id).to_string(), Label::NoCopy.text(lang).to_owned()];
+                vec![locale.id(BrokerId(broker.id)), Label::NoCopy.text(locale.lang).to_owned()];
             cells.resize(head.len(), "–".to_owned());
             rows.push(cells);
         }
     }
     let messages = scene.messages.iter();
-    let messages = messages.map(|m| m.word.long(lang, m.from, m.to)).collect();
+    let messages = messages.map(|m| m.word.long_text(locale, m.from, m.to)).collect();
     DescriptionTable { head, rows, messages }
 }
 
-fn row(broker: &BrokerView, lane: &LaneView, several: bool, lang: Lang) -> Vec<String> {
-    let mut cells = vec![BrokerId(broker.id).to_string()];
+fn row(broker: &BrokerView, lane: &LaneView, several: bool, locale: &Locale) -> Vec<String> {
+    let mut cells = vec![locale.id(BrokerId(broker.id))];
     if several {
         cells.push(lane.name.to_string());
     }
-    let mut role = vec![role(broker, lane, lang).to_owned()];
-    role.extend(process_notes(broker, lang));
+    let mut role = vec![role(broker, lane, locale.lang).to_owned()];
+    role.extend(process_notes(broker, locale.lang));
     cells.push(role.join(", "));
-    cells.push(membership(lane, lang).to_owned());
+    cells.push(membership(lane, locale.lang).to_owned());
     cells.push(lane.leo.to_string());
     cells.push(lane.hw.to_string());
-    cells.push(log(lane, lang));
+    cells.push(log(lane, locale.lang));
     cells.push(match &lane.epochs {
         None => "–".to_owned(),
         Some(rows) => {
-            let rows = rows.iter().map(|row| caption::epoch_start(lang, row.epoch, row.span.from));
+            let rows =
+                rows.iter().map(|row| caption::epoch_start(locale.lang, row.epoch, row.span.from));
             rows.collect::<Vec<_>>().join(", ")
         }
     });
@@ -112,22 +118,23 @@ fn span_text(span: Span, lane: &LaneView) -> String {
 
 /// A broker in one line, as assistive technology reads it.
 #[must_use]
-pub fn broker(scene: &Scene, broker: &BrokerView, lang: Lang) -> String {
-    let mut parts = vec![caption::broker(lang, broker.id)];
-    parts.extend(process_notes(broker, lang));
-    parts.extend(cut_notes(scene, broker, lang));
+#[doc(hidden)]
+pub fn broker_line(scene: &Scene, broker: &BrokerView, locale: &Locale) -> String {
+    let mut parts = vec![locale.broker(broker.id)];
+    parts.extend(process_notes(broker, locale.lang));
+    parts.extend(cut_links(scene, broker, locale));
     let several = 1 < scene.partitions.len();
     for lane in &broker.lanes {
         if several {
             parts.push(lane.name.to_string());
         }
-        parts.push(role(broker, lane, lang).to_owned());
-        parts.push(membership(lane, lang).to_owned());
+        parts.push(role(broker, lane, locale.lang).to_owned());
+        parts.push(membership(lane, locale.lang).to_owned());
         parts.push(format!("LEO {}", lane.leo));
         parts.push(format!("HW {}", lane.hw));
     }
     if broker.lanes.is_empty() {
-        parts.push(Label::NoCopy.text(lang).to_owned());
+        parts.push(Label::NoCopy.text(locale.lang).to_owned());
     }
     parts.join(", ")
 }
@@ -234,7 +241,8 @@ pub fn process_notes(broker: &BrokerView, lang: Lang) -> Vec<String> {
 
 /// Links of a broker that are cut.
 #[must_use]
-pub fn cut_notes(scene: &Scene, broker: &BrokerView, lang: Lang) -> Vec<String> {
+#[doc(hidden)]
+pub fn cut_links(scene: &Scene, broker: &BrokerView, locale: &Locale) -> Vec<String> {
     let this = Node::Broker(BrokerId(broker.id));
     let others = scene.cuts.iter().filter_map(|(a, b)| match (*a == this, *b == this) {
         (true, _) => Some(*b),
@@ -243,12 +251,12 @@ pub fn cut_notes(scene: &Scene, broker: &BrokerView, lang: Lang) -> Vec<String> 
     });
     let names: Vec<String> = others
         .map(|other| match other {
-            Node::Broker(id) => id.to_string(),
-            _ => caption::node(lang, other),
+            Node::Broker(id) => locale.id(id),
+            _ => locale.node(other),
         })
         .collect();
     if names.is_empty() {
         return Vec::new();
     }
-    vec![format!("{} ({})", Label::LinkCut.text(lang), names.join(", "))]
+    vec![format!("{} ({})", Label::LinkCut.text(locale.lang), names.join(", "))]
 }

@@ -21,7 +21,8 @@ mod target;
 mod text;
 mod window;
 
-use highwater_phrase::Lang;
+use highwater_phrase::{Lang, Locale};
+use highwater_protocol::node_ids::NodeIds;
 
 use crate::application::{ApplicationPanel, SceneSnapshot};
 use crate::describe;
@@ -46,7 +47,7 @@ pub struct Diagram<'a> {
     scene: &'a Scene,
     subject: Subject,
     size: PictureSize,
-    lang: Lang,
+    locale: Locale,
     is_interactive: bool,
     offsets: Option<Span>,
     highlight: Option<Mark>,
@@ -73,7 +74,7 @@ impl<'a> Diagram<'a> {
             scene,
             subject: subject.clone().including(scene),
             size,
-            lang,
+            locale: Locale::new(lang, &subject.deployment.node_ids),
             is_interactive: false,
             offsets: None,
             highlight: None,
@@ -128,7 +129,6 @@ impl<'a> Diagram<'a> {
     /// Lays the diagram out and draws it.
     #[must_use]
     pub fn draw(&self) -> Drawing {
-        let _ids = self.subject.deployment.node_ids.enter();
         let frame = Frame::new(self);
         let columns = Columns::new(self, &frame);
         let mut canvas = Canvas::new(self, &frame, &columns);
@@ -144,16 +144,24 @@ impl<'a> Diagram<'a> {
     /// The text alternative.
     #[must_use]
     pub fn describe(&self) -> String {
-        let (scene, lang) = (self.scene, self.lang);
-        let _ids = self.subject.deployment.node_ids.enter();
+        let (scene, locale) = (self.scene, &self.locale);
         let mut parts = Vec::new();
-        parts.extend(scene.brokers.iter().map(|broker| describe::broker(scene, broker, lang)));
+        parts.extend(
+            scene.brokers.iter().map(|broker| describe::broker_line(scene, broker, locale)),
+        );
         parts.extend(hosts::describe(self));
         parts.extend(headings::describe(self));
         parts.extend(group::describe(self));
         parts.extend(panels::describe(self));
         parts.extend(nodes::describe(self));
         parts.join(". ")
+    }
+
+    /// The ids that it shows for brokers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn node_ids(&self) -> &NodeIds {
+        &self.locale.ids
     }
 
     /// The consumer groups. The first has no name.

@@ -18,15 +18,17 @@ pub(crate) mod trace;
 
 use std::rc::Rc;
 
-use highwater_phrase::Lang;
+use highwater_phrase::Locale;
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{messages, picture};
 use crate::draw::trace::trace;
 use crate::layout::Layout;
 use crate::mark::Mark;
 use crate::model::Scene;
 
 pub use legend::signs;
-pub use messages::{Clock, messages};
+pub use messages::{Clock, message_shapes};
 pub use style::Style;
 
 /// Up to three names for the style sheet; [`Style::None`] doesn't count.
@@ -137,14 +139,15 @@ pub struct Picture {
 
 /// Everything but the messages under way, which change with every frame of a film.
 #[must_use]
-pub fn picture(scene: &Scene, layout: &Layout, lang: Lang) -> Picture {
-    let mut parts = vec![axis::axis(scene, layout, lang), axis::cuts(scene, layout)];
+#[doc(hidden)]
+pub fn detailed_picture(scene: &Scene, layout: &Layout, locale: &Locale) -> Picture {
+    let mut parts = vec![axis::axis(scene, layout, locale.lang), axis::cuts(scene, layout)];
     for (broker, place) in scene.brokers.iter().zip(&layout.brokers) {
-        parts.push(brokers::broker(scene, layout, broker, place, lang));
+        parts.push(brokers::broker(scene, layout, broker, place, locale));
     }
-    parts.push(axis::guide(scene, layout, lang));
-    parts.push(clients::producer(scene, layout, lang));
-    parts.push(clients::consumer(scene, layout, lang));
+    parts.push(axis::guide(scene, layout, locale.lang));
+    parts.push(clients::producer(scene, layout, locale.lang));
+    parts.push(clients::consumer(scene, layout, locale.lang));
     Picture {
         width: layout.width,
         height: layout.height,

@@ -6,8 +6,8 @@
 //!    cells, messages under way, clients. No coordinates, no text in any language.
 //! 2. [`layout::Layout::new`] decides where it goes at a width, in whole pixels. A narrow stage is
 //!    laid out anew, never scaled.
-//! 3. [`draw::picture`] makes a tree of simple shapes of it, which a page turns into elements and
-//!    [`svg::write`] into text. The text alternative in [`describe`] is made of the same scene.
+//! 3. `draw::detailed_picture` makes a tree of simple shapes of it, which a page turns into elements and
+//!    [`svg`] into text. The text alternative in [`describe`] is made of the same scene.
 //!
 //! That is the detailed view. [`diagram`] draws the picture that figures and the playground show.
 //!
@@ -16,6 +16,7 @@
 
 mod application;
 mod build;
+mod compat;
 pub mod describe;
 pub mod diagram;
 pub mod draw;

@@ -5,6 +5,7 @@
 //! that fits into an attribute. That text has the broker's `node.id`.
 
 use highwater_protocol::BrokerId;
+use highwater_protocol::node_ids::NodeIds;
 
 /// A place in the picture.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -29,8 +30,9 @@ pub enum Mark {
 impl Mark {
     /// Its text form: a word and numbers with hyphens between them.
     #[must_use]
-    pub fn text(self) -> String {
-        let (word, numbers, count) = self.parts();
+    #[doc(hidden)]
+    pub fn name(self, ids: &NodeIds) -> String {
+        let (word, numbers, count) = self.parts(ids);
         let mut text = word.to_owned();
         for number in &numbers[..count] {
             text.push('-');
@@ -41,12 +43,13 @@ impl Mark {
 
     /// The mark of this text form; `None` for any other text.
     #[must_use]
-    pub fn parse(text: &str) -> Option<Mark> {
+    #[doc(hidden)]
+    pub fn named(text: &str, ids: &NodeIds) -> Option<Mark> {
         let mut words = text.split('-');
         let word = words.next()?;
         let mut numbers = words.map(str::parse::<u32>);
         let first = numbers.next()?.ok()?;
-        let broker_of = |id| BrokerId::with_node_id(id).map(|broker| broker.0);
+        let broker_of = |id| (0..=u8::MAX).find(|broker| ids.get(BrokerId(*broker)) == id);
         let mark = if word == "broker" {
             Mark::Broker(broker_of(first)?)
         } else {
@@ -68,11 +71,11 @@ impl Mark {
             }
         };
         // There is one text for each mark: what has more words, signs or zeros is none.
-        Some(mark).filter(|mark| mark.text() == text)
+        Some(mark).filter(|mark| mark.name(ids) == text)
     }
 
     /// A word, and so many of these numbers.
-    fn parts(self) -> (&'static str, [u32; 3], usize) {
+    fn parts(self, ids: &NodeIds) -> (&'static str, [u32; 3], usize) {
         let (word, broker, partition) = match self {
             Mark::Leo { broker, partition } => ("leo", broker, partition),
             Mark::HighWatermark { broker, partition } => ("hw", broker, partition),
@@ -80,11 +83,11 @@ impl Mark {
             Mark::Membership { broker, partition } => ("isr", broker, partition),
             Mark::EpochCache { broker, partition } => ("cache", broker, partition),
             Mark::Record { partition, offset, broker } => {
-                return ("rec", [partition.into(), offset, BrokerId(broker).node_id()], 3);
+                return ("rec", [partition.into(), offset, ids.get(BrokerId(broker))], 3);
             }
-            Mark::Broker(broker) => return ("broker", [BrokerId(broker).node_id(), 0, 0], 1),
+            Mark::Broker(broker) => return ("broker", [ids.get(BrokerId(broker)), 0, 0], 1),
         };
-        (word, [BrokerId(broker).node_id(), partition.into(), 0], 2)
+        (word, [ids.get(BrokerId(broker)), partition.into(), 0], 2)
     }
 }
 
@@ -109,8 +112,8 @@ mod tests {
             (Mark::Broker(1), "broker-1"),
         ];
         for (mark, text) in cases {
-            assert_eq!(mark.text(), text);
-            assert_eq!(Mark::parse(text), Some(mark));
+            assert_eq!(mark.name(&NodeIds::default()), text);
+            assert_eq!(Mark::named(text, &NodeIds::default()), Some(mark));
         }
     }
 
@@ -136,7 +139,7 @@ mod tests {
             "log-1-0",
             " leo-1-0",
         ] {
-            assert_eq!(Mark::parse(text), None, "{text}");
+            assert_eq!(Mark::named(text, &NodeIds::default()), None, "{text}");
         }
     }
 }

@@ -5,6 +5,10 @@
 
 use std::fmt::Write;
 
+use highwater_protocol::node_ids::NodeIds;
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{shape, write};
 use crate::draw::{Anchor, Class, Picture, Shape, Style};
 
 /// What a picture carries besides its shapes.
@@ -26,7 +30,8 @@ pub const WEAVES: &str = concat!(
 
 /// A whole picture, with `extra` shapes (messages under way) on top.
 #[must_use]
-pub fn write(figure: &Picture, extra: &[Shape], head: PictureHead<'_>) -> String {
+#[doc(hidden)]
+pub fn document(figure: &Picture, extra: &[Shape], head: PictureHead<'_>, ids: &NodeIds) -> String {
     let mut out = String::new();
     let (w, h) = (figure.width, figure.height);
     let _ = write!(
@@ -47,24 +52,25 @@ pub fn write(figure: &Picture, extra: &[Shape], head: PictureHead<'_>) -> String
         out.push_str("<g");
         classes(&mut out, part.class);
         out.push('>');
-        part.shapes.iter().for_each(|shape| one(&mut out, shape));
+        part.shapes.iter().for_each(|shape| one(&mut out, shape, ids));
         // A line for each part, so that two pictures can be compared.
         out.push_str("</g>\n");
     }
-    extra.iter().for_each(|shape| one(&mut out, shape));
+    extra.iter().for_each(|shape| one(&mut out, shape, ids));
     out.push_str("</svg>\n");
     out
 }
 
 /// One shape as text.
 #[must_use]
-pub fn shape(shape: &Shape) -> String {
+#[doc(hidden)]
+pub fn element(shape: &Shape, ids: &NodeIds) -> String {
     let mut out = String::new();
-    one(&mut out, shape);
+    one(&mut out, shape, ids);
     out
 }
 
-fn one(out: &mut String, shape: &Shape) {
+fn one(out: &mut String, shape: &Shape, ids: &NodeIds) {
     match shape {
         Shape::Rect { class, x, y, w, h, r } => {
             out.push_str("<rect");
@@ -96,10 +102,10 @@ fn one(out: &mut String, shape: &Shape) {
                 let _ = write!(out, r#" transform="translate({} {})""#, group.at.0, group.at.1);
             }
             if let Some(mark) = group.mark {
-                let _ = write!(out, r#" data-mark="{}""#, mark.text());
+                let _ = write!(out, r#" data-mark="{}""#, mark.name(ids));
             }
             out.push('>');
-            group.shapes.iter().for_each(|shape| one(out, shape));
+            group.shapes.iter().for_each(|shape| one(out, shape, ids));
             out.push_str("</g>");
         }
     }

@@ -1,4 +1,5 @@
 //! However much there is to show, the picture stays within its number of shapes.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 mod long;
 

@@ -1,4 +1,5 @@
 //! What a screen reader is told of a broker equals its rows of the table: one scene, two texts.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 use std::rc::Rc;
 

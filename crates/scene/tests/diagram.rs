@@ -1,4 +1,5 @@
 //! The diagram of a running cluster, as the playground uses it.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 mod shapes;
 

@@ -3,6 +3,7 @@
 //! Each is drawn of a scenario at the first moment that fits, in one language and at one width, with
 //! the style sheet's rules for the stage in it. `UPDATE_EXPECT=1` writes them again; look at them
 //! before they are committed.
+#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 mod long;
 

@@ -44,7 +44,6 @@ fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> 
     };
     let Some(scenario) = library::load(slug) else { return Ok(()) };
     let (title, about) = (escaped(&title_of(slug)), escaped(said(&scenario.about, lang)));
-    let _ids = scenario.deployment().node_ids.enter();
     let figure = Figure::of(Rc::new(scenario), Overrides::default());
     let film = Film { figure: &figure, lang, theme: Palette::Auto, style: STYLE };
     let first = figure.take().map_or(String::new(), |take| take.text(0, lang));

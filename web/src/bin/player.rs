@@ -4,6 +4,7 @@
 
 use highwater_answers::{Answer, Block, Line, Row, html, mistakes};
 use highwater_figure::{Figure, Film, Palette, STYLE, Take, in_sentences};
+use highwater_phrase::Locale;
 use highwater_phrase::{Label, Lang, figure, pack};
 use highwater_scenario::{Control, Overrides};
 use highwater_scene::sketch::PictureSize;
@@ -196,9 +197,11 @@ impl Player {
     }
 
     fn run(&self) -> &Take {
-        // The figures of a page share this module, and each has its own broker ids.
-        self.figure.scenario().deployment().node_ids.select();
         self.figure.take().expect("`open` refuses a figure without a run")
+    }
+
+    fn locale(&self) -> Locale {
+        Locale::of(self.lang, self.run().timeline().last())
     }
 
     /// The `Outline` of the selected side.
@@ -258,7 +261,7 @@ impl Player {
     ) -> Result<JsValue, JsValue> {
         let ways = self.run().flights(scene, step, PictureSize { width, height }, self.lang);
         let movements = ways.iter().map(|way| Movement {
-            svg: svg::shape(&way.shape),
+            svg: svg::element(&way.shape, &self.locale().ids),
             x: way.by.0,
             y: way.by.1,
         });
@@ -268,7 +271,8 @@ impl Player {
     /// The `Explanation` of a number or record in the picture, if there is one.
     pub fn explain(&self, scene: usize, mark: &str) -> Result<JsValue, JsValue> {
         let run = self.run();
-        let reason = Mark::parse(mark).and_then(|mark| run.why(scene, mark, self.lang));
+        let reason =
+            Mark::named(mark, &self.locale().ids).and_then(|mark| run.why(scene, mark, self.lang));
         to_js(&reason.map(|reason| Explanation { sentences: reason.sentences, rule: reason.rule }))
     }
 
@@ -293,7 +297,7 @@ impl Player {
     /// A scene as an HTML table.
     #[must_use]
     pub fn table(&self, scene: usize) -> String {
-        let table = describe::table(&self.run().view(scene, usize::MAX), self.lang);
+        let table = describe::scene_table(&self.run().view(scene, usize::MAX), &self.locale());
         let row = |cells: Vec<String>| Row {
             cells: cells.into_iter().map(Line::text).collect(),
             stands_out: false,
@@ -301,7 +305,7 @@ impl Player {
         let rows = table.rows.into_iter().map(row).collect();
         let name = self.figure.title(self.lang).to_owned();
         let block = Block::Table { name, head: table.head, rows };
-        html::write(&Answer { blocks: vec![block], ..Answer::default() })
+        html::render(&Answer { blocks: vec![block], ..Answer::default() }, &self.locale().ids)
     }
 
     /// The query of a playground link that opens the selected side at a scene.

@@ -1,6 +1,7 @@
 //! The explorer: the fewest faults that break a guarantee under the current settings.
 
 use highwater_explorer::kafka::Forbidden;
+use highwater_phrase::Locale;
 use highwater_phrase::{Label, schedule, searching};
 use highwater_wire::explorer::Finding;
 use yew::prelude::*;
@@ -48,7 +49,7 @@ pub(crate) fn Explorer(ui: &Ui) -> Html {
 
 fn finding(ui: &Ui, search: &Searching) -> Html {
     let lang = ui.lang;
-    let _ids = ui.store().searched_ids().enter();
+    let locale = Locale::new(lang, &ui.store().searched_ids());
     match &search.stage {
         SearchStage::Idle | SearchStage::Working(_) => Html::default(),
         SearchStage::Ended(Finding::Violated { steps, scenario }) => html! {
@@ -56,7 +57,7 @@ fn finding(ui: &Ui, search: &Searching) -> Html {
                 <h3>{ searching::enough(lang, steps.iter().filter(|step| step.is_fault).count() as u32) }</h3>
                 <ol>
                     for step in steps {
-                        <li class={classes!(step.is_fault.then_some("fault"))}>{ schedule::step(lang, &step.word, step.number) }</li>
+                        <li class={classes!(step.is_fault.then_some("fault"))}>{ locale.search_step(&step.word, step.number) }</li>
                     }
                 </ol>
                 if scenario.is_some() { { ui.button("search-play", Label::PlaySchedule.text(lang), Intent::Search(SearchWish::Play)) } }

@@ -3,6 +3,7 @@
 use highwater_engine::command::ProducerCommand;
 use highwater_engine::{Command, Node, Stop};
 use highwater_playground::playback;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Target, TargetKind};
 use yew::prelude::*;
@@ -35,14 +36,15 @@ pub(crate) fn DiagramStage(WithClock { ui, micros }: &WithClock) -> Html {
         })
         .collect();
     let (width, height) = (drawing.picture.width, drawing.picture.height);
+    let ids = run.last().node_ids();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
     html! {
         <div class="cluster">
             <svg role="img" aria-label={description} data-testid="diagram" viewBox={&view_box}>
-                for part in &drawing.picture.parts { <Layer key={part.key} part={part.clone()} /> }
+                for part in &drawing.picture.parts { <Layer key={part.key} part={part.clone()} ids={ids.clone()} /> }
             </svg>
             <svg class="packets" aria-hidden="true" data-testid="packets" viewBox={view_box}>
-                <g class="diagram">{ elements(&packets) }</g>
+                <g class="diagram">{ elements(&packets, ids) }</g>
             </svg>
             <Targets ui={ui.clone()} drawing={drawing.clone()} />
         </div>
@@ -52,11 +54,12 @@ pub(crate) fn DiagramStage(WithClock { ui, micros }: &WithClock) -> Html {
 #[derive(PartialEq, Properties)]
 struct LayerProps {
     part: std::rc::Rc<highwater_scene::draw::Part>,
+    ids: NodeIds,
 }
 
 #[component]
-fn Layer(LayerProps { part }: &LayerProps) -> Html {
-    html! { <g class={class_text(part.class)}>{ elements(&part.shapes) }</g> }
+fn Layer(LayerProps { part, ids }: &LayerProps) -> Html {
+    html! { <g class={class_text(part.class)}>{ elements(&part.shapes, ids) }</g> }
 }
 
 #[derive(Properties)]
@@ -75,6 +78,7 @@ impl PartialEq for TargetsProps {
 fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
     let (width, height) = (drawing.picture.width, drawing.picture.height);
     let store = ui.store();
+    let ids = store.timeline().last().node_ids();
     let button = |target: &Target| {
         let area = target.area;
         let style = format!(
@@ -86,7 +90,9 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
         );
         let broker = if let TargetKind::Menu(id) = target.kind { Some(id) } else { None };
         let mark = match target.kind {
-            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => Some(mark.text()),
+            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => {
+                Some(mark.name(ids))
+            }
             _ => None,
         };
         // The drawer lists all records, so Tab stops only at the lost ones.
@@ -96,20 +102,20 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
             broker.filter(|id| store.inquiry.endangered().contains(id)).map(|_| "endangered")
         );
         Some(html! {
-            <button type="button" key={target.key()} {class} ~{style} data-testid={target.key()} data-mark={mark}
+            <button type="button" key={target.id(ids)} {class} ~{style} data-testid={target.id(ids)} data-mark={mark}
                 aria-label={target.label.clone()} title={target.label.clone()} tabindex={is_skipped.then_some("-1")}
                 data-broker={broker.map(|id| id.to_string())} aria-haspopup={broker.map(|_| "menu")}
-                onclick={ui.send(intent(&target.kind)?)} />
+                onclick={ui.send(intent(&target.kind, ids)?)} />
         })
     };
     drawing.targets.iter().filter_map(button).collect()
 }
 
-fn intent(kind: &TargetKind) -> Option<Intent> {
+fn intent(kind: &TargetKind, ids: &NodeIds) -> Option<Intent> {
     let command = match *kind {
         TargetKind::Menu(id) => return Some(Intent::OpenMenu(id)),
         TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => {
-            return Some(Intent::Ask(mark.text()));
+            return Some(Intent::Ask(mark.name(ids)));
         }
         TargetKind::Link { a, b, is_cut: true } => Command::HealLink(a, b),
         TargetKind::Link { a, b, is_cut: false } => Command::CutLink(a, b),

@@ -5,7 +5,8 @@ use highwater_engine::command::Election;
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Node};
 use highwater_engine::{Command, PartitionId, Stop};
-use highwater_phrase::{Label, Lang, caption, hosts};
+use highwater_phrase::Locale;
+use highwater_phrase::{Label, Lang, hosts};
 use highwater_protocol::BrokerId;
 use yew::prelude::*;
 
@@ -27,7 +28,7 @@ pub(crate) fn BrokerMenu(ui: &Ui) -> Html {
             <button type="button" role="menuitem" tabindex="-1" data-testid={id} onclick={ui.send(intent)}>{ text }</button>
         }
     };
-    let name = caption::broker(ui.lang, broker.id.0);
+    let name = ui.locale().broker(broker.id.0);
     html! {
         <div class="menu-layer" onkeydown={filtered(&ui.on, key)}>
             <div class="backdrop" aria-hidden="true" onclick={ui.send(Intent::CloseMenu)} />
@@ -46,6 +47,7 @@ struct Item {
 }
 
 fn items(state: &Cluster, broker: &Broker, lang: Lang) -> Vec<Item> {
+    let locale = Locale::of(lang, state);
     let id = broker.id;
     let item = |id: &str, label: Label, act: Act| Item {
         id: format!("broker-{id}"),
@@ -75,10 +77,10 @@ fn items(state: &Cluster, broker: &Broker, lang: Lang) -> Vec<Item> {
     }
     let others = state.brokers().iter().filter(|other| other.id != id).map(Broker::node);
     for other in others.chain([Node::Controller]) {
-        let name = other.to_string();
+        let name = other.name(&locale.ids);
         items.push(Item {
             id: format!("broker-link-{name}"),
-            text: caption::link(lang, other, state.is_cut(broker.node(), other)),
+            text: locale.link_menu_item(other, state.is_cut(broker.node(), other)),
             act: Act::Link(id.0, other),
         });
     }

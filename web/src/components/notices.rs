@@ -1,7 +1,8 @@
 //! What a change of settings did, and whatever did not go as asked.
 
 use highwater_answers::{changed, notices};
-use highwater_phrase::{Label, Lang, caption, playground, refusal, tradeoffs};
+use highwater_phrase::Locale;
+use highwater_phrase::{Label, Lang, caption, playground, tradeoffs};
 use highwater_scenario::ScriptEnd;
 use highwater_scenario::link::Note;
 use yew::prelude::*;
@@ -16,13 +17,19 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let result = match store.timeline().script_end() {
         ScriptEnd::Finished => store.outcome_change(),
-        end => Some(changed::end(end, lang, |line, _| numbered_line(store.text(), line)).say(lang)),
+        end => Some(
+            changed::script_end(end, &ui.locale(), |line, _| numbered_line(store.text(), line))
+                .say(lang),
+        ),
     };
     let skipped = store.skipped.iter().map(|action| playground::not_replayed(lang, action));
     let remarks: Vec<String> =
         skipped.chain(notices::min_above_rf(store.timeline(), lang)).collect();
     let lines = [
-        ("notice", store.notice.as_ref().map(|notice| text(notice, lang)).unwrap_or_default()),
+        (
+            "notice",
+            store.notice.as_ref().map(|notice| text(notice, &ui.locale())).unwrap_or_default(),
+        ),
         ("remarks", remarks.join(" ")),
     ];
     let clearer = store.clearer_failure().filter(|_| result.is_some()).map(|failure| {
@@ -41,15 +48,15 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     }
 }
 
-fn text(notice: &Notice, lang: Lang) -> String {
+fn text(notice: &Notice, locale: &Locale) -> String {
     match notice {
-        Notice::Refused(why) => caption::not_done(lang, &refusal::say(lang, why)),
+        Notice::Refused(why) => caption::not_done(locale.lang, &locale.refusal(why)),
         Notice::BrokenLink(notes) => caption::broken_link(
-            lang,
-            &notes.iter().map(|it| note(it, lang)).collect::<Vec<_>>().join(", "),
+            locale.lang,
+            &notes.iter().map(|it| note(it, locale.lang)).collect::<Vec<_>>().join(", "),
         ),
-        Notice::NotFetched => Label::NotFetched.text(lang).into(),
-        Notice::Text(text) => text.text(lang).into(),
+        Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
+        Notice::Text(text) => text.text(locale.lang).into(),
     }
 }
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::Mark;
 use highwater_scene::draw::Part;
 use yew::prelude::*;
@@ -19,6 +20,8 @@ pub(super) struct PartProps {
     pub first: bool,
     /// Whether one fault would make it lose a record.
     pub endangered: bool,
+    /// The brokers' ids.
+    pub ids: NodeIds,
 }
 
 /// A part of the picture; a broker can be pressed.
@@ -33,9 +36,9 @@ impl Component for PartView {
     }
 
     fn view(&self, ctx: &Context<PartView>) -> Html {
-        let PartProps { part, open, first, endangered } = ctx.props();
+        let PartProps { part, open, first, endangered, ids } = ctx.props();
         let Some((id, label)) = &part.broker else {
-            let shapes = elements(&part.shapes);
+            let shapes = elements(&part.shapes, ids);
             return html! { <g class={class_text(part.class)} aria-hidden="true">{ shapes }</g> };
         };
         // The first shape is the one that is pressed. The others lie over it and let presses
@@ -50,12 +53,12 @@ impl Component for PartView {
                     aria-haspopup="menu"
                     aria-expanded={open.to_string()}
                     data-broker={id.to_string()}
-                    data-mark={Mark::Broker(*id).text()}
+                    data-mark={Mark::Broker(*id).name(ids)}
                     data-testid={format!("broker-{id}")}
                 >
-                    { elements(pressed) }
+                    { elements(pressed, ids) }
                 </g>
-                <g class="shown" aria-hidden="true">{ elements(shown) }</g>
+                <g class="shown" aria-hidden="true">{ elements(shown, ids) }</g>
             </g>
         }
     }

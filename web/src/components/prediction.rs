@@ -1,6 +1,7 @@
 //! What the script asks the reader before it goes on, and what came of the answer.
 
-use highwater_phrase::{Label, Lang, caption};
+use highwater_phrase::Locale;
+use highwater_phrase::{Label, caption};
 use highwater_scenario::{PredictedValue, Prediction};
 use yew::prelude::*;
 
@@ -23,7 +24,7 @@ pub(crate) fn Quiz(ui: &Ui) -> Html {
         Standing::Waiting(_) => ("…", Some(Label::PredictWait.text(ui.lang).to_owned())),
         Standing::Right => ("✓", Some(Label::PredictedRight.text(ui.lang).to_owned())),
         Standing::Wrong => {
-            let truth = outcome(prediction.truth, ui.lang);
+            let truth = outcome(prediction.truth, &ui.locale());
             ("✗", Some(caption::predicted_wrong(ui.lang, &truth)))
         }
     };
@@ -69,7 +70,7 @@ fn choices(ui: &Ui, prediction: &Prediction, slider: Option<u32>) -> Html {
         .map(|(index, choice)| {
             ui.button(
                 &format!("predict-{index}"),
-                &outcome(*choice, ui.lang),
+                &outcome(*choice, &ui.locale()),
                 Intent::Guess(*choice),
             )
         })
@@ -77,12 +78,12 @@ fn choices(ui: &Ui, prediction: &Prediction, slider: Option<u32>) -> Html {
 }
 
 /// An answer in words.
-fn outcome(outcome: PredictedValue, lang: Lang) -> String {
+fn outcome(outcome: PredictedValue, locale: &Locale) -> String {
     match outcome {
-        PredictedValue::Leader(Some(id)) => caption::broker(lang, id.0),
-        PredictedValue::Leader(None) => Label::Nobody.text(lang).to_owned(),
+        PredictedValue::Leader(Some(id)) => locale.broker(id.0),
+        PredictedValue::Leader(None) => Label::Nobody.text(locale.lang).to_owned(),
         PredictedValue::Number(offset) => offset.to_string(),
-        PredictedValue::Lost(true) => Label::IsLost.text(lang).to_owned(),
-        PredictedValue::Lost(false) => Label::IsNotLost.text(lang).to_owned(),
+        PredictedValue::Lost(true) => Label::IsLost.text(locale.lang).to_owned(),
+        PredictedValue::Lost(false) => Label::IsNotLost.text(locale.lang).to_owned(),
     }
 }

@@ -1,5 +1,6 @@
 //! Shapes as elements: the one place where a picture meets the document.
 
+use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::draw::{Class, Shape, Style};
 use highwater_scene::svg::anchor_name;
 use yew::AttrValue;
@@ -9,11 +10,15 @@ use yew::prelude::*;
 const PLACE: u32 = 1 << 31;
 
 /// Shapes as elements, all of them keyed.
-pub(crate) fn elements(shapes: &[Shape]) -> Html {
-    shapes.iter().enumerate().map(|(place, shape)| element(shape, PLACE | place as u32)).collect()
+pub(crate) fn elements(shapes: &[Shape], ids: &NodeIds) -> Html {
+    shapes
+        .iter()
+        .enumerate()
+        .map(|(place, shape)| element(shape, PLACE | place as u32, ids))
+        .collect()
 }
 
-fn element(shape: &Shape, key: u32) -> Html {
+fn element(shape: &Shape, key: u32, ids: &NodeIds) -> Html {
     match shape {
         Shape::Rect { class, x, y, w, h, r } => html! {
             <rect {key} class={class_text(*class)} x={x.to_string()} y={y.to_string()}
@@ -30,9 +35,9 @@ fn element(shape: &Shape, key: u32) -> Html {
                 text-anchor={anchor_name(*anchor)}>{ text.clone() }</text>
         },
         Shape::Group(group) => html! {
-            <g key={group.key} class={class_text(group.class)} data-mark={group.mark.map(|mark| mark.text())}
+            <g key={group.key} class={class_text(group.class)} data-mark={group.mark.map(|mark| mark.name(ids))}
                 ~style={format!("transform:translate({}px,{}px)", group.at.0, group.at.1)}>
-                { elements(&group.shapes) }
+                { elements(&group.shapes, ids) }
             </g>
         },
     }

@@ -1,6 +1,6 @@
 //! The detailed view: every message, flag and epoch, below the controller's metadata.
 
-use highwater_phrase::{Label, caption};
+use highwater_phrase::Label;
 use highwater_scene::draw::{self, Clock};
 use highwater_scene::layout::{Box4, Layout};
 use highwater_scene::{Scene, View};
@@ -19,24 +19,24 @@ const THUMB: i32 = 14;
 
 #[component]
 pub(crate) fn DetailedStage(WithClock { ui, micros }: &WithClock) -> Html {
-    let store = ui.store();
+    let (store, locale) = (ui.store(), &ui.locale());
     let drawn = use_memo(ui.revision, |_| {
         let (run, position) = (store.timeline(), store.position());
         let view =
             View { recent: &shown::recent(run, position), course: &store.course, pan: store.pan };
         let scene = Scene::of(&run.state_at(position), view);
         let layout = Layout::new(&scene, store.size.0);
-        (draw::picture(&scene, &layout, ui.lang), scene, layout)
+        (draw::detailed_picture(&scene, &layout, locale), scene, layout)
     });
     let (picture, scene, layout) = &*drawn;
     let parts = picture.parts.iter().map(|part| {
-let is = |broker| part.broker.as_ref().is_some_and(|(id, _)| Some(*id) == broker);
+        let is = |broker| part.broker.as_ref().is_some_and(|(id, _)| Some(*id) == broker);
         html! {
             <PartView key={part.key} part={part.clone()} open={is(store.menu)} first={is(scene.brokers.first().map(|it| it.id))}
-                endangered={store.inquiry.endangered().iter().any(|id| is(Some(*id)))} />
+                endangered={store.inquiry.endangered().iter().any(|id| is(Some(*id)))} ids={locale.ids.clone()} />
         }
     });
-    let messages = draw::messages(scene, layout, Clock { micros: *micros }, ui.lang);
+    let messages = draw::message_shapes(scene, layout, Clock { micros: *micros }, locale);
     html! {
         <div class="drawing" ~style={format!("--w:{};--h:{}", picture.width, picture.height)}>
             <svg class="stage" role="group" data-testid="stage" viewBox={format!("0 0 {} {}", picture.width, picture.height)}
@@ -44,7 +44,7 @@ let is = |broker| part.broker.as_ref().is_some_and(|(id, _)| Some(*id) == broker
                 onclick={filtered(&ui.on, pressed)} onkeydown={filtered(&ui.on, pressed_by_key)}>
                 <desc id="stage-hint">{ Label::ActHint.text(ui.lang) }</desc>
                 <g>{ for parts }</g>
-                <g class="messages" aria-hidden="true">{ elements(&messages) }</g>
+                <g class="messages" aria-hidden="true">{ elements(&messages, &locale.ids) }</g>
             </svg>
             if let Some(map) = layout.map { { offset_slider(ui, scene, layout, map) } }
         </div>
@@ -96,11 +96,11 @@ fn pressed_by_key(event: KeyboardEvent) -> Option<Intent> {
 
 #[component]
 pub(crate) fn ControllerStrip(ui: &Ui) -> Html {
-    let (store, lang) = (ui.store(), ui.lang);
+    let (store, lang, locale) = (ui.store(), ui.lang, ui.locale());
     let scene = Scene::tail(&store.timeline().state_at(store.position()), &[]);
     let fact = |name: &str, value: String| html! { <span>{ name }{ " " }<b>{ value }</b></span> };
     let leader =
-        |id: Option<u8>| id.map_or(Label::Nobody.text(lang).into(), |id| caption::broker(lang, id));
+        |id: Option<u8>| id.map_or(Label::Nobody.text(lang).into(), |id| locale.broker(id));
     html! {
         <div class="strips" tabindex="0">
             for partition in &scene.partitions {
@@ -108,8 +108,8 @@ pub(crate) fn ControllerStrip(ui: &Ui) -> Html {
                     <span class="tag">{ if scene.partitions.len() > 1 { &*partition.name } else { Label::Controller.text(lang) } }</span>
                     { fact(Label::Leader.text(lang), leader(partition.leader)) }
                     { fact(Label::Epoch.text(lang), partition.epoch.to_string()) }
-                    { fact("ISR", caption::set(&partition.isr)) }
-                    if scene.generation.has_elr() { { fact("ELR", caption::set(&partition.elr)) } }
+                    { fact("ISR", locale.broker_set(&partition.isr)) }
+                    if scene.generation.has_elr() { { fact("ELR", locale.broker_set(&partition.elr)) } }
                     <span class="time">{ "Kafka " }{ scene.generation.releases() }</span>
                 </div>
             }

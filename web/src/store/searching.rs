@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
+use highwater_phrase::Locale;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Overrides;
 use highwater_scenario::renumber::{renumber, replica_ids};
@@ -109,10 +110,7 @@ impl Store {
             return;
         };
         let ids = self.searched_ids();
-        let text = {
-            let _ids = ids.enter();
-            told(text, steps, self.lang, self.searching.asked())
-        };
+        let text = told(text, steps, &Locale::new(self.lang, &ids), self.searching.asked());
         if let Some(text) = renumber(&text, &ids) {
             let searching = std::mem::take(&mut self.searching);
             self.show_text(Rc::from(text));

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::{Cluster, PartitionId};
+use highwater_phrase::Locale;
 use highwater_phrase::{Label, Lang, caption};
 use highwater_protocol::control::PartitionRegistration;
 use highwater_protocol::replica::Replica;
@@ -22,8 +23,9 @@ pub(super) struct Facts {
 
 /// Everything that is looked at, whether it differs or not: what producers were told and what became
 /// of it, what the controller has, what the copies have, what was read.
-pub(super) fn rows(columns: &[Column<'_>], lang: Lang) -> Vec<Facts> {
-    let looked = ComparedMoment { clusters: columns.iter().map(Column::cluster).collect(), lang };
+pub(super) fn rows(columns: &[Column<'_>], locale: Locale) -> Vec<Facts> {
+    let lang = locale.lang;
+    let looked = ComparedMoment { clusters: columns.iter().map(Column::cluster).collect(), locale };
     let mut rows = looked.batches();
     for partition in looked.partitions() {
         rows.extend(looked.registration(partition));
@@ -38,7 +40,7 @@ pub(super) fn rows(columns: &[Column<'_>], lang: Lang) -> Vec<Facts> {
 
 struct ComparedMoment {
     clusters: Vec<Option<Rc<Cluster>>>,
-    lang: Lang,
+    locale: Locale,
 }
 
 impl ComparedMoment {
@@ -65,8 +67,9 @@ impl ComparedMoment {
             let loses =
                 self.known().any(|known| differences::fate(known, &name) == BatchFate::Lost);
             let row = self.row(name.to_string(), |cluster| {
-                let answer = changed::answer(differences::answer(cluster, &name)).say(self.lang);
-                let fate = changed::fate(differences::fate(cluster, &name)).text(self.lang);
+                let answer =
+                    changed::answer(differences::answer(cluster, &name)).say(self.locale.lang);
+                let fate = changed::fate(differences::fate(cluster, &name)).text(self.locale.lang);
                 Some(format!("{answer}, {fate}"))
             });
             Facts { loses, ..row }
@@ -95,15 +98,17 @@ impl ComparedMoment {
     }
 
     fn registration(&self, partition: PartitionId) -> Vec<Facts> {
-        let lang = self.lang;
+        let locale = &self.locale;
+        let lang = self.locale.lang;
         let row = |name: &str, cell: &dyn Fn(&PartitionRegistration) -> String| {
             let name = self.named(partition, name);
             self.row(name, |cluster| cluster.registration(partition).map(cell))
         };
-        let set = |ids: &[BrokerId]| caption::set(&ids.iter().map(|id| id.0).collect::<Vec<u8>>());
+        let set =
+            |ids: &[BrokerId]| locale.broker_set(&ids.iter().map(|id| id.0).collect::<Vec<u8>>());
         vec![
             row(Label::Leader.text(lang), &|known| match known.leader {
-                Some(leader) => caption::broker(lang, leader.0),
+                Some(leader) => locale.broker(leader.0),
                 None => Label::Nobody.text(lang).to_owned(),
             }),
             row(Label::Epoch.text(lang), &|known| known.leader_epoch.to_string()),
@@ -113,19 +118,20 @@ impl ComparedMoment {
     }
 
     fn replicas(&self, partition: PartitionId) -> Vec<Facts> {
+        let locale = &self.locale;
         let brokers: BrokerSet =
             self.known().flat_map(|cluster| cluster.brokers()).map(|broker| broker.id).collect();
         let rows = brokers.iter().flat_map(|id| {
             let row = |what: &str, cell: &dyn Fn(&Cluster, &Replica) -> String| {
-                let name = format!("{} {what}", caption::broker(self.lang, id.0));
+                let name = format!("{} {what}", locale.broker(id.0));
                 let name = self.named(partition, &name);
                 self.row(name, |cluster| Some(cell(cluster, cluster.replica(id, partition)?)))
             };
             [
                 row("LEO", &|_, replica| replica.log.end().to_string()),
                 row("HW", &|_, replica| replica.log.high_watermark().to_string()),
-                row(Label::Log.text(self.lang), &|cluster, replica| {
-                    held(cluster, replica, self.lang)
+                row(Label::Log.text(self.locale.lang), &|cluster, replica| {
+                    held(cluster, replica, self.locale.lang)
                 }),
             ]
         });

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::{Cluster, EventId};
+use highwater_phrase::Locale;
 use highwater_phrase::{Label, Lang, caption, compare as phrase, tell};
 use highwater_scenario::Timeline;
 use highwater_scenario::run::ScriptEnd;
@@ -37,7 +38,7 @@ pub(super) fn figures(moment: Moment<'_>, columns: &[Column<'_>], names: &[Strin
         };
         let caption = format!("{name} · {}", caption::time(moment.lang, scene.at));
         Block::Figure {
-            svg: picture(scene, first, &caption, moment.lang),
+            svg: picture(scene, first, &caption, &moment.locale()),
             caption: caption.into(),
             notes: notes(moment, column, timeline),
         }
@@ -50,15 +51,15 @@ fn scene(column: &Column<'_>, course: &[u32]) -> Option<Scene> {
     Some(Scene::of(&*column.cluster()?, View { recent: &recent, course, pan: None }))
 }
 
-fn picture(scene: &Scene, first: Option<&Scene>, title: &str, lang: Lang) -> String {
+fn picture(scene: &Scene, first: Option<&Scene>, title: &str, locale: &Locale) -> String {
     let layout = Layout::new(scene, WIDTH);
-    let mut figure = draw::picture(scene, &layout, lang);
+    let mut figure = draw::detailed_picture(scene, &layout, locale);
     mark(&mut figure, scene, first);
     for part in &mut figure.parts {
         Rc::make_mut(part).shapes.iter_mut().for_each(unmark);
     }
-    let messages = draw::messages(scene, &layout, Clock::at(scene.at), lang);
-    svg::write(&figure, &messages, svg::PictureHead { title, style: "" })
+    let messages = draw::message_shapes(scene, &layout, Clock::at(scene.at), locale);
+    svg::document(&figure, &messages, svg::PictureHead { title, style: "" }, &locale.ids)
 }
 
 /// What is pressed on the stage is asked of the run; a column is another one.

@@ -3,6 +3,7 @@
 use highwater_engine::command::{Election, Node};
 use highwater_engine::{Cluster, Command, PartitionId, Stop};
 use highwater_phrase::Lang;
+use highwater_phrase::Locale;
 use highwater_phrase::danger::FaultWord;
 use highwater_protocol::BrokerId;
 
@@ -70,11 +71,12 @@ impl Fault {
     /// What it is called.
     #[must_use]
     pub fn name(self, cluster: &Cluster, lang: Lang) -> String {
+        let locale = &Locale::of(lang, cluster);
         match self {
-            Fault::Stop(broker, how) => FaultWord::Stop(broker, how).name(lang),
-            Fault::Cut(broker, other) => FaultWord::Cut(broker, other).name(lang),
+            Fault::Stop(broker, how) => FaultWord::Stop(broker, how).localize(locale),
+            Fault::Cut(broker, other) => FaultWord::Cut(broker, other).localize(locale),
             Fault::Elect(partition) => {
-                FaultWord::Elect(&cluster.config().partition_name(partition)).name(lang)
+                FaultWord::Elect(&cluster.config().partition_name(partition)).localize(locale)
             }
         }
     }

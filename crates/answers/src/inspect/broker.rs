@@ -18,6 +18,7 @@ use crate::document::{Answer, Block, Line, Row};
 use crate::metrics;
 
 pub(super) fn answer(looked: &InspectedMoment<'_>, id: BrokerId) -> Option<Answer> {
+    let locale = &looked.moment.locale();
     let broker = looked.cluster.broker(id)?;
     let mut blocks = summary(looked, broker);
     blocks.push(process(looked, broker));
@@ -29,31 +30,32 @@ pub(super) fn answer(looked: &InspectedMoment<'_>, id: BrokerId) -> Option<Answe
     blocks.extend(waiting::table(looked, broker));
     blocks.extend(files(looked, broker));
     blocks.extend(metrics::table(looked.moment, Some(MetricSource::Broker(id))));
-    blocks.push(looked.choices(&Mark::Broker(id.0).text()));
-    let title = caption::broker(looked.lang, id.0);
+    blocks.push(looked.choices(&Mark::Broker(id.0).name(&locale.ids)));
+    let title = locale.broker(id.0);
     Some(Answer { title, blocks, ..Answer::default() })
 }
 
 /// The broker in a sentence for each copy, and a way to ask why its high watermark is there.
 fn summary(looked: &InspectedMoment<'_>, broker: &Broker) -> Vec<Block> {
-    let (lang, id) = (looked.lang, broker.id.0);
+    let locale = &looked.moment.locale();
+    let id = broker.id.0;
     let count = broker.replicas.len() as u32;
     let leads = broker.replicas.values().filter(|replica| replica.leadership().is_some());
     let mut lines: Vec<Line> = match count {
-        0 => vec![phrase::no_copy(lang, id).into()],
+        0 => vec![locale.no_replicas(id).into()],
         1 => Vec::new(),
-        _ => vec![phrase::copies(lang, id, count, leads.count() as u32).into()],
+        _ => vec![locale.replica_summary(id, count, leads.count() as u32).into()],
     };
     let copies = || broker.replicas.iter();
     lines.extend(copies().map(|(id, replica)| stands(looked, broker, *id, replica)));
     if let Some(view) = looked.scene.broker(id) {
-        let notes = describe::cut_notes(&looked.scene, view, lang);
+        let notes = describe::cut_links(&looked.scene, view, locale);
         lines.extend(notes.into_iter().map(Line::from));
     }
     let whys = copies().map(|(partition, _)| {
         let mark = Mark::HighWatermark { broker: id, partition: partition.0 };
         let name = format!("{}: {}", looked.name(*partition), looked.say(Label::AskWhyHw));
-        (name, format!("why {}", mark.text()))
+        (name, format!("why {}", mark.name(&locale.ids)))
     });
     let whys = Block::Choices(whys.collect());
     lines.into_iter().map(Block::Text).chain([whys]).collect()
@@ -66,11 +68,12 @@ fn stands(
     partition: PartitionId,
     replica: &Replica,
 ) -> Line {
+    let locale = &looked.moment.locale();
     let (lang, broker, number) = (looked.lang, home.id.0, partition.0);
     let (leo, hw) = (replica.log.end().0, replica.log.high_watermark().0);
     let word = stand(looked, home, partition, replica);
     let name = looked.name(partition);
-    let sentence = word.say(lang, CopyWord { broker, partition: &name, leo, hw });
+    let sentence = word.localize(locale, CopyWord { broker, partition: &name, leo, hw });
     let epoch = replica.leader_epoch.map_or(0, |epoch| epoch.0);
     let grouped = |number: u32| highwater_phrase::grouped(number.into());
     Line::marking(

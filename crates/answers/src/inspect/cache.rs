@@ -2,7 +2,7 @@
 
 use highwater_engine::PartitionId;
 use highwater_kafka_text::checkpoint;
-use highwater_phrase::{Label, caption, inspect as phrase};
+use highwater_phrase::{Label, inspect as phrase};
 use highwater_protocol::BrokerId;
 use highwater_protocol::epoch_cache::EpochEntry;
 use highwater_protocol::replica::Replica;
@@ -16,10 +16,10 @@ pub(super) fn answer(
     broker: BrokerId,
     partition: PartitionId,
 ) -> Option<Answer> {
+    let locale = &looked.moment.locale();
     let replica = looked.cluster.replica(broker, partition)?;
     let name = format!("{}/leader-epoch-checkpoint", looked.name(partition));
-    let title =
-        format!("{} · {}", caption::broker(looked.lang, broker.0), looked.say(Label::EpochTable));
+    let title = format!("{} · {}", locale.broker(broker.0), looked.say(Label::EpochTable));
     let mut blocks = Vec::new();
     match checkpoint::leader_epochs(&looked.cluster, broker, partition) {
         None => blocks.push(Block::Text(phrase::no_cache(looked.lang).into())),
@@ -30,7 +30,9 @@ pub(super) fn answer(
         }
     }
     blocks.push(
-        looked.choices(&Mark::EpochCache { broker: broker.0, partition: partition.0 }.text()),
+        looked.choices(
+            &Mark::EpochCache { broker: broker.0, partition: partition.0 }.name(&locale.ids),
+        ),
     );
     Some(Answer { title, blocks, ..Answer::default() })
 }

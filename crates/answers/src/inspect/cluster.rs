@@ -10,7 +10,7 @@ use highwater_scene::svg::{self, PictureHead};
 use highwater_scene::{Scene, View, describe, draw};
 
 use super::broker::{label, state};
-use super::{InspectedMoment, nothing, set};
+use super::{InspectedMoment, nothing};
 use crate::danger::Writes;
 use crate::document::{Answer, Block, Line, Row};
 use crate::{metrics, plots};
@@ -58,7 +58,12 @@ fn signs(looked: &InspectedMoment<'_>) -> Block {
     let scene = Scene::of(&looked.cluster, View::default());
     let title = looked.say(Label::Signs);
     let picture = draw::signs(&scene, WIDTH, looked.lang);
-    let svg = svg::write(&picture, &[], PictureHead { title: &title, style: "" });
+    let svg = svg::document(
+        &picture,
+        &[],
+        PictureHead { title: &title, style: "" },
+        &looked.moment.locale().ids,
+    );
     Block::Figure { caption: title.into(), svg, notes: Vec::new() }
 }
 
@@ -98,9 +103,9 @@ fn of_partitions(looked: &InspectedMoment<'_>, partitions: &[PartitionId]) -> Bl
             looked.broker(known.leader),
             Line::text(known.leader_epoch.to_string()),
             Line::text(known.partition_epoch.0.to_string()),
-            Line::text(set(&known.isr)),
+            Line::text(looked.set(&known.isr)),
         ];
-        cells.extend(has_elr.then(|| Line::text(set(&known.elr))));
+        cells.extend(has_elr.then(|| Line::text(looked.set(&known.elr))));
         cells.push(Line::text(looked.cluster.min_insync_replicas(*id).to_string()));
         Some(Row { cells, stands_out: Writes::of(&looked.cluster, *id) != Writes::Taken })
     });

@@ -11,7 +11,7 @@ use highwater_protocol::{BrokerId, Offset};
 use highwater_scene::describe;
 use highwater_scene::mark::Mark;
 
-use super::{InspectedMoment, beside, nothing, set};
+use super::{InspectedMoment, beside, nothing};
 use crate::document::{Block, Line, Row};
 
 /// What it knows beside what the controller has, and its log beside the leader's.
@@ -55,12 +55,12 @@ impl Copy<'_> {
                 number(self.replica.partition_epoch.map(|epoch| epoch.0)),
                 number(Some(self.known.partition_epoch.0)),
             ),
-            beside("ISR".to_owned(), self.isr(), Line::text(set(&self.known.isr))),
+            beside("ISR".to_owned(), self.isr(), Line::text(self.looked.set(&self.known.isr))),
         ];
         if looked.cluster.generation().has_elr() {
             let image = self.home.image.partitions.get(usize::from(partition));
-            let own = image.map_or(nothing(), |image| Line::text(set(&image.elr)));
-            rows.push(beside("ELR".to_owned(), own, Line::text(set(&self.known.elr))));
+            let own = image.map_or(nothing(), |image| Line::text(self.looked.set(&image.elr)));
+            rows.push(beside("ELR".to_owned(), own, Line::text(self.looked.set(&self.known.elr))));
         }
         looked.beside_table(Label::Partition, self.home.id, Label::AtController, rows)
     }
@@ -93,7 +93,7 @@ impl Copy<'_> {
             None => image.map(|image| &image.isr[..]),
         };
         let mark = Mark::Membership { broker, partition };
-        members.map_or(nothing(), |members| Line::marked(set(members), mark))
+        members.map_or(nothing(), |members| Line::marked(self.looked.set(members), mark))
     }
 
     /// Its log; a follower's beside that of the leader that the controller has.
@@ -140,6 +140,7 @@ impl Copy<'_> {
 
     /// What a follower is about to do, and when, if it has to wait.
     fn fetches(&self, word: FetchWord) -> String {
+        let locale = &self.looked.moment.locale();
         let lang = self.looked.lang;
         let leader = self.replica.following().and_then(|following| following.leader);
         let paused = leader.and_then(|leader| match self.home.fetchers.get(&leader) {
@@ -151,9 +152,9 @@ impl Copy<'_> {
         match until {
             Some(until) => {
                 let until = caption::time(lang, until);
-                format!("{} {}", word.say(lang), phrase::pauses(lang, &until))
+                format!("{} {}", word.localize(locale), phrase::pauses(lang, &until))
             }
-            None => word.say(lang),
+            None => word.localize(locale),
         }
     }
 

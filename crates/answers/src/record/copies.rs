@@ -30,7 +30,7 @@ fn concerns(subject: &RecordSubject<'_>, broker: BrokerId) -> bool {
 }
 
 fn row(subject: &RecordSubject<'_>, broker: BrokerId) -> Row {
-    let lang = subject.lang();
+    let locale = &subject.locale();
     let held = subject.held(broker);
     let removal = subject.removals().rfind(|removal| removal.broker == broker);
     let arrived = arrival(subject, broker);
@@ -38,7 +38,7 @@ fn row(subject: &RecordSubject<'_>, broker: BrokerId) -> Row {
     let since = match arrived {
         Some(event) => at(subject, event),
         None if (!held.is_empty() || removal.is_some()) && is_preloaded => {
-            Line::text(Said::FromTheStart.say(lang))
+            Line::text(Said::FromTheStart.localize(locale))
         }
         None => Line::text("–"),
     };
@@ -51,7 +51,7 @@ fn row(subject: &RecordSubject<'_>, broker: BrokerId) -> Row {
         }
         None => Line::text("–"),
     };
-    let name = caption::broker(lang, broker.0);
+    let name = locale.broker(broker.0);
     let name = Line::marked(name, Mark::Broker(broker.0));
     let state = state(subject, broker, &held, removal);
     let loser = terms::loss(subject).and_then(|(_, loss)| terms::loser(loss));

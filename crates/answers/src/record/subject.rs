@@ -6,6 +6,7 @@ use std::rc::Rc;
 use highwater_engine::ledger::{Batch, BatchId, Removal};
 use highwater_engine::{Cluster, Event, EventId, PartitionId};
 use highwater_phrase::Lang;
+use highwater_phrase::Locale;
 use highwater_protocol::log::Entry;
 use highwater_protocol::{BrokerId, Offset, RecordId};
 use highwater_scene::mark::Mark;
@@ -26,8 +27,9 @@ pub(super) struct RecordSubject<'a> {
 impl<'a> RecordSubject<'a> {
     /// By the name of a batch or record, or by the mark of a record in the picture.
     pub(super) fn find(moment: Moment<'a>, name: &str) -> Option<RecordSubject<'a>> {
+        let locale = &moment.locale();
         let state = moment.cluster();
-        let (batch, places) = match Mark::parse(name) {
+        let (batch, places) = match Mark::named(name, &locale.ids) {
             Some(Mark::Record { partition, offset, broker })
                 if state.ledger().by_name(name).is_none() =>
             {
@@ -38,6 +40,10 @@ impl<'a> RecordSubject<'a> {
             _ => named(&state, name)?,
         };
         Some(RecordSubject { moment, past: Past::of(moment), state, batch, places })
+    }
+
+    pub(super) fn locale(&self) -> Locale {
+        self.moment.locale()
     }
 
     pub(super) fn lang(&self) -> Lang {

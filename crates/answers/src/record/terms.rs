@@ -43,14 +43,16 @@ pub(super) fn is_preloaded(subject: &RecordSubject<'_>) -> bool {
 
 /// Where the records were appended, without times.
 pub(super) fn appends(subject: &RecordSubject<'_>) -> String {
+    let locale = &subject.locale();
     let texts: Vec<String> = appends_of(subject).into_iter().map(|(text, _)| text).collect();
     match texts.as_slice() {
-        [] => Said::NeverAppended.say(subject.lang()),
+        [] => Said::NeverAppended.localize(locale),
         texts => texts.join("; "),
     }
 }
 
 fn appends_of(subject: &RecordSubject<'_>) -> Vec<(String, BrokerId)> {
+    let locale = &subject.locale();
     let said = |append: &highwater_engine::ledger::Append| {
         let offsets = subject.offsets(append.first);
         let fact = Said::Append {
@@ -59,15 +61,15 @@ fn appends_of(subject: &RecordSubject<'_>) -> Vec<(String, BrokerId)> {
             end: offsets.end,
             epoch: append.epoch.0,
         };
-        (fact.say(subject.lang()), append.broker)
+        (fact.localize(locale), append.broker)
     };
     subject.ledger().appends.iter().map(said).collect()
 }
 
 fn appended(subject: &RecordSubject<'_>) -> Line {
-    let lang = subject.lang();
+    let locale = &subject.locale();
     if is_preloaded(subject) {
-        let said = format!("{} ({})", Said::FromTheStart.say(lang), appends(subject));
+        let said = format!("{} ({})", Said::FromTheStart.localize(locale), appends(subject));
         return Line::text(said);
     }
     let events = subject.events().filter(
@@ -76,7 +78,7 @@ fn appended(subject: &RecordSubject<'_>) -> Line {
     let lines = appends_of(subject).into_iter().zip(events);
     let lines: Vec<Line> =
         lines.map(|((text, _), event)| with_event(subject, text, event)).collect();
-    list(lines).unwrap_or_else(|| Line::text(Said::NeverAppended.say(lang)))
+    list(lines).unwrap_or_else(|| Line::text(Said::NeverAppended.localize(locale)))
 }
 
 /// A text, when that was, and the question why.
@@ -114,7 +116,7 @@ fn answered(subject: &RecordSubject<'_>) -> Line {
 
 /// When a leader's high watermark first passed the last of the records.
 fn committed(subject: &RecordSubject<'_>) -> Line {
-    let lang = subject.lang();
+    let locale = &subject.locale();
     let passed = subject.events().find(|event| match &event.fact {
         Fact::HighWatermarkMoved { partition, broker, from, to, cause } => {
             let leads = matches!(cause, HighWatermarkCause::LeaderMinimum { .. });
@@ -131,10 +133,10 @@ fn committed(subject: &RecordSubject<'_>) -> Line {
                 Fact::HighWatermarkMoved { to, .. } => to.0,
                 _ => 0,
             };
-            with_event(subject, Said::Passed { hw }.say(lang), event)
+            with_event(subject, Said::Passed { hw }.localize(locale), event)
         }
-        (None, Some(_)) if is_preloaded(subject) => Line::text(Said::FromTheStart.say(lang)),
-        (None, _) => Line::text(Said::NotPassed.say(lang)),
+        (None, Some(_)) if is_preloaded(subject) => Line::text(Said::FromTheStart.localize(locale)),
+        (None, _) => Line::text(Said::NotPassed.localize(locale)),
     }
 }
 
@@ -154,7 +156,7 @@ fn holds_last_below(
 
 /// What consumers read, and whether their applications were given it.
 fn read(subject: &RecordSubject<'_>) -> Line {
-    let lang = subject.lang();
+    let locale = &subject.locale();
     let reads = subject.events().filter_map(|event| match event.fact {
         Fact::Consumed { partition, from, to, broker, .. }
             if partition == subject.partition()
@@ -165,11 +167,11 @@ fn read(subject: &RecordSubject<'_>) -> Line {
             } else {
                 Said::Read { broker: broker.0 }
             };
-            Some(with_event(subject, fact.say(lang), event))
+            Some(with_event(subject, fact.localize(locale), event))
         }
         _ => None,
     });
-    list(reads.collect()).unwrap_or_else(|| Line::text(Said::NotRead.say(lang)))
+    list(reads.collect()).unwrap_or_else(|| Line::text(Said::NotRead.localize(locale)))
 }
 
 /// Whether a consumer that read the records kept them from its application: it was given none of them.
@@ -180,16 +182,16 @@ fn is_hidden(subject: &RecordSubject<'_>, event: EventId) -> bool {
 }
 
 fn gone(subject: &RecordSubject<'_>) -> Line {
-    let lang = subject.lang();
+    let locale = &subject.locale();
     let lines = subject.removals().filter_map(|removal| {
         let event = subject.past.event(removal.event)?;
         Some(with_event(
             subject,
-            Said::Gone(removal.broker, taken(subject, removal.event)).say(lang),
+            Said::Gone(removal.broker, taken(subject, removal.event)).localize(locale),
             event,
         ))
     });
-    list(lines.collect()).unwrap_or_else(|| Line::text(Said::NotGone.say(lang)))
+    list(lines.collect()).unwrap_or_else(|| Line::text(Said::NotGone.localize(locale)))
 }
 
 /// What took records in an event.
@@ -220,13 +222,14 @@ pub(super) fn loser(loss: &Loss) -> Option<BrokerId> {
 
 /// Who lost the records: by the verdict, or nobody.
 fn who_lost(subject: &RecordSubject<'_>) -> Line {
+    let locale = &subject.locale();
     let lang = subject.lang();
     if let Some((event, loss)) = loss(subject) {
         let by = match loss.by {
             LostBy::Removal(_, event) => taken(subject, event),
             LostBy::NeverHad(_) => None,
         };
-        let text = tell::loss_cause(lang, subject.state.ledger(), loss, by);
+        let text = tell::loss_cause(locale, subject.state.ledger(), loss, by);
         return match subject.past.event(event) {
             Some(event) => with_event(subject, text, event),
             None => Line::text(text),
@@ -242,12 +245,12 @@ fn who_lost(subject: &RecordSubject<'_>) -> Line {
         Some(leader) if !subject.held(leader).is_empty() => Said::PromiseKept,
         _ => Said::PromiseOpen,
     };
-    Line::text(said.say(lang))
+    Line::text(said.localize(locale))
 }
 
 /// Who held the last copy, where the leader has none: those of the verdict, or who let it go last.
 fn last_copy(subject: &RecordSubject<'_>) -> Option<Line> {
-    let lang = subject.lang();
+    let locale = &subject.locale();
     let still = subject.holders();
     if let Some((_, loss)) = loss(subject) {
         let last: Vec<u8> = loss.last_copies.iter().map(|id| id.0).collect();
@@ -257,14 +260,14 @@ fn last_copy(subject: &RecordSubject<'_>) -> Option<Line> {
             _ if brokers.iter().any(|id| still.contains(id)) => Said::HeldBy { brokers },
             _ => Said::HeldLastBy { brokers },
         };
-        return Some(Line::text(said.say(lang)));
+        return Some(Line::text(said.localize(locale)));
     }
     if !still.is_empty() {
         return None;
     }
     let removal = subject.removals().next_back()?;
     let brokers = &[removal.broker.0][..];
-    let text = Said::HeldLastBy { brokers }.say(lang);
+    let text = Said::HeldLastBy { brokers }.localize(locale);
     Some(match subject.past.event(removal.event) {
         Some(event) => with_event(subject, text, event),
         None => Line::text(text),

@@ -21,7 +21,8 @@ use crate::moment::Moment;
 
 /// The answer for a mark, if there is such a thing.
 pub(super) fn answer(moment: Moment<'_>, mark: &str) -> Option<Answer> {
-    let mark = Mark::parse(mark)?;
+    let locale = &moment.locale();
+    let mark = Mark::named(mark, &locale.ids)?;
     let (broker, partition) = match mark {
         Mark::HighWatermark { broker, partition }
         | Mark::Leo { broker, partition }
@@ -64,7 +65,8 @@ impl CopyPlace<'_> {
     }
 
     fn answer(&self, title: Title, blocks: Vec<Block>) -> Option<Answer> {
-        let mut title = title.say(self.lang());
+        let locale = &self.moment.locale();
+        let mut title = title.localize(locale);
         if self.state.config().must_name(self.partition) {
             title = format!("[{}] {title}", self.state.config().partition_name(self.partition));
         }
@@ -88,10 +90,11 @@ impl CopyPlace<'_> {
     }
 
     fn chain_or(&self, last: Option<EventId>, state: StandingWord<'_>) -> Vec<Block> {
+        let locale = &self.moment.locale();
         match last {
             Some(id) => vec![self.steps(id)],
             None => {
-                let step = self.stands(state.say(self.lang()), String::new(), None);
+                let step = self.stands(state.localize(locale), String::new(), None);
                 vec![Block::Steps(vec![step])]
             }
         }
@@ -173,6 +176,7 @@ impl CopyPlace<'_> {
     }
 
     fn high_watermark(&self) -> Option<Answer> {
+        let locale = &self.moment.locale();
         let replica = self.replica()?;
         let at = replica.log.high_watermark().0;
         let (id, home) = (self.partition, self.home);
@@ -188,10 +192,13 @@ impl CopyPlace<'_> {
             blocks.insert(0, Block::Heading(cause::not_moving(lang).to_owned()));
         }
         if let Some((broker, at)) = self.leaders_high_watermark() {
-            let title = Title::HighWatermark { broker, at }.say(lang);
+            let title = Title::HighWatermark { broker, at }.localize(locale);
             blocks.push(Block::Choices(vec![(
                 title,
-                format!("why {}", Mark::HighWatermark { broker, partition: id.0 }.text()),
+                format!(
+                    "why {}",
+                    Mark::HighWatermark { broker, partition: id.0 }.name(&locale.ids)
+                ),
             )]));
         }
         if let Some(moved) = moved {
@@ -219,9 +226,10 @@ impl CopyPlace<'_> {
 
     /// What the rule says of a leader's high watermark now, and what stands behind it.
     fn leaders(&self, replica: &Replica, rule: HighWatermarkRule) -> Option<Vec<ChainStep>> {
+        let locale = &self.moment.locale();
         let lang = self.lang();
         let (at, log_end) = (replica.log.high_watermark().0, replica.log.end().0);
-        let held = |why| tell::held(lang, self.home, replica.log.high_watermark(), why);
+        let held = |why| locale.held_high_watermark(self.home, replica.log.high_watermark(), why);
         let (step, behind) = match rule {
             HighWatermarkRule::BelowMinIsr { isr, min_isr } => {
                 let (isr, min_isr) = (isr as u8, min_isr as u8);
@@ -251,8 +259,8 @@ impl CopyPlace<'_> {
                     .filter(|_| at < log_end)
                     .filter_map(|id| self.past.hindrance(self.partition, id));
                 let mut step = self.stands(String::new(), String::new(), Some(Rule::LeaderMinimum));
-                let words = steps::ends_in_words(&ends, self.partition, lang);
-                step.what = Line::marking(&state.say(lang), &words);
+                let words = steps::ends_in_words(&ends, self.partition, locale);
+                step.what = Line::marking(&state.localize(locale), &words);
                 (step, hindered.max())
             }
         };
@@ -278,6 +286,7 @@ impl CopyPlace<'_> {
     }
 
     fn followers(&self, replica: &Replica) -> ChainStep {
+        let locale = &self.moment.locale();
         let at = replica.log.high_watermark().0;
         let state = match self.leaders_high_watermark() {
             Some((leader, leaders)) if at != leaders => {
@@ -288,6 +297,6 @@ impl CopyPlace<'_> {
             None => StandingWord::Down { at },
         };
         let rule = if self.is_up() { Rule::FollowerHw } else { Rule::Load };
-        self.stands(state.say(self.lang()), String::new(), Some(rule))
+        self.stands(state.localize(locale), String::new(), Some(rule))
     }
 }

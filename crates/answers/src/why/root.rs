@@ -2,13 +2,13 @@
 
 use highwater_engine::EventId;
 use highwater_engine::fact::{Before, Explanation, Ground, Root};
-use highwater_phrase::Lang;
-use highwater_phrase::cause::{self, Actor};
+use highwater_phrase::Locale;
+use highwater_phrase::cause::Actor;
 
 use super::past::Past;
 
 /// Says where a chain begins.
-pub(crate) fn say(past: Past<'_>, root: Root, lang: Lang) -> String {
+pub(crate) fn say(past: Past<'_>, root: Root, locale: &Locale) -> String {
     let command = match root {
         Root::Command(index) => past.command_at(index).map(|command| {
             let actor = if past.is_by_reader(index) { Actor::Reader } else { Actor::Script };
@@ -16,7 +16,7 @@ pub(crate) fn say(past: Past<'_>, root: Root, lang: Lang) -> String {
         }),
         Root::Time | Root::PreferredTask | Root::UncleanTask | Root::Fetching => None,
     };
-    cause::root(lang, root, command)
+    locale.root_cause(root, command)
 }
 
 /// Where an event says by itself that it begins.

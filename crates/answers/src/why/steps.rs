@@ -3,9 +3,10 @@
 use highwater_engine::event::HighWatermarkCause;
 use highwater_engine::fact::{Before, Root};
 use highwater_engine::{Cluster, EventId, Fact, PartitionId};
+use highwater_phrase::Locale;
 use highwater_phrase::fate::Term;
 use highwater_phrase::tell;
-use highwater_phrase::{Lang, caption, cause};
+use highwater_phrase::{Lang, caption};
 use highwater_protocol::BrokerId;
 use highwater_protocol::log::Entry;
 use highwater_scene::mark::Mark;
@@ -43,7 +44,7 @@ fn begin(past: Past<'_>, chain: &Chain, steps: &mut Vec<(EventId, ChainStep)>, l
     if root == Root::Time && past.event(owner).is_some_and(|event| tells_its_time(&event.fact)) {
         return;
     }
-    let said = root::say(past, root, lang);
+    let said = root::say(past, root, &Locale::of(lang, past.timeline.last()));
     let is_last = steps.last().is_some_and(|(id, _)| *id == owner);
     if let Root::Command(index) = root
         && is_last
@@ -70,12 +71,13 @@ pub(crate) fn step(past: Past<'_>, id: EventId, lang: Lang) -> Option<ChainStep>
     let event = past.event(id)?;
     let state = past.after(id);
     let removed_by = |id| tell::removed_by(past.timeline.event(id)?);
+    let locale = &Locale::of(lang, &state);
     let sentence = tell::sentence(&state, event, &removed_by, lang);
     let mut why = match root::told_by(past, id) {
-        Some(root) => joined(&root::say(past, root, lang), &sentence.why),
+        Some(root) => joined(&root::say(past, root, locale), &sentence.why),
         None => sentence.why,
     };
-    if let Some(detail) = detail::of(past, event, &state, lang) {
+    if let Some(detail) = detail::of(past, event, &state, locale) {
         why = joined(&why, &detail);
     }
     let position = past.position_of(id);
@@ -110,7 +112,7 @@ fn places(fact: &Fact, state: &Cluster, lang: Lang) -> [Words; 2] {
             let in_why = match cause {
                 HighWatermarkCause::LeaderMinimum { held_by } => {
                     let ends = tell::log_ends(state, *partition, *broker, *held_by);
-                    ends_in_words(&ends, *partition, lang)
+                    ends_in_words(&ends, *partition, &Locale::of(lang, state))
                 }
                 HighWatermarkCause::FollowerResponse { .. } => vec![leo(broker, partition)],
             };
@@ -152,10 +154,10 @@ fn places(fact: &Fact, state: &Cluster, lang: Lang) -> [Words; 2] {
 }
 
 /// Log ends as they are said, each with its place in the picture.
-pub(crate) fn ends_in_words(ends: &[(u8, u32)], id: PartitionId, lang: Lang) -> Words {
+pub(crate) fn ends_in_words(ends: &[(u8, u32)], id: PartitionId, locale: &Locale) -> Words {
     let word = |(broker, end): &(u8, u32)| {
         let mark = Mark::Leo { broker: *broker, partition: id.0 };
-        (cause::log_end_of(lang, *broker, *end), mark)
+        (locale.log_end_of(*broker, *end), mark)
     };
     ends.iter().map(word).collect()
 }

@@ -8,9 +8,9 @@ use crate::outcome::CommandResult;
 pub(super) fn controllers(count: u8, lang: Lang) -> CommandResult {
     let found = tolerated_failures(count);
     let steps = found.fatal.iter().map(|step| match step {
-        QuorumStep::Fail(id) => cli::controller_fails(lang, id),
-        QuorumStep::TimeOut(id) => cli::controller_times_out(lang, id),
-        QuorumStep::Write(id) => cli::controller_receives(lang, id),
+        QuorumStep::Fail(id) => cli::controller_fails(lang, id.0),
+        QuorumStep::TimeOut(id) => cli::controller_times_out(lang, id.0),
+        QuorumStep::Write(id) => cli::controller_receives(lang, id.0),
     });
     let fatal = found.tolerated + 1;
     let lines = [

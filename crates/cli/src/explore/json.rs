@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use highwater_explorer::kafka::{Disturbance, Guard, Settings};
 use highwater_explorer::search::{Budget, FaultKind, FaultLimits, Progress};
 use highwater_explorer::session::{SearchAnswer, SearchRequest};
+use highwater_phrase::Locale;
 use highwater_phrase::{Lang, operator};
 use highwater_protocol::BrokerId;
 use highwater_protocol::control::UncleanElection;
@@ -202,10 +203,10 @@ fn violation(
         return None;
     };
     let steps = found.steps.iter().map(|step| Step {
-        step: with_node_ids(&step.text),
+        step: with_node_ids(&step.text, ids),
         fault: step.is_fault,
         deed: step.is_deed,
-        text: told::sentence(request, step, lang),
+        text: told::sentence(request, step, &Locale::new(lang, ids)),
     });
     Some(Counterexample {
         faults: found.faults,
@@ -215,12 +216,13 @@ fn violation(
     })
 }
 
-/// A step such as `crash 0` or `reassign 0,2`, with the ids of the current scope.
-fn with_node_ids(step: &str) -> String {
+/// A step such as `crash 0` or `reassign 0,2`, with these ids.
+fn with_node_ids(step: &str, ids: &NodeIds) -> String {
     match step.split_once(' ') {
         Some((name, brokers)) if name != Disturbance::SetMinInsyncReplicas(0).name() => {
-            let id =
-                |word: &str| word.parse().map_or(word.to_owned(), |id| BrokerId(id).to_string());
+            let id = |word: &str| {
+                word.parse().map_or(word.to_owned(), |id| ids.get(BrokerId(id)).to_string())
+            };
             format!("{name} {}", brokers.split(',').map(id).collect::<Vec<_>>().join(","))
         }
         _ => step.to_owned(),

@@ -17,6 +17,7 @@ use std::time::{Duration, Instant};
 use highwater_explorer::session::{
     KafkaSearch, Report, SearchAnswer, SearchRequest, SearchRun, Stage, Violation,
 };
+use highwater_phrase::Locale;
 
 pub(crate) use args::ExploreArgs;
 use highwater_phrase::schedule;
@@ -51,8 +52,6 @@ pub(crate) fn explore(args: &ExploreArgs) -> Result<CommandResult, CommandResult
         .filter(|_| args.reference.is_empty())
         .map(|it| replica_ids(&it, &settings))
         .unwrap_or_default();
-    // The search numbers the replicas from 0.
-    let _ids = NodeIds::default().enter();
     let requests = if args.has_fault_budget() { vec![request] } else { turns::of(request) };
     let explored = search_in_turn(&requests, args).map_err(CommandResult::bad_input)?;
     Ok(print(args, &explored, &ids))
@@ -119,7 +118,6 @@ fn search(mut run: impl FnMut(u64) -> Report, tells_progress: bool) -> Report {
 }
 
 fn print(args: &ExploreArgs, explored: &Explored, ids: &NodeIds) -> CommandResult {
-    let _ids = ids.enter();
     let answer = &explored.answer;
     let fails = args.fail_on_violation && matches!(answer, SearchAnswer::Violated(_));
     let exit = if fails { Exit::Failed } else { Exit::Fine };
@@ -127,14 +125,17 @@ fn print(args: &ExploreArgs, explored: &Explored, ids: &NodeIds) -> CommandResul
         return scenario(answer, ids, exit);
     }
     let lang = args.lang.get();
-    let text =
-        if args.json { pretty(&json::of(explored, ids, lang)) } else { told::of(explored, lang) };
+    let text = if args.json {
+        pretty(&json::of(explored, ids, lang))
+    } else {
+        told::of(explored, &Locale::new(lang, ids))
+    };
     CommandResult { text, errors: String::new(), exit }
 }
 
 /// A counterexample as a scenario with captions.
 fn playable(found: &Violation, ids: &NodeIds) -> Option<String> {
-    renumber(&schedule::narrated(found.scenario.as_ref()?), ids)
+    renumber(&schedule::with_captions(found.scenario.as_ref()?, ids), ids)
 }
 
 /// The scenario alone; without one the exit code says that there is nothing to play.

@@ -7,6 +7,7 @@ use highwater_explorer::search::{Budget, FaultKind, FaultLimits, Progress};
 use highwater_explorer::session::{
     KafkaRequest, ReferenceRequest, SearchAnswer, SearchRequest, StepLine, Violation,
 };
+use highwater_phrase::Locale;
 use highwater_phrase::{Lang, cli, grouped, operator, schedule};
 use highwater_protocol::control::UncleanElection;
 use unicode_width::UnicodeWidthStr;
@@ -14,24 +15,24 @@ use unicode_width::UnicodeWidthStr;
 use super::Explored;
 
 /// The whole text.
-pub(super) fn of(explored: &Explored, lang: Lang) -> String {
+pub(super) fn of(explored: &Explored, locale: &Locale) -> String {
     let Explored { request, report, answer, before } = explored;
-    let mut text = asked(request, lang);
+    let mut text = asked(request, locale.lang);
     // Writing to a string can't fail.
     for (request, report) in before {
-        let limits = happenings(request, lang).join(", ");
+        let limits = happenings(request, locale.lang).join(", ");
         let states = grouped(u64::from(report.progress.distinct));
-        let _ = writeln!(text, "{}", cli::earlier_search(lang, limits, states));
+        let _ = writeln!(text, "{}", cli::earlier_search(locale.lang, limits, states));
     }
     text.push('\n');
     match answer {
-        SearchAnswer::Violated(found) => violated(request, found, lang, &mut text),
-        SearchAnswer::Exhausted { assumptions } => exhausted(assumptions, lang, &mut text),
+        SearchAnswer::Violated(found) => violated(request, found, locale, &mut text),
+        SearchAnswer::Exhausted { assumptions } => exhausted(assumptions, locale.lang, &mut text),
         SearchAnswer::LimitHit { limit } => {
-            let _ = writeln!(text, "{}", cli::limit_hit(lang, limit.name()));
+            let _ = writeln!(text, "{}", cli::limit_hit(locale.lang, limit.name()));
         }
     }
-    let _ = writeln!(text, "\n{}", figures(&report.progress, lang));
+    let _ = writeln!(text, "\n{}", figures(&report.progress, locale.lang));
     text
 }
 
@@ -160,36 +161,38 @@ fn count(
     if number == 1 { one(lang) } else { many(lang, grouped(number.into())) }
 }
 
-fn violated(request: &SearchRequest, found: &Violation, lang: Lang, text: &mut String) {
-    let steps = count(found.steps.len() as u32, lang, cli::one_step, cli::steps);
+fn violated(request: &SearchRequest, found: &Violation, locale: &Locale, text: &mut String) {
+    let steps = count(found.steps.len() as u32, locale.lang, cli::one_step, cli::steps);
     let faults = match (found.faults, found.deeds) {
-        (faults, 0) => fault_count(faults, lang),
+        (faults, 0) => fault_count(faults, locale.lang),
         (0, deeds) => {
-            format!("{}, {}", cli::no_fault(lang), deed_count(deeds, lang))
+            format!("{}, {}", cli::no_fault(locale.lang), deed_count(deeds, locale.lang))
         }
-        (faults, deeds) => format!("{}, {}", fault_count(faults, lang), deed_count(deeds, lang)),
+        (faults, deeds) => {
+            format!("{}, {}", fault_count(faults, locale.lang), deed_count(deeds, locale.lang))
+        }
     };
     let fewest = match request {
         SearchRequest::Kafka(_) => format!("{faults}, {steps}"),
         // Nothing in the abstract model counts as a fault.
         SearchRequest::Reference(_) => steps,
     };
-    let _ = writeln!(text, "{}: {fewest}", cli::violated(lang));
+    let _ = writeln!(text, "{}: {fewest}", cli::violated(locale.lang));
     for (number, step) in (1..).zip(&found.steps) {
         let mark = match (step.is_fault, step.is_deed) {
-            (true, _) => cli::fault_tag(lang),
-            (_, true) => cli::operation_tag(lang),
+            (true, _) => cli::fault_tag(locale.lang),
+            (_, true) => cli::operation_tag(locale.lang),
             _ => String::new(),
         };
         let padding = " ".repeat(5_usize.saturating_sub(mark.width()));
-        let _ = writeln!(text, "{number:>4}  {mark}{padding}  {}", sentence(request, step, lang));
+        let _ = writeln!(text, "{number:>4}  {mark}{padding}  {}", sentence(request, step, locale));
     }
 }
 
 /// A step as a sentence; those of the abstract model have none and are shown as they are.
-pub(super) fn sentence(request: &SearchRequest, step: &StepLine, lang: Lang) -> String {
+pub(super) fn sentence(request: &SearchRequest, step: &StepLine, locale: &Locale) -> String {
     match request {
-        SearchRequest::Kafka(_) => operator::step(lang, &step.text),
+        SearchRequest::Kafka(_) => locale.operator_step(&step.text),
         SearchRequest::Reference(_) => step.text.clone(),
     }
 }

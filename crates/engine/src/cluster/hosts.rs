@@ -1,5 +1,6 @@
 //! Commands that act on a broker's machine.
 
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::throttle::Quota;
 use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
 
@@ -14,6 +15,13 @@ impl Cluster {
     #[must_use]
     pub fn deployment(&self) -> &Deployment {
         &self.hosts.deployment
+    }
+
+    /// The `node.id` of its brokers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn node_ids(&self) -> &NodeIds {
+        &self.hosts.deployment.node_ids
     }
 
     /// The state of the brokers' machines.

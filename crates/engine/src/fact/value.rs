@@ -20,7 +20,7 @@ use crate::verdict::Verdict;
 pub enum Value<'a> {
     /// There is none.
     Nothing,
-    /// A number: an offset, an epoch, a broker, ms.
+    /// A number: an offset, an epoch, ms.
     Number(u64),
     /// Whether a setting is on.
     Switch(bool),
@@ -38,6 +38,8 @@ pub enum Value<'a> {
     Group(Vec<(&'static str, Value<'a>)>),
     /// A broken invariant.
     Verdict(&'a Verdict),
+    /// A broker, or a controller if the fact is about controllers.
+    Broker(BrokerId),
 }
 
 /// The name of a field for machines.
@@ -82,7 +84,7 @@ fields! {
     Offset: offset => Value::Number(offset.0.into());
     LeaderEpoch: epoch => Value::Number(epoch.0.into());
     BrokerEpoch: epoch => Value::Number(epoch.0.into());
-    BrokerId: broker => Value::Number(broker.node_id().into());
+    BrokerId: broker => Value::Broker(*broker);
     BrokerList: brokers => Value::Brokers(brokers.to_vec());
     BrokerSet: brokers => Value::Brokers(brokers.iter().collect());
     Node: node => Value::Node(*node);
@@ -154,10 +156,10 @@ mod tests {
     fn fields_are_named_for_machines() {
         let (a, b) = (Node::Controller, Node::Broker(BrokerId(1)));
         let between = [("between", Value::Node(a)), ("between", Value::Node(b))];
-        assert_eq!(Fact::LinkCut { a, b }.values(), between);
+        assert_eq!(Fact::LinkCut { a, b }.fields(), between);
         let set = Fact::MinInsyncReplicasSet { topic: "orders".into(), value: 2 };
         let (name, topic) = (Value::Word("min.insync.replicas"), Value::Word("orders"));
-        assert_eq!(set.values(), [("name", name), ("topic", topic), ("value", Value::Number(2))]);
+        assert_eq!(set.fields(), [("name", name), ("topic", topic), ("value", Value::Number(2))]);
         assert_eq!((set.name(), set.partition(), set.batch()), ("config-set", None, None));
     }
 

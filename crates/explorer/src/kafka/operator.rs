@@ -46,7 +46,7 @@ impl fmt::Display for MoveTarget {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         for (place, replica) in self.replicas().iter().enumerate() {
             let comma = if place == 0 { "" } else { "," };
-            write!(f, "{comma}{replica}")?;
+            write!(f, "{comma}{}", replica.0)?;
         }
         Ok(())
     }

@@ -31,7 +31,7 @@ impl Kafka {
             if let Step::Fault(Disturbance::Crash(dead) | Disturbance::PowerCut(dead)) = step
                 && self.question() == Forbidden::WriteBlocked
             {
-                lines.push(format!("until fenced {dead}"));
+                lines.push(format!("until fenced {}", dead.0));
             }
             if !before.is_acked() && after.is_acked() {
                 lines.push("until acked r1".to_owned());
@@ -88,15 +88,20 @@ impl Kafka {
     fn told(&self, step: Step, before: &World, worlds: &[World]) -> Option<String> {
         Some(match step {
             Step::Write => {
-                let cuts = self.apart(before, worlds).map(|(a, b)| format!("cut {a} {b}\n"));
+                let cuts =
+                    self.apart(before, worlds).map(|(a, b)| format!("cut {} {}\n", a.0, b.0));
                 let acks = self.settings().acks.name();
                 format!("{}produce r1 acks={acks}", cuts.collect::<String>())
             }
-            Step::Fence(broker) => format!("until fenced {broker}"),
-            Step::Start(broker) => format!("start {broker}\nuntil up {broker}"),
-            Step::Fault(Disturbance::CleanStop(id)) => format!("stop {id} clean\nuntil down {id}"),
-            Step::Fault(Disturbance::Crash(broker)) => format!("stop {broker} crash"),
-            Step::Fault(Disturbance::PowerCut(broker)) => format!("stop {broker} power-cut"),
+            Step::Fence(BrokerId(broker)) => format!("until fenced {broker}"),
+            Step::Start(BrokerId(broker)) => format!("start {broker}\nuntil up {broker}"),
+            Step::Fault(Disturbance::CleanStop(BrokerId(id))) => {
+                format!("stop {id} clean\nuntil down {id}")
+            }
+            Step::Fault(Disturbance::Crash(BrokerId(broker))) => format!("stop {broker} crash"),
+            Step::Fault(Disturbance::PowerCut(BrokerId(broker))) => {
+                format!("stop {broker} power-cut")
+            }
             _ => return None,
         })
     }

@@ -127,7 +127,7 @@ impl Script<'_> {
 
     fn deed(&mut self, deed: Instruction) {
         match deed {
-            Instruction::Produce(number, leader) => {
+            Instruction::Produce(number, BrokerId(leader)) => {
                 self.produce(&format!("r{number}"), &format!("at {leader}"));
             }
             Instruction::Consume => {
@@ -136,7 +136,7 @@ impl Script<'_> {
             }
             Instruction::Cut(a, b) => self.line(&format!("cut {} {}", party(a), party(b))),
             Instruction::Mend(a, b) => self.line(&format!("heal {} {}", party(a), party(b))),
-            Instruction::Stop(broker, ending) => {
+            Instruction::Stop(BrokerId(broker), ending) => {
                 let ending = match ending {
                     ProcessEnd::Clean => "clean",
                     ProcessEnd::Crash => "crash",
@@ -144,7 +144,7 @@ impl Script<'_> {
                 };
                 self.line(&format!("stop {broker} {ending}"));
             }
-            Instruction::Start(broker) => self.line(&format!("start {broker}")),
+            Instruction::Start(BrokerId(broker)) => self.line(&format!("start {broker}")),
             Instruction::PreferredElection => {
                 self.line(&format!("elect preferred {}", self.partition()));
             }
@@ -162,9 +162,11 @@ impl Script<'_> {
 
     fn until(&mut self, sign: &Sign) {
         let condition = match sign {
-            Sign::LogEnd(broker, end) => format!("{} {broker} = {end}", self.of("leo")),
-            Sign::HighWatermark(broker, offset) => format!("{} {broker} = {offset}", self.of("hw")),
-            Sign::Epochs(broker, entries) => {
+            Sign::LogEnd(BrokerId(broker), end) => format!("{} {broker} = {end}", self.of("leo")),
+            Sign::HighWatermark(BrokerId(broker), offset) => {
+                format!("{} {broker} = {offset}", self.of("hw"))
+            }
+            Sign::Epochs(BrokerId(broker), entries) => {
                 let entries: Vec<String> = entries
                     .iter()
                     .map(|entry| format!("{}:{}", entry.epoch, entry.start))
@@ -173,14 +175,14 @@ impl Script<'_> {
                     if entries.is_empty() { "none".to_owned() } else { entries.join(" ") };
                 format!("{} {broker} = {entries}", self.of("epochs"))
             }
-            Sign::Settled(broker) => format!("{} {broker}", self.of("fetching")),
-            Sign::OutOfIsr(broker) => format!("not {} has {broker}", self.of("isr")),
-            Sign::Fenced(broker) => format!("fenced {broker}"),
-            Sign::InUse(broker) => {
+            Sign::Settled(BrokerId(broker)) => format!("{} {broker}", self.of("fetching")),
+            Sign::OutOfIsr(BrokerId(broker)) => format!("not {} has {broker}", self.of("isr")),
+            Sign::Fenced(BrokerId(broker)) => format!("fenced {broker}"),
+            Sign::InUse(BrokerId(broker)) => {
                 self.line(&format!("until up {broker}"));
                 format!("not fenced {broker}")
             }
-            Sign::Down(broker) => format!("down {broker}"),
+            Sign::Down(BrokerId(broker)) => format!("down {broker}"),
         };
         self.line(&format!("until {condition}"));
     }
@@ -199,7 +201,7 @@ impl Script<'_> {
             Forbidden::HighWatermarkWentBack => {
                 if let Some(leader) = end.acting_leader() {
                     let high_watermark = leader.log.high_watermark();
-                    let (hw, leader) = (self.of("hw"), leader.broker);
+                    let (hw, leader) = (self.of("hw"), leader.broker.0);
                     self.line(&format!("expect {hw} {leader} = {high_watermark}"));
                 }
             }
@@ -258,7 +260,7 @@ impl Script<'_> {
 
 fn party(party: Party) -> String {
     match party {
-        Party::Broker(broker) => broker.to_string(),
+        Party::Broker(BrokerId(broker)) => broker.to_string(),
         Party::Controller => "controller".to_owned(),
     }
 }

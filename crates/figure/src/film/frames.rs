@@ -3,7 +3,6 @@
 use std::fmt::{self, Write};
 
 use highwater_scene::sketch::travel::Flight;
-use highwater_scene::svg;
 
 use super::{Film, PICTURE, PICTURE_Y, TRAVEL_MS, root};
 use crate::presentation::StyleSheet;
@@ -54,7 +53,6 @@ impl Film<'_> {
     /// # Errors
     /// The scenario has more than 200 animation steps. Nothing is drawn in that case.
     pub fn frames(&self) -> Result<Vec<Frame>, TooManySteps> {
-        let _ids = self.figure.scenario().enter_node_ids();
         let Some(take) = self.figure.take() else { return Ok(Vec::new()) };
         let steps = take.scenes().iter().map(|scene| scene.beats.len()).sum();
         if steps > MAX_STEPS {
@@ -78,7 +76,7 @@ impl Film<'_> {
             let flights = take.flights(step.next.0, step.next.1, PICTURE, self.lang);
             if !flights.is_empty() {
                 frames.extend((1..=FLIGHT_FRAMES).map(|number| Frame {
-                    svg: style.apply(&overlay(&flights, number, height)),
+                    svg: style.apply(&overlay(self, &flights, number, height)),
                     duration_ms: TRAVEL_MS / FLIGHT_FRAMES as u32,
                     overlay: true,
                 }));
@@ -88,7 +86,7 @@ impl Film<'_> {
     }
 }
 
-fn overlay(flights: &[Flight], number: i32, height: i32) -> String {
+fn overlay(film: &Film<'_>, flights: &[Flight], number: i32, height: i32) -> String {
     // Smoothstep, 3t² − 2t³, is close to CSS's ease-in-out.
     let eased = |distance: i32| {
         distance * number.pow(2) * (3 * FLIGHT_FRAMES - 2 * number) / FLIGHT_FRAMES.pow(3)
@@ -96,7 +94,7 @@ fn overlay(flights: &[Flight], number: i32, height: i32) -> String {
     let mut out = root(height);
     for Flight { shape, by } in flights {
         let (x, y) = (eased(by.0), PICTURE_Y + eased(by.1));
-        let _ = write!(out, r#"<g transform="translate({x} {y})">{}</g>"#, svg::shape(shape));
+        let _ = write!(out, r#"<g transform="translate({x} {y})">{}</g>"#, film.element(shape));
     }
     out + "</svg>"
 }

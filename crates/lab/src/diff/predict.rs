@@ -138,7 +138,7 @@ fn play(script: &str, vary: fn(&mut Scenario)) -> Result<Timeline, String> {
     match run.script_end() {
         ScriptEnd::Finished if run.time_at(script_end(&run)) < PREFERRED_TASK_PERIOD => Ok(run),
         ScriptEnd::Finished => Err("it reaches the controller's periodic elections".to_owned()),
-        ScriptEnd::Refused { refusal, .. } => Err(refusal.to_string()),
+        ScriptEnd::Refused { refusal, .. } => Err(refusal.message(run.last().node_ids())),
         ScriptEnd::Stuck { condition, .. } => Err(format!("`{}` never holds", text(condition))),
         _ => Err("the script ends early".to_owned()),
     }

@@ -74,7 +74,7 @@ impl Operator<'_> {
             }
             Command::Reassign(partition, replicas) => {
                 let [topic, number] = place(*partition);
-                vec!["reassign".into(), topic, number, list(replicas)]
+                vec!["reassign".into(), topic, number, list(replicas, cluster.node_ids())]
             }
             Command::CancelReassignment(partition) => {
                 let [topic, number] = place(*partition);
@@ -129,7 +129,9 @@ impl Operator<'_> {
             Command::Application(_) => {
                 return Ok(Deal::Impossible("it is application code that the lab's clients lack"));
             }
-            Command::Unregister(broker) => vec!["unregister".into(), broker.to_string()],
+            Command::Unregister(broker) => {
+                vec!["unregister".into(), cluster.node_ids().get(*broker).to_string()]
+            }
             _ => return Ok(Deal::Impossible("the lab doesn't know how")),
         };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();

@@ -32,7 +32,7 @@ impl RealPlayer<'_> {
             });
             let replicas: Vec<String> = mine
                 .filter_map(|id| start.registration(*id))
-                .map(|registration| list(&registration.replicas))
+                .map(|registration| list(&registration.replicas, &scenario.deployment().node_ids))
                 .collect();
             let replicas = replicas.join(";");
             let min_isr = format!("min.insync.replicas={}", topic.min_insync_replicas);
@@ -86,7 +86,13 @@ impl RealPlayer<'_> {
                 let is_placed = || log_dir(broker, dir).join(name).is_dir();
                 if !is_placed() {
                     let link = log_dir_link(broker, dir);
-                    clients.demand(&["move", topic, number, &broker.to_string(), &link])?;
+                    clients.demand(&[
+                        "move",
+                        topic,
+                        number,
+                        &start.node_ids().get(broker).to_string(),
+                        &link,
+                    ])?;
                     if !wait_for(PATIENCE, is_placed) {
                         return Err(LabFailure::new(format!("{name} did not move to {link}")));
                     }

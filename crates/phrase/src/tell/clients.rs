@@ -13,41 +13,44 @@ use crate::keys::Key;
 
 impl Teller<'_> {
     pub(super) fn sent(&self, batch: BatchId, to: BrokerId, attempt: u32) -> Sentence {
-        let (lang, records) = (self.lang, self.records(batch));
+        let (locale, records) = (self.locale, self.records(batch));
         if let Some(from) = self.marker_sender(batch) {
-            return sentence!(lang, MarkerSent { from, records, to });
+            return sentence!(locale, MarkerSent { from, records, to });
         }
         let what = match attempt {
-            0 | 1 => text!(lang, Sent { records, to }),
-            _ => text!(lang, SentAgain { records, to, attempt }),
+            0 | 1 => text!(locale, Sent { records, to }),
+            _ => text!(locale, SentAgain { records, to, attempt }),
         };
         let why = match self.cluster.ledger().batch(batch).acks {
             Acks::None => Key::SentAcksNone,
             Acks::Leader => Key::SentAcksLeader,
             Acks::All => Key::SentAcksAll,
         };
-        Sentence::new(what, said(lang, why))
+        Sentence::new(what, said(locale.lang, why))
     }
 
     pub(super) fn acked(&self, batch: BatchId) -> Sentence {
         let waited_for = self.cluster.ledger().batch(batch).acks;
-        let (lang, records) = (self.lang, self.records(batch));
+        let (locale, records) = (self.locale, self.records(batch));
         if self.marker_sender(batch).is_some() {
-            return sentence!(lang, MarkerAcked { records });
+            return sentence!(locale, MarkerAcked { records });
         }
         let why = match waited_for {
             Acks::None => Key::AckedAcksNone,
             Acks::Leader => Key::AckedAcksLeader,
             Acks::All => Key::AckedAcksAll,
         };
-        Sentence::new(text!(lang, WriteAcked { records, acks: acks(waited_for) }), said(lang, why))
+        Sentence::new(
+            text!(locale, WriteAcked { records, acks: acks(waited_for) }),
+            said(locale.lang, why),
+        )
     }
 
     /// A write that was refused, and why, as far as the state says it.
     pub(super) fn refused(&self, batch: BatchId, error: ErrorCode) -> Sentence {
-        let lang = self.lang;
+        let locale = self.locale;
         if !self.cluster.producer().is_up() {
-            return sentence!(lang, WriteUnsentAtCrash { records: self.records(batch) });
+            return sentence!(locale, WriteUnsentAtCrash { records: self.records(batch) });
         }
         let too_few = match error {
             ErrorCode::NotEnoughReplicas => {
@@ -56,40 +59,40 @@ impl Teller<'_> {
             _ => None,
         };
         Sentence::new(
-            text!(lang, WriteRefused { records: self.records(batch), error: self.error(error) }),
+            text!(locale, WriteRefused { records: self.records(batch), error: self.error(error) }),
             match too_few {
-                Some((isr, min_isr)) => text!(lang, RefusedTooFewInSync { isr, min_isr }),
-                None => text!(lang, RefusedNothingWritten),
+                Some((isr, min_isr)) => text!(locale, RefusedTooFewInSync { isr, min_isr }),
+                None => text!(locale, RefusedNothingWritten),
             },
         )
     }
 
     pub(super) fn unknown(&self, batch: BatchId, error: ErrorCode) -> Sentence {
-        let (lang, records) = (self.lang, self.records(batch));
+        let (locale, records) = (self.locale, self.records(batch));
         if self.cluster.producer().is_up() {
-            sentence!(lang, WriteUnknown { records, error: self.error(error) })
+            sentence!(locale, WriteUnknown { records, error: self.error(error) })
         } else {
-            sentence!(lang, WriteUnansweredAtCrash { records })
+            sentence!(locale, WriteUnansweredAtCrash { records })
         }
     }
 
     pub(super) fn will_retry(&self, batch: BatchId, error: ErrorCode) -> Sentence {
-        let (lang, records, error) = (self.lang, self.records(batch), self.error(error));
+        let (locale, records, error) = (self.locale, self.records(batch), self.error(error));
         match self.marker_sender(batch) {
-            Some(_) => sentence!(lang, MarkerWillRetry { records, error }),
-            None => sentence!(lang, WillRetry { records, error }),
+            Some(_) => sentence!(locale, MarkerWillRetry { records, error }),
+            None => sentence!(locale, WillRetry { records, error }),
         }
     }
 
     pub(super) fn ended(&self, transaction: &str, end: TransactionEnd) -> Sentence {
-        let lang = self.lang;
+        let locale = self.locale;
         match (end, self.cluster.ledger().transactions().ended_by(transaction)) {
-            (TransactionEnd::Commit, _) => sentence!(lang, TransactionCommitted { transaction }),
-            (_, Some(EndedBy::Timeout)) => sentence!(lang, TransactionTimedOut { transaction }),
+            (TransactionEnd::Commit, _) => sentence!(locale, TransactionCommitted { transaction }),
+            (_, Some(EndedBy::Timeout)) => sentence!(locale, TransactionTimedOut { transaction }),
             (_, Some(EndedBy::Restart)) => {
-                sentence!(lang, TransactionAbortedByRestart { transaction })
+                sentence!(locale, TransactionAbortedByRestart { transaction })
             }
-            _ => sentence!(lang, TransactionAborted { transaction }),
+            _ => sentence!(locale, TransactionAborted { transaction }),
         }
     }
 
@@ -114,7 +117,7 @@ impl Teller<'_> {
             ErrorCode::OffsetNotAvailable => Key::WithheldByKip207,
             _ => Key::WithheldForNow,
         };
-        let what = text!(self.lang, OffsetWithheld { broker, error });
-        Sentence::new(what, said(self.lang, why))
+        let what = text!(self.locale, OffsetWithheld { broker, error });
+        Sentence::new(what, said(self.locale.lang, why))
     }
 }

@@ -6,7 +6,9 @@ use highwater_protocol::BrokerId;
 use highwater_protocol::control::UncleanElection;
 
 use super::{Sentence, Teller};
-use crate::compose::{TextValue, said, sentence, text};
+use crate::Locale;
+use crate::argument::List;
+use crate::compose::{said, sentence, text};
 use crate::keys::Key;
 use crate::lang::Lang;
 
@@ -15,13 +17,13 @@ fn minus(a: &[BrokerId], b: &[BrokerId]) -> Vec<u8> {
     a.iter().filter(|id| !b.contains(id)).map(|id| id.0).collect()
 }
 
-pub(super) fn isr_changed(lang: Lang, from: &[BrokerId], to: &[BrokerId]) -> String {
+pub(super) fn isr_changed(locale: &Locale, from: &[BrokerId], to: &[BrokerId]) -> String {
     let (gone, come) = (minus(from, to), minus(to, from));
-    let isr = TextValue::Brokers(to);
+    let isr = to;
     match (gone.is_empty(), come.is_empty()) {
-        (false, true) => text!(lang, IsrShrunk { gone: TextValue::List(&gone), to: isr }),
-        (true, false) => text!(lang, IsrGrown { come: TextValue::List(&come), to: isr }),
-        _ => text!(lang, IsrReplaced { from: TextValue::Brokers(from), to: isr }),
+        (false, true) => text!(locale, IsrShrunk { gone: List(&gone), to: isr }),
+        (true, false) => text!(locale, IsrGrown { come: List(&come), to: isr }),
+        _ => text!(locale, IsrReplaced { from: from, to: isr }),
     }
 }
 
@@ -43,36 +45,36 @@ impl Teller<'_> {
         elr: &[BrokerId],
         by: IsrChangedBy,
     ) -> String {
-        let lang = self.lang;
+        let locale = self.locale;
         let mut out = match by {
-            IsrChangedBy::Controller if !minus(to, from).is_empty() => text!(lang, IsrByElection),
-            IsrChangedBy::Controller if self.has_zookeeper() => text!(lang, IsrByControllerZk),
-            IsrChangedBy::Controller => text!(lang, IsrByController),
-            IsrChangedBy::Reassignment => text!(lang, IsrMoved),
-            IsrChangedBy::Leader if from.len() < to.len() => text!(lang, IsrCaughtUp),
+            IsrChangedBy::Controller if !minus(to, from).is_empty() => text!(locale, IsrByElection),
+            IsrChangedBy::Controller if self.has_zookeeper() => text!(locale, IsrByControllerZk),
+            IsrChangedBy::Controller => text!(locale, IsrByController),
+            IsrChangedBy::Reassignment => text!(locale, IsrMoved),
+            IsrChangedBy::Leader if from.len() < to.len() => text!(locale, IsrCaughtUp),
             IsrChangedBy::Leader => {
                 let millis = self.cluster.config().timings.replica_lag_time_max;
-                text!(lang, IsrLag { millis })
+                text!(locale, IsrLag { millis })
             }
         };
         if !elr.is_empty() {
             out.push(' ');
-            out.push_str(&text!(lang, ElrKeeps { elr: TextValue::Brokers(elr) }));
+            out.push_str(&text!(locale, ElrKeeps { elr: elr }));
         }
         out
     }
 
     pub(super) fn offline(&self, id: PartitionId) -> Sentence {
-        let (lang, config) = (self.lang, self.cluster.config());
+        let (locale, config) = (self.locale, self.cluster.config());
         let unclean = config.partition(id).map(|(topic, _)| config.unclean(topic));
         if unclean == Some(UncleanElection::Enabled) {
-            return sentence!(lang, OfflineForAll);
+            return sentence!(locale, OfflineForAll);
         }
         let isr = self.cluster.registration(id).map(|known| known.isr.as_slice());
-        let isr = TextValue::Brokers(isr.unwrap_or_default());
+        let isr = isr.unwrap_or_default();
         if self.cluster.generation().has_elr() {
-            return sentence!(lang, OfflineWithElr { isr });
+            return sentence!(locale, OfflineWithElr { isr });
         }
-        sentence!(lang, Offline { isr })
+        sentence!(locale, Offline { isr })
     }
 }

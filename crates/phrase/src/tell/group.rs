@@ -4,86 +4,87 @@ use highwater_engine::{Fact, Stop};
 use highwater_protocol::group::MemberGone;
 
 use super::Sentence;
+use crate::Locale;
 use crate::compose::{TextValue, sentence, text};
 use crate::lang::Lang;
 
-pub(super) fn said(lang: Lang, fact: &Fact) -> Sentence {
+pub(super) fn said(locale: &Locale, fact: &Fact) -> Sentence {
     match fact {
-        Fact::MemberStarted { member } => sentence!(lang, MemberStarted { member }),
+        Fact::MemberStarted { member } => sentence!(locale, MemberStarted { member }),
         Fact::MemberStopped { member, how: Stop::Clean } => {
-            Sentence::new(text!(lang, MemberClosed { member }), "")
+            Sentence::new(text!(locale, MemberClosed { member }), "")
         }
-        Fact::MemberStopped { member, how: _ } => sentence!(lang, MemberDied { member }),
+        Fact::MemberStopped { member, how: _ } => sentence!(locale, MemberDied { member }),
         Fact::MemberSlowed { member, extra: 0 } => {
-            Sentence::new(text!(lang, MemberAsFast { member }), "")
+            Sentence::new(text!(locale, MemberAsFast { member }), "")
         }
         Fact::MemberSlowed { member, extra: millis } => {
-            Sentence::new(text!(lang, MemberSlowed { member, millis }), "")
+            Sentence::new(text!(locale, MemberSlowed { member, millis }), "")
         }
-        Fact::MemberGone { member, why } => gone(lang, *member, *why),
+        Fact::MemberGone { member, why } => gone(locale.lang, *member, *why),
         Fact::GroupRebalanced { generation, members: _ } => {
-            sentence!(lang, GroupRebalanced { generation })
+            sentence!(locale, GroupRebalanced { generation })
         }
         Fact::ReadsOn { member, from: offset, skipped: 0, .. } => {
-            Sentence::new(text!(lang, ReadsOn { member, offset }), "")
+            Sentence::new(text!(locale, ReadsOn { member, offset }), "")
         }
         Fact::ReadsOn { member, from: offset, skipped: count, .. } => {
-            sentence!(lang, ReadsOnSkipping { member, offset, count })
+            sentence!(locale, ReadsOnSkipping { member, offset, count })
         }
         Fact::LogCompacted { broker, records: count, .. } => {
-            sentence!(lang, LogCompacted { broker, count })
+            sentence!(locale, LogCompacted { broker, count })
         }
         Fact::RecordsDeleted { broker, to: offset, .. } => {
-            sentence!(lang, RecordsDeleted { broker, offset })
+            sentence!(locale, RecordsDeleted { broker, offset })
         }
         Fact::PositionUnknown { member, at: offset, .. } => {
-            sentence!(lang, PositionUnknown { member, offset })
+            sentence!(locale, PositionUnknown { member, offset })
         }
         Fact::PositionReset { member, from, to, .. } => {
-            sentence!(lang, PositionReset { member, from, to })
+            sentence!(locale, PositionReset { member, from, to })
         }
         Fact::Polled { member, from, to, .. } => {
             let offsets = TextValue::Offsets(from.0, to.0);
-            Sentence::new(text!(lang, Polled { member, offsets }), "")
+            Sentence::new(text!(locale, Polled { member, offsets }), "")
         }
         Fact::WorkFailed { member, offset, times: count, .. } => {
-            Sentence::new(text!(lang, WorkFailed { member, offset, count }), "")
+            Sentence::new(text!(locale, WorkFailed { member, offset, count }), "")
         }
-        Fact::GroupAdded { group } => sentence!(lang, AppGroupAdded { group }),
+        Fact::GroupAdded { group } => sentence!(locale, AppGroupAdded { group }),
         Fact::ApplicationConfigured { name, value } => {
-            sentence!(lang, AppConfigured { name, value })
+            sentence!(locale, AppConfigured { name, value })
         }
         Fact::RetentionSet { topic, name, value } => {
-            sentence!(lang, AppRetentionSet { topic, name, value })
+            sentence!(locale, AppRetentionSet { topic, name, value })
         }
         Fact::DuplicateSkipped { member, offset, .. } => {
-            sentence!(lang, AppDuplicateSkipped { member, offset })
+            sentence!(locale, AppDuplicateSkipped { member, offset })
         }
         Fact::ResultDiscarded { member, offset, .. } => {
-            sentence!(lang, AppResultDiscarded { member, offset })
+            sentence!(locale, AppResultDiscarded { member, offset })
         }
         Fact::PartitionRevoked { member, .. } => {
-            sentence!(lang, AppPartitionRevoked { member })
+            sentence!(locale, AppPartitionRevoked { member })
         }
-        Fact::PartitionLost { member, .. } => sentence!(lang, AppPartitionLost { member }),
-        Fact::MemberPaused { member } => sentence!(lang, AppMemberPaused { member }),
-        Fact::MemberResumed { member } => sentence!(lang, AppMemberResumed { member }),
-        Fact::PositionSet { member, to, .. } => sentence!(lang, AppPositionSet { member, to }),
-        Fact::SnapshotTaken { .. } => sentence!(lang, AppSnapshotTaken {}),
-        Fact::SnapshotLoaded { .. } => sentence!(lang, AppSnapshotLoaded {}),
-        Fact::GateClosed { topic } => sentence!(lang, AppGateClosed { topic }),
-        Fact::GateOpened { topic } => sentence!(lang, AppGateOpened { topic }),
-        Fact::WriteHeld { name } => sentence!(lang, AppWriteHeld { name }),
-        Fact::EventRelayed { name, .. } => sentence!(lang, AppEventRelayed { name }),
-        Fact::PutAside { member, offset, .. } => sentence!(lang, PutAside { member, offset }),
+        Fact::PartitionLost { member, .. } => sentence!(locale, AppPartitionLost { member }),
+        Fact::MemberPaused { member } => sentence!(locale, AppMemberPaused { member }),
+        Fact::MemberResumed { member } => sentence!(locale, AppMemberResumed { member }),
+        Fact::PositionSet { member, to, .. } => sentence!(locale, AppPositionSet { member, to }),
+        Fact::SnapshotTaken { .. } => sentence!(locale, AppSnapshotTaken {}),
+        Fact::SnapshotLoaded { .. } => sentence!(locale, AppSnapshotLoaded {}),
+        Fact::GateClosed { topic } => sentence!(locale, AppGateClosed { topic }),
+        Fact::GateOpened { topic } => sentence!(locale, AppGateOpened { topic }),
+        Fact::WriteHeld { name } => sentence!(locale, AppWriteHeld { name }),
+        Fact::EventRelayed { name, .. } => sentence!(locale, AppEventRelayed { name }),
+        Fact::PutAside { member, offset, .. } => sentence!(locale, PutAside { member, offset }),
         Fact::WorkDone { member, offset, times: 1, .. } => {
-            Sentence::new(text!(lang, WorkDone { member, offset }), "")
+            Sentence::new(text!(locale, WorkDone { member, offset }), "")
         }
         Fact::WorkDone { member, offset, times: count, .. } => {
-            sentence!(lang, WorkRepeated { member, offset, count })
+            sentence!(locale, WorkRepeated { member, offset, count })
         }
         Fact::OffsetCommitted { member, offset, .. } => {
-            sentence!(lang, OffsetCommitted { member, offset })
+            sentence!(locale, OffsetCommitted { member, offset })
         }
         _ => Sentence::default(),
     }

@@ -6,6 +6,7 @@ use highwater_protocol::follower::CutRule;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset};
 
 use super::{Sentence, Teller};
+use crate::Locale;
 use crate::compose::{self, TextValue, sentence, text};
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -20,7 +21,7 @@ impl Teller<'_> {
         to: Offset,
     ) -> String {
         const NAMES_MAX: usize = 3;
-        let (lang, offsets) = (self.lang, TextValue::Offsets(to.0, from.0));
+        let (locale, offsets) = (self.locale, TextValue::Offsets(to.0, from.0));
         let ledger = self.cluster.ledger();
         let mut removals = ledger.removals.iter().rev();
         let removal = removals
@@ -31,20 +32,9 @@ impl Teller<'_> {
             names.collect::<Vec<_>>().join(", ")
         });
         match names.filter(|names| !names.is_empty()) {
-            Some(names) => text!(lang, NamedAtOffset { names: &names, offsets }),
-            None => text!(lang, AtOffset { offsets }),
+            Some(names) => text!(locale, NamedAtOffset { names: &names, offsets }),
+            None => text!(locale, AtOffset { offsets }),
         }
-    }
-}
-
-/// Why a leader's high watermark stays where it is.
-#[must_use]
-pub fn held(lang: Lang, broker: BrokerId, hw: Offset, why: HeldBack) -> Sentence {
-    match why {
-        HeldBack::BelowMinIsr { isr, min_isr } => {
-            sentence!(lang, HeldByMinIsr { broker, hw, isr, min_isr })
-        }
-        HeldBack::Unknown { replica } => sentence!(lang, HeldByUnknown { broker, hw, replica }),
     }
 }
 
@@ -69,13 +59,13 @@ pub fn log_ends(
 }
 
 /// The numbers of `min(LEO of …)`: "브로커 1의 LEO 5, 브로커 2의 LEO 4".
-pub(crate) fn said(lang: Lang, ends: &[(u8, u32)]) -> String {
+pub(crate) fn said(locale: &Locale, ends: &[(u8, u32)]) -> String {
     let mut out = String::new();
     for (index, (broker, leo)) in ends.iter().enumerate() {
         if index > 0 {
             out.push_str(", ");
         }
-        out.push_str(&text!(lang, BrokersLeo { broker, leo }));
+        out.push_str(&text!(locale, BrokersLeo { broker, leo }));
     }
     out
 }
@@ -105,15 +95,33 @@ pub(super) fn why_cut(lang: Lang, end: Offset, rule: CutRule) -> String {
 }
 
 /// A follower looked and found its log right.
-pub(super) fn nothing_cut(lang: Lang, broker: BrokerId, leo: Offset, rule: CutRule) -> Sentence {
+pub(super) fn nothing_cut(
+    locale: &Locale,
+    broker: BrokerId,
+    leo: Offset,
+    rule: CutRule,
+) -> Sentence {
     let why = match rule {
         CutRule::OwnHighWatermark | CutRule::HighWatermarkForLackOfEpoch => {
-            text!(lang, NothingAboveHw)
+            text!(locale, NothingAboveHw)
         }
         CutRule::EpochEndOffset
         | CutRule::EpochAndEndOffset
         | CutRule::DivergingEpoch
-        | CutRule::OutOfRange => text!(lang, BothAgreeUpTo { offset: leo }),
+        | CutRule::OutOfRange => text!(locale, BothAgreeUpTo { offset: leo }),
     };
-    Sentence::new(text!(lang, NothingToCut { broker, leo }), why)
+    Sentence::new(text!(locale, NothingToCut { broker, leo }), why)
+}
+
+impl Locale {
+    /// Why a leader's high watermark stays where it is.
+    #[must_use]
+    pub fn held_high_watermark(&self, broker: BrokerId, hw: Offset, why: HeldBack) -> Sentence {
+        match why {
+            HeldBack::BelowMinIsr { isr, min_isr } => {
+                sentence!(self, HeldByMinIsr { broker, hw, isr, min_isr })
+            }
+            HeldBack::Unknown { replica } => sentence!(self, HeldByUnknown { broker, hw, replica }),
+        }
+    }
 }

@@ -8,10 +8,11 @@ use highwater_protocol::follower::CutRule;
 use highwater_protocol::{BrokerId, BrokerSet, RecordId};
 
 use super::{Sentence, Teller};
-use crate::caption::{acks, node};
+use crate::Locale;
+use crate::argument::List;
+use crate::caption::acks;
 use crate::compose::{TextValue, said, sentence, template, text};
 use crate::keys::Key;
-use crate::lang::Lang;
 
 /// A verdict as a card: a title, rows of term and text.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,98 +26,102 @@ pub struct Card {
 impl Teller<'_> {
     /// A verdict as a sentence and why.
     pub(super) fn verdict(&self, verdict: &Verdict) -> Sentence {
-        let lang = self.lang;
+        let locale = self.locale;
         match verdict {
             Verdict::AckedRecordLost(loss) => {
                 let (broker, by) = self.loser(loss);
                 let batch = self.cluster.ledger().batch(loss.batch);
                 let what =
-                    text!(lang, VerdictLost { acks: acks(loss.acks), records: self.lost(loss) });
+                    text!(locale, VerdictLost { acks: acks(loss.acks), records: self.lost(loss) });
                 if batch.acked_append.is_none() {
-                    return Sentence::new(what, text!(lang, WhyLostUnappended { broker }));
+                    return Sentence::new(what, text!(locale, WhyLostUnappended { broker }));
                 }
                 let mut why = match by {
                     Some(RemovedBy::Cut(rule)) => {
-                        text!(lang, WhyLostCut { broker, rule: cut_short(rule) })
+                        text!(locale, WhyLostCut { broker, rule: cut_short(rule) })
                     }
-                    Some(RemovedBy::PowerCut) => text!(lang, WhyLostPowerCut { broker }),
+                    Some(RemovedBy::PowerCut) => text!(locale, WhyLostPowerCut { broker }),
                     None if self.cluster.ledger().was_log_deleted(broker, batch) => {
-                        text!(lang, WhyLostEmptyLog { broker })
+                        text!(locale, WhyLostEmptyLog { broker })
                     }
-                    None => text!(lang, WhyLostNeverHad { broker }),
+                    None => text!(locale, WhyLostNeverHad { broker }),
                 };
                 why.push(' ');
                 why.push_str(&match ids(loss.last_copies).as_slice() {
-                    [] => text!(lang, NoCopyLeft),
+                    [] => text!(locale, NoCopyLeft),
                     // It drops it or ends its process, as its high watermark has it.
                     holders if !self.cluster.generation().cuts_to_shorter_leader() => {
-                        text!(lang, LastCopyOn { brokers: TextValue::List(holders) })
+                        text!(locale, LastCopyOn { brokers: List(holders) })
                     }
-                    holders => text!(lang, LastCopyDropped { brokers: TextValue::List(holders) }),
+                    holders => text!(locale, LastCopyDropped { brokers: List(holders) }),
                 });
                 Sentence::new(what, why)
             }
             Verdict::Diverged { leader, follower, offset, .. } => {
-                sentence!(lang, VerdictDiverged { leader, follower, offset })
+                sentence!(locale, VerdictDiverged { leader, follower, offset })
             }
             Verdict::ConsumedRecordLost { offset, leader, .. } => {
-                sentence!(lang, VerdictConsumedLost { offset, leader })
+                sentence!(locale, VerdictConsumedLost { offset, leader })
             }
             Verdict::HighWatermarkWentBack { leader, from, to, .. } => {
-                let sentence = sentence!(lang, VerdictHwWentBack { leader, from, to });
+                let sentence = sentence!(locale, VerdictHwWentBack { leader, from, to });
                 Sentence { why: self.lost_below_hw(verdict).unwrap_or(sentence.why), ..sentence }
             }
             Verdict::TransactionEndedEarly { transaction } => {
-                sentence!(lang, VerdictEndedEarly { transaction })
+                sentence!(locale, VerdictEndedEarly { transaction })
             }
             Verdict::KeyOrderBroken { key, record, later } => {
                 let [record, later] = &self.names_of([record, later]);
-                sentence!(lang, VerdictKeyOrder { key, record, later })
+                sentence!(locale, VerdictKeyOrder { key, record, later })
             }
         }
     }
 
     /// A verdict as a card.
     pub(super) fn card(&self, verdict: &Verdict) -> Card {
-        let lang = self.lang;
-        let row = |term: Key, text: String| (said(lang, term).to_owned(), text);
-        let broker = |id: &BrokerId| node(lang, Node::Broker(*id));
+        let locale = self.locale;
+        let row = |term: Key, text: String| (said(locale.lang, term).to_owned(), text);
+        let broker = |id: &BrokerId| locale.node(Node::Broker(*id));
         match verdict {
             Verdict::AckedRecordLost(loss) => self.loss(loss),
             Verdict::TransactionEndedEarly { transaction } => Card {
-                title: text!(lang, CardEndedEarly),
+                title: text!(locale, CardEndedEarly),
                 rows: vec![row(Key::CardWhere, transaction.to_string())],
             },
             Verdict::Diverged { leader, follower, offset, .. } => Card {
-                title: text!(lang, CardDiverged),
+                title: text!(locale, CardDiverged),
                 rows: vec![
-                    row(Key::CardWhere, text!(lang, AtOffset { offsets: offset })),
+                    row(Key::CardWhere, text!(locale, AtOffset { offsets: offset })),
                     row(Key::CardLeader, broker(leader)),
                     row(Key::CardFollower, broker(follower)),
                 ],
             },
             Verdict::ConsumedRecordLost { offset, leader, .. } => Card {
-                title: text!(lang, CardConsumedLost),
+                title: text!(locale, CardConsumedLost),
                 rows: vec![
-                    row(Key::CardWhere, text!(lang, AtOffset { offsets: offset })),
+                    row(Key::CardWhere, text!(locale, AtOffset { offsets: offset })),
                     row(Key::CardLeaderNow, broker(leader)),
                 ],
             },
             Verdict::HighWatermarkWentBack { leader, from, to, .. } => Card {
-                title: text!(lang, CardHwWentBack),
+                title: text!(locale, CardHwWentBack),
                 rows: vec![
                     row(Key::CardNewLeader, broker(leader)),
-                    ("HW".to_owned(), template(lang, "{0} → {1}", &[from.into(), to.into()])),
+                    (
+                        "HW".to_owned(),
+                        template(locale.lang, "{0} → {1}", &[from.into(), to.into()]),
+                    ),
                     row(
                         Key::CardMeaning,
-                        self.lost_below_hw(verdict).unwrap_or_else(|| text!(lang, CardHwMeaning)),
+                        self.lost_below_hw(verdict).unwrap_or_else(|| text!(locale, CardHwMeaning)),
                     ),
                 ],
             },
             Verdict::KeyOrderBroken { key, record, later } => {
                 let [record, later] = self.names_of([record, later]);
-                let order = template(lang, "{0} → {1}", &[(&later).into(), (&record).into()]);
-                Card { title: text!(lang, CardKeyOrder), rows: vec![(key.to_string(), order)] }
+                let order =
+                    template(locale.lang, "{0} → {1}", &[(&later).into(), (&record).into()]);
+                Card { title: text!(locale, CardKeyOrder), rows: vec![(key.to_string(), order)] }
             }
         }
     }
@@ -134,9 +139,9 @@ impl Teller<'_> {
                 && (self.removed_by)(removal.event) == Some(RemovedBy::PowerCut)
         });
         Some(if is_power_cut {
-            text!(self.lang, WhyHwBackPowerCut { count })
+            text!(self.locale, WhyHwBackPowerCut { count })
         } else {
-            text!(self.lang, WhyHwBackShortLog { count })
+            text!(self.locale, WhyHwBackShortLog { count })
         })
     }
 
@@ -146,33 +151,33 @@ impl Teller<'_> {
     }
 
     fn loss(&self, loss: &Loss) -> Card {
-        let lang = self.lang;
-        let row = |term: Key, text: String| (said(lang, term).to_owned(), text);
+        let locale = self.locale;
+        let row = |term: Key, text: String| (said(locale.lang, term).to_owned(), text);
         let count = loss.end.0.saturating_sub(loss.first.0);
         let append = self.cluster.ledger().batch(loss.batch).acked_append;
         let offsets = TextValue::Offsets(loss.first.0, loss.end.0);
         let at = match append {
-            Some(append) => text!(lang, CardOffsetAndEpoch { offsets, epoch: append.epoch }),
-            None => text!(lang, FateNeverAppended),
+            Some(append) => text!(locale, CardOffsetAndEpoch { offsets, epoch: append.epoch }),
+            None => text!(locale, FateNeverAppended),
         };
         let acks = acks(loss.acks);
         let holders = ids(loss.last_copies);
-        let brokers = TextValue::List(&holders);
+        let brokers = List(&holders);
         let last_copy = match (holders.is_empty(), self.is_left(loss)) {
-            (true, _) => text!(lang, Nowhere),
-            (false, true) => text!(lang, CardLastCopyOn { brokers }),
-            (false, false) => text!(lang, CardLastCopyGone { brokers }),
+            (true, _) => text!(locale, Nowhere),
+            (false, true) => text!(locale, CardLastCopyOn { brokers }),
+            (false, false) => text!(locale, CardLastCopyGone { brokers }),
         };
         Card {
             title: match count {
-                1 => text!(lang, CardLostOne { acks }),
-                _ => text!(lang, CardLostMany { acks, count }),
+                1 => text!(locale, CardLostOne { acks }),
+                _ => text!(locale, CardLostMany { acks, count }),
             },
             rows: vec![
-                (template(lang, "{0}", &[self.lost(loss)]), at),
+                (template(locale.lang, "{0}", &[self.lost(loss)]), at),
                 row(
                     Key::CardWhoLost,
-                    loss_cause(lang, self.cluster.ledger(), loss, self.loser(loss).1),
+                    loss_cause(locale, self.cluster.ledger(), loss, self.loser(loss).1),
                 ),
                 row(Key::CardLastCopy, last_copy),
             ],
@@ -214,23 +219,25 @@ fn ids(brokers: BrokerSet) -> Vec<u8> {
 /// Who lacks the records of a verdict and why, in a few words. `by` is what removed them, if anything did.
 #[doc(hidden)]
 #[must_use]
-pub fn loss_cause(lang: Lang, ledger: &Ledger, loss: &Loss, by: Option<RemovedBy>) -> String {
+pub fn loss_cause(locale: &Locale, ledger: &Ledger, loss: &Loss, by: Option<RemovedBy>) -> String {
     let (LostBy::NeverHad(loser) | LostBy::Removal(loser, _)) = loss.by;
     let (batch, broker) = (ledger.batch(loss.batch), Node::Broker(loser));
     match by {
-        None if batch.acked_append.is_none() => text!(lang, CardUnappended { broker }),
-        None if ledger.was_log_deleted(loser, batch) => text!(lang, CardEmptyLog { broker }),
-        by => who_lost(lang, loser, by),
+        None if batch.acked_append.is_none() => text!(locale, CardUnappended { broker }),
+        None if ledger.was_log_deleted(loser, batch) => text!(locale, CardEmptyLog { broker }),
+        by => who_lost(locale, loser, by),
     }
 }
 
 /// Who lacks records, and what took them from it, in a few words.
-pub(crate) fn who_lost(lang: Lang, loser: BrokerId, by: Option<RemovedBy>) -> String {
+pub(crate) fn who_lost(locale: &Locale, loser: BrokerId, by: Option<RemovedBy>) -> String {
     let broker = Node::Broker(loser);
     match by {
-        Some(RemovedBy::Cut(rule)) => text!(lang, CardLostByCut { broker, rule: cut_short(rule) }),
-        Some(RemovedBy::PowerCut) => text!(lang, CardLostByPowerCut { broker }),
-        None => text!(lang, CardNeverHad { broker }),
+        Some(RemovedBy::Cut(rule)) => {
+            text!(locale, CardLostByCut { broker, rule: cut_short(rule) })
+        }
+        Some(RemovedBy::PowerCut) => text!(locale, CardLostByPowerCut { broker }),
+        None => text!(locale, CardNeverHad { broker }),
     }
 }
 

@@ -30,11 +30,12 @@ pub fn check_manual_assignment(
     for broker in sorted {
         if brokers.get(broker).is_none() {
             return refuse(format_args!(
-                "{ASSIGNMENT} broker {broker}, but no such broker is registered."
+                "{ASSIGNMENT} broker {}, but no such broker is registered.",
+                broker.0
             ));
         }
         if previous == Some(broker) {
-            return refuse(format_args!("{ASSIGNMENT} the broker {broker} more than once."));
+            return refuse(format_args!("{ASSIGNMENT} the broker {} more than once.", broker.0));
         }
         previous = Some(broker);
     }

@@ -3,9 +3,8 @@
 //! Values only: what a change should be is decided in [`crate::control::ChangeBuilder`], whether a
 //! request may ask for it in the sibling modules.
 
-use std::fmt;
-
 use crate::ids::{BrokerId, BrokerList, LeaderEpoch, PartitionEpoch};
+use crate::node_ids::NodeIds;
 
 /// Whether the current leader came from an unclean election that no leader has closed yet.
 ///
@@ -66,15 +65,15 @@ impl LastKnownElr {
             LastKnownElr::Empty | LastKnownElr::NoLeader => None,
         }
     }
-}
 
-impl fmt::Display for LastKnownElr {
     /// The list without brackets, as Kafka's tools print it: nothing, `2` or `-1`.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn text(self, ids: &NodeIds) -> String {
         match self {
-            LastKnownElr::Empty => Ok(()),
-            LastKnownElr::Leader(broker) => write!(f, "{broker}"),
-            LastKnownElr::NoLeader => f.write_str("-1"),
+            LastKnownElr::Empty => String::new(),
+            LastKnownElr::Leader(broker) => ids.get(broker).to_string(),
+            LastKnownElr::NoLeader => "-1".to_owned(),
         }
     }
 }

@@ -113,7 +113,7 @@ impl Controller {
         match self.change_broker(BrokerChange::Unregister(broker)) {
             Some(records) => ControllerResult { response: Ok(()), records },
             None => {
-                let message = format_args!("Broker ID {broker} is not currently registered");
+                let message = format_args!("Broker ID {} is not currently registered", broker.0);
                 let error = ApiError::new(ErrorCode::BrokerIdNotRegistered, message);
                 ControllerResult::without_records(Err(error))
             }

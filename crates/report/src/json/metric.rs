@@ -22,7 +22,7 @@ pub(super) fn all(start: &Cluster, end: &Cluster) -> Vec<MetricChange> {
     let (was, now) = (start.metrics(), end.metrics());
     let gone = was.iter().filter(|metric| find(&now, metric).is_none());
     let all = now.iter().chain(gone);
-    all.map(|metric| entry(metric, find(&was, metric), find(&now, metric))).collect()
+    all.map(|metric| entry(metric, find(&was, metric), find(&now, metric), end)).collect()
 }
 
 fn find(metrics: &[Metric], wanted: &Metric) -> Option<i64> {
@@ -30,10 +30,10 @@ fn find(metrics: &[Metric], wanted: &Metric) -> Option<i64> {
     metrics.iter().find(same).map(|metric| metric.value)
 }
 
-fn entry(metric: &Metric, was: Option<i64>, now: Option<i64>) -> MetricChange {
+fn entry(metric: &Metric, was: Option<i64>, now: Option<i64>, cluster: &Cluster) -> MetricChange {
     let broker = match metric.source {
         MetricSource::Controller => None,
-        MetricSource::Broker(id) => Some(id.node_id()),
+        MetricSource::Broker(id) => Some(cluster.node_ids().get(id)),
     };
     MetricChange {
         name: metric.name.clone(),

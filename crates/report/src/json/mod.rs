@@ -12,6 +12,7 @@ use highwater_engine::broker::{Broker, Process};
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::{Cluster, Event, PartitionId};
 use highwater_protocol::isr::BrokerStanding;
+use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, ErrorCode, RecordId};
 use highwater_scenario::condition::Condition;
 use highwater_scenario::format::{format_condition, format_expectation};
@@ -52,7 +53,7 @@ pub(crate) fn of(timeline: &Timeline) -> RunReport {
             .iter()
             .map(|found| expectation(found, timeline.scenario()))
             .collect(),
-        predictions: timeline.predictions().map(prediction).collect(),
+        predictions: timeline.predictions().map(|it| prediction(it, cluster.node_ids())).collect(),
         brokers: cluster.brokers().iter().map(|b| broker(cluster, b)).collect(),
         partitions: cluster.partitions().map(|id| partition(cluster, id)).collect(),
         producer: producer(cluster),
@@ -75,9 +76,10 @@ pub(crate) fn script(end: &ScriptEnd, scenario: &Scenario) -> Script {
         ScriptEnd::Stopped { line, condition } => {
             Script::Stopped { line: *line, condition: format_condition(scenario, condition) }
         }
-        ScriptEnd::Refused { line, refusal } => {
-            Script::Refused { line: *line, reason: refusal.to_string() }
-        }
+        ScriptEnd::Refused { line, refusal } => Script::Refused {
+            line: *line,
+            reason: refusal.message(&scenario.deployment().node_ids),
+        },
         ScriptEnd::TooLong { line } => Script::TooLong { line: *line },
     }
 }
@@ -99,18 +101,18 @@ fn expectation(expectation: &Expectation, scenario: &Scenario) -> ExpectationRes
 }
 
 /// What the script asks its reader, and the answer.
-fn prediction(prediction: &Prediction) -> PredictionResult {
+fn prediction(prediction: &Prediction, ids: &NodeIds) -> PredictionResult {
     let subject = match &*prediction.subject {
         Subject::Leader(partition) => PredictionSubject::Leader(partition.0),
         Subject::HighWatermark(broker, partition) => {
-            PredictionSubject::Hw(broker.node_id(), partition.0)
+            PredictionSubject::Hw(ids.get(*broker), partition.0)
         }
         Subject::EpochEnd(epoch, partition) => PredictionSubject::EpochEnd(epoch.0, partition.0),
         Subject::Lost(record) => PredictionSubject::Lost(record.to_string()),
         Subject::Done(record) => PredictionSubject::Done(record.to_string()),
     };
     let answer = match prediction.truth {
-        PredictedValue::Leader(leader) => PredictionAnswer::Leader(leader.map(|id| id.node_id())),
+        PredictedValue::Leader(leader) => PredictionAnswer::Leader(leader.map(|id| ids.get(id))),
         PredictedValue::Number(number) => PredictionAnswer::Number(number),
         PredictedValue::Lost(lost) => PredictionAnswer::Lost(lost),
     };
@@ -123,8 +125,11 @@ fn prediction(prediction: &Prediction) -> PredictionResult {
 }
 
 /// Broker numbers as a list.
-pub(crate) fn ids<'a>(brokers: impl IntoIterator<Item = &'a BrokerId>) -> Vec<u32> {
-    brokers.into_iter().map(|id| id.node_id()).collect()
+pub(crate) fn ids<'a>(
+    cluster: &Cluster,
+    brokers: impl IntoIterator<Item = &'a BrokerId>,
+) -> Vec<u32> {
+    brokers.into_iter().map(|id| cluster.node_ids().get(*id)).collect()
 }
 
 fn broker(cluster: &Cluster, broker: &Broker) -> BrokerState {
@@ -139,7 +144,7 @@ fn broker(cluster: &Cluster, broker: &Broker) -> BrokerState {
         _ => None,
     };
     BrokerState {
-        id: broker.id.node_id(),
+        id: cluster.node_ids().get(broker.id),
         state,
         stopped,
         fenced: cluster.standing(broker.id) == BrokerStanding::Fenced,
@@ -177,13 +182,13 @@ fn partition(cluster: &Cluster, id: PartitionId) -> Option<PartitionState> {
     let known = cluster.registration(id)?;
     Some(PartitionState {
         partition: cluster.config().partition_name(id),
-        leader: known.leader.map(|leader| leader.node_id()),
+        leader: known.leader.map(|leader| cluster.node_ids().get(leader)),
         leader_epoch: known.leader_epoch.0,
         partition_epoch: known.partition_epoch.0,
-        isr: ids(&known.isr),
-        elr: ids(&known.elr),
-        last_known_elr: ids(&known.last_known_elr.leader()),
-        replicas: ids(&known.replicas),
+        isr: ids(cluster, &known.isr),
+        elr: ids(cluster, &known.elr),
+        last_known_elr: ids(cluster, &known.last_known_elr.leader()),
+        replicas: ids(cluster, &known.replicas),
     })
 }
 

@@ -82,19 +82,19 @@ pub(super) fn fields(cluster: &Cluster, verdict: &Verdict) -> Details {
         Verdict::AckedRecordLost(loss) => lost(cluster, loss),
         Verdict::Diverged { partition, leader, follower, offset } => Details::Diverged {
             partition: name(*partition),
-            leader: leader.node_id(),
-            follower: follower.node_id(),
+            leader: cluster.node_ids().get(*leader),
+            follower: cluster.node_ids().get(*follower),
             offset: offset.0,
         },
         Verdict::ConsumedRecordLost { partition, offset, leader } => Details::ConsumedRecordLost {
             partition: name(*partition),
             offset: offset.0,
-            leader: leader.node_id(),
+            leader: cluster.node_ids().get(*leader),
         },
         Verdict::HighWatermarkWentBack { partition, leader, from, to } => {
             Details::HighWatermarkWentBack {
                 partition: name(*partition),
-                leader: leader.node_id(),
+                leader: cluster.node_ids().get(*leader),
                 from: from.0,
                 to: to.0,
             }
@@ -128,7 +128,7 @@ fn lost(cluster: &Cluster, loss: &Loss) -> Details {
         first: loss.first.0,
         end: loss.end.0,
         acks: loss.acks.name(),
-        lost_by: LossCause { broker: broker.node_id(), how, event },
-        last_copies: ids(&copies),
+        lost_by: LossCause { broker: cluster.node_ids().get(broker), how, event },
+        last_copies: ids(cluster, &copies),
     }
 }

@@ -39,6 +39,7 @@ pub(crate) fn write_record(out: &mut String, record: &RecordRef) -> fmt::Result 
 /// Numbers with commas, or `none`.
 pub(crate) fn write_brokers(
     out: &mut String,
+    scenario: &Scenario,
     brokers: impl Iterator<Item = BrokerId>,
 ) -> fmt::Result {
     let before = out.len();
@@ -46,7 +47,7 @@ pub(crate) fn write_brokers(
         if out.len() != before {
             out.push(',');
         }
-        write!(out, "{broker}")?;
+        write!(out, "{}", scenario.node_id(broker))?;
     }
     if out.len() == before {
         out.push_str("none");
@@ -75,7 +76,7 @@ fn of_replica(
     (partition, broker): (PartitionId, BrokerId),
 ) -> fmt::Result {
     of_partition(out, scenario, word, partition)?;
-    write!(out, " {broker}")
+    write!(out, " {}", scenario.node_id(broker))
 }
 
 pub(crate) fn write(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt::Result {
@@ -95,12 +96,12 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
         Claim::Read(record) => of_record(out, "read", record),
         Claim::Visible(record) => of_record(out, "visible", record),
         Claim::Has(broker, record) => {
-            write!(out, "has {broker} ")?;
+            write!(out, "has {} ", scenario.node_id(*broker))?;
             write_record(out, record)
         }
-        Claim::Up(broker) => write!(out, "up {broker}"),
-        Claim::Down(broker) => write!(out, "down {broker}"),
-        Claim::Fenced(broker) => write!(out, "fenced {broker}"),
+        Claim::Up(broker) => write!(out, "up {}", scenario.node_id(*broker)),
+        Claim::Down(broker) => write!(out, "down {}", scenario.node_id(*broker)),
+        Claim::Fenced(broker) => write!(out, "fenced {}", scenario.node_id(*broker)),
         Claim::Controller(None) => out.write_str("controller = none"),
         Claim::Controller(Some(id)) => write!(out, "controller = c{}", id.0),
         Claim::Consumed(offset) => write!(out, "consumed = {offset}"),
@@ -145,7 +146,7 @@ fn write_of_partition(out: &mut String, scenario: &Scenario, claim: &Claim) -> f
         Claim::Leader(partition, leader) => {
             of_partition(out, scenario, "leader", *partition)?;
             out.push_str(" = ");
-            write_brokers(out, leader.iter().copied())
+            write_brokers(out, scenario, leader.iter().copied())
         }
         Claim::Epoch(partition, epoch) => {
             of_partition(out, scenario, "epoch", *partition)?;
@@ -154,16 +155,16 @@ fn write_of_partition(out: &mut String, scenario: &Scenario, claim: &Claim) -> f
         Claim::Isr(partition, isr) => {
             of_partition(out, scenario, "isr", *partition)?;
             out.push_str(" = ");
-            write_brokers(out, isr.iter())
+            write_brokers(out, scenario, isr.iter())
         }
         Claim::IsrHas(partition, broker) => {
             of_partition(out, scenario, "isr", *partition)?;
-            write!(out, " has {broker}")
+            write!(out, " has {}", scenario.node_id(*broker))
         }
         Claim::Elr(partition, elr) => {
             of_partition(out, scenario, "elr", *partition)?;
             out.push_str(" = ");
-            write_brokers(out, elr.iter())
+            write_brokers(out, scenario, elr.iter())
         }
         Claim::PartitionEpoch(partition, epoch) => {
             of_partition(out, scenario, "partition-epoch", *partition)?;
@@ -172,17 +173,17 @@ fn write_of_partition(out: &mut String, scenario: &Scenario, claim: &Claim) -> f
         Claim::IsrOrder(partition, isr) => {
             of_partition(out, scenario, "isr-order", *partition)?;
             out.push_str(" = ");
-            write_brokers(out, isr.iter().copied())
+            write_brokers(out, scenario, isr.iter().copied())
         }
         Claim::Replicas(which, partition, replicas) => {
             of_partition(out, scenario, which.name(), *partition)?;
             out.push_str(" = ");
-            write_brokers(out, replicas.iter().copied())
+            write_brokers(out, scenario, replicas.iter().copied())
         }
         Claim::LastKnownLeader(partition, leader) => {
             of_partition(out, scenario, "last-known-leader", *partition)?;
             out.push_str(" = ");
-            write_brokers(out, leader.iter().copied())
+            write_brokers(out, scenario, leader.iter().copied())
         }
         Claim::Position(partition, offset) => {
             of_partition(out, scenario, "position", *partition)?;

@@ -43,6 +43,7 @@ pub(super) fn topic_name(scenario: &Scenario, partition: PartitionId) -> &str {
 }
 
 pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) -> fmt::Result {
+    let ids = &scenario.deployment().node_ids;
     match command {
         Command::Produce(produce) => write_produce(out, scenario, produce),
         Command::Consume(partition, from, isolation) => {
@@ -66,7 +67,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
             write!(out, "set {topic} unclean.recovery.strategy={}", strategy.name())
         }
         Command::Host(broker, action) => {
-            write!(out, "{} {broker}", action.name())?;
+            write!(out, "{} {}", action.name(), ids.get(*broker))?;
             match action {
                 HostAction::FillDisk(dir @ 2..) | HostAction::FailDisk(dir @ 2..) => {
                     write!(out, " dir={dir}")
@@ -79,7 +80,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
                 _ => Ok(()),
             }
         }
-        Command::Stop(broker, how) => write!(out, "stop {broker} {}", how.name()),
+        Command::Stop(broker, how) => write!(out, "stop {} {}", ids.get(*broker), how.name()),
         Command::StartTraffic(traffic) => {
             write!(out, "traffic {}/s", traffic.rate)?;
             write_partition(out, scenario, " to ", traffic.partition)?;
@@ -89,12 +90,12 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
             }
         }
         Command::StopTraffic => out.write_str("traffic off"),
-        Command::Start(broker) => write!(out, "start {broker}"),
-        Command::Restart(broker, how) => write!(out, "restart {broker} {}", how.name()),
-        Command::CutLink(a, b) => write!(out, "cut {a} {b}"),
-        Command::HealLink(a, b) => write!(out, "heal {a} {b}"),
+        Command::Start(broker) => write!(out, "start {}", ids.get(*broker)),
+        Command::Restart(broker, how) => write!(out, "restart {} {}", ids.get(*broker), how.name()),
+        Command::CutLink(a, b) => write!(out, "cut {} {}", a.name(ids), b.name(ids)),
+        Command::HealLink(a, b) => write!(out, "heal {} {}", a.name(ids), b.name(ids)),
         Command::Slow(broker, ms) => {
-            write!(out, "slow {broker} ")?;
+            write!(out, "slow {} ", ids.get(*broker))?;
             write_duration(out, *ms)
         }
         Command::SetMinInsyncReplicas(partition, least) => {
@@ -117,7 +118,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
             out.push_str("reassign");
             write_partition(out, scenario, " ", *partition)?;
             out.push_str(" = ");
-            write_brokers(out, replicas.iter().copied())
+            write_brokers(out, scenario, replicas.iter().copied())
         }
         Command::EndTransaction(name, end) => write!(out, "{} {name}", end.name()),
         Command::Producer(command) => write_producer(out, command),
@@ -130,8 +131,8 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
         }
         Command::SetIdempotence(Idempotence::On) => write!(out, "idempotence on"),
         Command::SetIdempotence(Idempotence::Off) => write!(out, "idempotence off"),
-        Command::Flush(broker) => write!(out, "flush {broker}"),
-        Command::Unregister(broker) => write!(out, "unregister {broker}"),
+        Command::Flush(broker) => write!(out, "flush {}", ids.get(*broker)),
+        Command::Unregister(broker) => write!(out, "unregister {}", ids.get(*broker)),
         Command::StopController(id, how) => write!(out, "stop c{} {}", id.0, how.name()),
         Command::StartController(id) => write!(out, "start c{}", id.0),
         Command::ChangeVoters(id, VoterChange::Add) => write!(out, "add-controller c{}", id.0),
@@ -151,7 +152,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
             write!(out, "slow g{id} ")?;
             write_duration(out, *ms)
         }
-        Command::ReplaceDisk(broker) => write!(out, "replace-disk {broker}"),
+        Command::ReplaceDisk(broker) => write!(out, "replace-disk {}", ids.get(*broker)),
     }
 }
 
@@ -189,7 +190,7 @@ fn write_produce(out: &mut String, scenario: &Scenario, produce: &Produce) -> fm
         write!(out, " retries={}", produce.retries)?;
     }
     if let Some(at) = produce.at {
-        write!(out, " at {at}")?;
+        write!(out, " at {}", scenario.node_id(at))?;
     }
     if let Some(name) = &produce.transaction {
         write!(out, " tx={name}")?;

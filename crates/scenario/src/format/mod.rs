@@ -32,7 +32,6 @@ use crate::timings::TIMINGS;
 /// Writes a scenario.
 #[must_use]
 pub fn format(scenario: &Scenario) -> String {
-    let _ids = scenario.deployment().node_ids.enter();
     let mut out = String::new();
     // Writing to a string can't fail.
     let _ = write_scenario(&mut out, scenario);
@@ -42,7 +41,6 @@ pub fn format(scenario: &Scenario) -> String {
 /// Writes a command as a script has it, without the end of the line.
 #[must_use]
 pub fn format_command(scenario: &Scenario, command: &Command) -> String {
-    let _ids = scenario.deployment().node_ids.enter();
     let mut out = String::new();
     let _ = command::write(&mut out, scenario, command);
     out
@@ -51,7 +49,6 @@ pub fn format_command(scenario: &Scenario, command: &Command) -> String {
 /// Writes a condition as it stands behind `until` and `expect`.
 #[must_use]
 pub fn format_condition(scenario: &Scenario, condition: &Condition) -> String {
-    let _ids = scenario.deployment().node_ids.enter();
     let mut out = String::new();
     let _ = write_condition(&mut out, scenario, condition);
     out
@@ -71,7 +68,6 @@ pub fn format_expectation(scenario: &Scenario, expectation: &Expectation) -> Str
 /// Writes a claim.
 #[must_use]
 pub fn format_claim(scenario: &Scenario, claim: &Claim) -> String {
-    let _ids = scenario.deployment().node_ids.enter();
     let mut out = String::new();
     let _ = claim::write(&mut out, scenario, claim);
     out
@@ -110,7 +106,7 @@ fn write_topics(out: &mut String, scenario: &Scenario) -> fmt::Result {
         write_topic(out, scenario, topic)?;
     }
     for topic in &scenario.topics {
-        write_assignments(out, topic)?;
+        write_assignments(out, scenario, topic)?;
     }
     Ok(())
 }
@@ -178,12 +174,12 @@ fn setting(overrides: &Overrides) -> (&'static str, String) {
 }
 
 fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Result {
-    let counted = (0..).zip(&scenario.brokers).all(|(place, id)| id.node_id() == place);
+    let counted = (0..).zip(&scenario.brokers).all(|(place, id)| scenario.node_id(*id) == place);
     out.push_str("cluster brokers=");
     if counted {
         write!(out, "{}", scenario.brokers.len())?;
     } else {
-        claim::write_brokers(out, scenario.brokers.iter().copied())?;
+        claim::write_brokers(out, scenario, scenario.brokers.iter().copied())?;
     }
     write!(out, " generation={}", scenario.generation)?;
     match scenario.controllers {
@@ -264,11 +260,11 @@ fn write_topic(out: &mut String, scenario: &Scenario, topic: &TopicSetup) -> fmt
     writeln!(out)
 }
 
-fn write_assignments(out: &mut String, topic: &TopicSetup) -> fmt::Result {
+fn write_assignments(out: &mut String, scenario: &Scenario, topic: &TopicSetup) -> fmt::Result {
     for (number, assignment) in topic.assignments.iter().enumerate() {
         if let Some(replicas) = assignment {
             write!(out, "assign {}-{number} = ", topic.name)?;
-            claim::write_brokers(out, replicas.iter().copied())?;
+            claim::write_brokers(out, scenario, replicas.iter().copied())?;
             writeln!(out)?;
         }
     }
@@ -344,7 +340,7 @@ fn write_subject(out: &mut String, scenario: &Scenario, subject: &Subject) -> fm
             command::write_partition(out, scenario, " ", *partition)
         }
         Subject::HighWatermark(broker, partition) => {
-            write!(out, "hw {broker}")?;
+            write!(out, "hw {}", scenario.node_id(*broker))?;
             command::write_partition(out, scenario, " ", *partition)
         }
         Subject::Done(record) => {

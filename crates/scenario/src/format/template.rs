@@ -41,7 +41,7 @@ fn selector(scenario: &Scenario, selector: &Selector) -> String {
 
 fn broker(scenario: &Scenario, item: &BrokerRef) -> String {
     match item {
-        BrokerRef::Id(id) => scenario.deployment().node_ids.get(*id).to_string(),
+        BrokerRef::Id(id) => scenario.node_id(*id).to_string(),
         BrokerRef::All => "all".to_owned(),
         BrokerRef::Name(name) => name.to_string(),
         BrokerRef::Rack(rack) => format!("rack:{}", scenario.deployment().rack_name(*rack)),

@@ -2,7 +2,7 @@
 
 use highwater_engine::Node;
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, caption, hosts};
+use highwater_phrase::{Label, hosts};
 use highwater_protocol::BrokerId;
 
 use super::canvas::{CROWN, Canvas, class, crown, rect, when};
@@ -38,7 +38,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             let (x, y) = columns.menu.centre();
             shapes
                 .push(Shape::path(class([Style::Menu]), trace("M# #h0m0 6h0m0 6h0", &[x, y - 6])));
-            let label = || picture::menu(diagram.lang, broker.id);
+            let label = || diagram.locale.menu_button(broker.id);
             canvas.target(TargetKind::Menu(broker.id), columns.menu.down(top), label);
         }
         shapes.extend(label(diagram, broker, columns.label));
@@ -52,7 +52,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                 replica.extend(records::log(canvas, lane, column, top));
                 replica.extend(remark(diagram, broker, partition, lane, column));
             } else {
-                let text = [Term::NoReplica.text(diagram.lang)];
+                let text = [Term::NoReplica.text(diagram.locale.lang)];
                 let line = Line::first(&text, Style::Note, column.log.w);
                 replica.extend(line.map(|line| line.at(column.log.x, column.area.centre().1)));
             }
@@ -83,7 +83,7 @@ fn is_listed_leader(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
 
 /// What there is to say about a broker, most important first.
 fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
-    let lang = diagram.lang;
+    let lang = diagram.locale.lang;
     let mut notes = describe::process_notes(broker, lang);
     let Some(lane) = broker.lanes.first() else { return notes };
     let role = describe::role(broker, lane, lang).to_lowercase();
@@ -105,7 +105,7 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, area: Box4) -> Vec<Shape> {
     let only = broker.lanes.first().filter(|_| !diagram.has_several_partitions());
     let mut status = prefixes(&status(diagram, broker));
     if let Some(name) = super::hosts::rack(diagram, Node::Broker(BrokerId(broker.id))) {
-        let rack = hosts::rack(diagram.lang, name);
+        let rack = hosts::rack(diagram.locale.lang, name);
         let both =
             |rack: &str| status.iter().map(|text| format!("{rack} · {text}")).collect::<Vec<_>>();
         // A long rack name must not hide a failure.
@@ -117,7 +117,7 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, area: Box4) -> Vec<Shape> {
     let font = if area.h >= 40 && area.w >= 100 { Style::Title } else { Style::Strong };
     let half = if font == Style::Title { 9 } else { 7 };
     let y = area.centre().1 - if has_two_lines { half } else { 0 };
-    let names = [caption::broker(diagram.lang, broker.id), BrokerId(broker.id).to_string()];
+    let names = [diagram.locale.broker(broker.id), diagram.locale.id(BrokerId(broker.id))];
     let Some(name) = Line::first(&names, font, area.w) else { return Vec::new() };
     let mut x = area.x + name.width() + 4;
     let mut shapes = vec![name.at(area.x, y)];
@@ -161,7 +161,7 @@ fn remark(
     lane: &LaneView,
     column: &Column,
 ) -> Option<Shape> {
-    let (scene, lang) = (diagram.scene, diagram.lang);
+    let (scene, lang) = (diagram.scene, diagram.locale.lang);
     let last = lane.cells.iter().rfind(|cell| column.cell(cell.offset).is_some());
     let x = column.window.edge(last.map_or(0, |cell| cell.offset + 1).max(lane.leo)) + 10;
     let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
@@ -183,10 +183,11 @@ fn remark(
         if lane.membership == MembershipView::Outside {
             notes.push(Label::OutOfIsr.text(lang).to_owned());
         }
-        notes.extend(picture::no_link(
-            lang,
-            &links::neighbours(&scene.cuts, Node::Broker(BrokerId(broker.id))),
-        ));
+        notes.extend(
+            diagram
+                .locale
+                .cut_links(&links::neighbours(&scene.cuts, Node::Broker(BrokerId(broker.id)))),
+        );
         prefixes(&notes).into_iter().chain(rate.map(|rate| hosts::rate(lang, rate))).collect()
     };
     let line = Line::first(&wordings, Style::Note, column.log.right() - x)?;

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use highwater_engine::Node;
-use highwater_phrase::picture;
 
 use super::Diagram;
 use super::columns::Columns;
@@ -45,8 +44,8 @@ impl<'a> Canvas<'a> {
 
     /// A power button that fills `area`, in a group whose origin is at the height `top`.
     pub(super) fn power(&mut self, node: Node, is_up: bool, area: Box4, top: i32) -> [Shape; 2] {
-        let lang = self.diagram.lang;
-        let label = || picture::power(lang, node, is_up);
+        let diagram = self.diagram;
+        let label = || diagram.locale.power_button(node, is_up);
         self.target(TargetKind::Power { node, is_up }, area.down(top), label);
         let (cx, cy) = area.centre();
         let state = when(!is_up, Style::Off);

@@ -2,8 +2,6 @@
 //!
 //! Heights are measured from the top of the card.
 
-use highwater_phrase::caption;
-
 use super::Diagram;
 use super::canvas::CROWN;
 use super::frame::Frame;
@@ -112,7 +110,7 @@ impl Columns {
 /// How much of `room` the label takes when it is left of `count` logs.
 fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
     let last = diagram.scene.brokers.last().map_or(0, |broker| broker.id);
-    let name = text_width(&caption::broker(diagram.lang, last), Style::Strong);
+    let name = text_width(&diagram.locale.broker(last), Style::Strong);
     match room.w {
         w if w - name < (count * 52).max(130) => 32,
         ..380 if count > 1 => name + 2,

@@ -14,11 +14,11 @@ use crate::layout::Box4;
 use crate::model::{GroupLane, GroupView, WorkView};
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {
-    let consumer = Label::Consumer.text(diagram.lang);
+    let consumer = Label::Consumer.text(diagram.locale.lang);
     let mut parts = Vec::new();
     for (name, group) in diagram.groups() {
-        parts.extend(name.map(|name| format!("{} {name}", Term::Group.text(diagram.lang))));
-        let lines = describe::group_lanes(diagram.scene, &group.lanes, diagram.lang);
+        parts.extend(name.map(|name| format!("{} {name}", Term::Group.text(diagram.locale.lang))));
+        let lines = describe::group_lanes(diagram.scene, &group.lanes, diagram.locale.lang);
         parts.extend(lines.iter().map(|line| format!("{consumer} {line}")));
         let work = group.lanes.iter().flat_map(|lane| &lane.work);
         parts.extend(work.map(|cell| format!("{} {}", cell.offset, describe::work(cell.state))));
@@ -40,8 +40,10 @@ fn card(canvas: &Canvas<'_>, name: Option<&str>, group: &GroupView, card: Box4) 
     let (diagram, columns) = (canvas.diagram, canvas.columns);
     let mut shapes = vec![rect([Style::Peer], card, 7)];
     let names = match name {
-        Some(name) => [format!("{} {name}", Term::Group.text(diagram.lang)), name.to_owned()],
-        None => [Term::ConsumerGroup, Term::Group].map(|term| term.text(diagram.lang)),
+        Some(name) => {
+            [format!("{} {name}", Term::Group.text(diagram.locale.lang)), name.to_owned()]
+        }
+        None => [Term::ConsumerGroup, Term::Group].map(|term| term.text(diagram.locale.lang)),
     };
     // Where the name is above a single log, the offsets follow it on the same line.
     let is_inline = matches!(&columns.partitions[..], [only] if only.area.y > 0);
@@ -59,7 +61,7 @@ fn card(canvas: &Canvas<'_>, name: Option<&str>, group: &GroupView, card: Box4) 
             shapes.extend(progress(diagram, lane, column, area, inline));
         } else if partition.leader.is_none() {
             let line = Line::first(
-                &[Label::NoLeaderToFollow.text(diagram.lang)],
+                &[Label::NoLeaderToFollow.text(diagram.locale.lang)],
                 Style::Note,
                 column.log.w,
             );
@@ -112,7 +114,8 @@ fn progress(
     for (label, offset, state, pointer_y) in offsets {
         let Some(offset) = offset else { continue };
         shapes.push(pointer(column.window.edge(offset), pointer_y, state));
-        let wordings = [format!("{} {offset}", label.text(diagram.lang)), offset.to_string()];
+        let wordings =
+            [format!("{} {offset}", label.text(diagram.locale.lang)), offset.to_string()];
         let line = Line::first(&wordings, Style::Note, area.right() - x - 11);
         if let Some(line) = line.filter(|_| is_below || inline.is_some()) {
             let width = line.width();

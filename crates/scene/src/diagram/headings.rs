@@ -31,9 +31,9 @@ pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: Member
 /// Wordings of the ISR's size against the minimum, longest first.
 fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> {
     let (size, min) = (partition.isr.len() as u32, minimum(diagram, partition) as u32);
-    let plain = picture::isr(diagram.lang, size, min);
+    let plain = picture::isr(diagram.locale.lang, size, min);
     let note = if partition.leader.is_none() {
-        Label::NoLeaderToFollow.text(diagram.lang).to_owned()
+        Label::NoLeaderToFollow.text(diagram.locale.lang).to_owned()
     } else if diagram.has_several_partitions() && !partition.elr.is_empty() {
         format!("ELR {}", partition.elr.len())
     } else {
@@ -75,7 +75,7 @@ fn regions(canvas: &Canvas<'_>, partition: &PartitionView) -> Vec<Shape> {
     let region = |(set, area): &(MembershipView, Box4)| {
         let wordings = match set {
             MembershipView::Isr => isr_heading(diagram, partition),
-            _ => picture::elr(diagram.lang, partition.elr.len() as u32).into(),
+            _ => picture::elr(diagram.locale.lang, partition.elr.len() as u32).into(),
         };
         let tone = tone(diagram, partition, *set);
         let mut shapes = vec![rect([Style::Region, tone], Box4 { y: 0, ..*area }, 10)];
@@ -106,7 +106,7 @@ fn axis(canvas: &Canvas<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if let Some(first) = canvas.columns.partitions.first() {
         let end = first.log.x - 6;
-        let name = [Label::Offset.text(canvas.diagram.lang)];
+        let name = [Label::Offset.text(canvas.diagram.locale.lang)];
         if let Some(line) = Line::first(&name, Style::Note, end - canvas.frame.card.x) {
             let x = end - line.width();
             shapes.push(line.at(x, y));
@@ -126,7 +126,7 @@ fn axis(canvas: &Canvas<'_>) -> Vec<Shape> {
 
 /// Says what did not fit into the picture, or else explains the records' shapes.
 fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
-    let (diagram, frame, lang) = (canvas.diagram, canvas.frame, canvas.diagram.lang);
+    let (diagram, frame, lang) = (canvas.diagram, canvas.frame, canvas.diagram.locale.lang);
     let Some(area) = frame.footer else { return Vec::new() };
     let (mut x, y) = (area.x + 4, area.centre().1);
     let partitions = diagram.scene.partitions.len() - frame.partitions;

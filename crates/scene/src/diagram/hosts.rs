@@ -1,7 +1,7 @@
 //! Where nodes run: their racks, and the broker that shares a controller's process.
 
 use highwater_engine::Node;
-use highwater_phrase::{hosts, picture};
+use highwater_phrase::hosts;
 use highwater_protocol::BrokerId;
 
 use super::Diagram;
@@ -21,16 +21,21 @@ pub(super) fn rack<'a>(diagram: &'a Diagram<'_>, node: Node) -> Option<&'a str> 
 pub(super) fn of_controller(diagram: &Diagram<'_>, id: u8) -> Option<String> {
     match brokers(diagram).get(usize::from(id) - 1) {
         Some(broker) if diagram.subject.deployment.is_combined => {
-            Some(hosts::with_broker(diagram.lang, broker))
+            Some(hosts::with_broker(diagram.locale.lang, diagram.locale.id(*broker)))
         }
-        _ => rack(diagram, Node::Voter(BrokerId(id))).map(|name| hosts::rack(diagram.lang, name)),
+        _ => rack(diagram, Node::Voter(BrokerId(id)))
+            .map(|name| hosts::rack(diagram.locale.lang, name)),
     }
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
-    let lang = diagram.lang;
+    let lang = diagram.locale.lang;
     let racks = brokers(diagram).into_iter().map(Node::Broker).filter_map(move |node| {
-        Some(format!("{}, {}", picture::name(lang, node), hosts::rack(lang, rack(diagram, node)?)))
+        Some(format!(
+            "{}, {}",
+            diagram.locale.heading(node),
+            hosts::rack(lang, rack(diagram, node)?)
+        ))
     });
     racks.chain(diagram.subject.is_unreleased.then(|| hosts::unreleased(lang)))
 }

@@ -4,7 +4,6 @@
 //! or the button that cuts it, is where the link leaves the track for its other node.
 
 use highwater_engine::Node;
-use highwater_phrase::picture;
 use highwater_protocol::BrokerId;
 
 use super::Diagram;
@@ -198,7 +197,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                 signs.push(Shape::Circle { class: class([Style::Knob]), cx: x, cy: y, r: 6 });
             }
             let (a, b) = (track.hub.min(end), track.hub.max(end));
-            let label = || picture::link(diagram.lang, a, b, is_cut);
+            let label = || diagram.locale.link_button(a, b, is_cut);
             canvas.target(TargetKind::Link { a, b, is_cut }, Box4::around((x, y), 0, 0), label);
         }
     }

@@ -47,13 +47,13 @@ fn producer(diagram: &Diagram<'_>) -> Status {
     if is_up == Some(false) {
         // A loss stays in the first line.
         let line = usize::from(diagram.scene.producer.lost > 0).min(status.lines.len());
-        status.lines.insert(line, (vec![Term::Down.text(diagram.lang)], Style::Bad));
+        status.lines.insert(line, (vec![Term::Down.text(diagram.locale.lang)], Style::Bad));
     }
     status
 }
 
 fn last_write(diagram: &Diagram<'_>) -> Status {
-    let (producer, lang) = (&diagram.scene.producer, diagram.lang);
+    let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
     let lost = producer.batches.iter().find(|batch| batch.state == BatchState::Lost);
     let Some(batch) = lost.or(producer.batches.first()) else { return Status::default() };
     let (word, sign, tone) = match batch.state {
@@ -79,7 +79,7 @@ fn last_write(diagram: &Diagram<'_>) -> Status {
 }
 
 fn consumer(diagram: &Diagram<'_>) -> Status {
-    let (consumer, lang) = (&diagram.scene.consumer, diagram.lang);
+    let (consumer, lang) = (&diagram.scene.consumer, diagram.locale.lang);
     let read = consumer.read.last().map(|name| picture::read(lang, name));
     let position = consumer.position.map(|at| format!("{} {at}", Label::ReadingAt.text(lang)));
     let lines = read.into_iter().chain(position).map(|text| (vec![text], Style::None));
@@ -92,15 +92,16 @@ fn consumer(diagram: &Diagram<'_>) -> Status {
 fn controller(diagram: &Diagram<'_>) -> Status {
     let [partition] = &diagram.scene.partitions[..] else { return Status::default() };
     match partition.leader {
-        Some(leader) => Status::new(vec![picture::leader(diagram.lang, leader)], Style::None),
-        None => {
-            Status::new(vec![Label::NoLeaderToFollow.text(diagram.lang).to_owned()], Style::Bad)
-        }
+        Some(leader) => Status::new(vec![diagram.locale.leader_label(leader)], Style::None),
+        None => Status::new(
+            vec![Label::NoLeaderToFollow.text(diagram.locale.lang).to_owned()],
+            Style::Bad,
+        ),
     }
 }
 
 fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
-    let lang = diagram.lang;
+    let lang = diagram.locale.lang;
     let Some(voter) = diagram.scene.controllers.iter().find(|voter| voter.id == id) else {
         return Status::default();
     };
@@ -116,7 +117,7 @@ fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
 }
 
 fn member(diagram: &Diagram<'_>, id: u8) -> Status {
-    let (scene, lang) = (diagram.scene, diagram.lang);
+    let (scene, lang) = (diagram.scene, diagram.locale.lang);
     let state = diagram.applications.and_then(|it| it.members.get(&id));
     let Some((name, group)) = diagram.groups().find(|(_, it)| it.running.contains(&id)) else {
         let text = state.map_or(Label::Stopped.text(lang).to_owned(), |(it, _)| it.text(lang));
@@ -145,7 +146,7 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
 pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
     let Peers { producer, controllers, consumers } = Peers::of(diagram);
     [controllers, consumers, producer].into_iter().flatten().map(|node| {
-        let mut parts = vec![picture::name(diagram.lang, node)];
+        let mut parts = vec![diagram.locale.heading(node)];
         let lines = Status::of(diagram, node).lines.into_iter();
         parts.extend(lines.filter_map(|(wordings, _)| wordings.into_iter().next()));
         parts.join(" · ")
@@ -185,7 +186,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
 
 /// The name with the status below it, or after it in a low box.
 fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec<Shape> {
-    let names = [picture::name(diagram.lang, node), node.to_string()];
+    let names = [diagram.locale.heading(node), node.name(&diagram.locale.ids)];
     let title = Line::first(&names[..1], Style::Title, area.w).filter(|_| area.h >= 44);
     let Some(name) = title.or_else(|| Line::fit(&names, Style::Strong, area.w)) else {
         return Vec::new();

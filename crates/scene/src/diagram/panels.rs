@@ -27,13 +27,14 @@ fn chips(panel: &ApplicationPanel, lang: Lang) -> Vec<(String, Style)> {
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
     diagram.panels().iter().map(|panel| {
-        let texts: Vec<_> = chips(panel, diagram.lang).into_iter().map(|(text, _)| text).collect();
-        format!("{}: {}", title(panel, diagram.lang), texts.join(", "))
+        let texts: Vec<_> =
+            chips(panel, diagram.locale.lang).into_iter().map(|(text, _)| text).collect();
+        format!("{}: {}", title(panel, diagram.locale.lang), texts.join(", "))
     })
 }
 
 pub(super) fn shapes(canvas: &Canvas<'_>) -> Vec<Shape> {
-    let (lang, mut shapes) = (canvas.diagram.lang, Vec::new());
+    let (lang, mut shapes) = (canvas.diagram.locale.lang, Vec::new());
     for (panel, area) in canvas.diagram.panels().iter().zip(&canvas.frame.panels) {
         let Some(title) = Line::fit(&[title(panel, lang)], Style::Strong, area.w / 2) else {
             continue;

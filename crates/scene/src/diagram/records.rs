@@ -3,8 +3,8 @@
 //! A committed record is filled and an uncommitted one is outlined. An unflushed one has a folded
 //! corner, a truncated one is struck through, and a lost one carries a cross.
 
-use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, caption, figure};
+use highwater_phrase::picture::Term;
+use highwater_phrase::{Label, figure};
 
 use super::Diagram;
 use super::canvas::{Canvas, class, cross, rect, when};
@@ -88,7 +88,7 @@ pub(super) fn log(
         if let Some(cell) = lane.cells.iter().find(|cell| cell.offset == offset) {
             shapes.push(record(canvas, lane, cell, area, top));
         } else if is_deleted(lane, offset) {
-            let deleted = Term::Deleted.text(canvas.diagram.lang);
+            let deleted = Term::Deleted.text(canvas.diagram.locale.lang);
             let line = Line::first(&[&deleted, "–"], Style::Note, area.w);
             shapes.extend(line.map(|line| line.centred(area.centre())));
         }
@@ -113,7 +113,7 @@ fn twin<'a>(diagram: &Diagram<'a>, lane: &LaneView) -> Option<&'a LaneView> {
 }
 
 fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top: i32) -> Shape {
-    let (diagram, lang) = (canvas.diagram, canvas.diagram.lang);
+    let (diagram, lang) = (canvas.diagram, canvas.diagram.locale.lang);
     let y = if cell.scar { area.h / 7 } else { 0 };
     let (state, own) = (state(cell), Box4 { x: 0, y, h: area.h - y, ..area });
     let is_here = cell.fate == Fate::Here;
@@ -141,7 +141,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
             Style::Committed => Label::Committed.text(lang).to_owned(),
             _ => Label::Uncommitted.text(lang).to_owned(),
         };
-        picture::record(lang, &cell.name, lane.broker, cell.offset, &state)
+        diagram.locale.record_button(&cell.name, lane.broker, cell.offset, &state)
     });
     let is_same = |other: &Cell| {
         (other.offset, &other.name, other.fate) == (cell.offset, &cell.name, cell.fate)
@@ -154,7 +154,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
 }
 
 fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32) -> Option<Shape> {
-    let (diagram, lang) = (canvas.diagram, canvas.diagram.lang);
+    let (diagram, lang) = (canvas.diagram, canvas.diagram.locale.lang);
     let room = match column.hw_label {
         HwLabel::Below => Box4 { y: column.log.bottom() + 2, h: LINE, ..column.area },
         HwLabel::Fixed(area) => area,
@@ -178,7 +178,7 @@ fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32)
     // Below the records, the target grows downwards so as not to cover them.
     let above = if column.hw_label == HwLabel::Below { 2 } else { (TARGET - LINE) / 2 };
     let touch = Box4 { y: own.y - above, h: TARGET, ..own };
-    let label = || format!("{}, {}: {text}", caption::broker(lang, lane.broker), lane.name);
+    let label = || format!("{}, {}: {text}", diagram.locale.broker(lane.broker), lane.name);
     canvas.target(TargetKind::HighWatermark(mark), Box4 { x, ..touch }.down(top), label);
 
     let mut shapes = Vec::from_iter(is_asked.then(|| rect([Style::Asked], own, LINE / 2)));

@@ -1,6 +1,7 @@
 //! The places of an interactive diagram over which a page lays its buttons.
 
 use highwater_engine::Node;
+use highwater_protocol::node_ids::NodeIds;
 
 use crate::layout::Box4;
 use crate::mark::Mark;
@@ -38,12 +39,13 @@ pub enum TargetKind {
 impl Target {
     /// An identifier that does not change with the target's state or position.
     #[must_use]
-    pub fn key(&self) -> String {
+    #[doc(hidden)]
+    pub fn id(&self, ids: &NodeIds) -> String {
         match self.kind {
-            TargetKind::Power { node, .. } => format!("power-{node}"),
+            TargetKind::Power { node, .. } => format!("power-{}", node.name(ids)),
             TargetKind::Menu(broker) => format!("menu-{broker}"),
-            TargetKind::Link { a, b, .. } => format!("link-{a}-{b}"),
-            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => mark.text(),
+            TargetKind::Link { a, b, .. } => format!("link-{}-{}", a.name(ids), b.name(ids)),
+            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => mark.name(ids),
         }
     }
 }

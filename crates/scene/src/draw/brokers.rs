@@ -1,6 +1,7 @@
 //! A broker's block: what is pressed, its name and role, its lanes.
 
-use highwater_phrase::{Label, Lang, caption};
+use highwater_phrase::Locale;
+use highwater_phrase::{Label, caption};
 
 use crate::describe;
 use crate::draw::icons::ring;
@@ -16,7 +17,7 @@ pub(super) fn broker(
     layout: &Layout,
     broker: &BrokerView,
     place: &BrokerBox,
-    lang: Lang,
+    locale: &Locale,
 ) -> Part {
     let hit = Shape::Rect {
         class: [Style::Hit, Style::None, Style::None],
@@ -28,10 +29,10 @@ pub(super) fn broker(
     };
     let mut shapes = vec![hit];
     if place.titled {
-        shapes.extend(title(scene, broker, place, lang));
+        shapes.extend(title(scene, broker, place, locale));
     }
     for (view, at) in broker.lanes.iter().zip(&place.lanes) {
-        let label = Texts::of(scene, broker, view, lang);
+        let label = Texts::of(scene, broker, view, locale);
         shapes.extend(if layout.size == Size::Small {
             label.above(broker, view, at, layout.width)
         } else {
@@ -41,7 +42,7 @@ pub(super) fn broker(
         let groups = scene.group.iter().flat_map(|group| &group.lanes);
         let mut groups = groups.filter(|_| view.role == RoleView::Leader);
         let group = groups.find(|group| group.partition == view.partition);
-        shapes.push(lane::lane(view, group, at, layout, broker.process.is_down(), lang));
+        shapes.push(lane::lane(view, group, at, layout, broker.process.is_down(), locale.lang));
     }
     Part {
         key: key::BROKER + u32::from(broker.id),
@@ -50,17 +51,17 @@ pub(super) fn broker(
             if broker.process.is_down() { Style::IsDown } else { Style::None },
             Style::None,
         ],
-        broker: Some((broker.id, describe::broker(scene, broker, lang))),
+        broker: Some((broker.id, describe::broker_line(scene, broker, locale))),
         shapes,
     }
 }
 
 /// A line for the broker where it has several copies, or none.
-fn title(scene: &Scene, broker: &BrokerView, place: &BrokerBox, lang: Lang) -> Vec<Shape> {
-    let name = caption::broker(lang, broker.id);
-    let mut notes = notes(scene, broker, lang);
+fn title(scene: &Scene, broker: &BrokerView, place: &BrokerBox, locale: &Locale) -> Vec<Shape> {
+    let name = locale.broker(broker.id);
+    let mut notes = notes(scene, broker, locale);
     if broker.lanes.is_empty() {
-        notes.push(Label::NoCopy.text(lang).to_owned());
+        notes.push(Label::NoCopy.text(locale.lang).to_owned());
         let mut shapes = ring(None, broker.process, (28, place.port_y), 13);
         shapes.push(Shape::text(
             [Style::Text, Style::Bold, Style::None],
@@ -95,9 +96,9 @@ fn title(scene: &Scene, broker: &BrokerView, place: &BrokerBox, lang: Lang) -> V
 }
 
 /// What is particular about a broker.
-fn notes(scene: &Scene, broker: &BrokerView, lang: Lang) -> Vec<String> {
-    let mut notes = describe::process_notes(broker, lang);
-    notes.extend(describe::cut_notes(scene, broker, lang));
+fn notes(scene: &Scene, broker: &BrokerView, locale: &Locale) -> Vec<String> {
+    let mut notes = describe::process_notes(broker, locale.lang);
+    notes.extend(describe::cut_links(scene, broker, locale));
     notes
 }
 
@@ -115,19 +116,19 @@ struct Texts {
 }
 
 impl Texts {
-    fn of(scene: &Scene, broker: &BrokerView, lane: &LaneView, lang: Lang) -> Texts {
+    fn of(scene: &Scene, broker: &BrokerView, lane: &LaneView, locale: &Locale) -> Texts {
         let several = 1 < scene.partitions.len();
         let knows = matches!(
             lane.role,
             RoleView::Leader | RoleView::StaleLeader | RoleView::Follower(Some(_))
         );
         Texts {
-            name: if several { lane.name.to_string() } else { caption::broker(lang, broker.id) },
-            role: describe::role(broker, lane, lang),
+            name: if several { lane.name.to_string() } else { locale.broker(broker.id) },
+            role: describe::role(broker, lane, locale.lang),
             epoch: (knows && broker.process == ProcessView::Running)
-                .then(|| caption::epoch(lang, lane.epoch)),
-            membership: describe::membership(lane, lang),
-            notes: if several { Vec::new() } else { notes(scene, broker, lang) },
+                .then(|| caption::epoch(locale.lang, lane.epoch)),
+            membership: describe::membership(lane, locale.lang),
+            notes: if several { Vec::new() } else { notes(scene, broker, locale) },
         }
     }
 

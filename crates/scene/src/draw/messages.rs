@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_engine::Node;
-use highwater_phrase::Lang;
+use highwater_phrase::Locale;
 use highwater_protocol::BrokerId;
 
 use crate::draw::measure::width;
@@ -32,7 +32,8 @@ type Point = (i32, i32);
 
 /// The messages under way at a moment: first the tracks, then what travels on them.
 #[must_use]
-pub fn messages(scene: &Scene, layout: &Layout, clock: Clock, lang: Lang) -> Vec<Shape> {
+#[doc(hidden)]
+pub fn message_shapes(scene: &Scene, layout: &Layout, clock: Clock, locale: &Locale) -> Vec<Shape> {
     let mut tracks = Vec::new();
     let mut pills = Vec::new();
     for message in &scene.messages {
@@ -62,7 +63,7 @@ pub fn messages(scene: &Scene, layout: &Layout, clock: Clock, lang: Lang) -> Vec
         shapes.push(Shape::line([Style::TrackLine, class, Style::None], from, to));
         tracks.push(Shape::group(message.id, [Style::Track, class, Style::None], (0, 0), shapes));
         let at = along(way.0, way.1, progress(message, clock));
-        pills.push(pill(scene, layout, message, at, lang));
+        pills.push(pill(scene, layout, message, at, locale));
     }
     vec![
         Shape::group(1, [Style::Tracks, Style::None, Style::None], (0, 0), tracks),
@@ -107,8 +108,14 @@ fn along(from: Point, to: Point, thousandths: i32) -> Point {
     (between(from.0, to.0), between(from.1, to.1))
 }
 
-fn pill(scene: &Scene, layout: &Layout, message: &Rc<MessageView>, at: Point, lang: Lang) -> Shape {
-    let text = message.word.short(lang);
+fn pill(
+    scene: &Scene,
+    layout: &Layout,
+    message: &Rc<MessageView>,
+    at: Point,
+    locale: &Locale,
+) -> Shape {
+    let text = message.word.short_text(locale);
     let w = width(&text, 11) + 16;
     let class = shape_class(message.shape);
     let first = scene.partitions.first().map_or(0, |partition| partition.first_epoch);
