@@ -5,6 +5,7 @@
 
 mod consumers;
 mod defaults;
+mod release;
 mod versions;
 
 use std::fmt;
@@ -13,6 +14,9 @@ use crate::control::ElrFeature;
 use crate::control::configs::{MetadataVersion, check_enable_elr};
 use crate::epoch_cache::AssignRule;
 use crate::error::ErrorCode;
+
+#[doc(hidden)]
+pub use release::Release;
 
 /// How a replica finds the point to cut its log at when it starts to follow.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

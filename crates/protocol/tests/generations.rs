@@ -1,5 +1,6 @@
 //! What each generation can do, as one table: a capability that moves to another release is seen here.
 
+use highwater_protocol::generation::Release;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{ErrorCode, Generation};
 
@@ -58,4 +59,15 @@ fn names_are_those_of_scenarios_and_links() {
 fn the_releases_of_all_generations_are_a_line_without_gaps() {
     let releases = Generation::ALL.map(Generation::releases);
     assert_eq!(releases, ["0.8 – 0.10", "0.11 – 1.1", "2.0", "2.1 – 3.6", "3.7+", "4.x + ELR"]);
+}
+
+#[test]
+fn each_change_begins_with_its_release() {
+    let releases = [(0, 10), (0, 11), (2, 7), (2, 8), (3, 9), (4, 0)];
+    let releases = releases.map(|(major, minor)| Release(major, minor));
+    let enforced = releases.map(Release::enforces_offsets_replication_factor);
+    assert_eq!(enforced, [false, true, true, true, true, true]);
+    assert_eq!(releases.map(Release::supports_kraft), [false, false, false, true, true, true]);
+    assert_eq!(releases.map(Release::supports_zookeeper), [true, true, true, true, true, false]);
+    assert_eq!([2, 3, 4].map(Release::last_of), [Some(Release(2, 8)), Some(Release(3, 9)), None]);
 }

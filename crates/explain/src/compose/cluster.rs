@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::Generation;
+use highwater_protocol::generation::Release;
 use highwater_protocol::node_ids::NodeIds;
 
 use super::image::Vendor;
@@ -31,7 +32,7 @@ pub(super) struct Cluster<'a> {
     pub(super) uses_zookeeper: bool,
     /// The size of the controller quorum or the ZooKeeper ensemble.
     pub(super) voters: usize,
-    pub(super) release: Option<(u32, u32)>,
+    pub(super) release: Option<Release>,
     pub(super) generation: Generation,
 }
 
@@ -95,11 +96,11 @@ impl<'a> Cluster<'a> {
             servers.iter().filter_map(|server| server.image.release).collect();
         let release = releases.first().copied();
         let has_zookeeper = services.iter().any(|it| it.reference.text.contains("zookeeper"));
-        let uses_zookeeper = release.is_some_and(|it| it < (2, 8))
+        let uses_zookeeper = release.is_some_and(|it| !it.supports_kraft())
             || !any_has("process.roles") && (any_has(ZOOKEEPER) || has_zookeeper);
         let generation = match release {
-            Some((major, minor)) => Generation::of_new_cluster(major, minor),
-            None if uses_zookeeper => Generation::of_new_cluster(3, 9),
+            Some(release) => release.generation(),
+            None if uses_zookeeper => Release::LAST_WITH_ZOOKEEPER.generation(),
             None => Generation::Elr,
         };
         if release.is_none() {
@@ -108,7 +109,7 @@ impl<'a> Cluster<'a> {
             section.assumptions.push(text::mixed_versions(lang));
         }
         let may_be_latest = servers[0].image.vendor != Vendor::Other;
-        if uses_zookeeper && release.map_or(may_be_latest, |(major, _)| major >= 4) {
+        if uses_zookeeper && release.map_or(may_be_latest, |it| !it.supports_zookeeper()) {
             section.warn(text::zookeeper_removed(lang));
         }
 

@@ -1,5 +1,7 @@
 //! What an image's name says: its Kafka version, and which variables it turns into settings.
 
+use highwater_protocol::generation::Release;
+
 /// The settings that Bitnami also accepts without `CFG_`. Source: `libkafka.sh`.
 const BITNAMI_ALIASES: [&str; 8] = [
     "broker.id",
@@ -27,8 +29,7 @@ pub(super) enum Vendor {
 pub(super) struct Image {
     pub(super) vendor: Vendor,
     pub(super) is_kafka: bool,
-    /// Kafka's major and minor version.
-    pub(super) release: Option<(u32, u32)>,
+    pub(super) release: Option<Release>,
 }
 
 impl Image {
@@ -48,14 +49,12 @@ impl Image {
             _ if name.starts_with("cp-") || name == "confluent-local" => {
                 version(tag).and_then(of_confluent)
             }
-            Vendor::Wurstmeister if tag == "latest" => Some((2, 8)),
+            Vendor::Wurstmeister if tag == "latest" => Some(Release(2, 8)),
             // Scala's version comes first: 2.13-2.8.1.
             Vendor::Wurstmeister => tag.rsplit('-').find_map(version),
-            Vendor::Apache | Vendor::Bitnami => version(tag).or(match tag.split('-').next() {
-                Some("2") => Some((2, 8)),
-                Some("3") => Some((3, 9)),
-                _ => None,
-            }),
+            Vendor::Apache | Vendor::Bitnami => {
+                version(tag).or_else(|| Release::last_of(tag.split('-').next()?.parse().ok()?))
+            }
             // Other tags are often the version of another product: 0.45.0-kafka-3.9.0.
             _ => reference.rsplit_once("kafka-").and_then(|(_, rest)| version(rest)),
         };
@@ -76,18 +75,18 @@ impl Image {
     }
 }
 
-fn version(tag: &str) -> Option<(u32, u32)> {
+fn version(tag: &str) -> Option<Release> {
     let mut numbers = tag.split(['.', '-']).map(|part| part.parse::<u8>().ok().map(u32::from));
-    Some((numbers.next()??, numbers.next()??))
+    Some(Release(numbers.next()??, numbers.next()??))
 }
 
 /// The Kafka release in a release of Confluent Platform.
-fn of_confluent((major, minor): (u32, u32)) -> Option<(u32, u32)> {
+fn of_confluent(Release(major, minor): Release) -> Option<Release> {
     match major {
         ..=2 => None,
-        3 => Some((0, if minor < 3 { 10 } else { 11 })),
-        4 | 5 => Some((major - 3, minor)),
-        6 => Some((2, minor + 6)),
-        _ => Some((major - 4, minor)),
+        3 => Some(Release(0, if minor < 3 { 10 } else { 11 })),
+        4 | 5 => Some(Release(major - 3, minor)),
+        6 => Some(Release(2, minor + 6)),
+        _ => Some(Release(major - 4, minor)),
     }
 }

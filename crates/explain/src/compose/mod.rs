@@ -11,6 +11,7 @@ mod yaml;
 use std::collections::BTreeSet;
 
 use highwater_phrase::{Lang, files as text};
+use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
 use crate::lines::{Parsed, excerpt};
@@ -113,8 +114,9 @@ fn settings_for_check(cluster: &Cluster<'_>) -> Vec<(u32, String, String)> {
 }
 
 fn describe(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
-    let kafka =
-        cluster.release.map_or("Kafka".into(), |(major, minor)| format!("Kafka {major}.{minor}"));
+    let kafka = cluster
+        .release
+        .map_or("Kafka".into(), |Release(major, minor)| format!("Kafka {major}.{minor}"));
     let headline = match cluster.brokers().any(|node| node.is_controller) {
         _ if cluster.uses_zookeeper => text::with_zookeeper,
         true => text::with_combined,
@@ -160,9 +162,9 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
         && !service.settings.is_empty()
         && !service.settings.contains_key(OFFSETS_RF);
     let given = service.get(OFFSETS_RF).map(|it| it.number(OFFSETS_RF, 1..=i16::MAX as u32, lang));
+    let is_enforced = cluster.release.is_none_or(Release::enforces_offsets_replication_factor);
     match given.transpose()?.or(has_default.then_some(3)) {
-        // Enforced since 0.11 (KIP-115).
-        Some(rf) if rf > brokers && cluster.release.is_none_or(|it| it >= (0, 11)) => {
+        Some(rf) if rf > brokers && is_enforced => {
             section.warn(text::offsets_rf_above_brokers(lang, rf));
         }
         Some(1) if brokers > 1 => section.warn(text::offsets_rf_one(lang)),
