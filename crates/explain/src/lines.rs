@@ -1,11 +1,8 @@
 //! What the readers share.
 
 use highwater_input::unquote;
-use highwater_phrase::{Lang, files as text};
 
-use crate::view::Error;
-
-pub(crate) type Parsed<T> = Result<T, Error>;
+use crate::error::{Expected, FileError, Problem};
 
 /// A line that is not blank.
 pub(crate) struct Line<'a> {
@@ -30,8 +27,8 @@ impl Line<'_> {
         self.raw.len() - self.raw.trim_start().len()
     }
 
-    pub(crate) fn expected(&self, what: String, lang: Lang) -> Error {
-        Error::new(self.number, text::expected(lang, what, excerpt(self.text)))
+    pub(crate) fn expected(&self, what: Expected) -> FileError {
+        Problem::Expected(what, excerpt(self.text)).at(self.number)
     }
 }
 
@@ -43,13 +40,16 @@ pub(crate) fn has_topics(text: &str) -> bool {
 }
 
 /// Whether a word has only the characters of a topic's or a container's name.
-pub(crate) fn is_name(word: &str) -> bool {
+#[must_use]
+pub fn is_name(word: &str) -> bool {
     (1..=249).contains(&word.len())
         && word.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c))
         && !matches!(word, "." | "..")
 }
 
-pub(crate) fn excerpt(text: &str) -> String {
+/// The beginning of a text, on one line, for a message.
+#[must_use]
+pub fn excerpt(text: &str) -> String {
     let text = text.split_whitespace().take(60).collect::<Vec<_>>().join(" ");
     let mut chars = text.chars().filter(|c| !c.is_control());
     let start: String = chars.by_ref().take(80).collect();

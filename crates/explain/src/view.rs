@@ -154,6 +154,8 @@ pub struct Error {
     pub message: String,
 }
 
+pub(crate) type Parsed<T> = Result<T, Error>;
+
 impl Error {
     pub(crate) fn new(line: usize, message: String) -> Error {
         Error { file: String::new(), line, message }

@@ -11,7 +11,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_phrase::{Lang, files as text};
 
 use crate::view::Section;
-pub(crate) use reader::{File, Reader};
+pub(crate) use reader::{File, MAX_EPOCHS, MAX_FILES, Reader};
+use source::Source;
 
 pub(crate) fn sections(files: &[File], lang: Lang) -> Vec<Section> {
     let (epochs, offsets): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.is_epochs());
@@ -25,7 +26,7 @@ pub(crate) fn sections(files: &[File], lang: Lang) -> Vec<Section> {
         groups.entry((true, file.source.offset_file())).or_default().push(file);
     }
     let sections = groups.into_iter().map(|((is_offsets, name), files)| {
-        let labels = source::labels(files.iter().map(|file| &file.source), lang);
+        let labels = labels(files.iter().map(|file| &file.source), lang);
         let build = if is_offsets { offsets::section } else { epochs::section };
         let mut section = build(name, &files, &labels, lang);
         if files.iter().any(|file| !file.has_header) {
@@ -34,4 +35,17 @@ pub(crate) fn sections(files: &[File], lang: Lang) -> Vec<Section> {
         section
     });
     sections.collect()
+}
+
+/// The first kind of label that tells the files apart, or else numbers.
+fn labels<'a>(sources: impl Iterator<Item = &'a Source>, lang: Lang) -> Vec<String> {
+    let all: Vec<_> = sources.map(Source::labels).collect();
+    let column = |index: usize| all.iter().map(move |labels| labels[index]);
+    let is_distinct = |index: &usize| {
+        column(*index).filter(|label| !label.is_empty()).collect::<BTreeSet<_>>().len() == all.len()
+    };
+    match (0..4).find(is_distinct) {
+        Some(index) => column(index).map(str::to_owned).collect(),
+        None => (1..=all.len()).map(|number| text::numbered(lang, number)).collect(),
+    }
 }

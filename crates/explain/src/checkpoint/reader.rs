@@ -5,25 +5,24 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use highwater_input::{is_log, is_noise, is_prompt};
-use highwater_phrase::{Lang, files as text, grouped};
 
 use super::source::{self, Source};
-use crate::lines::{Line, Parsed, excerpt, has_topics, is_name};
-use crate::view::Error;
+use crate::error::{Expected, Parsed, Problem};
+use crate::lines::{Line, excerpt, has_topics, is_name};
 
 /// Comparing two files takes quadratic time.
-const MAX_EPOCHS: usize = 2_000;
-const MAX_FILES: usize = 1_000;
+pub const MAX_EPOCHS: usize = 2_000;
+pub const MAX_FILES: usize = 1_000;
 
 /// At most one of `epochs` and `offsets` has entries.
 #[derive(Default)]
-pub(crate) struct File {
-    pub(super) source: Source,
-    pub(super) has_header: bool,
+pub struct File {
+    pub source: Source,
+    pub has_header: bool,
     /// Each epoch and its start offset.
-    pub(super) epochs: Vec<(u32, u64)>,
+    pub epochs: Vec<(u32, u64)>,
     /// By topic and partition.
-    pub(super) offsets: BTreeMap<(String, u32), u64>,
+    pub offsets: BTreeMap<(String, u32), u64>,
 }
 
 enum Entry<'a> {
@@ -32,24 +31,25 @@ enum Entry<'a> {
 }
 
 impl File {
-    pub(super) fn is_epochs(&self) -> bool {
+    #[must_use]
+    pub fn is_epochs(&self) -> bool {
         !self.epochs.is_empty() || self.offsets.is_empty() && self.source.offset_file().is_none()
     }
 
-    fn add(&mut self, line: &Line<'_>, lang: Lang) -> Parsed<()> {
+    fn add(&mut self, line: &Line<'_>) -> Parsed<()> {
         match entry(line) {
             Some(Entry::Epoch(epoch, start)) if self.offsets.is_empty() => {
                 if self.epochs.last().is_some_and(|last| epoch <= last.0 || start < last.1) {
-                    return Err(line.expected(text::expect_increasing(lang), lang));
+                    return Err(line.expected(Expected::IncreasingEpoch));
                 }
                 self.epochs.push((epoch, start));
             }
             Some(Entry::Offset(topic, partition, offset)) if self.epochs.is_empty() => {
                 if *self.offsets.entry((topic.into(), partition)).or_insert(offset) != offset {
-                    return Err(line.expected(text::expect_once(lang), lang));
+                    return Err(line.expected(Expected::PartitionOnce));
                 }
             }
-            _ => return Err(line.expected(text::expect_entry(lang), lang)),
+            _ => return Err(line.expected(Expected::Entry)),
         }
         Ok(())
     }
@@ -92,7 +92,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The file that begins at the first line, and its number of lines.
-    pub(crate) fn read(&mut self, lines: &[Line<'_>], lang: Lang) -> Parsed<Option<(File, usize)>> {
+    pub(crate) fn read(&mut self, lines: &[Line<'_>]) -> Parsed<Option<(File, usize)>> {
         if number(&lines[0]).is_none() && !resembles_entry(&lines[0]) {
             return Ok(None);
         }
@@ -108,7 +108,7 @@ impl<'a> Reader<'a> {
             (Some(0), Some(count)) if is_likely || is_entry(2) => Some(count),
             (Some(version), _) if is_likely && (is_entry(1) || is_entry(2)) => {
                 let line = head[usize::from(version == 0)];
-                return Err(line.expected(text::expect_header(lang), lang));
+                return Err(line.expected(Expected::Header));
             }
             (None, _) if is_named && is_entry(0) || is_likely && is_entry(1) => None,
             _ => return Ok(None),
@@ -122,18 +122,14 @@ impl<'a> Reader<'a> {
             if entry(line).is_none() && (!is_due || is_noise(line.text)) {
                 break;
             }
-            file.add(line, lang)?;
+            file.add(line)?;
             (last, found) = (line, found + 1);
         }
         if let Some(count) = count.filter(|count| *count != found) {
-            return Err(Error::new(head[1].number, text::wrong_count(lang, count, found)));
+            return Err(Problem::WrongCount { announced: count, found }.at(head[1].number));
         }
         if file.epochs.len() > MAX_EPOCHS || self.files > MAX_FILES {
-            let [files, epochs] = [MAX_FILES, MAX_EPOCHS].map(|limit| grouped(limit as u64));
-            return Err(Error::new(
-                head[0].number,
-                text::too_many_checkpoints(lang, files, epochs),
-            ));
+            return Err(Problem::TooManyCheckpoints.at(head[0].number));
         }
         Ok(Some((file, lines.partition_point(|line| line.number <= last.number))))
     }

@@ -1,21 +1,18 @@
 //! Finds a checkpoint's broker, partition and file name in the commands before it.
 
-use std::collections::BTreeSet;
-
 use highwater_input::is_prompt;
-use highwater_phrase::{Lang, files as text};
 
 use crate::lines::{excerpt, is_name};
 
-pub(super) const EPOCHS: &str = "leader-epoch-checkpoint";
-pub(super) const HIGH_WATERMARKS: &str = "replication-offset-checkpoint";
-pub(super) const RECOVERY_POINTS: &str = "recovery-point-offset-checkpoint";
-pub(super) const LOG_STARTS: &str = "log-start-offset-checkpoint";
-pub(super) const CLEANER: &str = "cleaner-offset-checkpoint";
+pub const EPOCHS: &str = "leader-epoch-checkpoint";
+pub const HIGH_WATERMARKS: &str = "replication-offset-checkpoint";
+pub const RECOVERY_POINTS: &str = "recovery-point-offset-checkpoint";
+pub const LOG_STARTS: &str = "log-start-offset-checkpoint";
+pub const CLEANER: &str = "cleaner-offset-checkpoint";
 
 /// Each part is empty where it is unknown.
 #[derive(Clone, Default)]
-pub(super) struct Source {
+pub struct Source {
     /// The target of `docker exec`, `kubectl exec` or `ssh`, or a heading such as `# broker 1`.
     pub(super) broker: String,
     pub(super) path: String,
@@ -40,7 +37,8 @@ impl Source {
         self.directory = excerpt(directory.rsplit(['/', '\\']).next().unwrap_or(""));
     }
 
-    pub(super) fn partition(&self) -> Option<&str> {
+    #[must_use]
+    pub fn partition(&self) -> Option<&str> {
         let parent = self.path.rsplit(['/', '\\']).nth(1).filter(|parent| *parent != ".");
         let directory = parent.unwrap_or(&self.directory);
         let (topic, number) = directory.rsplit_once('-')?;
@@ -48,30 +46,20 @@ impl Source {
         (is_partition && self.path.contains(EPOCHS)).then_some(directory)
     }
 
-    pub(super) fn offset_file(&self) -> Option<&str> {
+    #[must_use]
+    pub fn offset_file(&self) -> Option<&str> {
         let names = [HIGH_WATERMARKS, RECOVERY_POINTS, LOG_STARTS, CLEANER];
         names.into_iter().find(|name| self.path.contains(name.trim_end_matches("-checkpoint")))
     }
 
-    fn labels(&self) -> [&str; 4] {
+    /// The names that could tell it from other files, best first.
+    #[must_use]
+    pub fn labels(&self) -> [&str; 4] {
         let suffixes = [Some(EPOCHS), self.offset_file(), self.partition()].into_iter().flatten();
         let path = suffixes.fold(&*self.path, |path, suffix| {
             path.trim_end_matches(suffix).trim_end_matches(['/', '\\', '-', '.'])
         });
         [&self.broker, &self.host, path, &self.input]
-    }
-}
-
-/// The first kind of label that tells the files apart, or else numbers.
-pub(super) fn labels<'a>(sources: impl Iterator<Item = &'a Source>, lang: Lang) -> Vec<String> {
-    let all: Vec<_> = sources.map(Source::labels).collect();
-    let column = |index: usize| all.iter().map(move |labels| labels[index]);
-    let is_distinct = |index: &usize| {
-        column(*index).filter(|label| !label.is_empty()).collect::<BTreeSet<_>>().len() == all.len()
-    };
-    match (0..4).find(is_distinct) {
-        Some(index) => column(index).map(str::to_owned).collect(),
-        None => (1..=all.len()).map(|number| text::numbered(lang, number)).collect(),
     }
 }
 

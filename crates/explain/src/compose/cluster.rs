@@ -9,8 +9,8 @@ use highwater_protocol::node_ids::NodeIds;
 
 use super::image::Vendor;
 use super::service::Service;
-use crate::lines::Parsed;
-use crate::view::{Error, Section, list};
+use super::values::{expected, number};
+use crate::view::{Error, Parsed, Section, list};
 
 pub(super) const VOTERS: &str = "controller.quorum.voters";
 pub(super) const ZOOKEEPER: &str = "zookeeper.connect";
@@ -153,7 +153,8 @@ fn nodes<'a>(
             Some(roles)
                 if service.list("process.roles").any(|it| it != "broker" && it != "controller") =>
             {
-                return Err(roles.expected(
+                return Err(expected(
+                    roles,
                     text::expect_either(lang, "process.roles", "broker", "controller"),
                     lang,
                 ));
@@ -167,10 +168,10 @@ fn nodes<'a>(
         };
         let node = |id| Node { service, id, is_broker, is_controller };
         let replicas = Some(&service.replicas).filter(|it| it.is_known());
-        for _ in 0..replicas.map_or(Ok(1), |it| it.number("replicas", 0..=MAX_BROKERS, lang))? {
+        for _ in 0..replicas.map_or(Ok(1), |it| number(it, "replicas", 0..=MAX_BROKERS, lang))? {
             match service.get("node.id").or(service.get("broker.id")).filter(|id| id.text != "-1") {
                 Some(value) => {
-                    let id = value.number("node.id", 0..=NodeIds::MAX, lang)?;
+                    let id = number(value, "node.id", 0..=NodeIds::MAX, lang)?;
                     if !ids.insert(id) {
                         return Err(Error::new(value.line, text::duplicate_id(lang, id)));
                     }

@@ -18,7 +18,7 @@ const BROKER_IMAGES: [&str; 6] =
     ["kafka", "kafka-native", "cp-kafka", "cp-server", "cp-enterprise-kafka", "confluent-local"];
 
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Vendor {
+pub enum Vendor {
     Apache,
     Bitnami,
     Confluent,
@@ -26,10 +26,10 @@ pub(super) enum Vendor {
     Other,
 }
 
-pub(super) struct Image {
-    pub(super) vendor: Vendor,
+pub struct Image {
+    pub vendor: Vendor,
     pub(super) is_kafka: bool,
-    pub(super) release: Option<Release>,
+    pub release: Option<Release>,
 }
 
 impl Image {
@@ -62,7 +62,8 @@ impl Image {
     }
 
     /// The setting that a variable is meant for, and whether the image applies it.
-    pub(super) fn setting(&self, variable: &str) -> Option<(String, bool)> {
+    #[must_use]
+    pub fn setting(&self, variable: &str) -> Option<(String, bool)> {
         let name = variable.strip_prefix("KAFKA_")?;
         let has_cfg = name.starts_with("CFG_");
         let setting = name.trim_start_matches("CFG_").to_ascii_lowercase().replace('_', ".");

@@ -3,9 +3,11 @@
 mod cluster;
 mod finder;
 mod image;
+mod reader;
 mod scenario;
 mod service;
 mod topic;
+mod values;
 mod yaml;
 
 use std::collections::BTreeSet;
@@ -14,17 +16,16 @@ use highwater_phrase::{Lang, files as text};
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
-use crate::lines::{Parsed, excerpt};
-use crate::view::{Error, Kind, NodeCard, Section, list};
+use crate::lines::excerpt;
+use crate::view::{Error, Kind, NodeCard, Parsed, Section, list};
 use cluster::{Cluster, Node, VOTERS, ZOOKEEPER};
-use finder::Document;
 pub(crate) use finder::Finder;
 use image::Vendor;
-use service::Service;
-use topic::{MIN_ISR, RF, Topic, UNCLEAN};
-use yaml::Yaml;
+pub(crate) use reader::{File, MAX_SERVICES};
+use service::{RF, Service};
+use topic::{MIN_ISR, Topic, UNCLEAN};
+use values::number;
 
-const MAX_SERVICES: usize = 200;
 const OFFSETS_RF: &str = "offsets.topic.replication.factor";
 const RELATED: [&str; 3] = ["acks-min-isr", "quorum-sizing", "combined-nodes"];
 
@@ -47,36 +48,20 @@ const RELEVANT: [&str; 7] = ["replica", "sync", "isr", "leader", "flush", "reten
 
 /// Also adds what a check of the topics needs to `broker_settings`.
 pub(crate) fn sections(
-    document: &Document,
+    file: &File,
     broker_settings: &mut Vec<(u32, String, String)>,
     lang: Lang,
 ) -> Parsed<Vec<Section>> {
-    let first_line = document.first_line;
-    let root = Yaml::load(&document.yaml, first_line).map_err(|error| {
-        let line = error.marker().line().min(document.yaml.lines().count()).saturating_sub(1);
-        Error::new(first_line + line, text::bad_yaml(lang, error.info()))
-    })?;
-    let all = root.get("services").unwrap_or(&root);
-    let top_level =
-        root.entries.iter().filter(|(key, _)| !key.starts_with("x-") && *key != "services");
-    let stray = top_level.filter_map(|(_, node)| node.get("image")).next();
-    if let Some(image) = stray.filter(|_| root.get("services").is_some()) {
-        return Err(Error::new(image.line, text::stray_service(lang)));
-    }
-    if all.entries.len() > MAX_SERVICES {
-        return Err(Error::new(first_line, text::too_many_services(lang, MAX_SERVICES)));
-    }
-    let services = all.entries.keys().map(|name| Service::read(name, all, lang));
-    let services = services.collect::<Parsed<Vec<_>>>()?;
-    let clusters = cluster::split(&services);
+    let services = &file.services;
+    let clusters = cluster::split(services);
     if clusters.is_empty() {
-        return Err(Error::new(first_line, text::no_broker(lang)));
+        return Err(Error::new(file.first_line, text::no_broker(lang)));
     }
     let others: Vec<_> = services.iter().filter(|service| !service.is_server()).collect();
     let sections = clusters.iter().map(|servers| {
         let mut section = Section::new(Kind::Compose, "docker-compose".into(), &RELATED, lang);
-        section.assumptions.extend(document.was_flat.then(|| text::was_flat(lang)));
-        let cluster = Cluster::read(servers, &services, &mut section, lang)?;
+        section.assumptions.extend(file.was_flat.then(|| text::was_flat(lang)));
+        let cluster = Cluster::read(servers, services, &mut section, lang)?;
         let is_client = |other: &&&Service| {
             clusters.len() == 1
                 || servers.iter().any(|it| other.command.text.contains(&format!("{}:", it.name)))
@@ -88,7 +73,7 @@ pub(crate) fn sections(
         describe(&cluster, &mut section, lang);
         check(&cluster, &topic, &mut section, lang)?;
         section.scenario = scenario::write(&cluster, &topic, &mut section.assumptions, lang);
-        list_unread(servers, &others, root.get("include").is_some(), &mut section, lang);
+        list_unread(servers, &others, file.has_include, &mut section, lang);
         section.findings.sort_by_key(|finding| finding.warning);
         Ok(section)
     });
@@ -161,7 +146,7 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
         && service.external.is_empty()
         && !service.settings.is_empty()
         && !service.settings.contains_key(OFFSETS_RF);
-    let given = service.get(OFFSETS_RF).map(|it| it.number(OFFSETS_RF, 1..=i16::MAX as u32, lang));
+    let given = service.get(OFFSETS_RF).map(|it| number(it, OFFSETS_RF, 1..=i16::MAX as u32, lang));
     let is_enforced = cluster.release.is_none_or(Release::enforces_offsets_replication_factor);
     match given.transpose()?.or(has_default.then_some(3)) {
         Some(rf) if rf > brokers && is_enforced => {

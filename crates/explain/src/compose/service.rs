@@ -2,14 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::iter::successors;
-use std::ops::RangeInclusive;
 
-use highwater_phrase::{Lang, files as text};
-
-use super::image::Image;
+use super::image::{Image, Vendor};
 use super::yaml::Yaml;
-use crate::lines::{Parsed, arguments, excerpt, is_name};
-use crate::view::Error;
+use crate::error::{Parsed, Problem};
+use crate::lines::{arguments, excerpt, is_name};
+
+pub const RF: &str = "default.replication.factor";
 
 const MAX_EXTENDS: usize = 8;
 const SERVER_SETTINGS: [&str; 5] =
@@ -17,10 +16,10 @@ const SERVER_SETTINGS: [&str; 5] =
 
 /// A value with the defaults of its variables applied.
 #[derive(Clone, Default)]
-pub(super) struct Value {
-    pub(super) line: usize,
-    pub(super) text: String,
-    pub(super) has_variable: bool,
+pub struct Value {
+    pub line: usize,
+    pub text: String,
+    pub has_variable: bool,
 }
 
 impl Value {
@@ -28,45 +27,38 @@ impl Value {
         Value { line, text: interpolate(raw).trim().into(), has_variable: raw.contains('$') }
     }
 
-    pub(super) fn part(&self, text: &str) -> Value {
+    fn part(&self, text: &str) -> Value {
         Value { text: text.into(), ..*self }
     }
 
     /// A variable without a value is passed through from the shell.
-    pub(super) fn is_known(&self) -> bool {
+    #[must_use]
+    pub fn is_known(&self) -> bool {
         !["", "~", "null"].contains(&&*self.text) && !self.text.contains(['$', '{'])
     }
-
-    pub(super) fn number(&self, name: &str, range: RangeInclusive<u32>, lang: Lang) -> Parsed<u32> {
-        let number = self.text.parse().ok().filter(|number| range.contains(number));
-        number.ok_or_else(|| {
-            self.expected(text::expect_number(lang, name, range.start(), range.end()), lang)
-        })
-    }
-
-    pub(super) fn expected(&self, what: String, lang: Lang) -> Error {
-        Error::new(self.line, text::expected(lang, what, excerpt(&self.text)))
-    }
 }
 
-pub(super) struct Service {
-    pub(super) name: String,
-    pub(super) line: usize,
+pub struct Service {
+    pub name: String,
+    pub line: usize,
     /// The names under which other containers reach it.
-    pub(super) hosts: [String; 3],
-    pub(super) reference: Value,
-    pub(super) image: Image,
+    pub hosts: [String; 3],
+    pub reference: Value,
+    pub image: Image,
     /// The entry point and the command.
-    pub(super) command: Value,
-    pub(super) replicas: Value,
-    pub(super) environment: BTreeMap<String, Value>,
-    pub(super) settings: BTreeMap<String, Value>,
+    pub command: Value,
+    pub replicas: Value,
+    pub environment: BTreeMap<String, Value>,
+    pub settings: BTreeMap<String, Value>,
     /// What can change the settings and is not in the file.
-    pub(super) external: Vec<String>,
+    pub external: Vec<String>,
 }
+
+/// A topic's name and its own settings, under the names of the broker's defaults.
+pub type CreatedTopic<'a> = (&'a str, BTreeMap<&'a str, Value>);
 
 impl Service {
-    pub(super) fn read(name: &str, services: &Yaml, lang: Lang) -> Parsed<Service> {
+    pub(super) fn read(name: &str, services: &Yaml) -> Parsed<Service> {
         let layers = successors(services.get(name), |service| {
             let extends = service.get("extends").filter(|it| it.get("file").is_none())?;
             services.get(&extends.get("service").unwrap_or(extends).text)
@@ -84,7 +76,7 @@ impl Service {
             for item in node.items.iter().map(|item| &**item).chain(scalar.then_some(node)) {
                 let (key, raw) = item.text.split_once('=').unwrap_or((&item.text, ""));
                 if scalar || key.is_empty() || key.starts_with("KAFKA_") && !is_name(key) {
-                    return Err(Error::new(item.line, text::bad_variable(lang)));
+                    return Err(Problem::InvalidVariable.at(item.line));
                 }
                 environment.insert(key.into(), Value::new(item.line, raw));
             }
@@ -131,24 +123,46 @@ impl Service {
         })
     }
 
-    pub(super) fn get(&self, setting: &str) -> Option<&Value> {
+    #[must_use]
+    pub fn get(&self, setting: &str) -> Option<&Value> {
         self.settings.get(setting).filter(|value| value.is_known())
     }
 
     /// The items of a setting that is a list.
-    pub(super) fn list(&self, setting: &str) -> impl Iterator<Item = &str> {
+    pub fn list(&self, setting: &str) -> impl Iterator<Item = &str> {
         let items = self.settings.get(setting).map_or("", |value| &value.text).split(',');
         items.map(|item| item.trim_matches([' ', '\n', '"', '\''])).filter(|item| !item.is_empty())
     }
 
     /// Whether it runs a Kafka server. Containers that only run a tool often have the same image and environment.
-    pub(super) fn is_server(&self) -> bool {
+    #[must_use]
+    pub fn is_server(&self) -> bool {
         let has = |setting| self.settings.get(setting).is_some_and(|value| value.text != "ignored");
         let runs = |programs: &[&str]| programs.iter().any(|it| self.command.text.contains(it));
         let starts = runs(&["kafka-server-start", "start-kafka", "docker/run", "kafka/run.sh"]);
         let is_configured = SERVER_SETTINGS.into_iter().any(has);
         is_configured && (starts || !runs(&["kafka-topics", "kafka-console"]))
             || self.image.is_kafka && (starts || self.command.text.is_empty())
+    }
+
+    /// From `kafka-topics.sh --create`, and from wurstmeister's `KAFKA_CREATE_TOPICS=name:partitions:replicas`.
+    #[must_use]
+    pub fn created_topics(&self) -> Vec<CreatedTopic<'_>> {
+        let commands = self.command.text.split("kafka-topics").filter(|it| it.contains("--create"));
+        let commands = commands.filter_map(|command| {
+            let configs = arguments(command, "--config").filter_map(|it| it.split_once('='));
+            let rf = arguments(command, "--replication-factor")
+                .filter(|rf| *rf != "-1")
+                .map(|rf| (RF, rf));
+            let settings = configs.chain(rf).map(|(name, text)| (name, self.command.part(text)));
+            Some((arguments(command, "--topic").next()?, settings.collect()))
+        });
+        let reads_list = matches!(self.image.vendor, Vendor::Wurstmeister | Vendor::Other);
+        let listed = self.list("create.topics").filter(|_| reads_list).filter_map(|topic| {
+            let mut parts = topic.split([':', ' ', '\n', ';']);
+            Some((parts.next()?, [(RF, self.get("create.topics")?.part(parts.nth(1)?))].into()))
+        });
+        commands.chain(listed).collect()
     }
 }
 

@@ -5,12 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_phrase::{Lang, files as text};
 
 use super::cluster::{Cluster, MAX_BROKERS, Node};
-use super::image::Vendor;
-use super::service::{Service, Value};
-use crate::lines::{Parsed, arguments, excerpt, is_name};
-use crate::view::Section;
+use super::service::{RF, Service, Value};
+use super::values::{expected, number};
+use crate::lines::{excerpt, is_name};
+use crate::view::{Parsed, Section};
 
-pub(super) const RF: &str = "default.replication.factor";
 pub(super) const MIN_ISR: &str = "min.insync.replicas";
 pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
 
@@ -21,9 +20,6 @@ pub(super) struct Topic {
     pub(super) unclean: bool,
 }
 
-/// A topic's name and its own settings, under the names of the broker's defaults.
-type Created<'a> = (&'a str, BTreeMap<&'a str, Value>);
-
 impl Topic {
     pub(super) fn read(
         cluster: &Cluster<'_>,
@@ -31,7 +27,7 @@ impl Topic {
         section: &mut Section,
         lang: Lang,
     ) -> Parsed<Topic> {
-        let mut created = creators.iter().flat_map(|service| created(service));
+        let mut created = creators.iter().flat_map(|service| service.created_topics());
         let created = created.find(|(name, _)| is_name(name) && !name.starts_with('_'));
         section.assumptions.push(match &created {
             Some((name, _)) => text::created_topic(lang, name),
@@ -87,27 +83,9 @@ impl Topic {
 
 fn parse(name: &str, value: &Value, lang: Lang) -> Parsed<u32> {
     if name != UNCLEAN {
-        return value.number(name.trim_start_matches("default."), 1..=MAX_BROKERS, lang);
+        return number(value, name.trim_start_matches("default."), 1..=MAX_BROKERS, lang);
     }
     let flag = value.text.to_ascii_lowercase().parse::<bool>();
     flag.map(u32::from)
-        .map_err(|_| value.expected(text::expect_either(lang, name, true, false), lang))
-}
-
-/// From `kafka-topics.sh --create`, and from wurstmeister's `KAFKA_CREATE_TOPICS=name:partitions:replicas`.
-fn created(service: &Service) -> Vec<Created<'_>> {
-    let commands = service.command.text.split("kafka-topics").filter(|it| it.contains("--create"));
-    let commands = commands.filter_map(|command| {
-        let configs = arguments(command, "--config").filter_map(|it| it.split_once('='));
-        let rf =
-            arguments(command, "--replication-factor").filter(|rf| *rf != "-1").map(|rf| (RF, rf));
-        let settings = configs.chain(rf).map(|(name, text)| (name, service.command.part(text)));
-        Some((arguments(command, "--topic").next()?, settings.collect()))
-    });
-    let reads_list = matches!(service.image.vendor, Vendor::Wurstmeister | Vendor::Other);
-    let listed = service.list("create.topics").filter(|_| reads_list).filter_map(|topic| {
-        let mut parts = topic.split([':', ' ', '\n', ';']);
-        Some((parts.next()?, [(RF, service.get("create.topics")?.part(parts.nth(1)?))].into()))
-    });
-    commands.chain(listed).collect()
+        .map_err(|_| expected(value, text::expect_either(lang, name, true, false), lang))
 }

@@ -5,11 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_input::{is_log, is_noise};
-use highwater_phrase::{Lang, files as text};
 
 use super::wrapping;
-use crate::lines::{Line, Parsed, arguments, excerpt, has_topics, is_name};
-use crate::view::Error;
+use crate::error::{Expected, Parsed, Problem};
+use crate::lines::{Line, arguments, excerpt, has_topics, is_name};
 
 const MISSING: [&str; 3] = ["-", "unknown", "none"];
 const MAX_COLUMNS: usize = 20;
@@ -20,23 +19,23 @@ const DEFAULT_HEADER: &str =
 
 /// One group at one time.
 #[derive(Default)]
-pub(crate) struct Table {
-    pub(super) group: String,
-    pub(super) is_rebalancing: bool,
+pub struct Table {
+    pub group: String,
+    pub is_rebalancing: bool,
     /// By topic and partition.
-    pub(super) rows: BTreeMap<(String, u32), Row>,
+    pub rows: BTreeMap<(String, u32), Row>,
     /// The number of members without a partition.
-    pub(super) idle: usize,
+    pub idle: usize,
 }
 
-pub(super) struct Row {
-    pub(super) committed: Option<u64>,
-    pub(super) end: Option<u64>,
-    pub(super) owner: Owner,
+pub struct Row {
+    pub committed: Option<u64>,
+    pub end: Option<u64>,
+    pub owner: Owner,
 }
 
 #[derive(PartialEq)]
-pub(super) enum Owner {
+pub enum Owner {
     /// The column was cut off.
     Unknown,
     Unassigned,
@@ -44,7 +43,8 @@ pub(super) enum Owner {
 }
 
 impl Row {
-    pub(super) fn lag(&self) -> Option<i128> {
+    #[must_use]
+    pub fn lag(&self) -> Option<i128> {
         Some(i128::from(self.end?) - i128::from(self.committed?))
     }
 }
@@ -67,7 +67,7 @@ pub(crate) struct Reader {
 
 impl Reader {
     /// Reads a message, a header or a row, and returns its number of lines.
-    pub(crate) fn read(&mut self, lines: &[Line<'_>], lang: Lang) -> Parsed<Option<usize>> {
+    pub(crate) fn read(&mut self, lines: &[Line<'_>]) -> Parsed<Option<usize>> {
         let header = wrapping::header(lines);
         self.is_wrapped |= header.is_some();
         let may_continue =
@@ -84,17 +84,17 @@ impl Reader {
         let joined = header.or_else(row);
         let (text, count) =
             joined.as_ref().map_or((lines[0].text, 1), |(text, count)| (text, *count));
-        Ok(self.read_line(&Line { text, ..lines[0] }, lang)?.then_some(count))
+        Ok(self.read_line(&Line { text, ..lines[0] })?.then_some(count))
     }
 
-    fn read_line(&mut self, line: &Line<'_>, lang: Lang) -> Parsed<bool> {
+    fn read_line(&mut self, line: &Line<'_>) -> Parsed<bool> {
         if self.read_message(line.text) {
             return Ok(true);
         }
         let cells = cells(line.text);
         let Some(&first) = cells.first() else { return Ok(false) };
         if ["GROUP", "TOPIC", "PARTITION"].contains(&first) {
-            return self.read_header(line, lang);
+            return self.read_header(line);
         }
         if self.header.is_empty() {
             if cells.len() != 9 || !starts_offsets(&cells[2..]) || !cells[7].starts_with(['/', '-'])
@@ -120,15 +120,15 @@ impl Reader {
                 && is_name(first)
                 && numbers >= if self.empty_header.is_some() { 1 } else { 3 };
         if self.is_open && is_row {
-            return Err(line.expected(text::expect_row(lang), lang));
+            return Err(line.expected(Expected::Row));
         }
         self.is_open &= !is_other || is_log(line.text);
         Ok(false)
     }
 
-    pub(crate) fn finish(mut self, lang: Lang) -> Parsed<Vec<Table>> {
+    pub(crate) fn finish(mut self) -> Parsed<Vec<Table>> {
         if let Some(line) = self.empty_header.filter(|_| self.tables.is_empty()) {
-            return Err(Error::new(line, text::no_rows(lang)));
+            return Err(Problem::NoRows.at(line));
         }
         // The warning goes to stderr, so it can also follow its table.
         for table in self.tables.iter_mut().rev() {
@@ -151,16 +151,16 @@ impl Reader {
         }
     }
 
-    fn read_header(&mut self, line: &Line<'_>, lang: Lang) -> Parsed<bool> {
+    fn read_header(&mut self, line: &Line<'_>) -> Parsed<bool> {
         let text = line.text.replace(" OFFSET", "-OFFSET").replace("LOG END", "LOG-END");
         let header = cells(&text);
         self.is_open = header.contains(&"CURRENT-OFFSET");
         if self.is_open {
             if !["TOPIC", "PARTITION", "LOG-END-OFFSET"].iter().all(|name| header.contains(name)) {
-                return Err(line.expected(text::expect_columns(lang), lang));
+                return Err(line.expected(Expected::Columns));
             }
             if header.windows(3).any(starts_offsets) {
-                return Err(line.expected(text::expect_row(lang), lang));
+                return Err(line.expected(Expected::Row));
             }
             self.header = header.into_iter().map(str::to_owned).collect();
             self.empty_header = Some(line.number);

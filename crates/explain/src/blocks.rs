@@ -1,0 +1,161 @@
+//! Divides the inputs into typed blocks: checkpoints, Docker Compose files, consumer groups, and the description of the topics.
+//!
+//! They can be separate inputs or parts of one paste. Each line is in a block, is noise, or is an error.
+
+use std::borrow::Cow;
+
+use highwater_input::{clean, is_noise, strip_markup};
+
+use crate::error::{FileError, Parsed, Problem};
+use crate::lines::{Line, excerpt, has_topics};
+use crate::{checkpoint, compose, group};
+
+/// The largest total size of the inputs that contain such files.
+pub const MAX_BYTES: usize = 4 << 20;
+
+/// A file or a paste.
+#[derive(Clone, Copy, Debug)]
+pub struct Input<'a> {
+    name: &'a str,
+    text: &'a str,
+}
+
+impl<'a> Input<'a> {
+    /// The name is a path, or empty for a paste.
+    #[must_use]
+    pub fn new(name: &'a str, text: &'a str) -> Self {
+        Input { name, text }
+    }
+
+    /// Rules out large texts and topic descriptions without copying them.
+    fn is_candidate(&self) -> bool {
+        const MARKS: [&str; 4] = ["CURRENT-OFFSET", "CURRENT OFFSET", "services:", "environment:"];
+        let text = self.text.trim_start_matches('\u{feff}');
+        let is_version = |line: &str| {
+            let rest = line.trim_start().strip_prefix('0');
+            rest.is_some_and(|rest| rest.chars().next().is_none_or(char::is_whitespace))
+        };
+        text.len() <= MAX_BYTES && (!has_topics(text) || text.contains("-checkpoint"))
+            || MARKS.iter().any(|mark| text.contains(mark))
+            || text.lines().any(is_version)
+    }
+}
+
+/// A part of the inputs. `input` is the name of the one that it is in.
+pub enum Block<'a> {
+    Compose {
+        input: &'a str,
+        file: compose::File,
+    },
+    Checkpoint(checkpoint::File),
+    ConsumerGroup(group::Table),
+    /// A line that was not recognized, in inputs without topics.
+    Skipped {
+        input: &'a str,
+        line: usize,
+        text: String,
+    },
+    /// A file that can't be read. Nothing after it is read.
+    Damaged {
+        input: &'a str,
+        error: FileError,
+    },
+    /// Everything else, if it describes topics or there is no other block. It comes last.
+    Topics {
+        /// Each input, with the lines of the other blocks left empty.
+        texts: Vec<Cow<'a, str>>,
+    },
+}
+
+/// The blocks of all inputs.
+#[must_use]
+pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
+    let mut reader = Reader::default();
+    let mut texts = Vec::new();
+    let mut describes_topics = false;
+    for input in inputs {
+        if !input.is_candidate() {
+            describes_topics = true;
+            texts.push(input.text.into());
+            continue;
+        }
+        match reader.read(input) {
+            Ok(rest) => {
+                describes_topics |= has_topics(&rest);
+                texts.push(rest.into());
+            }
+            Err(error) => {
+                reader.blocks.push(Block::Damaged { input: input.name, error });
+                return reader.blocks;
+            }
+        }
+    }
+    let Reader { mut blocks, skipped, .. } = reader;
+    if blocks.is_empty() {
+        blocks
+            .push(Block::Topics { texts: inputs.iter().map(|input| input.text.into()).collect() });
+    } else if describes_topics {
+        blocks.push(Block::Topics { texts });
+    } else {
+        blocks.extend(skipped);
+    }
+    blocks
+}
+
+#[derive(Default)]
+struct Reader<'a> {
+    blocks: Vec<Block<'a>>,
+    skipped: Vec<Block<'a>>,
+    /// The size of `blocks` in the inputs.
+    bytes: usize,
+}
+
+impl<'a> Reader<'a> {
+    /// Returns the text with the lines that were read left empty.
+    fn read(&mut self, input: &Input<'a>) -> Parsed<String> {
+        if input.text.len() > MAX_BYTES {
+            return Err(Problem::TooLarge.at(0));
+        }
+        let cleaned: String = clean(input.text).split_inclusive('\n').map(strip_markup).collect();
+        let lines = Line::all(&cleaned);
+        let mut compose = compose::Finder::default();
+        let mut checkpoints = checkpoint::Reader::new(input.name, has_topics(&cleaned));
+        let mut groups = group::Reader::default();
+        let mut remainder = vec![""; cleaned.split('\n').count()];
+        let mut rest = &lines[..];
+        while let Some(line) = rest.first() {
+            let length = if let Some(document) = compose.find(rest) {
+                let file = compose::File::read(&document)?;
+                self.blocks.push(Block::Compose { input: input.name, file });
+                document.length
+            } else if let Some(length) = groups.read(rest)? {
+                length
+            } else if let Some((file, length)) = checkpoints.read(rest)? {
+                self.blocks.push(Block::Checkpoint(file));
+                length
+            } else {
+                if !checkpoints.note_source(line.text) {
+                    remainder[line.number - 1] = line.raw;
+                    self.skip(input.name, line);
+                }
+                rest = &rest[1..];
+                continue;
+            };
+            self.bytes += rest[..length].iter().map(|line| line.raw.len()).sum::<usize>();
+            rest = &rest[length..];
+        }
+        self.blocks.extend(groups.finish()?.into_iter().map(Block::ConsumerGroup));
+        if self.bytes > MAX_BYTES { Err(Problem::TooLarge.at(0)) } else { Ok(remainder.join("\n")) }
+    }
+
+    fn skip(&mut self, input: &'a str, line: &Line<'_>) {
+        let is_error = line.text.contains("ERROR");
+        if is_error || !(is_noise(line.text) || ["", "---", "EOF"].contains(&line.text)) {
+            self.skipped.push(Block::Skipped {
+                input,
+                line: line.number,
+                text: excerpt(line.text),
+            });
+        }
+    }
+}

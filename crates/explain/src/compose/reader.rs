@@ -1,0 +1,40 @@
+//! Reads the services of a Docker Compose file.
+
+use super::finder::Document;
+use super::service::Service;
+use super::yaml::Yaml;
+use crate::error::{Parsed, Problem};
+
+pub const MAX_SERVICES: usize = 200;
+
+pub struct File {
+    pub first_line: usize,
+    pub services: Vec<Service>,
+    /// Whether its indentation was missing, and was inferred from the keys.
+    pub was_flat: bool,
+    /// Whether it includes other files.
+    pub has_include: bool,
+}
+
+impl File {
+    pub(crate) fn read(document: &Document) -> Parsed<File> {
+        let Document { first_line, was_flat, .. } = *document;
+        let root = Yaml::load(&document.yaml, first_line).map_err(|error| {
+            let line = error.marker().line().min(document.yaml.lines().count()).saturating_sub(1);
+            Problem::InvalidYaml(error.info().to_owned()).at(first_line + line)
+        })?;
+        let all = root.get("services").unwrap_or(&root);
+        let top_level =
+            root.entries.iter().filter(|(key, _)| !key.starts_with("x-") && *key != "services");
+        let stray = top_level.filter_map(|(_, node)| node.get("image")).next();
+        if let Some(image) = stray.filter(|_| root.get("services").is_some()) {
+            return Err(Problem::StrayService.at(image.line));
+        }
+        if all.entries.len() > MAX_SERVICES {
+            return Err(Problem::TooManyServices.at(first_line));
+        }
+        let services = all.entries.keys().map(|name| Service::read(name, all));
+        let services = services.collect::<Parsed<_>>()?;
+        Ok(File { first_line, services, was_flat, has_include: root.get("include").is_some() })
+    }
+}

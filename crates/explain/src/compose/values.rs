@@ -1,0 +1,25 @@
+//! Checks the value of a setting.
+
+use std::ops::RangeInclusive;
+
+use highwater_phrase::{Lang, files as text};
+
+use super::service::Value;
+use crate::lines::excerpt;
+use crate::view::{Error, Parsed};
+
+pub(super) fn number(
+    value: &Value,
+    name: &str,
+    range: RangeInclusive<u32>,
+    lang: Lang,
+) -> Parsed<u32> {
+    let number = value.text.parse().ok().filter(|number| range.contains(number));
+    number.ok_or_else(|| {
+        expected(value, text::expect_number(lang, name, range.start(), range.end()), lang)
+    })
+}
+
+pub(super) fn expected(value: &Value, what: String, lang: Lang) -> Error {
+    Error::new(value.line, text::expected(lang, what, excerpt(&value.text)))
+}

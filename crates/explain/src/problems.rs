@@ -1,0 +1,38 @@
+//! Puts the readers' errors into words.
+
+use highwater_phrase::{Lang, files as text, grouped};
+
+use crate::blocks::MAX_BYTES;
+use crate::checkpoint::{MAX_EPOCHS, MAX_FILES};
+use crate::compose::MAX_SERVICES;
+use crate::error::{Expected, FileError, Problem};
+use crate::view::Error;
+
+pub(crate) fn describe(error: FileError, lang: Lang) -> Error {
+    let message = match error.problem {
+        Problem::Expected(what, found) => text::expected(lang, expected(what, lang), found),
+        Problem::WrongCount { announced, found } => text::wrong_count(lang, announced, found),
+        Problem::TooManyCheckpoints => {
+            let [files, epochs] = [MAX_FILES, MAX_EPOCHS].map(|limit| grouped(limit as u64));
+            text::too_many_checkpoints(lang, files, epochs)
+        }
+        Problem::NoRows => text::no_rows(lang),
+        Problem::InvalidYaml(cause) => text::bad_yaml(lang, cause),
+        Problem::StrayService => text::stray_service(lang),
+        Problem::TooManyServices => text::too_many_services(lang, MAX_SERVICES),
+        Problem::InvalidVariable => text::bad_variable(lang),
+        Problem::TooLarge => text::too_large(lang, MAX_BYTES >> 20),
+    };
+    Error::new(error.line, message)
+}
+
+fn expected(what: Expected, lang: Lang) -> String {
+    match what {
+        Expected::Header => text::expect_header(lang),
+        Expected::Entry => text::expect_entry(lang),
+        Expected::IncreasingEpoch => text::expect_increasing(lang),
+        Expected::PartitionOnce => text::expect_once(lang),
+        Expected::Row => text::expect_row(lang),
+        Expected::Columns => text::expect_columns(lang),
+    }
+}
