@@ -3,22 +3,19 @@
 //! They can be separate inputs or parts of one paste. Each line is read, listed as skipped, left for
 //! `highwater-before`, or an error. The caller enables `embedded` of `highwater-phrase`, or loads a catalogue.
 
-mod blocks;
 mod checkpoint;
 mod compose;
-mod error;
 pub mod examples;
 mod group;
-mod lines;
 mod problems;
 mod view;
 
 use std::borrow::Cow;
 
+use highwater_kafka_text::paste::blocks::{self, Block};
 use highwater_phrase::{Lang, before};
 
-use blocks::Block;
-pub use blocks::{Input, MAX_BYTES};
+pub use highwater_kafka_text::paste::blocks::{Input, MAX_BYTES};
 pub use view::{Bar, Error, Explanation, Fill, Finding, Kind, Link, NodeCard, Section, Segment};
 
 /// Explains the inputs; `None` if they have none of these files.

@@ -1,11 +1,10 @@
 //! Puts the readers' errors into words.
 
+use highwater_kafka_text::paste::blocks::checkpoint::{MAX_EPOCHS, MAX_FILES};
+use highwater_kafka_text::paste::blocks::compose::MAX_SERVICES;
+use highwater_kafka_text::paste::blocks::{Expected, FileError, MAX_BYTES, Problem};
 use highwater_phrase::{Lang, files as text, grouped};
 
-use crate::blocks::MAX_BYTES;
-use crate::checkpoint::{MAX_EPOCHS, MAX_FILES};
-use crate::compose::MAX_SERVICES;
-use crate::error::{Expected, FileError, Problem};
 use crate::view::Error;
 
 pub(crate) fn describe(error: FileError, lang: Lang) -> Error {

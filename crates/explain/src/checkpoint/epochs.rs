@@ -1,10 +1,9 @@
 //! Explains the `leader-epoch-checkpoint` files of one partition.
 
+use highwater_kafka_text::paste::blocks::checkpoint::{EPOCHS, File};
 use highwater_phrase::{Lang, files as text};
 
 use super::divergence::{self, Divergence, Epochs};
-use super::reader::File;
-use super::source::EPOCHS;
 use crate::view::{Bar, Fill, Kind, Section, Segment, list};
 
 const RELATED: [&str; 4] = ["lab-epoch-test", "checkpoint-reading", "epoch-ends", "divergence-200"];

@@ -3,16 +3,13 @@
 mod divergence;
 mod epochs;
 mod offsets;
-mod reader;
-mod source;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_kafka_text::paste::blocks::checkpoint::{File, Source};
 use highwater_phrase::{Lang, files as text};
 
 use crate::view::Section;
-pub(crate) use reader::{File, MAX_EPOCHS, MAX_FILES, Reader};
-use source::Source;
 
 pub(crate) fn sections(files: &[File], lang: Lang) -> Vec<Section> {
     let (epochs, offsets): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.is_epochs());

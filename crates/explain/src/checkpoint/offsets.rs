@@ -2,10 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use highwater_kafka_text::paste::blocks::checkpoint::{
+    CLEANER, File, HIGH_WATERMARKS, LOG_STARTS, RECOVERY_POINTS,
+};
 use highwater_phrase::{Lang, files as text};
 
-use super::reader::File;
-use super::source::{CLEANER, HIGH_WATERMARKS, LOG_STARTS, RECOVERY_POINTS};
 use crate::view::{Bar, Fill, Kind, Section, Segment, list, scale};
 
 pub(super) fn section(

@@ -2,13 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use highwater_kafka_text::paste::blocks::compose::{Service, Vendor};
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::Generation;
 use highwater_protocol::generation::Release;
 use highwater_protocol::node_ids::NodeIds;
 
-use super::image::Vendor;
-use super::service::Service;
 use super::values::{expected, number};
 use crate::view::{Error, Parsed, Section, list};
 

@@ -1,28 +1,20 @@
 //! Explains the Kafka clusters in a Docker Compose file.
 
 mod cluster;
-mod finder;
-mod image;
-mod reader;
 mod scenario;
-mod service;
 mod topic;
 mod values;
-mod yaml;
 
 use std::collections::BTreeSet;
 
+use highwater_kafka_text::paste::blocks::compose::{File, RF, Service, Vendor};
+use highwater_kafka_text::paste::blocks::excerpt;
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
-use crate::lines::excerpt;
 use crate::view::{Error, Kind, NodeCard, Parsed, Section, list};
 use cluster::{Cluster, Node, VOTERS, ZOOKEEPER};
-pub(crate) use finder::Finder;
-use image::Vendor;
-pub(crate) use reader::{File, MAX_SERVICES};
-use service::{RF, Service};
 use topic::{MIN_ISR, Topic, UNCLEAN};
 use values::number;
 

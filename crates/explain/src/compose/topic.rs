@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_kafka_text::paste::blocks::compose::{RF, Service, Value};
+use highwater_kafka_text::paste::blocks::{excerpt, is_name};
 use highwater_phrase::{Lang, files as text};
 
 use super::cluster::{Cluster, MAX_BROKERS, Node};
-use super::service::{RF, Service, Value};
 use super::values::{expected, number};
-use crate::lines::{excerpt, is_name};
 use crate::view::{Parsed, Section};
 
 pub(super) const MIN_ISR: &str = "min.insync.replicas";

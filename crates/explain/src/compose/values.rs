@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
+use highwater_kafka_text::paste::blocks::compose::Value;
+use highwater_kafka_text::paste::blocks::excerpt;
 use highwater_phrase::{Lang, files as text};
 
-use super::service::Value;
-use crate::lines::excerpt;
 use crate::view::{Error, Parsed};
 
 pub(super) fn number(

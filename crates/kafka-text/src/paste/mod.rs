@@ -2,6 +2,8 @@
 //!
 //! A line is read, listed as skipped, or an error. One that looks like data is never skipped.
 
+#[doc(hidden)]
+pub mod blocks;
 mod configs;
 mod fields;
 mod gaps;

@@ -87,7 +87,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     (
         "highwater-explain",
-        &["highwater-input", "highwater-phrase", "highwater-protocol", "highwater-scenario"],
+        &["highwater-kafka-text", "highwater-phrase", "highwater-protocol", "highwater-scenario"],
     ),
     ("highwater-raster", &["highwater-figure", "highwater-phrase", "highwater-scenario"]),
     ("highwater-args", &["highwater-protocol", "highwater-scenario"]),

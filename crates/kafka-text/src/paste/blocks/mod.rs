@@ -2,13 +2,20 @@
 //!
 //! They can be separate inputs or parts of one paste. Each line is in a block, is noise, or is an error.
 
+pub mod checkpoint;
+pub mod compose;
+mod error;
+pub mod group;
+mod lines;
+
 use std::borrow::Cow;
 
 use highwater_input::{clean, is_noise, strip_markup};
 
-use crate::error::{FileError, Parsed, Problem};
-use crate::lines::{Line, excerpt, has_topics};
-use crate::{checkpoint, compose, group};
+use error::Parsed;
+pub use error::{Expected, FileError, Problem};
+use lines::{Line, has_topics};
+pub use lines::{excerpt, is_name};
 
 /// The largest total size of the inputs that contain such files.
 pub const MAX_BYTES: usize = 4 << 20;

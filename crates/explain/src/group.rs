@@ -1,16 +1,12 @@
 //! Explains a consumer group's offsets and lag.
 
-mod reader;
-mod wrapping;
-
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use highwater_kafka_text::paste::blocks::group::{Owner, Row, Table};
 use highwater_phrase::{Lang, files as text, grouped};
 
 use crate::view::{Bar, Fill, Kind, Section, Segment, list, scale};
-use reader::{Owner, Row};
-pub(crate) use reader::{Reader, Table};
 
 const RELATED: [&str; 6] = [
     "lag-zero",

@@ -1,9 +1,16 @@
 //! Reads the services of a Docker Compose file.
 
-use super::finder::Document;
-use super::service::Service;
-use super::yaml::Yaml;
-use crate::error::{Parsed, Problem};
+mod finder;
+mod image;
+mod service;
+mod yaml;
+
+use super::error::{Parsed, Problem};
+use finder::Document;
+pub(crate) use finder::Finder;
+pub use image::{Image, Vendor};
+pub use service::{CreatedTopic, RF, Service, Value};
+use yaml::Yaml;
 
 pub const MAX_SERVICES: usize = 200;
 

@@ -2,7 +2,7 @@
 
 use highwater_input::unquote;
 
-use crate::error::{Expected, FileError, Problem};
+use super::error::{Expected, FileError, Problem};
 
 /// A line that is not blank.
 pub(crate) struct Line<'a> {

@@ -2,13 +2,14 @@
 //!
 //! The columns differ between releases, so they are found by the header.
 
+mod wrapping;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_input::{is_log, is_noise};
 
-use super::wrapping;
-use crate::error::{Expected, Parsed, Problem};
-use crate::lines::{Line, arguments, excerpt, has_topics, is_name};
+use super::error::{Expected, Parsed, Problem};
+use super::lines::{Line, arguments, excerpt, has_topics, is_name};
 
 const MISSING: [&str; 3] = ["-", "unknown", "none"];
 const MAX_COLUMNS: usize = 20;

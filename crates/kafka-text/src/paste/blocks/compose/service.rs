@@ -5,8 +5,8 @@ use std::iter::successors;
 
 use super::image::{Image, Vendor};
 use super::yaml::Yaml;
-use crate::error::{Parsed, Problem};
-use crate::lines::{arguments, excerpt, is_name};
+use crate::paste::blocks::error::{Parsed, Problem};
+use crate::paste::blocks::lines::{arguments, excerpt, is_name};
 
 pub const RF: &str = "default.replication.factor";
 

@@ -2,7 +2,7 @@
 
 use highwater_input::{is_fence, is_prompt};
 
-use crate::lines::{Line, is_name};
+use crate::paste::blocks::lines::{Line, is_name};
 
 /// The keys of a service that are read.
 const READ_KEYS: &str =

@@ -1,6 +1,6 @@
 //! Joins the lines of a header or a row that a terminal or a mail program has wrapped.
 
-use crate::lines::Line;
+use crate::paste::blocks::lines::Line;
 
 const MAX_LINES: usize = 6;
 const COLUMNS: &str = "GROUP TOPIC PARTITION LEADER-EPOCH CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID OWNER HOST CLIENT-ID";

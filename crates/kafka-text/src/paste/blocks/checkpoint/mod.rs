@@ -2,13 +2,15 @@
 //!
 //! Unlike `highwater-kafka-text`, it accepts annotations, a missing header and 64-bit offsets.
 
+mod source;
+
 use std::collections::{BTreeMap, VecDeque};
 
 use highwater_input::{is_log, is_noise, is_prompt};
 
-use super::source::{self, Source};
-use crate::error::{Expected, Parsed, Problem};
-use crate::lines::{Line, excerpt, has_topics, is_name};
+use super::error::{Expected, Parsed, Problem};
+use super::lines::{Line, excerpt, has_topics, is_name};
+pub use source::{CLEANER, EPOCHS, HIGH_WATERMARKS, LOG_STARTS, RECOVERY_POINTS, Source};
 
 /// Comparing two files takes quadratic time.
 pub const MAX_EPOCHS: usize = 2_000;

@@ -2,7 +2,7 @@
 
 use highwater_input::is_prompt;
 
-use crate::lines::{excerpt, is_name};
+use crate::paste::blocks::lines::{excerpt, is_name};
 
 pub const EPOCHS: &str = "leader-epoch-checkpoint";
 pub const HIGH_WATERMARKS: &str = "replication-offset-checkpoint";
