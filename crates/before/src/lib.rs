@@ -4,6 +4,8 @@
 //! partition. The engine's verdicts say what is lost: no rule of Kafka is decided here, and nothing opens a file.
 
 pub mod cluster;
+#[doc(hidden)]
+pub mod files;
 mod plan;
 mod play;
 mod shape;

@@ -3,7 +3,7 @@
 mod binary;
 
 use binary::{code, file, highwater};
-use highwater_explain::examples::{COMPOSE, EPOCHS};
+use highwater_before::files::examples::{COMPOSE, EPOCHS};
 use serde_json::Value;
 
 #[test]

@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 
 use highwater_before::cluster::{Analysis, Error, Options, Progress, analyze};
-use highwater_explain::{Input, explain};
+use highwater_before::files::{Input, explain};
 use highwater_input::decode_lossy;
 use highwater_phrase::{Lang, cluster as text, files, pack};
 use highwater_web::cluster::EXAMPLE;

@@ -1,7 +1,7 @@
 //! The messages between before.html and its worker.
 
 use highwater_before::cluster::{Options, Progress, Report};
-use highwater_explain::Explanation;
+use highwater_before::files::Explanation;
 use highwater_phrase::Lang;
 use highwater_wire::by_name;
 use js_sys::Uint8Array;

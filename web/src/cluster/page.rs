@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
 use highwater_before::cluster::{Progress, Report};
-use highwater_explain::Explanation;
+use highwater_before::files::Explanation;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, cluster as text};
 use web_sys::File;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_explain::{Bar, Explanation, Fill, Section, Segment};
+use highwater_before::files::{Bar, Explanation, Fill, Section, Segment};
 use highwater_phrase::{Lang, files as text};
 use yew::prelude::*;
 

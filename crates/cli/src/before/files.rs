@@ -5,7 +5,7 @@ use std::path::Path;
 use std::{fs, io};
 
 use highwater_before::cluster::Options;
-use highwater_explain::{Explanation, Input, explain};
+use highwater_before::files::{Explanation, Input, explain};
 use highwater_phrase::files as text;
 
 use super::BeforeArgs;

@@ -2,12 +2,12 @@
 
 use highwater_answers::danger::Fault;
 use highwater_before::cluster::{Analysis, Report};
+use highwater_before::files::Explanation;
 use highwater_before::standing::{Blow, Endurance, Remedy};
 use highwater_before::{
     Forecast, Incident, LostShare, Precaution, Prospect, Situation, Toll, words,
 };
 use highwater_engine::Stop;
-use highwater_explain::Explanation;
 use highwater_phrase::Lang;
 use serde::{Serialize, Serializer};
 

@@ -72,6 +72,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-kafka-text",
             "highwater-phrase",
             "highwater-protocol",
+            "highwater-scenario",
         ],
     ),
     (
@@ -85,10 +86,8 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-scenario",
         ],
     ),
-    (
-        "highwater-explain",
-        &["highwater-kafka-text", "highwater-phrase", "highwater-protocol", "highwater-scenario"],
-    ),
+    // Only re-exports, for other people's programs. No crate here may use it.
+    ("highwater-explain", &["highwater-before"]),
     ("highwater-raster", &["highwater-figure", "highwater-phrase", "highwater-scenario"]),
     ("highwater-args", &["highwater-protocol", "highwater-scenario"]),
     (
@@ -128,7 +127,6 @@ const EVERYTHING_BELOW_WEB: &[&str] = &[
     "highwater-before",
     "highwater-editor",
     "highwater-engine",
-    "highwater-explain",
     "highwater-explorer",
     "highwater-figure",
     "highwater-input",

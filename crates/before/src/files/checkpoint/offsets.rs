@@ -7,7 +7,7 @@ use highwater_kafka_text::paste::blocks::checkpoint::{
 };
 use highwater_phrase::{Lang, files as text};
 
-use crate::view::{Bar, Fill, Kind, Section, Segment, list, scale};
+use crate::files::view::{Bar, Fill, Kind, Section, Segment, list, scale};
 
 pub(super) fn section(
     name: Option<&str>,

@@ -1,4 +1,4 @@
-use highwater_explain::{Input, examples, explain};
+use highwater_before::files::{Input, examples, explain};
 use highwater_phrase::Lang;
 use proptest::collection::vec;
 use proptest::prelude::*;

@@ -6,7 +6,7 @@ mod compose;
 mod groups;
 mod pastes;
 
-use highwater_explain::{Error, Explanation, Input, Section, explain};
+use highwater_before::files::{Error, Explanation, Input, Section, explain};
 use highwater_phrase::Lang;
 use proptest::test_runner::{Config, RngSeed};
 

@@ -9,7 +9,7 @@ use highwater_protocol::generation::Release;
 use highwater_protocol::node_ids::NodeIds;
 
 use super::values::{expected, number};
-use crate::view::{Error, Parsed, Section, list};
+use crate::files::view::{Error, Parsed, Section, list};
 
 pub(super) const VOTERS: &str = "controller.quorum.voters";
 pub(super) const ZOOKEEPER: &str = "zookeeper.connect";

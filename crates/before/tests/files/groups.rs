@@ -1,4 +1,4 @@
-use highwater_explain::examples::CONSUMER_GROUP;
+use highwater_before::files::examples::CONSUMER_GROUP;
 
 use crate::{assert_fails, assert_says, sections};
 

@@ -4,7 +4,7 @@ use highwater_kafka_text::paste::blocks::checkpoint::{EPOCHS, File};
 use highwater_phrase::{Lang, files as text};
 
 use super::divergence::{self, Divergence, Epochs};
-use crate::view::{Bar, Fill, Kind, Section, Segment, list};
+use crate::files::view::{Bar, Fill, Kind, Section, Segment, list};
 
 const RELATED: [&str; 4] = ["lab-epoch-test", "checkpoint-reading", "epoch-ends", "divergence-200"];
 

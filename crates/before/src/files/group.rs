@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use highwater_kafka_text::paste::blocks::group::{Owner, Row, Table};
 use highwater_phrase::{Lang, files as text, grouped};
 
-use crate::view::{Bar, Fill, Kind, Section, Segment, list, scale};
+use super::view::{Bar, Fill, Kind, Section, Segment, list, scale};
 
 const RELATED: [&str; 6] = [
     "lag-zero",

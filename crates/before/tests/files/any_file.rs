@@ -1,6 +1,6 @@
 //! What holds for any input. The fuzz target runs this too.
 
-use highwater_explain::{Input, explain};
+use highwater_before::files::{Input, explain};
 use highwater_phrase::Lang;
 
 pub(crate) fn any(data: &[u8]) {

@@ -1,6 +1,6 @@
 use std::rc::Rc;
 
-use highwater_explain::examples::COMPOSE;
+use highwater_before::files::examples::COMPOSE;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::outcome::Completion;
 use highwater_scenario::sweep::Position;
@@ -8,9 +8,9 @@ use highwater_scenario::{Overrides, ScriptEnd, Timeline, format, parse};
 
 use crate::{assert_fails, assert_says, sections};
 
-const SEPARATE: &str = include_str!("../cases/separate.yaml");
-const ZOOKEEPER: &str = include_str!("../cases/zookeeper.yaml");
-const HEREDOC: &str = include_str!("../cases/heredoc.txt");
+const SEPARATE: &str = include_str!("cases/separate.yaml");
+const ZOOKEEPER: &str = include_str!("cases/zookeeper.yaml");
+const HEREDOC: &str = include_str!("cases/heredoc.txt");
 const SINGLE: &str = "services:\n  k:\n    image: apache/kafka\n";
 
 fn scenario(text: &str) -> String {

@@ -13,7 +13,7 @@ use highwater_phrase::{Lang, files as text};
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
-use crate::view::{Error, Kind, NodeCard, Parsed, Section, list};
+use crate::files::view::{Error, Kind, NodeCard, Parsed, Section, list};
 use cluster::{Cluster, Node, VOTERS, ZOOKEEPER};
 use topic::{MIN_ISR, Topic, UNCLEAN};
 use values::number;

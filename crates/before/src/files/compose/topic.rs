@@ -8,7 +8,7 @@ use highwater_phrase::{Lang, files as text};
 
 use super::cluster::{Cluster, MAX_BROKERS, Node};
 use super::values::{expected, number};
-use crate::view::{Parsed, Section};
+use crate::files::view::{Parsed, Section};
 
 pub(super) const MIN_ISR: &str = "min.insync.replicas";
 pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";

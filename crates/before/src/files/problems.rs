@@ -5,7 +5,7 @@ use highwater_kafka_text::paste::blocks::compose::MAX_SERVICES;
 use highwater_kafka_text::paste::blocks::{Expected, FileError, MAX_BYTES, Problem};
 use highwater_phrase::{Lang, files as text, grouped};
 
-use crate::view::Error;
+use super::view::Error;
 
 pub(crate) fn describe(error: FileError, lang: Lang) -> Error {
     let message = match error.problem {

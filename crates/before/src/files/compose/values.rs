@@ -6,7 +6,7 @@ use highwater_kafka_text::paste::blocks::compose::Value;
 use highwater_kafka_text::paste::blocks::excerpt;
 use highwater_phrase::{Lang, files as text};
 
-use crate::view::{Error, Parsed};
+use crate::files::view::{Error, Parsed};
 
 pub(super) fn number(
     value: &Value,

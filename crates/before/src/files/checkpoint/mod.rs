@@ -9,7 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_kafka_text::paste::blocks::checkpoint::{File, Source};
 use highwater_phrase::{Lang, files as text};
 
-use crate::view::Section;
+use crate::files::view::Section;
 
 pub(crate) fn sections(files: &[File], lang: Lang) -> Vec<Section> {
     let (epochs, offsets): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.is_epochs());
