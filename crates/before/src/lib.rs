@@ -5,7 +5,11 @@
 
 pub mod cluster;
 #[doc(hidden)]
+pub mod compat;
+#[doc(hidden)]
 pub mod files;
+#[doc(hidden)]
+pub mod inputs;
 mod plan;
 mod play;
 mod shape;

@@ -2,8 +2,9 @@
 
 use std::cell::RefCell;
 
-use highwater_before::cluster::{Analysis, Error, Options, Progress, analyze};
-use highwater_before::files::{Input, explain};
+use highwater_before::cluster::{Analysis, Options, Progress};
+use highwater_before::files::Input;
+use highwater_before::inputs::{self, AnalysisError, Checked};
 use highwater_input::decode_lossy;
 use highwater_phrase::{Lang, cluster as text, files, pack};
 use highwater_web::cluster::EXAMPLE;
@@ -69,36 +70,36 @@ pub fn install_catalog(tag: &str, catalog: String) -> Result<(), JsError> {
 
 fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Answer, InputError> {
     LATEST.set(None);
-    let Check { lang, text, attachments, mut options } = request;
+    let Check { lang, text, attachments, options } = request;
     let typed = (!text.trim().is_empty()).then_some((String::new(), text));
     let files = attachments.into_iter().map(|file| (file.name, decode_lossy(&file.bytes.to_vec())));
-    let (names, mut texts): (Vec<String>, Vec<String>) = typed.into_iter().chain(files).unzip();
+    let (names, texts): (Vec<String>, Vec<String>) = typed.into_iter().chain(files).unzip();
     let inputs: Vec<Input<'_>> =
         names.iter().zip(&texts).map(|(name, text)| Input::new(name, text)).collect();
-    let mut explanation = explain(&inputs, lang)
-        .transpose()
+    let checked = inputs::check(&inputs, &options, lang, notify)
         .map_err(|error| InputError::new("description", error.to_string()))?;
-    match &mut explanation {
-        Some(explained) if !explained.rest.is_empty() => {
-            texts = std::mem::take(&mut explained.rest);
-            options.broker_settings = std::mem::take(&mut explained.broker_settings);
-        }
-        Some(_) if options.plan.is_some() || options.set_min_isr.is_some() => {
+    let (analysis, explanation) = match checked {
+        Checked::Files(_) if options.plan.is_some() || options.set_min_isr.is_some() => {
             return Err(InputError::new("description", files::needs_topics(lang)));
         }
-        Some(_) => return Ok(Answer { report: None, explanation }),
-        None => {}
-    }
-    let analysis = analyze(&texts.join("\n"), &options, notify)
-        .map_err(|error| locate(error, &names, &texts, lang))?;
+        Checked::Files(explanation) => {
+            return Ok(Answer { report: None, explanation: Some(explanation) });
+        }
+        Checked::Topics { analysis, explanation } => (analysis, explanation),
+    };
+    let analysis = analysis.map_err(|error| locate(error, &names, lang))?;
     let mut report = analysis.report(lang);
     report.findings.iter_mut().for_each(|finding| finding.topics.clear());
-    LATEST.set(Some((analysis, lang)));
+    LATEST.set(Some((*analysis, lang)));
     Ok(Answer { report: Some(report), explanation })
 }
 
-fn locate(mut error: Error, names: &[String], texts: &[String], lang: Lang) -> InputError {
-    let name = error.locate(texts).and_then(|index| names.get(index));
+fn locate(
+    AnalysisError { input, error }: AnalysisError,
+    names: &[String],
+    lang: Lang,
+) -> InputError {
+    let name = input.and_then(|index| names.get(index));
     let cause = error.say(lang);
     let message = match name {
         Some(name) if name.is_empty() => text::in_input(lang, cause),

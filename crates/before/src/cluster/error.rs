@@ -58,9 +58,13 @@ impl Error {
     /// For a description that was joined from these texts with line breaks: which of them the error is in. The line
     /// number becomes relative to that text.
     pub fn locate(&mut self, texts: &[String]) -> Option<usize> {
+        self.locate_in(texts)
+    }
+
+    pub(crate) fn locate_in(&mut self, texts: &[impl AsRef<str>]) -> Option<usize> {
         let Error::Input(Objection::Description(cause)) = self else { return None };
         for (index, text) in texts.iter().enumerate() {
-            let lines = text.split('\n').count();
+            let lines = text.as_ref().split('\n').count();
             if cause.line <= lines || index + 1 == texts.len() {
                 return Some(index);
             }

@@ -28,7 +28,7 @@ mod simulator;
 mod verdicts;
 mod wording;
 
-use highwater_kafka_text::paste;
+use highwater_kafka_text::paste::{self, Paste};
 use highwater_protocol::Generation;
 
 pub use error::Error;
@@ -69,41 +69,51 @@ pub fn analyze(
     let paste = paste::read(text).map_err(|error| {
         paste::other_file(text).map_or(Objection::Description(error).into(), Error::OtherFile)
     })?;
-    if [options.min_isr, options.set_min_isr].contains(&Some(0)) {
-        return Err(Error::Option("min.insync.replicas=0".to_owned()));
-    }
-    let change = match (&options.plan, options.set_min_isr, options.restart) {
-        (None, None, _) => None,
-        (Some(plan), None, None) => {
-            Some(PlannedChange::Reassign(read_plan(plan).map_err(Objection::Plan)?))
-        }
-        (None, Some(value), None) => Some(PlannedChange::MinInsyncReplicas(value)),
-        _ => return Err(Error::Option("plan / setMinIsr / restart".to_owned())),
-    };
-    let mut faults = EventKind::FAULTS.to_vec();
-    for name in &options.without {
-        let excluded = EventKind::by_name(name).ok_or_else(|| Error::Option(name.clone()))?;
-        faults.retain(|kind| *kind != excluded);
-    }
-    let generations = possibilities::generations(&paste, options, change.is_some())?;
-    let mut model = Model::new(paste, options)?;
-    model.set_racks(&options.racks)?;
-    model.take_down(&options.down);
-    if let Some(id) =
-        options.down.iter().chain(&options.restart).find(|id| !model.brokers.contains_key(id))
-    {
-        return Err(Error::UnknownBroker(*id));
-    }
-    Ok(Analysis::run(
-        model,
-        Simulator::new(generations, faults),
-        change.as_ref(),
-        options,
-        progress,
-    )?)
+    Analysis::of_paste(paste, &[], options, progress)
 }
 
 impl Analysis {
+    /// `broker_settings` has the broker id, name and value of settings from other files.
+    pub(crate) fn of_paste(
+        paste: Paste,
+        broker_settings: &[(u32, String, String)],
+        options: &Options,
+        progress: &mut dyn FnMut(Progress),
+    ) -> Result<Analysis, Error> {
+        if [options.min_isr, options.set_min_isr].contains(&Some(0)) {
+            return Err(Error::Option("min.insync.replicas=0".to_owned()));
+        }
+        let change = match (&options.plan, options.set_min_isr, options.restart) {
+            (None, None, _) => None,
+            (Some(plan), None, None) => {
+                Some(PlannedChange::Reassign(read_plan(plan).map_err(Objection::Plan)?))
+            }
+            (None, Some(value), None) => Some(PlannedChange::MinInsyncReplicas(value)),
+            _ => return Err(Error::Option("plan / setMinIsr / restart".to_owned())),
+        };
+        let mut faults = EventKind::FAULTS.to_vec();
+        for name in &options.without {
+            let excluded = EventKind::by_name(name).ok_or_else(|| Error::Option(name.clone()))?;
+            faults.retain(|kind| *kind != excluded);
+        }
+        let generations = possibilities::generations(&paste, options, change.is_some())?;
+        let mut model = Model::new(paste, broker_settings, options)?;
+        model.set_racks(&options.racks)?;
+        model.take_down(&options.down);
+        if let Some(id) =
+            options.down.iter().chain(&options.restart).find(|id| !model.brokers.contains_key(id))
+        {
+            return Err(Error::UnknownBroker(*id));
+        }
+        Ok(Analysis::run(
+            model,
+            Simulator::new(generations, faults),
+            change.as_ref(),
+            options,
+            progress,
+        )?)
+    }
+
     /// An analysis with no options but these.
     pub(crate) fn basic(
         text: &str,
@@ -118,7 +128,7 @@ impl Analysis {
         );
         let options = Options::default();
         Analysis::run(
-            Model::new(paste, &options)?,
+            Model::new(paste, &[], &options)?,
             Simulator::new(generations, faults.to_vec()),
             change,
             &options,

@@ -94,7 +94,11 @@ fn healthy(number: u32, replicas: Vec<u32>) -> DescribedPartition {
 }
 
 impl Model {
-    pub(super) fn new(mut paste: Paste, options: &Options) -> Result<Model, Objection> {
+    pub(super) fn new(
+        mut paste: Paste,
+        broker_settings: &[(u32, String, String)],
+        options: &Options,
+    ) -> Result<Model, Objection> {
         let mut topics = std::mem::take(&mut paste.topics);
         let size = |topic: &PastedTopic| match topic.described.partitions.len() {
             0 => u64::from(topic.partition_count.unwrap_or(1)),
@@ -124,7 +128,7 @@ impl Model {
         if model.brokers.len() > MAX_CLUSTER_SIZE {
             return Err(too_large());
         }
-        for (id, name, value) in &options.broker_settings {
+        for (id, name, value) in broker_settings {
             if model.brokers.contains_key(id) {
                 model.paste.add_broker_setting(*id, name, value);
             }

@@ -33,10 +33,6 @@ pub struct Options {
     pub set_min_isr: Option<u8>,
     /// Excluded faults: `clean-stop`, `crash`, `power-cut`, `isolation` or `empty-disk`.
     pub without: Vec<String>,
-    /// The broker id, name and value of settings from a file that is not part of the text, such as a Compose file.
-    #[doc(hidden)]
-    #[serde(skip)]
-    pub broker_settings: Vec<(u32, String, String)>,
 }
 
 /// How far an analysis is. `total` is constant during one.

@@ -1,7 +1,4 @@
 //! Explains checkpoint files, Docker Compose files and the output of `kafka-consumer-groups.sh --describe`.
-//!
-//! They can be separate inputs or parts of one paste. Each line is read, listed as skipped, left for
-//! `highwater-before`, or an error. The caller enables `embedded` of `highwater-phrase`, or loads a catalogue.
 
 mod checkpoint;
 mod compose;
@@ -10,45 +7,43 @@ mod group;
 mod problems;
 mod view;
 
-use std::borrow::Cow;
-
-use highwater_kafka_text::paste::blocks::{self, Block};
+use highwater_kafka_text::paste::blocks::Block;
+pub use highwater_kafka_text::paste::blocks::{Input, MAX_BYTES};
 use highwater_phrase::{Lang, before};
 
-pub use highwater_kafka_text::paste::blocks::{Input, MAX_BYTES};
 pub use view::{Bar, Error, Explanation, Fill, Finding, Kind, Link, NodeCard, Section, Segment};
 
-/// Explains the inputs; `None` if they have none of these files.
-#[must_use]
-pub fn explain(inputs: &[Input<'_>], lang: Lang) -> Option<Result<Explanation, Error>> {
+/// What the blocks other than the topics say.
+pub(crate) struct Explained {
+    /// `None` if there are no such blocks.
+    pub(crate) explanation: Option<Explanation>,
+    /// The broker id, name and value of the settings in Compose files that a check of the topics depends on.
+    pub(crate) broker_settings: Vec<(u32, String, String)>,
+}
+
+pub(crate) fn explain_blocks(blocks: &[Block<'_>], lang: Lang) -> Result<Explained, Error> {
     let (mut sections, mut broker_settings) = (Vec::new(), Vec::new());
     let (mut checkpoints, mut groups, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
-    let mut rest = Vec::new();
-    for block in blocks::read(inputs) {
+    for block in blocks {
         match block {
             Block::Compose { input, file } => {
-                match compose::sections(&file, &mut broker_settings, lang) {
-                    Ok(clusters) => sections.extend(clusters),
-                    Err(error) => return Some(Err(error.located(input, lang))),
-                }
+                let clusters = compose::sections(file, &mut broker_settings, lang);
+                sections.extend(clusters.map_err(|error| error.located(input, lang))?);
             }
             Block::Checkpoint(file) => checkpoints.push(file),
-            Block::ConsumerGroup(table) => groups.push(group::section(&table, lang)),
+            Block::ConsumerGroup(table) => groups.push(group::section(table, lang)),
             Block::Skipped { input, line, text } => {
                 let place = before::skipped_line(lang, line, text);
                 skipped.push(format!("{input} {place}").trim().to_owned());
             }
             Block::Damaged { input, error } => {
-                return Some(Err(problems::describe(error, lang).located(input, lang)));
+                return Err(problems::describe(error, lang).located(input, lang));
             }
-            Block::Topics { texts } => rest = texts,
+            Block::Topics { .. } => {}
         }
     }
     sections.extend(checkpoint::sections(&checkpoints, lang));
     sections.extend(groups);
-    if sections.is_empty() {
-        return None;
-    }
     // Of several similar sections, only the last explains the format.
     for index in 1..sections.len() {
         if sections[index - 1].background == sections[index].background {
@@ -57,6 +52,7 @@ pub fn explain(inputs: &[Input<'_>], lang: Lang) -> Option<Result<Explanation, E
         }
     }
     let skipped = (!skipped.is_empty()).then(|| before::skipped(lang, view::list(skipped, lang)));
-    let rest = rest.into_iter().map(Cow::into_owned).collect();
-    Some(Ok(Explanation { sections, skipped, rest, broker_settings }))
+    let explanation =
+        (!sections.is_empty()).then(|| Explanation { sections, skipped, rest: Vec::new() });
+    Ok(Explained { explanation, broker_settings })
 }

@@ -7,9 +7,9 @@ use highwater_phrase::{Lang, files as text, grouped};
 
 use super::view::Error;
 
-pub(crate) fn describe(error: FileError, lang: Lang) -> Error {
-    let message = match error.problem {
-        Problem::Expected(what, found) => text::expected(lang, expected(what, lang), found),
+pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
+    let message = match &error.problem {
+        Problem::Expected(what, found) => text::expected(lang, expected(*what, lang), found),
         Problem::WrongCount { announced, found } => text::wrong_count(lang, announced, found),
         Problem::TooManyCheckpoints => {
             let [files, epochs] = [MAX_FILES, MAX_EPOCHS].map(|limit| grouped(limit as u64));

@@ -14,13 +14,9 @@ pub struct Explanation {
     pub sections: Vec<Section>,
     /// A sentence about the lines that were not recognized.
     pub skipped: Option<String>,
-    /// If topics are described too, each input with the explained lines left empty.
+    /// If topics are described too, each input with the explained lines left empty. Only `explain` sets it.
     #[serde(skip)]
     pub rest: Vec<String>,
-    /// The broker id, name and value of the settings in Compose files that a check of those topics depends on.
-    #[doc(hidden)]
-    #[serde(skip)]
-    pub broker_settings: Vec<(u32, String, String)>,
 }
 
 /// One cluster, one group, or the checkpoint files that can be compared.

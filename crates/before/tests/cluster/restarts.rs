@@ -1,6 +1,8 @@
 //! Every ISR is full, and something else in the input decides whether a restart is safe.
 
-use highwater_before::cluster::{Options, Report, analyze};
+use highwater_before::cluster::{Options, Report};
+use highwater_before::files::Input;
+use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 use serde_json::json;
 
@@ -177,8 +179,17 @@ fn static_voters_are_read_wherever_they_are_set() {
     let mut options = Options::default();
     options.restart = Some(1);
     for (id, voters, passes) in [(2, "1@a", false), (2, "1@a,2@b,3@c", true), (7, "1@a", true)] {
-        options.broker_settings = vec![(id, "controller.quorum.voters".into(), voters.into())];
-        let report = analyze(&healthy(), &options, &mut |_| {}).unwrap().report(Lang::En);
+        let compose = format!(
+            "services:\n  a:\n    image: apache/kafka:4.1.0\n    environment:\n      KAFKA_NODE_ID: {id}\n      \
+             KAFKA_PROCESS_ROLES: broker\n      KAFKA_CONTROLLER_QUORUM_VOTERS: {voters}\n"
+        );
+        let topics = healthy();
+        let inputs = [Input::new("compose.yaml", &compose), Input::new("topics.txt", &topics)];
+        let Ok(Checked::Topics { analysis, .. }) = check(&inputs, &options, Lang::En, &mut |_| {})
+        else {
+            panic!("no analysis: {compose}");
+        };
+        let report = analysis.unwrap().report(Lang::En);
         assert_eq!(report.passes, passes, "{id} {voters}");
     }
 }

@@ -1,6 +1,8 @@
 //! What holds for any input. The fuzz target runs this too.
+#![allow(deprecated)]
 
-use highwater_before::files::{Input, explain};
+use highwater_before::compat::explain;
+use highwater_before::files::Input;
 use highwater_phrase::Lang;
 
 pub(crate) fn any(data: &[u8]) {

@@ -1,4 +1,5 @@
-use highwater_before::files::{Input, examples, explain};
+use highwater_before::compat::explain;
+use highwater_before::files::{Input, examples};
 use highwater_phrase::Lang;
 use proptest::collection::vec;
 use proptest::prelude::*;

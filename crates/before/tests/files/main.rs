@@ -1,12 +1,16 @@
-//! The three readers, through `explain`.
+//! Checkpoints, Docker Compose files and consumer groups, from their text to their explanation.
+// The released `explain` gives the product's explanation without the analysis of the topics.
+#![allow(deprecated)]
 
 mod any_file;
 mod checkpoints;
 mod compose;
 mod groups;
+mod inputs;
 mod pastes;
 
-use highwater_before::files::{Error, Explanation, Input, Section, explain};
+use highwater_before::compat::explain;
+use highwater_before::files::{Error, Explanation, Input, Section};
 use highwater_phrase::Lang;
 use proptest::test_runner::{Config, RngSeed};
 

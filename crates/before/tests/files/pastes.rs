@@ -1,5 +1,6 @@
+use highwater_before::compat::explain;
 use highwater_before::files::examples::{COMPOSE, CONSUMER_GROUP, EPOCHS, HIGH_WATERMARKS};
-use highwater_before::files::{Input, MAX_BYTES, explain};
+use highwater_before::files::{Input, MAX_BYTES};
 use highwater_input::decode_lossy;
 use highwater_phrase::Lang;
 use proptest::prelude::*;

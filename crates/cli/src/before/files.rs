@@ -5,23 +5,12 @@ use std::path::Path;
 use std::{fs, io};
 
 use highwater_before::cluster::Options;
-use highwater_before::files::{Explanation, Input, explain};
+use highwater_before::files::Explanation;
 use highwater_phrase::files as text;
 
 use super::BeforeArgs;
 use crate::outcome::CommandResult;
 use crate::report::pretty;
-
-pub(super) fn read(
-    args: &BeforeArgs,
-    texts: &[String],
-) -> Result<Option<Explanation>, CommandResult> {
-    let names = args.describe.iter().map(|name| if name == "-" { "" } else { name });
-    let inputs: Vec<_> = names.zip(texts).map(|(name, text)| Input::new(name, text)).collect();
-    explain(&inputs, args.lang.get())
-        .transpose()
-        .map_err(|error| CommandResult::bad_input(error.to_string()))
-}
 
 /// The result where no input describes topics.
 pub(super) fn answer(

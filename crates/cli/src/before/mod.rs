@@ -11,7 +11,9 @@ use std::time::{Duration, Instant};
 use clap::builder::BoolishValueParser;
 use highwater_args::{NameParser, generation};
 use highwater_before::Objection;
-use highwater_before::cluster::{Analysis, Error, Options, Progress, Report, analyze};
+use highwater_before::cluster::{Analysis, Error, Options, Progress, Report};
+use highwater_before::files::Input;
+use highwater_before::inputs::{AnalysisError, Checked, check};
 use highwater_before::standing::EventKind;
 use highwater_input::{MAX_BYTES, decode_lossy};
 use highwater_phrase::Lang;
@@ -91,26 +93,19 @@ fn min_isr(text: &str) -> Result<u8, &'static str> {
 
 pub(crate) fn before(args: &BeforeArgs) -> Result<CommandResult, CommandResult> {
     let lang = args.lang.get();
-    let mut options = options(args)?;
-    let mut texts = args.describe.iter().map(|file| read(file)).collect::<Result<Vec<_>, _>>()?;
-    let mut explanation = files::read(args, &texts)?;
-    if let Some(explanation) = &mut explanation {
-        if explanation.rest.is_empty() {
-            return files::answer(args, &options, explanation);
-        }
-        texts = std::mem::take(&mut explanation.rest);
-        options.broker_settings = std::mem::take(&mut explanation.broker_settings);
-    }
+    let options = options(args)?;
+    let (analysis, explanation) = match check_files(args, &options)? {
+        Checked::Files(explanation) => return files::answer(args, &options, &explanation),
+        Checked::Topics { analysis, explanation } => (analysis, explanation),
+    };
     let explained = match &explanation {
         Some(explanation) if !args.json => format!("\n{}", explanation.to_text(lang, args.all)),
         _ => String::new(),
     };
-    let analysis =
-        analyze(&texts.join("\n"), &options, &mut progress()).map_err(|error| CommandResult {
-            text: explained.clone(),
-            ..CommandResult::bad_input(locate(args, &texts, error))
-        })?;
-    drop(texts);
+    let analysis = analysis.map_err(|error| CommandResult {
+        text: explained.clone(),
+        ..CommandResult::bad_input(locate(args, error))
+    })?;
     let report = analysis.report(lang);
     if let Some(folder) = &args.out {
         save(folder, &analysis, &report, lang)
@@ -136,6 +131,14 @@ pub(crate) fn before(args: &BeforeArgs) -> Result<CommandResult, CommandResult> 
         errors: String::new(),
         exit: if fails { Exit::Failed } else { Exit::Fine },
     })
+}
+
+fn check_files(args: &BeforeArgs, options: &Options) -> Result<Checked, CommandResult> {
+    let texts = args.describe.iter().map(|file| read(file)).collect::<Result<Vec<_>, _>>()?;
+    let names = args.describe.iter().map(|name| if name == "-" { "" } else { name });
+    let inputs: Vec<_> = names.zip(&texts).map(|(name, text)| Input::new(name, text)).collect();
+    check(&inputs, options, args.lang.get(), &mut progress())
+        .map_err(|error| CommandResult::bad_input(error.to_string()))
 }
 
 fn options(args: &BeforeArgs) -> Result<Options, CommandResult> {
@@ -178,11 +181,10 @@ fn read(file: &str) -> Result<String, CommandResult> {
 }
 
 /// An error with the name of its file, and its line there.
-fn locate(args: &BeforeArgs, texts: &[String], mut error: Error) -> String {
+fn locate(args: &BeforeArgs, AnalysisError { input, error }: AnalysisError) -> String {
     let file = match error {
         Error::Input(Objection::Plan(_)) => args.reassign.first(),
-        Error::OtherFile(_) => args.describe.first(),
-        _ => error.locate(texts).map(|index| &args.describe[index]),
+        _ => input.map(|index| &args.describe[index]),
     };
     file.map(|file| format!("{file}: ")).unwrap_or_default() + &error.say(args.lang.get())
 }

@@ -11,8 +11,9 @@ use highwater_phrase::{Lang, files as text};
 
 use crate::files::view::Section;
 
-pub(crate) fn sections(files: &[File], lang: Lang) -> Vec<Section> {
-    let (epochs, offsets): (Vec<_>, Vec<_>) = files.iter().partition(|file| file.is_epochs());
+pub(crate) fn sections(files: &[&File], lang: Lang) -> Vec<Section> {
+    let (epochs, offsets): (Vec<&File>, Vec<&File>) =
+        files.iter().partition(|file| file.is_epochs());
     let named: BTreeSet<_> = epochs.iter().filter_map(|file| file.source.partition()).collect();
     let only = named.first().copied().filter(|_| named.len() == 1);
     let mut groups = BTreeMap::<_, Vec<&File>>::new();

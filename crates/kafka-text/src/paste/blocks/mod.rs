@@ -12,6 +12,8 @@ use std::borrow::Cow;
 
 use highwater_input::{clean, is_noise, strip_markup};
 
+use super::Paste;
+use crate::described::DescriptionError;
 use error::Parsed;
 pub use error::{Expected, FileError, Problem};
 use lines::{Line, has_topics};
@@ -71,6 +73,8 @@ pub enum Block<'a> {
     Topics {
         /// Each input, with the lines of the other blocks left empty.
         texts: Vec<Cow<'a, str>>,
+        /// Its line numbers run through all of `texts`.
+        paste: Box<Result<Paste, DescriptionError>>,
     },
 }
 
@@ -99,10 +103,11 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
     }
     let Reader { mut blocks, skipped, .. } = reader;
     if blocks.is_empty() {
-        blocks
-            .push(Block::Topics { texts: inputs.iter().map(|input| input.text.into()).collect() });
-    } else if describes_topics {
-        blocks.push(Block::Topics { texts });
+        texts = inputs.iter().map(|input| input.text.into()).collect();
+    }
+    if blocks.is_empty() || describes_topics {
+        let paste = Box::new(super::read(&texts.join("\n")));
+        blocks.push(Block::Topics { texts, paste });
     } else {
         blocks.extend(skipped);
     }

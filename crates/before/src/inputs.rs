@@ -1,0 +1,47 @@
+//! Answers whatever an operator pastes or attaches. The command and the page both start here.
+
+use highwater_kafka_text::paste::blocks::{self, Block, Input};
+use highwater_phrase::Lang;
+
+use crate::Objection;
+use crate::cluster::{self, Analysis, Options, Progress};
+use crate::files::{self, Explained, Explanation, explain_blocks};
+
+/// What the inputs say.
+pub enum Checked {
+    /// They have only checkpoints, Docker Compose files and consumer groups.
+    Files(Explanation),
+    /// They describe topics, or have none of those files.
+    Topics { analysis: Result<Box<Analysis>, AnalysisError>, explanation: Option<Explanation> },
+}
+
+/// Why the topics were not analyzed.
+#[derive(Debug)]
+pub struct AnalysisError {
+    /// The index of the input that the error's line number refers to.
+    pub input: Option<usize>,
+    pub error: cluster::Error,
+}
+
+/// Explains the files in the inputs, and analyzes the topics with the settings that those files give.
+///
+/// # Errors
+/// A checkpoint, a Docker Compose file or a consumer group's table is damaged or too large.
+pub fn check(
+    inputs: &[Input<'_>],
+    options: &Options,
+    lang: Lang,
+    progress: &mut dyn FnMut(Progress),
+) -> Result<Checked, files::Error> {
+    let mut blocks = blocks::read(inputs);
+    let Explained { explanation, broker_settings } = explain_blocks(&blocks, lang)?;
+    let Some(Block::Topics { texts, paste }) = blocks.pop() else {
+        return Ok(Checked::Files(explanation.expect("there is a block of topics or a file")));
+    };
+    let analysis = paste
+        .map_err(|error| Objection::Description(error).into())
+        .and_then(|paste| Analysis::of_paste(paste, &broker_settings, options, progress))
+        .map(Box::new)
+        .map_err(|mut error| AnalysisError { input: error.locate_in(&texts), error });
+    Ok(Checked::Topics { analysis, explanation })
+}
