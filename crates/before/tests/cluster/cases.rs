@@ -134,6 +134,14 @@ fn other_files_are_named() {
         let message = analysis(&case(name), json!({})).err().unwrap().say(Lang::En);
         assert!(message.contains(kind) && message.contains("kafka-topics.sh"), "{message}");
     }
+    for (damaged, kind) in [
+        ("0\n3\n0 0", "checkpoint"),
+        ("services:\n  a: [", "docker-compose"),
+        ("GROUP TOPIC CURRENT-OFFSET", "consumer-groups"),
+    ] {
+        let message = analysis(damaged, json!({})).err().unwrap().say(Lang::En);
+        assert!(message.contains(kind), "{message}");
+    }
 }
 
 #[test]

@@ -41,3 +41,30 @@ fn an_error_in_the_topics_names_its_input_and_its_line_there() {
     assert_eq!(error.input, Some(1));
     assert!(error.error.say(Lang::En).contains("line 2"), "{error:?}");
 }
+
+#[test]
+fn topics_that_are_read_alone_are_read_beside_a_file() {
+    let kafka_0_8 = "topic: t\tpartition: 0\tleader: 1\treplicas: 1\tisr: 1\n";
+    let (alone, beside) = (report(&[kafka_0_8]), report(&[kafka_0_8, EPOCHS]));
+    assert_eq!((alone.0.input.partitions, beside.1), (1, 1));
+    assert_eq!(beside.0.headline, alone.0.headline);
+}
+
+#[test]
+fn beside_a_file_only_a_damaged_topic_is_an_error() {
+    let Checked::Files(explanation) = checked(&[EPOCHS, "min.insync.replicas=2"]) else {
+        panic!("a setting alone is no topic");
+    };
+    assert!(explanation.skipped.unwrap().contains("min.insync.replicas=2"));
+    for damaged in [
+        "Partition: 0 Leader: 1 Replicas: 1 Isr: 1",
+        "partition 0, leader 1, replicas: 1, isrs: 1",
+        "Dynamic configs for topic t",
+        "kind: KafkaTopic\nspec:\n  partitions: x",
+    ] {
+        assert!(
+            matches!(checked(&[EPOCHS, damaged]), Checked::Topics { analysis: Err(_), .. }),
+            "{damaged}"
+        );
+    }
+}

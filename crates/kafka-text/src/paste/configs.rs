@@ -31,6 +31,12 @@ pub(super) enum Owner {
     Other,
 }
 
+/// Whether a text has the heading of a topic's settings.
+pub(super) fn has_topic_data(text: &str) -> bool {
+    let mut after_headings = HEADINGS.iter().flat_map(|heading| text.split(heading).skip(1));
+    after_headings.any(|rest| rest.starts_with("topic"))
+}
+
 /// Splits a line in which the output of several commands was joined.
 pub(super) fn split_at_headings(line: &str) -> Vec<&str> {
     if !line.contains(" for ") {

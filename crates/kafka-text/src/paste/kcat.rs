@@ -10,6 +10,11 @@ use crate::described::{DescribedPartition, Wanted};
 
 const MAX_WRAPPED_LINES: usize = 8;
 
+/// Whether a text has a partition's ISR, which both formats call `isrs`.
+pub(super) fn has_topic_data(text: &str) -> bool {
+    text.contains("isrs")
+}
+
 #[derive(Deserialize)]
 struct Metadata {
     #[serde(default)]

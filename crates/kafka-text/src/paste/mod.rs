@@ -17,6 +17,7 @@ mod topics;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::described::{DescribedTopic, DescriptionError, Wanted};
+use blocks::{Block, Input};
 
 /// The most partitions of a paste.
 pub const MAX_PARTITIONS: usize = 500_000;
@@ -185,21 +186,24 @@ pub fn read(text: &str) -> Result<Paste, DescriptionError> {
 /// What a text is, if it has none of the topics that [`read`] looks for.
 #[must_use]
 pub fn other_file(text: &str) -> Option<OtherFile> {
-    const TOPICS: [&str; 5] = ["Isr:", "PartitionCount:", "isrs", "KafkaTopic", "onfigs for topic"];
-    let has_topics = |text: &str| TOPICS.iter().any(|mark| text.contains(mark));
-    if has_topics(text) {
+    if has_topic_data(&highwater_input::clean(text)) {
         return None;
     }
-    let text = Some(highwater_input::clean(text)).filter(|text| !has_topics(text))?;
-    let lines = || text.lines().map(str::trim).filter(|line| !line.is_empty());
-    let is_header = |(version, count): (&str, &str)| version == "0" && count.parse::<u32>().is_ok();
-    if text.contains("CURRENT-OFFSET") {
-        Some(OtherFile::ConsumerGroups)
-    } else if lines().any(|line| line.starts_with("services:")) {
-        Some(OtherFile::Compose)
-    } else {
-        lines().zip(lines().skip(1)).any(is_header).then_some(OtherFile::Checkpoint)
-    }
+    blocks::read(&[Input::new("", text)]).iter().find_map(|block| match block {
+        Block::Compose { .. } => Some(OtherFile::Compose),
+        Block::Checkpoint(_) => Some(OtherFile::Checkpoint),
+        Block::ConsumerGroup(_) => Some(OtherFile::ConsumerGroups),
+        Block::Damaged { error, .. } => error.problem.file(),
+        Block::Skipped { .. } | Block::Topics { .. } => None,
+    })
+}
+
+/// Whether the reader of some format finds a part of a topic in a text, even a damaged one.
+fn has_topic_data(text: &str) -> bool {
+    topics::has_topic_data(text)
+        || kcat::has_topic_data(text)
+        || strimzi::has_topic_data(text)
+        || configs::has_topic_data(text)
 }
 
 type Parsed<T> = Result<T, DescriptionError>;

@@ -12,6 +12,13 @@ const TOP_LEVEL_KEYS: [&str; 6] =
 
 const MAX_DEPTH: usize = 40;
 
+const TOPIC_KIND: &str = "KafkaTopic";
+
+/// Whether a text names the kind of a topic's resource.
+pub(super) fn has_topic_data(text: &str) -> bool {
+    text.contains(TOPIC_KIND)
+}
+
 impl Reader {
     /// Reads the YAML document that begins on this line, and returns its length.
     pub(super) fn yaml(&mut self, line: &str, rest: &str) -> Parsed<Option<usize>> {
@@ -59,7 +66,7 @@ impl Reader {
         }
         let spec = &resource["spec"];
         match resource["kind"].as_str() {
-            Some("KafkaTopic") => {
+            Some(TOPIC_KIND) => {
                 let name =
                     scalar(&spec["topicName"]).or_else(|| scalar(&resource["metadata"]["name"]));
                 let line = self.line;

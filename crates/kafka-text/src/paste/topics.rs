@@ -16,6 +16,12 @@ pub(super) fn is_output(line: &str) -> bool {
         || line.starts_with("topic: ") && line.contains("partition: ")
 }
 
+/// Whether a text has a field that only a topic's header or a partition has.
+pub(super) fn has_topic_data(text: &str) -> bool {
+    field_names(text)
+        .any(|(field, ..)| matches!(field, Field::PartitionCount | Field::Partition | Field::Isr))
+}
+
 /// Whether a line has two fields, or one with a number. A sentence that explains `Leader:` has neither.
 pub(super) fn looks_like_data(line: &str) -> bool {
     field_names(line).enumerate().any(|(index, (_, _, end))| {

@@ -32,13 +32,6 @@ impl Line<'_> {
     }
 }
 
-/// Whether a text has something for `highwater-before`.
-pub(crate) fn has_topics(text: &str) -> bool {
-    const MARKS: [&str; 6] =
-        ["Isr:", "Partition:", "PartitionCount:", "isrs", "KafkaTopic", "onfigs for topic"];
-    MARKS.iter().any(|mark| text.contains(mark))
-}
-
 /// Whether a word has only the characters of a topic's or a container's name.
 #[must_use]
 pub fn is_name(word: &str) -> bool {

@@ -12,11 +12,11 @@ use std::borrow::Cow;
 
 use highwater_input::{clean, is_noise, strip_markup};
 
-use super::Paste;
+use super::{Paste, has_topic_data};
 use crate::described::DescriptionError;
 use error::Parsed;
 pub use error::{Expected, FileError, Problem};
-use lines::{Line, has_topics};
+use lines::Line;
 pub use lines::{excerpt, is_name};
 
 /// The largest total size of the inputs that contain such files.
@@ -36,17 +36,13 @@ impl<'a> Input<'a> {
         Input { name, text }
     }
 
-    /// Rules out large texts and topic descriptions without copying them.
-    fn is_candidate(&self) -> bool {
-        const MARKS: [&str; 4] = ["CURRENT-OFFSET", "CURRENT OFFSET", "services:", "environment:"];
+    /// Whether it may have more than topics. A large description is not copied and searched line by line.
+    fn may_have_files(&self) -> bool {
         let text = self.text.trim_start_matches('\u{feff}');
-        let is_version = |line: &str| {
-            let rest = line.trim_start().strip_prefix('0');
-            rest.is_some_and(|rest| rest.chars().next().is_none_or(char::is_whitespace))
-        };
-        text.len() <= MAX_BYTES && (!has_topics(text) || text.contains("-checkpoint"))
-            || MARKS.iter().any(|mark| text.contains(mark))
-            || text.lines().any(is_version)
+        text.len() <= MAX_BYTES && (!has_topic_data(text) || checkpoint::has_path(text))
+            || group::has_header(text)
+            || compose::has_keys(text)
+            || checkpoint::has_version(text)
     }
 }
 
@@ -82,20 +78,12 @@ pub enum Block<'a> {
 #[must_use]
 pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
     let mut reader = Reader::default();
-    let mut texts = Vec::new();
-    let mut describes_topics = false;
+    let mut texts: Vec<Cow<'a, str>> = Vec::new();
     for input in inputs {
-        if !input.is_candidate() {
-            describes_topics = true;
-            texts.push(input.text.into());
-            continue;
-        }
-        match reader.read(input) {
-            Ok(rest) => {
-                describes_topics |= has_topics(&rest);
-                texts.push(rest.into());
-            }
-            Err(error) => {
+        match input.may_have_files().then(|| reader.read(input)) {
+            None => texts.push(input.text.into()),
+            Some(Ok(rest)) => texts.push(rest.into()),
+            Some(Err(error)) => {
                 reader.blocks.push(Block::Damaged { input: input.name, error });
                 return reader.blocks;
             }
@@ -105,9 +93,11 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
     if blocks.is_empty() {
         texts = inputs.iter().map(|input| input.text.into()).collect();
     }
-    if blocks.is_empty() || describes_topics {
-        let paste = Box::new(super::read(&texts.join("\n")));
-        blocks.push(Block::Topics { texts, paste });
+    let paste = super::read(&texts.join("\n"));
+    // Beside a file, lines that can't be read are only listed, unless they are damaged topics or too many to list.
+    let is_description = |text: &Cow<'_, str>| text.len() > MAX_BYTES || has_topic_data(text);
+    if paste.is_ok() || blocks.is_empty() || texts.iter().any(is_description) {
+        blocks.push(Block::Topics { texts, paste: Box::new(paste) });
     } else {
         blocks.extend(skipped);
     }
@@ -131,7 +121,7 @@ impl<'a> Reader<'a> {
         let cleaned: String = clean(input.text).split_inclusive('\n').map(strip_markup).collect();
         let lines = Line::all(&cleaned);
         let mut compose = compose::Finder::default();
-        let mut checkpoints = checkpoint::Reader::new(input.name, has_topics(&cleaned));
+        let mut checkpoints = checkpoint::Reader::new(input.name, has_topic_data(&cleaned));
         let mut groups = group::Reader::default();
         let mut remainder = vec![""; cleaned.split('\n').count()];
         let mut rest = &lines[..];

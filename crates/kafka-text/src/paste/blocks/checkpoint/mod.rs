@@ -9,7 +9,8 @@ use std::collections::{BTreeMap, VecDeque};
 use highwater_input::{is_log, is_noise, is_prompt};
 
 use super::error::{Expected, Parsed, Problem};
-use super::lines::{Line, excerpt, has_topics, is_name};
+use super::lines::{Line, excerpt, is_name};
+use crate::paste::has_topic_data;
 pub use source::{CLEANER, EPOCHS, HIGH_WATERMARKS, LOG_STARTS, RECOVERY_POINTS, Source};
 
 /// Comparing two files takes quadratic time.
@@ -75,7 +76,7 @@ impl<'a> Reader<'a> {
 
     /// Remembers what a line says about the next file, and returns whether it has no other use.
     pub(crate) fn note_source(&mut self, line: &'a str) -> bool {
-        if is_log(line) || has_topics(line) {
+        if is_log(line) || has_topic_data(line) {
             return false;
         }
         let (paths, broker) = (source::paths(line), source::broker(line));
@@ -145,6 +146,19 @@ impl<'a> Reader<'a> {
         }
         self.source.clone()
     }
+}
+
+/// Whether a text may name a checkpoint file.
+pub(super) fn has_path(text: &str) -> bool {
+    text.contains("-checkpoint")
+}
+
+/// Whether a line of a text may be the first of a checkpoint.
+pub(super) fn has_version(text: &str) -> bool {
+    text.lines().any(|line| {
+        let rest = line.trim_start().strip_prefix('0');
+        rest.is_some_and(|rest| rest.chars().next().is_none_or(char::is_whitespace))
+    })
 }
 
 /// The words between a bullet and an annotation, which begins with a symbol or in another script.

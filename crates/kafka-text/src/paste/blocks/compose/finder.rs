@@ -9,6 +9,11 @@ const READ_KEYS: &str =
     "image environment command entrypoint env_file hostname container_name scale";
 const OTHER_KEYS: &str = "build ports expose networks volumes depends_on restart healthcheck deploy user links labels platform profiles logging extra_hosts network_mode ulimits";
 
+/// Whether a text has one of the keys by which [`Finder`] recognizes a file.
+pub(crate) fn has_keys(text: &str) -> bool {
+    text.contains("services:") || text.contains("environment:")
+}
+
 pub(crate) struct Document {
     /// The number of lines that are not blank.
     pub(crate) length: usize,

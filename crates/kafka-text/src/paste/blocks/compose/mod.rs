@@ -7,7 +7,7 @@ mod yaml;
 
 use super::error::{Parsed, Problem};
 use finder::Document;
-pub(crate) use finder::Finder;
+pub(crate) use finder::{Finder, has_keys};
 pub use image::{Image, Vendor};
 pub use service::{CreatedTopic, RF, Service, Value};
 use yaml::Yaml;

@@ -9,7 +9,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_input::{is_log, is_noise};
 
 use super::error::{Expected, Parsed, Problem};
-use super::lines::{Line, arguments, excerpt, has_topics, is_name};
+use super::lines::{Line, arguments, excerpt, is_name};
+use crate::paste::has_topic_data;
 
 const MISSING: [&str; 3] = ["-", "unknown", "none"];
 const MAX_COLUMNS: usize = 20;
@@ -17,6 +18,11 @@ const MAX_COLUMNS: usize = 20;
 /// The columns of rows whose header `grep` has removed.
 const DEFAULT_HEADER: &str =
     "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
+
+/// Whether a text has the column that tells this table from the tool's others.
+pub(super) fn has_header(text: &str) -> bool {
+    text.contains("CURRENT-OFFSET") || text.contains("CURRENT OFFSET")
+}
 
 /// One group at one time.
 #[derive(Default)]
@@ -115,7 +121,7 @@ impl Reader {
             return Ok(true);
         }
         let numbers = cells.iter().filter(|cell| offset(cell).is_some()).count();
-        let is_other = is_noise(line.text) || has_topics(line.text) || first == "==>";
+        let is_other = is_noise(line.text) || has_topic_data(line.text) || first == "==>";
         let is_row = first == self.previous && (numbers > 0 || cells.len() <= 2)
             || !is_other
                 && is_name(first)
