@@ -82,6 +82,26 @@ impl fmt::Display for CheckpointError {
     }
 }
 
+/// An entry of either kind. A real offset has 64 bits, more than a simulated one.
+pub(crate) enum Entry<'a> {
+    /// A leader epoch and its start offset.
+    Epoch(u32, u64),
+    /// A topic, a partition and an offset.
+    Offset(&'a str, u32, u64),
+}
+
+impl<'a> Entry<'a> {
+    pub(crate) fn parse(fields: &[&'a str]) -> Option<Entry<'a>> {
+        match *fields {
+            [epoch, start] => Some(Entry::Epoch(epoch.parse().ok()?, start.parse().ok()?)),
+            [topic, partition, offset] => {
+                Some(Entry::Offset(topic, partition.parse().ok()?, offset.parse().ok()?))
+            }
+            _ => None,
+        }
+    }
+}
+
 /// Prints a file with offsets.
 #[must_use]
 pub fn print_offsets(lines: &[OffsetLine]) -> String {
@@ -109,13 +129,13 @@ fn print(entries: Vec<String>) -> String {
 /// # Errors
 /// A [`CheckpointError`] that names the line and what would be right.
 pub fn parse_offsets(text: &str) -> Result<Vec<OffsetLine>, CheckpointError> {
-    parse(text, "topic, partition, offset", |fields| match fields {
-        [topic, partition, offset] => Some(OffsetLine {
-            topic: (*topic).to_owned(),
-            partition: partition.parse().ok()?,
-            offset: Offset(offset.parse().ok()?),
+    parse(text, "topic, partition, offset", |entry| match entry {
+        Entry::Offset(topic, partition, offset) => Some(OffsetLine {
+            topic: topic.to_owned(),
+            partition,
+            offset: Offset(offset.try_into().ok()?),
         }),
-        _ => None,
+        Entry::Epoch(..) => None,
     })
 }
 
@@ -124,19 +144,18 @@ pub fn parse_offsets(text: &str) -> Result<Vec<OffsetLine>, CheckpointError> {
 /// # Errors
 /// A [`CheckpointError`] that names the line and what would be right.
 pub fn parse_epochs(text: &str) -> Result<Vec<EpochLine>, CheckpointError> {
-    parse(text, "epoch, start offset", |fields| match fields {
-        [epoch, start] => Some(EpochLine {
-            epoch: LeaderEpoch(epoch.parse().ok()?),
-            start: Offset(start.parse().ok()?),
-        }),
-        _ => None,
+    parse(text, "epoch, start offset", |entry| match entry {
+        Entry::Epoch(epoch, start) => {
+            Some(EpochLine { epoch: LeaderEpoch(epoch), start: Offset(start.try_into().ok()?) })
+        }
+        Entry::Offset(..) => None,
     })
 }
 
 fn parse<T>(
     text: &str,
     wanted: &'static str,
-    entry: impl Fn(&[&str]) -> Option<T>,
+    convert: impl Fn(Entry<'_>) -> Option<T>,
 ) -> Result<Vec<T>, CheckpointError> {
     let lines: Vec<&str> = text.lines().collect();
     let Some(version) = lines.first() else { return Ok(Vec::new()) };
@@ -149,7 +168,7 @@ fn parse<T>(
     let mut entries = Vec::new();
     for (index, line) in lines.iter().enumerate().skip(2) {
         let fields: Vec<&str> = line.split_whitespace().collect();
-        match entry(&fields) {
+        match Entry::parse(&fields).and_then(&convert) {
             Some(entry) => entries.push(entry),
             None => {
                 return Err(CheckpointError::Line {

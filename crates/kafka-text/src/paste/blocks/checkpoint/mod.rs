@@ -1,6 +1,6 @@
-//! Reads a checkpoint: the version 0, the number of entries, and one entry per line. Source: `CheckpointFile`.
+//! Finds the checkpoints in a paste, where they can have annotations, log lines in between, and no header.
 //!
-//! Unlike `highwater-kafka-text`, it accepts annotations, a missing header and 64-bit offsets.
+//! [`crate::checkpoint`] describes the format and parses the entries.
 
 mod source;
 
@@ -10,6 +10,7 @@ use highwater_input::{is_log, is_noise, is_prompt};
 
 use super::error::{Expected, Parsed, Problem};
 use super::lines::{Line, excerpt, is_name};
+use crate::checkpoint::Entry;
 use crate::paste::has_topic_data;
 pub use source::{CLEANER, EPOCHS, HIGH_WATERMARKS, LOG_STARTS, RECOVERY_POINTS, Source};
 
@@ -26,11 +27,6 @@ pub struct File {
     pub epochs: Vec<(u32, u64)>,
     /// By topic and partition.
     pub offsets: BTreeMap<(String, u32), u64>,
-}
-
-enum Entry<'a> {
-    Epoch(u32, u64),
-    Offset(&'a str, u32, u64),
 }
 
 impl File {
@@ -176,13 +172,10 @@ fn number(line: &Line<'_>) -> Option<u64> {
 }
 
 fn entry<'a>(line: &Line<'a>) -> Option<Entry<'a>> {
-    match fields(line)[..] {
-        [epoch, start] => Some(Entry::Epoch(epoch.parse().ok()?, start.parse().ok()?)),
-        [topic, partition, offset] if is_name(topic) => {
-            Some(Entry::Offset(topic, partition.parse().ok()?, offset.parse().ok()?))
-        }
-        _ => None,
-    }
+    Entry::parse(&fields(line)).filter(|entry| match entry {
+        Entry::Epoch(..) => true,
+        Entry::Offset(topic, ..) => is_name(topic),
+    })
 }
 
 fn resembles_entry(line: &Line<'_>) -> bool {
