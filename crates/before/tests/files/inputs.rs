@@ -1,10 +1,10 @@
 use highwater_before::cluster::{Options, Report};
-use highwater_before::files::Input;
 use highwater_before::files::examples::{COMPOSE, EPOCHS};
+use highwater_before::files::{Input, MAX_BYTES};
 use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 
-use crate::sections;
+use crate::{assert_fails, sections};
 
 const TOPIC: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n";
 
@@ -67,4 +67,12 @@ fn beside_a_file_only_a_damaged_topic_is_an_error() {
             "{damaged}"
         );
     }
+}
+
+#[test]
+fn a_large_description_can_have_a_row_about_node_0() {
+    let topics = TOPIC.repeat(MAX_BYTES / TOPIC.len() + 1);
+    let quorum = "NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n0 100 0 5000 5000 Leader\n";
+    assert_eq!(report(&[&(topics.clone() + quorum)]).0.input.partitions, 1);
+    assert_fails(&(topics + "0\n1\n3 0\n"), 0, "4 MiB");
 }

@@ -42,7 +42,7 @@ impl<'a> Input<'a> {
         text.len() <= MAX_BYTES && (!has_topic_data(text) || checkpoint::has_path(text))
             || group::has_header(text)
             || compose::has_keys(text)
-            || checkpoint::has_version(text)
+            || checkpoint::has_first_line(text)
     }
 }
 

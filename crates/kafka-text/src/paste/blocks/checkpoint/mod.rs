@@ -149,12 +149,12 @@ pub(super) fn has_path(text: &str) -> bool {
     text.contains("-checkpoint")
 }
 
-/// Whether a line of a text may be the first of a checkpoint.
-pub(super) fn has_version(text: &str) -> bool {
-    text.lines().any(|line| {
-        let rest = line.trim_start().strip_prefix('0');
-        rest.is_some_and(|rest| rest.chars().next().is_none_or(char::is_whitespace))
-    })
+/// Whether a text has a line with the version 0 or the epoch 0. A table's row about node 0 is neither.
+pub(super) fn has_first_line(text: &str) -> bool {
+    let lines = (1..).zip(text.lines()).map(|(number, raw)| Line { number, raw, text: raw.trim() });
+    lines
+        .filter(|line| line.text.split_whitespace().next() == Some("0"))
+        .any(|line| number(&line).is_some() || entry(&line).is_some())
 }
 
 /// The words between a bullet and an annotation, which begins with a symbol or in another script.
