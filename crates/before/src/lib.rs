@@ -6,12 +6,17 @@
 pub mod cluster;
 #[doc(hidden)]
 pub mod compat;
+mod endurance;
+mod event_kind;
 #[doc(hidden)]
 pub mod files;
+mod harm;
 #[doc(hidden)]
 pub mod inputs;
+mod objection;
 mod plan;
 mod play;
+mod remedies;
 mod shape;
 mod situation;
 pub mod standing;
@@ -19,48 +24,16 @@ pub mod told;
 mod trials;
 pub mod words;
 
-use highwater_kafka_text::DescriptionError;
-use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 
-pub use plan::{JsonWanted, Place, PlanError, PlanWanted, PlannedMove, read_plan};
+pub use harm::{LostShare, Toll};
+pub use objection::Objection;
+pub use plan::{JsonWanted, Place, PlanError, PlanWanted, PlannedChange, PlannedMove, read_plan};
 pub use situation::Situation;
-pub use trials::{Forecast, Help, Incident, LostShare, Precaution, Prospect, Toll};
+pub use trials::{Forecast, Help, Incident, Precaution, Prospect};
 
 use cluster::Analysis;
-use standing::EventKind;
-
-/// What somebody is about to do.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum PlannedChange {
-    /// Give partitions other replicas.
-    Reassign(Vec<PlannedMove>),
-    /// Set `min.insync.replicas` of the topics that are described.
-    MinInsyncReplicas(u8),
-}
-
-/// Why nothing can be said.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Objection {
-    /// The first text is no description.
-    Description(DescriptionError),
-    /// The second is no plan.
-    Plan(PlanError),
-    /// This partition is in the plan, but not in the description.
-    NotDescribed(String),
-    /// This partition has to do with more brokers than can be played.
-    TooManyBrokers(String, usize),
-    /// A topic with a `min.insync.replicas` that can't be.
-    BadMinimum(String, String),
-}
-
-impl Objection {
-    /// What is wrong, where, and what would be right.
-    #[must_use]
-    pub fn say(&self, lang: Lang) -> String {
-        words::objection(lang, self)
-    }
-}
+use event_kind::EventKind;
 
 /// Everything that was found out.
 pub struct Foreseen {

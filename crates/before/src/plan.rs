@@ -11,6 +11,15 @@ use serde_json::value::RawValue;
 
 pub use error::{JsonWanted, Place, PlanError, PlanWanted};
 
+/// What somebody is about to do.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum PlannedChange {
+    /// Give partitions other replicas.
+    Reassign(Vec<PlannedMove>),
+    /// Set `min.insync.replicas` of the topics that are described.
+    MinInsyncReplicas(u8),
+}
+
 /// A partition and the replicas that it shall have.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct PlannedMove {

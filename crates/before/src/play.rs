@@ -9,9 +9,9 @@ use highwater_engine::{Command, Fact, PartitionId, Stop};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::{BrokerSet, ErrorCode};
 
-use crate::shape::{Setting, Shape, Size, intersection, slots};
-use crate::standing::EventKind;
-use crate::trials::{LostShare, Toll, other_minimum};
+use crate::event_kind::EventKind;
+use crate::harm::{LostShare, Toll};
+use crate::shape::{Setting, Shape, Size, intersection, other_minimum, slots};
 
 /// The batch that every replica has on disk.
 pub(crate) const FLUSHED: &str = "old";

@@ -89,6 +89,11 @@ pub(crate) fn intersection(a: BrokerSet, b: BrokerSet) -> BrokerSet {
     a.minus(a.minus(b))
 }
 
+/// A value to set and take back.
+pub(crate) fn other_minimum(minimum: u8) -> u8 {
+    if minimum == 1 { 2 } else { 1 }
+}
+
 impl Size {
     pub(crate) fn of(replicas: &[u32], target: Option<&[u32]>) -> Size {
         let target = target.unwrap_or(replicas);

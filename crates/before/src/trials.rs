@@ -1,8 +1,12 @@
 //! The change is played, then each single event in it, with and without precautions.
 
 use highwater_answers::danger::Fault;
+use highwater_engine::Stop;
+use highwater_engine::command::Node;
 use highwater_protocol::{BrokerId, ErrorCode};
 
+use crate::event_kind::EventKind;
+use crate::harm::Toll;
 use crate::play::{Event, Play};
 use crate::shape::Shape;
 
@@ -19,50 +23,16 @@ pub enum Incident {
     EmptyDisk(BrokerId),
 }
 
-/// How much of what was acknowledged is lost.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum LostShare {
-    /// None of it.
-    Nothing,
-    /// The records that were written last.
-    Newest,
-    /// What was there before, too.
-    Everything,
-}
-
-/// What an incident comes to, once every broker is back and every copy is made.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub struct Toll {
-    /// How many records are lost.
-    pub lost: LostShare,
-    /// Nobody leads, though everybody is there.
-    pub is_leaderless: bool,
-    /// Replicas differ where they count as equal.
-    pub is_diverged: bool,
-    /// It never came to rest, so that nothing is known of what comes later.
-    pub is_unsettled: bool,
-}
-
-impl Toll {
-    pub(crate) const NOTHING: Toll = Toll {
-        lost: LostShare::Nothing,
-        is_leaderless: false,
-        is_diverged: false,
-        is_unsettled: false,
-    };
-
-    /// Whether it does any harm.
-    #[must_use]
-    pub fn is_harm(self) -> bool {
-        self != Toll::NOTHING
-    }
-
-    /// Whether it costs nothing that the other doesn't.
-    pub(crate) fn is_within(self, other: Toll) -> bool {
-        self.lost <= other.lost
-            && self.is_leaderless <= other.is_leaderless
-            && self.is_diverged <= other.is_diverged
-            && self.is_unsettled <= other.is_unsettled
+impl EventKind {
+    fn incident(self, broker: BrokerId) -> Incident {
+        match self {
+            EventKind::Restart => Incident::Of(Fault::Stop(broker, Stop::Clean)),
+            EventKind::ProcessDies => Incident::Of(Fault::Stop(broker, Stop::Crash)),
+            EventKind::PowerFails => Incident::Of(Fault::Stop(broker, Stop::PowerCut)),
+            EventKind::LinkCut => Incident::Of(Fault::Cut(broker, Node::Controller)),
+            EventKind::DiskEmpty => Incident::EmptyDisk(broker),
+            EventKind::Returns => Incident::Returns(broker),
+        }
     }
 }
 
@@ -205,9 +175,4 @@ impl<'s> Play<'s> {
         };
         self.events_during_change().into_iter().map(prospect).collect()
     }
-}
-
-/// A value to set and take back.
-pub(crate) fn other_minimum(minimum: u8) -> u8 {
-    if minimum == 1 { 2 } else { 1 }
 }

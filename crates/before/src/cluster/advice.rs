@@ -7,8 +7,8 @@ use super::model::{Coverage, Model};
 use super::placement::Placer;
 use super::simulator::{Query, Simulator, Targets};
 use super::{Question, Risk};
+use crate::remedies::{Advice, Mishap, Remedy, Setup};
 use crate::shape::Setting;
-use crate::standing::{Advice, Mishap, Remedy, Setup};
 
 /// Whether a change can be made now, or why not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,9 +4,9 @@ use highwater_answers::danger::Writes;
 use highwater_protocol::BrokerSet;
 
 use super::{Effect, Risk};
+use crate::event_kind::EventKind;
 use crate::play::{Event, Outcome, Play};
 use crate::shape::Shape;
-use crate::standing::EventKind;
 use crate::{LostShare, Toll};
 
 /// When an event occurs.

@@ -10,9 +10,9 @@ use super::model::Model;
 use super::possibilities::Condition;
 use super::simulator::{Impact, Instance};
 use super::{Effect, Question, Risk};
+use crate::event_kind::EventKind;
 use crate::play::Event;
 use crate::shape::Shape;
-use crate::standing::EventKind;
 
 /// What the partitions of a finding have in common.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]

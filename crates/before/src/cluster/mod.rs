@@ -32,11 +32,10 @@ use highwater_kafka_text::paste::{self, Paste};
 use highwater_protocol::Generation;
 
 pub use error::Error;
-pub(crate) use model::MAX_CLUSTER_SIZE;
 pub use options::{Options, Progress};
 pub use report::*;
 
-use crate::standing::EventKind;
+use crate::event_kind::EventKind;
 use crate::{Objection, PlannedChange, read_plan};
 use advice::{Adviser, TopicAdvice};
 use change::Change;

@@ -12,11 +12,8 @@ use highwater_protocol::BrokerSet;
 use super::inherited::Inherited;
 use super::possibilities::Settings;
 use super::{BrokerState, Error, Options};
-use crate::Objection;
+use crate::objection::{MAX_CLUSTER_SIZE, Objection};
 use crate::shape::{Layout, MAX_BROKERS, Size, intersection, slots_where};
-
-/// The most brokers of a paste.
-pub(crate) const MAX_CLUSTER_SIZE: usize = 2_000;
 
 /// The replication factor of a topic of which only settings are known.
 const ASSUMED_REPLICAS: u32 = 3;

@@ -12,9 +12,11 @@ use super::effects::{Effects, State};
 use super::simulator::Instance;
 use super::verdicts::lower_bound;
 use super::{Analysis, Effect};
+use crate::endurance::{Blow, Endurance};
+use crate::event_kind::EventKind;
 use crate::play::{Event, Play};
+use crate::remedies::Advice;
 use crate::shape::Shape;
-use crate::standing::{Advice, Blow, Endurance, EventKind};
 use crate::{Forecast, Situation};
 
 impl Analysis {

@@ -12,8 +12,8 @@ use super::groups::{Claim, Group};
 use super::model::Model;
 use super::possibilities::Condition;
 use super::{BrokerState, Effect, Question, Unknown};
+use crate::event_kind::EventKind;
 use crate::shape::{MAX_BROKERS, slots};
-use crate::standing::EventKind;
 
 /// The largest cluster in which every broker is plausibly a voter, and the largest quorum of a scenario.
 pub(super) const MAX_COMBINED: usize = 5;

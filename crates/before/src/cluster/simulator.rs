@@ -12,9 +12,9 @@ use super::model::{Model, too_large};
 use super::possibilities::{Condition, Settings};
 use super::{Effect, Risk};
 use crate::Objection;
+use crate::event_kind::EventKind;
 use crate::play::Event;
 use crate::shape::{Layout, Possibility, Setting, Shape};
-use crate::standing::EventKind;
 
 /// The most work of an analysis. A possibility of a case costs the square of its number of brokers.
 const MAX_WORK: usize = 500_000;

@@ -10,7 +10,7 @@ use super::advice::Readiness;
 use super::groups::Group;
 use super::model::Coverage;
 use super::{Analysis, Broker, BrokerState, Effect, Question, Rack, Risk, RollingRestart, Unknown};
-use crate::standing::EventKind;
+use crate::event_kind::EventKind;
 
 impl Analysis {
     pub(super) fn groups(&self, question: Question) -> impl Iterator<Item = &Group> {

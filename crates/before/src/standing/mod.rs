@@ -4,114 +4,17 @@
 //! The engine plays it on a copy of each partition. What can happen is named as somebody who runs a cluster would, and each
 //! kind can be left out.
 
-mod advice;
 pub mod told;
 
-use highwater_answers::danger::Fault;
-use highwater_engine::Stop;
-use highwater_engine::command::Node;
-use highwater_explorer::kafka::Disturbance;
 use highwater_explorer::map::Fewest;
-use highwater_protocol::{BrokerId, Generation};
+use highwater_protocol::Generation;
 
 use crate::cluster::Analysis;
-use crate::{Incident, Objection, Situation, Toll};
+use crate::{Objection, Situation};
 
-pub(crate) use advice::Setup;
-pub use advice::{Advice, Mishap, Remedy};
-
-/// What can happen to a broker.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum EventKind {
-    /// It is restarted in order.
-    Restart,
-    /// Its process dies.
-    ProcessDies,
-    /// Its machine loses power.
-    PowerFails,
-    /// Its link to the controller is cut.
-    LinkCut,
-    /// Its disk comes back empty.
-    DiskEmpty,
-    /// It was down, and comes back before the others. That is no fault, and never left out.
-    Returns,
-}
-
-impl EventKind {
-    /// Those that can be left out.
-    pub const FAULTS: [EventKind; 5] = [
-        EventKind::Restart,
-        EventKind::ProcessDies,
-        EventKind::PowerFails,
-        EventKind::LinkCut,
-        EventKind::DiskEmpty,
-    ];
-
-    /// Its value in JSON output.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            EventKind::Restart => "clean-restart",
-            EventKind::ProcessDies => "crash",
-            EventKind::PowerFails => "power-cut",
-            EventKind::LinkCut => "isolation",
-            EventKind::DiskEmpty => "empty-disk",
-            EventKind::Returns => "first-return",
-        }
-    }
-
-    /// Its name on the command line, the same as in the explorer.
-    #[must_use]
-    pub fn canonical_name(self) -> &'static str {
-        Disturbance::canonical_name(self.name())
-    }
-
-    /// The kind with this name or alias, if it can be left out.
-    #[must_use]
-    pub fn by_name(name: &str) -> Option<EventKind> {
-        let name = Disturbance::canonical_name(name);
-        EventKind::FAULTS.into_iter().find(|kind| kind.canonical_name() == name)
-    }
-
-    pub(crate) fn incident(self, broker: BrokerId) -> Incident {
-        match self {
-            EventKind::Restart => Incident::Of(Fault::Stop(broker, Stop::Clean)),
-            EventKind::ProcessDies => Incident::Of(Fault::Stop(broker, Stop::Crash)),
-            EventKind::PowerFails => Incident::Of(Fault::Stop(broker, Stop::PowerCut)),
-            EventKind::LinkCut => Incident::Of(Fault::Cut(broker, Node::Controller)),
-            EventKind::DiskEmpty => Incident::EmptyDisk(broker),
-            EventKind::Returns => Incident::Returns(broker),
-        }
-    }
-}
-
-/// Something that can happen, with the brokers for which it comes to the same.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Blow {
-    /// What happens.
-    pub kind: EventKind,
-    /// To one of these.
-    pub brokers: Vec<BrokerId>,
-    /// Whether it could happen to no other broker.
-    pub is_any: bool,
-    /// Whether the partition takes writes until it is mended.
-    pub takes_writes: bool,
-    /// What is lost when all is mended.
-    pub toll: Toll,
-}
-
-/// What was found out of a partition.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Endurance {
-    /// Whether it takes writes now.
-    pub takes_writes: bool,
-    /// What is lost though nothing happens.
-    pub anyway: Toll,
-    /// Everything that can happen.
-    pub blows: Vec<Blow>,
-    /// How many brokers die until writes stop; `None` if there are too many to try.
-    pub until_blocked: Option<u8>,
-}
+pub use crate::endurance::{Blow, Endurance};
+pub use crate::event_kind::EventKind;
+pub use crate::remedies::{Advice, Mishap, Remedy};
 
 /// Everything that was found out.
 pub struct Diagnosis {

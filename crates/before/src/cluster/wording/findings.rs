@@ -8,7 +8,7 @@ use crate::cluster::effects::Stage;
 use crate::cluster::groups::{Claim, Group};
 use crate::cluster::possibilities::Condition;
 use crate::cluster::{Analysis, Effect, Finding, TopicPartitions, Unknown};
-use crate::standing::EventKind;
+use crate::event_kind::EventKind;
 
 impl Analysis {
     pub(super) fn finding(&self, group: &Group, lang: Lang) -> Finding {

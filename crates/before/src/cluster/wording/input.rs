@@ -6,7 +6,7 @@ use highwater_phrase::{Lang, before as text, grouped};
 use super::lists::{about, first_few, ranges};
 use crate::cluster::model::Coverage;
 use crate::cluster::{Analysis, InputSummary};
-use crate::standing::EventKind;
+use crate::event_kind::EventKind;
 
 impl Analysis {
     pub(super) fn input_summary(&self, lang: Lang) -> InputSummary {

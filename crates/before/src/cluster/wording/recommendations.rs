@@ -7,8 +7,8 @@ use super::SERVER;
 use super::lists::{first_few, shell_quote};
 use crate::cluster::advice::{Readiness, TopicAdvice};
 use crate::cluster::{Analysis, Effect, PlanFile, Recommendation, Risk};
+use crate::remedies::{Advice, Mishap, Remedy};
 use crate::shape::Setting;
-use crate::standing::{Advice, Mishap, Remedy};
 
 /// The replication throttle of a recommended plan, in bytes per second.
 const THROTTLE: u32 = 50_000_000;

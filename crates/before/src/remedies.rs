@@ -4,7 +4,7 @@
 use highwater_answers::danger::Writes;
 use highwater_protocol::{BrokerId, BrokerSet, Generation};
 
-use super::EventKind;
+use crate::event_kind::EventKind;
 use crate::play::{Event, Play};
 use crate::shape::{Layout, Possibility, Shape};
 

@@ -1,0 +1,93 @@
+//! Why a description or a plan is rejected, and how that is said.
+
+use highwater_kafka_text::paste::MAX_PARTITIONS;
+use highwater_kafka_text::{DescriptionError, Wanted};
+use highwater_phrase::{Lang, before as text, grouped};
+
+use crate::plan::{JsonWanted, Place, PlanError, PlanWanted};
+
+/// The most brokers of a paste.
+pub(crate) const MAX_CLUSTER_SIZE: usize = 2_000;
+
+/// Why nothing can be said.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Objection {
+    /// The first text is no description.
+    Description(DescriptionError),
+    /// The second is no plan.
+    Plan(PlanError),
+    /// This partition is in the plan, but not in the description.
+    NotDescribed(String),
+    /// This partition has to do with more brokers than can be played.
+    TooManyBrokers(String, usize),
+    /// A topic with a `min.insync.replicas` that can't be.
+    BadMinimum(String, String),
+}
+
+impl Objection {
+    /// What is wrong, where, and what would be right.
+    #[must_use]
+    pub fn say(&self, lang: Lang) -> String {
+        match self {
+            Objection::Description(error) => description(lang, error),
+            Objection::Plan(error) => plan(lang, error),
+            Objection::NotDescribed(name) => text::not_described(lang, name),
+            Objection::TooManyBrokers(name, count) => text::too_many_brokers(lang, name, count),
+            Objection::BadMinimum(topic, value) => text::invalid_min_isr(lang, topic, value),
+        }
+    }
+}
+
+fn description(lang: Lang, error: &DescriptionError) -> String {
+    let expected = match &error.wanted {
+        Wanted::DescribedLine => text::expect_line(lang),
+        Wanted::Brokers(field) => text::expect_brokers(lang, field),
+        Wanted::Topics => text::expect_topics(lang),
+        Wanted::Setting => text::expect_setting(lang),
+        Wanted::Partitions => text::expect_partitions(lang),
+        Wanted::PartitionsOnce => text::expect_partitions_once(lang),
+        Wanted::PartitionNumber => text::expect_partition_number(lang),
+        Wanted::Leader => text::expect_leader(lang),
+        Wanted::BrokersOnce => text::expect_brokers_once(lang),
+        Wanted::KnownReplicas => text::expect_known_replicas(lang),
+        Wanted::LastKnownLeader => text::expect_last_known_leader(lang),
+        Wanted::Field(field) => text::expect_field(lang, field),
+        Wanted::Number(field) => text::expect_number(lang, field),
+        Wanted::TopicName => text::expect_topic_name(lang),
+        Wanted::SettingHeading => text::expect_heading(lang),
+        Wanted::KcatPartition => text::expect_kcat_partition(lang),
+        Wanted::WholeRow => text::expect_whole_row(lang),
+        Wanted::Syntax(format) => text::expect_syntax(lang, format),
+        Wanted::SmallerInput => return too_large(lang),
+    };
+    text::description_error(lang, error.line, expected, &error.found)
+}
+
+fn plan(lang: Lang, error: &PlanError) -> String {
+    let expected = match &error.wanted {
+        PlanWanted::Json(JsonWanted::Value) => text::json_value(lang),
+        PlanWanted::Json(JsonWanted::Name) => text::json_name(lang),
+        PlanWanted::Json(JsonWanted::Colon) => text::json_colon(lang),
+        PlanWanted::Json(JsonWanted::CommaOr(bracket)) => text::json_comma_or(lang, bracket),
+        PlanWanted::Json(JsonWanted::Quote) => text::json_quote(lang),
+        PlanWanted::Json(JsonWanted::End) => text::json_end(lang),
+        PlanWanted::Json(JsonWanted::Escape) => text::json_escape(lang),
+        PlanWanted::Partitions => text::plan_partitions(lang),
+        PlanWanted::Proposed => text::plan_proposed(lang),
+        PlanWanted::SmallerInput => return too_large(lang),
+        PlanWanted::Topic => text::plan_topic(lang),
+        PlanWanted::Partition => text::plan_partition(lang),
+        PlanWanted::Replicas => text::plan_replicas(lang),
+        PlanWanted::ReplicasOnce => text::plan_replicas_once(lang),
+        PlanWanted::Once(name) => text::plan_once(lang, name),
+        PlanWanted::UniqueKey(key) => text::plan_unique_key(lang, format!("{key:?}")),
+    };
+    let Place { line, column } = error.place;
+    text::plan_error(lang, line, column, expected)
+}
+
+fn too_large(lang: Lang) -> String {
+    let [partitions, brokers] =
+        [MAX_PARTITIONS, MAX_CLUSTER_SIZE].map(|limit| grouped(limit as u64));
+    text::too_large(lang, highwater_input::MAX_BYTES >> 20, partitions, brokers)
+}
