@@ -9,6 +9,7 @@ mod code;
 mod labels;
 mod layers;
 mod machine;
+mod modules;
 mod reach;
 mod shape;
 mod tree;
