@@ -2,6 +2,8 @@
 //!
 //! [`cluster::analyze`] answers for a whole cluster. [`standing::diagnose`] and [`foresee`] give the same analysis partition by
 //! partition. The engine's verdicts say what is lost: no rule of Kafka is decided here, and nothing opens a file.
+//!
+//! The command and the page start at `inputs::check`, which also explains checkpoints, Docker Compose files and consumer groups.
 
 pub mod cluster;
 #[doc(hidden)]

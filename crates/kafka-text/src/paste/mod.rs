@@ -1,6 +1,8 @@
 //! Reads whatever an operator pastes about a cluster: the output of several tools, with noise in between.
 //!
 //! A line is read, listed as skipped, or an error. One that looks like data is never skipped.
+//!
+//! `blocks::read` takes out checkpoints, Docker Compose files and consumer groups, and passes the rest to [`read`].
 
 #[doc(hidden)]
 pub mod blocks;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use highwater_kafka_text::paste::VOTERS;
 use highwater_kafka_text::paste::blocks::compose::{Service, Vendor};
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::Generation;
@@ -11,7 +12,6 @@ use highwater_protocol::node_ids::NodeIds;
 use super::values::{expected, number};
 use crate::files::view::{Error, Parsed, Section, list};
 
-pub(super) const VOTERS: &str = "controller.quorum.voters";
 pub(super) const ZOOKEEPER: &str = "zookeeper.connect";
 const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
 

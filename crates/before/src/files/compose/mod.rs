@@ -9,13 +9,14 @@ use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::blocks::compose::{File, RF, Service, Vendor};
 use highwater_kafka_text::paste::blocks::excerpt;
+use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN, VOTERS};
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
 use crate::files::view::{Error, Kind, NodeCard, Parsed, Section, list};
-use cluster::{Cluster, Node, VOTERS, ZOOKEEPER};
-use topic::{MIN_ISR, Topic, UNCLEAN};
+use cluster::{Cluster, Node, ZOOKEEPER};
+use topic::Topic;
 use values::number;
 
 const OFFSETS_RF: &str = "offsets.topic.replication.factor";

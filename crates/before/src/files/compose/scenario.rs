@@ -1,12 +1,13 @@
 //! Writes a cluster as a scenario, and says where the playground differs from it.
 
 use highwater_kafka_text::paste::blocks::is_name;
+use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN, VOTERS};
 use highwater_phrase::{Lang, files as text};
 use highwater_scenario::failures::{self, Failure};
 use highwater_scenario::{format, parse};
 
-use super::cluster::{Cluster, VOTERS};
-use super::topic::{MIN_ISR, Topic, UNCLEAN};
+use super::cluster::Cluster;
+use super::topic::Topic;
 
 const MAX_VOTERS: usize = 5;
 const MAX_RACK_NAME: usize = 40;

@@ -4,14 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_kafka_text::paste::blocks::compose::{RF, Service, Value};
 use highwater_kafka_text::paste::blocks::{excerpt, is_name};
+use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, files as text};
 
 use super::cluster::{Cluster, MAX_BROKERS, Node};
 use super::values::{expected, number};
 use crate::files::view::{Parsed, Section};
-
-pub(super) const MIN_ISR: &str = "min.insync.replicas";
-pub(super) const UNCLEAN: &str = "unclean.leader.election.enable";
 
 pub(super) struct Topic {
     pub(super) name: String,
