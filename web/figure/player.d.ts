@@ -10,8 +10,12 @@ declare module "wasm:player" {
   }
 
   export interface ControlValue {
-    name: "rf" | "min" | "unclean";
+    /** The setting's key in a link. */
+    name: string;
+    label: string;
     value: string;
+    /** The two values of a switch; a slider has none. */
+    positions?: [off: string, on: string];
   }
 
   export interface Scene {

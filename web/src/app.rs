@@ -17,7 +17,7 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use highwater_phrase::{caption, pack};
-use highwater_scenario::link::RunLink;
+use highwater_scenario::link::Link;
 use highwater_wire::answers::FromAnswers;
 use highwater_wire::explorer::FromExplorer;
 use js_sys::Date;
@@ -37,7 +37,7 @@ pub struct App {
     on: Callback<Intent>,
     onkeydown: Callback<KeyboardEvent>,
     /// What was asked for and has not arrived yet.
-    wanted: Option<RunLink>,
+    wanted: Option<Link>,
     /// What a screen reader was told, and when, in ms.
     live: (String, u64),
     /// Comes back to what would have followed too soon.
@@ -171,10 +171,10 @@ impl Component for App {
                 });
             }
             RootMessage::Intent(Intent::OpenLibrary(slug)) => {
-                self.bring(RunLink { slug, ..RunLink::default() });
+                self.bring(Link { slug, ..Link::default() });
             }
             RootMessage::Intent(Intent::Address(fragment)) => {
-                let link = RunLink::read(&fragment);
+                let link = Link::read(&fragment);
                 if link != self.store.borrow().link() {
                     self.bring(link);
                 }
@@ -316,7 +316,7 @@ impl App {
     }
 
     /// Has the text brought that a link needs.
-    fn bring(&mut self, link: RunLink) {
+    fn bring(&mut self, link: Link) {
         self.wanted = Some(link.clone());
         let on = self.on.clone();
         spawn_local(async move {

@@ -4,10 +4,8 @@ use highwater_engine::Command;
 use highwater_engine::Node;
 use highwater_phrase::Lang;
 use highwater_playground::stress::Fault;
-use highwater_protocol::Generation;
-use highwater_protocol::control::UncleanElection;
-use highwater_protocol::produce::Acks;
-use highwater_scenario::link::RunLink;
+use highwater_scenario::link::Link;
+use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{BranchId, Direction, PredictedValue};
 
@@ -44,25 +42,6 @@ pub enum Panel {
     Comparing,
     /// The scenario's text.
     Scenario,
-}
-
-/// A setting that takes the place of the scenario's own.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Setting {
-    /// The rules.
-    Generation(Generation),
-    /// How many brokers.
-    Brokers(u8),
-    /// The replication factor.
-    ReplicationFactor(u8),
-    /// `min.insync.replicas`
-    MinInsyncReplicas(u8),
-    /// `unclean.leader.election.enable`
-    Unclean(UncleanElection),
-    /// `replica.lag.time.max.ms`
-    Lag(u64),
-    /// `acks` of every write; `None` for the script's own.
-    Acks(Option<Acks>),
 }
 
 /// What happens to a broker, before it is known what that means at the moment.
@@ -118,7 +97,7 @@ pub enum Intent {
     /// A scenario of the library.
     OpenLibrary(String),
     /// The text that a link needs has arrived, or has not.
-    Brought(RunLink, Option<String>),
+    Brought(Link, Option<String>),
     /// A file that was asked for did not arrive.
     NotFetched,
     /// A cluster without a script.
@@ -136,15 +115,15 @@ pub enum Intent {
     /// The stress test's incident with this number, at a position of the settings.
     Incident(u32, Position),
     /// The grid's history under these settings.
-    Watch(highwater_scenario::Overrides),
+    Watch(highwater_scenario::Settings),
     /// Switch between the diagram and the detailed view.
     ToggleDetailed,
     /// Explain the first lost record.
     AskWhyLost,
     /// The picture came on screen, or left it.
     Visible(bool),
-    /// Another setting.
-    Set(Setting),
+    /// Another value of a setting, or the scenario's own.
+    Set(Setting, Option<u32>),
     /// The scenario's own settings.
     ResetSettings,
     /// Play or pause.

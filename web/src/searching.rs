@@ -161,6 +161,7 @@ pub mod tests {
     use highwater_phrase::Lang;
     use highwater_protocol::Generation;
     use highwater_protocol::control::UncleanElection;
+    use highwater_scenario::model::Scenario;
 
     use super::*;
 
@@ -192,11 +193,11 @@ pub mod tests {
             panic!("it can be lost");
         };
         let text = scenario.expect("the engine can play it");
-        highwater_scenario::parse(&text).expect("it is a scenario");
+        Scenario::parse(&text).expect("it is a scenario");
         for lang in Lang::ALL {
             let told = told(&text, &steps, &Locale::new(lang, &Default::default()), question);
-            let scenario = highwater_scenario::parse(&told).expect("it is a scenario");
-            let title = lang.pick(scenario.title.ko.as_deref(), scenario.title.en.as_deref());
+            let scenario = Scenario::parse(&told).expect("it is a scenario");
+            let title = lang.pick(scenario.title().ko.as_deref(), scenario.title().en.as_deref());
             assert_eq!(title, Some(schedule::question(lang, question.name())));
             assert_eq!(told.matches("\nsay ").count(), steps.len());
             assert!(told.contains("\"2/2 · ") && !told.contains("3/"), "{told}");
@@ -231,8 +232,8 @@ pub mod tests {
 
     #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn the_explorer_can_search_for_everything_that_can_be_asked() {
-        let scenario = highwater_scenario::Scenario::free_play(3, 3);
-        let config = highwater_scenario::Overrides::default().config(&scenario);
+        let scenario = Scenario::free_play(3, 3);
+        let config = highwater_scenario::Settings::default().config(&scenario);
         let guards = Guard::ALL.into_iter().flat_map(|guard| [(guard, true), (guard, false)]);
         let asked = guards
             .map(|(guard, is_on)| Under::Guard(guard, is_on))

@@ -25,12 +25,15 @@ use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::grid::Cell;
 use highwater_protocol::BrokerId;
-use highwater_scenario::link::{self, Note, RunLink};
-use highwater_scenario::{Overrides, PredictedValue, RunOutcome, Scenario, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::link::{self, Link, Note};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::Setting;
+use highwater_scenario::{PredictedValue, RunOutcome, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_wire::answers::why_event;
 
-use crate::intent::{Intent, Panel, Setting, StepMode};
+use crate::intent::{Intent, Panel, StepMode};
 use crate::player::{Motion, Player, SPEED_NORMAL};
 use crate::searching::Searching;
 use crate::shown::{self, Look, Now, Tick};
@@ -60,7 +63,7 @@ pub enum Source {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Beginning {
     /// What the link says.
-    pub link: RunLink,
+    pub link: Link,
     /// The language.
     pub lang: Lang,
     /// Whether less motion is wanted.
@@ -121,7 +124,7 @@ pub struct Store {
     /// The one that is shown, if the user has not acted in it.
     pub failure: Option<&'static str>,
     /// The settings that the table of failures compares with, if they are not the usual ones.
-    pub pinned: Option<Overrides>,
+    pub pinned: Option<Settings>,
     /// The run with the user's actions as a text, if it can be written as one.
     pub history: Option<Rc<str>>,
     /// The user's actions that had no effect under these settings.
@@ -135,14 +138,14 @@ pub struct Store {
     scenario: Rc<Scenario>,
     /// The text it was made of.
     text: Rc<str>,
-    overrides: Overrides,
+    overrides: Settings,
     timeline: Timeline,
     /// Which setting was changed last.
     last_set: Option<Setting>,
     /// The settings before that change, as text.
     pub changed_from: Option<Rc<str>>,
     /// The settings and the result that this run is compared with.
-    compared_with: Option<(Overrides, Cell)>,
+    compared_with: Option<(Settings, Cell)>,
     /// The outcome of the whole run.
     pub outcome: RunOutcome,
     /// What that change came to, as HTML.
@@ -190,8 +193,8 @@ impl Store {
     pub fn new(beginning: Beginning) -> Store {
         let Beginning { mut link, lang, motion, file, options } = beginning;
         let challenge = options.challenge.as_deref().and_then(Challenge::by_id);
-        if let Some(challenge) = challenge.filter(|_| link == RunLink::default()) {
-            link = RunLink::read(challenge.start);
+        if let Some(challenge) = challenge.filter(|_| link == Link::default()) {
+            link = Link::read(challenge.start);
         }
         let opened = opening::open(&link, file.as_deref());
         let mut store = Store {
@@ -205,7 +208,7 @@ impl Store {
             grid: Grid::default(),
             runs: Runs::default(),
             stress: Stress::default(),
-            failures: failures::on_cluster_of(opened.timeline.scenario()),
+            failures: failures::on_cluster_of(opened.timeline.model()),
             failure: None,
             pinned: None,
             history: None,
@@ -213,10 +216,10 @@ impl Store {
             subject: Subject::default(),
             plays_finding: false,
             source: opened.source,
-            scenario: Rc::clone(opened.timeline.scenario()),
+            scenario: Rc::clone(opened.timeline.model()),
             invalid_text: None,
             text: opened.text,
-            overrides: *opened.timeline.overrides(),
+            overrides: *opened.timeline.settings(),
             timeline: opened.timeline,
             last_set: None,
             changed_from: None,
@@ -240,7 +243,7 @@ impl Store {
             mistakes_told: Rc::from(""),
             shown: RefCell::new(None),
         };
-        store.compared_with = store.result_under(Overrides::NONE);
+        store.compared_with = store.result_under(Settings::NONE);
         store.new_run();
         store.look_over(&link);
         store.start_at(opened.at);
@@ -259,7 +262,7 @@ impl Store {
             Intent::OpenLibrary(_) | Intent::Address(_) => {}
             Intent::NotFetched => self.notice = Some(Notice::NotFetched),
             Intent::Brought(..) | Intent::OpenFreePlay => self.open(intent),
-            Intent::Set(setting) => self.set(setting),
+            Intent::Set(setting, value) => self.set(setting, value),
             Intent::ResetSettings => self.reset_settings(),
             Intent::TogglePlay
             | Intent::ToStart
@@ -352,9 +355,9 @@ impl Store {
     /// The title of the scenario.
     #[must_use]
     pub fn title(&self) -> String {
-        let title = &self.scenario.title;
+        let title = self.scenario.title();
         match self.lang.pick(title.korean(), title.english()) {
-            _ if *self.scenario.slug == *link::FREE_PLAY => Label::FreePlay.text(self.lang),
+            _ if *self.scenario.slug() == *link::FREE_PLAY => Label::FreePlay.text(self.lang),
             "" => Label::Untitled.text(self.lang),
             title => title,
         }
@@ -381,7 +384,7 @@ impl Store {
 
     /// The settings that take the place of the scenario's own.
     #[must_use]
-    pub fn overrides(&self) -> &Overrides {
+    pub fn overrides(&self) -> &Settings {
         &self.overrides
     }
 
@@ -426,12 +429,12 @@ impl Store {
 
     /// The link to what is shown.
     #[must_use]
-    pub fn link(&self) -> RunLink {
+    pub fn link(&self) -> Link {
         let (slug, text) = match &self.source {
             Source::Library(slug) => (&**slug, None),
             Source::FreePlay => (link::FREE_PLAY, None),
             Source::OwnText => (link::OWN_TEXT, Some(Rc::clone(&self.text))),
         };
-        RunLink { text, ..RunLink::to(slug, &self.timeline, self.position) }
+        Link { text, ..Link::to(slug, &self.timeline, self.position) }
     }
 }

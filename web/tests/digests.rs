@@ -5,7 +5,8 @@
 use std::rc::Rc;
 
 use highwater_protocol::Generation;
-use highwater_scenario::{Overrides, Timeline, library};
+use highwater_scenario::Settings;
+use highwater_scenario::{Timeline, library};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
@@ -20,10 +21,10 @@ fn every_scenario_ends_as_it_does_natively() {
     for line in PINNED.lines() {
         let words: Vec<&str> = line.split(' ').collect();
         let [slug, generation, state, events] = words[..] else { panic!("{line}") };
-        let Some(scenario) = library::load(slug) else { continue };
+        let Some(scenario) = library::scenario(slug) else { continue };
         let generation = Generation::by_name(generation);
-        let overrides = Overrides { generation, ..Overrides::default() };
-        let timeline = Timeline::play(Rc::new(scenario), overrides).expect("a sound setting");
+        let overrides = Settings::NONE.with_generation(generation);
+        let timeline = Timeline::run(Rc::new(scenario), overrides).expect("a sound setting");
         let last = timeline.last();
         assert_eq!(format!("{:016x}", last.digest()), state, "{line}");
         assert_eq!(format!("{:016x}", last.events_digest()), events, "{line}");

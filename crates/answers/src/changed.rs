@@ -6,13 +6,14 @@ use highwater_phrase::Locale;
 use highwater_phrase::difference::{AnswerWord, DifferenceWord, EndWord, FateWord};
 use highwater_phrase::{Label, Lang};
 use highwater_protocol::{BrokerId, BrokerSet};
+use highwater_scenario::Settings;
 use highwater_scenario::condition::Condition;
 use highwater_scenario::differences::{BatchFate, ProduceAnswer as Told};
-use highwater_scenario::format::format_condition;
-use highwater_scenario::{Difference, Overrides, Scenario, ScriptEnd, Timeline, differences};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Difference, ScriptEnd, Timeline, differences};
 
 #[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::end;
+pub use crate::compat::{changed, end};
 use crate::document::{Answer, Block, Line, Piece};
 use crate::moment::Moment;
 
@@ -22,9 +23,10 @@ const LINES_MAX: usize = 5;
 /// The script of a run as it ended under other settings before, against how it ends now, the
 /// weightiest difference first. `None` for settings that don't fit the script.
 #[must_use]
-pub fn changed(moment: Moment<'_>, before: Overrides) -> Option<Answer> {
-    let scenario = moment.timeline.scenario();
-    let before = Timeline::play(Rc::clone(scenario), before).ok()?;
+#[doc(hidden)]
+pub fn since(moment: Moment<'_>, before: Settings) -> Option<Answer> {
+    let scenario = moment.timeline.model();
+    let before = Timeline::run(Rc::clone(scenario), before).ok()?;
     let found = differences(&before, moment.timeline);
     let line =
         |found| Line(vec![Piece::Text(difference(found, moment.timeline, &moment.locale()))]);
@@ -39,8 +41,8 @@ pub fn changed(moment: Moment<'_>, before: Overrides) -> Option<Answer> {
 
 /// How a script ended, with its own words.
 pub(crate) fn ended(end: &ScriptEnd, scenario: &Scenario, lang: Lang) -> EndWord {
-    script_end(end, &Locale::new(lang, &scenario.deployment().node_ids), |_, condition| {
-        format_condition(scenario, condition)
+    script_end(end, &Locale::new(lang, scenario.node_ids()), |_, condition| {
+        scenario.format_condition(condition)
     })
 }
 
@@ -67,7 +69,7 @@ fn difference(difference: &Difference, timeline: &Timeline, locale: &Locale) -> 
     let broker = |id: Option<BrokerId>| id.map(|id| id.0);
     match difference {
         Difference::End(change) => {
-            DifferenceWord::End(ended(&change.after, timeline.scenario(), locale.lang))
+            DifferenceWord::End(ended(&change.after, timeline.model(), locale.lang))
                 .localize(locale)
         }
         Difference::Fate(name, change) => {

@@ -9,8 +9,10 @@ pub use columns::Columns;
 use highwater_phrase::{Label, generation};
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::compare;
 use crate::document::{Answer, Block, Line, Row};
 use crate::moment::Moment;
 use columns::Column;
@@ -22,9 +24,10 @@ const SUGGESTIONS: [&str; 3] = ["hw,elr", "hw,kip101,kip279,kip320", "kip320,str
 /// differs and the verdict so far. No settings at all stand for the run beside the generation that is
 /// furthest from it. `kept` holds the runs of the columns for the next question.
 #[must_use]
-pub fn compare(moment: Moment<'_>, settings: &[Overrides], kept: &mut Columns) -> Answer {
+#[doc(hidden)]
+pub fn side_by_side(moment: Moment<'_>, settings: &[Settings], kept: &mut Columns) -> Answer {
     let lang = moment.lang;
-    let furthest = [Overrides::default(), Overrides::of_generation(furthest(moment))];
+    let furthest = [Settings::default(), Settings::of_generation(furthest(moment))];
     let settings = if settings.is_empty() { &furthest } else { settings };
     let columns = kept.of(moment, settings);
     let mut blocks = Vec::new();
@@ -49,18 +52,19 @@ fn furthest(moment: Moment<'_>) -> Generation {
 /// The settings that a column stands for: its generation, and what else is not the scenario's own.
 fn name(moment: Moment<'_>, column: &Column<'_>) -> String {
     let settings = &column.settings;
-    let generation = settings.generation.unwrap_or(moment.timeline.scenario().generation);
+    let generation = settings.generation().unwrap_or(moment.timeline.model().generation());
     let mut parts = vec![generation::short(moment.lang, generation).to_owned()];
     let mut add = |name: &str, value: Option<String>| {
         parts.extend(value.map(|value| format!("{name}={value}")));
     };
-    add("brokers", settings.brokers.map(|count| count.to_string()));
-    add("replication.factor", settings.replication_factor.map(|count| count.to_string()));
-    add("min.insync.replicas", settings.min_insync_replicas.map(|count| count.to_string()));
-    let unclean = settings.unclean.map(|choice| format!("{}", choice == UncleanElection::Enabled));
+    add("brokers", settings.brokers().map(|count| count.to_string()));
+    add("replication.factor", settings.replication_factor().map(|count| count.to_string()));
+    add("min.insync.replicas", settings.min_insync_replicas().map(|count| count.to_string()));
+    let unclean =
+        settings.unclean().map(|choice| format!("{}", choice == UncleanElection::Enabled));
     add("unclean.leader.election.enable", unclean);
-    add("acks", settings.acks.map(|acks| acks.name().to_owned()));
-    add("replica.lag.time.max.ms", settings.replica_lag_time_max.map(|ms| ms.to_string()));
+    add("acks", settings.acks().map(|acks| acks.name().to_owned()));
+    add("replica.lag.time.max.ms", settings.replica_lag_time_max().map(|ms| ms.to_string()));
     parts.join(" · ")
 }
 

@@ -4,12 +4,13 @@
 use highwater_phrase::difference::EndWord;
 use highwater_phrase::{Lang, Locale};
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::ScriptEnd;
 use highwater_scenario::condition::Condition;
+use highwater_scenario::{Overrides, RunOutcome, Scenario, ScriptEnd, Settings};
 
+use crate::compare::Columns;
 use crate::document::Answer;
 use crate::question::{Question, QuestionError};
-use crate::{changed, html};
+use crate::{Moment, changed, compare, html, outcome};
 
 impl Question {
     /// Reads a question, with the broker ids that are selected for the thread.
@@ -18,7 +19,12 @@ impl Question {
     /// A [`QuestionError`] that says what is wrong with it.
     #[deprecated(note = "use `Question::parse`")]
     pub fn read(text: &str) -> Result<Question, QuestionError> {
-        Question::parse(text, &NodeIds::selected())
+        Ok(match Question::parse(text, &NodeIds::selected())? {
+            Question::CompareSettings(all) => {
+                Question::Compare(all.into_iter().map(Overrides::from).collect())
+            }
+            question => question,
+        })
     }
 }
 
@@ -34,4 +40,51 @@ pub fn write(answer: &Answer) -> String {
 #[must_use]
 pub fn end(end: &ScriptEnd, lang: Lang, text: impl Fn(u32, &Condition) -> String) -> EndWord {
     changed::script_end(end, &Locale::new(lang, &NodeIds::selected()), text)
+}
+
+/// The script of a run as it ended under other settings before, against how it ends now, the
+/// weightiest difference first. `None` for settings that don't fit the script.
+#[must_use]
+#[deprecated(note = "takes the released `Overrides` or `Scenario`, which can't grow")]
+pub fn changed(moment: Moment<'_>, before: Overrides) -> Option<Answer> {
+    changed::since(moment, before.into())
+}
+
+/// Two to four columns, each at the moment's time (at their ends, if that is the run's end), with what
+/// differs and the verdict so far. No settings at all stand for the run beside the generation that is
+/// furthest from it. `kept` holds the runs of the columns for the next question.
+#[must_use]
+#[deprecated(note = "takes the released `Overrides` or `Scenario`, which can't grow")]
+pub fn compare(moment: Moment<'_>, settings: &[Overrides], kept: &mut Columns) -> Answer {
+    let settings: Vec<Settings> = settings.iter().map(|it| Settings::from(*it)).collect();
+    compare::side_by_side(moment, &settings, kept)
+}
+
+/// One sentence on what a change of settings did.
+#[must_use]
+#[deprecated(note = "takes the released `Overrides` or `Scenario`, which can't grow")]
+pub fn change(
+    scenario: &Scenario,
+    (old_settings, before): (&Overrides, &RunOutcome),
+    (new_settings, now): (&Overrides, &RunOutcome),
+    lang: Lang,
+) -> String {
+    outcome::change_sentence(
+        &scenario.into(),
+        (&(*old_settings).into(), before),
+        (&(*new_settings).into(), now),
+        lang,
+    )
+}
+
+/// The settings that differ, by Kafka's names.
+#[must_use]
+#[deprecated(note = "takes the released `Overrides` or `Scenario`, which can't grow")]
+pub fn changed_settings(
+    scenario: &Scenario,
+    before: &Overrides,
+    now: &Overrides,
+    lang: Lang,
+) -> String {
+    outcome::differing_settings(&scenario.into(), &(*before).into(), &(*now).into(), lang)
 }

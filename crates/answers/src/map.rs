@@ -4,7 +4,7 @@ use highwater_explorer::map::{Fewest, MapCell, MapPlace, Measure, default_map};
 use highwater_phrase::{Label, Lang, generation, schedule};
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 use highwater_wire::SearchButton;
 
 use crate::document::{Answer, Block, Line, Piece, Row};
@@ -66,15 +66,13 @@ fn settings_row(cells: &[MapCell], row: usize, rows: usize, measure: Measure) ->
     Row { cells: line, stands_out: false }
 }
 
-fn overrides(place: MapPlace) -> Overrides {
-    Overrides {
-        generation: Some(place.generation),
-        replication_factor: Some(place.replication_factor),
-        min_insync_replicas: Some(place.min_insync_replicas),
-        unclean: Some(place.unclean),
-        acks: Some(place.acks),
-        ..Overrides::default()
-    }
+fn overrides(place: MapPlace) -> Settings {
+    Settings::NONE
+        .with_generation(Some(place.generation))
+        .with_replication_factor(Some(place.replication_factor))
+        .with_min_insync_replicas(Some(place.min_insync_replicas))
+        .with_unclean(Some(place.unclean))
+        .with_acks(Some(place.acks))
 }
 
 #[cfg(test)]
@@ -98,7 +96,7 @@ mod tests {
                     panic!("{search}")
                 };
                 let found = default_map()[column * rows.len() + row];
-                assert_eq!(Overrides::read(settings), Ok(overrides(found.place)));
+                assert_eq!(Settings::read(settings), Ok(overrides(found.place)));
                 assert_eq!(*text, found.fewest(Measure::Lose).to_string());
             }
         }

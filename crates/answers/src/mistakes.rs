@@ -2,7 +2,8 @@
 
 use highwater_phrase::fault::{self, AcceptedWord, MistakeWord};
 use highwater_phrase::{Lang, caption};
-use highwater_scenario::{Alternative, Kind, Problem, ScenarioError, parse};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Alternative, Kind, Problem, ScenarioError};
 
 use crate::document::{Answer, Block};
 
@@ -12,7 +13,7 @@ const MISTAKES_MAX: usize = 12;
 /// The mistakes of a text as terms: where, and what. Empty for a text without any.
 #[must_use]
 pub fn mistakes(text: &str, lang: Lang) -> Answer {
-    let errors = parse(text).err().unwrap_or_default();
+    let errors = Scenario::parse(text).err().unwrap_or_default();
     let terms = errors.iter().take(MISTAKES_MAX).map(|error| {
         let (place, what) = mistake(error, lang);
         (place, what.into())

@@ -5,7 +5,6 @@ use highwater_phrase::Locale;
 use highwater_phrase::step::{Clause, Records};
 use highwater_phrase::{Label, Lang, outcome};
 use highwater_scenario::condition::{Claim, Condition, Polarity};
-use highwater_scenario::format::{format_command, format_condition, format_expectation};
 use highwater_scenario::roles::Role;
 use highwater_scenario::{Deviation, DeviationKind, Fit, Held, ScriptEnd, Timeline};
 
@@ -20,7 +19,7 @@ pub fn errors(timeline: &Timeline, lang: Lang) -> Vec<String> {
 /// The [`errors`], each with its line.
 #[must_use]
 pub fn errors_by_line(timeline: &Timeline, lang: Lang) -> Vec<(u32, String)> {
-    let (scenario, end) = (timeline.scenario(), timeline.script_end());
+    let (scenario, end) = (timeline.model(), timeline.script_end());
     let ended = match end {
         ScriptEnd::Finished => None,
         ScriptEnd::Stuck { line, .. }
@@ -35,8 +34,8 @@ pub fn errors_by_line(timeline: &Timeline, lang: Lang) -> Vec<(u32, String)> {
         .iter()
         .filter(|it| it.held == Held::No && timeline.fit() != Fit::Changed);
     let failed = failed.map(|expectation| {
-        let found = expectation.found.as_ref().map(|found| format_condition(scenario, found));
-        let expected = format_expectation(scenario, expectation);
+        let found = expectation.found.as_ref().map(|found| scenario.format_condition(found));
+        let expected = scenario.format_expectation(expectation);
         let text = outcome::failed(
             lang,
             expectation.line,
@@ -64,13 +63,13 @@ pub fn deviations(timeline: &Timeline, lang: Lang) -> Vec<(usize, String)> {
 /// What a minimum above the replication factor does in this run, if it has one.
 #[must_use]
 pub fn min_above_rf(timeline: &Timeline, lang: Lang) -> Option<String> {
-    let scenario = timeline.scenario();
-    let settings = scenario.settings(&timeline.overrides().in_force(scenario));
+    let scenario = timeline.model();
+    let settings = scenario.effective_settings(&timeline.settings().in_force(scenario));
     outcome::min_above_rf(
         lang,
-        settings.generation?,
-        settings.min_insync_replicas?,
-        settings.replication_factor?,
+        settings.generation()?,
+        settings.min_insync_replicas()?,
+        settings.replication_factor()?,
     )
 }
 
@@ -78,20 +77,20 @@ pub fn min_above_rf(timeline: &Timeline, lang: Lang) -> Option<String> {
 #[must_use]
 pub fn deviation(timeline: &Timeline, deviation: &Deviation, lang: Lang) -> String {
     let locale = &Locale::of(lang, timeline.last());
-    let (scenario, line) = (timeline.scenario(), deviation.line);
+    let (scenario, line) = (timeline.model(), deviation.line);
     match &deviation.kind {
         DeviationKind::UnfilledRole(Role::Leader) => Label::SkippedNoLeader.text(lang).to_owned(),
         DeviationKind::UnfilledRole(_) => Label::SkippedNoFollower.text(lang).to_owned(),
         DeviationKind::Overridden(command) => {
-            locale.skipped_command(line, &format_command(scenario, command), None)
+            locale.skipped_command(line, &scenario.format_command(command), None)
         }
         DeviationKind::CommandSkipped(command, why) => {
-            locale.skipped_command(line, &format_command(scenario, command), Some(why))
+            locale.skipped_command(line, &scenario.format_command(command), Some(why))
         }
         DeviationKind::WaitGivenUp { wanted, found } => {
             let state = timeline.state_at(deviation.position);
             let instead = found.parts().into_iter().find_map(|part| instead(&state, part));
-            locale.abandoned_wait(line, &format_condition(scenario, wanted), instead.as_ref())
+            locale.abandoned_wait(line, &scenario.format_condition(wanted), instead.as_ref())
         }
     }
 }

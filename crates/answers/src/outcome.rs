@@ -2,9 +2,14 @@
 
 use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
 use highwater_phrase::{Label, Lang, caption, grouped, step, tradeoffs as words};
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
-use highwater_scenario::{Completion, Overrides, RunOutcome, Scenario};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::Setting;
+use highwater_scenario::{Completion, RunOutcome};
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{change, changed_settings};
 
 /// Times that differ by less are the same to a reader.
 const NOTICEABLE_MS: Millis = 1_000;
@@ -83,10 +88,11 @@ pub fn reservation(outcome: &RunOutcome) -> Option<Label> {
 
 /// One sentence on what a change of settings did.
 #[must_use]
-pub fn change(
+#[doc(hidden)]
+pub fn change_sentence(
     scenario: &Scenario,
-    (old_settings, before): (&Overrides, &RunOutcome),
-    (new_settings, now): (&Overrides, &RunOutcome),
+    (old_settings, before): (&Settings, &RunOutcome),
+    (new_settings, now): (&Settings, &RunOutcome),
     lang: Lang,
 ) -> String {
     let loss = match now.lost {
@@ -110,7 +116,7 @@ pub fn change(
             (before.lost, before.completion) == (now.lost, now.completion) && costs.is_empty();
         (if is_same { Relation::Same } else { Relation::Different }, [worse, better].concat())
     };
-    let settings = changed_settings(scenario, old_settings, new_settings, lang);
+    let settings = differing_settings(scenario, old_settings, new_settings, lang);
     let mut sentences = vec![comparison(lang, &settings, relation, loss, &others)];
     if now.completion != Completion::EndedEarly {
         sentences.extend(costs);
@@ -185,29 +191,29 @@ fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, Vec<Finding
 
 /// The settings that differ, by Kafka's names.
 #[must_use]
-pub fn changed_settings(
+#[doc(hidden)]
+pub fn differing_settings(
     scenario: &Scenario,
-    before: &Overrides,
-    now: &Overrides,
+    before: &Settings,
+    now: &Settings,
     lang: Lang,
 ) -> String {
-    let named = |overrides: &Overrides| {
-        let config = overrides.config(scenario);
-        let settings = scenario.settings(&overrides.in_force(scenario));
-        let unclean = settings.unclean == Some(UncleanElection::Enabled);
-        [
-            Some(format!("Kafka {}", config.generation.releases())),
-            overrides.brokers.map(|count| format!("brokers={count}")),
-            settings.replication_factor.map(|count| format!("replication.factor={count}")),
-            settings.min_insync_replicas.map(|count| format!("min.insync.replicas={count}")),
-            Some(format!("unclean.leader.election.enable={unclean}")),
-            overrides.acks.map(|acks| format!("acks={}", acks.name())),
-            Some(format!("replica.lag.time.max.ms={}", config.timings.replica_lag_time_max)),
-        ]
+    let named = |settings: &Settings| {
+        let lag = settings.config(scenario).timings.replica_lag_time_max;
+        // The script has an `acks` for each write, so it is named only where it is overridden.
+        scenario
+            .effective_settings(&settings.in_force(scenario))
+            .with_acks(settings.acks())
+            .with_replica_lag_time_max(Some(lag))
     };
-    let pairs = named(now).into_iter().zip(named(before));
-    let changed: Vec<String> =
-        pairs.filter(|(now, before)| now != before).filter_map(|(now, _)| now).collect();
+    let (before, now) = (named(before), named(now));
+    let changed = now.iter().filter(|(setting, value)| before.get(*setting) != Some(*value));
+    let changed: Vec<String> = changed
+        .map(|(setting, value)| match (setting, now.generation()) {
+            (Setting::Generation, Some(generation)) => format!("Kafka {}", generation.releases()),
+            _ => format!("{}={}", setting.row().name, setting.row().write(value)),
+        })
+        .collect();
     if changed.is_empty() {
         Label::TheseSettings.text(lang).to_owned()
     } else {

@@ -3,6 +3,7 @@
 //! `why event 12`, `why hw-1-0`, `record m2`, `records`, `inspect broker-1`, `danger`, `windows`,
 //! `compare hw,elr`, `compare gen=hw|gen=elr&min=2`. A mark of the picture by itself is a question, too: what somebody
 //! wants to know who presses there.
+#![expect(deprecated, reason = "`Question::Compare` was released with its type")]
 
 use std::fmt;
 use std::ops::RangeInclusive;
@@ -10,7 +11,7 @@ use std::ops::RangeInclusive;
 use highwater_explorer::map::Measure;
 use highwater_protocol::Generation;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 use highwater_scene::mark::Mark;
 use highwater_wire::answers::event_asked;
 
@@ -41,7 +42,10 @@ pub enum Question {
     Windows,
     /// The same script under other settings, laid over the run's own; one for each column, or none
     /// for what is worth a comparison.
-    Compare(Vec<Overrides>),
+    CompareSettings(Vec<Settings>),
+    /// The same with the released type of settings.
+    #[deprecated(note = "use `CompareSettings`")]
+    Compare(Vec<highwater_scenario::Overrides>),
 }
 
 /// How many columns are compared.
@@ -82,7 +86,7 @@ impl Question {
         let (verb, rest) = text.split_once(' ').unwrap_or((text, ""));
         let rest = rest.trim();
         if verb == "compare" {
-            return columns(rest).map(Question::Compare);
+            return columns(rest).map(Question::CompareSettings);
         }
         if let Some(event) = event_asked(text) {
             let event =
@@ -123,27 +127,28 @@ impl Question {
 
 /// Columns, or nothing at all: names of generations with commas, or whole settings with `|` between them. An empty
 /// column between `|` is the run as it is.
-fn columns(text: &str) -> Result<Vec<Overrides>, QuestionError> {
+fn columns(text: &str) -> Result<Vec<Settings>, QuestionError> {
     if text.is_empty() {
         return Ok(Vec::new());
     }
     let between = if text.contains('|') { '|' } else { ',' };
     let columns = text.split(between).map(|column| settings(column.trim(), between));
-    let columns: Vec<Overrides> = columns.collect::<Result<_, _>>()?;
+    let columns: Vec<Settings> = columns.collect::<Result<_, _>>()?;
     let count = columns.len();
     if COLUMNS.contains(&count) { Ok(columns) } else { Err(QuestionError::Columns(count)) }
 }
 
 /// One column: settings as in a link, or a generation by its name alone.
-fn settings(text: &str, between: char) -> Result<Overrides, QuestionError> {
-    let mut overrides = Overrides::default();
+fn settings(text: &str, between: char) -> Result<Settings, QuestionError> {
+    let mut overrides = Settings::default();
     if text.is_empty() && between == ',' {
         return Err(QuestionError::Setting(String::new()));
     }
     for pair in text.split('&').filter(|pair| !pair.is_empty()) {
         let wrong = || QuestionError::Setting(pair.to_owned());
         let Some((key, value)) = pair.split_once('=') else {
-            overrides.generation = Some(Generation::by_name(pair).ok_or_else(wrong)?);
+            overrides =
+                overrides.with_generation(Some(Generation::by_name(pair).ok_or_else(wrong)?));
             continue;
         };
         if !overrides.take(key, value) {
@@ -172,14 +177,14 @@ mod tests {
     #[test]
     fn columns_are_generations_or_settings() {
         let read = |text| Question::parse(text, &NodeIds::default()).expect("a question");
-        let of = Overrides::of_generation;
-        let two = Question::Compare(vec![of(Generation::Hw), of(Generation::Elr)]);
+        let of = Settings::of_generation;
+        let two = Question::CompareSettings(vec![of(Generation::Hw), of(Generation::Elr)]);
         assert_eq!(read("compare hw, elr"), two);
         assert_eq!(read("compare gen=hw|elr"), two);
-        let strict = Overrides { min_insync_replicas: Some(2), ..of(Generation::Strict) };
-        assert_eq!(read("compare"), Question::Compare(Vec::new()));
-        let own = Overrides::default();
-        assert_eq!(read("compare |gen=strict&min=2"), Question::Compare(vec![own, strict]));
+        let strict = of(Generation::Strict).with_min_insync_replicas(Some(2));
+        assert_eq!(read("compare"), Question::CompareSettings(Vec::new()));
+        let own = Settings::default();
+        assert_eq!(read("compare |gen=strict&min=2"), Question::CompareSettings(vec![own, strict]));
     }
 
     #[test]

@@ -8,7 +8,9 @@ use std::rc::Rc;
 
 use highwater_phrase::{Label, Lang};
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::{Overrides, Timeline, link, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, link};
 use highwater_wire::answers::{Answered, FromAnswers, Request, ToAnswers};
 
 use crate::compare::Columns;
@@ -90,8 +92,8 @@ impl Session {
             return Ok(reply(&danger::tell_windows(moment, found), &found.ranges, ids));
         }
         let answer = match &asked {
-            Question::Compare(settings) => {
-                Some(compare::compare(moment, settings, &mut self.columns))
+            Question::CompareSettings(settings) => {
+                Some(compare::side_by_side(moment, settings, &mut self.columns))
             }
             asked => answer(moment, asked),
         };
@@ -102,7 +104,7 @@ impl Session {
     fn changed(&self, settings: &str) -> Result<FromAnswers, String> {
         let (timeline, lang) = self.run.as_ref().ok_or(NO_RUN)?;
         let moment = Moment { timeline, position: timeline.len(), lang: *lang };
-        let answer = changed::changed(moment, overrides(settings)?)
+        let answer = changed::since(moment, overrides(settings)?)
             .ok_or_else(|| format!("`{settings}` does not fit the scenario"))?;
         Ok(reply(&answer, &[], timeline.last().node_ids()))
     }
@@ -110,17 +112,17 @@ impl Session {
 
 const NO_RUN: &str = "there is no run";
 
-fn overrides(settings: &str) -> Result<Overrides, String> {
-    Overrides::read(settings).map_err(|_| format!("`{settings}` are no settings"))
+fn overrides(settings: &str) -> Result<Settings, String> {
+    Settings::read(settings).map_err(|_| format!("`{settings}` are no settings"))
 }
 
 /// The run that these texts make, if all of them can be done as they stand.
 fn play(text: &str, settings: &str, deeds: &str) -> Result<Timeline, String> {
-    let scenario = parse(text).map_err(|errors| {
+    let scenario = Scenario::parse(text).map_err(|errors| {
         let line = errors.first().map_or(0, |error| error.line);
         format!("the scenario has a mistake in line {line}")
     })?;
-    let mut timeline = Timeline::play(Rc::new(scenario), overrides(settings)?)
+    let mut timeline = Timeline::run(Rc::new(scenario), overrides(settings)?)
         .map_err(|_| "the settings do not fit the scenario".to_owned())?;
     match link::repeat(&mut timeline, deeds) {
         None => Ok(timeline),
@@ -151,6 +153,10 @@ pub fn answer(moment: Moment<'_>, question: &Question) -> Option<Answer> {
         Question::Guards => Some(guards::guards(moment.lang)),
         Question::Danger => Some(danger::danger(moment)),
         Question::Windows => Some(danger::tell_windows(moment, &danger::windows(moment.timeline))),
+        Question::CompareSettings(settings) => {
+            Some(compare::side_by_side(moment, settings, &mut Columns::default()))
+        }
+        #[expect(deprecated, reason = "released callers ask with it")]
         Question::Compare(settings) => {
             Some(compare::compare(moment, settings, &mut Columns::default()))
         }

@@ -3,7 +3,6 @@
 use highwater_phrase::Label;
 use highwater_scenario::Held;
 use highwater_scenario::condition::Condition;
-use highwater_scenario::format::{format_condition, format_expectation};
 
 use crate::document::{Answer, Block, Row};
 use crate::moment::Moment;
@@ -12,13 +11,13 @@ use crate::moment::Moment;
 #[must_use]
 pub(crate) fn unmet(moment: Moment<'_>) -> Answer {
     let lang = moment.lang;
-    let text = |condition: &Condition| format_condition(moment.timeline.scenario(), condition);
+    let text = |condition: &Condition| moment.timeline.model().format_condition(condition);
     let expectations = moment.timeline.expectations().iter();
     let unmet = expectations.filter(|found| matches!(found.held, Held::No | Held::NotReached));
     let rows = unmet.map(|expectation| Row {
         cells: vec![
             expectation.line.to_string().into(),
-            format_expectation(moment.timeline.scenario(), expectation).into(),
+            moment.timeline.model().format_expectation(expectation).into(),
             expectation.found.as_ref().map_or("–".to_owned(), text).into(),
         ],
         stands_out: false,

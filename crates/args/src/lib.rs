@@ -1,12 +1,16 @@
 //! Command-line arguments that the `highwater` command and the lab share.
 
+mod compat;
 mod settings;
 mod values;
 
 use clap::{Command, Parser};
 pub use clap_complete::Shell;
 
-pub use settings::{AcksArgs, BrokersArgs, SettingsArgs, TopicArgs};
+#[expect(deprecated, reason = "released at this path")]
+pub use compat::{AcksArgs, BrokersArgs, SettingsArgs, TopicArgs};
+#[doc(hidden)]
+pub use settings::{ClusterFlags, ProducerFlags, SettingFlags, TopicFlags};
 pub use values::{Generations, NameParser, generation, generations};
 
 /// Parses a command line without the program's name.

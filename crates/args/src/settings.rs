@@ -1,97 +1,100 @@
-//! The flags that override a scenario's settings, in groups so that a command takes only those it uses.
+//! The flags that override a scenario's settings. They come from the table of settings.
 
-use clap::Args;
-use highwater_protocol::control::UncleanElection;
-use highwater_protocol::produce::Acks;
-use highwater_scenario::Overrides;
+use std::collections::BTreeMap;
 
-use crate::values::NameParser;
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser, ValueParser};
+use clap::{Arg, ArgMatches, Args, Command, Error, FromArgMatches};
+use highwater_scenario::Settings;
+use highwater_scenario::settings::{Kind, Row, Scope, Setting};
 
-const HEADING: &str = "Settings";
+/// The flags of the statements whose bits are set in `SCOPES`, so that a command takes only those it uses.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Flags<const SCOPES: u8>(pub Settings);
 
-/// All settings flags.
-#[derive(Args, Debug, Default)]
-pub struct SettingsArgs {
-    #[command(flatten)]
-    topic: TopicArgs,
-    #[command(flatten)]
-    producer: AcksArgs,
-    #[command(flatten)]
-    cluster: BrokersArgs,
+/// All flags.
+pub type SettingFlags = Flags<{ u8::MAX }>;
+/// The flags of a topic.
+pub type TopicFlags = Flags<{ bit(Scope::Topic) }>;
+/// The flags of the producer.
+pub type ProducerFlags = Flags<{ bit(Scope::Produce) }>;
+/// The flags of the cluster.
+pub type ClusterFlags = Flags<{ bit(Scope::Cluster) }>;
+
+const fn bit(scope: Scope) -> u8 {
+    1 << scope as u8
 }
 
-/// The settings of a topic.
-#[derive(Args, Debug, Default)]
-pub struct TopicArgs {
-    /// Replication factor
-    #[arg(long, value_name = "N", value_parser = count, help_heading = HEADING)]
-    pub rf: Option<u8>,
-    /// min.insync.replicas
-    #[arg(long, value_name = "N", value_parser = count, help_heading = HEADING)]
-    pub min_isr: Option<u8>,
-    /// unclean.leader.election.enable
-    #[arg(long, value_name = "BOOL", value_parser = unclean(), help_heading = HEADING)]
-    pub unclean: Option<UncleanElection>,
-}
+impl<const SCOPES: u8> Flags<SCOPES> {
+    fn all() -> Vec<(&'static str, Setting)> {
+        Setting::by(|row| row.flag.filter(|_| SCOPES & bit(row.scope) != 0))
+    }
 
-/// The setting of the producer.
-#[derive(Args, Debug, Default)]
-pub struct AcksArgs {
-    /// The producer's acks; -1 means all
-    #[arg(long, value_parser = acks(), allow_negative_numbers = true, help_heading = HEADING)]
-    pub acks: Option<Acks>,
-}
-
-/// The size of the cluster.
-#[derive(Args, Debug, Default)]
-pub struct BrokersArgs {
-    /// Number of brokers
-    #[arg(long, value_name = "N", value_parser = count, help_heading = HEADING)]
-    pub brokers: Option<u8>,
-}
-
-impl SettingsArgs {
     /// The settings that were given.
     ///
     /// # Errors
     /// If there are more replicas than brokers.
-    pub fn overrides(&self) -> Result<Overrides, String> {
-        if let (Some(rf), Some(brokers)) = (self.topic.rf, self.cluster.brokers)
-            && rf > brokers
-        {
-            return Err(format!(
-                "`--rf {rf}` needs {rf} brokers, and `--brokers` allows {brokers}"
-            ));
+    pub fn checked(&self) -> Result<Settings, String> {
+        match (self.0.replication_factor(), self.0.brokers()) {
+            (Some(rf), Some(brokers)) if rf > brokers => {
+                Err(format!("`--rf {rf}` needs {rf} brokers, and `--brokers` allows {brokers}"))
+            }
+            _ => Ok(self.0),
         }
-        Ok(Overrides {
-            brokers: self.cluster.brokers,
-            replication_factor: self.topic.rf,
-            min_insync_replicas: self.topic.min_isr,
-            unclean: self.topic.unclean,
-            acks: self.producer.acks,
-            ..Overrides::NONE
-        })
     }
 }
 
-fn count(text: &str) -> Result<u8, String> {
-    let max = Overrides::BROKERS_MAX;
-    let count = text.parse().ok().filter(|count| (1..=max).contains(count));
-    count.ok_or_else(|| format!("expected a number from 1 to {max}"))
+impl<const SCOPES: u8> Args for Flags<SCOPES> {
+    fn augment_args(command: Command) -> Command {
+        let reference: BTreeMap<String, String> =
+            serde_json::from_str(highwater_words::REFERENCE_EN).expect("a test reads the catalog");
+        command.args(Self::all().into_iter().map(|(flag, setting)| {
+            let row = setting.row();
+            let help = row.help_keys().iter().find_map(|key| reference.get(key)).cloned();
+            argument(flag, row).help(help.unwrap_or_default()).help_heading("Settings")
+        }))
+    }
+
+    fn augment_args_for_update(command: Command) -> Command {
+        Self::augment_args(command)
+    }
 }
 
-fn unclean() -> NameParser<UncleanElection> {
-    NameParser::new(["true", "false"], |name| match name {
-        "true" | "on" => Some(UncleanElection::Enabled),
-        "false" | "off" => Some(UncleanElection::Disabled),
-        _ => None,
-    })
+impl<const SCOPES: u8> FromArgMatches for Flags<SCOPES> {
+    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
+        let mut flags = Self::default();
+        flags.update_from_arg_matches(matches)?;
+        Ok(flags)
+    }
+
+    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {
+        for (flag, setting) in Self::all() {
+            if let Some(value) = matches.get_one(flag) {
+                self.0 = self.0.with(setting, Some(*value));
+            }
+        }
+        Ok(())
+    }
 }
 
-fn acks() -> NameParser<Acks> {
-    const ALL: [Acks; 3] = [Acks::All, Acks::Leader, Acks::None];
-    NameParser::new(ALL.map(Acks::name), |name| match name {
-        "-1" => Some(Acks::All),
-        _ => ALL.into_iter().find(|acks| acks.name() == name),
-    })
+fn argument(flag: &'static str, row: &'static Row) -> Arg {
+    let argument = Arg::new(flag).long(flag);
+    match row.reader_kind() {
+        Kind::Number(least, most) => argument.value_name("N").value_parser(move |text: &str| {
+            row.read_in_link(text)
+                .ok_or_else(|| format!("expected a number from {least} to {most}"))
+        }),
+        Kind::Boolean => argument.value_name("BOOL").value_parser(words(row)),
+        _ => argument.value_name("VALUE").allow_negative_numbers(true).value_parser(words(row)),
+    }
+}
+
+/// Accepts the words of a setting, and their other spellings without listing them.
+fn words(row: &'static Row) -> ValueParser {
+    let listed = row.kind.words().into_iter().map(|word| {
+        PossibleValue::new(word)
+            .aliases(row.other_words.iter().filter(|it| it.1 == word).map(|it| it.0))
+    });
+    PossibleValuesParser::new(listed)
+        .try_map(|word| row.read_word(&word).ok_or("unknown value"))
+        .into()
 }

@@ -1,11 +1,11 @@
 //! Arguments that several commands take. Each command defines the rest beside its code.
 
 use clap::Args;
-use highwater_args::{NameParser, SettingsArgs, generation};
+use highwater_args::{NameParser, SettingFlags, generation};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
-use highwater_scenario::{Overrides, Timeline};
+use highwater_scenario::Timeline;
 
 use crate::outcome::CommandResult;
 use crate::source;
@@ -19,16 +19,13 @@ pub(crate) struct ScenarioArgs {
     #[arg(long, value_parser = generation())]
     pub(crate) generation: Option<Generation>,
     #[command(flatten)]
-    settings: SettingsArgs,
+    settings: SettingFlags,
 }
 
 impl ScenarioArgs {
     pub(crate) fn play(&self) -> Result<Timeline, CommandResult> {
-        let settings = self.settings.overrides().map_err(CommandResult::bad_input)?;
-        source::play(
-            &source::load(&self.source)?,
-            Overrides { generation: self.generation, ..settings },
-        )
+        let settings = self.settings.checked().map_err(CommandResult::bad_input)?;
+        source::play(&source::load(&self.source)?, settings.with_generation(self.generation))
     }
 }
 

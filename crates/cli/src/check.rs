@@ -4,10 +4,12 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use highwater_answers::notices;
-use highwater_args::{Generations, SettingsArgs, generations};
+use highwater_args::{Generations, SettingFlags, generations};
 use highwater_phrase::Lang;
 use highwater_report::failures;
-use highwater_scenario::{Held, Overrides, Scenario, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, Timeline};
 
 use crate::outcome::{CommandResult, Exit};
 use crate::source;
@@ -21,11 +23,11 @@ pub(crate) struct CheckArgs {
     #[arg(long, value_parser = generations())]
     generation: Option<Generations>,
     #[command(flatten)]
-    settings: SettingsArgs,
+    settings: SettingFlags,
 }
 
 pub(crate) fn check(args: &CheckArgs) -> Result<CommandResult, CommandResult> {
-    let settings = args.settings.overrides().map_err(CommandResult::bad_input)?;
+    let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
     let mut outcome = CommandResult::fine(String::new());
     for name in &args.sources {
         if let Err(error) = check_one(name, args.generation, settings, &mut outcome) {
@@ -39,13 +41,12 @@ pub(crate) fn check(args: &CheckArgs) -> Result<CommandResult, CommandResult> {
 fn check_one(
     name: &str,
     generations: Option<Generations>,
-    settings: Overrides,
+    settings: Settings,
     outcome: &mut CommandResult,
 ) -> Result<(), CommandResult> {
     let scenario = source::load(name)?;
-    for generation in generations.unwrap_or(Generations::One(scenario.generation)).to_vec() {
-        let timeline =
-            source::play(&scenario, Overrides { generation: Some(generation), ..settings })?;
+    for generation in generations.unwrap_or(Generations::One(scenario.generation())).to_vec() {
+        let timeline = source::play(&scenario, settings.with_generation(Some(generation)))?;
         if note(name, &scenario, &timeline, &mut outcome.text) == Exit::Failed {
             outcome.exit = outcome.exit.max(Exit::Failed);
         }
@@ -66,7 +67,7 @@ fn note(name: &str, scenario: &Rc<Scenario>, timeline: &Timeline, text: &mut Str
     }
     if failures.is_empty() {
         let held = timeline.expectations().iter().filter(|e| e.held == Held::Yes).count();
-        let _ = writeln!(text, "{name}: {} under {generation}: {held} held", scenario.slug);
+        let _ = writeln!(text, "{name}: {} under {generation}: {held} held", scenario.slug());
         return Exit::Fine;
     }
     Exit::Failed

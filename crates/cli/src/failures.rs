@@ -1,13 +1,13 @@
 //! `highwater failures`: every failure of the playground under some settings, beside the usual ones.
 
-use highwater_args::{SettingsArgs, generation};
+use highwater_args::{SettingFlags, generation};
 use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_playground::comparison::Comparison;
 use highwater_playground::grid::Cell;
 use highwater_playground::label::CellLabel;
 use highwater_protocol::Generation;
 use highwater_report::comparison;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
@@ -20,7 +20,7 @@ pub(crate) struct FailuresArgs {
     #[arg(long, value_parser = generation())]
     generation: Option<Generation>,
     #[command(flatten)]
-    settings: SettingsArgs,
+    settings: SettingFlags,
     #[command(flatten)]
     lang: LangArgs,
     /// Print JSON
@@ -29,14 +29,14 @@ pub(crate) struct FailuresArgs {
 }
 
 pub(crate) fn failures(args: &FailuresArgs) -> Result<CommandResult, CommandResult> {
-    let settings = args.settings.overrides().map_err(CommandResult::bad_input)?;
-    let settings = Overrides { generation: args.generation, ..settings };
+    let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
+    let settings = settings.with_generation(args.generation);
     let text =
         if args.json { comparison::json(&settings) } else { text(&settings, args.lang.get()) };
     text.map(CommandResult::fine).map_err(CommandResult::bad_input)
 }
 
-fn text(settings: &Overrides, lang: Lang) -> Result<String, String> {
+fn text(settings: &Settings, lang: Lang) -> Result<String, String> {
     let scenarios = Comparison::scenarios(None);
     let comparison = comparison::compare(&scenarios, settings)?;
     let label = |cell: &Cell, other: &Cell| {

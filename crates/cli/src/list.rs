@@ -1,6 +1,7 @@
 //! `highwater list`.
 
-use highwater_scenario::{Scenario, Text, library};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Text, library};
 use serde::Serialize;
 
 use crate::outcome::CommandResult;
@@ -14,11 +15,11 @@ pub(crate) struct ListArgs {
 }
 
 pub(crate) fn list(args: &ListArgs) -> CommandResult {
-    let scenarios: Vec<Scenario> = library::slugs().filter_map(library::load).collect();
+    let scenarios: Vec<Scenario> = library::slugs().filter_map(library::scenario).collect();
     CommandResult::fine(if args.json {
         pretty(&scenarios.iter().map(entry).collect::<Vec<_>>())
     } else {
-        let longest = scenarios.iter().map(|scenario| scenario.slug.len()).max();
+        let longest = scenarios.iter().map(|scenario| scenario.slug().len()).max();
         scenarios.iter().map(|scenario| line(scenario, longest.unwrap_or(0) + 2)).collect()
     })
 }
@@ -39,10 +40,10 @@ struct Translations<'a> {
 
 fn entry(scenario: &Scenario) -> Entry<'_> {
     Entry {
-        scenario: &scenario.slug,
-        generation: scenario.generation.name(),
-        title: text(&scenario.title),
-        about: text(&scenario.about),
+        scenario: scenario.slug(),
+        generation: scenario.generation().name(),
+        title: text(scenario.title()),
+        about: text(scenario.about()),
     }
 }
 
@@ -51,7 +52,7 @@ fn text(text: &Text) -> Translations<'_> {
 }
 
 fn line(scenario: &Scenario, width: usize) -> String {
-    let (slug, generation) = (&*scenario.slug, scenario.generation.name());
-    let (korean, english) = (scenario.title.korean(), scenario.title.english());
+    let (slug, generation) = (scenario.slug(), scenario.generation().name());
+    let (korean, english) = (scenario.title().korean(), scenario.title().english());
     format!("{slug:<width$}{generation:<8}{english}\n{:<1$}{korean}\n", "", width + 8)
 }

@@ -5,7 +5,8 @@ use std::fmt::Write;
 use highwater_answers::{notices, outcome};
 use highwater_engine::Cluster;
 use highwater_phrase::{Label, Lang, caption, cli};
-use highwater_scenario::{Fit, Held, Overrides, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::{Fit, Held, Timeline};
 
 use crate::args::{LangArgs, ScenarioArgs};
 use crate::outcome::{CommandResult, Exit};
@@ -35,13 +36,13 @@ pub(crate) fn run(args: &RunArgs) -> Result<CommandResult, CommandResult> {
 
 fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String {
     let lang = args.lang.get();
-    let scenario = timeline.scenario();
+    let scenario = timeline.model();
     let cluster = timeline.last();
     let generation = cluster.generation();
     let mut text = format!(
         "{}: {}\n{}\n\n{}\n",
-        scenario.slug,
-        trace::in_language(&scenario.title, lang),
+        scenario.slug(),
+        trace::in_language(scenario.title(), lang),
         cli::generation(lang, generation, generation.releases()),
         trace::tell(timeline, args.trace, lang),
     );
@@ -56,14 +57,14 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     let figures = outcome::all_figures(&result, lang).into_iter();
     let figures: Vec<String> = figures.map(|(name, value)| format!("{name} {value}")).collect();
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
-    let own = Overrides { generation: args.scenario.generation, ..Overrides::NONE };
-    if *timeline.overrides() != own
+    let own = Settings::NONE.with_generation(args.scenario.generation);
+    if *timeline.settings() != own
         && let Ok(before) = source::play(scenario, own)
     {
-        let change = outcome::change(
+        let change = outcome::change_sentence(
             scenario,
             (&own, &before.outcome()),
-            (timeline.overrides(), &result),
+            (timeline.settings(), &result),
             lang,
         );
         for sentence in [change].into_iter().chain(notices::min_above_rf(timeline, lang)) {

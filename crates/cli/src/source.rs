@@ -4,7 +4,9 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
-use highwater_scenario::{Overrides, Scenario, Timeline, conformance, failures, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, conformance, failures, library};
 
 use crate::outcome::CommandResult;
 
@@ -21,7 +23,7 @@ pub(crate) fn load(source: &str) -> Result<Rc<Scenario>, CommandResult> {
                 .map_err(|error| CommandResult::bad_input(format!("{source}:{error}")))?
         }
     };
-    parse(&text).map(Rc::new).map_err(|errors| {
+    Scenario::parse(&text).map(Rc::new).map_err(|errors| {
         let lines: Vec<String> = errors.iter().map(|error| format!("{source}:{error}")).collect();
         CommandResult::bad_input(lines.join("\n"))
     })
@@ -39,10 +41,7 @@ fn unreadable(source: &str, error: &std::io::Error) -> CommandResult {
 }
 
 /// Plays a scenario. Another generation alone leaves the script as strict as under its own.
-pub(crate) fn play(
-    scenario: &Rc<Scenario>,
-    settings: Overrides,
-) -> Result<Timeline, CommandResult> {
-    highwater_report::play(scenario, settings)
-        .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug)))
+pub(crate) fn play(scenario: &Rc<Scenario>, settings: Settings) -> Result<Timeline, CommandResult> {
+    highwater_report::run(scenario, settings)
+        .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug())))
 }

@@ -1,11 +1,11 @@
 //! `highwater stress`: the same random incidents at every position of the three main settings.
 
-use highwater_args::{AcksArgs, generation};
+use highwater_args::{ProducerFlags, generation};
 use highwater_phrase::{Label, Lang, tradeoffs as words};
 use highwater_playground::stress::{INCIDENTS_MAX, Incidents, Mix};
 use highwater_protocol::Generation;
 use highwater_report::stress::{self, StressReport};
-use highwater_scenario::{Overrides, format};
+use highwater_scenario::Settings;
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
@@ -34,7 +34,7 @@ pub(crate) struct StressArgs {
     #[arg(long, value_parser = generation())]
     generation: Option<Generation>,
     #[command(flatten)]
-    producer: AcksArgs,
+    producer: ProducerFlags,
     #[command(flatten)]
     lang: LangArgs,
     /// Print JSON
@@ -63,10 +63,9 @@ pub(crate) fn stress(args: &StressArgs) -> Result<CommandResult, CommandResult> 
         .map_err(invalid("--max-faults"))?;
     let incidents = Incidents { seed: args.seed, mix };
     if let Some(number) = args.print_incident {
-        return Ok(CommandResult::fine(format(&incidents.scenario(number))));
+        return Ok(CommandResult::fine(incidents.scenario(number).to_string()));
     }
-    let base =
-        Overrides { generation: args.generation, acks: args.producer.acks, ..Overrides::NONE };
+    let base = Settings::NONE.with_generation(args.generation).with_acks(args.producer.0.acks());
     let (lang, mut progress) = (args.lang.get(), ProgressLine::default());
     let on_progress = |done| progress.show(&words::stress_progress(lang, done, args.incidents));
     let report = stress::run(&incidents, args.incidents, &base, on_progress)

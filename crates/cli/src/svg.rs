@@ -6,10 +6,9 @@ use std::fs;
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use highwater_args::{Generations, NameParser, SettingsArgs, generations};
+use highwater_args::{Generations, NameParser, SettingFlags, generations};
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_raster::{Fonts, Rasterizer};
-use highwater_scenario::Overrides;
 
 use crate::args::{LangArgs, number};
 use crate::outcome::CommandResult;
@@ -45,7 +44,7 @@ pub(crate) struct SvgArgs {
     #[command(flatten)]
     lang: LangArgs,
     #[command(flatten)]
-    settings: SettingsArgs,
+    settings: SettingFlags,
 }
 
 fn theme() -> NameParser<Palette> {
@@ -114,9 +113,9 @@ fn figure(args: &SvgArgs) -> Result<Figure, CommandResult> {
         Some(Generations::One(generation)) => Some(generation),
         Some(Generations::All) | None => None,
     };
-    let settings = args.settings.overrides().map_err(CommandResult::bad_input)?;
-    let settings = Overrides { generation, ..settings }.without_defaults(&scenario);
-    Ok(Figure::of(scenario, settings))
+    let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
+    let settings = settings.with_generation(generation).without_defaults(&scenario);
+    Ok(Figure::new(scenario, settings))
 }
 
 /// A scene, counted from 1, or the animation, as SVG.

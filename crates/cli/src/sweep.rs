@@ -1,12 +1,13 @@
 //! `highwater sweep`: the outcome of one scenario at every position of the three main settings.
 
 use highwater_answers::outcome::{all_figures, remarks};
-use highwater_args::{AcksArgs, BrokersArgs, generation};
+use highwater_args::{ClusterFlags, ProducerFlags, generation};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_report::SweepRow;
+use highwater_scenario::Completion;
+use highwater_scenario::Settings;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Completion, Overrides};
 
 use crate::args::LangArgs;
 use crate::outcome::{CommandResult, Exit};
@@ -22,9 +23,9 @@ pub(crate) struct SweepArgs {
     #[arg(long, value_parser = generation())]
     generation: Option<Generation>,
     #[command(flatten)]
-    producer: AcksArgs,
+    producer: ProducerFlags,
     #[command(flatten)]
-    cluster: BrokersArgs,
+    cluster: ClusterFlags,
     #[command(flatten)]
     lang: LangArgs,
     /// Print JSON
@@ -33,24 +34,22 @@ pub(crate) struct SweepArgs {
 }
 
 pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
-    let base = &Overrides {
-        generation: args.generation,
-        acks: args.producer.acks,
-        brokers: args.cluster.brokers,
-        ..Overrides::NONE
-    };
+    let base = &Settings::NONE
+        .with_generation(args.generation)
+        .with_acks(args.producer.0.acks())
+        .with_brokers(args.cluster.0.brokers());
     let scenario = source::load(&args.source)?;
-    let sweep = report::sweep(&scenario, base)
-        .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug)))?;
+    let sweep = report::sweep_positions(&scenario, base)
+        .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug())))?;
     let positions = &sweep.positions;
-    let generation = base.generation.unwrap_or(scenario.generation);
+    let generation = base.generation().unwrap_or(scenario.generation());
     let ended_early = positions.iter().any(|row| row.outcome.completion == Completion::EndedEarly);
     let text = if args.json {
         report::pretty(&sweep)
     } else {
         format!(
             "{} (Kafka {})\n\n{}",
-            scenario.slug,
+            scenario.slug(),
             generation.releases(),
             table(positions, args.lang.get())
         )

@@ -12,7 +12,8 @@ use highwater_scene::Mark;
 
 #[test]
 fn the_selected_ids_apply_until_their_scope_ends() {
-    let scenario = parse("scenario x\ncluster brokers=101,205 generation=elr\ntopic t rf=2\n").unwrap();
+    let scenario =
+        parse("scenario x\ncluster brokers=101,205 generation=elr\ntopic t rf=2\n").unwrap();
     let (second, mark) = (BrokerId(1), Mark::Broker(1));
     let texts = || {
         [

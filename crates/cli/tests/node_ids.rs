@@ -16,8 +16,10 @@ use highwater_figure::Figure;
 use highwater_phrase::Lang;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::renumber::{renumber, replica_ids};
-use highwater_scenario::{Overrides, Timeline, history, library, link, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::renumber::{first_partition_ids, renumber};
+use highwater_scenario::{Timeline, history, library};
 use highwater_scene::Mark;
 use highwater_scene::diagram::PictureSize;
 use highwater_wire::answers::ToAnswers;
@@ -142,12 +144,13 @@ fn commands_read_and_print_the_configured_ids() {
 }
 
 fn play(text: &str, settings: &str) -> Timeline {
-    Timeline::play(Rc::new(parse(text).unwrap()), Overrides::read(settings).unwrap()).unwrap()
+    Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::read(settings).unwrap())
+        .unwrap()
 }
 
 fn answers(text: &str, run: &Timeline, questions: impl Iterator<Item = String>) -> String {
     let (mut session, fingerprint) = (Session::new(), run.fingerprint());
-    let deeds = &link::write_deeds(run.scenario(), run.deeds());
+    let deeds = &run.model().format_deeds(run.deeds());
     session
         .handle(&ToAnswers::Run {
             lang: Lang::En,
@@ -185,14 +188,14 @@ fn the_worker_answers_about_a_shared_run_with_the_configured_ids() {
         assert_renamed(question, |ids| {
             let text = fill(SCENARIO, ids);
             let mut run = play(&text, "");
-            let broker = run.scenario().brokers[0];
+            let broker = run.model().brokers()[0];
             run.act(run.len(), highwater_engine::Command::Stop(broker, Stop::Crash)).unwrap();
-            let deeds = link::write_deeds(run.scenario(), run.deeds());
+            let deeds = run.model().format_deeds(run.deeds());
             let answer = answers(&text, &run, [fill(question, ids)].into_iter());
             // The pictures of a comparison have coordinates.
             let lines = answer.lines().filter_map(|line| Some(line.split_once('>')?.1));
             lines
-                .chain([&*deeds, &history::text(&text, &run).unwrap()])
+                .chain([&*deeds, &history::write(&text, &run).unwrap()])
                 .collect::<Vec<_>>()
                 .join("\n")
         });
@@ -204,10 +207,10 @@ fn the_worker_answers_about_a_shared_run_with_the_configured_ids() {
 fn figures_and_reports_ignore_the_ids_of_another_cluster() {
     let _other = NodeIds::assign(vec![7_000]).1.enter();
     assert_renamed("figure", |ids| {
-        let figure = Figure::open(&fill(SCENARIO, ids), Overrides::NONE).unwrap();
+        let figure = Figure::parse(&fill(SCENARIO, ids), Settings::NONE).unwrap();
         let (take, lang) = (figure.take().unwrap(), Lang::En);
         let run = take.timeline();
-        let mark = Mark::HighWatermark { broker: run.scenario().brokers[1].0, partition: 0 };
+        let mark = Mark::HighWatermark { broker: run.model().brokers()[1].0, partition: 0 };
         let mut parts = vec![
             figure.sequence(lang),
             format!(
@@ -215,7 +218,7 @@ fn figures_and_reports_ignore_the_ids_of_another_cluster() {
                 (notices::errors_by_line(run, lang), highwater_report::applicable_failures(run))
             ),
             highwater_report::pretty(
-                &highwater_report::sweep(run.scenario(), &Overrides::NONE).unwrap(),
+                &highwater_report::sweep_positions(run.model(), &Settings::NONE).unwrap(),
             ),
         ];
         for scene in 0..take.scenes().len() {
@@ -267,8 +270,8 @@ fn a_finding_gets_the_ids_of_the_replicas() {
         let setup = |brokers: &str| {
             format!("scenario x\ncluster brokers={brokers} generation=elr\ntopic t rf={rf}\n")
         };
-        let source = parse(&format!("{}assign t = {replicas}", setup(brokers))).unwrap();
-        let ids = replica_ids(&source, &Overrides::NONE);
+        let source = Scenario::parse(&format!("{}assign t = {replicas}", setup(brokers))).unwrap();
+        let ids = first_partition_ids(&source, &Settings::NONE);
         assert_eq!(ids.get(BrokerId(0)), leader);
         let text = renumber(&(setup(&rf.to_string()) + "expect leader = 0"), &ids).unwrap();
         assert!(text.contains(&format!("leader = {leader}")), "{text}");

@@ -66,7 +66,7 @@ fn the_titles_that_the_page_lists_are_the_scenarios_own() {
     for lang in Lang::ALL {
         let titles: Vec<&str> = Label::LibraryTitles.text(lang).split(" | ").collect();
         let own: Vec<String> = library::slugs()
-            .map(|slug| library::load(slug).expect("it can be read").title)
+            .map(|slug| library::scenario(slug).expect("it can be read").title().clone())
             .map(|title| lang.pick(title.korean(), title.english()).to_owned())
             .collect();
         assert_eq!(titles, own);

@@ -3,7 +3,8 @@
 use highwater_answers::{mistakes, notices};
 use highwater_figure::{Figure, Take};
 use highwater_phrase::{Label, Lang, caption};
-use highwater_scenario::{Action, Overrides, Problem, ScenarioError, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::{Problem, ScenarioError, Timeline};
 use serde::Serialize;
 
 use crate::Document;
@@ -55,7 +56,7 @@ impl Document<'_> {
     /// Parses the text and plays it as its figure does.
     #[must_use]
     pub fn check(&self, lang: Lang) -> Report {
-        match Figure::open(self.text, Overrides::NONE) {
+        match Figure::parse(self.text, Settings::NONE) {
             Ok(figure) => self.check_runs(figure, lang),
             Err(errors) => Report {
                 summary: caption::mistakes(lang, errors.len() as u32),
@@ -127,11 +128,7 @@ fn warnings(timeline: &Timeline, lang: Lang) -> Vec<(u32, String)> {
 fn scenes(take: &Take) -> Vec<(u32, usize)> {
     let scene = |position| take.scenes().partition_point(|scene| scene.position < position) + 1;
     let (timeline, count) = (take.timeline(), take.scenes().len());
-    let actions = timeline
-        .executed()
-        .iter()
-        .filter(|it| !matches!(it.action, Action::Deploy(_)))
-        .map(|it| (it.line, scene(it.position).min(count)));
+    let actions = timeline.executed().iter().map(|it| (it.line, scene(it.position).min(count)));
     // Captions can share a position, and each has a scene of its own.
     let first = timeline.captions().next().map_or(1, |it| scene(it.position));
     let captions = timeline.captions().map(|it| it.line).zip(first..=count);

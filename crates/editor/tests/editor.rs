@@ -6,7 +6,9 @@ use std::rc::Rc;
 
 use highwater_editor::{Completion, Document, Severity, apply_settings};
 use highwater_phrase::Lang;
-use highwater_scenario::{Overrides, Timeline, failures, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, failures, library};
 
 const SETUP: &str = "scenario s\ncluster brokers=3 generation=elr\ntopic orders rf=3\n";
 
@@ -155,7 +157,10 @@ fn every_template_plays_as_written() {
 #[test]
 fn settings_written_into_a_text_give_the_same_outcome() {
     let outcome = |text: &str, settings| {
-        let run = Timeline::play(Rc::new(parse(text).unwrap()), Overrides::read(settings).unwrap());
+        let run = Timeline::run(
+            Rc::new(Scenario::parse(text).unwrap()),
+            Settings::read(settings).unwrap(),
+        );
         let outcome = run.unwrap().outcome();
         (outcome.acknowledged, outcome.lost, outcome.rejected)
     };

@@ -4,29 +4,31 @@ use std::rc::Rc;
 
 use highwater_answers::outcome;
 use highwater_phrase::Lang;
-use highwater_scenario::{Contrast, Control, Overrides};
+use highwater_scenario::Settings;
+use highwater_scenario::settings::Setting;
 
 use crate::Figure;
 
 impl Figure {
     /// Whether one of these controls changes the same setting as the switch.
     #[must_use]
-    pub fn switch_is_among(&self, controls: &[Control]) -> bool {
-        let Some(Contrast([side, _])) = &self.scenario.contrast else { return false };
-        controls.iter().any(|control| control.is_set_by(side))
+    #[doc(hidden)]
+    pub fn contrast_is_among(&self, controls: &[Setting]) -> bool {
+        let Some([side, _]) = self.scenario.contrast() else { return false };
+        controls.iter().any(|control| side.get(*control).is_some())
     }
 
     /// Replays the scenario with `changed` on top of the current settings, and says in one sentence what that does.
     /// Returns `None` and changes nothing if the scenario can't start with them.
-    pub fn reconfigure(&mut self, changed: Overrides, lang: Lang) -> Option<String> {
+    pub fn change_settings(&mut self, changed: Settings, lang: Lang) -> Option<String> {
         let before = self.take()?.timeline();
-        let settings = changed.over(before.overrides()).without_defaults(&self.scenario);
-        let figure = Figure::of(Rc::clone(&self.scenario), settings);
+        let settings = changed.over(before.settings()).without_defaults(&self.scenario);
+        let figure = Figure::new(Rc::clone(&self.scenario), settings);
         let now = figure.take()?.timeline();
-        let sentence = outcome::change(
+        let sentence = outcome::change_sentence(
             &self.scenario,
-            (before.overrides(), &before.outcome()),
-            (now.overrides(), &now.outcome()),
+            (before.settings(), &before.outcome()),
+            (now.settings(), &now.outcome()),
             lang,
         );
         *self = figure;

@@ -160,7 +160,7 @@ impl Film<'_> {
 
     /// The style sheet with the theme's colours.
     fn element(&self, shape: &Shape) -> String {
-        svg::element(shape, &self.figure.scenario().deployment().node_ids)
+        svg::element(shape, self.figure.model().node_ids())
     }
 
     fn css(&self) -> String {

@@ -26,7 +26,9 @@ pub use take::{Shot, Take};
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
-use highwater_scenario::{Contrast, Overrides, Scenario, ScenarioError, parse};
+use highwater_scenario::ScenarioError;
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::PictureSize;
@@ -39,7 +41,9 @@ pub const STYLE: &str =
 pub struct Figure {
     scenario: Rc<Scenario>,
     /// The reader's own settings come before all.
-    settings: Overrides,
+    settings: Settings,
+    /// Both as the released types, once a caller has asked for them.
+    released: compat::Released,
     takes: Vec<Take>,
     /// Which one is shown.
     side: usize,
@@ -50,31 +54,35 @@ impl Figure {
     ///
     /// # Errors
     /// Every mistake of the text.
-    pub fn open(text: &str, settings: Overrides) -> Result<Figure, Vec<ScenarioError>> {
-        parse(text).map(|scenario| Figure::of(Rc::new(scenario), settings))
+    pub fn parse(text: &str, settings: Settings) -> Result<Figure, Vec<ScenarioError>> {
+        Scenario::parse(text).map(|scenario| Figure::new(Rc::new(scenario), settings))
     }
 
     /// Plays a scenario under what it compares.
     #[must_use]
-    pub fn of(scenario: Rc<Scenario>, settings: Overrides) -> Figure {
+    pub fn new(scenario: Rc<Scenario>, settings: Settings) -> Figure {
         // A value that is on neither side of the switch takes the place of the switch.
-        let sides = match scenario.contrast {
-            Some(Contrast(sides))
-                if sides.iter().any(|side| side.over(&settings) == settings.over(side)) =>
-            {
+        let sides = match scenario.contrast() {
+            Some(sides) if sides.iter().any(|side| side.over(&settings) == settings.over(side)) => {
                 sides.to_vec()
             }
-            _ => vec![Overrides::default()],
+            _ => vec![Settings::default()],
         };
-        let play = |side: &Overrides| {
+        let play = |side: &Settings| {
             let mut take = Take::play(&scenario, side.over(&settings))?;
             take.compare_with(*side);
             Some(take)
         };
         let takes: Vec<Take> = sides.iter().filter_map(play).collect();
-        let wanted = scenario.settings(&settings);
+        let wanted = scenario.effective_settings(&settings);
         let own = sides.iter().position(|side| side.over(&wanted) == wanted);
-        let mut figure = Figure { scenario, settings, takes, side: own.unwrap_or(0) };
+        let mut figure = Figure {
+            scenario,
+            settings,
+            released: Default::default(),
+            takes,
+            side: own.unwrap_or(0),
+        };
         figure.align();
         figure
     }
@@ -95,26 +103,26 @@ impl Figure {
 
     /// The scenario.
     #[must_use]
-    pub fn scenario(&self) -> &Rc<Scenario> {
+    pub fn model(&self) -> &Rc<Scenario> {
         &self.scenario
     }
 
     /// The settings that hold on all sides.
     #[must_use]
-    pub fn settings(&self) -> &Overrides {
+    pub fn current_settings(&self) -> &Settings {
         &self.settings
     }
 
     /// Its title.
     #[must_use]
     pub fn title(&self, lang: Lang) -> &str {
-        in_language(lang, &self.scenario.title).unwrap_or(&self.scenario.slug)
+        in_language(lang, self.scenario.title()).unwrap_or(self.scenario.slug())
     }
 
     /// What the switch says, one text a side; nothing where there is nothing to switch.
     #[must_use]
     pub fn sides(&self) -> Vec<String> {
-        let Some(Contrast(sides)) = &self.scenario.contrast else { return Vec::new() };
+        let Some(sides) = self.scenario.contrast() else { return Vec::new() };
         sides.iter().filter(|_| self.takes.len() > 1).map(side_name).collect()
     }
 
@@ -175,8 +183,8 @@ impl Figure {
 }
 
 /// One side of a contrast, as short as a button.
-fn side_name(side: &Overrides) -> String {
-    if let Some(generation) = side.generation {
+fn side_name(side: &Settings) -> String {
+    if let Some(generation) = side.generation() {
         return format!("Kafka {}", generation.known_release());
     }
     let pairs = side.pairs();

@@ -151,7 +151,7 @@ impl Take {
         let prediction = self.prediction(scene)?;
         let choices = Take::choices(prediction);
         let said = choices.iter().map(|choice| value(*choice, locale)).collect();
-        let text = words::question(prediction, self.timeline().scenario(), lang);
+        let text = words::prediction_question(prediction, self.timeline().model(), lang);
         Some(Riddle { text, choices: said })
     }
 

@@ -6,7 +6,9 @@ use highwater_answers::{narration, notices, outcome};
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
-use highwater_scenario::{Fit, Overrides, RunOutcome, Scenario, ScriptEnd, Text, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Fit, RunOutcome, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::{PictureSize, Sketch};
@@ -51,13 +53,13 @@ enum ShotText {
     /// The engine's, of the whole scene, where the author's is not known to hold.
     Step,
     /// What the reader's settings changed: the outcome without them, and with them.
-    Outcome(Box<(Overrides, RunOutcome, RunOutcome)>),
+    Outcome(Box<(Settings, RunOutcome, RunOutcome)>),
 }
 
 impl Take {
     /// Plays a script; `None` for a scenario that was put together by hand and does not fit.
-    pub(crate) fn play(scenario: &Rc<Scenario>, settings: Overrides) -> Option<Take> {
-        let timeline = Timeline::play(Rc::clone(scenario), settings).ok()?;
+    pub(crate) fn play(scenario: &Rc<Scenario>, settings: Settings) -> Option<Take> {
+        let timeline = Timeline::run(Rc::clone(scenario), settings).ok()?;
         let mut ends = course(timeline.last().config(), timeline.events());
         // Preloaded logs end somewhere too, even if nothing is ever appended to them.
         let start = View::tail(&timeline.state_at(0), &[]);
@@ -100,9 +102,9 @@ impl Take {
     }
 
     /// Ends a run under changed settings with what they changed, against these settings.
-    pub(crate) fn compare_with(&mut self, settings: Overrides) {
+    pub(crate) fn compare_with(&mut self, settings: Settings) {
         if self.timeline.fit() == Fit::Changed
-            && let Ok(own) = Timeline::play(Rc::clone(self.timeline.scenario()), settings)
+            && let Ok(own) = Timeline::run(Rc::clone(self.timeline.model()), settings)
         {
             let outcomes = Box::new((settings, own.outcome(), self.timeline.outcome()));
             self.add(self.timeline.len(), ShotText::Outcome(outcomes));
@@ -216,10 +218,10 @@ impl Take {
             }
             Some(ShotText::Outcome(outcomes)) => {
                 let (settings, before, now) = &**outcomes;
-                outcome::change(
-                    self.timeline.scenario(),
+                outcome::change_sentence(
+                    self.timeline.model(),
                     (settings, before),
-                    (self.timeline.overrides(), now),
+                    (self.timeline.settings(), now),
                     lang,
                 )
             }

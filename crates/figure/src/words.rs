@@ -4,7 +4,11 @@ use highwater_phrase::Locale;
 use highwater_phrase::caption::PredictWord;
 use highwater_phrase::{Label, Lang};
 use highwater_scenario::condition::Claim;
-use highwater_scenario::{Prediction, Scenario, Subject};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Prediction, Subject};
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::question;
 
 /// What `web/figure` says by itself, in the order in which it takes them.
 pub const LABELS: [Label; 19] = [
@@ -31,8 +35,9 @@ pub const LABELS: [Label; 19] = [
 
 /// What a script asks.
 #[must_use]
-pub fn question(asked: &Prediction, scenario: &Scenario, lang: Lang) -> String {
-    let locale = &Locale::new(lang, &scenario.deployment().node_ids);
+#[doc(hidden)]
+pub fn prediction_question(asked: &Prediction, scenario: &Scenario, lang: Lang) -> String {
+    let locale = &Locale::new(lang, scenario.node_ids());
     let word = match &*asked.subject {
         Subject::Leader(partition) => {
             return PredictWord::Leader(&scenario.partition_name(*partition)).localize(locale);

@@ -8,7 +8,8 @@ use highwater_engine::Node;
 use highwater_figure::{Figure, Take};
 use highwater_phrase::{Lang, picture};
 use highwater_protocol::BrokerId;
-use highwater_scenario::{Overrides, library};
+use highwater_scenario::Settings;
+use highwater_scenario::library;
 use highwater_scene::diagram::{Drawing, PictureSize};
 use highwater_scene::draw::{Shape, Style};
 use shapes::{defects, has_label, shapes};
@@ -18,7 +19,8 @@ const SIZES: [(i32, i32); 4] = [(318, 312), (388, 312), (518, 242), (958, 242)];
 
 fn open(slug: &str, replication_factor: Option<u8>) -> Figure {
     let text = library::text(slug).expect("it is in the library");
-    Figure::open(&text, Overrides { replication_factor, ..Overrides::NONE }).expect("it is valid")
+    Figure::parse(&text, Settings::NONE.with_replication_factor(replication_factor))
+        .expect("it is valid")
 }
 
 /// The nodes that a caption names and the drawing lacks.

@@ -3,7 +3,8 @@
 
 use highwater_figure::{Figure, Film, Palette, STYLE, Take};
 use highwater_phrase::Lang;
-use highwater_scenario::{Overrides, library};
+use highwater_scenario::Settings;
+use highwater_scenario::library;
 use highwater_scene::sketch::PictureSize;
 use highwater_scene::sketch::travel::Freight;
 
@@ -14,7 +15,7 @@ const NARROW: PictureSize = PictureSize { width: 318, height: 280 };
 fn everywhere(look: impl Fn(&str, &Figure, &Take)) {
     for slug in library::slugs() {
         let text = library::text(slug).expect("it is in the library");
-        let mut figure = Figure::open(&text, Overrides::default()).expect("it can be read");
+        let mut figure = Figure::parse(&text, Settings::default()).expect("it can be read");
         for side in 0..figure.sides().len().max(1) {
             figure.choose(side);
             assert_eq!(figure.side(), side, "{slug}");
@@ -89,7 +90,7 @@ fn line_of(svg: &str, text: &str) -> i32 {
 #[test]
 fn names_of_partitions_have_a_line_of_their_own_on_a_phone() {
     let text = library::text("second-partition").expect("it is in the library");
-    let figure = Figure::open(&text, Overrides::default()).expect("it can be read");
+    let figure = Figure::parse(&text, Settings::default()).expect("it can be read");
     let take = figure.take().expect("it can be played");
     let view = take.view(0, usize::MAX);
     let svg = Take::svg(&take.sketch(&view, None, None, NARROW, Lang::Ko), &[], "");
@@ -163,14 +164,14 @@ fn what_travels_stays_in_the_picture_and_moves() {
 #[test]
 fn every_number_and_record_can_be_asked_about() {
     everywhere(|slug, figure, take| {
-        let _ids = figure.scenario().enter_node_ids();
         for scene in 0..take.scenes().len() {
             let svg = {
                 figure.picture((scene, take.scenes()[scene].beats.len() - 1), WIDE, false, Lang::En)
             };
             for mark in svg.split("data-mark=\"").skip(1).filter_map(|rest| rest.split('"').next())
             {
-                let mark = highwater_scene::Mark::parse(mark).expect("a mark");
+                let mark =
+                    highwater_scene::Mark::named(mark, figure.model().node_ids()).expect("a mark");
                 for lang in Lang::ALL {
                     let reason = take.why(scene, mark, lang).expect("a reason");
                     assert!((1..=3).contains(&reason.sentences.len()), "{slug}: {reason:?}");
@@ -207,7 +208,7 @@ fn a_record_that_is_gone_is_not_said_to_be_there() {
         ("longest-log", 3, "another replica still had it."),
     ] {
         let text = library::text(slug).expect("it is in the library");
-        let figure = Figure::open(&text, Overrides::default()).expect("it can be read");
+        let figure = Figure::parse(&text, Settings::default()).expect("it can be read");
         let take = figure.take().expect("it can be played");
         let judgement = take.judge(scene, 0, Lang::En).expect("it is judged");
         assert!(!judgement.is_right && judgement.text.contains(reason), "{slug}: {judgement:?}");
@@ -232,7 +233,7 @@ fn a_film_has_every_scene_and_is_one_file() {
 fn a_script_without_texts_is_told_by_the_engine() {
     let text = "scenario mine\ncluster brokers=3 generation=hw\ntopic t rf=3 min.insync.replicas=2\n\
                 produce m1\nuntil acked m1\nstop 0 crash\nuntil leader = 1\n";
-    let figure = Figure::open(text, Overrides::default()).expect("it can be read");
+    let figure = Figure::parse(text, Settings::default()).expect("it can be read");
     let take = figure.take().expect("it can be played");
     let said: Vec<String> =
         (0..take.scenes().len()).map(|scene| take.text(scene, Lang::En)).collect();
@@ -251,7 +252,7 @@ fn a_script_without_texts_is_told_by_the_engine() {
 
 #[test]
 fn a_text_with_mistakes_is_no_figure() {
-    let Err(mistakes) = Figure::open("scenario x\nkill 1\n", Overrides::default()) else {
+    let Err(mistakes) = Figure::parse("scenario x\nkill 1\n", Settings::default()) else {
         panic!("it can't be played");
     };
     assert_eq!((mistakes[0].line, mistakes[0].column), (1, 1));
@@ -260,7 +261,7 @@ fn a_text_with_mistakes_is_no_figure() {
 #[test]
 fn the_film_of_the_docs_is_what_the_tool_makes() {
     let text = library::text("two-crashes").expect("it is in the library");
-    let figure = Figure::open(&text, Overrides::default()).expect("it can be read");
+    let figure = Figure::parse(&text, Settings::default()).expect("it can be read");
     let film =
         Film { figure: &figure, lang: Lang::En, theme: Palette::Auto, style: STYLE }.playing();
     expect_test::expect_file!["../../../docs/two-crashes.svg"].assert_eq(&film);

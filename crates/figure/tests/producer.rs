@@ -2,12 +2,13 @@
 
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::Lang;
-use highwater_scenario::{Overrides, library};
+use highwater_scenario::Settings;
+use highwater_scenario::library;
 
 #[test]
 fn the_producer_is_shown_as_down_until_it_restarts() {
     let figure =
-        Figure::open(&library::text("open-transaction").unwrap(), Overrides::NONE).unwrap();
+        Figure::parse(&library::text("open-transaction").unwrap(), Settings::NONE).unwrap();
     let film = Film { figure: &figure, lang: Lang::En, theme: Palette::Light, style: STYLE };
     let scenes = (0..=6).filter_map(|scene| film.still(scene));
     let is_down: Vec<bool> = scenes.map(|svg| svg.to_lowercase().contains(">down<")).collect();

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, value_parser};
-use highwater_args::{Generations, SettingsArgs, Shell, generations};
+use highwater_args::{Generations, SettingFlags, Shell, generations};
 
 const AFTER_HELP: &str = "\
 Requires Linux, root, JDK 17, Maven and iproute2. A cluster stops when the command exits.
@@ -85,7 +85,7 @@ pub(crate) struct PlayArgs {
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = value_parser!(u8).range(1..=8))]
     pub(crate) jobs: u8,
     #[command(flatten)]
-    pub(crate) settings: SettingsArgs,
+    pub(crate) settings: SettingFlags,
 }
 
 /// Parses the arguments after `lab`.
@@ -95,7 +95,7 @@ pub(crate) fn parse(arguments: &[String]) -> Result<LabCommand, clap::Error> {
     };
     let command = highwater_args::parse(arguments)?;
     if let LabCommand::Play(args) = &command {
-        args.settings.overrides().map_err(|message| conflict(&message))?;
+        args.settings.checked().map_err(|message| conflict(&message))?;
         if args.stay && (args.sources.len() != 1 || args.generation == Some(Generations::All)) {
             return Err(conflict("`--stay` needs one scenario and one generation"));
         }
@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(args.generation, Some(Generations::One(Generation::Elr)));
         assert_eq!(args.sources, ["m.hw", "n.hw"]);
         assert_eq!(args.kafka.as_deref(), Some("4.1.0"));
-        assert_eq!(args.settings.overrides().unwrap().write(), "rf=2&acks=all");
+        assert_eq!(args.settings.checked().unwrap().write(), "rf=2&acks=all");
     }
 
     #[test]

@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 use std::{fs, thread};
 
 use highwater_protocol::Generation;
-use highwater_scenario::parse;
+use highwater_scenario::model::Scenario;
 
 use self::case::Case;
 use self::predict::{FullCheck, Prediction};
@@ -73,9 +73,9 @@ pub(crate) fn run(args: &DiffArgs, cache: &Path, recordings: &Path) -> LabResult
 fn read(file: &Path) -> LabResult<Case> {
     let name = file.display();
     let text = source::read(file)?;
-    let scenario =
-        parse(&text).map_err(|errors| LabFailure::new(format!("{name}:{}", errors[0])))?;
-    if Release::of(scenario.generation) != Release::of(Generation::Elr) {
+    let scenario = Scenario::parse(&text)
+        .map_err(|errors| LabFailure::new(format!("{name}:{}", errors[0])))?;
+    if Release::of(scenario.generation()) != Release::of(Generation::Elr) {
         return Err(LabFailure::new(format!("{name}: `diff` needs generation strict or elr")));
     }
     let case = Case::read(&text);
@@ -88,7 +88,7 @@ fn read(file: &Path) -> LabResult<Case> {
 fn check(case: Case, args: &DiffArgs, output: &Path, recordings: &Path) -> LabResult<Verdict> {
     let predict = |case| Prediction::of_valid_steps(case).map_err(|it| LabFailure::new(it.reason));
     let prediction = predict(case)?;
-    let name = &*prediction.scenario.slug;
+    let name = prediction.scenario.slug();
     let folder = |run: u32| output.join(name).join(run.to_string());
     let mut runs = 0;
     let mut run = |prediction: &Prediction| {

@@ -8,11 +8,13 @@ use highwater_engine::transactions::TransactionPart;
 use highwater_protocol::control::PartitionRegistration;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{Generation, PartitionId, RecordId};
-use highwater_scenario::retold::under;
-use highwater_scenario::{
-    Action, Contrast, Fit, Generations, Overrides, Scenario, Statement, Timeline,
-};
+use highwater_scenario::Settings;
+use highwater_scenario::model::{Scenario, Statement};
+use highwater_scenario::retold::with_settings;
+use highwater_scenario::{Action, Fit, Timeline};
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{play, second_side, witness};
 use crate::names::names_of;
 use crate::segments::MARKER;
 use crate::witness::{self, Occasion, Witness, is_internal, log, state_line};
@@ -24,23 +26,21 @@ pub(crate) const SETTLE_MS: Millis = 3_000;
 ///
 /// # Errors
 /// Why the scenario can't be played.
-pub fn play(
+#[doc(hidden)]
+pub fn run(
     scenario: &Rc<Scenario>,
     generation: Generation,
-    settings: Overrides,
+    settings: Settings,
     is_second: bool,
 ) -> Result<Timeline, String> {
-    let mut settings = Overrides { generation: Some(generation), ..settings };
+    let mut settings = settings.with_generation(Some(generation));
     if is_second {
-        let Contrast([_, second]) = scenario.contrast.ok_or("it doesn't compare two settings")?;
+        let [_, second] = scenario.contrast().ok_or("it doesn't compare two settings")?;
         settings = settings.over(&second);
     }
     let settings = settings.without_defaults(scenario);
-    let play = if scenario.fit(&settings) == Fit::Changed {
-        Timeline::play
-    } else {
-        Timeline::play_strict
-    };
+    let play =
+        if scenario.fit(&settings) == Fit::Changed { Timeline::run } else { Timeline::run_strict };
     play(Rc::clone(scenario), settings).map_err(|error| error.to_string())
 }
 
@@ -53,16 +53,17 @@ pub(crate) fn script_end(run: &Timeline) -> usize {
 ///
 /// # Errors
 /// Why the scenario can't be played.
-pub fn witness(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witness, String> {
-    let overrides = Overrides::of_generation(generation);
-    let timeline = Timeline::play_strict(Rc::new(settled(scenario)), overrides)
+#[doc(hidden)]
+pub fn record(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witness, String> {
+    let overrides = Settings::of_generation(generation);
+    let timeline = Timeline::run_strict(Rc::new(settled(scenario)), overrides)
         .map_err(|error| error.to_string())?;
     let last = timeline.last();
     let partitions: Vec<(PartitionId, String)> =
         last.partitions().map(|id| (id, scenario.partition_name(id))).collect();
     let mut witness = Witness {
         played: Occasion {
-            scenario: scenario.slug.to_string(),
+            scenario: scenario.slug().to_string(),
             generation: generation.name().to_owned(),
             ..Occasion::default()
         },
@@ -76,9 +77,7 @@ pub fn witness(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witnes
             let now = cluster.registration(*id);
             if now != known[place].as_ref() {
                 known[place] = now.cloned();
-                let line = now.map(|now| {
-                    state_line(now, now.leader_epoch.0, &scenario.deployment().node_ids)
-                });
+                let line = now.map(|now| state_line(now, now.leader_epoch.0, scenario.node_ids()));
                 witness.states[place].1.extend(line);
             }
         }
@@ -86,7 +85,7 @@ pub fn witness(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witnes
     let own = partitions.iter().filter(|(_, name)| !is_internal(name));
     witness.logs = own.clone().flat_map(|(id, name)| logs(last, *id, name)).collect();
     witness.heard = heard(last);
-    if let Some(group) = scenario.group {
+    if let Some(group) = scenario.group() {
         let topic = |id| scenario.partition(id).map(|(topic, _)| &topic.name);
         let read = own.filter(|(id, _)| topic(*id) == topic(group.topic));
         let offset = |id| last.committed(id).map(|at| u64::from(at.0));
@@ -105,13 +104,14 @@ pub fn witness(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witnes
 
 /// A scenario as it is under the second of the settings that it compares; `None` where it compares nothing.
 #[must_use]
-pub fn second_side(scenario: &Scenario) -> Option<Scenario> {
-    let Contrast([_, second]) = scenario.contrast.as_ref()?;
-    let settings = scenario.settings(second);
-    let mut scenario = Scenario { contrast: None, ..under(scenario, second) };
-    scenario.script.retain(|statement| statement.under.over(&settings) == settings);
-    for statement in &mut scenario.script {
-        statement.under = Overrides::NONE;
+#[doc(hidden)]
+pub fn other_side(scenario: &Scenario) -> Option<Scenario> {
+    let [_, second] = scenario.contrast()?;
+    let settings = scenario.effective_settings(&second);
+    let mut scenario = with_settings(scenario, &second);
+    scenario.script_mut().retain(|statement| statement.under.over(&settings) == settings);
+    for statement in scenario.script_mut() {
+        statement.under = Settings::NONE;
         if let Action::Command(command) = &statement.action
             && let Some(command) = second.command(command)
         {
@@ -124,14 +124,8 @@ pub fn second_side(scenario: &Scenario) -> Option<Scenario> {
 /// The scenario with some time behind its end: a real cluster isn't looked at in the same millisecond either.
 fn settled(scenario: &Scenario) -> Scenario {
     let mut scenario = scenario.clone();
-    let line = scenario.script.last().map_or(1, |last| last.line + 1);
-    let generations = Generations::from(Generation::Hw);
-    scenario.script.push(Statement {
-        line,
-        generations,
-        under: Overrides::default(),
-        action: Action::Wait(SETTLE_MS),
-    });
+    let line = scenario.script().last().map_or(1, |last| last.line + 1);
+    scenario.script_mut().push(Statement::on_line(line, Action::Wait(SETTLE_MS)));
     scenario
 }
 

@@ -16,7 +16,8 @@ use highwater_explorer::session::{
 };
 use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
-use highwater_scenario::{Action, Scenario, format, parse};
+use highwater_scenario::Action;
+use highwater_scenario::model::Scenario;
 
 use crate::failure::{LabFailure, LabResult};
 
@@ -86,11 +87,11 @@ pub(crate) fn search(
     let Some(text) = violation.scenario.filter(|_| known.insert(told.clone())) else {
         return Ok(None);
     };
-    let scenario =
-        parse(&text).map_err(|_| LabFailure::new("the explorer's scenario has mistakes"))?;
+    let scenario = Scenario::parse(&text)
+        .map_err(|_| LabFailure::new("the explorer's scenario has mistakes"))?;
     let file = folder.join(format!("find-{}.hw", known.len()));
     fs::create_dir_all(folder)
-        .and_then(|()| fs::write(&file, format(&at_real_pace(scenario))))
+        .and_then(|()| fs::write(&file, at_real_pace(scenario).to_string()))
         .map_err(LabFailure::while_to("keep a find"))?;
     Ok(Some(Find { told, file }))
 }
@@ -109,11 +110,12 @@ fn told(request: &KafkaRequest, violation: &Violation) -> String {
 }
 
 /// The explorer's scenarios are for the engine, which has no time to lose. Real processes need some.
-fn at_real_pace(mut scenario: Scenario) -> Scenario {
-    scenario.timings = Timings { replica_lag_time_max: 10_000, ..Timings::defaults() };
+fn at_real_pace(scenario: Scenario) -> Scenario {
+    let mut scenario =
+        scenario.with_timings(Timings { replica_lag_time_max: 10_000, ..Timings::defaults() });
     // The first pause is for the engine's followers, who begin with a debt.
-    scenario.script.remove(0);
-    for statement in &mut scenario.script {
+    scenario.script_mut().remove(0);
+    for statement in scenario.script_mut() {
         match &mut statement.action {
             Action::Wait(ms) => *ms = (*ms).clamp(PAUSE, PAUSE_MAX),
             // It is the leader, whom a producer finds by itself.

@@ -4,8 +4,10 @@ use std::collections::BTreeMap;
 
 use highwater_engine::Cluster;
 use highwater_protocol::{Generation, LeaderEpoch, PartitionId};
+use highwater_scenario::Action;
+use highwater_scenario::Settings;
 use highwater_scenario::condition::RecordRef;
-use highwater_scenario::{Action, Overrides, Scenario};
+use highwater_scenario::model::Scenario;
 
 use crate::segments::MARKER;
 
@@ -33,11 +35,11 @@ impl ClusterNames {
         let count = scenario.partition_count() as u16;
         let partitions =
             (0..count).map(|place| scenario.partition_name(PartitionId(place))).collect();
-        let preloads = scenario.preloads.iter();
+        let preloads = scenario.preloads().iter();
         let preloaded =
             preloads.map(|known| (known.name.to_string(), (known.partition, known.count)));
-        let settings = scenario.settings(&Overrides::default());
-        let script = scenario.script.iter().filter(|one| one.is_for(generation, &settings));
+        let settings = scenario.effective_settings(&Settings::default());
+        let script = scenario.script().iter().filter(|one| one.is_for(generation, &settings));
         let produced = script.filter_map(|statement| match &statement.action {
             Action::Command(highwater_engine::Command::Produce(produce)) => {
                 let home = homes.get(&*produce.name).copied().unwrap_or(produce.partition);

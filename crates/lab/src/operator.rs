@@ -14,7 +14,7 @@ use highwater_engine::idempotence::Idempotence;
 use highwater_protocol::BrokerId;
 use highwater_protocol::group::METADATA_MAX_AGE;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Scenario;
+use highwater_scenario::model::Scenario;
 
 use crate::clients::{Clients, Reply};
 use crate::cluster::RealCluster;
@@ -51,7 +51,7 @@ impl<'a> Operator<'a> {
         names: &'a ClusterNames,
         idempotence: Idempotence,
     ) -> Operator<'a> {
-        let restart_pause = Duration::from_millis(scenario.timings.restart_pause);
+        let restart_pause = Duration::from_millis(scenario.timings().restart_pause);
         Operator { scenario, names, restart_pause, idempotence }
     }
 
@@ -217,7 +217,7 @@ impl<'a> Operator<'a> {
 
     /// A producer's configurations.
     fn settings(&self, produce: &Produce) -> String {
-        let timings = &self.scenario.timings;
+        let timings = &self.scenario.timings();
         let acks = match produce.acks {
             Acks::None => "0",
             Acks::Leader => "1",

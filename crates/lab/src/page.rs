@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use highwater_phrase::{Lang, site};
 use highwater_protocol::Generation;
-use highwater_scenario::link::RunLink;
+use highwater_scenario::link::Link;
 use highwater_scenario::{conformance, library};
 
 use crate::engine;
 use crate::releases::number;
-use crate::resolve::resolved;
+use crate::resolve::without_roles;
 use crate::witness::Witness;
 
 /// Of what was played on several releases the newest recording, with the other releases.
@@ -32,13 +32,13 @@ pub fn newest(recordings: &[Witness]) -> Vec<(&Witness, Vec<&str>)> {
 /// If the scenario or generation is unknown, or the scenario cannot be run.
 pub fn replay(real: &Witness) -> Result<Witness, String> {
     let played = &real.played;
-    let link = RunLink::read(&played.scenario);
-    let scenario = library::load(&link.slug).or_else(|| conformance::load(&link.slug));
+    let link = Link::read(&played.scenario);
+    let scenario = library::scenario(&link.slug).or_else(|| conformance::scenario(&link.slug));
     let scenario = scenario.ok_or_else(|| format!("no valid scenario `{}`", link.slug))?;
     let generation = Generation::by_name(&played.generation)
         .ok_or_else(|| format!("unknown generation `{}`", played.generation))?;
-    let run = engine::play(&Rc::new(scenario), generation, link.overrides, played.is_second)?;
-    engine::witness(&Rc::new(resolved(&run)), generation)
+    let run = engine::run(&Rc::new(scenario), generation, link.settings, played.is_second)?;
+    engine::record(&Rc::new(without_roles(&run)), generation)
 }
 
 /// The page of a recording; `others` are releases on which all came out alike.

@@ -13,8 +13,10 @@ use highwater_engine::host::HostAction;
 use highwater_protocol::Generation;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::retention::{CleanupPolicy, FIRST_CHECK, Retention};
+use highwater_scenario::Settings;
+use highwater_scenario::TopicSetup;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::script::{Action, OFFSETS_TOPIC};
-use highwater_scenario::{Overrides, Scenario, TopicSetup};
 
 use crate::failure::{LabFailure, LabResult};
 use crate::files::{ClusterPlan, Keeper};
@@ -46,7 +48,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         set("min.insync.replicas", min_isr.into());
     }
     // The engine assumes that the transaction coordinator is available.
-    set("transaction.state.log.replication.factor", wish.scenario.brokers.len() as u64);
+    set("transaction.state.log.replication.factor", wish.scenario.brokers().len() as u64);
     let members = members(&wish.scenario, wish.generation);
     if let Some(group) = members
         .values()
@@ -86,11 +88,11 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     {
         // The time until the next check matters here. The script begins up to 30 s after the brokers start.
         set("log.initial.task.delay.ms", FIRST_CHECK + 30_000);
-    } else if wish.scenario.topics.iter().any(|topic| expires(&topic.retention)) {
+    } else if wish.scenario.topics().iter().any(|topic| expires(&topic.retention)) {
         // Else a broker looks every five minutes. What is too young then as well is kept as before.
         set("log.retention.check.interval.ms", 5_000);
     }
-    if wish.scenario.topics.iter().any(|topic| topic.retention.policy.compacts()) {
+    if wish.scenario.topics().iter().any(|topic| topic.retention.policy.compacts()) {
         settings.insert("log.cleaner.enable".to_owned(), "true".to_owned());
     }
     if commands(&wish.scenario).any(|it| matches!(it, Command::ConsumeInRack(..))) {
@@ -101,9 +103,9 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     let jars = jars::fetched(&wish.release, cache)?;
     let client_jars = jars::fetched(&wish.release.clients(), cache)?;
     jars::clients(&client_jars)?;
-    let brokers = wish.scenario.brokers.clone();
+    let brokers = wish.scenario.brokers().to_vec();
     let release = wish.release.clone();
-    let voters = wish.scenario.controllers.voters();
+    let voters = wish.scenario.controllers().voters();
     let controllers = match keeper {
         // ZooKeeper's own servers are no controllers, and the lab has one of them.
         Keeper::ZooKeeper if !voters.is_empty() => {
@@ -112,7 +114,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         _ if deployment.is_combined => Keepers::of(voters.iter()).combined_with(&brokers),
         _ => Keepers::of(voters.iter()),
     };
-    let changes_voters = wish.scenario.script.iter().any(|statement| {
+    let changes_voters = wish.scenario.script().iter().any(|statement| {
         let Action::Command(command) = &statement.action else { return false };
         let is_change = match command {
             Command::ChangeVoters(..) | Command::ReplaceControllerDisk(_) => true,
@@ -121,7 +123,8 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
             _ => false,
         };
         is_change
-            && statement.is_for(wish.generation, &wish.scenario.settings(&Overrides::default()))
+            && statement
+                .is_for(wish.generation, &wish.scenario.effective_settings(&Settings::default()))
     });
     Ok(ClusterPlan {
         release,
@@ -142,7 +145,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
 
 /// The commands of a script.
 pub(crate) fn commands(scenario: &Scenario) -> impl Iterator<Item = &Command> {
-    scenario.script.iter().filter_map(|statement| match &statement.action {
+    scenario.script().iter().filter_map(|statement| match &statement.action {
         Action::Command(command) => Some(command),
         _ => None,
     })
@@ -207,7 +210,7 @@ fn members(scenario: &Scenario, generation: Generation) -> BTreeMap<u8, MembersP
             }
             _ => None,
         });
-        Some((id, added.or_else(|| plan(GROUP.to_owned(), scenario.group?))?))
+        Some((id, added.or_else(|| plan(GROUP.to_owned(), scenario.group()?))?))
     };
     (1..=CONSUMERS_MAX).filter_map(of_member).collect()
 }

@@ -12,9 +12,10 @@ use std::time::Duration;
 
 use highwater_engine::idempotence::Idempotence;
 use highwater_protocol::Generation;
+use highwater_scenario::Settings;
 use highwater_scenario::condition::{Claim, Condition};
-use highwater_scenario::format::{format_command, format_condition};
-use highwater_scenario::{Action, Overrides, Scenario, Statement, Timeline, judge};
+use highwater_scenario::model::{Scenario, Statement};
+use highwater_scenario::{Action, Timeline, judge};
 
 use crate::clients::Clients;
 use crate::cluster::RealCluster;
@@ -56,7 +57,7 @@ pub(crate) struct PlayPlan {
     /// Whether every condition is about a lasting state. The run then polls slowly and ends at the first difference.
     pub(crate) settles: bool,
     /// The settings that were given on the command line.
-    pub(crate) settings: Overrides,
+    pub(crate) settings: Settings,
     /// The rules that its expectations are for.
     pub(crate) generation: Generation,
     /// The Kafka that plays it.
@@ -128,13 +129,14 @@ pub(crate) fn play(
         say,
     };
     stage.set_up(&engine)?;
-    let settings = scenario.settings(&Overrides::default());
-    for (place, statement) in scenario.script.iter().enumerate() {
+    let settings = scenario.effective_settings(&Settings::default());
+    for (place, statement) in scenario.script().iter().enumerate() {
         if !statement.is_for(wish.generation, &settings) {
             continue;
         }
         let members = stage.played.cluster.running_members();
-        let held_back = unheard::hold_back(&scenario.script[place..], members, &scenario.brokers)?;
+        let held_back =
+            unheard::hold_back(&scenario.script()[place..], members, &scenario.brokers())?;
         if let Some((late, end)) = held_back {
             stage.late = Some((late, place + end));
         }
@@ -154,7 +156,7 @@ pub(crate) fn play(
         } else {
             LineEnd::Differs(real.to_string())
         };
-        let line = scenario.script.last().map_or(0, |last| last.line);
+        let line = scenario.script().last().map_or(0, |last| last.line);
         stage.note(line, &format!("totals: {real}; in the engine: {predicted}"), end);
     }
     Ok(stage.played)
@@ -162,7 +164,7 @@ pub(crate) fn play(
 
 /// The same scenario in the engine.
 fn engine(scenario: &Rc<Scenario>, generation: Generation) -> LabResult<Timeline> {
-    Timeline::play_strict(Rc::clone(scenario), Overrides::of_generation(generation))
+    Timeline::run_strict(Rc::clone(scenario), Settings::of_generation(generation))
         .map_err(LabFailure::while_to("play the scenario in the engine"))
 }
 
@@ -195,7 +197,7 @@ impl RealPlayer<'_> {
     fn has_to_stop(&mut self, line: u32) -> bool {
         let mut stops = mem::take(&mut self.stops);
         if let Some(condition) = stops.look(&mut self.observer()) {
-            let text = format_condition(&self.wish.scenario, &condition);
+            let text = self.wish.scenario.format_condition(&condition);
             (self.say)(&format!("{line:4} stopped  {text}"));
         }
         self.stops = stops;
@@ -213,7 +215,7 @@ impl RealPlayer<'_> {
                 Ok(self.note(line, &template.source, end))
             }
             Action::Command(command) | Action::Reconfigure(command) => {
-                let text = format_command(&self.wish.scenario, command);
+                let text = self.wish.scenario.format_command(command);
                 (self.say)(&format!("{line:4}          {text}"));
                 let Performance { cluster, clients, names, .. } = &mut self.played;
                 let mut operator = Operator::of(&self.wish.scenario, names, self.idempotence);
@@ -252,10 +254,9 @@ impl RealPlayer<'_> {
             | Action::End
             | Action::Say(_)
             | Action::Predict(_)
-            | Action::Controls(_)
-            | Action::Deploy(_)
-            | Action::KeepTiming(_)
             | Action::Reveal => Ok(true),
+            #[expect(deprecated, reason = "only a released scenario has these")]
+            Action::Controls(_) | Action::Deploy(_) | Action::KeepTiming(_) => Ok(true),
         }
     }
 
@@ -286,7 +287,7 @@ impl RealPlayer<'_> {
     }
 
     fn until(&mut self, line: u32, condition: &Condition) -> LabResult<bool> {
-        let text = format!("until {}", format_condition(&self.wish.scenario, condition));
+        let text = format!("until {}", self.wish.scenario.format_condition(condition));
         // `resolve` has put what can be seen of these before them.
         if matches!(
             condition.claim,
@@ -315,7 +316,7 @@ impl RealPlayer<'_> {
                 return Ok(true);
             }
         }
-        let limit = if self.wish.scenario.group.is_some() { GROUP_PATIENCE } else { PATIENCE };
+        let limit = if self.wish.scenario.group().is_some() { GROUP_PATIENCE } else { PATIENCE };
         let limit = if self.wish.settles { SETTLED_PATIENCE } else { limit };
         Ok(match self.watch(condition, limit)? {
             Sight::So => {
@@ -336,7 +337,7 @@ impl RealPlayer<'_> {
     }
 
     fn expect(&mut self, line: u32, condition: &Condition) -> LabResult<bool> {
-        let text = format!("expect {}", format_condition(&self.wish.scenario, condition));
+        let text = format!("expect {}", self.wish.scenario.format_condition(condition));
         let end = match self.watch(condition, GRACE)? {
             Sight::So => LineEnd::Holds,
             Sight::Hidden => LineEnd::Hidden,
@@ -380,10 +381,11 @@ fn holds_briefly(
         run.map(|run| judge::holds(&run.state_at(script_end(&run)), condition))
     };
     let mut scenario = scenario.clone();
-    scenario.script.retain(|statement| statement.line <= line);
-    let Some(last) = scenario.script.last().cloned() else { return Ok(false) };
+    scenario.script_mut().retain(|statement| statement.line <= line);
+    let Some(mut wait) = scenario.script().last().cloned() else { return Ok(false) };
     let holds_now = holds(&scenario)?;
-    scenario.script.push(Statement { action: Action::Wait(1_000), line: line + 1, ..last });
+    (wait.line, wait.action) = (line + 1, Action::Wait(1_000));
+    scenario.script_mut().push(wait);
     Ok(holds_now && !holds(&scenario)?)
 }
 
@@ -397,8 +399,8 @@ mod tests {
             let text = format!(
                 "scenario s\ncluster brokers=2 generation=elr\ntopic t rf=2\nproduce m\nexpect {claim}"
             );
-            let scenario = highwater_scenario::parse(&text).unwrap();
-            let Action::Expect(condition) = &scenario.script.last().unwrap().action else {
+            let scenario = Scenario::parse(&text).unwrap();
+            let Action::Expect(condition) = &scenario.script().last().unwrap().action else {
                 panic!()
             };
             assert_eq!(

@@ -12,7 +12,9 @@ use std::time::{Duration, Instant};
 
 use highwater_args::{Generations, completions};
 use highwater_protocol::Generation;
-use highwater_scenario::{Overrides, Scenario, conformance, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{conformance, library};
 
 use crate::args::{self, HuntArgs, LabCommand, PlayArgs};
 use crate::crowd::{Crowd, UNPLAYABLE};
@@ -26,7 +28,7 @@ use crate::network::{self, Machine};
 use crate::play::{self, LineEnd, PlayPlan};
 use crate::recorder;
 use crate::releases::Release;
-use crate::resolve::resolved;
+use crate::resolve::without_roles;
 use crate::room;
 use crate::source;
 use crate::witness::{file_name, with_settings};
@@ -65,7 +67,7 @@ struct PlayTurn {
     generation: Generation,
     release: Release,
     is_second: bool,
-    settings: Overrides,
+    settings: Settings,
 }
 
 impl PlayTurn {
@@ -176,11 +178,12 @@ fn turns(args: &PlayArgs) -> LabResult<Vec<PlayTurn>> {
     } else {
         args.sources.clone()
     };
-    let settings = args.settings.overrides().map_err(LabFailure::new)?;
+    let settings = args.settings.checked().map_err(LabFailure::new)?;
     let mut turns = Vec::new();
     for source in sources {
         let scenario = load(&source)?;
-        let generations = args.generation.unwrap_or(Generations::One(scenario.generation)).to_vec();
+        let generations =
+            args.generation.unwrap_or(Generations::One(scenario.generation())).to_vec();
         turns.extend(generations.into_iter().map(|generation| {
             let release = args.kafka.as_deref().map(Release::numbered);
             let release = release.unwrap_or_else(|| Release::of(generation));
@@ -211,7 +214,7 @@ fn inside(words: &[String]) -> LabResult<u8> {
         .ok_or_else(|| LabFailure::new(format!("`{generation}` is no generation")))?;
     let release = Release::numbered(version);
     let is_second = side == "second";
-    let settings = Overrides::read(settings)
+    let settings = Settings::read(settings)
         .map_err(|_| LabFailure::new(format!("`{settings}` are no settings")))?;
     let turn = PlayTurn {
         settings,
@@ -221,12 +224,12 @@ fn inside(words: &[String]) -> LabResult<u8> {
         is_second,
     };
     let run =
-        engine::play(&load(source)?, generation, settings, is_second).map_err(LabFailure::new)?;
+        engine::run(&load(source)?, generation, settings, is_second).map_err(LabFailure::new)?;
     if record == "record" && run.last().traffic().records > 0 {
         return Err(LabFailure::new("a run with traffic differs each time, and can't be recorded"));
     }
     let plan = PlayPlan {
-        scenario: Rc::new(resolved(&run)),
+        scenario: Rc::new(without_roles(&run)),
         is_second,
         settles: false,
         settings,
@@ -304,7 +307,7 @@ fn load(source: &str) -> LabResult<Rc<Scenario>> {
         Some(text) => text,
         None => source::read(Path::new(source))?,
     };
-    parse(&text).map(Rc::new).map_err(|errors| {
+    Scenario::parse(&text).map(Rc::new).map_err(|errors| {
         let lines: Vec<String> = errors.iter().map(|error| format!("{source}:{error}")).collect();
         LabFailure::new(lines.join("\n"))
     })

@@ -24,7 +24,7 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
     let registrations = played.cluster.registrations(&mut played.clients)?.clone();
     let mut witness = Witness {
         played: Occasion {
-            scenario: witness::with_settings(&plan.scenario.slug, &plan.settings),
+            scenario: witness::with_settings(plan.scenario.slug(), &plan.settings),
             is_second: plan.is_second,
             generation: plan.generation.name().to_owned(),
             kafka: plan.release.version.clone(),
@@ -32,7 +32,7 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
         },
         ..Witness::default()
     };
-    let ids = &plan.scenario.deployment().node_ids;
+    let ids = plan.scenario.node_ids();
     let partitions: Vec<_> =
         played.names.partitions().map(|(id, name)| (id, name.to_owned())).collect();
     for (id, name) in partitions {
@@ -69,7 +69,7 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
         }
     }
     heard(played, &mut witness)?;
-    if plan.scenario.group.is_some() {
+    if plan.scenario.group().is_some() {
         witness.group = group(plan, played)?;
     }
     if !plan.release.uses_zookeeper() {
@@ -91,7 +91,7 @@ fn group(plan: &PlayPlan, played: &mut Performance) -> LabResult<Vec<(String, St
     let names = &played.names;
     let offset = |name| committed.get(name).and_then(|offset| offset.parse().ok());
     let topic = |id| plan.scenario.partition(id).map(|(topic, _)| &topic.name);
-    let read = plan.scenario.group.and_then(|group| topic(group.topic));
+    let read = plan.scenario.group().and_then(|group| topic(group.topic));
     let ours = names.partitions().filter(|(id, _)| topic(*id) == read);
     let records = names.partitions().flat_map(|(id, _)| names.records_in(id));
     let done = records.map(|name| (name.clone(), diary.times_done(&name)));

@@ -7,23 +7,26 @@ use highwater_engine::Cluster;
 use highwater_engine::broker::Process;
 use highwater_protocol::{BrokerId, PartitionId};
 use highwater_scenario::condition::{Claim, Condition, Polarity};
-use highwater_scenario::retold::under;
+use highwater_scenario::model::{Scenario, Statement};
+use highwater_scenario::retold::with_settings;
 use highwater_scenario::roles::BrokerRef;
 use highwater_scenario::run::Executed;
-use highwater_scenario::{
-    Action, Fit, Generations, Overrides, Scenario, ScriptEnd, Statement, Timeline, judge,
-};
+use highwater_scenario::{Action, Fit, ScriptEnd, Timeline, judge};
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::resolved;
 
 /// The script of a run without roles, loops and restrictions, with the run's settings as its own.
 #[must_use]
-pub fn resolved(run: &Timeline) -> Scenario {
+#[doc(hidden)]
+pub fn without_roles(run: &Timeline) -> Scenario {
     let mut script = Vec::new();
     let start = run.state_at(0);
     let mut leaders: Vec<Condition> = start.partitions().map(|id| leader(&start, id)).collect();
     let mut before = start;
     for Executed { line, position, action } in run.executed() {
         let state = run.state_at(*position);
-        let relied_on = role_partitions(run.scenario(), *line).map(|id| leader(&before, id));
+        let relied_on = role_partitions(run.model(), *line).map(|id| leader(&before, id));
         let mut actions: Vec<Action> =
             relied_on.filter(|it| !leaders.contains(it)).map(Action::Until).collect();
         match action {
@@ -47,27 +50,22 @@ pub fn resolved(run: &Timeline) -> Scenario {
                 );
                 leaders.push(seen.clone());
             }
-            script.push(Statement {
-                line: *line,
-                generations: Generations::ALL,
-                under: Overrides::NONE,
-                action,
-            });
+            script.push(Statement::on_line(*line, action));
         }
         before = state;
     }
     // Where the engine gets stuck, the cluster may not: it is given the rest as it is written.
     if let Some(last) = run.executed().last().filter(|_| *run.script_end() != ScriptEnd::Finished) {
         script.extend(
-            run.scenario().script.iter().filter(|statement| statement.line > last.line).cloned(),
+            run.model().script().iter().filter(|statement| statement.line > last.line).cloned(),
         );
     }
-    Scenario { script, ..under(run.scenario(), run.overrides()) }
+    with_settings(run.model(), run.settings()).with_script(script)
 }
 
 /// The partitions whose roles a line uses.
 fn role_partitions(scenario: &Scenario, line: u32) -> impl Iterator<Item = PartitionId> {
-    let selectors = scenario.script.iter().flat_map(move |statement| match &statement.action {
+    let selectors = scenario.script().iter().flat_map(move |statement| match &statement.action {
         Action::Template(template) if statement.line == line => template.selectors.as_slice(),
         _ => &[],
     });

@@ -9,7 +9,8 @@ use highwater_engine::Cluster;
 use highwater_engine::config::Timings;
 use highwater_engine::traffic::Traffic;
 use highwater_protocol::sender::is_idempotent_by_default;
-use highwater_scenario::{RunOutcome, Scenario};
+use highwater_scenario::RunOutcome;
+use highwater_scenario::model::Scenario;
 
 use crate::clients::{Clients, ProducerNews};
 use crate::failure::LabResult;
@@ -19,11 +20,11 @@ use crate::room::wait_for;
 pub(crate) fn start(traffic: Traffic, scenario: &Scenario, clients: &mut Clients) -> LabResult<()> {
     let name = scenario.partition_name(traffic.partition);
     let (topic, number) = name.rsplit_once('-').unwrap_or((&name, "0"));
-    let Timings { request_timeout, delivery_timeout, retry_backoff, .. } = scenario.timings;
+    let Timings { request_timeout, delivery_timeout, retry_backoff, .. } = *scenario.timings();
     let settings = format!(
         "acks={},enable.idempotence={},request.timeout.ms={request_timeout},delivery.timeout.ms={},retry.backoff.ms={retry_backoff}",
         traffic.acks.name(),
-        is_idempotent_by_default(traffic.acks, scenario.generation),
+        is_idempotent_by_default(traffic.acks, scenario.generation()),
         delivery_timeout.max(request_timeout + 100),
     );
     clients.demand(&["traffic", topic, number, &traffic.rate.to_string(), &settings]).map(drop)
@@ -60,7 +61,7 @@ impl Totals {
     pub(crate) fn of_cluster(played: &mut Performance, scenario: &Scenario) -> LabResult<Totals> {
         let Performance { cluster, clients, names, .. } = played;
         clients.demand(&["traffic-off"])?;
-        let timeout = Duration::from_millis(scenario.timings.delivery_timeout + 5_000);
+        let timeout = Duration::from_millis(scenario.timings().delivery_timeout + 5_000);
         let mut totals = Totals::default();
         for (id, partition) in names.partitions() {
             let written = [names.records_in(id), records(partition, clients)?].concat();
@@ -86,7 +87,7 @@ impl Totals {
                 totals.duplicated += u32::from(copies > 1);
             }
         }
-        let preloaded = scenario.preloads.iter().map(|preload| preload.count).sum();
+        let preloaded = scenario.preloads().iter().map(|preload| preload.count).sum();
         Ok(Totals { acknowledged: totals.acknowledged.saturating_sub(preloaded), ..totals })
     }
 

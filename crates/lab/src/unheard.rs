@@ -9,8 +9,9 @@ use std::time::Duration;
 use highwater_engine::Command;
 use highwater_engine::command::{Node, Stop};
 use highwater_protocol::BrokerId;
+use highwater_scenario::Action;
 use highwater_scenario::condition::{Claim, Polarity};
-use highwater_scenario::{Action, Statement};
+use highwater_scenario::model::Statement;
 
 use crate::delay::SlowMachine;
 use crate::failure::LabResult;
@@ -124,8 +125,8 @@ mod tests {
                 "scenario s\ncluster brokers=1 generation=elr\ntopic t partitions=1 rf=1\n\
                  produce m\nuntil {condition}\ncut 0 producer\n"
             );
-            let scenario = highwater_scenario::parse(&text).unwrap();
-            loses_answer_of(from_write(&scenario.script))
+            let scenario = highwater_scenario::model::Scenario::parse(&text).unwrap();
+            loses_answer_of(from_write(&scenario.script()))
         };
         assert_eq!(lost("has 0 m"), Some(BrokerId(0)));
         assert_eq!(lost("acked m"), None);
@@ -138,8 +139,8 @@ mod tests {
                 "scenario s\ncluster brokers=3 generation=elr\ntopic t partitions=1 rf=3\n\
                  produce m\nuntil has 0 m\n{rest}\n"
             );
-            let scenario = highwater_scenario::parse(&text).unwrap();
-            loses_copies_of(from_write(&scenario.script))
+            let scenario = highwater_scenario::model::Scenario::parse(&text).unwrap();
+            loses_copies_of(from_write(&scenario.script()))
         };
         let both = "stop 1 crash\nstop 2 crash\nuntil isr = 0\nexpect not has 1 m";
         assert_eq!(lost(both), Some((BrokerId(0), 3)));

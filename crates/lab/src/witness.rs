@@ -7,7 +7,7 @@ use std::fmt::{self, Write as _};
 use highwater_protocol::BrokerList;
 use highwater_protocol::control::{LeaderRecoveryState, PartitionRegistration};
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::state;
@@ -172,8 +172,8 @@ impl fmt::Display for Witness {
 }
 
 /// A scenario's name with settings.
-pub(crate) fn with_settings(slug: &str, settings: &Overrides) -> String {
-    if *settings == Overrides::NONE {
+pub(crate) fn with_settings(slug: &str, settings: &Settings) -> String {
+    if *settings == Settings::NONE {
         slug.to_owned()
     } else {
         format!("{slug}?{}", settings.write())

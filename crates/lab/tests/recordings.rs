@@ -5,10 +5,12 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
-use highwater_lab::resolve::resolved;
+use highwater_lab::resolve::without_roles;
 use highwater_lab::witness::Witness;
 use highwater_lab::{compare, engine, page};
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, ScriptEnd, Timeline, library};
 
 /// The recordings of the project, or those in `HIGHWATER_RECORDINGS`.
 fn recordings() -> Vec<PathBuf> {
@@ -52,9 +54,10 @@ fn the_engine_agrees_with_the_recorded_cases() {
     let mut wrong = Vec::new();
     for script in &scripts {
         let name = script.file_name().unwrap().to_string_lossy();
-        let scenario = Rc::new(parse(&fs::read_to_string(script).unwrap()).expect(&name));
-        let run = engine::play(&scenario, scenario.generation, Overrides::NONE, false).unwrap();
-        let predicted = engine::witness(&Rc::new(resolved(&run)), scenario.generation).unwrap();
+        let scenario = Rc::new(Scenario::parse(&fs::read_to_string(script).unwrap()).expect(&name));
+        let run = engine::run(&scenario, scenario.generation(), Settings::NONE, false).unwrap();
+        let predicted =
+            engine::record(&Rc::new(without_roles(&run)), scenario.generation()).unwrap();
         let mut found = compare::differences(&read(&script.with_extension("txt")), &predicted);
         let failed = run.expectations().iter().filter(|it| it.held == Held::No);
         found.extend(failed.map(|it| format!("line {} does not hold", it.line)));
@@ -93,11 +96,11 @@ fn a_page_shows_the_newest_recording_beside_the_engine() {
 #[test]
 fn a_resolved_script_plays_the_same_run() {
     for slug in library::slugs() {
-        let scenario = Rc::new(library::load(slug).expect(slug));
+        let scenario = Rc::new(library::scenario(slug).expect(slug));
         for settings in ["", "rf=1&min=1", "rf=2&unclean=on", "rf=5&min=3&acks=1"] {
-            let overrides = Overrides::read(settings).expect(settings);
-            let run = engine::play(&scenario, scenario.generation, overrides, false).expect(slug);
-            let again = Timeline::play(Rc::new(resolved(&run)), Overrides::NONE).expect(slug);
+            let overrides = Settings::read(settings).expect(settings);
+            let run = engine::run(&scenario, scenario.generation(), overrides, false).expect(slug);
+            let again = Timeline::run(Rc::new(without_roles(&run)), Settings::NONE).expect(slug);
             assert_eq!(
                 again.last().verdicts().len(),
                 run.last().verdicts().len(),

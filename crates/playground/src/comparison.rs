@@ -6,8 +6,9 @@ use std::rc::Rc;
 
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
-use highwater_scenario::{Overrides, Scenario, format};
+use highwater_scenario::model::Scenario;
 use serde::Serialize;
 
 use crate::grid::Cell;
@@ -31,40 +32,38 @@ impl FailureScenario {
     #[must_use]
     pub fn new(failure: Failure, cluster: Option<&Scenario>) -> FailureScenario {
         let own = failure.scenario();
-        let title = own.title.clone();
+        let title = own.title().clone();
         let scenario = cluster.map_or(own, |cluster| failure.on(cluster));
-        let text = if cluster.is_some() { format(&scenario).into() } else { failure.text.into() };
+        let text =
+            if cluster.is_some() { scenario.to_string().into() } else { failure.text.into() };
         FailureScenario { name: failure.name, title, scenario: Rc::new(scenario), text }
     }
 
     /// These settings without those that the scenario has anyway, so that equal runs have equal settings.
     #[must_use]
-    pub fn settings(&self, settings: &Overrides) -> Overrides {
-        Overrides {
-            generation: settings.generation.filter(|it| *it != self.scenario.generation),
-            acks: settings.acks.filter(|it| *it != Acks::All),
-            ..settings.without_defaults(&self.scenario)
-        }
+    pub fn settings(&self, settings: &Settings) -> Settings {
+        settings
+            .without_defaults(&self.scenario)
+            .with_generation(settings.generation().filter(|it| *it != self.scenario.generation()))
+            .with_acks(settings.acks().filter(|it| *it != Acks::All))
     }
 
     /// Plays it for its result.
     #[must_use]
-    pub fn play(&self, settings: &Overrides) -> Option<Cell> {
-        Cell::play(&self.scenario, "", self.settings(settings)).ok()
+    pub fn play(&self, settings: &Settings) -> Option<Cell> {
+        Cell::play(&self.scenario, self.settings(settings)).ok()
     }
 }
 
 /// Replication factor 3, minimum 2, unclean election off and `acks=all`, on the same cluster and release.
 #[must_use]
-pub fn baseline(settings: &Overrides) -> Overrides {
-    Overrides {
-        brokers: settings.brokers.map(|count| count.max(3)),
-        replication_factor: Some(3),
-        min_insync_replicas: Some(2),
-        unclean: Some(UncleanElection::Disabled),
-        acks: Some(Acks::All),
-        ..*settings
-    }
+pub fn baseline(settings: &Settings) -> Settings {
+    settings
+        .with_brokers(settings.brokers().map(|count| count.max(3)))
+        .with_replication_factor(Some(3))
+        .with_min_insync_replicas(Some(2))
+        .with_unclean(Some(UncleanElection::Disabled))
+        .with_acks(Some(Acks::All))
 }
 
 /// What became of the records in one failure.
@@ -111,8 +110,8 @@ pub struct Row<'a> {
 /// The healthy run and every compared failure under two settings.
 #[derive(Clone, Debug)]
 pub struct Comparison<'a> {
-    settings: Overrides,
-    reference: Overrides,
+    settings: Settings,
+    reference: Settings,
     healthy: Row<'a>,
     /// In the order of [`Failure::COMPARED`].
     pub rows: Vec<Row<'a>>,
@@ -129,9 +128,9 @@ impl<'a> Comparison<'a> {
     /// Compares the runs of [`Comparison::scenarios`]; `None` while `result` lacks one.
     pub fn new(
         scenarios: &'a [FailureScenario],
-        settings: Overrides,
-        reference: Overrides,
-        result: impl Fn(&FailureScenario, &Overrides) -> Option<Cell>,
+        settings: Settings,
+        reference: Settings,
+        result: impl Fn(&FailureScenario, &Settings) -> Option<Cell>,
     ) -> Option<Comparison<'a>> {
         let mut rows = scenarios.iter().map(|failure| {
             let (cell, reference) = (result(failure, &settings)?, result(failure, &reference)?);

@@ -4,10 +4,10 @@ use highwater_answers::outcome::ack_latency;
 use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 
 use crate::comparison::FailureScenario;
-use crate::grid::position;
+use crate::grid::slider_position;
 
 /// One line for each control.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -25,10 +25,10 @@ pub struct Costs {
 impl Costs {
     /// The lines for these settings, given the run without a failure.
     #[must_use]
-    pub fn of(healthy: &FailureScenario, settings: &Overrides, lang: Lang) -> Costs {
-        let at = position(&healthy.scenario, settings);
-        let acks = settings.acks.unwrap_or(Acks::All);
-        let generation = settings.generation.unwrap_or(healthy.scenario.generation);
+    pub fn of(healthy: &FailureScenario, settings: &Settings, lang: Lang) -> Costs {
+        let at = slider_position(&healthy.scenario, settings);
+        let acks = settings.acks().unwrap_or(Acks::All);
+        let generation = settings.generation().unwrap_or(healthy.scenario.generation());
         let (rf, min) =
             (usize::from(at.rf), effective_min_isr(at.min_isr.into(), at.rf.into(), generation));
         let latency = healthy.play(settings).and_then(|cell| cell.outcome.ack_latency_p50);

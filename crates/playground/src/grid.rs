@@ -7,10 +7,15 @@ use highwater_engine::start::ConfigError;
 use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::timeline::Summary;
-use highwater_scenario::{Overrides, RunOutcome, Scenario, Timeline, parse};
+use highwater_scenario::{RunOutcome, Timeline};
 use serde::{Deserialize, Serialize};
+
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{candidates, position};
 
 /// The result of one run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -25,23 +30,20 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// The result of a run of this text.
+    /// The result of a run.
+    #[doc(hidden)]
     #[must_use]
-    pub fn of(text: &str, run: &Timeline) -> Cell {
-        Cell::of_summary(&run.summary(text))
+    pub fn of_run(run: &Timeline) -> Cell {
+        Cell::of_summary(&run.summary())
     }
 
-    /// Plays a scenario for its result alone. `text` is as for [`Summary::play`].
+    /// Plays a scenario for its result alone.
     ///
     /// # Errors
     /// If the scenario and settings describe no valid cluster.
     #[doc(hidden)]
-    pub fn play(
-        scenario: &Rc<Scenario>,
-        text: &str,
-        settings: Overrides,
-    ) -> Result<Cell, ConfigError> {
-        Ok(Cell::of_summary(&Summary::play(scenario, text, settings)?))
+    pub fn play(scenario: &Rc<Scenario>, settings: Settings) -> Result<Cell, ConfigError> {
+        Ok(Cell::of_summary(&Summary::play(scenario, settings)?))
     }
 
     fn of_summary(summary: &Summary) -> Cell {
@@ -65,31 +67,29 @@ impl Cell {
 
 /// Where the three main controls stand.
 #[must_use]
-pub fn position(scenario: &Scenario, settings: &Overrides) -> Position {
-    let settings = scenario.settings(&settings.in_force(scenario));
+#[doc(hidden)]
+pub fn slider_position(scenario: &Scenario, settings: &Settings) -> Position {
+    let settings = scenario.effective_settings(&settings.in_force(scenario));
     Position {
-        rf: settings.replication_factor.unwrap_or(1),
-        min_isr: settings.min_insync_replicas.unwrap_or(1),
-        unclean: settings.unclean == Some(UncleanElection::Enabled),
+        rf: settings.replication_factor().unwrap_or(1),
+        min_isr: settings.min_insync_replicas().unwrap_or(1),
+        unclean: settings.unclean() == Some(UncleanElection::Enabled),
     }
 }
 
 /// The settings that the grid and its advice need, the visible ones first.
 #[must_use]
-pub fn candidates(scenario: &Scenario, current: &Overrides) -> Vec<Overrides> {
-    let unclean = position(scenario, current).unclean;
+#[doc(hidden)]
+pub fn settings_to_play(scenario: &Scenario, current: &Settings) -> Vec<Settings> {
+    let unclean = slider_position(scenario, current).unclean;
     let mut positions: Vec<Position> = Position::all().collect();
     positions.sort_by_key(|position| position.unclean != unclean);
     let others = [
         *current,
-        Overrides { acks: Some(Acks::All), ..*current },
-        Overrides { generation: Some(Generation::Elr), ..*current },
+        current.with_acks(Some(Acks::All)),
+        current.with_generation(Some(Generation::Elr)),
     ];
-    positions
-        .into_iter()
-        .map(|position| position.settings(scenario, current))
-        .chain(others)
-        .collect()
+    positions.into_iter().map(|position| position.apply(scenario, current)).chain(others).collect()
 }
 
 /// A request to the grid's worker.
@@ -107,13 +107,13 @@ impl Request {
     /// # Errors
     /// What is wrong with the text or the settings.
     pub fn run(&self) -> Result<Vec<Cell>, String> {
-        let scenario = parse(&self.text)
+        let scenario = Scenario::parse(&self.text)
             .map_err(|errors| errors.first().map(ToString::to_string).unwrap_or_default())?;
         let scenario = Rc::new(scenario);
         let play = |settings: &String| {
-            Overrides::read(settings)
+            Settings::read(settings)
                 .ok()
-                .and_then(|it| Cell::play(&scenario, &self.text, it).ok())
+                .and_then(|it| Cell::play(&scenario, it).ok())
                 .ok_or_else(|| format!("invalid settings `{settings}`"))
         };
         self.settings.iter().map(play).collect()

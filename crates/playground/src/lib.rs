@@ -7,6 +7,7 @@ pub mod challenge;
 pub mod charts;
 #[doc(hidden)]
 pub mod comparison;
+mod compat;
 #[doc(hidden)]
 pub mod costs;
 pub mod grid;

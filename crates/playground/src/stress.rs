@@ -8,7 +8,8 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use highwater_protocol::lag::Millis;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
+use highwater_scenario::settings::{Scope, Setting};
 use highwater_scenario::sweep::Position;
 use serde::{Deserialize, Serialize};
 
@@ -38,26 +39,27 @@ pub fn play(
     incidents: &Incidents,
     number: u32,
     positions: &[Position],
-    base: &Overrides,
+    base: &Settings,
 ) -> Vec<Trial> {
     let scenario = Rc::new(incidents.scenario(number));
-    let trial =
-        |position: &Position| match Cell::play(&scenario, "", position.settings(&scenario, base)) {
-            Ok(cell) => Trial {
-                lost: cell.outcome.lost,
-                without_writes: cell.outcome.without_writes,
-                is_undecided: cell.outcome.lost == 0 && !cell.is_clear(),
-            },
-            Err(_) => Trial { lost: 0, without_writes: 0, is_undecided: true },
-        };
+    let trial = |position: &Position| match Cell::play(&scenario, position.apply(&scenario, base)) {
+        Ok(cell) => Trial {
+            lost: cell.outcome.lost,
+            without_writes: cell.outcome.without_writes,
+            is_undecided: cell.outcome.lost == 0 && !cell.is_clear(),
+        },
+        Err(_) => Trial { lost: 0, without_writes: 0, is_undecided: true },
+    };
     positions.iter().map(trial).collect()
 }
 
 /// The settings of a user that apply to every position.
 #[must_use]
-pub fn base_settings(settings: &Overrides) -> Overrides {
-    let Overrides { generation, acks, replica_lag_time_max, .. } = *settings;
-    Overrides { generation, acks, replica_lag_time_max, ..Overrides::NONE }
+pub fn base_settings(settings: &Settings) -> Settings {
+    settings.filter(|setting, _| {
+        // The positions set the topic, and an incident has its own brokers and no group.
+        setting != Setting::Brokers && setting.row().scope != Scope::Topic && !setting.is_of_group()
+    })
 }
 
 /// A request to a worker.
@@ -79,7 +81,7 @@ impl Request {
     /// # Errors
     /// If the settings can't be read.
     pub fn run(&self) -> Result<Vec<Vec<Trial>>, String> {
-        let base = Overrides::read(&self.settings)
+        let base = Settings::read(&self.settings)
             .map_err(|_| format!("invalid settings `{}`", self.settings))?;
         let numbers = self.numbers.clone();
         Ok(numbers.map(|number| play(&self.incidents, number, &self.positions, &base)).collect())

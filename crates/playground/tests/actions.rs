@@ -4,13 +4,17 @@ use std::rc::Rc;
 
 use highwater_phrase::Lang;
 use highwater_playground::actions::available;
-use highwater_scenario::{Overrides, Timeline, history, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, history};
 
 #[test]
 fn each_action_is_offered_where_it_applies_and_replays_in_the_grid() {
     let text = "scenario x\ncluster brokers=3 controllers=3 broker.rack=a,b generation=elr
         topic t rf=3\ngroup consumers=1\nstop c3 crash\nwait 10s";
-    let play = |text: &str| Timeline::play(Rc::new(parse(text).unwrap()), Overrides::NONE).unwrap();
+    let play = |text: &str| {
+        Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::NONE).unwrap()
+    };
     let mut run = play(text);
     for (label, absent) in [
         ("Pause consumer 1", "Resume consumer 1"),
@@ -23,6 +27,6 @@ fn each_action_is_offered_where_it_applies_and_replays_in_the_grid() {
         let (_, command) = actions.into_iter().find(|(text, _)| text == label).expect(label);
         run.act(run.len(), command).unwrap();
     }
-    let replayed = play(&history::text(text, &run).unwrap());
+    let replayed = play(&history::write(text, &run).unwrap());
     assert_eq!(replayed.last().events_digest(), run.last().events_digest());
 }

@@ -5,26 +5,29 @@ use std::rc::Rc;
 use highwater_engine::{Command, Node, PartitionId, Stop};
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
-use highwater_playground::advice::{Advice, advise};
+use highwater_playground::advice::{Recommendation, recommend};
 use highwater_playground::grid::Cell;
 use highwater_playground::playback::{Playback, packets};
 use highwater_playground::{challenge, milestones, strip};
 use highwater_protocol::BrokerId;
+use highwater_scenario::Settings;
 use highwater_scenario::availability::Availability;
-use highwater_scenario::link::RunLink;
-use highwater_scenario::{Completion, Overrides, Timeline, failures, history, library, parse};
+use highwater_scenario::link::Link;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Completion, Timeline, failures, history, library};
 
 fn file(slug: &str) -> &'static str {
     failures::text(slug).unwrap()
 }
 
 fn play(text: &str, settings: &str) -> Timeline {
-    Timeline::play(Rc::new(parse(text).unwrap()), Overrides::read(settings).unwrap()).unwrap()
+    Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::read(settings).unwrap())
+        .unwrap()
 }
 
 fn open(link: &str) -> Timeline {
-    let mut link = RunLink::read(link);
-    let run = link.play(Rc::new(parse(file(&link.slug)).unwrap())).unwrap();
+    let mut link = Link::read(link);
+    let run = link.play(Rc::new(Scenario::parse(file(&link.slug)).unwrap())).unwrap();
     assert_eq!(link.notes, []);
     run
 }
@@ -39,10 +42,10 @@ fn crash(id: u8) -> Command {
 }
 
 fn assert_replays(source: &str, run: &Timeline) {
-    let text = history::text(source, run).expect(source);
-    let again = play(&text, &run.overrides().write());
+    let text = history::write(source, run).expect(source);
+    let again = play(&text, &run.settings().write());
     assert!(run.events().eq(again.events().take(run.events().count())), "{text}");
-    assert!(history::skipped(&text, &again).is_empty(), "{text}");
+    assert_eq!(again.skipped_user_actions().next(), None, "{text}");
 }
 
 #[test]
@@ -57,7 +60,7 @@ fn a_history_and_a_link_replay_the_same_events() {
         assert_replays(file("playground"), &run);
         run.extend_until(200_000);
         assert_eq!(
-            open(&RunLink::to("playground", &run, run.len()).write()).fingerprint(),
+            open(&Link::to("playground", &run, run.len()).write()).fingerprint(),
             run.fingerprint()
         );
     }
@@ -85,7 +88,7 @@ fn a_crash_of_the_leader_stays_one_at_another_replication_factor() {
     act(&mut run, 5_000, crash(0));
     act(&mut run, 20_000, Command::Start(BrokerId(0)));
     act(&mut run, 40_000, crash(1));
-    let text = history::text(file("playground"), &run).unwrap();
+    let text = history::write(file("playground"), &run).unwrap();
     let alone = play(&text, "rf=1&min=1");
     assert!(alone.outcome().ends_without_leader);
     assert!(alone.last().broker(BrokerId(1)).unwrap().is_up());
@@ -95,11 +98,13 @@ fn a_crash_of_the_leader_stays_one_at_another_replication_factor() {
 fn an_action_that_cannot_be_replayed_withholds_the_all_clear() {
     let mut run = open("playground?rf=5");
     act(&mut run, 5_000, crash(2));
-    let text = history::text(file("playground"), &run).unwrap();
+    let text = history::write(file("playground"), &run).unwrap();
     let small = play(&text, "rf=2");
-    assert_eq!(history::skipped(&text, &small), ["stop follower-1 crash"]);
-    assert!(!Cell::of(&text, &small).is_clear());
-    assert!(Cell::of(&text, &play(&text, "rf=3")).is_clear());
+    let skipped =
+        small.skipped_user_actions().filter_map(|line| text.lines().nth(line as usize - 1));
+    assert_eq!(skipped.collect::<Vec<_>>(), ["stop follower-1 crash"]);
+    assert!(!Cell::of_run(&small).is_clear());
+    assert!(Cell::of_run(&play(&text, "rf=3")).is_clear());
     assert_eq!(advice(&text, "rf=2").text, Text::NoVerdict.text(Lang::En));
 }
 
@@ -109,7 +114,7 @@ fn writes_to_a_deposed_leader_withhold_the_all_clear() {
         "{}traffic off\nisolate leader\nwait 15s\nproduce late acks=1\nwait 1s\n",
         file("playground")
     );
-    let cell = Cell::of(&text, &play(&text, ""));
+    let cell = Cell::of_run(&play(&text, ""));
     assert!(cell.outcome.lost == 1 && !cell.is_clear());
 }
 
@@ -150,9 +155,10 @@ fn the_strip_shows_lost_and_waiting_writes() {
     assert_eq!(strip::waiting(&run.state_at(run.position_at(16_500))), 10);
 }
 
-fn advice(text: &str, settings: &str) -> Advice {
-    let result = |it: &Overrides| Some(Cell::of(text, &play(text, &it.write())));
-    advise(&parse(text).unwrap(), &Overrides::read(settings).unwrap(), result, Lang::En).unwrap()
+fn advice(text: &str, settings: &str) -> Recommendation {
+    let result = |it: &Settings| Some(Cell::of_run(&play(text, &it.write())));
+    recommend(&Scenario::parse(text).unwrap(), &Settings::read(settings).unwrap(), result, Lang::En)
+        .unwrap()
 }
 
 #[test]

@@ -6,15 +6,17 @@ use std::rc::Rc;
 use expect_test::expect_file;
 use highwater_phrase::{Label, Lang};
 use highwater_playground::playback::OPENING_MS;
-use highwater_scenario::{Overrides, Timeline, failures, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, failures};
 use highwater_scene::Scene;
 use highwater_scene::diagram::{Diagram, PictureSize, Subject};
 use highwater_scene::svg::{self, PictureHead};
 
 #[test]
 fn the_posters_are_the_first_frame() {
-    let scenario = parse(failures::text(failures::HEALTHY).unwrap()).unwrap();
-    let run = Timeline::play(Rc::new(scenario), Overrides::NONE).unwrap();
+    let scenario = Scenario::parse(failures::text(failures::HEALTHY).unwrap()).unwrap();
+    let run = Timeline::run(Rc::new(scenario), Settings::NONE).unwrap();
     let scene = Scene::tail(&run.state_at(run.position_at(OPENING_MS)), &[]);
     let subject = Subject::of(run.last(), run.events());
     for lang in Lang::ALL {

@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use highwater_playground::stress::{Estimate, Fault, Incidents, Mix, Trial, play};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Overrides, Timeline, format, parse};
 
 fn at(rf: u8, min_isr: u8, unclean: bool) -> Position {
     Position { rf, min_isr, unclean }
@@ -22,7 +24,7 @@ fn replicas_a_minimum_and_clean_elections_each_prevent_losses() {
     ];
     let mut losses = [0; 6];
     for number in 1..=300 {
-        let trials = play(&Incidents::default(), number, &positions, &Overrides::NONE);
+        let trials = play(&Incidents::default(), number, &positions, &Settings::NONE);
         for (count, trial) in losses.iter_mut().zip(trials) {
             assert!(!trial.is_undecided, "incident {number}");
             *count += u32::from(trial.lost > 0);
@@ -37,11 +39,11 @@ fn an_incident_opens_as_the_run_that_was_counted() {
     let (incidents, position) = (Incidents { seed: 7, ..Incidents::default() }, at(2, 1, true));
     let mut losses = 0;
     for number in 1..=30 {
-        let text = format(&incidents.scenario(number));
-        let scenario = Rc::new(parse(&text).expect(&text));
-        let settings = position.settings(&scenario, &Overrides::NONE);
-        let outcome = Timeline::play(scenario, settings).unwrap().outcome();
-        let trial = play(&incidents, number, &[position], &Overrides::NONE)[0];
+        let text = incidents.scenario(number).to_string();
+        let scenario = Rc::new(Scenario::parse(&text).expect(&text));
+        let settings = position.apply(&scenario, &Settings::NONE);
+        let outcome = Timeline::run(scenario, settings).unwrap().outcome();
+        let trial = play(&incidents, number, &[position], &Settings::NONE)[0];
         assert_eq!(
             (trial.lost, trial.without_writes),
             (outcome.lost, outcome.without_writes),
@@ -58,7 +60,7 @@ fn the_mix_decides_which_faults_occur() {
         let weights = Fault::ALL.map(|fault| (fault.name(), u8::from(fault == kept)));
         let mix = Mix::default().with_weights(weights).unwrap().with_max_faults(2).unwrap();
         (1..=20)
-            .map(|number| format(&Incidents { seed: 1, mix }.scenario(number)))
+            .map(|number| Incidents { seed: 1, mix }.scenario(number).to_string())
             .collect::<Vec<_>>()
     };
     let words = [" crash", " power-cut", "replace-disk", "isolate", "slow", " clean"];

@@ -9,15 +9,16 @@ use highwater_playground::comparison::{Comparison, FailureResult, FailureScenari
 use highwater_playground::costs::Costs;
 use highwater_playground::grid::Cell;
 use highwater_playground::label::CellLabel;
+use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
-use highwater_scenario::{Overrides, RunOutcome, Timeline};
+use highwater_scenario::{RunOutcome, Timeline};
 
 fn failure(name: &str) -> FailureScenario {
     FailureScenario::new(Failure::named(name).unwrap(), None)
 }
 
-fn settings(text: &str) -> Overrides {
-    Overrides::read(text).unwrap()
+fn settings(text: &str) -> Settings {
+    Settings::read(text).unwrap()
 }
 
 fn cell(name: &str, text: &str) -> Cell {
@@ -29,7 +30,7 @@ fn outcome(name: &str, text: &str) -> RunOutcome {
 }
 
 fn watch(name: &str, text: &str) -> Timeline {
-    Timeline::play(Rc::clone(&failure(name).scenario), settings(text)).unwrap()
+    Timeline::run(Rc::clone(&failure(name).scenario), settings(text)).unwrap()
 }
 
 #[track_caller]

@@ -5,14 +5,15 @@ use std::collections::BTreeSet;
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::{Lang, pack};
 use highwater_raster::{Fonts, RasterError, Rasterizer};
-use highwater_scenario::{Overrides, library};
+use highwater_scenario::Settings;
+use highwater_scenario::library;
 use resvg::tiny_skia::Pixmap;
 
 fn figure(caption: &str) -> Figure {
     let text = format!(
         "scenario mine\ncluster brokers=1 generation=elr\ntopic t rf=1\nsay ko \"시작\"\nproduce m1\nuntil acked m1\nsay ko \"{caption}\"\n"
     );
-    Figure::open(&text, Overrides::default()).unwrap()
+    Figure::parse(&text, Settings::default()).unwrap()
 }
 
 fn film(figure: &Figure, theme: Palette) -> Film<'_> {

@@ -1,6 +1,5 @@
 //! Failed expectations and scripts that end early.
 
-use highwater_scenario::format::{format_condition, format_expectation};
 use highwater_scenario::{Fit, Held, ScriptEnd, Timeline};
 
 /// Like [`failures`], but ignores expectations under settings that they were not written for.
@@ -18,9 +17,9 @@ pub fn failures(timeline: &Timeline) -> Vec<(u32, String)> {
     let mut failures = Vec::new();
     for expectation in timeline.expectations() {
         if expectation.held == Held::No {
-            let text = |condition| format_condition(timeline.scenario(), condition);
+            let text = |condition| timeline.model().format_condition(condition);
             let found = expectation.found.as_ref().map_or("no leader".to_owned(), text);
-            let expected = format_expectation(timeline.scenario(), expectation);
+            let expected = timeline.model().format_expectation(expectation);
             failures.push((expectation.line, format!("expected {expected}, found {found}")));
         }
     }
@@ -32,11 +31,11 @@ fn failed_end(timeline: &Timeline) -> Option<(u32, String)> {
     match timeline.script_end() {
         ScriptEnd::Finished => None,
         ScriptEnd::Stuck { line, condition } => {
-            let condition = format_condition(timeline.scenario(), condition);
+            let condition = timeline.model().format_condition(condition);
             Some((*line, format!("{condition} never holds")))
         }
         ScriptEnd::Stopped { line, condition } => {
-            let condition = format_condition(timeline.scenario(), condition);
+            let condition = timeline.model().format_condition(condition);
             Some((*line, format!("stopped by {condition}, and no `finally` follows")))
         }
         ScriptEnd::Refused { line, refusal } => {

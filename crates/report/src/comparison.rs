@@ -2,10 +2,11 @@
 
 use highwater_phrase::Lang;
 use highwater_playground::comparison::{Comparison, FailureResult, FailureScenario, baseline};
-use highwater_playground::grid::{Cell, position};
+use highwater_playground::grid::{Cell, slider_position};
 use highwater_protocol::produce::Acks;
+use highwater_scenario::RunOutcome;
+use highwater_scenario::Settings;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Overrides, RunOutcome};
 use serde::Serialize;
 
 /// The structure of `failures --json`. Field names are a public interface.
@@ -47,7 +48,7 @@ impl Run {
 /// If the settings describe no valid cluster.
 pub fn compare<'a>(
     scenarios: &'a [FailureScenario],
-    settings: &Overrides,
+    settings: &Settings,
 ) -> Result<Comparison<'a>, String> {
     Comparison::new(scenarios, *settings, baseline(settings), FailureScenario::play)
         .ok_or_else(|| format!("no cluster can be started with `{}`", settings.write()))
@@ -57,7 +58,7 @@ pub fn compare<'a>(
 ///
 /// # Errors
 /// As [`compare`].
-pub fn json(settings: &Overrides) -> Result<String, String> {
+pub fn json(settings: &Settings) -> Result<String, String> {
     let scenarios = Comparison::scenarios(None);
     let comparison = compare(&scenarios, settings)?;
     let failures = comparison.rows.iter().map(|row| Entry {
@@ -68,9 +69,9 @@ pub fn json(settings: &Overrides) -> Result<String, String> {
     });
     let cluster = &scenarios[0].scenario;
     Ok(crate::pretty(&Report {
-        generation: settings.generation.unwrap_or(cluster.generation).name(),
-        at: position(cluster, settings),
-        acks: settings.acks.unwrap_or(Acks::All).name(),
+        generation: settings.generation().unwrap_or(cluster.generation()).name(),
+        at: slider_position(cluster, settings),
+        acks: settings.acks().unwrap_or(Acks::All).name(),
         summary: comparison.sentence(Lang::En),
         failures: failures.collect(),
     }))

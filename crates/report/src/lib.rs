@@ -5,6 +5,7 @@
 mod check;
 #[doc(hidden)]
 pub mod comparison;
+mod compat;
 mod json;
 #[doc(hidden)]
 pub mod stress;
@@ -13,31 +14,35 @@ mod sweep;
 use std::rc::Rc;
 
 use highwater_engine::start::ConfigError;
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::timeline::Summary;
-use highwater_scenario::{Fit, Overrides, Scenario, Timeline};
+use highwater_scenario::{Fit, Timeline};
 
 pub use check::{applicable_failures, failures};
+#[expect(deprecated, reason = "released at this path")]
+pub use compat::{play, sweep};
 pub use json::pretty;
-pub use sweep::{SweepReport, SweepRow, sweep};
+pub use sweep::{SweepReport, SweepRow, sweep_positions};
 
 /// Runs a scenario. Changing only the generation leaves the script as strict as under its own.
 ///
 /// # Errors
 /// If the scenario and settings describe no valid cluster.
-pub fn play(scenario: &Rc<Scenario>, settings: Overrides) -> Result<Timeline, ConfigError> {
+pub fn run(scenario: &Rc<Scenario>, settings: Settings) -> Result<Timeline, ConfigError> {
     let overrides = settings.without_defaults(scenario);
     if scenario.fit(&overrides) == Fit::Changed {
-        Timeline::play(Rc::clone(scenario), overrides)
+        Timeline::run(Rc::clone(scenario), overrides)
     } else {
-        Timeline::play_strict(Rc::clone(scenario), overrides)
+        Timeline::run_strict(Rc::clone(scenario), overrides)
     }
 }
 
-/// The result of [`play`], without a timeline.
-fn summarize(scenario: &Rc<Scenario>, settings: Overrides) -> Result<Summary, ConfigError> {
+/// The result of [`run`], without a timeline.
+fn summarize(scenario: &Rc<Scenario>, settings: Settings) -> Result<Summary, ConfigError> {
     let overrides = settings.without_defaults(scenario);
     if scenario.fit(&overrides) == Fit::Changed {
-        Summary::play(scenario, "", overrides)
+        Summary::play(scenario, overrides)
     } else {
         Summary::play_strict(scenario, overrides)
     }

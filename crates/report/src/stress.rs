@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use highwater_playground::stress::{self, Estimate, Fault, INCIDENTS_MAX, Incidents, Trial};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 use highwater_scenario::sweep::Position;
 use serde::Serialize;
 
@@ -49,7 +49,7 @@ pub struct StressRow {
 pub fn run(
     incidents: &Incidents,
     count: u32,
-    base: &Overrides,
+    base: &Settings,
     mut on_progress: impl FnMut(u32),
 ) -> Result<StressReport, String> {
     if !(1..=INCIDENTS_MAX).contains(&count) {
@@ -82,8 +82,8 @@ pub fn run(
     Ok(StressReport {
         seed: incidents.seed,
         incidents: count,
-        generation: base.generation.unwrap_or(incidents.scenario(1).generation).name(),
-        acks: base.acks.unwrap_or(Acks::All).name(),
+        generation: base.generation().unwrap_or(incidents.scenario(1).generation()).name(),
+        acks: base.acks().unwrap_or(Acks::All).name(),
         mix: Fault::ALL.map(|fault| (fault.name(), incidents.mix.weight(fault))).into(),
         max_faults: incidents.mix.max_faults(),
         positions: positions.iter().enumerate().filter_map(row).collect(),

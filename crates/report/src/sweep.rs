@@ -3,17 +3,19 @@
 use std::rc::Rc;
 
 use highwater_engine::start::ConfigError;
+use highwater_scenario::RunOutcome;
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Overrides, RunOutcome, Scenario};
 use serde::Serialize;
 
-use crate::{json, play, summarize};
+use crate::{json, summarize};
 
 /// The structure of `sweep --json`. Field names are a public interface.
 #[derive(Serialize)]
 pub struct SweepReport<'a> {
-    scenario: &'a str,
-    generation: &'static str,
+    pub(crate) scenario: &'a str,
+    pub(crate) generation: &'static str,
     /// In the order of [`Position::all`].
     pub positions: Vec<SweepRow>,
 }
@@ -33,24 +35,24 @@ pub struct SweepRow {
 /// Runs a scenario at every position, with the other settings taken from `base`.
 ///
 /// # Errors
-/// As [`play`].
-pub fn sweep<'a>(
+/// As [`run`](crate::run).
+pub fn sweep_positions<'a>(
     scenario: &'a Rc<Scenario>,
-    base: &Overrides,
+    base: &Settings,
 ) -> Result<SweepReport<'a>, ConfigError> {
     let mut positions = Vec::new();
     for at in Position::all() {
-        let settings = at.settings(scenario, base);
+        let settings = at.apply(scenario, base);
         let run = summarize(scenario, settings)?;
         // A deviation is described by the state at its position, which only a timeline has.
         let deviations = if run.has_deviations {
-            json::outcome::deviations(&play(scenario, settings)?)
+            json::outcome::deviations(&crate::run(scenario, settings)?)
         } else {
             Vec::new()
         };
         let script = json::script(&run.script_end, scenario);
         positions.push(SweepRow { at, script, outcome: run.outcome, deviations });
     }
-    let generation = base.generation.unwrap_or(scenario.generation).name();
-    Ok(SweepReport { scenario: &scenario.slug, generation, positions })
+    let generation = base.generation().unwrap_or(scenario.generation()).name();
+    Ok(SweepReport { scenario: scenario.slug(), generation, positions })
 }

@@ -5,14 +5,16 @@
 use std::rc::Rc;
 use std::time::Instant;
 
-use highwater_scenario::{Overrides, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
 
 const TEXT: &str =
     "scenario s\ncluster brokers=3 generation=elr\ntopic t rf=3\nconsume\ntraffic 10/s\nwait 18min";
 
 fn main() {
-    let scenario = Rc::new(parse(TEXT).expect("the text is valid"));
-    let run = Timeline::play(scenario, Overrides::NONE).expect("the text is valid");
+    let scenario = Rc::new(Scenario::parse(TEXT).expect("the text is valid"));
+    let run = Timeline::run(scenario, Settings::NONE).expect("the text is valid");
     // From the third minute on, the timers of `delivery.timeout.ms` are among the steps.
     let states = [2, 18].map(|minute| run.state_at(run.position_at(minute * 60_000)));
     let mut best = [u128::MAX; 2];

@@ -122,11 +122,12 @@ mod tests {
     use highwater_protocol::Generation;
 
     use super::*;
+    use crate::model::Scenario;
     use crate::sweep::Position;
-    use crate::{Overrides, Scenario, Timeline, library, parse};
+    use crate::{Settings, Timeline, library};
 
-    fn assert_same_as_evaluating_every_state(scenario: &Rc<Scenario>, overrides: Overrides) {
-        let run = Timeline::play(Rc::clone(scenario), overrides).expect("it starts");
+    fn assert_same_as_evaluating_every_state(scenario: &Rc<Scenario>, overrides: Settings) {
+        let run = Timeline::run(Rc::clone(scenario), overrides).expect("it starts");
         let mut expected = AvailabilityLog::default();
         for position in 0..=run.len() {
             expected.note(&run.state_at(position), StepKind::Other);
@@ -138,9 +139,9 @@ mod tests {
     #[test]
     fn skipping_replication_steps_misses_no_change_in_the_library() {
         for slug in library::slugs() {
-            let scenario = Rc::new(library::load(slug).expect("the library parses"));
+            let scenario = Rc::new(library::scenario(slug).expect("the library parses"));
             for generation in Generation::ALL {
-                let overrides = Overrides { generation: Some(generation), ..Overrides::default() };
+                let overrides = Settings::NONE.with_generation(Some(generation));
                 assert_same_as_evaluating_every_state(&scenario, overrides);
             }
         }
@@ -149,9 +150,9 @@ mod tests {
     #[test]
     fn skipping_replication_steps_misses_no_change_in_an_incident() {
         let text = include_str!("../benches/random-incident.hw");
-        let scenario = Rc::new(parse(text).expect("it parses"));
+        let scenario = Rc::new(Scenario::parse(text).expect("it parses"));
         for position in Position::all() {
-            let overrides = position.settings(&scenario, &Overrides::default());
+            let overrides = position.apply(&scenario, &Settings::default());
             assert_same_as_evaluating_every_state(&scenario, overrides);
         }
     }

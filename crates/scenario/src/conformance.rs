@@ -4,8 +4,9 @@
 //! Tests and the command line play them. The page never asks for them, so they are there only
 //! with the feature `texts`; a link to one of them would not be understood there.
 
-use crate::parse::parse;
-use crate::script::Scenario;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::conformance::load;
+use crate::model::Scenario;
 
 /// A file with a scenario.
 struct File {
@@ -28,6 +29,6 @@ pub fn text(slug: &str) -> Option<&'static str> {
 
 /// One of them.
 #[must_use]
-pub fn load(slug: &str) -> Option<Scenario> {
-    parse(text(slug)?).ok()
+pub fn scenario(slug: &str) -> Option<Scenario> {
+    Scenario::parse(text(slug)?).ok()
 }

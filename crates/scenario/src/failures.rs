@@ -2,13 +2,12 @@
 
 use std::rc::Rc;
 
-use highwater_engine::deployment::Deployment;
-
 #[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{healthy_with_setup, own_setup, with_setup};
+pub use crate::compat::failures::{OWN_CLUSTER, healthy_with_setup, own_setup, with_setup};
 use crate::format::template_source;
+use crate::model::Scenario;
 use crate::roles::BrokerRef;
-use crate::script::{Action, Scenario, Statement};
+use crate::script::Action;
 
 macro_rules! files {
     ($($name:literal),*) => {
@@ -21,9 +20,6 @@ macro_rules! files {
 
 /// The name of the running cluster without a failure.
 pub const HEALTHY: &str = "playground";
-
-/// The name of a user's scenario whose cluster the failures are played on.
-pub const OWN_CLUSTER: &str = "my-cluster";
 
 /// The script of one of the playground's scenarios. It names brokers by role and rack only.
 #[doc(hidden)]
@@ -79,7 +75,7 @@ impl Failure {
     /// Never: a test parses every file.
     #[must_use]
     pub fn scenario(self) -> Scenario {
-        crate::parse(self.text).expect("the playground's files are valid")
+        Scenario::parse(self.text).expect("the playground's files are valid")
     }
 
     /// A scenario with the name and setup of `cluster`, and this script. Traffic and roles refer to the first partition.
@@ -88,30 +84,28 @@ impl Failure {
     #[must_use]
     pub fn on(self, cluster: &Scenario) -> Scenario {
         let own = self.scenario();
-        let mut deployment = Deployment::clone(&cluster.deployment());
+        let mut deployment = cluster.deployment().clone();
         if deployment.racks.is_empty() {
             deployment.racks.clone_from(&own.deployment().racks);
         }
         let zone =
             cluster.brokers.first().and_then(|id| deployment.rack_of_broker(&cluster.brokers, *id));
 
-        let mut scenario = Scenario { contrast: None, ..cluster.clone() };
-        scenario.script.retain(|it| matches!(it.action, Action::KeepTiming(_)));
-        if deployment != Deployment::default() {
-            scenario.script.insert(0, Statement::of(Action::Deploy(Rc::new(deployment))));
-        }
+        let mut scenario = Scenario {
+            contrast: None,
+            controls: own.controls,
+            deployment: Rc::new(deployment),
+            script: Vec::new(),
+            ..cluster.clone()
+        };
         for mut statement in own.script {
-            match &mut statement.action {
-                Action::Deploy(_) => continue,
-                Action::Template(template) => {
-                    for item in template.selectors.iter_mut().flat_map(|it| &mut it.include) {
-                        if let (BrokerRef::Rack(rack), Some(zone)) = (item, zone) {
-                            *rack = zone;
-                        }
+            if let Action::Template(template) = &mut statement.action {
+                for item in template.selectors.iter_mut().flat_map(|it| &mut it.include) {
+                    if let (BrokerRef::Rack(rack), Some(zone)) = (item, zone) {
+                        *rack = zone;
                     }
-                    template.source = template_source(&scenario, template);
                 }
-                _ => {}
+                template.source = template_source(&scenario, template);
             }
             scenario.script.push(statement);
         }

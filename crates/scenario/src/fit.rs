@@ -2,8 +2,10 @@
 
 use highwater_engine::config::ClusterConfig;
 
-use crate::overrides::Overrides;
-use crate::script::{OFFSETS_TOPIC, Scenario};
+use crate::model::Scenario;
+use crate::script::OFFSETS_TOPIC;
+use crate::settings::Settings;
+use crate::settings::{Field, Setting};
 
 /// How the settings of a run relate to its text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,20 +20,21 @@ pub enum Fit {
 
 impl Scenario {
     /// Its own settings, and the sides of its contrast.
-    fn authored(&self) -> impl Iterator<Item = Overrides> {
-        let sides = self.contrast.into_iter().flat_map(|contrast| contrast.0);
-        [Overrides::NONE].into_iter().chain(sides)
+    fn authored(&self) -> impl Iterator<Item = Settings> {
+        let sides = self.contrast.into_iter().flatten();
+        [Settings::NONE].into_iter().chain(sides)
     }
 
     /// What can be told of the [`Fit`] before the script is played.
     #[must_use]
-    pub fn fit(&self, overrides: &Overrides) -> Fit {
-        let generation = overrides.generation;
+    #[doc(hidden)]
+    pub fn fit(&self, overrides: &Settings) -> Fit {
+        let generation = overrides.generation();
         if self.authored().any(|side| self.plays_alike(&side, overrides)) {
             Fit::Authored
         } else if self
             .authored()
-            .any(|side| self.plays_alike(&Overrides { generation, ..side }, overrides))
+            .any(|side| self.plays_alike(&side.with_generation(generation), overrides))
         {
             Fit::OtherGeneration
         } else {
@@ -40,20 +43,21 @@ impl Scenario {
     }
 
     /// Whether the consumer group is one that the text was written for.
-    pub(crate) fn has_authored_group(&self, overrides: &Overrides) -> bool {
-        let group = |settings: &Overrides| self.settings(settings).group;
+    pub(crate) fn has_authored_group(&self, overrides: &Settings) -> bool {
+        let group = |settings: &Settings| self.effective_settings(settings).of_group();
         self.authored().any(|side| group(&side) == group(overrides))
     }
 
     /// Whether two settings give the same cluster and the same commands.
-    pub(crate) fn plays_alike(&self, a: &Overrides, b: &Overrides) -> bool {
+    pub(crate) fn plays_alike(&self, a: &Settings, b: &Settings) -> bool {
         let mut actions = self.script.iter().map(|statement| &statement.action);
         a == b
             || self.explicit_config(a) == self.explicit_config(b)
+                && a.deployment(self) == b.deployment(self)
                 && actions.all(|action| a.command_of(action) == b.command_of(action))
     }
 
-    fn explicit_config(&self, overrides: &Overrides) -> ClusterConfig {
+    fn explicit_config(&self, overrides: &Settings) -> ClusterConfig {
         let mut config = overrides.config(self);
         for index in 0..config.topics.len() {
             config.topics[index].unclean = Some(config.unclean(&config.topics[index]));
@@ -62,33 +66,36 @@ impl Scenario {
     }
 }
 
-impl Overrides {
+impl Settings {
     /// These settings without those that the scenario has anyway: a slider that is moved back gives the original run.
     #[must_use]
-    pub fn without_defaults(&self, scenario: &Scenario) -> Overrides {
-        let own = Overrides { generation: self.generation, ..Overrides::NONE }.config(scenario);
+    #[doc(hidden)]
+    pub fn without_defaults(&self, scenario: &Scenario) -> Settings {
+        let own = Settings::NONE.with_generation(self.generation()).config(scenario);
         let topics = || own.topics.iter().filter(|topic| *topic.name != *OFFSETS_TOPIC);
         let min_insync_replicas = self
-            .min_insync_replicas
+            .min_insync_replicas()
             .filter(|min| topics().any(|topic| topic.min_insync_replicas != *min));
         // A changed minimum applies to the offsets topic as well, which then needs the replicas for it.
-        let replication_factor = self.replication_factor.filter(|count| {
+        let replication_factor = self.replication_factor().filter(|count| {
             let mut differing =
                 own.topics.iter().filter(|topic| topic.assignments[0].len() != usize::from(*count));
             differing.any(|topic| *topic.name != *OFFSETS_TOPIC || min_insync_replicas.is_some())
         });
         let brokers = replication_factor.unwrap_or(0).max(own.brokers.len() as u8);
-        Overrides {
-            brokers: self.brokers.filter(|count| *count != brokers),
-            replication_factor,
-            min_insync_replicas,
-            unclean: self
-                .unclean
-                .filter(|value| topics().any(|topic| own.unclean(topic) != *value)),
-            replica_lag_time_max: self
-                .replica_lag_time_max
-                .filter(|ms| *ms != own.timings.replica_lag_time_max),
-            ..*self
-        }
+        let differs = |setting: Setting, value| match setting.row().field {
+            Field::Deployment(get, _) => value != get(scenario.deployment()),
+            _ => true,
+        };
+        self.filter(differs)
+            .with_brokers(self.brokers().filter(|count| *count != brokers))
+            .with_replication_factor(replication_factor)
+            .with_min_insync_replicas(min_insync_replicas)
+            .with_unclean(
+                self.unclean().filter(|value| topics().any(|topic| own.unclean(topic) != *value)),
+            )
+            .with_replica_lag_time_max(
+                self.replica_lag_time_max().filter(|ms| *ms != own.timings.replica_lag_time_max),
+            )
     }
 }

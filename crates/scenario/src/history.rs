@@ -10,22 +10,23 @@ use highwater_engine::{Cluster, Command};
 use highwater_protocol::BrokerId;
 
 use crate::branches::{DeedAct, first_command};
-use crate::format::format_command;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::history::{skipped, text};
+use crate::model::{Scenario, Statement};
 use crate::outcome::user_partitions;
+use crate::parse::USER_ACTIONS;
 use crate::recording::FrameCause;
 use crate::retold::between;
 use crate::roles::{BrokerRef, Names, Role, Selector, TemplateKind};
 use crate::script::Action;
 use crate::timeline::Timeline;
 
-/// The comment that separates the script from the user's actions.
-const MARKER: &str = "# User actions";
-
 /// The history of the selected branch, given the text that the timeline was played from.
 ///
 /// `None` if an action names something that the text cannot, such as an added broker without a replica.
 #[must_use]
-pub fn text(source: &str, timeline: &Timeline) -> Option<String> {
+#[doc(hidden)]
+pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
     let deeds = timeline.deeds();
     let Some(first) = first_command(deeds) else { return Some(source.to_owned()) };
     let cut = first_unfinished_line(timeline, deeds[first].position);
@@ -46,25 +47,30 @@ pub fn text(source: &str, timeline: &Timeline) -> Option<String> {
         writer.wait(from, timeline.len());
     }
     let text = writer.lines.join("\n") + "\n";
-    crate::parse(&text).is_ok().then_some(text)
+    Scenario::parse(&text).is_ok().then_some(text)
 }
 
-/// The user's actions in a history that had no effect in this run of it.
-#[must_use]
-pub fn skipped<'a>(text: &'a str, timeline: &Timeline) -> Vec<&'a str> {
-    let lines: Vec<&str> = text.lines().collect();
-    let Some(marker) = lines.iter().position(|line| *line == MARKER) else { return Vec::new() };
-    let deeds = timeline.deeds();
-    let cut = first_command(deeds)
-        .map_or(u32::MAX, |first| first_unfinished_line(timeline, deeds[first].position));
-    timeline
-        .scenario()
-        .script
-        .iter()
-        .filter(|it| (marker as u32 + 1..cut).contains(&it.line) && it.action.command().is_some())
-        .filter(|it| timeline.executed().iter().all(|done| done.line != it.line))
-        .filter_map(|it| lines.get(it.line as usize - 1).copied())
-        .collect()
+impl Timeline {
+    /// The lines after `user-actions` whose command had no effect in this run.
+    #[doc(hidden)]
+    pub fn skipped_user_actions(&self) -> impl Iterator<Item = u32> {
+        self.skipped_commands(|statement| statement.is_user_action)
+    }
+
+    /// The lines of the commands of some kind that were not issued, up to where the reader took over.
+    pub(crate) fn skipped_commands(
+        &self,
+        is_meant: impl Fn(&Statement) -> bool,
+    ) -> impl Iterator<Item = u32> {
+        let deeds = self.deeds();
+        let cut = first_command(deeds)
+            .map_or(u32::MAX, |first| first_unfinished_line(self, deeds[first].position));
+        let commands = self.model().script.iter().filter(|it| it.action.command().is_some());
+        commands
+            .filter(move |it| is_meant(it) && it.line < cut)
+            .map(|it| it.line)
+            .filter(|line| self.executed().iter().all(|done| done.line != *line))
+    }
 }
 
 /// The first line that was not finished at a position. A loop counts as one line.
@@ -75,10 +81,20 @@ fn first_unfinished_line(timeline: &Timeline, position: usize) -> u32 {
             _ => u32::MAX,
         };
     };
-    let earlier = timeline.scenario().script.iter().rev().filter(|it| it.line < next.line);
-    earlier.take_while(|it| it.action != Action::End)
-.find(|it| matches!(&it.action, Action::Template(template) if template.kind == TemplateKind::For))
-.map_or(next.line, |head| head.line)
+    let earlier = timeline.model().script.iter().rev().filter(|it| it.line < next.line);
+    let is_loop =
+        |action: &Action| matches!(action, Action::Template(it) if it.kind == TemplateKind::For);
+    let mut unclosed = earlier.take_while(|it| it.action != Action::End);
+    unclosed.find(|it| is_loop(&it.action)).map_or(next.line, |head| head.line)
+}
+
+fn is_stop_if(action: &Action) -> bool {
+    match action {
+        Action::Template(template) if let TemplateKind::Action(action) = &template.kind => {
+            is_stop_if(action)
+        }
+        _ => matches!(action, Action::StopIf(_)),
+    }
 }
 
 struct Writer<'a> {
@@ -92,11 +108,12 @@ impl<'a> Writer<'a> {
     fn after_script(source: &str, timeline: &'a Timeline, cut: u32) -> Self {
         let mut lines: Vec<String> =
             source.lines().take(cut.saturating_sub(1) as usize).map(str::to_owned).collect();
-        if !lines.iter().any(|line| line == MARKER) {
-            if lines.iter().any(|line| line.trim_start().starts_with("stop if ")) {
+        let kept = || timeline.model().script.iter().filter(|it| it.line < cut);
+        if !kept().any(|it| it.is_user_action) {
+            if kept().any(|it| is_stop_if(&it.action)) {
                 lines.push("finally".to_owned());
             }
-            lines.push(MARKER.to_owned());
+            lines.push(USER_ACTIONS.to_owned());
         }
         let mut names = BTreeMap::<BrokerId, String>::new();
         for (_, name, brokers) in timeline.played.bindings.iter().filter(|(line, ..)| *line < cut) {
@@ -129,7 +146,7 @@ impl<'a> Writer<'a> {
             | Command::Flush(_) => 1,
             _ => 0,
         };
-        let line = format_command(self.timeline.scenario(), command);
+        let line = self.timeline.model().format_command(command);
         let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
         for word in words.iter_mut().skip(1).take(broker_arguments) {
             if let Some(name) = word
@@ -171,7 +188,7 @@ impl<'a> Writer<'a> {
         broker: BrokerId,
         prefers_down: bool,
     ) -> Option<(&'static str, String)> {
-        let scenario = self.timeline.scenario();
+        let scenario = self.timeline.model();
         let applies = |id| {
             state.broker(id).is_some_and(|it| {
                 if prefers_down { !it.has_process() } else { it.process == Process::Running }

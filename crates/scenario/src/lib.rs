@@ -1,7 +1,7 @@
 //! The scenario language, the library and the player.
 //!
 //! A scenario is a few lines of text: a cluster, then what is done to it, with narration and
-//! expectations between. [`parse()`] reads one, [`format()`] writes one, [`Timeline`] plays one.
+//! expectations between. [`model::Scenario`] is one as a value, and [`Timeline`] plays it under [`Settings`].
 //!
 //! This crate never decides a rule of Kafka: it passes commands to `highwater-engine` and looks at
 //! what came of them. It makes no sentences of its own and draws nothing.
@@ -10,12 +10,10 @@ pub mod availability;
 pub mod branches;
 pub mod budget;
 pub mod captions;
-pub mod choices;
 mod compat;
 pub mod condition;
 #[cfg(feature = "texts")]
 pub mod conformance;
-mod controls;
 pub mod deviation;
 pub mod differences;
 pub mod encoding;
@@ -28,10 +26,10 @@ pub mod history;
 pub mod judge;
 pub mod library;
 pub mod link;
+pub mod model;
 mod near;
 pub mod notes;
 pub mod outcome;
-pub mod overrides;
 pub mod parse;
 pub mod prediction;
 pub mod recording;
@@ -40,25 +38,27 @@ pub mod retold;
 pub mod roles;
 pub mod run;
 pub mod script;
+pub mod settings;
 pub mod sweep;
 pub mod timeline;
 mod timings;
 
 pub use branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
-pub use controls::Control;
+#[expect(deprecated, reason = "released at this path")]
+pub use compat::{
+    Contrast, Control, Overrides, Scenario, Statement, choices, format, overrides, parse,
+};
 pub use deviation::{Deviation, DeviationKind};
 pub use differences::{Difference, differences};
 pub use error::{Alternative, Kind, Mistake, Problem, ScenarioError};
 pub use fit::Fit;
-pub use format::format;
 pub use generations::Generations;
 pub use outcome::{Completion, RunOutcome};
-pub use overrides::Overrides;
-pub use parse::parse;
 pub use prediction::{PredictedValue, Prediction, Subject};
 pub use recording::{Frame, FrameCause};
 pub use run::{Expectation, Held, ScriptEnd};
-pub use script::{Action, Contrast, Scenario, Statement, Text, TopicSetup};
+pub use script::{Action, Text, TopicSetup};
+pub use settings::Settings;
 pub use timeline::{Direction, Timeline};
 
 /// Former name of [`crate::error::Alternative`].

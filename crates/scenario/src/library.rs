@@ -8,12 +8,11 @@
 //! Data only; whether they do what they say is tested, not assumed.
 
 #[cfg(feature = "texts")]
-use crate::notes::ScenarioNotes;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::library::load;
 use crate::parse::without_trailing_notes;
 #[cfg(feature = "texts")]
-use crate::parse::{parse, parse_with_notes};
-#[cfg(feature = "texts")]
-use crate::script::Scenario;
+use crate::{model::Scenario, notes::ScenarioNotes};
 
 /// The cluster to play with, without a script; its times are Kafka's own.
 pub const FREE_PLAY: &str = "\
@@ -113,8 +112,8 @@ pub fn text(slug: &str) -> Option<String> {
 /// A scenario of the library.
 #[cfg(feature = "texts")]
 #[must_use]
-pub fn load(slug: &str) -> Option<Scenario> {
-    parse(&text(slug)?).ok()
+pub fn scenario(slug: &str) -> Option<Scenario> {
+    Scenario::parse(&text(slug)?).ok()
 }
 
 /// The lesson, questions and advice of a scenario of the library.
@@ -122,7 +121,7 @@ pub fn load(slug: &str) -> Option<Scenario> {
 #[must_use]
 pub fn notes(slug: &str) -> Option<ScenarioNotes> {
     let index = ENTRIES.iter().position(|entry| entry.slug == slug)?;
-    parse_with_notes(TEXTS[index]).ok().map(|(_, notes)| notes)
+    Scenario::parse_with_notes(TEXTS[index]).ok().map(|(_, notes)| notes)
 }
 
 /// Former name of [`LibraryEntry`].

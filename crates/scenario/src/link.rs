@@ -1,7 +1,7 @@
 //! Links: which scenario, under which settings, what was done to it, and the position.
 //!
 //! `two-crashes?gen=kip101&rf=3` is a link as people write it, `own-text?text=…` one with a whole scenario. One that
-//! [`RunLink::write`] made has a seal in front, `h4x9/two-crashes?gen=hw&do=4:k1&at=12`: four characters that stand for all
+//! [`Link::write`] made has a seal in front, `h4x9/two-crashes?gen=hw&do=4:k1&at=12`: four characters that stand for all
 //! that follows. Whatever cuts such a link off or changes it changes what the seal would be, and as it stands in
 //! front, it is never what was cut off. Without a seal nothing is checked.
 //!
@@ -10,8 +10,8 @@
 //!
 //! ```
 //! # use std::rc::Rc;
-//! # use highwater_scenario::{library, link::RunLink};
-//! let mut link = RunLink::read("two-crashes?gen=kip101&rf=none&at=5");
+//! # use highwater_scenario::{library, link::Link};
+//! let mut link = Link::read("two-crashes?gen=kip101&rf=none&at=5");
 //! assert_eq!(link.notes.len(), 1, "`rf=none` is left out");
 //! let scenario = library::load(&link.slug).expect("it is in the library");
 //! let timeline = link.play(Rc::new(scenario)).expect("it fits together");
@@ -27,10 +27,12 @@ use std::rc::Rc;
 use highwater_engine::digest::StableHasher;
 use highwater_engine::start::ConfigError;
 
-pub use deeds::{DEEDS_MAX, read_deeds, repeat, write_deeds};
+pub use deeds::{DEEDS_MAX, repeat};
 
-use crate::overrides::Overrides;
-use crate::script::Scenario;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{RunLink, read_deeds, write_deeds};
+use crate::model::Scenario;
+use crate::settings::Settings;
 use crate::timeline::Timeline;
 
 /// The name of the run without a script.
@@ -42,15 +44,16 @@ pub const OWN_TEXT: &str = "own-text";
 pub const TEXT_MAX: usize = 6_000;
 
 /// What a link says.
+#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct RunLink {
+pub struct Link {
     /// The scenario's name.
     pub slug: String,
     /// The settings.
-    pub overrides: Overrides,
+    pub settings: Settings,
     /// The text of a scenario that the link brings along.
     pub text: Option<Rc<str>>,
-    /// What was done to the run, as [`write_deeds`] writes it.
+    /// What was done to the run, as `Scenario::format_deeds` writes it.
     pub deeds: Rc<str>,
     /// The position.
     pub at: usize,
@@ -96,24 +99,24 @@ fn shown(text: &str) -> String {
     }
 }
 
-impl RunLink {
+impl Link {
     /// The link to a position of a run.
     #[must_use]
-    pub fn to(slug: &str, timeline: &Timeline, at: usize) -> RunLink {
-        let scenario = timeline.scenario();
-        RunLink {
+    pub fn to(slug: &str, timeline: &Timeline, at: usize) -> Link {
+        let scenario = timeline.model();
+        Link {
             slug: slug.to_owned(),
-            overrides: timeline.overrides().in_force(scenario),
-            deeds: write_deeds(scenario, timeline.deeds()).into(),
+            settings: timeline.settings().in_force(scenario),
+            deeds: scenario.format_deeds(timeline.deeds()).into(),
             at,
-            ..RunLink::default()
+            ..Link::default()
         }
     }
 
     /// Reads a link's part behind `#`.
     #[must_use]
-    pub fn read(text: &str) -> RunLink {
-        let mut link = RunLink::default();
+    pub fn read(text: &str) -> Link {
+        let mut link = Link::default();
         let (name, rest) = text.split_once('?').unwrap_or((text, ""));
         let slug = match name.split_once('/') {
             None => name,
@@ -142,7 +145,7 @@ impl RunLink {
                 Ok(at) => self.at = at,
                 Err(_) => return false,
             },
-            _ => return self.overrides.take(key, value),
+            _ => return self.settings.take(key, value),
         }
         true
     }
@@ -151,7 +154,7 @@ impl RunLink {
     /// is not in it.
     #[must_use]
     pub fn write(&self) -> String {
-        let mut pairs = self.overrides.pairs();
+        let mut pairs = self.settings.pairs();
         if let Some(text) = self.text.as_deref().filter(|text| text.len() <= TEXT_MAX) {
             pairs.push(("text", encoded(text)));
         }
@@ -174,14 +177,14 @@ impl RunLink {
     /// # Errors
     /// Those of [`Timeline::play`].
     pub fn play(&mut self, scenario: Rc<Scenario>) -> Result<Timeline, ConfigError> {
-        let wanted = self.overrides.pairs();
-        self.overrides = self.overrides.in_force(&scenario);
-        for ((key, wanted), (_, held)) in wanted.iter().zip(self.overrides.pairs()) {
+        let wanted = self.settings.pairs();
+        self.settings = self.settings.in_force(&scenario);
+        for ((key, wanted), (_, held)) in wanted.iter().zip(self.settings.pairs()) {
             if *wanted != held {
                 self.notes.push(Note::of_value(key, wanted, &held));
             }
         }
-        let mut timeline = Timeline::play(scenario, self.overrides)?;
+        let mut timeline = Timeline::run(scenario, self.settings)?;
         self.notes.extend(repeat(&mut timeline, &self.deeds));
         timeline.extend_to(self.at);
         let end = timeline.len();
@@ -285,38 +288,33 @@ mod tests {
 
     #[test]
     fn a_link_by_hand_needs_no_seal_and_what_is_wrong_with_it_is_named() {
-        let link = RunLink::read("two-crashes?gen=kip101&at=5");
-        let overrides = Overrides::of_generation(Generation::Kip101);
+        let link = Link::read("two-crashes?gen=kip101&at=5");
+        let overrides = Settings::of_generation(Generation::Kip101);
         let slug = "two-crashes".to_owned();
-        assert_eq!(link, RunLink { slug, overrides, at: 5, ..RunLink::default() });
+        assert_eq!(link, Link { slug, settings: overrides, at: 5, ..Link::default() });
         let wrong = ["gen=zz", "rf=12", "at=-1", "unclean", "x=1", "text=%E0%A4%A", "=", "at=99x"];
-        let link = RunLink::read(&format!("two-crashes?{}&&at=0", wrong.join("&")));
+        let link = Link::read(&format!("two-crashes?{}&&at=0", wrong.join("&")));
         assert_eq!(link.notes, wrong.map(Note::left_out));
-        assert_eq!(RunLink { notes: Vec::new(), ..link }.write(), "two-crashes");
+        assert_eq!(Link { notes: Vec::new(), ..link }.write(), "two-crashes");
     }
 
     #[test]
     fn a_sealed_link_that_is_cut_anywhere_says_so() {
         let text = "scenario x\ntitle ko \"50% & 물음표?\"\n";
-        let link = RunLink {
+        let link = Link {
             slug: "own-text".to_owned(),
             text: Some(text.into()),
             deeds: "4:k1;9:p메시지".into(),
             at: 12,
-            ..RunLink::default()
+            ..Link::default()
         };
         let written = link.write();
         assert!(written.is_ascii());
-        assert_eq!(RunLink::read(&written), link);
+        assert_eq!(Link::read(&written), link);
         // Some tools write more characters so than they must.
-        assert_eq!(RunLink::read(&written.replace(':', "%3a").replace(';', "%3B")), link);
+        assert_eq!(Link::read(&written.replace(':', "%3a").replace(';', "%3B")), link);
         for end in 5..written.len() {
-            assert_eq!(
-                RunLink::read(&written[..end]).notes[0],
-                Note::Damaged,
-                "{}",
-                &written[..end]
-            );
+            assert_eq!(Link::read(&written[..end]).notes[0], Note::Damaged, "{}", &written[..end]);
         }
     }
 
@@ -333,7 +331,7 @@ mod tests {
     #[test]
     fn seals_stay_what_they_are() {
         // Links that are out in the world must open for good.
-        let link = RunLink::read("two-crashes?gen=hw&at=12");
+        let link = Link::read("two-crashes?gen=hw&at=12");
         assert_eq!(link.write(), "k35n/two-crashes?gen=hw&at=12");
     }
 

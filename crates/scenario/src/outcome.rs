@@ -105,7 +105,7 @@ impl Timeline {
         written(self.last())
             .map(|batch| batch.acks)
             .max()
-            .or(self.overrides().acks)
+            .or(self.settings().acks())
             .unwrap_or(Acks::All)
     }
 

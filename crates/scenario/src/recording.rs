@@ -402,12 +402,13 @@ fn replay(state: &mut Cluster, frame: &Frame, events: &mut Vec<Event>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Overrides, parse};
+    use crate::model::Scenario;
+    use crate::settings::Settings;
 
     fn run(preloads: &str, ms: Millis) -> Recording {
         let head = "scenario s\ncluster brokers=9 generation=strict\ntopic t rf=9\n";
-        let scenario = parse(&format!("{head}{preloads}")).expect("it reads");
-        let config = Overrides::default().config(&scenario);
+        let scenario = Scenario::parse(&format!("{head}{preloads}")).expect("it reads");
+        let config = Settings::default().config(&scenario);
         let mut recording =
             Recording::new(Cluster::start(config).expect("it fits together"), Keep::Frames);
         recording.go_on(ms);

@@ -7,17 +7,21 @@
 
 use std::rc::Rc;
 
-use crate::generations::Generations;
-use crate::overrides::Overrides;
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::retold::{retold, under};
+use crate::model::{Scenario, Statement};
 use crate::recording::FrameCause;
-use crate::script::{Action, Scenario, Statement, TopicSetup};
+use crate::script::{Action, TopicSetup};
+use crate::settings::Settings;
 use crate::timeline::Timeline;
 
 /// The selected branch as a scenario, if there is one that comes to the same.
 #[must_use]
-pub fn retold(timeline: &Timeline) -> Option<Scenario> {
-    let scenario = Rc::new(Scenario { script: script(timeline), ..set_up(timeline) });
-    let again = Timeline::play(Rc::clone(&scenario), Overrides::NONE).ok()?;
+#[doc(hidden)]
+pub fn as_scenario(timeline: &Timeline) -> Option<Scenario> {
+    let scenario =
+        Rc::new(Scenario { controls: Vec::new(), script: script(timeline), ..set_up(timeline) });
+    let again = Timeline::run(Rc::clone(&scenario), Settings::NONE).ok()?;
     let last = timeline.events().next_back();
     let there = last.map_or(Some(0), |event| again.position_of(event.id));
     let is_same = there.is_some_and(|there| {
@@ -29,12 +33,13 @@ pub fn retold(timeline: &Timeline) -> Option<Scenario> {
 
 /// The scenario with the settings under which it was played.
 fn set_up(timeline: &Timeline) -> Scenario {
-    under(timeline.scenario(), timeline.overrides())
+    with_settings(timeline.model(), timeline.settings())
 }
 
 /// A scenario with these settings for its own. What its script does is left as it is.
 #[must_use]
-pub fn under(scenario: &Scenario, overrides: &Overrides) -> Scenario {
+#[doc(hidden)]
+pub fn with_settings(scenario: &Scenario, overrides: &Settings) -> Scenario {
     let config = overrides.config(scenario);
     let topics = config.topics.iter().map(|topic| {
         let placed = |ids: &highwater_protocol::BrokerList| (!ids.is_empty()).then(|| ids.clone());
@@ -60,6 +65,7 @@ pub fn under(scenario: &Scenario, overrides: &Overrides) -> Scenario {
         topics: topics.collect(),
         brokers: config.brokers,
         timings: config.timings,
+        deployment: overrides.deployment(scenario),
         group: config.group.0,
         ..Scenario::clone(scenario)
     }
@@ -67,17 +73,8 @@ pub fn under(scenario: &Scenario, overrides: &Overrides) -> Scenario {
 
 /// What was said and done, with what passed between.
 fn script(timeline: &Timeline) -> Vec<Statement> {
-    let setup =
-        timeline.scenario().script.iter().filter(|it| matches!(it.action, Action::Deploy(_)));
-    let mut script: Vec<Statement> = setup.cloned().collect();
-    let mut put = |action| {
-        script.push(Statement {
-            line: 0,
-            generations: Generations::ALL,
-            under: Overrides::NONE,
-            action,
-        });
-    };
+    let mut script = Vec::new();
+    let mut put = |action| script.push(Statement::of(action));
     let mut says = timeline.narrations().peekable();
     let mut from = 0;
     for (position, frame) in timeline.frames().enumerate() {

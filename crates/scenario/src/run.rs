@@ -20,11 +20,12 @@ use crate::condition::{Claim, Condition};
 use crate::deviation::{Deviation, DeviationKind};
 use crate::fit::Fit;
 use crate::judge;
-use crate::overrides::Overrides;
+use crate::model::{Scenario, Statement};
 use crate::prediction::OpenQuestions;
 use crate::recording::Recording;
 use crate::roles::{Names, TemplateKind};
-use crate::script::{Action, Scenario, Statement};
+use crate::script::Action;
+use crate::settings::Settings;
 use batch_names::BatchNames;
 use lookahead::{Forecast, Lookahead};
 
@@ -34,7 +35,7 @@ const UNTIL_MS_MAX: Millis = 300_000;
 /// Plays a whole script. Only under [`Fit::Authored`] does a failed wait or a refused command end it.
 pub(crate) fn play(
     scenario: &Scenario,
-    overrides: &Overrides,
+    overrides: &Settings,
     fit: Fit,
     recording: &mut Recording,
 ) -> Played {
@@ -51,7 +52,7 @@ pub(crate) fn play(
     let mut player = ScriptPlayer {
         scenario,
         overrides,
-        settings: scenario.settings(overrides),
+        settings: scenario.effective_settings(overrides),
         recording,
         played,
         waited_for: None,
@@ -71,9 +72,9 @@ pub(crate) fn play(
 
 struct ScriptPlayer<'a> {
     scenario: &'a Scenario,
-    overrides: &'a Overrides,
+    overrides: &'a Settings,
     /// What the settings are that statements are restricted to.
-    settings: Overrides,
+    settings: Settings,
     recording: &'a mut Recording,
     played: Played,
     /// What the script has waited for, unless it has done something since.
@@ -210,6 +211,7 @@ impl ScriptPlayer<'_> {
                 self.played.asked.ask(position, subject, head);
                 Ok(())
             }
+            #[expect(deprecated, reason = "only a released scenario has these")]
             Action::Controls(_) | Action::Deploy(_) | Action::KeepTiming(_) => Ok(()),
             Action::Reveal => {
                 self.reveal();

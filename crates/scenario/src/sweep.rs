@@ -3,8 +3,8 @@
 use highwater_protocol::control::UncleanElection;
 use serde::{Deserialize, Serialize};
 
-use crate::overrides::Overrides;
-use crate::script::Scenario;
+use crate::model::Scenario;
+use crate::settings::Settings;
 
 /// The highest replication factor of a sweep, and of the slider.
 pub const RF_MAX: u8 = 5;
@@ -32,16 +32,15 @@ impl Position {
 
     /// The settings of a scenario at this position; the others are those of `base`.
     #[must_use]
-    pub fn settings(self, scenario: &Scenario, base: &Overrides) -> Overrides {
+    #[doc(hidden)]
+    pub fn apply(self, scenario: &Scenario, base: &Settings) -> Settings {
         let unclean =
             if self.unclean { UncleanElection::Enabled } else { UncleanElection::Disabled };
-        let settings = Overrides {
-            brokers: base.brokers.map(|count| count.max(self.rf)),
-            replication_factor: Some(self.rf),
-            min_insync_replicas: Some(self.min_isr),
-            unclean: Some(unclean),
-            ..*base
-        };
+        let settings = base
+            .with_brokers(base.brokers().map(|count| count.max(self.rf)))
+            .with_replication_factor(Some(self.rf))
+            .with_min_insync_replicas(Some(self.min_isr))
+            .with_unclean(Some(unclean));
         settings.without_defaults(scenario)
     }
 }

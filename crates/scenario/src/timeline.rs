@@ -11,6 +11,7 @@ mod play;
 #[doc(hidden)]
 pub use play::Summary;
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use highwater_engine::command::Command;
@@ -22,11 +23,12 @@ pub use crate::branches::{BranchId, BranchInfo, Deed, DeedAct, Origin};
 use crate::captions::Caption;
 use crate::deviation::Deviation;
 use crate::fit::Fit;
-use crate::overrides::Overrides;
+use crate::model::Scenario;
 use crate::prediction::Prediction;
 use crate::recording::{Frame, Recording};
 use crate::run::{Executed, Expectation, Played, ScriptEnd};
-use crate::script::{Scenario, Text};
+use crate::script::Text;
+use crate::settings::Settings;
 
 /// Which way to step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -40,7 +42,9 @@ pub enum Direction {
 /// A played scenario and everything that was tried on it.
 pub struct Timeline {
     scenario: Rc<Scenario>,
-    overrides: Overrides,
+    settings: Settings,
+    /// The same as the released types, once a caller has asked for them.
+    pub(crate) released: OnceCell<crate::compat::Inputs>,
     pub(crate) played: Played,
     /// The scenario itself.
     original: Recording,
@@ -57,14 +61,14 @@ pub struct Timeline {
 impl Timeline {
     /// The scenario.
     #[must_use]
-    pub fn scenario(&self) -> &Rc<Scenario> {
+    pub fn model(&self) -> &Rc<Scenario> {
         &self.scenario
     }
 
     /// The settings it was played under.
     #[must_use]
-    pub fn overrides(&self) -> &Overrides {
-        &self.overrides
+    pub fn settings(&self) -> &Settings {
+        &self.settings
     }
 
     /// How the script ended.

@@ -1,22 +1,22 @@
 //! What a new author types and saves: texts without a language, guessed words, and files from any editor.
 
 use highwater_scenario::encoding::decode;
-use highwater_scenario::{Scenario, format, parse};
+use highwater_scenario::model::Scenario;
 
 const SETUP: &str = "scenario s\ncluster brokers=3 generation=elr\ntopic orders rf=3\n";
 
 fn captions(scenario: &Scenario) -> Vec<(&str, &str)> {
-    let texts = scenario.script.iter().filter_map(|it| it.action.caption());
+    let texts = scenario.script().iter().filter_map(|it| it.action.caption());
     texts.map(|text| (text.korean(), text.english())).collect()
 }
 
 #[test]
 fn a_text_without_a_language_is_for_both_and_is_no_translation() {
     let script = "title ko \"제목\"\ntitle \"Title\"\nsay en \"a\"\nsay \"b\"\nsay ko \"c\"\nsay \"d\"\nsay \"{hw}\" always";
-    let scenario = parse(&format!("{SETUP}{script}")).unwrap();
-    assert_eq!((scenario.title.korean(), scenario.title.english()), ("제목", "Title"));
+    let scenario = Scenario::parse(&format!("{SETUP}{script}")).unwrap();
+    assert_eq!((scenario.title().korean(), scenario.title().english()), ("제목", "Title"));
     assert_eq!(captions(&scenario), ["a", "b", "c", "d", "{hw}"].map(|text| (text, text)));
-    assert_eq!(captions(&parse(&format(&scenario)).unwrap()), captions(&scenario));
+    assert_eq!(captions(&Scenario::parse(&scenario.to_string()).unwrap()), captions(&scenario));
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn a_guessed_word_gets_the_one_of_the_language() {
         ("produce m acks=-1", "all"),
         ("topic t replication.factor=3", "rf"),
     ] {
-        let errors = parse(&format!("{SETUP}{line}")).unwrap_err();
+        let errors = Scenario::parse(&format!("{SETUP}{line}")).unwrap_err();
         assert_eq!(errors[0].suggestion.as_deref(), Some(suggestion), "{line}");
     }
 }
@@ -65,6 +65,10 @@ fn an_invalid_byte_is_reported_with_its_position() {
 
 #[test]
 fn formatting_keeps_a_translation_with_its_caption() {
-    let scenario = parse(&format!("{SETUP}say en \"a\"\nsay en \"b\"\nsay ko \"나\"")).unwrap();
-    assert_eq!(captions(&parse(&format(&scenario)).unwrap()), [("a", "a"), ("나", "b")]);
+    let scenario =
+        Scenario::parse(&format!("{SETUP}say en \"a\"\nsay en \"b\"\nsay ko \"나\"")).unwrap();
+    assert_eq!(
+        captions(&Scenario::parse(&scenario.to_string()).unwrap()),
+        [("a", "a"), ("나", "b")]
+    );
 }

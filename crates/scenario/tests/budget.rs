@@ -8,10 +8,10 @@ use highwater_engine::config::{PartitionId, TopicConfig};
 use highwater_engine::ledger::RECORDS_MAX;
 use highwater_engine::{Event, Refusal};
 use highwater_protocol::BrokerId;
+use highwater_scenario::Settings;
 use highwater_scenario::budget::WORK_MAX;
-use highwater_scenario::{
-    BranchId, Deed, DeedAct, Held, Overrides, ScriptEnd, Timeline, library, parse,
-};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{BranchId, Deed, DeedAct, Held, ScriptEnd, Timeline, library};
 use proptest::prelude::*;
 
 /// A cluster as large as may be, for an hour.
@@ -19,8 +19,8 @@ const LARGE: &str = "scenario large\ncluster brokers=32 generation=strict\n\
                      topic t rf=10 partitions=64\nwait 60min\nexpect quiet\n";
 
 fn play(text: &str) -> Timeline {
-    let scenario = parse(text).unwrap_or_else(|errors| panic!("{errors:?}"));
-    Timeline::play(Rc::new(scenario), Overrides::default()).expect("what was read fits together")
+    let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors:?}"));
+    Timeline::run(Rc::new(scenario), Settings::default()).expect("what was read fits together")
 }
 
 fn produce(name: &str) -> Command {
@@ -28,7 +28,7 @@ fn produce(name: &str) -> Command {
 }
 
 fn mistake(text: &str) -> String {
-    parse(text).expect_err("it asks for too much")[0].to_string()
+    Scenario::parse(text).expect_err("it asks for too much")[0].to_string()
 }
 
 #[test]
@@ -65,8 +65,8 @@ fn work_is_counted_the_same_whatever_was_looked_at_and_however_a_state_was_reach
 #[test]
 fn the_library_stays_far_inside() {
     for slug in library::slugs() {
-        let scenario = Rc::new(library::load(slug).expect("the slug is in the library"));
-        let timeline = Timeline::play(scenario, Overrides::default()).expect("it fits together");
+        let scenario = Rc::new(library::scenario(slug).expect("the slug is in the library"));
+        let timeline = Timeline::run(scenario, Settings::default()).expect("it fits together");
         let work = timeline.frames().last().map_or(0, |frame| frame.work);
         assert!(work < WORK_MAX / 50, "{slug}: {work}");
     }
@@ -81,8 +81,8 @@ fn a_cluster_has_so_many_replicas_and_no_more() {
         }
         text + &format!("topic last partitions={last} rf=2\n")
     };
-    let all = parse(&topics(5, 64)).expect("there is room for just these");
-    let most = Overrides { replication_factor: Some(9), brokers: Some(9), ..Overrides::default() };
+    let all = Scenario::parse(&topics(5, 64)).expect("there is room for just these");
+    let most = Settings::NONE.with_replication_factor(Some(9)).with_brokers(Some(9));
     let replicas =
         |topic: &TopicConfig| topic.assignments.iter().map(|list| list.len()).sum::<usize>();
     assert_eq!(most.config(&all).topics.iter().map(replicas).sum::<usize>(), 640);
@@ -94,7 +94,7 @@ fn a_cluster_has_so_many_replicas_and_no_more() {
     // More of them than 16 bits can number.
     assert_eq!(mistake(&topics(1_100, 64)), format!("8:26: {says} `128`"));
     let grown = topics(5, 1) + "grow last to=64\n";
-    assert!(parse(&grown).is_ok());
+    assert!(Scenario::parse(&grown).is_ok());
     let grown = grown.replace("topic last", "topic small rf=1\ntopic last");
     assert_eq!(mistake(&grown), format!("8:23: {says} `128`"));
 }

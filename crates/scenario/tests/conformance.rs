@@ -4,10 +4,9 @@ use std::rc::Rc;
 
 use highwater_engine::Fact;
 use highwater_protocol::{ErrorCode, Generation};
-use highwater_scenario::format::format_condition;
-use highwater_scenario::{
-    Action, Held, Overrides, Scenario, ScriptEnd, Timeline, conformance, format, parse,
-};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Action, Held, ScriptEnd, Timeline, conformance};
 
 use crate::support::made_wrong;
 
@@ -15,7 +14,7 @@ mod support;
 
 fn load(slug: &str) -> Rc<Scenario> {
     let text = conformance::text(slug).expect("there is such a script");
-    let scenario = parse(text).unwrap_or_else(|errors| {
+    let scenario = Scenario::parse(text).unwrap_or_else(|errors| {
         let lines: Vec<String> = errors.iter().map(ToString::to_string).collect();
         panic!("{slug}:\n{}", lines.join("\n"))
     });
@@ -25,10 +24,10 @@ fn load(slug: &str) -> Rc<Scenario> {
 /// A trace of the controller belongs to the generations whose controller it is about, and a hazard of ELR to ELR; the
 /// worked scenarios say themselves what they expect of each.
 fn generations(slug: &str, scenario: &Scenario) -> Vec<Generation> {
-    if !slug.starts_with("trace-") && scenario.generation != Generation::Elr {
+    if !slug.starts_with("trace-") && scenario.generation() != Generation::Elr {
         return Generation::ALL.to_vec();
     }
-    match scenario.generation {
+    match scenario.generation() {
         Generation::Strict => vec![Generation::Kip320, Generation::Strict],
         own => vec![own],
     }
@@ -44,7 +43,7 @@ fn everywhere(look: impl Fn(&str, Generation, &Timeline)) {
 }
 
 fn play(scenario: &Rc<Scenario>, generation: Generation) -> Timeline {
-    Timeline::play(Rc::clone(scenario), Overrides::of_generation(generation)).expect("it fits")
+    Timeline::run(Rc::clone(scenario), Settings::of_generation(generation)).expect("it fits")
 }
 
 #[test]
@@ -55,7 +54,7 @@ fn every_script_ends_quiet_with_all_its_expectations_held() {
                 matches!(expectation.held, Held::Yes | Held::NotForThisGeneration),
                 "{slug} under {generation}, line {}: expected {}, found {:?}",
                 expectation.line,
-                format_condition(timeline.scenario(), &expectation.condition),
+                timeline.model().format_condition(&expectation.condition),
                 expectation.found,
             );
         }
@@ -72,12 +71,12 @@ fn every_script_has_its_own_name_and_both_languages() {
     for (index, slug) in slugs.iter().enumerate() {
         assert!(!slugs[..index].contains(slug), "{slug}");
         assert!(highwater_scenario::library::text(slug).is_none(), "{slug} is in the library");
-        let scenario = conformance::load(slug).expect("it is valid");
-        assert_eq!(&*scenario.slug, *slug);
-        for text in [&scenario.title, &scenario.about] {
+        let scenario = conformance::scenario(slug).expect("it is valid");
+        assert_eq!(scenario.slug(), *slug);
+        for text in [scenario.title(), scenario.about()] {
             assert!(text.ko.is_some() && text.en.is_some(), "{slug}: {text:?}");
         }
-        assert!(parse(&format(&scenario)).is_ok(), "{slug}");
+        assert!(Scenario::parse(&scenario.to_string()).is_ok(), "{slug}");
     }
 }
 
@@ -85,13 +84,13 @@ fn every_script_has_its_own_name_and_both_languages() {
 fn every_expectation_can_fail() {
     for slug in conformance::slugs() {
         let scenario = load(slug);
-        for (index, statement) in scenario.script.iter().enumerate() {
+        for (index, statement) in scenario.script().iter().enumerate() {
             let Action::Expect(condition) = &statement.action else { continue };
             let mut mutated = Scenario::clone(&scenario);
-            mutated.script[index].action = Action::Expect(made_wrong(condition));
-            let own = statement.generations.contains(scenario.generation);
+            mutated.script_mut()[index].action = Action::Expect(made_wrong(condition));
+            let own = statement.generations.contains(scenario.generation());
             let first = statement.generations.iter().next().expect("never empty");
-            let generation = if own { scenario.generation } else { first };
+            let generation = if own { scenario.generation() } else { first };
             let timeline = play(&Rc::new(mutated), generation);
             let failed = timeline.expectations().iter().filter(|e| e.held == Held::No);
             let lines: Vec<u32> = failed.map(|expectation| expectation.line).collect();
@@ -102,7 +101,7 @@ fn every_expectation_can_fail() {
 
 fn refused_elections(slug: &str) -> Vec<ErrorCode> {
     let scenario = load(slug);
-    let timeline = play(&scenario, scenario.generation);
+    let timeline = play(&scenario, scenario.generation());
     let events = (0..=timeline.len()).flat_map(|position| timeline.events_at(position));
     let errors = events.filter_map(|event| match event.fact {
         Fact::ElectionRefused { error, .. } => Some(error),

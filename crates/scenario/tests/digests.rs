@@ -9,7 +9,8 @@ use std::rc::Rc;
 
 use expect_test::expect_file;
 use highwater_protocol::Generation;
-use highwater_scenario::{Overrides, Timeline, library};
+use highwater_scenario::Settings;
+use highwater_scenario::{Timeline, library};
 
 #[test]
 fn every_run_of_the_library_ends_in_the_pinned_state() {
@@ -21,10 +22,10 @@ fn every_run_of_the_library_ends_in_the_pinned_state() {
         pinned.lines().take_while(|line| line.split(' ').next() != Some(slug)).count()
     });
     for slug in slugs {
-        let scenario = Rc::new(library::load(slug).expect("the library parses"));
+        let scenario = Rc::new(library::scenario(slug).expect("the library parses"));
         for generation in Generation::ALL {
-            let overrides = Overrides { generation: Some(generation), ..Overrides::default() };
-            let timeline = Timeline::play(Rc::clone(&scenario), overrides).expect("it starts");
+            let overrides = Settings::NONE.with_generation(Some(generation));
+            let timeline = Timeline::run(Rc::clone(&scenario), overrides).expect("it starts");
             let last = timeline.last();
             let (state, events) = (last.digest(), last.events_digest());
             let _ = writeln!(list, "{slug} {generation} {state:016x} {events:016x}");

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use highwater_scenario::{Alternative, Held, Overrides, ScriptEnd, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Alternative, Held, ScriptEnd, Timeline};
 
 const DOCUMENT: &str = concat!(
     include_str!("../../../docs/scenario-language.md"),
@@ -44,11 +46,11 @@ fn every_example_is_read_and_does_what_it_says() {
     let examples = examples();
     assert!(5 <= examples.len());
     for example in examples {
-        let scenario = parse(&example).unwrap_or_else(|errors| {
+        let scenario = Scenario::parse(&example).unwrap_or_else(|errors| {
             let lines: Vec<String> = errors.iter().map(ToString::to_string).collect();
             panic!("{}\nin\n{example}", lines.join("\n"))
         });
-        let timeline = Timeline::play(Rc::new(scenario), Overrides::default()).expect("it fits");
+        let timeline = Timeline::run(Rc::new(scenario), Settings::default()).expect("it fits");
         assert_eq!(timeline.script_end(), &ScriptEnd::Finished, "{example}");
         for expectation in timeline.expectations() {
             assert_ne!(expectation.held, Held::No, "{expectation:?}\nin\n{example}");
@@ -61,14 +63,14 @@ fn the_errors_are_those_of_the_example() {
     let wrong = blocks("hw-error");
     let shown = blocks("text");
     assert_eq!((wrong.len(), shown.len()), (1, 1));
-    let errors = parse(&wrong[0]).expect_err("it is wrong");
+    let errors = Scenario::parse(&wrong[0]).expect_err("it is wrong");
     let lines: Vec<String> = errors.iter().map(|error| format!("{error}\n")).collect();
     assert_eq!(lines.concat(), shown[0]);
 }
 
 /// The words that would be accepted at the first mistake of a text.
 fn accepted(text: &str) -> Vec<&'static str> {
-    let errors = parse(text).expect_err("it is wrong");
+    let errors = Scenario::parse(text).expect_err("it is wrong");
     let accepted = errors.into_iter().next_back().map(|error| error.accepted.clone());
     let words = accepted.into_iter().flatten().filter_map(|accepted| match accepted {
         Alternative::Word(word) => Some(word),

@@ -1,7 +1,7 @@
 //! What a wrong text is told: place, what stands there, what would be right.
 
 use expect_test::{Expect, expect};
-use highwater_scenario::parse;
+use highwater_scenario::model::Scenario;
 
 const SETUP: &str = "\
 scenario test
@@ -11,7 +11,7 @@ topic orders partitions=1 rf=2
 
 /// The errors of a whole text.
 fn errors(text: &str) -> String {
-    match parse(text) {
+    match Scenario::parse(text) {
         Ok(_) => "no error\n".to_owned(),
         Err(errors) => errors.iter().map(|error| format!("{error}\n")).collect(),
     }
@@ -365,7 +365,7 @@ fn columns_count_characters_not_bytes() {
 #[test]
 fn at_most_twenty_errors_are_reported() {
     let text = "nonsense\n".repeat(50);
-    assert_eq!(parse(&text).map_err(|errors| errors.len()).err(), Some(20));
+    assert_eq!(Scenario::parse(&text).map_err(|errors| errors.len()).err(), Some(20));
 }
 
 #[test]

@@ -4,22 +4,22 @@ use std::rc::Rc;
 
 use highwater_engine::{Fact, PartitionId};
 use highwater_protocol::Generation;
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{
-    Completion, Fit, Overrides, RunOutcome, Scenario, ScriptEnd, Timeline, library, parse,
-};
+use highwater_scenario::{Completion, Fit, RunOutcome, ScriptEnd, Timeline, library};
 
 fn sweep(scenario: Scenario, base: &str) -> impl Iterator<Item = (Position, Timeline)> {
-    let (scenario, base) = (Rc::new(scenario), Overrides::read(base).unwrap());
+    let (scenario, base) = (Rc::new(scenario), Settings::read(base).unwrap());
     Position::all().map(move |at| {
-        (at, Timeline::play(Rc::clone(&scenario), at.settings(&scenario, &base)).unwrap())
+        (at, Timeline::run(Rc::clone(&scenario), at.apply(&scenario, &base)).unwrap())
     })
 }
 
 fn assert_library_completes(base: &str) {
     let (mut runs, mut incomplete) = (0, Vec::new());
     for slug in library::slugs() {
-        for (at, run) in sweep(library::load(slug).unwrap(), base) {
+        for (at, run) in sweep(library::scenario(slug).unwrap(), base) {
             runs += 1;
             let (end, id) = (run.last(), highwater_engine::PartitionId(0));
             let log = end
@@ -64,8 +64,9 @@ fn texts_with_fixed_numbers_reach_their_end() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../compat/fdaeafd/scenarios");
     let mut deviated = 0;
     for file in std::fs::read_dir(folder).unwrap() {
-        let scenario = parse(&std::fs::read_to_string(file.unwrap().path()).unwrap()).unwrap();
-        let slug = scenario.slug.clone();
+        let scenario =
+            Scenario::parse(&std::fs::read_to_string(file.unwrap().path()).unwrap()).unwrap();
+        let slug = scenario.slug().to_owned();
         // These two stay down for 9 s and wait for a loss. Their release's session is 6 s, so the
         // follower leaves the ISR and fetches the record again.
         let stuck_at = match &*slug {
@@ -93,7 +94,7 @@ fn texts_with_fixed_numbers_reach_their_end() {
 #[track_caller]
 fn assert_grid(link: &str, count: fn(RunOutcome) -> u32, expected: impl Fn(Position) -> u32) {
     let (slug, base) = link.split_once('?').unwrap_or((link, ""));
-    for (at, run) in sweep(library::load(slug).unwrap(), base) {
+    for (at, run) in sweep(library::scenario(slug).unwrap(), base) {
         assert_eq!(count(run.outcome()), expected(at), "{link} {at:?}");
     }
 }
@@ -198,9 +199,10 @@ fn ack_lost() {
 /// A zone without the leader would make too few replicas look sufficient.
 #[test]
 fn a_lost_zone_has_the_leader_at_every_position() {
-    let playground = parse(highwater_scenario::failures::text("zone-lost").unwrap()).unwrap();
+    let playground =
+        Scenario::parse(highwater_scenario::failures::text("zone-lost").unwrap()).unwrap();
     for scenario in ["two-zones", "three-zones"]
-        .map(|slug| library::load(slug).unwrap())
+        .map(|slug| library::scenario(slug).unwrap())
         .into_iter()
         .chain([playground])
     {
@@ -209,7 +211,7 @@ fn a_lost_zone_has_the_leader_at_every_position() {
             let has_stopped = run.events().any(
                 |it| matches!(it.fact, Fact::Stopped { broker, .. } if Some(broker) == leader),
             );
-            assert!(has_stopped, "{} {at:?}", run.scenario().slug);
+            assert!(has_stopped, "{} {at:?}", run.model().slug());
         }
     }
 }

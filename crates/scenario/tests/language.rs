@@ -3,23 +3,26 @@
 use std::rc::Rc;
 
 use highwater_protocol::Generation;
-use highwater_scenario::{Contrast, Overrides, Scenario, Timeline, format, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, library};
 use proptest::prelude::*;
 use proptest::test_runner::FileFailurePersistence;
 
 /// Line numbers are not part of what a scenario says.
 fn without_lines(mut scenario: Scenario) -> Scenario {
-    for statement in &mut scenario.script {
+    for statement in scenario.script_mut() {
         statement.line = 0;
     }
     scenario
 }
 
 fn check_round_trip(text: &str) {
-    let Ok(scenario) = parse(text) else { return };
-    let written = format(&scenario);
-    let again = parse(&written).unwrap_or_else(|errors| panic!("{errors:?}\nin\n{written}"));
-    assert_eq!(format(&again), written);
+    let Ok(scenario) = Scenario::parse(text) else { return };
+    let written = scenario.to_string();
+    let again =
+        Scenario::parse(&written).unwrap_or_else(|errors| panic!("{errors:?}\nin\n{written}"));
+    assert_eq!(again.to_string(), written);
     assert_eq!(without_lines(again), without_lines(scenario));
 }
 
@@ -27,7 +30,7 @@ fn check_round_trip(text: &str) {
 fn the_library_survives_being_written_and_read() {
     for slug in library::slugs() {
         let text = library::text(slug).expect("the slug is in the library");
-        assert!(parse(&text).is_ok(), "{slug}");
+        assert!(Scenario::parse(&text).is_ok(), "{slug}");
         check_round_trip(&text);
     }
 }
@@ -186,7 +189,7 @@ proptest! {
         }
         let text: String = letters.into_iter().collect();
         check_round_trip(&text);
-        if let Err(errors) = parse(&text) {
+        if let Err(errors) = Scenario::parse(&text) {
             prop_assert!(!errors.is_empty() && errors.len() <= 20);
             let lines = text.lines().count() as u32;
             for error in errors {
@@ -204,7 +207,7 @@ proptest! {
             text.push_str(&line.replace('$', &format!("r{number}x")));
             text.push('\n');
         }
-        prop_assert!(parse(&text).is_ok(), "{:?}", parse(&text));
+        prop_assert!(Scenario::parse(&text).is_ok(), "{:?}", Scenario::parse(&text));
         check_round_trip(&text);
     }
 }
@@ -212,7 +215,7 @@ proptest! {
 #[test]
 fn a_scenario_is_written_in_one_way() {
     let text = format!("{SETUP}produce r  x1 to one acks=all\nexpect isr one-0 = 5,1 in kip320+\n");
-    let written = format(&parse(&text).expect("it is valid"));
+    let written = Scenario::parse(&text).expect("it is valid").to_string();
     let expected = "\
 scenario all-of-it
 title ko \"제목\"
@@ -235,27 +238,25 @@ expect isr one-0 = 1,5 in kip320+
 fn free_play_can_be_written_and_read() {
     for (brokers, replication_factor) in [(0, 0), (1, 1), (3, 3), (5, 9), (200, 200)] {
         let scenario = Scenario::free_play(brokers, replication_factor);
-        let again = parse(&format(&scenario)).expect("free play is valid");
+        let again = Scenario::parse(&scenario.to_string()).expect("free play is valid");
         assert_eq!(again, scenario);
     }
 }
 
 #[test]
 fn the_cluster_to_play_with_is_a_text() {
-    let scenario = parse(library::FREE_PLAY).expect("it reads");
-    let mut made = highwater_scenario::Scenario::free_play(3, 3);
-    made.timings = scenario.timings;
-    assert_eq!(scenario, made);
-    assert_eq!(scenario.timings, highwater_engine::config::Timings::defaults());
+    let scenario = Scenario::parse(library::FREE_PLAY).expect("it reads");
+    assert_eq!(scenario, Scenario::free_play(3, 3));
+    assert_eq!(*scenario.timings(), highwater_engine::config::Timings::defaults());
 }
 
 #[test]
 fn what_editors_add_to_a_text_changes_nothing() {
     let text = library::text("kip101-loss").expect("it is in the library");
-    let plain = parse(&text);
+    let plain = Scenario::parse(&text);
     assert!(plain.is_ok());
-    assert_eq!(parse(&format!("\u{feff}{text}")), plain, "a byte order mark");
-    assert_eq!(parse(&text.replace('\n', "\r\n")), plain, "the line ends of Windows");
+    assert_eq!(Scenario::parse(&format!("\u{feff}{text}")), plain, "a byte order mark");
+    assert_eq!(Scenario::parse(&text.replace('\n', "\r\n")), plain, "the line ends of Windows");
 }
 
 /// What a run says, by the settings that its lines are for.
@@ -265,18 +266,18 @@ fn a_line_can_be_for_one_setting() {
                 topic t rf=2\nsay en \"one\" in min.insync.replicas=1\n\
                 say en \"two\" in min.insync.replicas=2\nsay en \"on\" in unclean.leader.election.enable=true\n\
                 say en \"old\" in min.insync.replicas=1 in ..strict\n";
-    let scenario = Rc::new(parse(text).expect("it can be read"));
-    let Contrast(sides) = scenario.contrast.expect("it compares");
+    let scenario = Rc::new(Scenario::parse(text).expect("it can be read"));
+    let sides = scenario.contrast().expect("it compares");
     let said = |overrides| {
-        let timeline = Timeline::play(Rc::clone(&scenario), overrides).expect("it can be played");
+        let timeline = Timeline::run(Rc::clone(&scenario), overrides).expect("it can be played");
         let said: Vec<String> =
             timeline.narrations().map(|(_, text)| text.english().to_owned()).collect();
         said
     };
     assert_eq!(sides.map(said), [["one"], ["two"]]);
-    assert_eq!(said(Overrides::default()), ["one"], "as the topic has it");
-    let three = Overrides { min_insync_replicas: Some(3), ..Overrides::default() };
+    assert_eq!(said(Settings::default()), ["one"], "as the topic has it");
+    let three = Settings::NONE.with_min_insync_replicas(Some(3));
     assert!(said(three).is_empty());
-    assert_eq!(said(Overrides::of_generation(Generation::Hw)), ["one", "on", "old"]);
+    assert_eq!(said(Settings::of_generation(Generation::Hw)), ["one", "on", "old"]);
     check_round_trip(text);
 }

@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use highwater_protocol::Generation;
-use highwater_scenario::{
-    Action, Contrast, Held, Overrides, Scenario, ScriptEnd, Timeline, conformance, library, parse,
-};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Action, Held, ScriptEnd, Timeline, conformance, library};
 
 use crate::support::made_wrong;
 
@@ -13,14 +13,14 @@ mod support;
 
 fn load(slug: &str) -> Scenario {
     let text = library::text(slug).expect("the slug is in the library");
-    parse(&text).unwrap_or_else(|errors| {
+    Scenario::parse(&text).unwrap_or_else(|errors| {
         let lines: Vec<String> = errors.iter().map(ToString::to_string).collect();
         panic!("{slug}:\n{}", lines.join("\n"))
     })
 }
 
 fn play(scenario: &Rc<Scenario>, generation: Generation) -> Timeline {
-    Timeline::play_strict(Rc::clone(scenario), Overrides::of_generation(generation))
+    Timeline::run_strict(Rc::clone(scenario), Settings::of_generation(generation))
         .expect("the scenario fits together")
 }
 
@@ -43,10 +43,7 @@ fn every_script_ends_with_all_its_expectations_held() {
                 matches!(expectation.held, Held::Yes | Held::NotForThisGeneration),
                 "{slug} under {generation}, line {}: expected {}, found {:?}",
                 expectation.line,
-                highwater_scenario::format::format_condition(
-                    timeline.scenario(),
-                    &expectation.condition
-                ),
+                timeline.model().format_condition(&expectation.condition),
                 expectation.found,
             );
         }
@@ -77,8 +74,8 @@ fn narration_is_in_both_languages_and_goes_step_by_step() {
             count += 1;
         }
         assert!((5..=9).contains(&count), "{slug} under {generation}: {count} texts");
-        let scenario = timeline.scenario();
-        for text in [&scenario.title, &scenario.about] {
+        let scenario = timeline.model();
+        for text in [scenario.title(), scenario.about()] {
             assert!(text.ko.is_some() && text.en.is_some(), "{slug}: {text:?}");
         }
     });
@@ -89,8 +86,8 @@ fn narration_is_in_both_languages_and_goes_step_by_step() {
 fn every_scenario_compares_something_or_asks() {
     for slug in library::slugs() {
         let scenario = load(slug);
-        let run = play(&Rc::new(scenario.clone()), scenario.generation);
-        assert!(scenario.contrast.is_some() || run.predictions().next().is_some(), "{slug}");
+        let run = play(&Rc::new(scenario.clone()), scenario.generation());
+        assert!(scenario.contrast().is_some() || run.predictions().next().is_some(), "{slug}");
     }
 }
 
@@ -131,8 +128,8 @@ fn no_text_has_a_verdict_of_its_own() {
 /// Whatever is told in a figure: the library, and the hazards beside it.
 fn told() -> Vec<Rc<Scenario>> {
     let texts = conformance::slugs().filter_map(conformance::text);
-    let hazards = texts.map(|text| parse(text).expect("it can be read"));
-    let hazards = hazards.filter(|scenario| scenario.contrast.is_some());
+    let hazards = texts.map(|text| Scenario::parse(text).expect("it can be read"));
+    let hazards = hazards.filter(|scenario| scenario.contrast().is_some());
     library::slugs().map(load).chain(hazards).map(Rc::new).collect()
 }
 
@@ -141,12 +138,12 @@ fn told() -> Vec<Rc<Scenario>> {
 fn titles_and_texts_fit_into_a_figure() {
     let mut too_long = Vec::new();
     for scenario in told() {
-        let slug = &scenario.slug;
+        let slug = scenario.slug();
         let texts = scenario
-            .script
+            .script()
             .iter()
             .filter_map(|statement| Some((statement.line, statement.action.caption()?, 90, 170)));
-        for (line, text, korean, english) in texts.chain([(0, &scenario.title, 24, 44)]) {
+        for (line, text, korean, english) in texts.chain([(0, scenario.title(), 24, 44)]) {
             for (words, most) in [(text.korean(), korean), (text.english(), english)] {
                 let length = words.chars().count();
                 if most < length {
@@ -173,13 +170,13 @@ fn the_first_text_stands_before_anything_happens() {
 fn both_sides_of_a_contrast_are_told_to_the_end() {
     let mut compared = 0;
     for scenario in told() {
-        let slug = &scenario.slug;
-        let Some(Contrast(sides)) = &scenario.contrast else { continue };
+        let slug = scenario.slug();
+        let Some(sides) = &scenario.contrast() else { continue };
         compared += 1;
-        let own = scenario.settings(&Overrides::default());
+        let own = scenario.effective_settings(&Settings::default());
         assert!(sides.iter().any(|side| side.over(&own) == own), "{slug}: neither side is its own");
         let counts = sides.map(|side| {
-            let timeline = Timeline::play(Rc::clone(&scenario), side).expect("it fits together");
+            let timeline = Timeline::run(Rc::clone(&scenario), side).expect("it fits together");
             assert_eq!(timeline.script_end(), &ScriptEnd::Finished, "{slug} with {side:?}");
             for expectation in timeline.expectations() {
                 let line = expectation.line;
@@ -198,9 +195,9 @@ fn slugs_are_unique_and_are_the_scenarios_own() {
     let slugs: Vec<&str> = library::slugs().collect();
     for (index, slug) in slugs.iter().enumerate() {
         assert!(!slugs[..index].contains(slug), "{slug}");
-        assert_eq!(&*load(slug).slug, *slug);
+        assert_eq!(&*load(slug).slug(), *slug);
     }
-    assert_eq!(load("rolling-restart-epoch").generation, Generation::Kip320);
+    assert_eq!(load("rolling-restart-epoch").generation(), Generation::Kip320);
     assert!(library::text("no-such-scenario").is_none());
 }
 
@@ -208,13 +205,13 @@ fn slugs_are_unique_and_are_the_scenarios_own() {
 fn every_expectation_can_fail() {
     for slug in library::slugs() {
         let scenario = load(slug);
-        for (index, statement) in scenario.script.iter().enumerate() {
+        for (index, statement) in scenario.script().iter().enumerate() {
             let Action::Expect(condition) = &statement.action else { continue };
             let mut mutated = scenario.clone();
-            mutated.script[index].action = Action::Expect(made_wrong(condition));
+            mutated.script_mut()[index].action = Action::Expect(made_wrong(condition));
             let generation = statement.generations.iter().next().expect("never empty");
-            let overrides = statement.under.over(&Overrides::of_generation(generation));
-            let timeline = Timeline::play(Rc::new(mutated), overrides).expect("it fits together");
+            let overrides = statement.under.over(&Settings::of_generation(generation));
+            let timeline = Timeline::run(Rc::new(mutated), overrides).expect("it fits together");
             let failed = timeline.expectations().iter().filter(|e| e.held == Held::No);
             let lines: Vec<u32> = failed.map(|expectation| expectation.line).collect();
             assert_eq!(lines, [statement.line], "{slug} under {generation}");

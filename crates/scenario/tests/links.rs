@@ -8,8 +8,9 @@ use highwater_engine::config::PartitionId;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Generation};
-use highwater_scenario::link::{Note, RunLink};
-use highwater_scenario::{Overrides, Timeline, library};
+use highwater_scenario::Settings;
+use highwater_scenario::link::{Link, Note};
+use highwater_scenario::{Timeline, library};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::{FileFailurePersistence, TestRng, TestRunner};
@@ -20,13 +21,13 @@ use commands::{any_command, any_group};
 mod commands;
 
 /// Plays what a link says; `None` where it names no scenario, which whoever opens it has to say.
-fn play(link: &mut RunLink) -> Option<Timeline> {
-    let scenario = library::load(&link.slug)?;
+fn play(link: &mut Link) -> Option<Timeline> {
+    let scenario = library::scenario(&link.slug)?;
     Some(link.play(Rc::new(scenario)).expect("the library fits together"))
 }
 
 /// What the page lets a reader set.
-fn any_overrides() -> impl Strategy<Value = Overrides> {
+fn any_overrides() -> impl Strategy<Value = Settings> {
     let unclean = [UncleanElection::Disabled, UncleanElection::Enabled];
     let acks = [Acks::None, Acks::Leader, Acks::All];
     (
@@ -38,20 +39,20 @@ fn any_overrides() -> impl Strategy<Value = Overrides> {
         (prop::option::of(prop::sample::select(acks.to_vec())), any_group()),
         prop::option::of(0..60_000_u64),
     )
-        .prop_map(|(generation, brokers, rf, min, unclean, (acks, group), lag)| Overrides {
-            generation,
-            brokers,
-            replication_factor: rf,
-            min_insync_replicas: min,
-            unclean,
-            acks,
-            group,
-            replica_lag_time_max: lag,
+        .prop_map(|(generation, brokers, rf, min, unclean, (acks, group), lag)| {
+            group
+                .with_generation(generation)
+                .with_brokers(brokers)
+                .with_replication_factor(rf)
+                .with_min_insync_replicas(min)
+                .with_unclean(unclean)
+                .with_acks(acks)
+                .with_replica_lag_time_max(lag)
         })
 }
 
 /// A scenario of the library after a reader has played with it, and a position.
-fn any_session() -> impl Strategy<Value = (RunLink, u64)> {
+fn any_session() -> impl Strategy<Value = (Link, u64)> {
     // The one wish that is not refused at once and that no text can have.
     let is_sayable = |command: &Command| !matches!(command, Command::Grow(_, 0));
     let act = prop_oneof![
@@ -65,9 +66,9 @@ fn any_session() -> impl Strategy<Value = (RunLink, u64)> {
         any::<prop::sample::Index>(),
     )
         .prop_map(|(slug, overrides, acts, at)| {
-            let scenario = library::load(slug).expect("it is in the library");
+            let scenario = library::scenario(slug).expect("it is in the library");
             let mut timeline =
-                Timeline::play(Rc::new(scenario), overrides).expect("the library fits together");
+                Timeline::run(Rc::new(scenario), overrides).expect("the library fits together");
             for (act, place, at_end) in acts {
                 let len = timeline.len();
                 let position = if at_end { len } else { place.index(len + 1) };
@@ -78,7 +79,7 @@ fn any_session() -> impl Strategy<Value = (RunLink, u64)> {
                 };
             }
             let at = at.index(timeline.len() + 1);
-            (RunLink::to(slug, &timeline, at), timeline.last().digest())
+            (Link::to(slug, &timeline, at), timeline.last().digest())
         })
 }
 
@@ -94,7 +95,7 @@ proptest! {
     #[test]
     fn a_link_makes_the_same_run_again((link, digest) in any_session()) {
         let text = link.write();
-        let mut read = RunLink::read(&text);
+        let mut read = Link::read(&text);
         prop_assert_eq!(&read, &link);
         prop_assert_eq!(read.write(), text);
         let again = play(&mut read).expect("it is in the library");
@@ -130,7 +131,7 @@ fn a_damaged_link_leads_to_the_same_run_or_says_that_it_does_not() {
             let (kind, place) = (0..4_usize, any::<u16>());
             let (kind, place) = (kind, place).new_tree(&mut runner).expect("a place").current();
             let damaged = damaged(&text, kind, place.into());
-            let mut read = RunLink::read(&damaged);
+            let mut read = Link::read(&damaged);
             if read == link {
                 same += 1;
                 continue;
@@ -148,11 +149,11 @@ fn a_damaged_link_leads_to_the_same_run_or_says_that_it_does_not() {
 #[test]
 fn what_is_done_to_a_cluster_of_one_broker_is_in_its_link() {
     // The only broker that is left is broker 1, and no text of a scenario can say so.
-    let mut link = RunLink::read("hw-gate?brokers=1");
+    let mut link = Link::read("hw-gate?brokers=1");
     let mut timeline = play(&mut link).expect("it is in the library");
     let produce = Command::Produce(Produce::new("m9", PartitionId(0)));
     timeline.act(timeline.len(), produce).expect("it runs");
-    let mut again = RunLink::read(&RunLink::to("hw-gate", &timeline, 0).write());
+    let mut again = Link::read(&Link::to("hw-gate", &timeline, 0).write());
     let played = play(&mut again).expect("it is in the library");
     assert_eq!(again.notes, []);
     assert_eq!(played.last().digest(), timeline.last().digest());
@@ -160,12 +161,12 @@ fn what_is_done_to_a_cluster_of_one_broker_is_in_its_link() {
 
 #[test]
 fn hundreds_of_deeds_are_in_a_link() {
-    let mut timeline = play(&mut RunLink::read("two-crashes")).expect("it is in the library");
+    let mut timeline = play(&mut Link::read("two-crashes")).expect("it is in the library");
     for deed in 0..250 {
         let broker = BrokerId(deed % 3);
         timeline.act(timeline.len(), Command::Flush(broker)).expect("it is there");
     }
-    let mut again = RunLink::read(&RunLink::to("two-crashes", &timeline, 0).write());
+    let mut again = Link::read(&Link::to("two-crashes", &timeline, 0).write());
     let played = play(&mut again).expect("it is in the library");
     assert_eq!((again.notes, played.deeds().len()), (Vec::new(), 250));
     assert_eq!(played.fingerprint(), timeline.fingerprint());
@@ -173,17 +174,17 @@ fn hundreds_of_deeds_are_in_a_link() {
 
 #[test]
 fn what_does_not_hold_is_noted_with_what_does() {
-    let mut link = RunLink::read("hw-gate?brokers=2&rf=5&lag=1&do=0:k9&at=99999");
+    let mut link = Link::read("hw-gate?brokers=2&rf=5&lag=1&do=0:k9&at=99999");
     let timeline = play(&mut link).expect("it is in the library");
     let end = format!("at={}", timeline.len());
     let notes = [("rf=5", "rf=2"), ("lag=1", "lag=1000"), ("0:k9", ""), ("at=99999", &end)];
     assert_eq!(link.notes, notes.map(|(part, instead)| Note::instead(part, instead)));
     assert_eq!(
         link,
-        RunLink {
+        Link {
             notes: link.notes.clone(),
             deeds: link.deeds.clone(),
-            ..RunLink::to("hw-gate", &timeline, timeline.len())
+            ..Link::to("hw-gate", &timeline, timeline.len())
         }
     );
 }

@@ -5,7 +5,9 @@ use std::rc::Rc;
 
 use highwater_engine::PartitionId;
 use highwater_protocol::BrokerId;
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, format, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, ScriptEnd, Timeline};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -13,10 +15,11 @@ use proptest::test_runner::RngSeed;
 #[track_caller]
 fn holds(cluster: &str, lines: &str) -> Timeline {
     let text = format!("scenario x\ncluster {cluster}\n{}", lines.replace(';', "\n"));
-    let scenario = parse(&text).unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]));
+    let scenario = Scenario::parse(&text).unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]));
     let again =
-        Timeline::play(Rc::new(parse(&format(&scenario)).unwrap()), Overrides::NONE).unwrap();
-    let run = Timeline::play(Rc::new(scenario), Overrides::NONE).unwrap();
+        Timeline::run(Rc::new(Scenario::parse(&scenario.to_string()).unwrap()), Settings::NONE)
+            .unwrap();
+    let run = Timeline::run(Rc::new(scenario), Settings::NONE).unwrap();
     assert_eq!(run.script_end(), &ScriptEnd::Finished, "{text}");
     for expectation in run.expectations() {
         assert_eq!(expectation.held, Held::Yes, "{expectation:?}\n{text}");
@@ -224,8 +227,7 @@ fn the_offsets_topic_inherits_the_minimum_and_a_slider_replaces_it() {
     let minimums =
         |run: &Timeline| [0, 1].map(|id| run.last().min_insync_replicas(PartitionId(id)));
     assert_eq!(minimums(&run), [2, 2]);
-    let changed =
-        Timeline::play(run.scenario().clone(), Overrides::read("min=3").unwrap()).unwrap();
+    let changed = Timeline::run(run.model().clone(), Settings::read("min=3").unwrap()).unwrap();
     assert_eq!(minimums(&changed), [3, 3]);
 }
 
@@ -265,7 +267,7 @@ fn errors_name_what_is_accepted() {
     ] {
         let setup =
             "scenario x\ncluster brokers=101,102 broker.rack=a,b generation=elr\ntopic t rf=2";
-        let found = parse(&format!("{setup}\n{line}")).unwrap_err()[0].to_string();
+        let found = Scenario::parse(&format!("{setup}\n{line}")).unwrap_err()[0].to_string();
         assert!(found.starts_with("4:") && found.contains(error), "{found}");
     }
 }

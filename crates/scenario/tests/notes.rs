@@ -4,8 +4,8 @@ use std::fs;
 use std::path::Path;
 
 use highwater_scenario::link::TEXT_MAX;
-use highwater_scenario::parse::parse_with_notes;
-use highwater_scenario::{Text, conformance, failures, library, parse};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Text, conformance, failures, library};
 
 const SCRIPT: &str = "scenario x\ncluster brokers=1 generation=elr\ntopic t rf=1\nproduce m\n";
 
@@ -20,8 +20,8 @@ recovery en "R"
 recovery command "echo \"a\" # b"
 prevention ko "예방""#
     );
-    let (scenario, notes) = parse_with_notes(&text).unwrap();
-    assert_eq!(scenario, parse(SCRIPT).unwrap());
+    let (scenario, notes) = Scenario::parse_with_notes(&text).unwrap();
+    assert_eq!(scenario, Scenario::parse(SCRIPT).unwrap());
     let questions: Vec<_> =
         notes.questions.iter().map(|q| (q.english(), q.ko.as_deref())).collect();
     assert_eq!(questions, [("A?", None), ("B?", Some("나?"))]);
@@ -29,7 +29,7 @@ prevention ko "예방""#
     assert_eq!(texts.map(Text::english), ["L", "R", "예방"]);
     assert_eq!(notes.recovery.commands, ["echo \"a\" # b".into()]);
     assert!(notes.prevention.commands.is_empty());
-    assert!(parse(&format!("lesson en \"L\"\n{SCRIPT}")).is_ok());
+    assert!(Scenario::parse(&format!("lesson en \"L\"\n{SCRIPT}")).is_ok());
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn errors_in_notes_name_their_place() {
         ("question en \"a\" in hw", "5:17: unexpected text after the statement"),
         ("leson en \"a\"", "did you mean `lesson`?"),
     ] {
-        let error = parse(&format!("{SCRIPT}{lines}")).unwrap_err()[0].to_string();
+        let error = Scenario::parse(&format!("{SCRIPT}{lines}")).unwrap_err()[0].to_string();
         assert!(error.contains(expected), "{error}");
     }
 }
@@ -76,8 +76,8 @@ fn every_scenario_file_is_listed() {
         if path.is_dir() {
             paths.extend(fs::read_dir(path).unwrap().map(|entry| entry.unwrap().path()));
         } else if path.extension().is_some_and(|extension| extension == "hw") {
-            let scenario = parse(&fs::read_to_string(&path).unwrap()).unwrap();
-            assert!(listed.contains(&&*scenario.slug), "{} is not in library.txt", path.display());
+            let scenario = Scenario::parse(&fs::read_to_string(&path).unwrap()).unwrap();
+            assert!(listed.contains(&scenario.slug()), "{} is not in library.txt", path.display());
             files += 1;
         }
     }

@@ -5,13 +5,16 @@ use std::rc::Rc;
 use highwater_engine::reconcile::Discrepancy;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Fact, PartitionId};
+use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::timeline::Summary;
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, library, parse};
+use highwater_scenario::{Held, ScriptEnd, Timeline, library};
 
 fn play(text: &str, settings: &str) -> Timeline {
     let run =
-        Timeline::play(Rc::new(parse(text).unwrap()), Overrides::read(settings).unwrap()).unwrap();
+        Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::read(settings).unwrap())
+            .unwrap();
     assert_eq!(*run.script_end(), ScriptEnd::Finished, "{text}");
     run
 }
@@ -45,16 +48,16 @@ fn a_run_has_the_same_summary_with_and_without_a_timeline() {
     let failures = Failure::all().map(|failure| failure.text.to_owned());
     let mut partial = 0;
     for text in library::slugs().filter_map(library::text).chain(failures) {
-        let scenario = Rc::new(parse(&text).unwrap());
+        let scenario = Rc::new(Scenario::parse(&text).unwrap());
         for settings in ["", "rf=1&min=1&acks=0", "rf=4&min=1&unclean=on", "gen=kip101"] {
-            let settings = Overrides::read(settings).unwrap();
-            let watched = Timeline::play(Rc::clone(&scenario), settings).unwrap();
-            let summary = Summary::play(&scenario, &text, settings).unwrap();
-            assert_eq!(summary, watched.summary(&text), "{} {settings:?}", scenario.slug);
+            let settings = Settings::read(settings).unwrap();
+            let watched = Timeline::run(Rc::clone(&scenario), settings).unwrap();
+            let summary = Summary::play(&scenario, settings).unwrap();
+            assert_eq!(summary, watched.summary(), "{} {settings:?}", scenario.slug());
             let went_offline = watched.events().any(|event| {
                 matches!(event.fact, Fact::WentOffline { partition, .. } if !watched.last().config().is_internal(partition))
             });
-            assert_eq!(summary.outcome.went_offline, went_offline, "{}", scenario.slug);
+            assert_eq!(summary.outcome.went_offline, went_offline, "{}", scenario.slug());
             partial += usize::from(summary.is_partial);
         }
     }

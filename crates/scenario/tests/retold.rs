@@ -5,14 +5,16 @@ use std::rc::Rc;
 use highwater_engine::Command;
 use highwater_engine::command::Stop;
 use highwater_protocol::Generation;
-use highwater_scenario::retold::retold;
-use highwater_scenario::{Overrides, Timeline, format, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::retold::as_scenario;
+use highwater_scenario::{Timeline, library};
 
 /// Every event in full, with its partition's name in place of the id.
 fn named_events(run: &Timeline) -> Vec<String> {
     let named = run.events().map(|event| match event.fact.partition() {
         Some(id) => {
-            format!("{event:?}").replace(&format!("{id:?}"), &run.scenario().partition_name(id))
+            format!("{event:?}").replace(&format!("{id:?}"), &run.model().partition_name(id))
         }
         None => format!("{event:?}"),
     });
@@ -23,10 +25,10 @@ fn named_events(run: &Timeline) -> Vec<String> {
 fn a_run_is_told_as_a_text_that_does_the_same() {
     let mut told = 0;
     for slug in library::slugs() {
-        let scenario = Rc::new(library::load(slug).expect("it is in the library"));
+        let scenario = Rc::new(library::scenario(slug).expect("it is in the library"));
         for generation in Generation::ALL {
-            let settings = Overrides::of_generation(generation);
-            let mut timeline = Timeline::play(Rc::clone(&scenario), settings).expect("it starts");
+            let settings = Settings::of_generation(generation);
+            let mut timeline = Timeline::run(Rc::clone(&scenario), settings).expect("it starts");
             // One after the other, so that the second is done to what came of the first.
             for part in [3, 2] {
                 let at = timeline.len() / part;
@@ -36,14 +38,15 @@ fn a_run_is_told_as_a_text_that_does_the_same() {
                 if timeline.act(at, Command::Stop(last.id, Stop::Crash)).is_err() {
                     continue;
                 }
-                let new = retold(&timeline);
+                let new = as_scenario(&timeline);
                 let new = new.unwrap_or_else(|| panic!("{slug} under {generation} at {at}"));
-                let read = parse(&format(&new)).unwrap_or_else(|wrong| panic!("{slug}: {wrong:?}"));
-                let again = Timeline::play(Rc::new(read), Overrides::default()).expect("it starts");
+                let read = Scenario::parse(&new.to_string())
+                    .unwrap_or_else(|wrong| panic!("{slug}: {wrong:?}"));
+                let again = Timeline::run(Rc::new(read), Settings::default()).expect("it starts");
                 let last = timeline.events().next_back().expect("a broker stopped");
                 let there = again.position_of(last.id).expect("it happens again");
                 let place = format!("{slug} under {generation} at {at}");
-                if again.scenario().partition_count() == scenario.partition_count() {
+                if again.model().partition_count() == scenario.partition_count() {
                     assert_eq!(
                         again.state_at(there).events_digest(),
                         timeline.last().events_digest(),

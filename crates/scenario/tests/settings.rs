@@ -2,12 +2,11 @@
 
 use std::rc::Rc;
 
-use highwater_scenario::format::format_command;
-use highwater_scenario::retold::retold;
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::retold::as_scenario;
 use highwater_scenario::roles::Role;
-use highwater_scenario::{
-    Completion, DeviationKind, Fit, Held, Overrides, ScriptEnd, Timeline, format, library, parse,
-};
+use highwater_scenario::{Completion, DeviationKind, Fit, Held, ScriptEnd, Timeline, library};
 
 /// A scenario of these lines; `;` ends a line.
 fn text(script: &str) -> String {
@@ -17,10 +16,10 @@ fn text(script: &str) -> String {
 }
 
 fn play(script: &str, settings: &str) -> Timeline {
-    let scenario = parse(&text(script)).unwrap();
-    let written = format(&scenario);
-    assert_eq!(format(&parse(&written).unwrap()), written);
-    Timeline::play(Rc::new(scenario), Overrides::read(settings).unwrap()).unwrap()
+    let scenario = Scenario::parse(&text(script)).unwrap();
+    let written = scenario.to_string();
+    assert_eq!(Scenario::parse(&written).unwrap().to_string(), written);
+    Timeline::run(Rc::new(scenario), Settings::read(settings).unwrap()).unwrap()
 }
 
 #[track_caller]
@@ -34,7 +33,7 @@ fn holds(script: &str, settings: &str) -> Timeline {
 fn commands(script: &str, settings: &str) -> String {
     let run = holds(script, settings);
     let commands = run.executed().iter().filter_map(|done| done.action.command());
-    commands.map(|command| format_command(run.scenario(), command)).collect::<Vec<_>>().join("; ")
+    commands.map(|command| run.model().format_command(command)).collect::<Vec<_>>().join("; ")
 }
 
 #[test]
@@ -119,7 +118,7 @@ fn errors_name_place_and_cause() {
         ("until leader < 1", "4:14: unexpected input"),
         ("say en \"{leder}\" always", "did you mean `leader`?"),
     ] {
-        let errors = parse(&text(script)).unwrap_err();
+        let errors = Scenario::parse(&text(script)).unwrap_err();
         assert!(
             errors.len() == 1 && errors[0].to_string().contains(expected),
             "{script}: {}",
@@ -176,8 +175,8 @@ fn another_version_keeps_the_captions_only_if_the_records_fare_alike() {
 
 #[test]
 fn last_replica_standing_gets_down_to_one_of_five() {
-    let scenario = Rc::new(library::load("last-replica-standing").unwrap());
-    let run = Timeline::play(scenario, Overrides::read("rf=5").unwrap()).unwrap();
+    let scenario = Rc::new(library::scenario("last-replica-standing").unwrap());
+    let run = Timeline::run(scenario, Settings::read("rf=5").unwrap()).unwrap();
     let state = run.state_at(run.captions().nth(2).unwrap().position);
     let running: Vec<bool> = state.brokers().iter().map(|broker| broker.is_up()).collect();
     assert_eq!(running, [true, false, false, false, false]);
@@ -208,7 +207,7 @@ fn the_outcome_times_an_outage() {
 fn traffic(failure: &str, settings: &str) -> [u32; 4] {
     let run =
         holds(&format!("traffic 10/s; wait 1s; {failure}; traffic off; until quiet"), settings);
-    assert!(retold(&run).is_some());
+    assert!(as_scenario(&run).is_some());
     let outcome = run.outcome();
     [outcome.acknowledged, outcome.lost, outcome.rejected + outcome.unknown, outcome.duplicated]
 }
@@ -279,7 +278,7 @@ fn what_a_replaced_leader_acknowledges_is_lost_before_it_truncates() {
 
 #[test]
 fn an_unreadable_for_is_one_error() {
-    let errors = parse(&text("for b in all\u{1b}[0m;wait 1s;end")).unwrap_err();
+    let errors = Scenario::parse(&text("for b in all\u{1b}[0m;wait 1s;end")).unwrap_err();
     assert_eq!(errors.iter().map(|error| error.line).collect::<Vec<_>>(), [4]);
 }
 

@@ -2,13 +2,15 @@
 
 use std::rc::Rc;
 
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, ScriptEnd, Timeline};
 
 fn play(script: &str) -> Timeline {
     let setup =
         "scenario s\ncluster brokers=3 generation=elr\ntopic t rf=3 min.insync.replicas=2\n";
-    let scenario = parse(&format!("{setup}{script}")).expect("it can be read");
-    Timeline::play(Rc::new(scenario), Overrides::default()).expect("it fits together")
+    let scenario = Scenario::parse(&format!("{setup}{script}")).expect("it can be read");
+    Timeline::run(Rc::new(scenario), Settings::default()).expect("it fits together")
 }
 
 /// What became of the expectations, in order.

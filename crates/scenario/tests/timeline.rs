@@ -9,10 +9,10 @@ use highwater_engine::{Cluster, Fact, Refusal, Weight};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Generation, Offset};
+use highwater_scenario::Settings;
 use highwater_scenario::differences::{BatchFate, Change, Difference, differences};
-use highwater_scenario::{
-    BranchId, Direction, FrameCause, Overrides, Scenario, ScriptEnd, Timeline, library, parse,
-};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{BranchId, Direction, FrameCause, ScriptEnd, Timeline, library};
 use proptest::prelude::*;
 use proptest::test_runner::FileFailurePersistence;
 
@@ -21,19 +21,19 @@ use commands::{any_command, any_group};
 #[path = "support/commands.rs"]
 mod commands;
 
-fn timeline(slug: &str, overrides: Overrides) -> Timeline {
-    let scenario = library::load(slug).expect("the slug is in the library");
-    Timeline::play(Rc::new(scenario), overrides).expect("the library fits together")
+fn timeline(slug: &str, overrides: Settings) -> Timeline {
+    let scenario = library::scenario(slug).expect("the slug is in the library");
+    Timeline::run(Rc::new(scenario), overrides).expect("the library fits together")
 }
 
 fn from_text(text: &str) -> Timeline {
-    let scenario = parse(text).unwrap_or_else(|errors| panic!("{errors:?}"));
-    Timeline::play(Rc::new(scenario), Overrides::default()).expect("what was read fits together")
+    let scenario = Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors:?}"));
+    Timeline::run(Rc::new(scenario), Settings::default()).expect("what was read fits together")
 }
 
 fn free_play() -> Timeline {
     let scenario = Scenario::free_play(3, 3);
-    Timeline::play(Rc::new(scenario), Overrides::default()).expect("free play fits together")
+    Timeline::run(Rc::new(scenario), Settings::default()).expect("free play fits together")
 }
 
 fn produce(name: &str) -> Command {
@@ -77,14 +77,14 @@ fn check_every_position(timeline: &Timeline) {
 fn any_position_of_the_library_is_the_state_that_was_there() {
     for slug in library::slugs() {
         for generation in [Generation::Hw, Generation::Kip320, Generation::Elr] {
-            check_every_position(&timeline(slug, Overrides::of_generation(generation)));
+            check_every_position(&timeline(slug, Settings::of_generation(generation)));
         }
     }
 }
 
 #[test]
 fn events_are_found_by_number_and_by_position() {
-    let timeline = timeline("unclean-election", Overrides::default());
+    let timeline = timeline("unclean-election", Settings::default());
     let mut seen = 0;
     for position in 0..=timeline.len() {
         for event in timeline.events_at(position) {
@@ -102,7 +102,7 @@ fn events_are_found_by_number_and_by_position() {
 
 #[test]
 fn positions_are_found_by_time() {
-    let timeline = timeline("kip101-loss", Overrides::default());
+    let timeline = timeline("kip101-loss", Settings::default());
     for position in 0..=timeline.len() {
         let found = timeline.position_at(timeline.time_at(position));
         assert!(position <= found);
@@ -117,7 +117,7 @@ fn positions_are_found_by_time() {
 #[test]
 fn steps_forward_and_back_meet_the_same_stops() {
     for slug in library::slugs() {
-        let timeline = timeline(slug, Overrides::default());
+        let timeline = timeline(slug, Settings::default());
         let walk = |step: &dyn Fn(usize) -> usize, from: usize| {
             let mut stops = vec![from];
             loop {
@@ -147,7 +147,7 @@ fn steps_forward_and_back_meet_the_same_stops() {
 
 #[test]
 fn a_round_ends_with_an_answered_fetch() {
-    let timeline = timeline("hw-round-trip", Overrides::default());
+    let timeline = timeline("hw-round-trip", Settings::default());
     let first = timeline.step_round(0, Direction::Forward);
     let answered = |position| {
         let events: &[highwater_engine::Event] = timeline.events_at(position);
@@ -160,7 +160,7 @@ fn a_round_ends_with_an_answered_fetch() {
 
 #[test]
 fn acting_in_the_past_leaves_the_past_alone() {
-    let mut timeline = timeline("kip101-loss", Overrides::default());
+    let mut timeline = timeline("kip101-loss", Settings::default());
     let before: Vec<u64> =
         (0..=timeline.len()).map(|position| timeline.state_at(position).digest()).collect();
     let (fork, _) = timeline.narrations().nth(2).expect("there are more texts");
@@ -192,7 +192,7 @@ fn acting_in_the_past_leaves_the_past_alone() {
 
 #[test]
 fn a_refused_command_makes_no_branch() {
-    let mut timeline = timeline("kip101-loss", Overrides::default());
+    let mut timeline = timeline("kip101-loss", Settings::default());
     let len = timeline.len();
     let refused = timeline.act(len, Command::Start(BrokerId(0)));
     assert_eq!(refused, Err(Refusal::AlreadyRunning(BrokerId(0))));
@@ -238,7 +238,7 @@ fn a_condition_that_never_holds_is_said() {
     let ScriptEnd::Stuck { line: 4, condition } = timeline.script_end() else {
         panic!("{:?}", timeline.script_end())
     };
-    let text = highwater_scenario::format::format_condition(timeline.scenario(), condition);
+    let text = timeline.model().format_condition(condition);
     assert_eq!(text, "fenced 0");
     let held: Vec<_> = timeline.expectations().iter().map(|e| e.held).collect();
     use highwater_scenario::Held;
@@ -257,21 +257,21 @@ fn a_command_that_is_refused_ends_the_script() {
 fn overrides_replace_replicas_and_keep_what_fits() {
     let text = "scenario o\ncluster brokers=2,4,6 generation=hw\n\
                 topic t partitions=2 rf=2\nassign t-0 = 6,2\n";
-    let scenario = parse(text).expect("it is valid");
-    let replicas = |overrides: Overrides| -> Vec<Vec<u8>> {
+    let scenario = Scenario::parse(text).expect("it is valid");
+    let replicas = |overrides: Settings| -> Vec<Vec<u8>> {
         let config = overrides.config(&scenario);
         let topic = &config.topics[0];
         topic.assignments.iter().map(|ids| ids.iter().map(|id| id.0).collect()).collect()
     };
-    let none = Overrides::default();
+    let none = Settings::default();
     assert_eq!(replicas(none), [[6, 2], [4, 6]]);
-    let rf = |rf| Overrides { replication_factor: Some(rf), ..none };
+    let rf = |rf| none.with_replication_factor(Some(rf));
     assert_eq!(replicas(rf(1)), [[6], [4]]);
     assert_eq!(replicas(rf(3)), [[6, 2, 4], [4, 6, 2]]);
     assert_eq!(replicas(rf(4)), [[6, 2, 4, 7], [4, 6, 7, 2]]);
-    assert_eq!(replicas(Overrides { brokers: Some(3), ..rf(9) }), [[6, 2, 4], [4, 6, 2]]);
+    assert_eq!(replicas(rf(9).with_brokers(Some(3))), [[6, 2, 4], [4, 6, 2]]);
     assert_eq!(replicas(rf(0)), [[6], [4]]);
-    let brokers = |count| Overrides { brokers: Some(count), ..none };
+    let brokers = |count| none.with_brokers(Some(count));
     assert_eq!(replicas(brokers(2)), [[2, 4], [4, 2]]);
     assert_eq!(replicas(brokers(1)), [[2], [2]]);
     let ids: Vec<u8> = brokers(5).config(&scenario).brokers.iter().map(|id| id.0).collect();
@@ -281,12 +281,13 @@ fn overrides_replace_replicas_and_keep_what_fits() {
 #[test]
 fn a_pinned_setting_is_not_changed_by_the_script() {
     let unclean = Some(UncleanElection::Disabled);
-    let settings = Overrides { unclean, ..Overrides::default() };
+    let settings = Settings::NONE.with_unclean(unclean);
     // The library's text says `set … always`; the released one does not.
     assert_eq!(timeline("unclean-election", settings).last().counters().unclean_elections, 1);
-    let released = parse(include_str!("../../../compat/fdaeafd/scenarios/unclean-election.hw"));
+    let released =
+        Scenario::parse(include_str!("../../../compat/fdaeafd/scenarios/unclean-election.hw"));
     let timeline =
-        Timeline::play_strict(Rc::new(released.expect("it is valid")), settings).expect("it fits");
+        Timeline::run_strict(Rc::new(released.expect("it is valid")), settings).expect("it fits");
     assert!(matches!(timeline.script_end(), ScriptEnd::Stuck { .. }));
     let cluster = timeline.last();
     assert_eq!(cluster.registration(PartitionId(0)).and_then(|known| known.leader), None);
@@ -295,8 +296,8 @@ fn a_pinned_setting_is_not_changed_by_the_script() {
 
 #[test]
 fn differences_name_what_another_generation_changes() {
-    let lost = timeline("kip101-loss", Overrides::default());
-    let kept = timeline("kip101-loss", Overrides::of_generation(Generation::Kip101));
+    let lost = timeline("kip101-loss", Settings::default());
+    let kept = timeline("kip101-loss", Settings::of_generation(Generation::Kip101));
     let found = differences(&lost, &kept);
     // In the end no log has it under `hw`, but that it was acknowledged and lost is what counts.
     let fate = Change { before: BatchFate::Lost, after: BatchFate::Kept };
@@ -309,7 +310,7 @@ fn differences_name_what_another_generation_changes() {
 
 #[test]
 fn another_replication_factor_places_replicas_anew_by_the_same_rule() {
-    let replicas = |overrides: Overrides| {
+    let replicas = |overrides: Settings| {
         let timeline = timeline("placement-3x3", overrides);
         let first = timeline.state_at(0);
         let lists = first.partitions().map(|id| {
@@ -318,10 +319,8 @@ fn another_replication_factor_places_replicas_anew_by_the_same_rule() {
         });
         lists.collect::<Vec<_>>()
     };
-    let with = |replication_factor, brokers| Overrides {
-        replication_factor: Some(replication_factor),
-        brokers: Some(brokers),
-        ..Overrides::default()
+    let with = |replication_factor, brokers| {
+        Settings::NONE.with_replication_factor(Some(replication_factor)).with_brokers(Some(brokers))
     };
     // Each broker leads one partition, follows in one and has no copy of the third.
     assert_eq!(replicas(with(2, 3)), [[1, 2], [2, 0], [0, 1]]);
@@ -331,7 +330,7 @@ fn another_replication_factor_places_replicas_anew_by_the_same_rule() {
 }
 
 /// Any setting of every slider and switch.
-fn any_overrides() -> impl Strategy<Value = Overrides> {
+fn any_overrides() -> impl Strategy<Value = Settings> {
     let unclean = vec![None, Some(UncleanElection::Disabled), Some(UncleanElection::Enabled)];
     let acks = vec![None, Some(Acks::None), Some(Acks::Leader), Some(Acks::All)];
     (
@@ -343,15 +342,15 @@ fn any_overrides() -> impl Strategy<Value = Overrides> {
         (prop::sample::select(acks), any_group()),
         prop::option::of(prop_oneof![Just(0), Just(u64::MAX), 0..60_000_u64]),
     )
-        .prop_map(|(generation, brokers, rf, min, unclean, (acks, group), lag)| Overrides {
-            generation,
-            brokers,
-            replication_factor: rf,
-            min_insync_replicas: min,
-            unclean,
-            acks,
-            group,
-            replica_lag_time_max: lag,
+        .prop_map(|(generation, brokers, rf, min, unclean, (acks, group), lag)| {
+            group
+                .with_generation(generation)
+                .with_brokers(brokers)
+                .with_replication_factor(rf)
+                .with_min_insync_replicas(min)
+                .with_unclean(unclean)
+                .with_acks(acks)
+                .with_replica_lag_time_max(lag)
         })
 }
 
@@ -387,9 +386,9 @@ proptest! {
             (any_command(), any::<prop::sample::Index>(), any::<bool>()), 1..14
         ),
     ) {
-        let scenario = library::load("unclean-election").expect("it is in the library");
-        let overrides = Overrides::of_generation(generation);
-        let mut timeline = Timeline::play(Rc::new(scenario), overrides).expect("it fits");
+        let scenario = library::scenario("unclean-election").expect("it is in the library");
+        let overrides = Settings::of_generation(generation);
+        let mut timeline = Timeline::run(Rc::new(scenario), overrides).expect("it fits");
         for (command, place, at_end) in acts {
             let len = timeline.len();
             let position = if at_end { len } else { place.index(len + 1) };
@@ -442,9 +441,8 @@ fn a_prediction_is_answered_by_what_is_the_case_when_it_is_revealed() {
     assert_eq!(asked[2].truth, PredictedValue::Lost(false));
     assert_eq!(asked[1].position, asked[0].revealed_at);
     let waited: Vec<_> = asked.iter().map(|asked| asked.when.as_deref()).collect();
-    let text = |of: &highwater_scenario::condition::Condition| {
-        highwater_scenario::format::format_condition(timeline.scenario(), of)
-    };
+    let text =
+        |of: &highwater_scenario::condition::Condition| timeline.model().format_condition(of);
     let waited: Vec<_> = waited.into_iter().map(|of| of.map(text)).collect();
     let of = |text: &str| Some(text.to_owned());
     assert_eq!(waited, [of("acked a"), of("leader = 1"), of("leader = 1")]);

@@ -7,7 +7,9 @@ use std::rc::Rc;
 use std::time::Instant;
 
 use highwater_phrase::Lang;
-use highwater_scenario::{Overrides, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
 use highwater_scene::Scene;
 use highwater_scene::diagram::{Diagram, PictureSize, Subject};
 
@@ -16,8 +18,8 @@ const TEXT: &str =
 const SIZE: PictureSize = PictureSize { width: 950, height: 440 };
 
 fn main() {
-    let scenario = Rc::new(parse(TEXT).expect("the text is valid"));
-    let run = Timeline::play(scenario, Overrides::NONE).expect("the text is valid");
+    let scenario = Rc::new(Scenario::parse(TEXT).expect("the text is valid"));
+    let run = Timeline::run(scenario, Settings::NONE).expect("the text is valid");
     let subject = Subject::of(run.last(), run.events());
     let states = [30, 600].map(|second| run.state_at(run.position_at(second * 1_000)));
     let mut best = [u128::MAX; 2];

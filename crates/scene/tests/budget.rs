@@ -7,7 +7,8 @@ use std::rc::Rc;
 
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
-use highwater_scenario::{Overrides, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
 use highwater_scene::draw::{self, Clock, Shape, Style};
 use highwater_scene::layout::{Layout, Size};
 use highwater_scene::{Scene, View, course};
@@ -54,8 +55,8 @@ fn long_logs_and_many_brokers_stay_within_the_budget() {
         (LONG_LOGS, Generation::Kip320),
         (NINE_BROKERS, Generation::Kip320),
     ] {
-        let overrides = Overrides::of_generation(generation);
-        let timeline = Timeline::play(Rc::new(text(scenario)), overrides);
+        let overrides = Settings::of_generation(generation);
+        let timeline = Timeline::run(Rc::new(text(scenario)), overrides);
         let timeline = timeline.expect("the scenario fits together");
         for width in [296, 334, 598, 866, 1_000] {
             for pan in [None, Some(0), Some(700)] {

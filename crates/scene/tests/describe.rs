@@ -4,14 +4,15 @@
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
-use highwater_scenario::{Overrides, Timeline, library};
+use highwater_scenario::Settings;
+use highwater_scenario::{Timeline, library};
 use highwater_scene::{Scene, View, describe};
 
 /// Every scene of the library, a few positions apart.
 fn scenes(mut look: impl FnMut(&Scene, &str)) {
     for slug in library::slugs() {
-        let scenario = library::load(slug).expect("the slug is in the library");
-        let timeline = Timeline::play(Rc::new(scenario), Overrides::default()).expect("it fits");
+        let scenario = library::scenario(slug).expect("the slug is in the library");
+        let timeline = Timeline::run(Rc::new(scenario), Settings::default()).expect("it fits");
         for position in (0..=timeline.len()).step_by(7) {
             let state = timeline.state_at(position);
             let view = View { recent: &[], course: &[], pan: None };

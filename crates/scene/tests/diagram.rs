@@ -8,7 +8,9 @@ use std::rc::Rc;
 use highwater_engine::Node;
 use highwater_phrase::Lang;
 use highwater_protocol::BrokerId;
-use highwater_scenario::{Overrides, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
 use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Subject, TargetKind};
 use highwater_scene::draw::{Shape, Style};
 use highwater_scene::layout::Box4;
@@ -24,7 +26,7 @@ fn play(brokers: u8, topic: &str, script: &str) -> Timeline {
          assign t-0 = {}\nconsume t-0\n{script}",
         replicas.join(",")
     );
-    Timeline::play(Rc::new(parse(&text).expect("valid")), Overrides::NONE).expect("valid")
+    Timeline::run(Rc::new(Scenario::parse(&text).expect("valid")), Settings::NONE).expect("valid")
 }
 
 fn draw_at(run: &Timeline, width: i32, height: i32, lang: Lang) -> Drawing {
@@ -218,7 +220,7 @@ fn a_dead_leader_is_marked_until_it_is_replaced() {
 #[test]
 fn a_long_rack_name_does_not_hide_a_crash() {
     let text = "scenario s\ncluster brokers=2 broker.rack=ap-northeast-2a generation=elr\ntopic t rf=2\nstop 0 crash";
-    let run = Timeline::play(Rc::new(parse(text).unwrap()), Overrides::NONE).unwrap();
+    let run = Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::NONE).unwrap();
     let labels = labels(&draw(&run));
     assert!(labels.iter().any(|(label, _)| label.starts_with("crashed")), "{labels:?}");
 }

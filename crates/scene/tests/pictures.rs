@@ -14,7 +14,9 @@ use std::{env, fs};
 
 use highwater_phrase::{Label, Lang};
 use highwater_protocol::Generation;
-use highwater_scenario::{Direction, Overrides, Scenario, Timeline, library};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Direction, Timeline, library};
 use highwater_scene::draw::{self, Clock};
 use highwater_scene::layout::Layout;
 use highwater_scene::model::{BatchState, Fate, LaneView, MembershipView, RoleView};
@@ -134,7 +136,7 @@ until acked y
 ";
 
 fn of(slug: &str) -> Scenario {
-    library::load(slug).expect("the slug is in the library")
+    library::scenario(slug).expect("the slug is in the library")
 }
 
 fn batch(scene: &Scene, name: &str) -> Option<BatchState> {
@@ -149,7 +151,7 @@ impl Picture {
     fn draw(&self, style: &str) -> String {
         let generation = Generation::by_name(self.generation).expect("a generation");
         let timeline =
-            Timeline::play(Rc::new((self.scenario)()), Overrides::of_generation(generation));
+            Timeline::run(Rc::new((self.scenario)()), Settings::of_generation(generation));
         let timeline = timeline.expect("the scenario fits together");
         let course = course(timeline.last().config(), timeline.events());
         let scene_at = |position: usize| {

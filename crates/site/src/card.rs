@@ -175,7 +175,8 @@ fn in_address(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use highwater_figure::Figure;
-    use highwater_scenario::{Held, Overrides};
+    use highwater_scenario::Held;
+    use highwater_scenario::Settings;
 
     use super::*;
 
@@ -209,7 +210,7 @@ mod tests {
             let known = default_card().iter().filter(known).count();
             assert_eq!(accidents.len(), known);
             for text in accidents {
-                let figure = Figure::open(&text, Overrides::default());
+                let figure = Figure::parse(&text, Settings::default());
                 let figure = figure.unwrap_or_else(|mistakes| panic!("{text}: {mistakes:?}"));
                 let take = figure.take().unwrap_or_else(|| panic!("{text}"));
                 assert!(take.is_whole(), "{text}");

@@ -50,8 +50,8 @@ fn before_texts() -> Value {
 }
 
 fn scenario(slug: &str) -> Value {
-    let title = library::load(slug).map_or(slug.to_owned(), |scenario| {
-        format!("{} · {}", scenario.title.korean(), scenario.title.english())
+    let title = library::scenario(slug).map_or(slug.to_owned(), |scenario| {
+        format!("{} · {}", scenario.title().korean(), scenario.title().english())
     });
     json!({ "slug": slug, "titleHtml": escaped(&title), "text": library::text(slug) })
 }

@@ -62,11 +62,11 @@ fn page(lang: Lang, root: &str) -> String {
 }
 
 fn scenario(slug: &str, lang: Lang, root: &str) -> Option<String> {
-    let (scenario, notes) = (library::load(slug)?, library::notes(slug)?);
+    let (scenario, notes) = (library::scenario(slug)?, library::notes(slug)?);
     let stem = format!("{root}{}/{slug}", lang.tag());
     let thumbnail = format!(r#"<img loading="lazy" src="{stem}-card.svg" alt="" />"#);
     let keywords = listing::found_by(slug, &scenario, lang);
-    let texts = [said(&scenario.title, lang), said(&notes.lesson, lang), &keywords];
+    let texts = [said(scenario.title(), lang), said(&notes.lesson, lang), &keywords];
     Some(card(&format!("{stem}.html"), &thumbnail, texts))
 }
 

@@ -8,8 +8,9 @@ use std::{fs, io};
 
 use highwater_phrase::Lang;
 use highwater_protocol::ErrorCode;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::notes::ScenarioNotes;
-use highwater_scenario::{Contrast, Scenario, Text, library};
+use highwater_scenario::{Text, library};
 use serde_json::{Value, json};
 
 use super::pages::said;
@@ -31,15 +32,15 @@ fn questions(notes: &ScenarioNotes, lang: Lang) -> impl Iterator<Item = &str> {
 
 /// Addresses are seen from the file itself.
 fn entry(slug: &str) -> Option<Value> {
-    let scenario = library::load(slug)?;
+    let scenario = library::scenario(slug)?;
     let notes = library::notes(slug)?;
     let names = Mentions::of(slug, &notes);
     let asked = |lang| questions(&notes, lang).collect::<Vec<_>>();
     let address = |ending: &str| json!({ "ko": format!("ko/{slug}.{ending}"), "en": format!("en/{slug}.{ending}") });
     Some(json!({
         "slug": slug,
-        "title": both(&scenario.title),
-        "about": both(&scenario.about),
+        "title": both(scenario.title()),
+        "about": both(scenario.about()),
         "lesson": both(&notes.lesson),
         "questions": { "ko": asked(Lang::Ko), "en": asked(Lang::En) },
         "errors": names.errors,
@@ -58,10 +59,10 @@ fn both(text: &Text) -> Value {
 
 /// The releases that its figure shows: those on both sides of the switch, or the one that it was written for.
 fn releases(scenario: &Scenario) -> BTreeSet<&'static str> {
-    let compared = scenario.contrast.iter().flat_map(|Contrast(sides)| sides);
+    let compared = scenario.contrast().into_iter().flatten();
     let compared: BTreeSet<&str> =
-        compared.filter_map(|side| Some(side.generation?.releases())).collect();
-    if compared.is_empty() { [scenario.generation.releases()].into() } else { compared }
+        compared.filter_map(|side| Some(side.generation()?.releases())).collect();
+    if compared.is_empty() { [scenario.generation().releases()].into() } else { compared }
 }
 
 /// The names that a scenario and its questions mention, and that people search for.
@@ -92,7 +93,7 @@ impl Mentions {
 /// What finds a scenario beside its title and lesson in `lang`: the other title, its questions, errors and KIPs.
 pub(crate) fn found_by(slug: &str, scenario: &Scenario, lang: Lang) -> String {
     let notes = library::notes(slug).unwrap_or_default();
-    let title = lang.pick(scenario.title.english(), scenario.title.korean());
+    let title = lang.pick(scenario.title().english(), scenario.title().korean());
     let questions = Lang::ALL.into_iter().flat_map(|lang| questions(&notes, lang));
     let Mentions { errors, kips } = Mentions::of(slug, &notes);
     let mut words = vec![title.to_owned()];
@@ -128,7 +129,7 @@ mod tests {
             ("Leader: none", "wait-or-lose"),
             ("리더 없음", "wait-or-lose"),
         ] {
-            let scenario = library::load(slug).expect("it is in the library");
+            let scenario = library::scenario(slug).expect("it is in the library");
             for lang in Lang::ALL {
                 assert!(found_by(slug, &scenario, lang).contains(word), "{word}");
             }

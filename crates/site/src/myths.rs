@@ -13,8 +13,9 @@ use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
 use highwater_phrase::site::{self, SiteText};
 use highwater_protocol::Generation;
-use highwater_scenario::format::format_condition;
-use highwater_scenario::{Action, Contrast, Held, Overrides, Scenario, Timeline, library};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Action, Held, Timeline, library};
 
 use super::layout::{self, Layout};
 use super::pages::{escaped, said};
@@ -102,27 +103,28 @@ const MYTHS: [Myth; 8] = [
 
 impl Myth {
     /// The settings of the side that shows it.
-    fn settings(&self, scenario: &Scenario) -> Overrides {
-        let Some(Contrast(sides)) = &scenario.contrast else { return Overrides::default() };
+    fn settings(&self, scenario: &Scenario) -> Settings {
+        let Some(sides) = &scenario.contrast() else { return Settings::default() };
         self.side.and_then(|side| sides.get(side - 1)).copied().unwrap_or_default()
     }
 
     /// The scene, from 1, in which all the facts are found to hold.
-    fn scene(&self, scenario: Rc<Scenario>, overrides: Overrides) -> Option<usize> {
-        let settings = scenario.settings(&overrides);
-        let timeline = Timeline::play(scenario, overrides).ok()?;
-        let scenario = timeline.scenario();
-        let is_told = |statement: &&highwater_scenario::Statement| {
+    fn scene(&self, scenario: Rc<Scenario>, overrides: Settings) -> Option<usize> {
+        let settings = scenario.effective_settings(&overrides);
+        let timeline = Timeline::run(scenario, overrides).ok()?;
+        let scenario = timeline.model();
+        let is_told = |statement: &&highwater_scenario::model::Statement| {
             matches!(statement.action, Action::Say(_))
-                && statement.is_for(settings.generation.unwrap_or(scenario.generation), &settings)
+                && statement
+                    .is_for(settings.generation().unwrap_or(scenario.generation()), &settings)
         };
         let told: Vec<u32> =
-            scenario.script.iter().filter(is_told).map(|statement| statement.line).collect();
+            scenario.script().iter().filter(is_told).map(|statement| statement.line).collect();
         let holds = |fact: &str, lines: &[u32]| {
             timeline.expectations().iter().any(|expectation| {
                 (lines[0]..lines[1]).contains(&expectation.line)
                     && expectation.held == Held::Yes
-                    && format_condition(scenario, &expectation.condition) == fact
+                    && scenario.format_condition(&expectation.condition) == fact
             })
         };
         let shown = |lines: &[u32]| self.facts.iter().all(|fact| holds(fact, lines));
@@ -154,8 +156,8 @@ fn page(lang: Lang) -> String {
 }
 
 fn section(myth: &Myth, lang: Lang) -> Option<String> {
-    let scenario = Rc::new(library::load(myth.scenario)?);
-    let title = escaped(said(&scenario.title, lang));
+    let scenario = Rc::new(library::scenario(myth.scenario)?);
+    let title = escaped(said(scenario.title(), lang));
     let settings = myth.settings(&scenario);
     let scene = myth.scene(scenario, settings)?;
     let side = myth.side.map_or(String::new(), |side| format!(" side={side}"));
@@ -188,7 +190,7 @@ mod tests {
     #[test]
     fn every_verdict_is_played() {
         for myth in &MYTHS {
-            let scenario = Rc::new(library::load(myth.scenario).expect("it is in the library"));
+            let scenario = Rc::new(library::scenario(myth.scenario).expect("it is in the library"));
             let settings = myth.settings(&scenario);
             assert!(
                 myth.scene(Rc::clone(&scenario), settings).is_some(),
@@ -196,7 +198,7 @@ mod tests {
                 myth.said.text(Lang::En)
             );
             for generation in Generation::ALL.into_iter().filter(|known| myth.since <= *known) {
-                let settings = Overrides::of_generation(generation).over(&settings);
+                let settings = Settings::of_generation(generation).over(&settings);
                 let scene = myth.scene(Rc::clone(&scenario), settings);
                 assert!(scene.is_some(), "{} under {generation}", myth.said.text(Lang::En));
             }

@@ -10,7 +10,8 @@ use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text::NavLibrary;
 use highwater_phrase::site::SiteText;
-use highwater_scenario::{Overrides, Text, library};
+use highwater_scenario::Settings;
+use highwater_scenario::{Text, library};
 
 use super::{layout, rescue};
 
@@ -39,12 +40,12 @@ fn remarkable(figure: &Figure) -> usize {
 
 fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> {
     let title_of = |slug: &str| {
-        let known = library::load(slug);
-        known.map_or(String::new(), |known| said(&known.title, lang).to_owned())
+        let known = library::scenario(slug);
+        known.map_or(String::new(), |known| said(known.title(), lang).to_owned())
     };
-    let Some(scenario) = library::load(slug) else { return Ok(()) };
-    let (title, about) = (escaped(&title_of(slug)), escaped(said(&scenario.about, lang)));
-    let figure = Figure::of(Rc::new(scenario), Overrides::default());
+    let Some(scenario) = library::scenario(slug) else { return Ok(()) };
+    let (title, about) = (escaped(&title_of(slug)), escaped(said(scenario.about(), lang)));
+    let figure = Figure::new(Rc::new(scenario), Settings::default());
     let film = Film { figure: &figure, lang, theme: Palette::Auto, style: STYLE };
     let first = figure.take().map_or(String::new(), |take| take.text(0, lang));
     let other = layout::other(lang);

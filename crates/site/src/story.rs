@@ -9,7 +9,8 @@ use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
 use highwater_phrase::site::SiteText;
 use highwater_playground::challenge::{self, Challenge};
-use highwater_scenario::{Overrides, library};
+use highwater_scenario::Settings;
+use highwater_scenario::library;
 
 use super::card;
 use super::layout::{self, Layout};
@@ -82,9 +83,9 @@ pub(crate) fn figure(mark: &str, lang: Lang, root: &str) -> String {
     let mut words = mark.split(' ').skip(1);
     let slug = words.next().unwrap_or_default();
     let attributes: String = words.map(|word| format!(" {word}")).collect();
-    let known = library::load(slug);
+    let known = library::scenario(slug);
     let first = known.and_then(|scenario| {
-        let figure = Figure::of(Rc::new(scenario), Overrides::default());
+        let figure = Figure::new(Rc::new(scenario), Settings::default());
         figure.take().map(|take| escaped(&take.text(0, lang)))
     });
     let (tag, first) = (lang.tag(), first.unwrap_or_default());

@@ -5,6 +5,7 @@ import init, { compareFailures, initSync, installCatalog, ParsedScenario, playgr
 
 import { ScenarioError } from "./error.ts";
 import { checkNames, ordinal, toQuery, wholeNumber } from "./options.ts";
+import { IN_LINK } from "./settings.ts";
 import type { FailuresReport, RunReport, StressReport, SweepReport } from "./report.ts";
 import type { Picture, Problem, RenderOptions, Scenario, Settings, StressOptions, SweepSettings } from "./types.ts";
 
@@ -70,7 +71,7 @@ export function run(text: string, settings?: Settings | string): RunReport {
 }
 
 export function sweep(text: string, settings: SweepSettings = {}): SweepReport {
-  checkNames(settings, ["generation", "brokers", "acks"]);
+  checkNames(settings, Object.keys(IN_LINK).filter((name) => !["rf", "minIsr", "unclean"].includes(name)));
   return JSON.parse(withScenario(text, (scenario) => scenario.sweep(toQuery(settings)))) as SweepReport;
 }
 

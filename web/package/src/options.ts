@@ -1,15 +1,6 @@
 // Validates options, since callers may have no types. The module validates the values of settings.
 
-import type { Settings } from "./types.ts";
-
-const LINK_NAMES: Record<keyof Settings, string> = {
-  generation: "gen",
-  brokers: "brokers",
-  rf: "rf",
-  minIsr: "min",
-  unclean: "unclean",
-  acks: "acks",
-};
+import { IN_LINK, type Settings } from "./settings.ts";
 
 export function checkNames(options: object, known: string[]): void {
   if (typeof options !== "object" || options === null) throw new TypeError(`expected an object with any of ${known.join(", ")}`);
@@ -33,12 +24,14 @@ export function wholeNumber(name: string, value: number, least: number, most: nu
 /** Settings in the form of a link. */
 export function toQuery(settings: Settings | string = {}): string {
   if (typeof settings === "string") return settings;
-  checkNames(settings, Object.keys(LINK_NAMES));
-  const { rf, brokers, unclean, acks } = settings;
+  checkNames(settings, Object.keys(IN_LINK));
+  const { rf, brokers } = settings;
   if (rf && brokers && rf > brokers) throw new RangeError(`rf ${rf} needs ${rf} brokers, and \`brokers\` allows ${brokers}`);
   const values: Record<string, string | number | boolean | undefined> = { ...settings };
-  if (typeof unclean === "boolean") values.unclean = unclean ? "on" : "off";
-  if (acks === -1) values.acks = "all";
-  const given = Object.entries(LINK_NAMES).filter(([name]) => values[name] !== undefined);
-  return new URLSearchParams(given.map(([name, linkName]) => [linkName, String(values[name])])).toString();
+  const query = new URLSearchParams();
+  for (const [name, { key, words }] of Object.entries(IN_LINK)) {
+    const value = String(values[name]);
+    if (values[name] !== undefined) query.set(key, new Map(words).get(value) ?? value);
+  }
+  return query.toString();
 }

@@ -1,25 +1,13 @@
 // Options and results of the API. The results mirror web/src/bin/api.rs.
 
+import type { Generation, Settings } from "./settings.ts";
+
+export type { Generation, Settings };
+
 export type Lang = "en" | "ko";
 
-/** Kafka releases with the same replication rules. */
-export type Generation = "hw" | "kip101" | "kip279" | "kip320" | "strict" | "elr";
-
-/** Settings that replace the scenario's own. Counts are from 1 to 9. */
-export interface Settings {
-  generation?: Generation;
-  brokers?: number;
-  /** The replication factor. */
-  rf?: number;
-  /** `min.insync.replicas`. */
-  minIsr?: number;
-  /** `unclean.leader.election.enable`. */
-  unclean?: boolean;
-  acks?: 0 | 1 | -1 | "0" | "1" | "all";
-}
-
 /** The settings that a sweep does not vary. */
-export type SweepSettings = Pick<Settings, "generation" | "brokers" | "acks">;
+export type SweepSettings = Omit<Settings, "rf" | "minIsr" | "unclean">;
 
 export type Fault = "crash" | "power-cut" | "lost-disk" | "isolation" | "lag" | "maintenance";
 

@@ -1,7 +1,7 @@
 //! What the page does to the world around it: document, address, storage, listeners.
 
 use highwater_phrase::Lang;
-use highwater_scenario::link::RunLink;
+use highwater_scenario::link::Link;
 
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -21,7 +21,7 @@ use crate::{fetch, page, prefs};
 pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
     let asked = prefs::query("lang").as_deref().and_then(Lang::by_tag);
     let lang = asked.or_else(prefs::language).or_else(prefs::browser_language);
-    let link = RunLink::read(&prefs::fragment());
+    let link = Link::read(&prefs::fragment());
     let lang = lang.unwrap_or(Lang::Ko);
     let (file, words) = (fetch::scenario(wanted(&link)), fetch::words(lang));
     if !fetch::install(lang, words).await {

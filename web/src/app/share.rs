@@ -1,6 +1,6 @@
 //! Opens the Share dialog for the current run.
 
-use highwater_scenario::link::{RunLink, TEXT_MAX};
+use highwater_scenario::link::{Link, TEXT_MAX};
 use js_sys::futures::{JsFuture, spawn_local};
 use js_sys::{Promise, encode_uri_component};
 use serde::Serialize;
@@ -38,7 +38,7 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
         settings: store.overrides().write(),
         position: store.position(),
         fragment: fragment(&store.link()),
-        start_fragment: fragment(&RunLink { at: 0, ..store.link() }),
+        start_fragment: fragment(&Link { at: 0, ..store.link() }),
     };
     let opened = share_run(serde_wasm_bindgen::to_value(&run).expect("a run is plain data"));
     let on = on.clone();
@@ -50,7 +50,7 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
 }
 
 /// The address bar omits a long text. An embed can't do without it, so it gets the text and no checksum.
-fn fragment(link: &RunLink) -> String {
+fn fragment(link: &Link) -> String {
     let written = link.write();
     let Some(text) = link.text.as_deref().filter(|text| text.len() > TEXT_MAX) else {
         return written;

@@ -6,9 +6,10 @@ use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::{Lang, pack};
 use highwater_playground::stress::{Incidents, Mix};
 use highwater_report::{self as report, applicable_failures};
-use highwater_scenario::{
-    Control, Overrides, Scenario, ScenarioError, Text, Timeline, encoding, failures,
-};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::{READER_BROKERS_MAX, Setting};
+use highwater_scenario::{ScenarioError, Text, Timeline, encoding, failures};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
@@ -92,10 +93,10 @@ fn language(tag: &str) -> Result<Lang, JsError> {
     Lang::by_tag(tag).ok_or_else(|| invalid("lang", tag, "en or ko"))
 }
 
-fn overrides(settings: &str) -> Result<Overrides, JsError> {
-    Overrides::read(settings).map_err(|_| {
-        let part = settings.split('&').find(|part| Overrides::read(part).is_err());
-        let max = Overrides::BROKERS_MAX;
+fn overrides(settings: &str) -> Result<Settings, JsError> {
+    Settings::read(settings).map_err(|_| {
+        let part = settings.split('&').find(|part| Settings::read(part).is_err());
+        let max = READER_BROKERS_MAX;
         let expected = format!("settings such as `gen=elr&rf=3&min=2&unclean=off&acks=all`, each once, with counts from 1 to {max}");
         invalid("setting", part.unwrap_or(settings), &expected)
     })
@@ -158,9 +159,11 @@ pub fn stress(settings: &str, options: JsValue) -> Result<String, JsError> {
 /// Validates the value of a figure's `controls` attribute.
 #[wasm_bindgen(js_name = checkControls)]
 pub fn check_controls(names: &str) -> Result<(), JsError> {
-    Control::parse_list(names)
-        .map(drop)
-        .map_err(|name| invalid("control", name, "rf, min or unclean"))
+    let known: Vec<&str> =
+        Setting::by(|row| row.control.and(row.link)).iter().map(|it| it.0).collect();
+    let (last, others) = known.split_last().unwrap_or((&"", &[]));
+    let expected = format!("{} or {last}", others.join(", "));
+    Setting::controls(names).map(drop).map_err(|name| invalid("control", name, &expected))
 }
 
 /// A parsed scenario. Its methods take settings as in a link: `gen=hw&rf=3`.
@@ -172,7 +175,7 @@ impl ParsedScenario {
     /// Parses a scenario. Syntax errors are thrown as an array of `Problem`s.
     pub fn parse(text: &str) -> Result<ParsedScenario, JsValue> {
         let text = encoding::decode(text.as_bytes()).map_err(JsError::from)?;
-        match highwater_scenario::parse(&text) {
+        match Scenario::parse(&text) {
             Ok(scenario) => Ok(ParsedScenario(Rc::new(scenario))),
             Err(errors) => Err(to_js(&errors.iter().map(Problem::from).collect::<Vec<_>>())?),
         }
@@ -181,36 +184,36 @@ impl ParsedScenario {
     /// Its `Summary`.
     pub fn summary(&self) -> Result<JsValue, JsError> {
         let scenario = &self.0;
-        let topics = scenario.topics.iter().map(|topic| Topic {
+        let topics = scenario.topics().iter().map(|topic| Topic {
             name: &topic.name,
             partitions: topic.partitions,
             rf: topic.replication_factor,
             min_isr: topic.min_insync_replicas,
         });
         to_js(&Summary {
-            name: &scenario.slug,
-            title: (&scenario.title).into(),
-            about: (&scenario.about).into(),
-            generation: scenario.generation.name(),
+            name: scenario.slug(),
+            title: (scenario.title()).into(),
+            about: (scenario.about()).into(),
+            generation: scenario.generation().name(),
             brokers: scenario
-                .brokers
+                .brokers()
                 .iter()
                 .map(|id| scenario.deployment().node_ids.get(*id))
                 .collect(),
             topics: topics.collect(),
             contrast: self.sides().map(|side| side.write()).collect(),
-            controls: scenario.controls().iter().map(|control| control.name()).collect(),
+            controls: scenario.controls().iter().map(|control| control.key()).collect(),
         })
     }
 
     /// The output of `highwater run --json`.
     pub fn run(&self, settings: &str) -> Result<String, JsError> {
-        Ok(report::run_json(&report::play(&self.0, overrides(settings)?)?))
+        Ok(report::run_json(&report::run(&self.0, overrides(settings)?)?))
     }
 
     /// The output of `highwater sweep --json`.
     pub fn sweep(&self, settings: &str) -> Result<String, JsError> {
-        Ok(report::pretty(&report::sweep(&self.0, &overrides(settings)?)?))
+        Ok(report::pretty(&report::sweep_positions(&self.0, &overrides(settings)?)?))
     }
 
     /// The `Problem`s under its own settings, on both sides of its contrast, and in a figure with `settings`.
@@ -226,14 +229,14 @@ impl ParsedScenario {
                 }
             }
         };
-        add(&report::play(&self.0, Overrides::NONE)?, self.0.generation.name());
+        add(&report::run(&self.0, Settings::NONE)?, self.0.generation().name());
         for side in self.sides() {
-            add(&report::play(&self.0, side)?, &side.write());
+            add(&report::run(&self.0, side)?, &side.write());
         }
         if !settings.is_empty() {
             let figure = self.figure(settings)?;
             for take in figure.take().into_iter().chain(figure.other()) {
-                add(take.timeline(), &take.timeline().overrides().write());
+                add(take.timeline(), &take.timeline().settings().write());
             }
         }
         problems.sort_by_key(|problem| problem.line);
@@ -270,12 +273,12 @@ impl ParsedScenario {
         to_js(&Picture { svg, title: figure.title(lang), captions })
     }
 
-    fn sides(&self) -> impl Iterator<Item = Overrides> {
-        self.0.contrast.into_iter().flat_map(|contrast| contrast.0)
+    fn sides(&self) -> impl Iterator<Item = Settings> {
+        self.0.contrast().into_iter().flatten()
     }
 
     fn figure(&self, settings: &str) -> Result<Figure, JsError> {
-        Ok(Figure::of(Rc::clone(&self.0), overrides(settings)?.without_defaults(&self.0)))
+        Ok(Figure::new(Rc::clone(&self.0), overrides(settings)?.without_defaults(&self.0)))
     }
 }
 

@@ -6,7 +6,8 @@ use highwater_answers::{Answer, Block, Line, Row, html, mistakes};
 use highwater_figure::{Figure, Film, Palette, STYLE, Take, in_sentences};
 use highwater_phrase::Locale;
 use highwater_phrase::{Label, Lang, figure, pack};
-use highwater_scenario::{Control, Overrides};
+use highwater_scenario::Settings;
+use highwater_scenario::settings::{Kind, Setting};
 use highwater_scene::sketch::PictureSize;
 use highwater_scene::{Mark, describe, svg};
 use serde::Serialize;
@@ -33,6 +34,9 @@ struct Outline<'a> {
 struct ControlValue {
     name: &'static str,
     value: String,
+    label: &'static str,
+    /// The two values of a switch; a slider has none.
+    positions: Option<[String; 2]>,
 }
 
 #[derive(Serialize)]
@@ -107,14 +111,16 @@ struct Mistake {
 
 impl OpenError {
     fn of_settings(settings: &str) -> OpenError {
-        let invalid = settings.split('&').find(|part| Overrides::read(part).is_err());
+        let invalid = settings.split('&').find(|part| Settings::read(part).is_err());
         let title = format!("settings=\"…{}…\"", invalid.unwrap_or(settings));
         OpenError { title, mistakes: Vec::new() }
     }
 
     fn of_control(name: &str) -> OpenError {
+        let known: Vec<&str> =
+            Setting::by(|row| row.control.and(row.link)).iter().map(|it| it.0).collect();
         OpenError {
-            title: format!("controls=\"…{name}…\" (rf, min, unclean)"),
+            title: format!("controls=\"…{name}…\" ({})", known.join(", ")),
             mistakes: Vec::new(),
         }
     }
@@ -156,7 +162,7 @@ pub fn install_catalog(lang: &str, catalog: String) -> Result<(), JsError> {
 #[wasm_bindgen]
 pub struct Player {
     figure: Figure,
-    controls: Vec<Control>,
+    controls: Vec<Setting>,
     lang: Lang,
 }
 
@@ -171,29 +177,35 @@ impl Player {
         lang: &str,
     ) -> Result<Player, JsValue> {
         let lang = language(lang)?;
-        let settings = Overrides::read(settings).map_err(|_| OpenError::of_settings(settings))?;
-        let figure = Figure::open(text, settings).ok().filter(|figure| figure.take().is_some());
+        let settings = Settings::read(settings).map_err(|_| OpenError::of_settings(settings))?;
+        let figure = Figure::parse(text, settings).ok().filter(|figure| figure.take().is_some());
         let figure = figure.ok_or_else(|| OpenError::of_scenario(text, lang))?;
         let controls = match controls {
-            Some(names) => Control::parse_list(&names).map_err(OpenError::of_control)?,
-            None => figure.scenario().controls().to_vec(),
+            Some(names) => Setting::controls(&names).map_err(OpenError::of_control)?,
+            None => figure.model().controls().to_vec(),
         };
         Ok(Player { figure, controls, lang })
     }
 
     /// Changes a setting, such as `min=2`, and returns a sentence on what that does.
     pub fn reconfigure(&mut self, setting: &str) -> Result<Option<String>, JsValue> {
-        let changed = Overrides::read(setting).map_err(|_| OpenError::of_settings(setting))?;
-        Ok(self.figure.reconfigure(changed, self.lang))
+        let changed = Settings::read(setting).map_err(|_| OpenError::of_settings(setting))?;
+        Ok(self.figure.change_settings(changed, self.lang))
     }
 
     fn control_values(&self) -> Vec<ControlValue> {
-        let scenario = self.figure.scenario();
-        let settings = scenario.settings(&self.run().timeline().overrides().in_force(scenario));
-        let values = settings.pairs().into_iter().map(|(name, value)| ControlValue { name, value });
-        values
-            .filter(|value| self.controls.iter().any(|shown| shown.name() == value.name))
-            .collect()
+        let scenario = self.figure.model();
+        let settings =
+            scenario.effective_settings(&self.run().timeline().settings().in_force(scenario));
+        let shown = settings.iter().filter(|(setting, _)| self.controls.contains(setting));
+        let control = |(setting, value): (Setting, u32)| {
+            let row = setting.row();
+            let positions =
+                (row.kind == Kind::Boolean).then(|| [0, 1].map(|it| row.write_in_link(it)));
+            let label = row.control.unwrap_or(row.name);
+            ControlValue { name: setting.key(), label, value: row.write_in_link(value), positions }
+        };
+        shown.map(control).collect()
     }
 
     fn run(&self) -> &Take {
@@ -221,14 +233,14 @@ impl Player {
         });
         to_js(&Outline {
             title: self.figure.title(self.lang),
-            sides: if self.figure.switch_is_among(&self.controls) {
+            sides: if self.figure.contrast_is_among(&self.controls) {
                 Vec::new()
             } else {
                 self.figure.sides()
             },
             side: self.figure.side(),
             scenes: scenes.collect(),
-            settings: self.figure.settings().write(),
+            settings: self.figure.current_settings().write(),
             controls: self.control_values(),
         })
     }
@@ -313,7 +325,7 @@ impl Player {
     pub fn query(&self, scene: usize) -> String {
         let run = self.run();
         let position = run.scenes().get(scene).map_or(0, |scene| scene.position);
-        let settings = run.timeline().overrides().write();
+        let settings = run.timeline().settings().write();
         let separator = if settings.is_empty() { "" } else { "&" };
         format!("{settings}{separator}at={position}")
     }

@@ -2,7 +2,6 @@
 
 use highwater_phrase::{Label, caption};
 use highwater_playground::actions::available;
-use highwater_scenario::format::format_command;
 use yew::prelude::*;
 
 use super::Ui;
@@ -14,7 +13,7 @@ pub(crate) fn Actions(ui: &Ui) -> Html {
     let actions = available(&store.timeline().state_at(store.position()), lang);
     let (branches, selected) = (store.timeline().branches(), store.timeline().selected());
     let rows = branches.iter().enumerate().map(|(index, branch)| {
-let text = branch.origin.as_ref().map_or(Label::Original.text(lang).into(), |origin| format!("{} — {}", caption::branch(lang, &letters(index), origin.at), format_command(store.scenario(), &origin.command)));
+let text = branch.origin.as_ref().map_or(Label::Original.text(lang).into(), |origin| format!("{} — {}", caption::branch(lang, &letters(index), origin.at), store.scenario().format_command(&origin.command)));
         html! {
             <li key={branch.id.0}>
                 <button type="button" data-testid={format!("branch-{}", branch.id.0)}

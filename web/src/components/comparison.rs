@@ -7,7 +7,7 @@ use highwater_playground::grid::Cell;
 use highwater_playground::label::CellLabel;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 use yew::prelude::*;
 
 use super::Ui;
@@ -81,15 +81,15 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
 }
 
 /// `3 / 2 / all`, with unclean election if it is on, and with the release if `other` has another.
-fn short_name(settings: &Overrides, other: &Overrides, lang: Lang) -> String {
+fn short_name(settings: &Settings, other: &Settings, lang: Lang) -> String {
     let parts = [
-        settings.replication_factor.map(|count| count.to_string()),
-        settings.min_insync_replicas.map(|count| count.to_string()),
-        Some(settings.acks.unwrap_or(Acks::All).name().to_owned()),
-        (settings.unclean == Some(UncleanElection::Enabled)).then(|| words::unclean(lang)),
+        settings.replication_factor().map(|count| count.to_string()),
+        settings.min_insync_replicas().map(|count| count.to_string()),
+        Some(settings.acks().unwrap_or(Acks::All).name().to_owned()),
+        (settings.unclean() == Some(UncleanElection::Enabled)).then(|| words::unclean(lang)),
         settings
-            .generation
-            .filter(|it| Some(*it) != other.generation)
+            .generation()
+            .filter(|it| Some(*it) != other.generation())
             .map(|it| it.releases().to_owned()),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" / ")

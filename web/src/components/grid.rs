@@ -2,7 +2,7 @@
 
 use highwater_phrase::playground::{self as words, Text};
 use highwater_phrase::tradeoffs;
-use highwater_playground::advice::advise;
+use highwater_playground::advice::recommend;
 use highwater_playground::grid;
 use highwater_playground::label::CellLabel;
 use highwater_protocol::produce::Acks;
@@ -21,13 +21,13 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
         let reason = if has_failed { Text::GridFailed } else { Text::NoHistory };
         return html! { <p role="status" data-testid="no-grid">{ reason.text(lang) }</p> };
     };
-    let here = grid::position(scenario, current);
+    let here = grid::slider_position(scenario, current);
     let visible: Vec<_> = Position::all()
         .filter(|it| it.unclean == here.unclean)
-        .map(|it| store.grid_cell(&it.settings(scenario, current)))
+        .map(|it| store.grid_cell(&it.apply(scenario, current)))
         .collect();
     let cell = |at: Position| {
-        let settings = at.settings(scenario, current);
+        let settings = at.apply(scenario, current);
         let result = store.grid_cell(&settings);
         CellButton {
             id: format!("cell-{}-{}", at.rf, at.min_isr),
@@ -47,7 +47,7 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
                 <p class="hint">{ words::example(lang, lang.pick(title.korean(), title.english())) }</p>
             }
             { position_table(here.unclean, cell) }
-            if let Some(advice) = advise(scenario, current, |it| store.grid_cell(it), lang) {
+            if let Some(advice) = recommend(scenario, current, |it| store.grid_cell(it), lang) {
                 <p class="advice" data-testid="advice">
                     if let Some((settings, name)) = advice.change {
                         { ui.button("apply-advice", &name, Intent::Watch(settings)) }{ " " }

@@ -35,7 +35,7 @@ pub(crate) fn Quiz(ui: &Ui) -> Html {
             aria-label={Label::Predict.text(ui.lang)}>
             <p class="question" role="status">
                 <span class="mark" aria-hidden="true">{ mark }</span>
-                { highwater_figure::words::question(prediction, store.scenario(), ui.lang) }
+                { highwater_figure::words::prediction_question(prediction, store.scenario(), ui.lang) }
                 { " " }<b>{ told.unwrap_or_default() }</b>
             </p>
             <div class="row" hidden={!is_open}>

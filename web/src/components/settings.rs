@@ -5,15 +5,15 @@ use highwater_phrase::{Label, caption};
 use highwater_playground::costs::Costs;
 use highwater_playground::grid;
 use highwater_protocol::Generation;
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
+use highwater_scenario::settings::{READER_BROKERS_MAX, Setting};
 use highwater_scenario::sweep::RF_MAX;
 use yew::prelude::*;
 
 use super::controls::{Range, Select};
 use super::{Ui, filtered};
-use crate::intent::{Intent, Setting};
+use crate::intent::Intent;
 
 /// The stops of the slider for `replica.lag.time.max.ms`.
 const LAGS: [u64; 9] = [500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 45_000, 60_000];
@@ -22,49 +22,38 @@ const LAGS: [u64; 9] = [500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 45_000
 #[component]
 pub(crate) fn Dials(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
-    let (config, at) = (store.config(), grid::position(store.scenario(), store.overrides()));
+    let (config, at) = (store.config(), grid::slider_position(store.scenario(), store.overrides()));
     let most = RF_MAX.max(config.brokers.len() as u8);
-    let flipped = if at.unclean { UncleanElection::Disabled } else { UncleanElection::Enabled };
-    let chosen = store.overrides().acks.unwrap_or_else(|| store.timeline().acks());
+    let chosen = store.overrides().acks().unwrap_or_else(|| store.timeline().acks());
     let acks = [Acks::None, Acks::Leader, Acks::All].map(|acks| {
-        ui.toggle(
-            &format!("acks-{}", acks.name()),
-            acks.name(),
-            acks == chosen,
-            Intent::Set(Setting::Acks(Some(acks))),
-        )
+        let name = acks.name();
+        ui.toggle(&format!("acks-{name}"), name, acks == chosen, choose(Setting::Acks, name))
     });
     let options =
         Generation::ALL.map(|it| (it.name().to_owned(), it.releases().to_owned())).to_vec();
-    let onchange = filtered(&ui.on, |name: String| {
-        Generation::by_name(&name).map(Setting::Generation).map(Intent::Set)
-    });
+    let onchange = ui.on.reform(|name: String| choose(Setting::Generation, &name));
     let costs = Costs::of(&store.compared_failures()[0], &store.dial_settings(), lang);
-    let last = match store.last_set() {
-        Some(Setting::MinInsyncReplicas(_)) => "min-isr",
-        Some(Setting::Unclean(_)) => "unclean",
-        Some(Setting::Acks(_)) => "acks",
-        _ => "rf",
-    };
     let costs = [
-        ("rf", costs.rf),
-        ("min-isr", costs.min_isr),
-        ("unclean", costs.unclean),
-        ("acks", costs.acks),
+        (Setting::ReplicationFactor, costs.rf),
+        (Setting::MinInsyncReplicas, costs.min_isr),
+        (Setting::UncleanElection, costs.unclean),
+        (Setting::Acks, costs.acks),
     ];
     // A narrow page has room for the line of the control that was moved last.
-    let costs = costs.map(|(id, text)| html! {
-        <small class={classes!("cost", (id == last).then_some("last"))} data-testid={format!("cost-{id}")}>{ text }</small>
+    let last = store.last_set().filter(|last| costs.iter().any(|(setting, _)| setting == last));
+    let last = last.unwrap_or(Setting::ReplicationFactor);
+    let costs = costs.map(|(setting, text)| html! {
+        <small class={classes!("cost", (setting == last).then_some("last"))} data-testid={format!("cost-{}", test_id(setting))}>{ text }</small>
     });
     html! {
         <section class="dials tile" aria-label={Label::Settings.text(lang)}>
-            { count(ui, "rf", "replication.factor", (at.rf, most), Setting::ReplicationFactor) }
-            { count(ui, "min-isr", "min.insync.replicas", (at.min_isr, most), Setting::MinInsyncReplicas) }
+            { count(ui, Setting::ReplicationFactor, None, (at.rf, most)) }
+            { count(ui, Setting::MinInsyncReplicas, None, (at.min_isr, most)) }
             <div class="dial">
                 <span id="unclean-name">{ Text::Unclean.text(lang) }</span>
-                <button type="button" class="switch" role="switch" data-testid="unclean" title="unclean.leader.election.enable"
+                <button type="button" class="switch" role="switch" data-testid="unclean" title={Setting::UncleanElection.row().name}
                     aria-labelledby="unclean-name" aria-checked={at.unclean.to_string()}
-                    onclick={ui.send(Intent::Set(Setting::Unclean(flipped)))}>
+                    onclick={ui.send(Intent::Set(Setting::UncleanElection, Some((!at.unclean).into())))}>
                     <span>{ Text::Off.text(lang) }</span><span>{ Text::On.text(lang) }</span>
                 </button>
             </div>
@@ -81,18 +70,23 @@ pub(crate) fn Dials(ui: &Ui) -> Html {
     }
 }
 
-fn count(
-    ui: &Ui,
-    id: &'static str,
-    label: &'static str,
-    (value, most): (u8, u8),
-    setting: fn(u8) -> Setting,
-) -> Html {
+fn choose(setting: Setting, word: &str) -> Intent {
+    Intent::Set(setting, setting.row().read_word(word))
+}
+
+/// A control is identified by its setting's flag.
+fn test_id(setting: Setting) -> &'static str {
+    setting.row().flag.unwrap_or(setting.key())
+}
+
+/// A slider, by default under Kafka's name.
+fn count(ui: &Ui, setting: Setting, label: Option<&'static str>, (value, most): (u8, u8)) -> Html {
+    let (id, label) = (test_id(setting), label.unwrap_or(setting.row().name));
     html! {
         <label class="slider" ~style={format!("--filled:{}", super::percent(value - 1, most.max(value) - 1))}>
             <span>{ label }</span><b>{ value }</b>
             <Range {id} {label} min={1} max={u64::from(most.max(value))} value={u64::from(value)}
-                oninput={ui.on.reform(move |value| Intent::Set(setting(value as u8)))} />
+                oninput={ui.on.reform(move |value| Intent::Set(setting, Some(value as u32)))} />
         </label>
     }
 }
@@ -102,21 +96,22 @@ fn count(
 pub(crate) fn MoreSettings(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let config = store.config();
-    let (label, lag) = ("replica.lag.time.max.ms", config.timings.replica_lag_time_max);
+    let (label, lag) = (Setting::ReplicaLagTimeMax.row().name, config.timings.replica_lag_time_max);
     let stop = LAGS.iter().position(|ms| lag <= *ms).unwrap_or(LAGS.len() - 1);
-    let oninput =
-        filtered(&ui.on, |stop| LAGS.get(stop as usize).map(|ms| Intent::Set(Setting::Lag(*ms))));
+    let oninput = filtered(&ui.on, |stop| {
+        LAGS.get(stop as usize).map(|ms| Intent::Set(Setting::ReplicaLagTimeMax, Some(*ms as u32)))
+    });
     let scripted = format!("acks: {}", Label::AsScripted.text(lang));
     html! {
         <div class="settings">
-            { count(ui, "brokers", Label::Brokers.text(lang), (config.brokers.len() as u8, 9), Setting::Brokers) }
+            { count(ui, Setting::Brokers, Some(Label::Brokers.text(lang)), (config.brokers.len() as u8, READER_BROKERS_MAX as u8)) }
             <label class="slider">
                 <span>{ label }</span><b>{ caption::millis(lag) }</b>
                 <Range id="lag" {label} max={LAGS.len() as u64 - 1} value={stop as u64} text={caption::millis(lag)} {oninput} />
             </label>
             <div class="row">
-                { ui.toggle("acks-script", &scripted, store.overrides().acks.is_none(), Intent::Set(Setting::Acks(None))) }
-                <button type="button" data-testid="reset-settings" disabled={*store.overrides() == Overrides::NONE}
+                { ui.toggle("acks-script", &scripted, store.overrides().acks().is_none(), Intent::Set(Setting::Acks, None)) }
+                <button type="button" data-testid="reset-settings" disabled={*store.overrides() == Settings::NONE}
                     onclick={ui.send(Intent::ResetSettings)}>{ Label::ResetSettings.text(lang) }</button>
             </div>
         </div>

@@ -24,7 +24,7 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
     if stress.has_failed {
         return html! { <p role="status" data-testid="no-grid">{ Text::GridFailed.text(lang) }</p> };
     }
-    let here = grid::position(store.scenario(), store.overrides());
+    let here = grid::slider_position(store.scenario(), store.overrides());
     let mut positions = Position::all();
     let has_undecided = positions.any(|at| stress.trials(at).any(|(_, trial)| trial.is_undecided));
     let spared = stress.incidents.mix.max_faults() + 1;

@@ -1,10 +1,10 @@
 //! Whether Kafka's guarantees held: which record was lost, by whom, and where its last copy is.
 
 use highwater_answers::outcome::reservation;
+use highwater_scenario::Settings;
 
 use highwater_phrase::{Label, caption};
 
-use highwater_scenario::Overrides;
 use yew::prelude::*;
 
 use super::Ui;
@@ -61,6 +61,6 @@ fn remark(card: &VerdictCard) -> Html {
 /// The page about the same run on a real cluster.
 fn recording(store: &Store) -> Option<String> {
     let Source::Library(slug) = &store.source else { return None };
-    let others = Overrides { generation: None, ..*store.overrides() };
-    (others == Overrides::NONE).then(|| format!("played/{slug}.{}.html", store.config().generation))
+    let others = store.overrides().with_generation(None);
+    (others == Settings::NONE).then(|| format!("played/{slug}.{}.html", store.config().generation))
 }

@@ -68,7 +68,7 @@ impl Store {
                 Command::Slow(BrokerId(id), if is_slow { 0 } else { SLOW_MS })
             }
             Act::Produce => Command::Produce(Produce {
-                acks: self.overrides.acks.unwrap_or(Acks::All),
+                acks: self.overrides.acks().unwrap_or(Acks::All),
                 retries: RETRIES,
                 ..Produce::new(self.fresh_name(), PartitionId(0))
             }),

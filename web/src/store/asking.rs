@@ -5,7 +5,6 @@
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
-use highwater_scenario::link;
 use highwater_wire::answers::{Answered, FromAnswers, Request};
 
 use super::Store;
@@ -149,7 +148,7 @@ impl Store {
         Request::Run {
             lang: self.lang,
             settings: self.overrides.write(),
-            actions: link::write_deeds(&self.scenario, self.timeline.deeds()),
+            actions: self.scenario.format_deeds(self.timeline.deeds()),
             fingerprint: self.timeline.fingerprint(),
             scenario: self.text.to_string(),
         }

@@ -4,20 +4,17 @@ use std::rc::Rc;
 
 use highwater_playground::comparison::{Comparison, FailureScenario, baseline};
 use highwater_playground::grid::Cell;
-use highwater_scenario::failures::{Failure, HEALTHY, OWN_CLUSTER};
-use highwater_scenario::link::{OWN_TEXT, RunLink};
-use highwater_scenario::{Overrides, Scenario, format, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::failures::{Failure, HEALTHY};
+use highwater_scenario::link::{Link, OWN_TEXT};
+use highwater_scenario::model::Scenario;
 
 use super::Store;
 
 /// Every failure, on the cluster of this scenario if that is the user's own. Those of a [`Comparison`] come first.
 pub(super) fn on_cluster_of(scenario: &Scenario) -> Rc<[FailureScenario]> {
-    let cluster = Some(scenario).filter(|it| is_own_cluster(it));
+    let cluster = Some(scenario).filter(|it| it.is_own_cluster());
     Failure::all().map(|failure| FailureScenario::new(failure, cluster)).collect()
-}
-
-pub(super) fn is_own_cluster(scenario: &Scenario) -> bool {
-    *scenario.slug == *OWN_CLUSTER
 }
 
 impl Store {
@@ -37,33 +34,33 @@ impl Store {
     pub(super) fn find_failure(&self) -> Option<&'static str> {
         let mut history = Rc::clone(self.history.as_ref()?);
         // A link may carry the user's cluster in another spelling.
-        if is_own_cluster(&self.scenario) {
-            history = format(&parse(&history).ok()?).into();
+        if self.scenario.is_own_cluster() {
+            history = Scenario::parse(&history).ok()?.to_string().into();
         }
         self.failures.iter().find(|failure| failure.text == history).map(|failure| failure.name)
     }
 
     /// The settings that the table compares the current ones with.
     #[must_use]
-    pub fn reference(&self) -> Overrides {
+    pub fn reference(&self) -> Settings {
         self.pinned.unwrap_or_else(|| baseline(&self.dial_settings()))
     }
 
     /// The result of a failure under these settings, once it is known.
     #[must_use]
-    pub fn failure_cell(&self, failure: &FailureScenario, settings: &Overrides) -> Option<Cell> {
+    pub fn failure_cell(&self, failure: &FailureScenario, settings: &Settings) -> Option<Cell> {
         self.runs.cell(&failure.text, &failure.settings(settings))
     }
 
     /// The current settings beside others, once every run is known.
     #[must_use]
-    pub fn comparison(&self, reference: Overrides) -> Option<Comparison<'_>> {
-        let result = |failure: &FailureScenario, it: &Overrides| self.failure_cell(failure, it);
+    pub fn comparison(&self, reference: Settings) -> Option<Comparison<'_>> {
+        let result = |failure: &FailureScenario, it: &Settings| self.failure_cell(failure, it);
         Comparison::new(self.compared_failures(), self.dial_settings(), reference, result)
     }
 
     /// The runs of a comparison of these settings.
-    pub(super) fn failure_runs(&self, settings: &[Overrides]) -> Vec<(&str, Overrides)> {
+    pub(super) fn failure_runs(&self, settings: &[Settings]) -> Vec<(&str, Settings)> {
         let failures = self.compared_failures().iter();
         failures.flat_map(|it| settings.iter().map(|side| (&*it.text, it.settings(side)))).collect()
     }
@@ -72,17 +69,17 @@ impl Store {
     #[must_use]
     pub fn clearer_failure(&self) -> Option<&FailureScenario> {
         let (_, before) = self.compared_with.as_ref()?;
-        let now = Cell::of(&self.text, &self.timeline);
+        let now = Cell::of_run(&self.timeline);
         self.comparison(self.dial_settings_before()?)?.clearer_failure(&now, before)
     }
 
     /// Opens a failure shortly before its first fault.
-    pub(super) fn open_failure(&mut self, name: &str, settings: Overrides) {
+    pub(super) fn open_failure(&mut self, name: &str, settings: Settings) {
         let Some(failure) = self.failure_named(name) else { return };
-        let text = is_own_cluster(&failure.scenario).then(|| Rc::clone(&failure.text));
+        let text = failure.scenario.is_own_cluster().then(|| Rc::clone(&failure.text));
         let slug = if text.is_some() { OWN_TEXT } else { name }.to_owned();
         let overrides = failure.settings(&settings);
-        self.show_on_same_cluster(&RunLink { slug, text, overrides, ..RunLink::default() });
+        self.show_on_same_cluster(&Link { slug, text, settings: overrides, ..Link::default() });
         self.player.playing |= name != HEALTHY;
     }
 

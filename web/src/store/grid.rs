@@ -3,11 +3,13 @@
 use std::rc::Rc;
 
 use highwater_phrase::playground::Text;
-use highwater_playground::grid::{Cell, candidates};
-use highwater_scenario::{Completion, Overrides, Scenario, failures, history, parse};
+use highwater_playground::grid::{Cell, settings_to_play};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::Setting;
+use highwater_scenario::{Completion, failures, history};
 
 use super::{Notice, Source, Store};
-use crate::intent::Setting;
 
 /// The failure that the grid shows until something has happened.
 const EXAMPLE: &str = "two-disks-die";
@@ -24,9 +26,9 @@ pub struct Grid {
 
 impl Store {
     pub(super) fn update_history(&mut self) {
-        self.history = history::text(&self.text, &self.timeline).map(Rc::from);
-        self.skipped =
-            history::skipped(&self.text, &self.timeline).into_iter().map(str::to_owned).collect();
+        self.history = history::write(&self.text, &self.timeline).map(Rc::from);
+        let line = |number: u32| self.text.lines().nth(number as usize - 1).map(str::to_owned);
+        self.skipped = self.timeline.skipped_user_actions().filter_map(line).collect();
         if !self.skipped.is_empty() && self.outcome.completion == Completion::Complete {
             self.outcome.completion = Completion::Deviated;
         }
@@ -36,7 +38,8 @@ impl Store {
         let text = example.as_ref().map(|it| Rc::clone(&it.text)).or(self.history.clone());
         let text = text.unwrap_or_default();
         if self.grid.text != text {
-            self.grid = Grid { scenario: parse(&text).ok().map(Rc::new), text, example: None };
+            self.grid =
+                Grid { scenario: Scenario::parse(&text).ok().map(Rc::new), text, example: None };
         }
         self.grid.example = example.map(|it| it.title);
         let texts = self.failures.iter().map(|it| &it.text).chain([&self.grid.text]);
@@ -45,13 +48,14 @@ impl Store {
 
     /// The result of the grid's history under these settings, once it is known.
     #[must_use]
-    pub fn grid_cell(&self, settings: &Overrides) -> Option<Cell> {
+    pub fn grid_cell(&self, settings: &Settings) -> Option<Cell> {
         self.runs.cell(&self.grid.text, settings)
     }
 
     /// The runs of the grid and its advice.
-    pub(super) fn grid_runs(&self) -> Vec<(&str, Overrides)> {
-        let settings = self.grid.scenario.iter().flat_map(|it| candidates(it, &self.overrides));
+    pub(super) fn grid_runs(&self) -> Vec<(&str, Settings)> {
+        let settings =
+            self.grid.scenario.iter().flat_map(|it| settings_to_play(it, &self.overrides));
         settings.map(|settings| (&*self.grid.text, settings)).collect()
     }
 
@@ -69,12 +73,12 @@ impl Store {
     }
 
     /// Plays the grid's history under these settings, from just before its first fault.
-    pub(super) fn watch(&mut self, settings: Overrides) {
+    pub(super) fn watch(&mut self, settings: Settings) {
         if self.grid.example.is_some() {
             return self.open_failure(EXAMPLE, settings);
         }
         self.last_set = None;
-        self.rerun(settings, Setting::Acks(settings.acks));
+        self.rerun(settings, Setting::Acks);
         self.last_set = None;
         self.play_from_first_fault();
     }

@@ -6,7 +6,6 @@ use highwater_playground::playback::{OPENING_MS, Playback};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Timeline, failures};
 
-use super::failures::is_own_cluster;
 use super::{Notice, Store};
 use crate::player::{Motion, SPEEDS};
 
@@ -50,8 +49,8 @@ impl Store {
 
     /// Begins a run that was just opened. A live one plays by itself.
     pub(super) fn start_at(&mut self, position: usize) {
-        let is_own_cluster = is_own_cluster(&self.scenario) && self.timeline.is_live();
-        if position == 0 && (is_own_cluster || failures::text(&self.scenario.slug).is_some()) {
+        let is_own_cluster = self.scenario.is_own_cluster() && self.timeline.is_live();
+        if position == 0 && (is_own_cluster || failures::text(self.scenario.slug()).is_some()) {
             self.go_to_time(OPENING_MS);
         } else {
             self.go_to(position);

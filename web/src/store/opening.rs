@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
+use highwater_scenario::Settings;
 use highwater_scenario::library::{self, LibraryEntry};
-use highwater_scenario::link::{FREE_PLAY, Note, OWN_TEXT, RunLink};
-use highwater_scenario::{Overrides, Timeline, failures, parse};
+use highwater_scenario::link::{FREE_PLAY, Link, Note, OWN_TEXT};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, failures};
 
 use super::failures::on_cluster_of;
 use super::{Notice, Source, Store};
@@ -26,13 +28,13 @@ pub(super) struct Opened {
 
 /// The scenario of the library whose text is needed for what a link asks for, if any is.
 #[must_use]
-pub fn wanted(link: &RunLink) -> Option<&'static LibraryEntry> {
+pub fn wanted(link: &Link) -> Option<&'static LibraryEntry> {
     library::entry(&link.slug)
 }
 
 /// Opens what a link asks for, given the text that it needs; or the default; or, if there is no text to
 /// play, no script at all.
-pub(super) fn open(asked: &RunLink, file: Option<&str>) -> Opened {
+pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
     let entry = wanted(asked);
     let (source, text) = match entry {
         Some(entry) => {
@@ -52,20 +54,20 @@ pub(super) fn open(asked: &RunLink, file: Option<&str>) -> Opened {
         && *slug != asked.slug
     {
         // Whatever else was asked for belongs to that run, and to no other.
-        link = RunLink { notes: link.notes, ..RunLink::default() };
-        if *asked != RunLink::default() && asked.slug != WRITE {
+        link = Link { notes: link.notes, ..Link::default() };
+        if *asked != Link::default() && asked.slug != WRITE {
             link.notes.push(instead(asked, slug));
         }
     }
     if let Some(text) = text
-        && let Ok(scenario) = parse(&text)
+        && let Ok(scenario) = Scenario::parse(&text)
         && let Ok(timeline) = link.play(Rc::new(scenario))
     {
         let notice = (!link.notes.is_empty()).then_some(Notice::BrokenLink(link.notes));
         return Opened { source, timeline, text, notice, at: link.at };
     }
     // A test reads the text of free play, so this ends.
-    let mut opened = open(&RunLink { slug: FREE_PLAY.to_owned(), ..RunLink::default() }, None);
+    let mut opened = open(&Link { slug: FREE_PLAY.to_owned(), ..Link::default() }, None);
     opened.notice = Some(match entry {
         Some(_) => Notice::NotFetched,
         None => {
@@ -77,7 +79,7 @@ pub(super) fn open(asked: &RunLink, file: Option<&str>) -> Opened {
 }
 
 /// Says that another scenario is shown than the one that was asked for.
-fn instead(asked: &RunLink, slug: &str) -> Note {
+fn instead(asked: &Link, slug: &str) -> Note {
     Note::instead(&["#", &asked.slug].concat(), &["#", slug].concat())
 }
 
@@ -88,26 +90,26 @@ impl Store {
             Intent::Brought(link, None) if wanted(&link).is_none() => self.show(&link, None),
             Intent::Brought(_, None) => self.notice = Some(Notice::NotFetched),
             Intent::OpenFreePlay => {
-                self.show(&RunLink { slug: FREE_PLAY.to_owned(), ..RunLink::default() }, None);
+                self.show(&Link { slug: FREE_PLAY.to_owned(), ..Link::default() }, None);
             }
             _ => {}
         }
     }
 
     /// Shows what a link or the picker asks for. The failures are played on its cluster if that is the user's own.
-    fn show(&mut self, link: &RunLink, file: Option<&str>) {
+    fn show(&mut self, link: &Link, file: Option<&str>) {
         let opened = open(link, file);
-        self.failures = on_cluster_of(opened.timeline.scenario());
+        self.failures = on_cluster_of(opened.timeline.model());
         self.start(opened, link);
     }
 
     /// Shows a failure or an incident. The failures stay on the cluster that they are on.
-    pub(super) fn show_on_same_cluster(&mut self, link: &RunLink) {
+    pub(super) fn show_on_same_cluster(&mut self, link: &Link) {
         self.start(open(link, None), link);
         self.compared_with = None;
     }
 
-    fn start(&mut self, opened: Opened, link: &RunLink) {
+    fn start(&mut self, opened: Opened, link: &Link) {
         let at = opened.at;
         self.take(opened);
         self.look_over(link);
@@ -116,12 +118,12 @@ impl Store {
 
     /// Shows a scenario that somebody wrote, or that was found.
     pub(super) fn show_text(&mut self, text: Rc<str>) {
-        let link = RunLink { slug: OWN_TEXT.to_owned(), text: Some(text), ..RunLink::default() };
+        let link = Link { slug: OWN_TEXT.to_owned(), text: Some(text), ..Link::default() };
         self.show(&link, None);
     }
 
     /// Shows a link's text that is no scenario, with what is wrong with it.
-    pub(super) fn look_over(&mut self, link: &RunLink) {
+    pub(super) fn look_over(&mut self, link: &Link) {
         if let Some(text) = &link.text
             && self.source != Source::OwnText
         {
@@ -132,8 +134,8 @@ impl Store {
 
     /// Puts another scenario in the place of the present one.
     fn take(&mut self, opened: Opened) {
-        self.scenario = Rc::clone(opened.timeline.scenario());
-        self.overrides = *opened.timeline.overrides();
+        self.scenario = Rc::clone(opened.timeline.model());
+        self.overrides = *opened.timeline.settings();
         self.timeline = opened.timeline;
         self.source = opened.source;
         self.text = opened.text;
@@ -142,7 +144,7 @@ impl Store {
         self.guesses.forget();
         self.last_set = None;
         self.changed_from = None;
-        self.compared_with = self.result_under(Overrides::NONE);
+        self.compared_with = self.result_under(Settings::NONE);
         self.menu = None;
         self.pan = None;
         self.position = 0;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use highwater_playground::grid::{Cell, Request};
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 
 use super::Store;
 use crate::intent::Panel;
@@ -23,7 +23,7 @@ pub struct Runs {
 impl Runs {
     /// The result of a text under these settings, once it is known.
     #[must_use]
-    pub fn cell(&self, text: &str, settings: &Overrides) -> Option<Cell> {
+    pub fn cell(&self, text: &str, settings: &Settings) -> Option<Cell> {
         self.cells.get(text)?.get(&settings.write()).copied()
     }
 
@@ -65,7 +65,7 @@ impl Store {
         needed.dedup();
         needed.retain(|(text, settings)| self.runs.cell(text, settings).is_none());
         needed.truncate(BATCH);
-        let request = |runs: &[(&str, Overrides)]| Request {
+        let request = |runs: &[(&str, Settings)]| Request {
             text: runs[0].0.to_owned(),
             settings: runs.iter().map(|(_, settings)| settings.write()).collect(),
         };

@@ -6,13 +6,14 @@ use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
 use highwater_phrase::Locale;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::Overrides;
-use highwater_scenario::renumber::{renumber, replica_ids};
+use highwater_scenario::Settings;
+use highwater_scenario::renumber::{first_partition_ids, renumber};
+use highwater_scenario::settings::Setting;
 use highwater_wire::SearchButton;
 use highwater_wire::explorer::{Finding, Search};
 
 use super::Store;
-use crate::intent::{Panel, SearchWish, Setting};
+use crate::intent::{Panel, SearchWish};
 use crate::searching::{FAULTS_MAX, SearchStage, Searching, Under, told};
 
 impl Store {
@@ -75,11 +76,12 @@ impl Store {
             }
             None => return,
         };
-        let Ok(mut overrides) = Overrides::read(settings) else { return };
+        let Ok(overrides) = Settings::read(settings) else { return };
         let brokers = self.config().brokers.len() as u8;
-        overrides.brokers = overrides.replication_factor.map(|factor| factor.max(brokers));
-        if let Some(generation) = overrides.generation {
-            self.rerun(overrides, Setting::Generation(generation));
+        let overrides = overrides
+            .with_brokers(overrides.replication_factor().map(|factor| factor.max(brokers)));
+        if overrides.generation().is_some() {
+            self.rerun(overrides, Setting::Generation);
         }
         let under = Under::Measure(measure);
         let faults = MapBounds::DEFAULT.faults;
@@ -89,12 +91,12 @@ impl Store {
     /// What the explorer is to search for.
     #[must_use]
     pub fn search(&self) -> Search {
-        self.searching.search(&self.config(), self.overrides.acks)
+        self.searching.search(&self.config(), self.overrides.acks())
     }
 
     /// The ids of the replicas that the explorer numbers from 0.
     pub(crate) fn searched_ids(&self) -> NodeIds {
-        replica_ids(&self.scenario, &self.overrides)
+        first_partition_ids(&self.scenario, &self.overrides)
     }
 
     /// An answer holds for the settings it was asked under.

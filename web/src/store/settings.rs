@@ -8,10 +8,11 @@ use highwater_explorer::map;
 use highwater_playground::grid::Cell;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::{Overrides, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
+use highwater_scenario::settings::{Kind, Setting};
 
 use super::Store;
-use crate::intent::Setting;
 
 impl Store {
     /// What the run was started with.
@@ -27,17 +28,17 @@ impl Store {
             self.compared_with.as_ref().filter(|_| self.timeline.deeds().is_empty())?;
         let (before, now) = (&before.outcome, (&self.overrides, &self.outcome));
         (*settings != self.overrides)
-            .then(|| outcome::change(&self.scenario, (settings, before), now, self.lang))
+            .then(|| outcome::change_sentence(&self.scenario, (settings, before), now, self.lang))
     }
 
     /// The settings that the controls show, to carry over to another scenario.
     #[must_use]
-    pub fn dial_settings(&self) -> Overrides {
+    pub fn dial_settings(&self) -> Settings {
         self.explicit(&self.overrides)
     }
 
     /// The same before the last change of a setting, unless that was taken back.
-    pub(super) fn dial_settings_before(&self) -> Option<Overrides> {
+    pub(super) fn dial_settings_before(&self) -> Option<Settings> {
         let (before, _) = self.compared_with.as_ref()?;
         Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
     }
@@ -48,27 +49,25 @@ impl Store {
         self.last_set
     }
 
-    fn explicit(&self, settings: &Overrides) -> Overrides {
-        let shown = self.scenario.settings(&settings.in_force(&self.scenario));
+    fn explicit(&self, settings: &Settings) -> Settings {
+        let shown = self.scenario.effective_settings(&settings.in_force(&self.scenario));
         // The run shows the script's own `acks` only while the user has chosen none.
-        let scripted = self.overrides.acks.is_none().then(|| self.timeline.acks());
-        Overrides {
-            acks: settings.acks.or(scripted).filter(|acks| *acks != Acks::All),
-            group: Overrides::NONE.group,
-            ..shown
-        }
+        let scripted = self.overrides.acks().is_none().then(|| self.timeline.acks());
+        shown
+            .with_acks(settings.acks().or(scripted).filter(|acks| *acks != Acks::All))
+            .filter(|setting, _| !setting.is_of_group())
     }
 
     /// The result of the script under some settings, without the reader's actions.
-    pub(super) fn result_under(&self, settings: Overrides) -> Option<(Overrides, Cell)> {
+    pub(super) fn result_under(&self, settings: Settings) -> Option<(Settings, Cell)> {
         let known = self.runs.cell(&self.text, &settings);
-        Some((settings, known.or_else(|| Cell::play(&self.scenario, &self.text, settings).ok())?))
+        Some((settings, known.or_else(|| Cell::play(&self.scenario, settings).ok())?))
     }
 
-    pub(super) fn set(&mut self, setting: Setting) {
-        let mut overrides = with(self.overrides, setting);
+    pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
+        let mut overrides = with(self.overrides, setting, value);
         // The default of unclean election depends on the version, and a choice outlasts a change of version.
-        if !matches!(setting, Setting::Generation(_)) {
+        if setting != Setting::Generation {
             overrides = overrides.without_defaults(&self.scenario);
         }
         if overrides == self.overrides {
@@ -78,9 +77,8 @@ impl Store {
     }
 
     pub(super) fn reset_settings(&mut self) {
-        let setting = Setting::Generation(self.scenario.generation);
-        if self.overrides != Overrides::default() {
-            self.rerun(Overrides::default(), setting);
+        if self.overrides != Settings::default() {
+            self.rerun(Settings::default(), Setting::Generation);
         }
         self.last_set = None;
         self.changed_from = None;
@@ -88,12 +86,12 @@ impl Store {
     }
 
     /// Plays the script again from where the story was; a film goes on.
-    pub(super) fn rerun(&mut self, overrides: Overrides, setting: Setting) {
+    pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting) {
         self.notice = None;
         self.adopt_history();
         let time = self.live.clock.now();
         let is_live = self.timeline.is_live();
-        let Ok(timeline) = Timeline::play(Rc::clone(&self.scenario), overrides) else {
+        let Ok(timeline) = Timeline::run(Rc::clone(&self.scenario), overrides) else {
             return;
         };
         let place = StoryPlace::of(&self.timeline, self.position);
@@ -102,7 +100,7 @@ impl Store {
         self.timeline = timeline;
         self.guesses.forget();
         // While one slider is dragged, the run before the drag is what the reader compares with.
-        if !self.last_set.is_some_and(|last| same_kind(last, setting)) {
+        if self.last_set != Some(setting) {
             self.changed_from = (!is_live).then(|| before.write().into());
             self.compared_with = self.result_under(before);
             self.last_set = Some(setting);
@@ -122,31 +120,20 @@ impl Store {
     }
 }
 
-fn same_kind(a: Setting, b: Setting) -> bool {
-    std::mem::discriminant(&a) == std::mem::discriminant(&b)
-}
-
-fn with(overrides: Overrides, setting: Setting) -> Overrides {
-    let mut new = overrides;
+/// The settings after a control was moved. More replicas bring their brokers.
+fn with(settings: Settings, setting: Setting, value: Option<u32>) -> Settings {
+    let value = match setting.row().reader_kind() {
+        Kind::Number(least, most) => value.map(|value| value.clamp(least, most)),
+        _ => value,
+    };
+    let new = settings.with(setting, value);
     match setting {
-        Setting::Generation(generation) => new.generation = Some(generation),
-        Setting::Brokers(count) => new.brokers = Some(count.clamp(1, BROKERS_MAX)),
-        Setting::ReplicationFactor(count) => {
-            new.replication_factor = Some(count.clamp(1, BROKERS_MAX));
-            new.brokers = new.brokers.and(new.brokers.max(new.replication_factor));
+        Setting::ReplicationFactor => {
+            new.with_brokers(new.brokers().and(new.brokers().max(new.replication_factor())))
         }
-        Setting::MinInsyncReplicas(count) => {
-            new.min_insync_replicas = Some(count.clamp(1, BROKERS_MAX));
-        }
-        Setting::Unclean(value) => new.unclean = Some(value),
-        Setting::Lag(ms) => new.replica_lag_time_max = Some(ms),
-        Setting::Acks(acks) => new.acks = acks,
+        _ => new,
     }
-    new
 }
-
-/// The most brokers that the page offers.
-const BROKERS_MAX: u8 = 9;
 
 /// The settings of a configuration's first topic, as the explorer knows them.
 #[must_use]

@@ -3,11 +3,11 @@
 use std::collections::BTreeMap;
 
 use highwater_phrase::tradeoffs as words;
-use highwater_playground::grid::position;
+use highwater_playground::grid::slider_position;
 use highwater_playground::stress::{Incidents, Request, Trial, base_settings};
-use highwater_scenario::link::{OWN_TEXT, RunLink};
+use highwater_scenario::Text;
+use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Overrides, Text, format};
 
 use super::Store;
 use crate::intent::{Panel, StressChange};
@@ -96,7 +96,7 @@ impl Store {
         if self.panel != Some(Panel::Stress) {
             return;
         }
-        let unclean = position(&self.scenario, &self.overrides).unclean;
+        let unclean = slider_position(&self.scenario, &self.overrides).unclean;
         let series = Request {
             incidents: self.stress.incidents,
             numbers: 1..1,
@@ -110,16 +110,16 @@ impl Store {
     }
 
     pub(super) fn open_incident(&mut self, number: u32, at: Position) {
-        let mut scenario = self.stress.incidents.scenario(number);
+        let scenario = self.stress.incidents.scenario(number);
         let title = Some(words::incident(self.lang, number).into());
-        scenario.title = Text { ko: title.clone(), en: title };
-        let settings = at.settings(&scenario, &base_settings(&self.dial_settings()));
-        let generation = settings.generation.filter(|it| *it != scenario.generation);
-        self.show_on_same_cluster(&RunLink {
+        let scenario = scenario.with_texts(Text { ko: title.clone(), en: title }, Text::default());
+        let settings = at.apply(&scenario, &base_settings(&self.dial_settings()));
+        let generation = settings.generation().filter(|it| *it != scenario.generation());
+        self.show_on_same_cluster(&Link {
             slug: OWN_TEXT.to_owned(),
-            text: Some(format(&scenario).into()),
-            overrides: Overrides { generation, ..settings },
-            ..RunLink::default()
+            text: Some(scenario.to_string().into()),
+            settings: settings.with_generation(generation),
+            ..Link::default()
         });
         self.play_from_first_fault();
     }

@@ -3,7 +3,7 @@
 
 use highwater_phrase::Lang;
 use highwater_scenario::library;
-use highwater_scenario::link::RunLink;
+use highwater_scenario::link::Link;
 use highwater_web::app::{App, AppProps};
 use highwater_web::player::Motion;
 use highwater_web::store::{Beginning, Options, wanted};
@@ -13,7 +13,7 @@ use web_sys::{Document, Element, Event, EventInit, HtmlElement, HtmlInputElement
 
 /// What a page starts with when its link says this.
 pub(crate) fn beginning(link: &str, lang: Lang) -> Beginning {
-    let link = RunLink::read(link);
+    let link = Link::read(link);
     // The twins' texts are made of their files', which is what the server has.
     let file = wanted(&link).and_then(|entry| {
         let original = library::ENTRIES.iter().find(|other| other.file == entry.file)?;

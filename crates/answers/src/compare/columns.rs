@@ -4,7 +4,8 @@
 use std::rc::Rc;
 
 use highwater_engine::Cluster;
-use highwater_scenario::{Deed, Frame, Overrides, Timeline};
+use highwater_scenario::Settings;
+use highwater_scenario::{Deed, Frame, Timeline};
 
 use crate::moment::Moment;
 
@@ -17,7 +18,7 @@ pub struct Columns {
 
 /// A run under a column's settings.
 pub(super) struct PlayedColumn {
-    settings: Overrides,
+    settings: Settings,
     /// `None` where the scenario can't be played like that.
     timeline: Option<Timeline>,
     /// How many of the reader's deeds were done again.
@@ -26,7 +27,7 @@ pub(super) struct PlayedColumn {
 
 /// One column at its position.
 pub(super) struct Column<'a> {
-    pub(super) settings: Overrides,
+    pub(super) settings: Settings,
     pub(super) position: usize,
     run: ColumnRun<'a>,
 }
@@ -39,13 +40,13 @@ enum ColumnRun<'a> {
 
 impl Columns {
     /// The columns for settings that are laid over the run's own.
-    pub(super) fn of<'a>(&mut self, moment: Moment<'a>, settings: &[Overrides]) -> Vec<Column<'a>> {
+    pub(super) fn of<'a>(&mut self, moment: Moment<'a>, settings: &[Settings]) -> Vec<Column<'a>> {
         let timeline = moment.timeline;
         let columns: Vec<Column<'a>> = settings
             .iter()
             .map(|settings| {
-                let settings = settings.over(timeline.overrides());
-                let own = plain(&settings, timeline) == plain(timeline.overrides(), timeline);
+                let settings = settings.over(timeline.settings());
+                let own = plain(&settings, timeline) == plain(timeline.settings(), timeline);
                 let run = if own {
                     ColumnRun::Own(timeline)
                 } else {
@@ -67,7 +68,7 @@ impl Columns {
         columns
     }
 
-    fn run(&mut self, moment: Moment<'_>, settings: Overrides) -> Rc<PlayedColumn> {
+    fn run(&mut self, moment: Moment<'_>, settings: Settings) -> Rc<PlayedColumn> {
         if let Some(known) = self.played.iter().find(|played| played.settings == settings) {
             return Rc::clone(known);
         }
@@ -101,17 +102,17 @@ impl Column<'_> {
 }
 
 /// Settings with the generation that they come to, to be compared.
-fn plain(settings: &Overrides, timeline: &Timeline) -> Overrides {
-    let generation = settings.generation.or(Some(timeline.scenario().generation));
-    Overrides { generation, ..*settings }
+fn plain(settings: &Settings, timeline: &Timeline) -> Settings {
+    let generation = settings.generation().or(Some(timeline.model().generation()));
+    settings.with_generation(generation)
 }
 
 /// What all deeds of one column may cost together, in the units of [`highwater_scenario::budget`].
 const WORK_MAX: u32 = 20_000_000;
 
-fn play(own: &Timeline, settings: Overrides) -> PlayedColumn {
+fn play(own: &Timeline, settings: Settings) -> PlayedColumn {
     let mut played = PlayedColumn { settings, timeline: None, done: 0 };
-    let Ok(mut timeline) = Timeline::play(Rc::clone(own.scenario()), settings) else {
+    let Ok(mut timeline) = Timeline::run(Rc::clone(own.model()), settings) else {
         return played;
     };
     let mut spent = 0;

@@ -3,8 +3,7 @@
 use highwater_engine::PartitionId;
 use highwater_kafka_text::topics;
 use highwater_phrase::{Label, inspect as phrase};
-use highwater_scenario::format;
-use highwater_scenario::retold::retold;
+use highwater_scenario::retold::as_scenario;
 use highwater_scene::mark::Mark;
 use highwater_scene::svg::{self, PictureHead};
 use highwater_scene::{Scene, View, describe, draw};
@@ -44,9 +43,9 @@ pub(super) fn answer(looked: &InspectedMoment<'_>) -> Answer {
 
 /// The run as a text to take away, with what its reader did.
 fn as_text(looked: &InspectedMoment<'_>) -> Block {
-    match retold(looked.moment.timeline) {
+    match as_scenario(looked.moment.timeline) {
         Some(scenario) => {
-            Block::Verbatim { name: looked.say(Label::RunAsText), text: format(&scenario) }
+            Block::Verbatim { name: looked.say(Label::RunAsText), text: scenario.to_string() }
         }
         None => Block::Text(looked.say(Label::RunNoText).into()),
     }

@@ -3,29 +3,30 @@
 use std::rc::Rc;
 
 use highwater_protocol::Generation;
-use highwater_scenario::{Overrides, Scenario, Timeline, conformance, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, conformance, library};
 
 pub(crate) fn of(slug: &str, generation: Generation) -> Timeline {
-    let scenario = library::load(slug).or_else(|| conformance::load(slug));
+    let scenario = library::scenario(slug).or_else(|| conformance::scenario(slug));
     play(scenario.expect("it is known and can be read"), generation)
 }
 
 /// A scenario by its text.
 pub(crate) fn of_text(text: &str, generation: Generation) -> Timeline {
-    play(parse(text).expect("it can be read"), generation)
+    play(Scenario::parse(text).expect("it can be read"), generation)
 }
 
 /// The library, and what holds the engine to the rules.
 pub(crate) fn all(generation: Generation) -> impl Iterator<Item = (String, Timeline)> {
-    let known = library::slugs().filter_map(|slug| Some((slug, library::load(slug)?)));
-    let known =
-        known.chain(conformance::slugs().filter_map(|slug| Some((slug, conformance::load(slug)?))));
+    let known = library::slugs().filter_map(|slug| Some((slug, library::scenario(slug)?)));
+    let known = known
+        .chain(conformance::slugs().filter_map(|slug| Some((slug, conformance::scenario(slug)?))));
     known.map(move |(slug, scenario)| {
         (format!("{slug} under {generation}"), play(scenario, generation))
     })
 }
 
 fn play(scenario: Scenario, generation: Generation) -> Timeline {
-    Timeline::play(Rc::new(scenario), Overrides::of_generation(generation))
-        .expect("it fits together")
+    Timeline::run(Rc::new(scenario), Settings::of_generation(generation)).expect("it fits together")
 }

@@ -3,20 +3,24 @@
 use std::rc::Rc;
 
 use expect_test::expect;
-use highwater_answers::compare::{Columns, compare};
+use highwater_answers::compare::{Columns, side_by_side};
 use highwater_answers::session::Session;
 use highwater_answers::{Answer, Block, Moment, Question, html, plain};
 use highwater_engine::{Command, Stop};
 use highwater_phrase::Lang;
 use highwater_protocol::{BrokerId, Generation};
-use highwater_scenario::{Overrides, Timeline, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, library};
 use highwater_wire::answers::{Answered, FromAnswers, ToAnswers};
 
 use crate::support::{at, positions, run, whole};
 
 fn asked(moment: Moment<'_>, question: &str) -> Answer {
-    match Question::read(question) {
-        Ok(Question::Compare(settings)) => compare(moment, &settings, &mut Columns::default()),
+    match Question::parse(question, moment.timeline.last().node_ids()) {
+        Ok(Question::CompareSettings(settings)) => {
+            side_by_side(moment, &settings, &mut Columns::default())
+        }
         other => panic!("{other:?}"),
     }
 }
@@ -108,9 +112,9 @@ fn logs_that_differ_are_not_alike_even_where_all_numbers_are() {
 
 #[test]
 fn settings_are_laid_over_those_of_the_run() {
-    let scenario = library::load("rolling-restart-hw").expect("it is there");
-    let own = Overrides { min_insync_replicas: Some(1), ..Overrides::default() };
-    let timeline = Timeline::play(scenario.into(), own).expect("it fits");
+    let scenario = library::scenario("rolling-restart-hw").expect("it is there");
+    let own = Settings::NONE.with_min_insync_replicas(Some(1));
+    let timeline = Timeline::run(scenario.into(), own).expect("it fits");
     let answer = asked(at(&timeline, timeline.len()), "compare |gen=elr|min=2&acks=1");
     let captions: Vec<String> = figures(&answer).into_iter().map(|(text, ..)| text).collect();
     assert!(captions[0].starts_with("HW-based · min.insync.replicas=1 · "), "{captions:?}");
@@ -166,8 +170,8 @@ fn what_a_reader_did_is_done_in_every_column() {
 #[test]
 fn what_can_not_be_done_again_is_counted() {
     // Broker 2 exists only where there are three.
-    let scenario = highwater_scenario::Scenario::free_play(3, 3);
-    let mut timeline = Timeline::play(scenario.into(), Overrides::default()).expect("a cluster");
+    let scenario = highwater_scenario::model::Scenario::free_play(3, 3);
+    let mut timeline = Timeline::run(scenario.into(), Settings::default()).expect("a cluster");
     let position = timeline.len();
     timeline.act(position, Command::Stop(BrokerId(2), Stop::Crash)).expect("it runs");
     let found = figures(&asked(at(&timeline, timeline.len()), "compare |brokers=2"));
@@ -209,7 +213,10 @@ fn columns_of_another_run_are_not_kept() {
     let mut session = Session::new();
     for name in ["m1", "m2"] {
         let scenario = &scenario(name);
-        let run = Timeline::play(Rc::new(parse(scenario).expect("it reads")), Overrides::default());
+        let run = Timeline::run(
+            Rc::new(Scenario::parse(scenario).expect("it reads")),
+            Settings::default(),
+        );
         let fingerprint = run.expect("it fits together").fingerprint();
         let message =
             ToAnswers::Run { lang: Lang::En, settings: "", deeds: "", fingerprint, scenario };

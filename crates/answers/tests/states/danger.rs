@@ -11,8 +11,9 @@ use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Command, PartitionId, Stop};
 use highwater_phrase::Lang;
 use highwater_protocol::{BrokerId, Generation};
-use highwater_scenario::link::{RunLink, write_deeds};
-use highwater_scenario::{BranchId, FrameCause, Overrides, Timeline, library};
+use highwater_scenario::Settings;
+use highwater_scenario::link::Link;
+use highwater_scenario::{BranchId, FrameCause, Timeline, library};
 use highwater_wire::answers::{FromAnswers, ToAnswers};
 
 use crate::support::{at, everywhere, positions, run, whole, written};
@@ -316,7 +317,7 @@ fn windows_belong_to_a_run_and_are_the_same_wherever_it_stands() {
     let mut session = Session::new();
     let mut told = Vec::new();
     for generation in [Generation::Hw, Generation::Kip101] {
-        let settings = &Overrides::of_generation(generation).write();
+        let settings = &Settings::of_generation(generation).write();
         let fingerprint = run("kip101-loss", generation).fingerprint();
         let message =
             ToAnswers::Run { lang: Lang::En, settings, deeds: "", fingerprint, scenario: &text };
@@ -335,16 +336,16 @@ fn windows_belong_to_a_run_and_are_the_same_wherever_it_stands() {
 #[test]
 fn what_a_reader_wrote_to_the_only_broker_is_in_danger() {
     let scenario = library::text("hw-gate").expect("it is there");
-    let mut link = RunLink::read("hw-gate?brokers=1");
-    let played = library::load("hw-gate").map(|scenario| link.play(Rc::new(scenario)));
+    let mut link = Link::read("hw-gate?brokers=1");
+    let played = library::scenario("hw-gate").map(|scenario| link.play(Rc::new(scenario)));
     let mut timeline = played.expect("it is there").expect("it fits together");
     let write = Command::Produce(Produce::new("m9", PartitionId(0)));
     timeline.act(timeline.len(), write).expect("it runs");
     let mut session = Session::new();
     let made = session.handle(&ToAnswers::Run {
         lang: Lang::En,
-        settings: &timeline.overrides().write(),
-        deeds: &write_deeds(timeline.scenario(), timeline.deeds()),
+        settings: &timeline.settings().write(),
+        deeds: &timeline.model().format_deeds(timeline.deeds()),
         fingerprint: timeline.fingerprint(),
         scenario: &scenario,
     });

@@ -5,19 +5,21 @@ use std::rc::Rc;
 use highwater_answers::{Answer, Moment, html, plain};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
-use highwater_scenario::{Overrides, Timeline, library, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Timeline, library};
 
 /// A scenario of the library under a generation.
 pub(crate) fn run(slug: &str, generation: Generation) -> Timeline {
-    let scenario = library::load(slug).expect("it is in the library");
-    let overrides = Overrides::of_generation(generation);
-    Timeline::play(Rc::new(scenario), overrides).expect("it fits")
+    let scenario = library::scenario(slug).expect("it is in the library");
+    let overrides = Settings::of_generation(generation);
+    Timeline::run(Rc::new(scenario), overrides).expect("it fits")
 }
 
 /// A scenario by its text.
 pub(crate) fn written(text: &str) -> Timeline {
-    let scenario = parse(text).expect("a scenario");
-    Timeline::play(Rc::new(scenario), Overrides::default()).expect("it fits")
+    let scenario = Scenario::parse(text).expect("a scenario");
+    Timeline::run(Rc::new(scenario), Settings::default()).expect("it fits")
 }
 
 /// A moment, in English.

@@ -6,8 +6,8 @@ use highwater_answers::{Block, Moment, inspect, plain, why};
 use highwater_engine::EventId;
 use highwater_phrase::{Label, Lang, tell};
 use highwater_protocol::Generation;
-use highwater_scenario::retold::retold;
-use highwater_scenario::{format, library};
+use highwater_scenario::library;
+use highwater_scenario::retold::as_scenario;
 
 use crate::support::{positions, run, written};
 
@@ -51,8 +51,7 @@ fn no_word_of_kraft_is_said_in_a_release_with_zookeeper() {
         let library = library::slugs().map(|slug| run(slug, generation));
         let quick = QUICK.replace("GENERATION", generation.name());
         for timeline in library.chain([written(&quick)]) {
-            let _ids = timeline.scenario().enter_node_ids();
-            let source = retold(&timeline).map(|scenario| format(&scenario));
+            let source = as_scenario(&timeline).map(|scenario| scenario.to_string());
             let removed_by = |id: EventId| timeline.event(id).and_then(tell::removed_by);
             for lang in Lang::ALL {
                 let mut look = |text: &str| {

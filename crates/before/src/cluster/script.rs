@@ -1,10 +1,16 @@
-//! Writes a finding as a scenario: the commands of its simulation, with the user's names.
+//! A finding as a scenario: the commands of its simulation, with the user's names.
 
 use highwater_answers::danger::Writes;
-use highwater_engine::command::{Election, Node};
-use highwater_engine::{Command, PartitionId};
+use highwater_engine::command::{Node, Produce};
+use highwater_engine::config::Preload;
+use highwater_engine::{Command, PartitionId, Stop};
 use highwater_phrase::{Lang, before as text};
-use highwater_protocol::{BrokerId, BrokerSet};
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::produce::Acks;
+use highwater_protocol::{BrokerId, Generation, LeaderEpoch};
+use highwater_scenario::condition::{Claim, Condition, Polarity, RecordRef};
+use highwater_scenario::model::{ClusterSetup, Scenario, Statement};
+use highwater_scenario::{Action, Generations, Text, TopicSetup};
 
 use super::effects::Stage;
 use super::groups::{Example, Group};
@@ -12,11 +18,12 @@ use super::quorum::MAX_COMBINED;
 use super::{Analysis, Effect, Risk};
 use crate::play::{FLUSHED, Play, Step};
 
+/// The script of a finding. Its simulation numbers brokers in replica order, and a scenario in the order of their ids.
 struct Script {
     lang: Lang,
-    topic: String,
-    ids: Vec<u32>,
-    lines: Vec<String>,
+    /// The scenario's broker for each one of the simulation.
+    brokers: Vec<BrokerId>,
+    statements: Vec<Statement>,
 }
 
 impl Analysis {
@@ -30,48 +37,55 @@ impl Analysis {
         let (topic, number) =
             group.example.as_ref().map(|example| example.partition).unwrap_or_default();
         let topic = &self.model.topics[topic].name;
-        let mut script = Script {
-            lang,
-            topic: identifier(topic, 249),
-            ids: Vec::new(),
-            lines: vec!["scenario finding".to_owned()],
-        };
         let finding = self.finding_text(group, lang);
-        script.text("title", &text::scenario_title(lang, topic));
-        script.text("about", &finding);
-        match &group.example {
+        let setup = TopicSetup::named(identifier(topic, 249).into());
+        let (scenario, mut script, last) = match &group.example {
             Some(example) => {
-                self.setup(&mut script, example, group.claim.has_broker_ids);
-                let (name, header) = (format!("{topic}-{number}"), script.lines.len());
-                if script.play(example, group.claim.effect, &name).is_none() {
-                    script.lines.truncate(header);
-                    script.text("say", &text::scenario_not_recreated(lang, name));
-                    return Some(script.lines.join("\n") + "\n");
+                let (scenario, mut script) =
+                    self.setup(setup, example, group.claim.has_broker_ids, lang)?;
+                let name = format!("{topic}-{number}");
+                if script.play(example, group.claim.effect, &name).is_some() {
+                    (scenario, script, finding.clone())
+                } else {
+                    script.statements.clear();
+                    (scenario, script, text::scenario_not_recreated(lang, name))
                 }
             }
-            None => self.quorum_script(&mut script, group)?,
-        }
-        script.text("say", &finding);
-        Some(script.lines.join("\n") + "\n")
+            None => {
+                let (scenario, script) = self.quorum_script(setup, group, lang)?;
+                (scenario, script, finding.clone())
+            }
+        };
+        script.say(&last);
+        let (title, about) =
+            (script.text(&text::scenario_title(lang, topic)), script.text(&finding));
+        Some(scenario.with_texts(title, about).with_script(script.statements).to_string())
     }
 
-    /// The `cluster` line, with other brokers added up to `count`.
-    fn cluster_line(&self, script: &mut Script, count: usize, has_racks: bool) -> String {
+    /// A cluster of these brokers, with others added up to `count`, and an empty script for it.
+    fn cluster(
+        &self,
+        mut ids: Vec<u32>,
+        count: usize,
+        (generation, has_racks): (Generation, bool),
+        lang: Lang,
+    ) -> Option<(ClusterSetup, Script)> {
         // A single id would be read as a number of brokers.
         for id in self.model.brokers.keys().copied().chain(0..) {
-            if script.ids.len() >= count.max(2) {
+            if ids.len() >= count.max(2) {
                 break;
-            } else if !script.ids.contains(&id) {
-                script.ids.push(id);
+            } else if !ids.contains(&id) {
+                ids.push(id);
             }
         }
-        let mut ids = script.ids.clone();
-        ids.sort_unstable();
-        let racks: Option<Vec<String>> = ids.iter().map(|id| self.rack_name(*id)).collect();
+        let mut cluster = ClusterSetup::new(ids.clone(), generation);
+        let node_ids = &cluster.deployment.node_ids;
+        let brokers = ids.iter().map(|id| node_ids.find(*id)).collect::<Option<_>>()?;
         let racks =
-            racks.filter(|_| has_racks).map(|racks| format!(" broker.rack={}", racks.join(",")));
-        let ids: Vec<String> = ids.iter().map(u32::to_string).collect();
-        format!("cluster brokers={}{}", ids.join(","), racks.unwrap_or_default())
+            cluster.brokers.iter().map(|it| self.rack_name(node_ids.get(*it)).map(Into::into));
+        cluster.deployment.racks =
+            racks.collect::<Option<_>>().filter(|_| has_racks).unwrap_or_default();
+        Some((cluster, Script { lang, brokers, statements: Vec::new() }))
     }
 
     /// Names that a scenario can't have are numbered, since replacing their characters could make two racks one.
@@ -83,63 +97,72 @@ impl Analysis {
         racks.keys().position(|rack| rack == name).map(|index| format!("r{}", index + 1))
     }
 
-    fn setup(&self, script: &mut Script, Example { shape, ids, .. }: &Example, has_racks: bool) {
+    fn setup(
+        &self,
+        topic: TopicSetup,
+        Example { shape, ids, .. }: &Example,
+        has_racks: bool,
+        lang: Lang,
+    ) -> Option<(Scenario, Script)> {
         let config = shape.config();
-        let topic = &config.topics[0];
-        script.ids.clone_from(ids);
-        let cluster = self.cluster_line(script, config.brokers.len(), has_racks);
-        script.lines.push(format!("{cluster} generation={}", config.generation));
-        script.lines.push(format!(
-            "topic {} partitions={} rf={} min.insync.replicas={} unclean.leader.election.enable={}",
-            script.topic,
-            topic.assignments.len(),
-            topic.assignments[0].len(),
-            topic.min_insync_replicas,
-            shape.rules.unclean,
-        ));
-        for (number, replicas) in topic.assignments.iter().enumerate() {
-            script.lines.push(format!(
-                "assign {}-{number} = {}",
-                script.topic,
-                script.list(replicas)
-            ));
-        }
-        let (partition, records) = (script.partition(shape.partition()), config.preloads[0].count);
-        script.lines.push(format!("preload {partition} name={FLUSHED} records={records}"));
+        let (cluster, script) =
+            self.cluster(ids.clone(), config.brokers.len(), (config.generation, has_racks), lang)?;
+        let assignments = &config.topics[0].assignments;
+        let topic = TopicSetup {
+            partitions: assignments.len(),
+            replication_factor: assignments[0].len() as u8,
+            min_insync_replicas: config.topics[0].min_insync_replicas,
+            unclean: Some(if shape.rules.unclean {
+                UncleanElection::Enabled
+            } else {
+                UncleanElection::Disabled
+            }),
+            assignments: assignments.iter().map(|replicas| Some(script.list(replicas))).collect(),
+            ..topic
+        };
+        let (partition, count) = (shape.partition(), config.preloads[0].count);
+        let preload = Preload { partition, name: FLUSHED.into(), count, epoch: LeaderEpoch(0) };
+        Some((Scenario::new("finding", cluster).with_topic(topic).with_preload(preload), script))
     }
 
     /// The voters as combined nodes.
-    fn quorum_script(&self, script: &mut Script, group: &Group) -> Option<()> {
+    fn quorum_script(
+        &self,
+        topic: TopicSetup,
+        group: &Group,
+        lang: Lang,
+    ) -> Option<(Scenario, Script)> {
         let voters = &self.quorum.voters;
         if voters.len() > MAX_COMBINED || group.claim.condition.lagging_voters {
             return None;
         }
-        script.ids = voters.iter().copied().collect();
+        let mut ids: Vec<u32> = voters.iter().copied().collect();
         // The voters of a scenario are the brokers with the lowest ids.
-        if let [only] = script.ids[..] {
-            script.ids.push(only.checked_add(1)?);
+        if let [only] = ids[..] {
+            ids.push(only.checked_add(1)?);
         }
-        let (cluster, count) = (self.cluster_line(script, 0, true), voters.len());
         let generation =
             self.simulator.generations.last().filter(|generation| !generation.uses_zookeeper())?;
-        script.lines.push(format!(
-            "{cluster} controllers={count} process.roles=broker,controller generation={generation}"
-        ));
-        script.lines.push(format!("topic {} rf={count}", script.topic));
+        let (mut cluster, mut script) = self.cluster(ids, 0, (*generation, true), lang)?;
+        (cluster.voters, cluster.deployment.is_combined) = (Some(voters.len()), true);
         let struck =
             group.brokers.iter().filter(|id| voters.contains(id) && !self.quorum.down.contains(id));
-        let (how, count) =
-            if group.claim.rack.is_some() { ("power-cut", count) } else { ("clean", 1) };
-        let stops = self
-            .quorum
-            .down
-            .intersection(voters)
-            .map(|id| (id, "crash"))
-            .chain(struck.take(count).map(|id| (id, how)));
-        script.lines.extend(stops.map(|(id, how)| format!("stop {id} {how}\nwait 15s")));
+        let (how, count) = if group.claim.rack.is_some() {
+            (Stop::PowerCut, voters.len())
+        } else {
+            (Stop::Clean, 1)
+        };
+        let down = self.quorum.down.intersection(voters).map(|id| (id, Stop::Crash));
+        for (id, how) in down.chain(struck.take(count).map(|id| (id, how))) {
+            script
+                .push(Action::Command(Command::Stop(cluster.deployment.node_ids.find(*id)?, how)));
+            script.push(Action::Wait(15_000));
+        }
+        script.expect(Claim::Controller(None));
         // Up to 3.6 a leader without a majority doesn't resign.
-        script.lines.push("expect controller = none in strict+".to_owned());
-        Some(())
+        script.statements.last_mut()?.generations = Generations::from(Generation::Strict);
+        let topic = TopicSetup { replication_factor: voters.len() as u8, ..topic };
+        Some((Scenario::new("finding", cluster).with_topic(topic), script))
     }
 }
 
@@ -150,11 +173,11 @@ impl Script {
         effect: Effect,
         name: &str,
     ) -> Option<()> {
-        let partition = self.partition(shape.partition());
+        let partition = shape.partition();
         let mut play = Play::record(shape).filter(|_| effect != Effect::Unknown)?;
-        self.text("say", &text::scenario_setup(self.lang, name));
+        self.say(&text::scenario_setup(self.lang, name));
         self.steps(&mut play)?;
-        self.text("say", &text::scenario_ready(self.lang, name));
+        self.say(&text::scenario_ready(self.lang, name));
         if *stage != Stage::Current && play.change().is_err() {
             return self.steps(&mut play).filter(|()| effect == Effect::Rejected);
         }
@@ -162,7 +185,7 @@ impl Script {
             play.heal();
         }
         let mut play = play.written();
-        self.lines.push("wait 1s".to_owned());
+        self.push(Action::Wait(1_000));
         let outcome = play.outcome(*event);
         play.inject(*event);
         if effect.risk() == Risk::LosesData {
@@ -173,77 +196,108 @@ impl Script {
             }
         }
         self.steps(&mut play)?;
-        let list = |brokers: BrokerSet| self.list(&brokers.iter().collect::<Vec<_>>());
-        self.lines.push(match effect {
-            Effect::LosesAll => format!("expect lost {FLUSHED}"),
-            Effect::LosesNewest => format!("expect lost {}", play.lost().next()?),
-            Effect::Diverges => format!("expect diverged {partition}"),
-            Effect::Offline | Effect::StopsReads | Effect::StaysOffline if play.writes() == Writes::Offline => {
-                format!("expect leader {partition} = none")
+        let claim = match effect {
+            Effect::LosesAll => Claim::Lost(record(FLUSHED)),
+            Effect::LosesNewest => Claim::Lost(record(play.lost().next()?)),
+            Effect::Diverges => Claim::Diverged(partition),
+            Effect::Offline | Effect::StopsReads | Effect::StaysOffline
+                if play.writes() == Writes::Offline =>
+            {
+                Claim::Leader(partition, None)
             }
             Effect::StopsWrites | Effect::ShrinksIsr if !outcome.takes_writes() => {
-                format!("produce next to {partition}\nwait 5s\nexpect under-min-isr {partition}\nexpect not acked next")
+                self.push(Action::Command(produce("next", partition)));
+                self.push(Action::Wait(5_000));
+                self.expect(Claim::UnderMinIsr(partition));
+                let claim = Claim::Acked(record("next"));
+                self.push(Action::Expect(Condition { polarity: Polarity::IsNot, claim }));
+                return Some(());
             }
             Effect::UnderReplicated | Effect::Reassigning if play.isr() != play.replicas() => {
-                format!("expect isr {partition} = {}", list(play.isr()))
+                Claim::Isr(partition, play.isr().iter().map(|slot| self.broker(slot)).collect())
             }
             _ => return None,
-        });
+        };
+        self.expect(claim);
         Some(())
     }
 
     fn steps(&mut self, play: &mut Play<'_>) -> Option<()> {
         for step in play.take_steps() {
-            self.lines.push(match step {
-                Step::Run(command) => self.command(&command)?,
-                Step::Rejected(command) => format!("expect refused {}", self.command(&command)?),
-                Step::Settle => "until quiet".to_owned(),
-            });
+            match step {
+                Step::Run(command) => self.push(Action::Command(self.command(command)?)),
+                Step::Rejected(command) => {
+                    self.expect(Claim::CommandRefused(self.command(command)?.into(), None))
+                }
+                Step::Settle => self
+                    .push(Action::Until(Condition { polarity: Polarity::Is, claim: Claim::Quiet })),
+            }
         }
         Some(())
     }
 
-    fn command(&self, command: &Command) -> Option<String> {
-        let node = |node: &Node| match node {
-            Node::Broker(id) => self.list(&[*id]),
-            _ => "controller".to_owned(),
+    /// A command of the simulation, for the scenario's brokers.
+    fn command(&self, command: Command) -> Option<Command> {
+        let node = |node| {
+            if let Node::Broker(slot) = node { Node::Broker(self.broker(slot)) } else { node }
         };
         Some(match command {
-            Command::Stop(id, how) => format!("stop {} {}", self.list(&[*id]), how.name()),
-            Command::Start(id) => format!("start {}", self.list(&[*id])),
-            Command::ReplaceDisk(id) => format!("replace-disk {}", self.list(&[*id])),
-            Command::Elect(id, Election::Unclean) => {
-                format!("elect unclean {}", self.partition(*id))
-            }
-            Command::CutLink(a, b) => format!("cut {} {}", node(a), node(b)),
-            Command::HealLink(a, b) => format!("heal {} {}", node(a), node(b)),
-            Command::Produce(batch) => {
-                format!("produce {} to {}", batch.name, self.partition(batch.partition))
-            }
-            Command::Reassign(id, replicas) => {
-                format!("reassign {} = {}", self.partition(*id), self.list(replicas))
-            }
-            Command::SetMinInsyncReplicas(_, value) => {
-                format!("set {} min.insync.replicas={value}", self.topic)
-            }
+            Command::Stop(slot, how) => Command::Stop(self.broker(slot), how),
+            Command::Start(slot) => Command::Start(self.broker(slot)),
+            Command::ReplaceDisk(slot) => Command::ReplaceDisk(self.broker(slot)),
+            Command::CutLink(a, b) => Command::CutLink(node(a), node(b)),
+            Command::HealLink(a, b) => Command::HealLink(node(a), node(b)),
+            Command::Reassign(id, replicas) => Command::Reassign(id, self.list(&replicas)),
+            Command::Produce(batch) => produce(&batch.name, batch.partition),
+            Command::Elect(..) | Command::SetMinInsyncReplicas(..) => command,
             _ => return None,
         })
     }
 
-    fn partition(&self, id: PartitionId) -> String {
-        format!("{}-{}", self.topic, id.0)
+    fn broker(&self, slot: BrokerId) -> BrokerId {
+        self.brokers[usize::from(slot.0)]
     }
 
-    fn list(&self, brokers: &[BrokerId]) -> String {
-        let ids: Vec<String> =
-            brokers.iter().map(|slot| self.ids[usize::from(slot.0)].to_string()).collect();
-        if ids.is_empty() { "none".to_owned() } else { ids.join(",") }
+    fn list(&self, slots: &[BrokerId]) -> Vec<BrokerId> {
+        slots.iter().map(|slot| self.broker(*slot)).collect()
     }
 
-    fn text(&mut self, statement: &str, text: &str) {
-        let quoted = highwater_input::clean(text).replace('\\', "\\\\").replace('"', "\\\"");
-        self.lines.push(format!("{statement} {} \"{quoted}\"", self.lang.tag()));
+    fn push(&mut self, action: Action) {
+        self.statements.push(Statement::of(action));
     }
+
+    fn expect(&mut self, claim: Claim) {
+        self.push(Action::Expect(Condition { polarity: Polarity::Is, claim }));
+    }
+
+    fn say(&mut self, text: &str) {
+        self.push(Action::Say(self.text(text)));
+    }
+
+    fn text(&self, text: &str) -> Text {
+        let text = Some((*highwater_input::clean(text)).into());
+        self.lang.pick(Text { ko: text.clone(), en: None }, Text { ko: None, en: text })
+    }
+}
+
+/// Writes one record with `acks=all`.
+fn produce(name: &str, partition: PartitionId) -> Command {
+    let (name, acks) = (name.into(), Acks::All);
+    Command::Produce(Produce {
+        name,
+        count: 1,
+        partition,
+        acks,
+        retries: 0,
+        at: None,
+        transaction: None,
+        key: None,
+    })
+}
+
+/// A batch by its name.
+fn record(name: &str) -> RecordRef {
+    RecordRef { batch: name.into(), place: None }
 }
 
 /// A name as the scenario language accepts it. Kafka's topic names are unchanged; redacted ones may not be.

@@ -14,7 +14,9 @@ use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
 use highwater_phrase::Lang;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::{BrokerId, Generation};
-use highwater_scenario::{Overrides, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -57,7 +59,8 @@ fn runs(controllers: &'static [u8]) -> impl Iterator<Item = (String, Timeline)> 
              topic t rf=3 min.insync.replicas={min_isr} unclean.leader.election.enable={unclean}\n\
              produce first\nuntil acked first\n"
         );
-        let mut run = Timeline::play(Rc::new(parse(&text).unwrap()), Overrides::NONE).unwrap();
+        let mut run =
+            Timeline::run(Rc::new(Scenario::parse(&text).unwrap()), Settings::NONE).unwrap();
         for (index, incident) in incidents.iter().enumerate() {
             let write = Command::Produce(Produce::new(format!("m{index}"), PARTITION));
             for command in [incident.clone(), write] {

@@ -15,7 +15,9 @@ use std::rc::Rc;
 
 use highwater_before::cluster::{Analysis, Error, Report, analyze};
 use highwater_phrase::Lang;
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, ScriptEnd, Timeline};
 use serde_json::Value;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests");
@@ -39,7 +41,7 @@ fn played(text: &str, options: Value) -> Report {
     for (index, finding) in report.findings.iter().enumerate() {
         let script = analysis.scenario(index, Lang::ALL[index % 2]);
         let script = script.unwrap_or_else(|| panic!("no scenario: {}\n{text}", finding.text));
-        let run = Timeline::play(Rc::new(parse(&script).expect(&script)), Overrides::NONE)
+        let run = Timeline::run(Rc::new(Scenario::parse(&script).expect(&script)), Settings::NONE)
             .expect(&script);
         assert_eq!(*run.script_end(), ScriptEnd::Finished, "{script}");
         let held: Vec<_> = run.expectations().iter().map(|one| one.held).collect();

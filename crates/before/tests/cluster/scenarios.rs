@@ -4,7 +4,9 @@ use std::rc::Rc;
 
 use highwater_before::cluster::{Effect, Question};
 use highwater_phrase::Lang;
-use highwater_scenario::{Overrides, ScriptEnd, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{ScriptEnd, Timeline};
 use serde_json::json;
 
 use crate::{analysis, topic};
@@ -20,16 +22,14 @@ fn every_finding_plays_at_every_slider_position() {
     assert!(findings.len() > 8);
     for index in 0..findings.len() {
         let script = analysis.scenario(index, Lang::En).unwrap();
-        let scenario = Rc::new(parse(&script).unwrap());
+        let scenario = Rc::new(Scenario::parse(&script).unwrap());
         for (factor, minimum) in
             (1..=5).flat_map(|factor| (1..=factor).map(move |minimum| (factor, minimum)))
         {
-            let settings = Overrides {
-                replication_factor: Some(factor),
-                min_insync_replicas: Some(minimum),
-                ..Overrides::NONE
-            };
-            let run = Timeline::play(scenario.clone(), settings).unwrap();
+            let settings = Settings::NONE
+                .with_replication_factor(Some(factor))
+                .with_min_insync_replicas(Some(minimum));
+            let run = Timeline::run(scenario.clone(), settings).unwrap();
             assert_eq!(*run.script_end(), ScriptEnd::Finished, "{factor}/{minimum}\n{script}");
         }
     }
@@ -54,7 +54,7 @@ fn a_state_that_cannot_be_recreated_opens_and_says_so() {
         script.contains("could not be recreated") && script.contains("a-0 = 7,8,9"),
         "{script}"
     );
-    assert!(Timeline::play(Rc::new(parse(&script).unwrap()), Overrides::NONE).is_ok());
+    assert!(Timeline::run(Rc::new(Scenario::parse(&script).unwrap()), Settings::NONE).is_ok());
 }
 
 #[test]
@@ -64,6 +64,6 @@ fn racks_stay_apart_whatever_their_names() {
     {
         let analysis = analysis(&topic("a", 2, &["1,2/1,2"]), json!({"racks": racks})).unwrap();
         let script = analysis.scenario(0, Lang::En).unwrap();
-        assert!(script.contains(expected) && parse(&script).is_ok(), "{script}");
+        assert!(script.contains(expected) && Scenario::parse(&script).is_ok(), "{script}");
     }
 }

@@ -1,10 +1,12 @@
 use std::rc::Rc;
 
 use highwater_before::files::examples::COMPOSE;
+use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::outcome::Completion;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Overrides, ScriptEnd, Timeline, format, parse};
+use highwater_scenario::{ScriptEnd, Timeline};
 
 use crate::{assert_fails, assert_says, sections};
 
@@ -134,10 +136,10 @@ fn every_slider_position_and_every_failure_plays() {
         let own = scenario(file);
         let moved = failures.iter().cycle().skip(shift).zip(Position::all().map(Some));
         for (failure, position) in failures.iter().map(|it| (it, None)).chain(moved) {
-            let text = format(&failure.on(&parse(&own).unwrap()));
-            let scenario = Rc::new(parse(&text).expect(&text));
-            let settings = position.map(|it| it.settings(&scenario, &Overrides::NONE));
-            let timeline = Timeline::play(scenario, settings.unwrap_or_default()).unwrap();
+            let text = failure.on(&Scenario::parse(&own).unwrap()).to_string();
+            let scenario = Rc::new(Scenario::parse(&text).expect(&text));
+            let settings = position.map(|it| it.apply(&scenario, &Settings::NONE));
+            let timeline = Timeline::run(scenario, settings.unwrap_or_default()).unwrap();
             // These disks also hold the metadata log, and the engine does not model its loss.
             let empties_controllers =
                 own.contains("broker,controller") && text.contains("replace-disk");

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::num::NonZeroUsize;
 
 use clap::value_parser;
-use highwater_args::{AcksArgs, NameParser, TopicArgs, generation};
+use highwater_args::{NameParser, ProducerFlags, TopicFlags, generation};
 use highwater_explorer::kafka::{Disturbance, Forbidden, Guard};
 use highwater_explorer::reference::{ReferenceInvariant, Variant};
 use highwater_explorer::search::FaultKind;
@@ -15,7 +15,7 @@ use crate::args::LangArgs;
 /// Arguments that only the search of one Kafka partition takes.
 const PARTITION: &[&str] = &[
     "source",
-    "min_isr",
+    "min-isr",
     "unclean",
     "acks",
     "preloaded",
@@ -82,9 +82,9 @@ pub(crate) struct ExploreArgs {
     #[arg(long, value_name = "GENERATION", value_parser = generation(), help_heading = "Settings")]
     pub(super) generation: Option<Generation>,
     #[command(flatten)]
-    pub(super) topic: TopicArgs,
+    pub(super) topic: TopicFlags,
     #[command(flatten)]
-    pub(super) producer: AcksArgs,
+    pub(super) producer: ProducerFlags,
     /// Records to produce
     #[arg(long, value_name = "N", help_heading = "Settings")]
     pub(super) records: Option<u8>,

@@ -48,7 +48,11 @@ fn bounds(args: &ExploreArgs) -> Result<MapBounds, String> {
     };
     let default = MapBounds::DEFAULT;
     Ok(MapBounds {
-        replicas: checked("--rf", args.topic.rf.unwrap_or(default.replicas), REPLICAS_MAX)?,
+        replicas: checked(
+            "--rf",
+            args.topic.0.replication_factor().unwrap_or(default.replicas),
+            REPLICAS_MAX,
+        )?,
         faults: checked("--faults", args.faults.unwrap_or(default.faults), FAULTS_MAX)?,
         records: checked(
             "--records",

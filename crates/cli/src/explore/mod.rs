@@ -18,12 +18,12 @@ use highwater_explorer::session::{
     KafkaSearch, Report, SearchAnswer, SearchRequest, SearchRun, Stage, Violation,
 };
 use highwater_phrase::Locale;
+use highwater_scenario::Settings;
 
 pub(crate) use args::ExploreArgs;
 use highwater_phrase::schedule;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::Overrides;
-use highwater_scenario::renumber::{renumber, replica_ids};
+use highwater_scenario::renumber::{first_partition_ids, renumber};
 
 use crate::outcome::{CommandResult, Exit};
 use crate::report::pretty;
@@ -47,10 +47,10 @@ pub(crate) fn explore(args: &ExploreArgs) -> Result<CommandResult, CommandResult
     }
     let source = args.source.as_deref().map(source::load).transpose()?;
     let request = request::of(args, source.as_deref())?;
-    let settings = Overrides { replication_factor: args.topic.rf, ..Overrides::NONE };
+    let settings = Settings::NONE.with_replication_factor(args.topic.0.replication_factor());
     let ids = source
         .filter(|_| args.reference.is_empty())
-        .map(|it| replica_ids(&it, &settings))
+        .map(|it| first_partition_ids(&it, &settings))
         .unwrap_or_default();
     let requests = if args.has_fault_budget() { vec![request] } else { turns::of(request) };
     let explored = search_in_turn(&requests, args).map_err(CommandResult::bad_input)?;

@@ -6,7 +6,8 @@ use highwater_explorer::lab::exhibit;
 use highwater_explorer::reference::{Bounds, Variant};
 use highwater_explorer::search::Budget;
 use highwater_explorer::session::{KafkaRequest, ReferenceRequest, RequestError, SearchRequest};
-use highwater_scenario::{Action, Overrides, Scenario};
+use highwater_scenario::Action;
+use highwater_scenario::model::Scenario;
 
 use super::args::ExploreArgs;
 use crate::outcome::CommandResult;
@@ -31,10 +32,10 @@ fn kafka(args: &ExploreArgs, scenario: Option<&Scenario>) -> Result<KafkaRequest
     }
     let settings = &mut request.settings;
     set(&mut settings.generation, args.generation);
-    set(&mut settings.replication_factor, args.topic.rf);
-    set(&mut settings.min_insync_replicas, args.topic.min_isr);
-    set(&mut settings.unclean, args.topic.unclean);
-    set(&mut settings.acks, args.producer.acks);
+    set(&mut settings.replication_factor, args.topic.0.replication_factor());
+    set(&mut settings.min_insync_replicas, args.topic.0.min_insync_replicas());
+    set(&mut settings.unclean, args.topic.0.unclean());
+    set(&mut settings.acks, args.producer.0.acks());
     set(&mut settings.records, args.records);
     set(&mut settings.preloaded, args.preloaded);
     set(&mut settings.fetch_records, args.fetch_records);
@@ -73,7 +74,7 @@ fn limit_resources(args: &ExploreArgs, budget: &mut Budget) {
 
 /// Copies the settings of a scenario's first partition, and the acks of its first write.
 fn copy_settings(scenario: &Scenario, settings: &mut Settings) {
-    let config = Overrides::NONE.config(scenario);
+    let config = highwater_scenario::Settings::NONE.config(scenario);
     settings.generation = config.generation;
     if let Some(topic) = config.topics.first() {
         settings.replication_factor =
@@ -81,7 +82,7 @@ fn copy_settings(scenario: &Scenario, settings: &mut Settings) {
         settings.min_insync_replicas = topic.min_insync_replicas;
         settings.unclean = config.unclean(topic);
     }
-    let acks = scenario.script.iter().find_map(|statement| match &statement.action {
+    let acks = scenario.script().iter().find_map(|statement| match &statement.action {
         Action::Command(Command::Produce(produce)) => Some(produce.acks),
         Action::Command(Command::StartTraffic(traffic)) => Some(traffic.acks),
         _ => None,

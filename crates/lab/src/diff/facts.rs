@@ -5,7 +5,8 @@ use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::{BrokerList, BrokerSet, LeaderEpoch, Offset, PartitionId};
 use highwater_scenario::condition::{Claim, Condition, Polarity, RecordRef, ReplicaList};
-use highwater_scenario::{Scenario, judge};
+use highwater_scenario::judge;
+use highwater_scenario::model::Scenario;
 
 use crate::engine::is_produced;
 use crate::witness::is_internal;
@@ -28,7 +29,8 @@ pub(super) fn of(scenario: &Scenario, state: &Cluster) -> Vec<Condition> {
         })
     };
 
-    let mut facts: Vec<_> = scenario.brokers.iter().map(|id| actual(Claim::Fenced(*id))).collect();
+    let mut facts: Vec<_> =
+        scenario.brokers().iter().map(|id| actual(Claim::Fenced(*id))).collect();
     facts.extend(state.partitions().flat_map(metadata).filter_map(value));
     let batches = batches().map(|batch| RecordRef { batch: batch.name.clone(), place: None });
     facts.extend(batches.map(Claim::Answered).filter_map(value));
@@ -36,7 +38,7 @@ pub(super) fn of(scenario: &Scenario, state: &Cluster) -> Vec<Condition> {
         // A script cannot name the marker of a timed-out transaction. The final comparison covers these logs.
         let has_markers =
             state.ledger().batches().any(|(_, it)| it.partition == id && !is_produced(state, it));
-        for &broker in &scenario.brokers {
+        for &broker in scenario.brokers() {
             facts.extend(value(if has_markers {
                 Claim::Leo(id, broker, Offset(0))
             } else {
@@ -52,7 +54,7 @@ pub(super) fn of(scenario: &Scenario, state: &Cluster) -> Vec<Condition> {
         facts.extend(records().map(Claim::Read).map(actual));
         facts.extend(value(Claim::Consumed(Offset(0))));
     }
-    if let Some(group) = scenario.group {
+    if let Some(group) = scenario.group() {
         // Other assignments depend on random member ids, or on the order in which the members joined.
         if group.protocol.0 == GroupProtocol::Classic && group.assignor == Assignor::Range {
             let online = topics().filter(|id| state.acting_leader(*id).is_some());

@@ -3,13 +3,15 @@
 use std::rc::Rc;
 
 use highwater_engine::Fact;
+use highwater_engine::config::Timings;
 use highwater_engine::group::CommitTime;
 use highwater_protocol::control::election::PREFERRED_TASK_PERIOD;
 use highwater_protocol::group::AUTO_COMMIT_INTERVAL;
 use highwater_protocol::lag::Millis;
+use highwater_scenario::Settings;
 use highwater_scenario::condition::Condition;
-use highwater_scenario::format::format_condition;
-use highwater_scenario::{Action, Held, Overrides, Scenario, ScriptEnd, Timeline, parse};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Action, Held, ScriptEnd, Timeline};
 
 use super::case::{Case, PREDICTION};
 use super::facts;
@@ -50,8 +52,8 @@ impl Prediction {
         let run = play(setup, |_| {}).map_err(|reason| Rejection { step: 0, reason })?;
         let empty = Prediction {
             case: Case { steps: Vec::new() },
-            scenario: Rc::clone(run.scenario()),
-            initial: facts::of(run.scenario(), &run.state_at(0)),
+            scenario: Rc::clone(run.model()),
+            initial: facts::of(run.model(), &run.state_at(0)),
             facts: Vec::new(),
             waits: Vec::new(),
         };
@@ -70,14 +72,13 @@ impl Prediction {
     fn then(&self, step: &str) -> Result<Prediction, String> {
         let before = self.script(FullCheck::LastStep);
         let run = play(&format!("{before}\n{step}\nwait {HORIZON}ms"), |_| {})?;
-        let settled = facts::of(run.scenario(), &run.state_at(script_end(&run)));
+        let settled = facts::of(run.model(), &run.state_at(script_end(&run)));
         let start = run.time_at(script_end(&run)).saturating_sub(HORIZON);
-        let facts_after =
-            |ms| facts::of(run.scenario(), &run.state_at(run.position_at(start + ms)));
+        let facts_after = |ms| facts::of(run.model(), &run.state_at(run.position_at(start + ms)));
         let seconds = (1..HORIZON / SECOND).map(|seconds| seconds * SECOND);
         let last_change = seconds.filter(|ms| facts_after(*ms) != settled).max().unwrap_or(0);
         // Leave time for a commit even if the engine predicts none.
-        let auto_commits = self.scenario.group.is_some_and(|it| it.commit == CommitTime::Auto);
+        let auto_commits = self.scenario.group().is_some_and(|it| it.commit == CommitTime::Auto);
         let margin = if auto_commits { AUTO_COMMIT_INTERVAL + SECOND } else { 2 * SECOND };
 
         let mut next = self.clone();
@@ -94,7 +95,7 @@ impl Prediction {
         let mut before = &self.initial;
         let mut steps = self.case.steps.clone();
         for (index, (step, facts)) in steps.iter_mut().zip(&self.facts).enumerate() {
-            let line = |verb, fact| format!("\n{verb} {}", format_condition(&self.scenario, fact));
+            let line = |verb, fact| format!("\n{verb} {}", self.scenario.format_condition(fact));
             let (same, changed): (Vec<_>, Vec<_>) =
                 facts.iter().partition(|it| before.contains(it));
             step.push_str(&format!("\n{PREDICTION}\nwait {}s", self.waits[index] / SECOND));
@@ -110,9 +111,9 @@ impl Prediction {
 
 /// Closer to a real cluster: a faster network, slower starts, and time spent on checks.
 fn vary_timing(scenario: &mut Scenario) {
-    scenario.timings.network_delay = 1;
-    scenario.timings.boot = 3 * SECOND;
-    for statement in &mut scenario.script {
+    let timings = Timings { network_delay: 1, boot: 3 * SECOND, ..*scenario.timings() };
+    *scenario = scenario.clone().with_timings(timings);
+    for statement in scenario.script_mut() {
         if let Action::Wait(ms @ SECOND..) = &mut statement.action {
             *ms += 2_370;
         }
@@ -121,11 +122,11 @@ fn vary_timing(scenario: &mut Scenario) {
 
 /// Plays a script that must finish and meet its expectations.
 fn play(script: &str, vary: fn(&mut Scenario)) -> Result<Timeline, String> {
-    let mut scenario = parse(script).map_err(|errors| errors[0].to_string())?;
+    let mut scenario = Scenario::parse(script).map_err(|errors| errors[0].to_string())?;
     vary(&mut scenario);
-    let run = Timeline::play_strict(Rc::new(scenario), Overrides::NONE)
+    let run = Timeline::run_strict(Rc::new(scenario), Settings::NONE)
         .map_err(|error| error.to_string())?;
-    let text = |condition| format_condition(run.scenario(), condition);
+    let text = |condition| run.model().format_condition(condition);
     if let Some(failed) = run.expectations().iter().find(|it| it.held == Held::No) {
         return Err(format!("`{}` does not hold", text(&failed.condition)));
     }

@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, ScriptEnd, Timeline};
 
 use super::case::Case;
 use super::confirm;
@@ -19,7 +21,8 @@ fn case(steps: &[&str]) -> Case {
 
 /// The step at which a script first fails in the engine.
 fn failing_step(script: &str) -> Option<usize> {
-    let run = Timeline::play_strict(Rc::new(parse(script).unwrap()), Overrides::NONE).unwrap();
+    let run =
+        Timeline::run_strict(Rc::new(Scenario::parse(script).unwrap()), Settings::NONE).unwrap();
     let failed = run.expectations().iter().find(|it| it.held == Held::No).map(|it| it.line);
     let stuck = match run.script_end() {
         ScriptEnd::Finished => None,
@@ -38,7 +41,7 @@ fn without_elr(prediction: &Prediction) -> Option<usize> {
 fn generated_cases_parse_and_cover_faults_clients_and_settings() {
     let texts: Vec<String> = (0..100).map(|seed| generate(seed).to_string()).collect();
     for text in &texts {
-        assert_eq!(parse(text).err(), None, "{text}");
+        assert_eq!(Scenario::parse(text).err(), None, "{text}");
     }
     assert_eq!(generate(7).to_string(), texts[7]);
     for part in [

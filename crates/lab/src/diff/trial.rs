@@ -4,7 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
-use highwater_scenario::{Overrides, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use serde::{Deserialize, Serialize};
 
 use super::case::Case;
@@ -12,7 +13,7 @@ use super::predict::{FullCheck, Prediction};
 use crate::failure::{LabFailure, LabResult};
 use crate::play::{self, LineEnd, PlayPlan};
 use crate::releases::Release;
-use crate::resolve::resolved;
+use crate::resolve::without_roles;
 use crate::{compare, engine, files, recorder, room};
 
 /// The argument that selects [`run_inside`].
@@ -67,12 +68,13 @@ pub(crate) fn run_inside(folder: &Path, cache: &Path) -> LabResult<()> {
 fn compare(folder: &Path, cache: &Path, report: &mut dyn FnMut(&str)) -> LabResult<Verdict> {
     let script =
         fs::read_to_string(folder.join(SCRIPT)).map_err(LabFailure::while_to("read the script"))?;
-    let scenario = parse(&script).map_err(|errors| LabFailure::new(errors[0].to_string()))?;
-    let (generation, settings) = (scenario.generation, Overrides::NONE);
+    let scenario =
+        Scenario::parse(&script).map_err(|errors| LabFailure::new(errors[0].to_string()))?;
+    let (generation, settings) = (scenario.generation(), Settings::NONE);
     let run =
-        engine::play(&Rc::new(scenario), generation, settings, false).map_err(LabFailure::new)?;
+        engine::run(&Rc::new(scenario), generation, settings, false).map_err(LabFailure::new)?;
     let plan = PlayPlan {
-        scenario: Rc::new(resolved(&run)),
+        scenario: Rc::new(without_roles(&run)),
         is_second: false,
         settles: true,
         settings,
@@ -91,7 +93,7 @@ fn compare(folder: &Path, cache: &Path, report: &mut dyn FnMut(&str)) -> LabResu
         return Ok(verdict);
     }
     let real = real?;
-    let predicted = engine::witness(&plan.scenario, generation).map_err(LabFailure::new)?;
+    let predicted = engine::record(&plan.scenario, generation).map_err(LabFailure::new)?;
     let differences = compare::differences(&real, &predicted);
     Ok(differences.into_iter().next().map_or(Verdict::Agreed, |description| {
         let step = Case::step_of(&script, u32::MAX);

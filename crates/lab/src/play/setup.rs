@@ -8,7 +8,8 @@ use highwater_engine::Cluster;
 use highwater_engine::group::CommitTime;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::{LeaderEpoch, PartitionId};
-use highwater_scenario::{Scenario, Timeline};
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
 
 use super::{PATIENCE, Performance, RealPlayer};
 use crate::clients::{ProducerNews, Reply};
@@ -26,13 +27,13 @@ impl RealPlayer<'_> {
         let start = engine.state_at(0);
         let scenario = Rc::clone(&self.wish.scenario);
         let partitions: Vec<_> = start.partitions().collect();
-        for topic in &scenario.topics {
+        for topic in scenario.topics() {
             let mine = partitions.iter().filter(|id| {
                 scenario.partition(**id).is_some_and(|(known, _)| known.name == topic.name)
             });
             let replicas: Vec<String> = mine
                 .filter_map(|id| start.registration(*id))
-                .map(|registration| list(&registration.replicas, &scenario.deployment().node_ids))
+                .map(|registration| list(&registration.replicas, scenario.node_ids()))
                 .collect();
             let replicas = replicas.join(";");
             let min_isr = format!("min.insync.replicas={}", topic.min_insync_replicas);
@@ -54,7 +55,7 @@ impl RealPlayer<'_> {
         thread::sleep(Duration::from_secs(1));
         self.place_replicas(&start)?;
         self.preload(&scenario)?;
-        for broker in &scenario.brokers {
+        for broker in scenario.brokers() {
             self.played.cluster.disk(*broker).into_iter().for_each(|disk| disk.flush());
         }
         if let Some(active) = self.played.cluster.active_controller() {
@@ -104,7 +105,9 @@ impl RealPlayer<'_> {
 
     /// Starts the group's consumers, and waits until they have their partitions.
     fn seat_group(&mut self, scenario: &Scenario) -> LabResult<()> {
-        let Some(group) = scenario.group.filter(|group| 0 < group.consumers) else { return Ok(()) };
+        let Some(group) = scenario.group().filter(|group| 0 < group.consumers) else {
+            return Ok(());
+        };
         (1..=group.consumers).try_for_each(|id| self.played.cluster.start_member(id))?;
         let partitions = self.group_partitions();
         let mut last = Ok(Sight::Hidden);
@@ -130,7 +133,9 @@ impl RealPlayer<'_> {
     fn group_partitions(&self) -> Vec<PartitionId> {
         let scenario = &self.wish.scenario;
         let topic = |id| scenario.partition(id).map(|(topic, _)| topic.name.clone());
-        let Some(read) = scenario.group.map(|group| topic(group.topic)) else { return Vec::new() };
+        let Some(read) = scenario.group().map(|group| topic(group.topic)) else {
+            return Vec::new();
+        };
         let known = self.played.names.partitions().map(|(id, _)| id);
         known.filter(|id| topic(*id) == read).collect()
     }
@@ -157,7 +162,7 @@ impl RealPlayer<'_> {
     }
 
     fn preload(&mut self, scenario: &Scenario) -> LabResult<()> {
-        for preload in &scenario.preloads {
+        for preload in scenario.preloads() {
             let name = self.played.names.partition(preload.partition).to_owned();
             let (topic, number) = name.rsplit_once('-').unwrap_or((&name, "0"));
             let records = names_of(&preload.name, preload.count);
@@ -180,8 +185,8 @@ impl RealPlayer<'_> {
             self.played.names.call_epoch(preload.partition, LeaderEpoch(0), preload.epoch);
         }
         // The followers' high watermark follows a round later, and is written down after that.
-        let interval = scenario.timings.high_watermark_checkpoint_interval.min(5_000);
-        let is_slow = self.wish.release.uses_zookeeper() && !scenario.preloads.is_empty();
+        let interval = scenario.timings().high_watermark_checkpoint_interval.min(5_000);
+        let is_slow = self.wish.release.uses_zookeeper() && !scenario.preloads().is_empty();
         thread::sleep(Duration::from_millis(if is_slow { interval + 1_000 } else { 1_000 }));
         Ok(())
     }

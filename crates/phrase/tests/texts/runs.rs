@@ -7,7 +7,9 @@ use highwater_engine::{Cluster, Event, EventId, Fact};
 use highwater_phrase::tell::{self, Card};
 use highwater_phrase::{Lang, Sentence};
 use highwater_protocol::follower::CutRule;
-use highwater_scenario::{Overrides, Timeline, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
 
 /// Three batches: one record, a name that ends in a consonant, and several records. A power cut took the
 /// first two records from broker 2, which is back.
@@ -81,8 +83,8 @@ impl Run {
     }
 
     pub(crate) fn of(text: &str) -> Run {
-        let scenario = parse(text).expect("it can be read");
-        Run(Timeline::play(Rc::new(scenario), Overrides::default()).expect("it fits together"))
+        let scenario = Scenario::parse(text).expect("it can be read");
+        Run(Timeline::run(Rc::new(scenario), Settings::default()).expect("it fits together"))
     }
 
     pub(crate) fn cluster(&self) -> &Cluster {

@@ -14,6 +14,10 @@ pub mod titles;
 
 use std::fmt;
 
+/// The English help of each word of the scenario language, as JSON.
+#[doc(hidden)]
+pub const REFERENCE_EN: &str = include_str!("../reference/en.json");
+
 /// A catalogue is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.
 macro_rules! catalogues {
     ($($folder:literal),*) => {

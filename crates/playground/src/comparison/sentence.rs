@@ -2,10 +2,10 @@
 
 use std::cmp::Ordering;
 
-use highwater_answers::outcome::{ack_latency, changed_settings};
+use highwater_answers::outcome::{ack_latency, differing_settings};
 use highwater_phrase::{Lang, step, tradeoffs as words};
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Overrides;
+use highwater_scenario::Settings;
 
 use super::{Comparison, Row};
 use crate::advice::OUTAGE_MS;
@@ -37,9 +37,9 @@ impl Comparison<'_> {
                 count(|row| !row.cell.is_harmed() && row.cell.outcome.without_writes >= OUTAGE_MS);
             return words::same_settings(lang, lost, outages, self.rows.len());
         }
-        let with_acks = |it: &Overrides| Overrides { acks: it.acks.or(Some(Acks::All)), ..*it };
+        let with_acks = |it: &Settings| it.with_acks(it.acks().or(Some(Acks::All)));
         let (before, now) = (with_acks(&self.reference), with_acks(&self.settings));
-        let settings = changed_settings(&failure.scenario, &before, &now, lang);
+        let settings = differing_settings(&failure.scenario, &before, &now, lang);
         let [gains, costs] = [Ordering::Less, Ordering::Greater].map(|direction| {
             Some(self.differences(direction, lang))
                 .filter(|it| !it.is_empty())

@@ -9,8 +9,11 @@ use highwater_engine::{Command, PartitionId, Stop};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Generation};
+use highwater_scenario::Action;
+use highwater_scenario::TopicSetup;
+use highwater_scenario::model::ClusterSetup;
+use highwater_scenario::model::{Scenario, Statement};
 use highwater_scenario::roles::{BrokerRef, Selector, Template, TemplateKind};
-use highwater_scenario::{Action, Scenario, Statement};
 use oorandom::Rand32;
 use serde::{Deserialize, Serialize};
 
@@ -54,11 +57,16 @@ impl Incidents {
         number.hash(&mut hasher);
         let mut random = Rand32::new(hasher.finish());
 
-        let mut scenario = Scenario::free_play(BROKERS, 3);
-        scenario.slug = format!("incident-{}-{number}", self.seed).into();
-        scenario.generation = Generation::Elr;
+        let cluster = ClusterSetup::new((0..BROKERS.into()).collect(), Generation::Elr);
+        let topic = TopicSetup {
+            replication_factor: 3,
+            min_insync_replicas: 2,
+            ..TopicSetup::named("orders".into())
+        };
+        let mut scenario =
+            Scenario::new(&format!("incident-{}-{number}", self.seed), cluster).with_topic(topic);
 
-        let (faults, mut unharmed) = (self.mix.weighted(), scenario.brokers.clone());
+        let (faults, mut unharmed) = (self.mix.weighted(), scenario.brokers().to_vec());
         let mut timed = Vec::new();
         for _ in 0..random.rand_range(1..u32::from(self.mix.max_faults()) + 1) {
             let broker = unharmed.remove(random.rand_range(0..unharmed.len() as u32) as usize);
@@ -83,7 +91,7 @@ impl Incidents {
             now = at;
         }
         script.push(Action::Wait(RECOVERY_MS));
-        scenario.script = script.into_iter().map(Statement::of).collect();
+        *scenario.script_mut() = script.into_iter().map(Statement::of).collect();
         scenario
     }
 }

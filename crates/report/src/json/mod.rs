@@ -15,9 +15,9 @@ use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, ErrorCode, RecordId};
 use highwater_scenario::condition::Condition;
-use highwater_scenario::format::{format_condition, format_expectation};
+use highwater_scenario::model::Scenario;
 use highwater_scenario::{
-    Expectation, Held, PredictedValue, Prediction, Scenario, ScriptEnd, Subject, Timeline,
+    Expectation, Held, PredictedValue, Prediction, ScriptEnd, Subject, Timeline,
 };
 use serde::Serialize;
 
@@ -38,20 +38,20 @@ pub fn pretty(report: &impl Serialize) -> String {
 pub(crate) fn of(timeline: &Timeline) -> RunReport {
     let cluster = timeline.last();
     RunReport {
-        scenario: timeline.scenario().slug.to_string(),
+        scenario: timeline.model().slug().to_string(),
         generation: cluster.generation().name(),
         digest: format!("{:016x}", cluster.events_digest()),
         state_digest: format!("{:016x}", cluster.digest()),
         time: cluster.now(),
         quiet: cluster.is_quiet(),
-        script: script(timeline.script_end(), timeline.scenario()),
+        script: script(timeline.script_end(), timeline.model()),
         outcome: timeline.outcome(),
         deviations: outcome::deviations(timeline),
         captions: outcome::captions(timeline),
         expectations: timeline
             .expectations()
             .iter()
-            .map(|found| expectation(found, timeline.scenario()))
+            .map(|found| expectation(found, timeline.model()))
             .collect(),
         predictions: timeline.predictions().map(|it| prediction(it, cluster.node_ids())).collect(),
         brokers: cluster.brokers().iter().map(|b| broker(cluster, b)).collect(),
@@ -71,21 +71,20 @@ pub(crate) fn script(end: &ScriptEnd, scenario: &Scenario) -> Script {
     match end {
         ScriptEnd::Finished => Script::Finished,
         ScriptEnd::Stuck { line, condition } => {
-            Script::Stuck { line: *line, condition: format_condition(scenario, condition) }
+            Script::Stuck { line: *line, condition: scenario.format_condition(condition) }
         }
         ScriptEnd::Stopped { line, condition } => {
-            Script::Stopped { line: *line, condition: format_condition(scenario, condition) }
+            Script::Stopped { line: *line, condition: scenario.format_condition(condition) }
         }
-        ScriptEnd::Refused { line, refusal } => Script::Refused {
-            line: *line,
-            reason: refusal.message(&scenario.deployment().node_ids),
-        },
+        ScriptEnd::Refused { line, refusal } => {
+            Script::Refused { line: *line, reason: refusal.message(scenario.node_ids()) }
+        }
         ScriptEnd::TooLong { line } => Script::TooLong { line: *line },
     }
 }
 
 fn expectation(expectation: &Expectation, scenario: &Scenario) -> ExpectationResult {
-    let text = |condition: &Condition| format_condition(scenario, condition);
+    let text = |condition: &Condition| scenario.format_condition(condition);
     let held = match expectation.held {
         Held::Yes => "yes",
         Held::No => "no",
@@ -94,7 +93,7 @@ fn expectation(expectation: &Expectation, scenario: &Scenario) -> ExpectationRes
     };
     ExpectationResult {
         line: expectation.line,
-        text: format_expectation(scenario, expectation),
+        text: scenario.format_expectation(expectation),
         held,
         found: expectation.found.as_ref().map(text),
     }

@@ -11,7 +11,7 @@ use highwater_protocol::produce::Acks;
 use super::command::{topic_name, write_partition};
 use super::group::write_settings;
 use crate::condition::{ApplicationClaim, ApplicationMetric};
-use crate::script::Scenario;
+use crate::model::Scenario;
 
 pub(super) fn write_command(
     out: &mut String,

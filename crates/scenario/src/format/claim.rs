@@ -7,7 +7,7 @@ use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::command;
 use crate::condition::{Claim, DISCREPANCIES, DISTANCES, RecordRef, UNDER_WAY};
-use crate::script::Scenario;
+use crate::model::Scenario;
 
 /// A word, then a record.
 fn of_record(out: &mut String, word: &str, record: &RecordRef) -> fmt::Result {
@@ -118,10 +118,10 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
             write!(out, " = {size}")
         }
         Claim::Compare(comparison, claim) => {
-            out.write_str(&super::format_claim(scenario, claim).replace('=', comparison.symbol()))
+            out.write_str(&scenario.format_claim(claim).replace('=', comparison.symbol()))
         }
         Claim::All(parts) | Claim::Any(parts) => {
-            let parts = parts.iter().map(|part| super::format_condition(scenario, part));
+            let parts = parts.iter().map(|part| scenario.format_condition(part));
             let parts: Vec<String> = parts.filter(|part| !part.is_empty()).collect();
             out.write_str(&parts.join(if matches!(claim, Claim::All(_)) {
                 " and "
@@ -131,7 +131,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
         }
         Claim::Application(claim) => super::application::write_claim(out, scenario, claim),
         Claim::OfGroup(name, claim) => {
-            write!(out, "group {name} {}", super::format_claim(scenario, claim))
+            write!(out, "group {name} {}", scenario.format_claim(claim))
         }
         Claim::Done(record, times) => {
             of_record(out, "done", record)?;

@@ -7,23 +7,27 @@ use highwater_engine::config::PartitionId;
 use highwater_engine::consumer::StartAt;
 use highwater_engine::host::HostAction;
 use highwater_engine::idempotence::Idempotence;
+use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::read::Isolation;
 
 use super::claim::write_brokers;
-use super::unclean_word;
-use crate::script::Scenario;
+use crate::model::Scenario;
 
 /// In the largest unit that needs no fraction.
-pub(crate) fn write_duration(out: &mut String, ms: Millis) -> fmt::Result {
+pub(crate) fn duration(ms: Millis) -> String {
     match ms {
-        0 => out.write_str("0ms"),
-        _ if ms.is_multiple_of(60_000) => write!(out, "{}min", ms / 60_000),
-        _ if ms.is_multiple_of(1_000) => write!(out, "{}s", ms / 1_000),
-        _ => write!(out, "{ms}ms"),
+        0 => "0ms".to_owned(),
+        _ if ms.is_multiple_of(60_000) => format!("{}min", ms / 60_000),
+        _ if ms.is_multiple_of(1_000) => format!("{}s", ms / 1_000),
+        _ => format!("{ms}ms"),
     }
+}
+
+pub(crate) fn write_duration(out: &mut String, ms: Millis) -> fmt::Result {
+    out.write_str(&duration(ms))
 }
 
 pub(crate) fn write_partition(
@@ -104,7 +108,7 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
         }
         Command::SetUncleanElection(partition, unclean) => {
             let topic = topic_name(scenario, *partition);
-            let word = unclean_word(*unclean);
+            let word = *unclean == UncleanElection::Enabled;
             write!(out, "set {topic} unclean.leader.election.enable={word}")
         }
         Command::Elect(partition, election) => {

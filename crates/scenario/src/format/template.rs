@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use super::format_command;
+use crate::model::Scenario;
 use crate::roles::{BrokerRef, Role, Selector, Template, TemplateKind};
-use crate::script::{Action, Scenario};
+use crate::script::Action;
 
 /// The source of a command, `isolate`, `reconnect`, `let` or `for`, with this scenario's names for partitions and racks.
 /// The brokers of a command must be its first arguments. Any other statement keeps its source.
@@ -19,7 +19,7 @@ pub(crate) fn template_source(scenario: &Scenario, template: &Template) -> Rc<st
         (TemplateKind::Isolate, _) => format!("isolate {brokers}{remembered}"),
         (TemplateKind::Reconnect, _) => format!("reconnect {brokers}{remembered}"),
         (TemplateKind::Action(Action::Command(command)), _) => {
-            let plain = format_command(scenario, command);
+            let plain = scenario.format_command(command);
             let mut words: Vec<&str> = plain.split(' ').collect();
             words.splice(1..=selectors.len(), [&*brokers]);
             words.join(" ") + &remembered

@@ -10,33 +10,35 @@ use highwater_engine::Command;
 
 use super::Note;
 use crate::branches::{Deed, DeedAct};
-use crate::format::format_command;
+use crate::model::Scenario;
 use crate::parse::parse_command;
-use crate::script::Scenario;
 use crate::timeline::Timeline;
 
 /// The most deeds that a text may ask for: each is played, and a page must stay quick.
 pub const DEEDS_MAX: usize = 2_000;
 
-/// Deeds as one text.
-#[must_use]
-pub fn write_deeds(scenario: &Scenario, deeds: &[Deed]) -> String {
-    let mut out = String::new();
-    for deed in deeds {
-        if !out.is_empty() {
-            out.push(';');
-        }
-        out.push_str(&deed.position.to_string());
-        out.push(':');
-        match &deed.act {
-            DeedAct::Advance(ms) => {
-                out.push('+');
-                out.push_str(&ms.to_string());
+impl Scenario {
+    /// Deeds as one text.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn format_deeds(&self, deeds: &[Deed]) -> String {
+        let mut out = String::new();
+        for deed in deeds {
+            if !out.is_empty() {
+                out.push(';');
             }
-            DeedAct::Command(command) => write_command(&mut out, scenario, command),
+            out.push_str(&deed.position.to_string());
+            out.push(':');
+            match &deed.act {
+                DeedAct::Advance(ms) => {
+                    out.push('+');
+                    out.push_str(&ms.to_string());
+                }
+                DeedAct::Command(command) => write_command(&mut out, self, command),
+            }
         }
+        out
     }
-    out
 }
 
 /// A letter, and what a script has in its place before and after the rest.
@@ -49,7 +51,7 @@ const SHORT: [(&str, &str, &str); 5] = [
 ];
 
 fn write_command(out: &mut String, scenario: &Scenario, command: &Command) {
-    let text = format_command(scenario, command);
+    let text = scenario.format_command(command);
     let short = SHORT.iter().find_map(|(letter, before, after)| {
         let rest = text.strip_prefix(before)?.strip_suffix(after)?;
         // What the letter stands for is a broker, or a record.
@@ -80,20 +82,23 @@ fn line_of(act: &str) -> String {
     short.unwrap_or_else(|| act.chars().map(|c| if c == '~' { ' ' } else { c }).collect())
 }
 
-/// Reads what [`write_deeds`] wrote, up to the first deed that can't be read: those after it may
-/// stand on it. What was not read is returned, too.
-#[must_use]
-pub fn read_deeds<'t>(scenario: &Scenario, text: &'t str) -> (Vec<Deed>, &'t str) {
-    let (mut deeds, mut rest) = (Vec::new(), text);
-    while !rest.is_empty() && deeds.len() < DEEDS_MAX {
-        let (part, after) = rest.split_once(';').unwrap_or((rest, ""));
-        if !part.is_empty() {
-            let Some(deed) = read_deed(scenario, part) else { break };
-            deeds.push(deed);
+impl Scenario {
+    /// Reads what [`write_deeds`] wrote, up to the first deed that can't be read: those after it may
+    /// stand on it. What was not read is returned, too.
+    #[must_use]
+    #[doc(hidden)]
+    pub fn parse_deeds<'t>(&self, text: &'t str) -> (Vec<Deed>, &'t str) {
+        let (mut deeds, mut rest) = (Vec::new(), text);
+        while !rest.is_empty() && deeds.len() < DEEDS_MAX {
+            let (part, after) = rest.split_once(';').unwrap_or((rest, ""));
+            if !part.is_empty() {
+                let Some(deed) = read_deed(self, part) else { break };
+                deeds.push(deed);
+            }
+            rest = after;
         }
-        rest = after;
+        (deeds, rest)
     }
-    (deeds, rest)
 }
 
 fn read_deed(scenario: &Scenario, part: &str) -> Option<Deed> {
@@ -110,37 +115,36 @@ fn read_deed(scenario: &Scenario, part: &str) -> Option<Deed> {
 /// is another run.
 #[must_use]
 pub fn repeat(timeline: &mut Timeline, text: &str) -> Option<Note> {
-    let (wanted, unread) = read_deeds(timeline.scenario(), text);
+    let (wanted, unread) = timeline.model().parse_deeds(text);
     timeline.repeat(&wanted);
-    let (scenario, done) = (timeline.scenario(), timeline.deeds());
+    let (scenario, done) = (timeline.model(), timeline.deeds());
     // To compare texts takes less code than to compare commands.
-    let text = |deed: &Deed| write_deeds(scenario, std::slice::from_ref(deed));
+    let text = |deed: &Deed| scenario.format_deeds(std::slice::from_ref(deed));
     let both = wanted.iter().zip(done);
     let same = both.take_while(|(wanted, done)| text(wanted) == text(done)).count();
     if same == wanted.len() && unread.is_empty() {
         return None;
     }
-    let mut part = write_deeds(scenario, &wanted[same..]);
+    let mut part = scenario.format_deeds(&wanted[same..]);
     if !part.is_empty() && !unread.is_empty() {
         part.push(';');
     }
     part.push_str(unread);
-    Some(Note::instead(&part, &write_deeds(scenario, &done[same..])))
+    Some(Note::instead(&part, &scenario.format_deeds(&done[same..])))
 }
 
 #[cfg(test)]
 mod tests {
+    use crate::settings::Settings;
     use highwater_engine::Stop;
     use highwater_protocol::BrokerId;
 
     use super::*;
-    use crate::overrides::Overrides;
-    use crate::parse::parse;
 
     /// A run that a reader has changed, at its first position, in its past, and beyond its end.
-    fn changed(overrides: Overrides) -> Timeline {
+    fn changed(overrides: Settings) -> Timeline {
         let scenario = Rc::new(Scenario::free_play(3, 3));
-        let mut timeline = Timeline::play(scenario, overrides).expect("a cluster");
+        let mut timeline = Timeline::run(scenario, overrides).expect("a cluster");
         let stop = |id| Command::Stop(BrokerId(id), Stop::Crash);
         timeline.act(0, stop(1)).expect("it runs");
         timeline.act(timeline.len(), Command::Start(BrokerId(1))).expect("it is down");
@@ -152,14 +156,13 @@ mod tests {
 
     #[test]
     fn a_branch_is_made_again_from_its_deeds() {
-        let overrides = Overrides { brokers: Some(5), ..Overrides::default() };
+        let overrides = Settings::NONE.with_brokers(Some(5));
         let timeline = changed(overrides);
-        let text = write_deeds(timeline.scenario(), timeline.deeds());
+        let text = timeline.model().format_deeds(timeline.deeds());
         assert!(text.starts_with("0:k1;"), "{text}");
         assert!(text.ends_with(":k4"), "{text}");
 
-        let mut again =
-            Timeline::play(Rc::clone(timeline.scenario()), overrides).expect("a cluster");
+        let mut again = Timeline::run(Rc::clone(timeline.model()), overrides).expect("a cluster");
         assert_eq!(repeat(&mut again, &text), None);
         assert_eq!(again.deeds(), timeline.deeds());
         assert_eq!(again.len(), timeline.len());
@@ -193,24 +196,24 @@ mod tests {
         for line in lines {
             let command = parse_command(&scenario, line).expect("a command");
             let deeds = vec![Deed { position: 3, act: DeedAct::Command(Rc::new(command)) }];
-            let text = write_deeds(&scenario, &deeds);
+            let text = scenario.format_deeds(&deeds);
             assert!(!text.contains(' '), "{text}");
-            assert_eq!(read_deeds(&scenario, &text), (deeds, ""), "{text}");
+            assert_eq!(scenario.parse_deeds(&text), (deeds, ""), "{text}");
         }
     }
 
     #[test]
     fn a_run_whose_topic_grows_takes_deeds() {
         let text = "scenario x\ncluster brokers=3 generation=hw\ntopic t rf=2\ngrow t to=3\n";
-        let scenario = parse(text).expect("it can be read");
-        assert_eq!(read_deeds(&scenario, "0:k1;9:produce~m~to~t-2").0.len(), 2);
+        let scenario = Scenario::parse(text).expect("it can be read");
+        assert_eq!(scenario.parse_deeds("0:k1;9:produce~m~to~t-2").0.len(), 2);
     }
 
     #[test]
     fn nonsense_ends_the_deeds() {
         let scenario = Scenario::free_play(3, 3);
         let read = |text| {
-            let (deeds, rest) = read_deeds(&scenario, text);
+            let (deeds, rest) = scenario.parse_deeds(text);
             (deeds.len(), rest.to_owned())
         };
         let unread = |count, rest: &str| (count, rest.to_owned());
@@ -234,7 +237,7 @@ mod tests {
     fn what_comes_out_otherwise_is_noted_with_what_was_done() {
         let noted = |text: &str| {
             let scenario = Rc::new(Scenario::free_play(3, 3));
-            let mut timeline = Timeline::play(scenario, Overrides::default()).expect("a cluster");
+            let mut timeline = Timeline::run(scenario, Settings::default()).expect("a cluster");
             repeat(&mut timeline, text)
         };
         assert_eq!(noted("0:k1"), None);

@@ -1,63 +1,30 @@
 //! Settings as text: `gen=kip101&rf=3`.
 
-use highwater_protocol::Generation;
-use highwater_protocol::control::UncleanElection;
-use highwater_protocol::produce::Acks;
-
 use super::{Note, joined, pairs_of};
-use crate::choices::GroupOverrides;
-use crate::overrides::Overrides;
+use crate::settings::{Setting, Settings};
 
-impl Overrides {
-    /// The most brokers that a link or a flag may ask for, so that no link makes a page slow.
-    pub const BROKERS_MAX: u8 = 9;
-
-    /// The settings that are not the scenario's own, each as a key and a value.
+impl Settings {
+    /// The settings that are given, each as a key and a value.
+    #[doc(hidden)]
     #[must_use]
     pub fn pairs(&self) -> Vec<(&'static str, String)> {
-        let mut pairs = Vec::new();
-        let mut add = |key, value: Option<String>| {
-            if let Some(value) = value {
-                pairs.push((key, value));
-            }
-        };
-        add("gen", self.generation.map(|generation| generation.name().to_owned()));
-        add("brokers", self.brokers.map(|count| count.to_string()));
-        add("rf", self.replication_factor.map(|count| count.to_string()));
-        add("min", self.min_insync_replicas.map(|count| count.to_string()));
-        add("unclean", self.unclean.map(|value| unclean_name(value).to_owned()));
-        add("acks", self.acks.map(|acks| acks.name().to_owned()));
-        add("lag", self.replica_lag_time_max.map(|ms| ms.to_string()));
-        pairs.extend(self.group.pairs().map(|(name, word)| (name, word.to_owned())));
-        pairs
+        self.iter()
+            .map(|(setting, value)| (setting.key(), setting.row().write_in_link(value)))
+            .collect()
     }
 
-    /// Takes a setting over from a key and a value. False, and nothing has changed, for what is no setting, for a
+    /// Adds a setting from a key and a value. False, and nothing has changed, for what is no setting, for a
     /// value that it can't have, and for a setting that was given before.
+    #[doc(hidden)]
     pub fn take(&mut self, key: &str, value: &str) -> bool {
-        let mut given = Overrides::default();
-        let count = || value.parse().ok().filter(|count| (1..=Self::BROKERS_MAX).contains(count));
-        match key {
-            "gen" => given.generation = Generation::by_name(value),
-            "brokers" => given.brokers = count(),
-            "rf" => given.replication_factor = count(),
-            "min" => given.min_insync_replicas = count(),
-            "unclean" => {
-                given.unclean = [UncleanElection::Enabled, UncleanElection::Disabled]
-                    .into_iter()
-                    .find(|choice| unclean_name(*choice) == value);
-            }
-            "acks" => {
-                given.acks = [Acks::None, Acks::Leader, Acks::All]
-                    .into_iter()
-                    .find(|acks| acks.name() == value);
-            }
-            "lag" => given.replica_lag_time_max = value.parse::<u32>().ok().map(u64::from),
-            _ => given.group = GroupOverrides::named(key, value).unwrap_or_default(),
+        let setting =
+            Setting::ALL.iter().find(|it| it.row().link == Some(key) && self.get(**it).is_none());
+        let given =
+            setting.and_then(|setting| Some((*setting, setting.row().read_in_link(value)?)));
+        if let Some((setting, value)) = given {
+            *self = self.with(setting, Some(value));
         }
-        // Nothing is added by what is no setting, and by what was there before.
-        let all = self.over(&given);
-        std::mem::replace(self, all) != all
+        given.is_some()
     }
 
     /// The settings as one text, `gen=elr&rf=3`.
@@ -66,12 +33,12 @@ impl Overrides {
         joined(&self.pairs())
     }
 
-    /// Reads what [`Overrides::write`] wrote.
+    /// Reads what [`Settings::write`] wrote.
     ///
     /// # Errors
     /// The first part that is no setting.
-    pub fn read(text: &str) -> Result<Overrides, Note> {
-        let mut overrides = Overrides::default();
+    pub fn read(text: &str) -> Result<Settings, Note> {
+        let mut overrides = Settings::default();
         for (part, key, value) in pairs_of(text) {
             if !overrides.take(key, value) {
                 return Err(Note::left_out(part));
@@ -81,34 +48,28 @@ impl Overrides {
     }
 }
 
-fn unclean_name(value: UncleanElection) -> &'static str {
-    match value {
-        UncleanElection::Enabled => "on",
-        UncleanElection::Disabled => "off",
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use highwater_protocol::Generation;
+    use highwater_protocol::control::UncleanElection;
+    use highwater_protocol::produce::Acks;
+
     use super::*;
 
     #[test]
     fn settings_that_are_written_are_read() {
-        let overrides = Overrides {
-            generation: Some(Generation::Kip101),
-            brokers: Some(5),
-            unclean: Some(UncleanElection::Disabled),
-            acks: Some(Acks::Leader),
-            ..Overrides::default()
-        };
+        let overrides = Settings::of_generation(Generation::Kip101)
+            .with_brokers(Some(5))
+            .with_unclean(Some(UncleanElection::Disabled))
+            .with_acks(Some(Acks::Leader));
         assert_eq!(overrides.write(), "gen=kip101&brokers=5&unclean=off&acks=1");
-        assert_eq!(Overrides::read(&overrides.write()), Ok(overrides));
+        assert_eq!(Settings::read(&overrides.write()), Ok(overrides));
     }
 
     #[test]
     fn what_is_no_setting_is_named() {
         for wrong in ["gen=zz", "rf=0", "brokers=10", "min", "lag=-1", "colour=red", "gen=elr"] {
-            let read = Overrides::read(&format!("gen=hw&{wrong}"));
+            let read = Settings::read(&format!("gen=hw&{wrong}"));
             assert_eq!(read, Err(Note::left_out(wrong)));
         }
     }

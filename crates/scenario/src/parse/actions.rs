@@ -7,7 +7,6 @@ use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::host::HostAction;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::transactions::TransactionEnd;
-use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::read::Isolation;
 use highwater_protocol::{ErrorCode, Offset};
@@ -15,7 +14,6 @@ use highwater_protocol::{ErrorCode, Offset};
 use super::application;
 use super::brokers::{broker, brokers};
 use super::conditions::{condition, optional_error, partition_equals};
-use super::contrast::CONTRASTS;
 use super::cursor::{Cursor, Parsed, words};
 use super::finish::partition_before;
 use super::names::Names;
@@ -23,14 +21,14 @@ use super::produce::{PRODUCE_OPTIONS, produce, traffic};
 use super::producer;
 use super::reconfigure::set;
 pub(crate) use super::script_heads::{SCRIPT_HEADS, ScriptHead};
-use super::setup::MOST_PARTITIONS;
 use super::{hosts, templates};
 use crate::condition::{Claim, Condition};
 use crate::error::{Alternative, Problem};
 use crate::generations::Generations;
-use crate::overrides::Overrides;
 use crate::roles::TemplateKind;
 use crate::script::Action;
+use crate::settings::Setting;
+use crate::settings::Settings;
 
 /// The largest offset to consume from.
 pub(super) const MOST_OFFSET: u32 = 1_000_000;
@@ -38,14 +36,11 @@ pub(super) const MOST_OFFSET: u32 = 1_000_000;
 const STOPS: &[(&str, Stop)] =
     &[("clean", Stop::Clean), ("crash", Stop::Crash), ("power-cut", Stop::PowerCut)];
 
-pub(crate) const ACKS: &[(&str, Acks)] =
-    &[("all", Acks::All), ("1", Acks::Leader), ("0", Acks::None)];
-
 /// For which generations and under which setting a line is.
-pub(crate) type Restriction = (Generations, Overrides);
+pub(crate) type Restriction = (Generations, Settings);
 
 /// A line that is for every run.
-pub(crate) const ALWAYS: Restriction = (Generations::ALL, Overrides::NONE);
+pub(crate) const ALWAYS: Restriction = (Generations::ALL, Settings::NONE);
 
 /// `in hw,kip101`, `in min.insync.replicas=2`, the second and then the first, or nothing, which means always; then
 /// the line ends.
@@ -55,14 +50,14 @@ pub(super) fn restriction_and_end(
 ) -> Parsed<Restriction> {
     let mut ahead = cursor.clone();
     if ahead.takes_word("in")
-        && let Ok(setting) = ahead.choice(CONTRASTS)
+        && let Ok(setting) = ahead.compared_setting()
     {
         *cursor = ahead;
         cursor.equals()?;
-        let under = setting.value(cursor)?;
+        let under = cursor.side(setting)?;
         return cursor.generations_and_end(&[]).map(|set| (set, under));
     }
-    cursor.generations_and_end(options).map(|set| (set, Overrides::default()))
+    cursor.generations_and_end(options).map(|set| (set, Settings::default()))
 }
 
 /// Reads the rest of a line that begins with `head`.
@@ -277,7 +272,7 @@ fn grow(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(PartitionId, u32)> {
     let topic = names.topic(cursor)?;
     cursor.choice(&[("to", ())])?;
     cursor.equals()?;
-    Ok((topic, cursor.number(1, MOST_PARTITIONS)?))
+    Ok((topic, cursor.value(Setting::Partitions)?))
 }
 
 /// Makes room for the partitions that a `grow` asks for: they are numbered before anything happens.

@@ -9,13 +9,15 @@ use highwater_engine::group::GroupConfig;
 use highwater_protocol::Offset;
 use highwater_protocol::produce::Acks;
 
-use super::actions::{ACKS, MOST_OFFSET};
+use super::actions::MOST_OFFSET;
 use super::cursor::{Cursor, Parsed, words};
 use super::finish::record_name;
-use super::group::{MOST_QUEUED, read_added};
+use super::group::read_added;
 use super::names::{Known, Names};
 use crate::error::{Alternative, Kind, Problem};
 use crate::script::Action;
+use crate::settings::MOST_QUEUED;
+use crate::settings::Setting;
 
 pub(super) const BOOLEANS: &[(&str, bool)] = &[("false", false), ("true", true)];
 
@@ -175,7 +177,7 @@ fn publish(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<ApplicationComm
     let mut acks = Acks::All;
     if cursor.takes_word("acks") {
         cursor.equals()?;
-        acks = cursor.choice(ACKS)?;
+        acks = cursor.value_as(Setting::Acks)?;
     }
     Ok(ApplicationCommand::Publish(name, [first, second], acks))
 }

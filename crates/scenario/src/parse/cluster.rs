@@ -2,99 +2,46 @@
 
 use std::rc::Rc;
 
-use highwater_engine::config::Controllers;
-use highwater_engine::deployment::{Deployment, LOG_DIRS_MAX};
+use highwater_engine::deployment::Deployment;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_protocol::{BrokerId, Generation};
 
 use super::cursor::{Cursor, Parsed};
-use super::setup::{MOST_BROKERS, Pairs, missing, wrong};
+use super::settings::Pairs;
+use super::setup::{missing, wrong};
 use crate::error::{Alternative, Kind, Problem};
-
-/// The largest seed of a placement.
-const SEED_MAX: u32 = 1_000_000;
+use crate::model::ClusterSetup;
+use crate::settings::{Field, MOST_BROKERS, Scope, Setting};
 
 /// The longest name of a rack, in characters.
 const RACK_NAME_MAX: usize = 40;
 
-pub(crate) struct ClusterLine {
-    pub(crate) brokers: Vec<BrokerId>,
-    pub(crate) generation: Generation,
-    pub(crate) controllers: Controllers,
-    pub(crate) placement: Option<u32>,
-    pub(crate) deployment: Rc<Deployment>,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum ClusterSetting {
-    Brokers,
-    Generation,
-    Controllers,
-    Placement,
-    Racks,
-    Roles,
-    Quorum,
-    LogDirs,
-    MinInsyncReplicas,
-}
-
-const SETTINGS: &[(&str, ClusterSetting)] = &[
-    ("brokers", ClusterSetting::Brokers),
-    ("generation", ClusterSetting::Generation),
-    ("controllers", ClusterSetting::Controllers),
-    ("placement", ClusterSetting::Placement),
-    ("broker.rack", ClusterSetting::Racks),
-    ("process.roles", ClusterSetting::Roles),
-    ("quorum", ClusterSetting::Quorum),
-    ("log.dirs", ClusterSetting::LogDirs),
-    ("min.insync.replicas", ClusterSetting::MinInsyncReplicas),
-];
-
-const QUORUMS: [Controllers; 5] = [
-    Controllers::Single,
-    Controllers::Two,
-    Controllers::Three,
-    Controllers::Four,
-    Controllers::Five,
-];
-
-pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterLine> {
+pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
     let (mut ids, mut generation, mut placement) = (None, None, None);
     let (mut voters, mut is_static) = (None, None);
     let mut deployment = Deployment::default();
-    let mut settings = Pairs::new(SETTINGS);
+    let mut settings = Pairs::new(Setting::of(Scope::Cluster));
     while let Some(setting) = settings.next(cursor)? {
         match setting {
-            ClusterSetting::Brokers => ids = Some(node_ids(cursor)?),
-            ClusterSetting::Generation => generation = Some(cursor.generation()?),
-            ClusterSetting::Controllers => {
-                voters = Some(cursor.number(1, QUORUMS.len() as u32)? as usize)
+            Setting::Brokers => ids = Some(node_ids(cursor)?),
+            Setting::Generation => generation = Some(cursor.value_as(setting)?),
+            Setting::Controllers => voters = Some(cursor.value_as::<usize>(setting)?),
+            Setting::Placement => placement = Some(cursor.value(setting)?),
+            Setting::Racks => deployment.racks = racks(cursor)?,
+            Setting::ProcessRoles => deployment.is_combined = is_combined(cursor)?,
+            Setting::Quorum => {
+                is_static = Some(setting.row().write(cursor.value(setting)?) == "static")
             }
-            ClusterSetting::Placement => placement = Some(cursor.number(0, SEED_MAX)?),
-            ClusterSetting::Racks => deployment.racks = racks(cursor)?,
-            ClusterSetting::Roles => deployment.is_combined = is_combined(cursor)?,
-            ClusterSetting::Quorum => {
-                is_static = Some(cursor.choice(&[("static", true), ("dynamic", false)])?)
-            }
-            ClusterSetting::MinInsyncReplicas => {
-                deployment.min_insync_replicas = cursor.number(1, MOST_BROKERS)? as u8
-            }
-            ClusterSetting::LogDirs => {
-                deployment.log_dirs = cursor.number(1, LOG_DIRS_MAX.into())? as u8
-            }
+            _ => {}
+        }
+        if let Field::Deployment(_, set) = setting.row().field {
+            set(&mut deployment, cursor.value(setting)?);
         }
     }
-    let brokers;
-    (brokers, deployment.node_ids) =
-        NodeIds::assign(ids.ok_or_else(|| missing(cursor, "brokers"))?);
-    let generation = generation.ok_or_else(|| missing(cursor, "generation"))?;
-    deployment.has_static_quorum = is_static == Some(true);
-    let controllers = match voters {
-        None if deployment.is_combined => QUORUMS[brokers.len().min(QUORUMS.len()) - 1],
-        None | Some(1) if !deployment.is_combined && is_static.is_none() => Controllers::One,
-        count => QUORUMS[count.unwrap_or(1) - 1],
-    };
-    Ok(ClusterLine { brokers, generation, controllers, placement, deployment: Rc::new(deployment) })
+    let ids = ids.ok_or_else(|| missing(cursor, Setting::Brokers.row().text))?;
+    let generation = generation.ok_or_else(|| missing(cursor, Setting::Generation.row().text))?;
+    let cluster = ClusterSetup::new(ids, generation);
+    deployment.node_ids = cluster.deployment.node_ids;
+    Ok(ClusterSetup { voters, is_static, placement, deployment, ..cluster })
 }
 
 /// `3`, which means 0 to 2; or ids: `101,102,103`, and `1001` for a single broker.

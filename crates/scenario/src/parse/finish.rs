@@ -13,7 +13,9 @@ use super::MOST_RECORDS;
 use super::cursor::{Cursor, Parsed, Spot};
 use super::lexer::Tokens;
 use super::names::{Known, Names};
-use super::setup::{Draft, Pairs, SetupHead, TopicDraft, missing};
+use super::settings::Pairs;
+use super::setup::{Draft, SetupHead, missing};
+use super::topic::TopicDraft;
 use crate::budget::REPLICAS_MAX;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::script::TopicSetup;
@@ -46,17 +48,18 @@ pub(crate) fn lacking(statement: &'static str) -> ScenarioError {
 }
 
 fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed<()> {
+    let setup = &topic.setup;
     let before = draft.topics.iter().take_while(|other| other.line < topic.line);
-    if let Some(other) = before.into_iter().find(|other| other.name == topic.name) {
+    if let Some(other) = before.into_iter().find(|other| other.setup.name == setup.name) {
         let problem = Problem::NameTaken { since: other.line };
         return Err(
-            ScenarioError::new(topic.line, topic.name_column, problem).found(Some(&topic.name))
+            ScenarioError::new(topic.line, topic.name_column, problem).found(Some(&setup.name))
         );
     }
     let brokers = names.brokers.len() as u8;
-    if brokers < topic.replication_factor && names.brokers_known == Known::All {
+    if brokers < setup.replication_factor && names.brokers_known == Known::All {
         let most = u32::from(brokers);
-        let rf = topic.replication_factor.to_string();
+        let rf = setup.replication_factor.to_string();
         return Err(ScenarioError::new(
             topic.line,
             topic.rf_column,
@@ -65,18 +68,11 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
         .found(Some(&rf))
         .accepting(vec![Alternative::Kind(Kind::Number { least: 1, most })]));
     }
-    let min_insync_replicas =
-        topic.min_insync_replicas.unwrap_or_else(|| inherit_min_isr(&topic.name, names));
-    names.topics.push(TopicSetup {
-        name: topic.name.clone(),
-        replication_factor: topic.replication_factor,
-        min_insync_replicas,
-        unclean: topic.unclean,
-        retention: topic.retention,
-        compaction_lag: topic.compaction_lag,
-        partitions: topic.partitions as usize,
-        assignments: vec![None; topic.partitions as usize],
-    });
+    let mut setup = setup.clone();
+    if topic.inherits_min_isr {
+        setup.min_insync_replicas = inherit_min_isr(&setup.name, names);
+    }
+    names.topics.push(setup);
     Ok(())
 }
 
@@ -98,7 +94,7 @@ fn too_wide(draft: &Draft<'_>, names: &mut Names) -> Option<ScenarioError> {
     })?;
     let topic = names.topics.drain(place..).next()?;
     names.topics_known = Known::InPart;
-    let line = draft.topics.iter().find(|line| line.name == topic.name)?;
+    let line = draft.topics.iter().find(|line| line.setup.name == topic.name)?;
     let problem = Problem::TooManyReplicas { most: REPLICAS_MAX as u32 };
     let found = replicas(&topic).to_string();
     Some(ScenarioError::new(line.line, line.partitions_column, problem).found(Some(&found)))

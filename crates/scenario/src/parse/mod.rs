@@ -10,9 +10,9 @@ mod brokers;
 mod cluster;
 mod condition_heads;
 mod conditions;
-mod contrast;
 mod cursor;
 mod finish;
+pub(crate) mod former_markers;
 mod group;
 mod guess;
 mod hosts;
@@ -23,13 +23,13 @@ mod predict;
 mod produce;
 mod producer;
 mod reconfigure;
-mod retention;
 mod script_heads;
+mod settings;
 mod setup;
 pub mod syntax;
 mod templates;
 mod text;
-mod timings;
+mod topic;
 
 pub use lexer::is_control;
 pub(crate) use notes::without_trailing_notes;
@@ -38,15 +38,23 @@ use highwater_engine::Command;
 use highwater_engine::config::{Controllers, Preload};
 use highwater_engine::group::GroupConfig;
 
-use crate::error::{Problem, ScenarioError};
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::{parse, parse_with_notes};
+use crate::error::{Alternative, Problem, ScenarioError};
+use crate::model::{Scenario, Statement};
 use crate::notes::ScenarioNotes;
-use crate::script::{Action, Scenario, Statement};
+use crate::script::Action;
 use actions::{ALWAYS, SCRIPT_HEADS, ScriptHead};
 use cursor::{Cursor, Parsed, words};
 use lexer::Tokens;
 use names::{Known, Names};
 use notes::{NOTE_HEADS, NoteHead, NotesDraft};
-use setup::{Draft, Given, SETUP_HEADS, SetupHead};
+use setup::{Draft, SETUP_HEADS, SetupHead};
+
+/// The statement that makes the playground play its failures on a scenario's cluster.
+pub(crate) const OWN_CLUSTER: &str = "own-cluster";
+/// The statement that separates a script from what its user did afterwards.
+pub(crate) const USER_ACTIONS: &str = "user-actions";
 
 /// The most records of one batch.
 pub(crate) use highwater_engine::cluster::BATCH_RECORDS_MAX as MOST_RECORDS;
@@ -55,19 +63,28 @@ const MOST_LINES: u32 = 2_000;
 /// The most mistakes that are reported of one text.
 const MOST_ERRORS: usize = 20;
 
-/// Reads a scenario.
-///
-/// # Errors
-/// Every mistake in the text, in the order of their places, at most 20.
-pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
-    parse_with_notes(text).map(|(scenario, _)| scenario)
+impl Scenario {
+    /// Reads a scenario.
+    ///
+    /// # Errors
+    /// Every mistake in the text, in the order of their places, at most 20.
+    pub fn parse(text: &str) -> Result<Scenario, Vec<ScenarioError>> {
+        Scenario::parse_with_notes(text).map(|(scenario, _)| scenario)
+    }
+
+    /// Reads a scenario and its notes.
+    ///
+    /// # Errors
+    /// The same as [`Scenario::parse`].
+    #[doc(hidden)]
+    pub fn parse_with_notes(text: &str) -> Result<(Scenario, ScenarioNotes), Vec<ScenarioError>> {
+        let (mut scenario, notes) = read(text)?;
+        former_markers::convert(text, &mut scenario);
+        Ok((scenario, notes))
+    }
 }
 
-/// Reads a scenario and its notes.
-///
-/// # Errors
-/// The same as [`parse()`].
-pub fn parse_with_notes(text: &str) -> Result<(Scenario, ScenarioNotes), Vec<ScenarioError>> {
+fn read(text: &str) -> Result<(Scenario, ScenarioNotes), Vec<ScenarioError>> {
     // Some editors put a byte order mark in front.
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut errors = Vec::new();
@@ -92,7 +109,7 @@ pub(crate) fn parse_command(scenario: &Scenario, line: &str) -> Option<Command> 
     names.topics.clone_from(&scenario.topics);
     (names.brokers_known, names.batches_known) = (Known::InPart, Known::InPart);
     names.controllers = Controllers::Five;
-    names.deployment = scenario.deployment();
+    names.deployment = scenario.deployment.clone();
     names.has_group = true;
     match actions::read(head, cursor, &mut names).ok()? {
         (Action::Command(command), restriction) if restriction == ALWAYS => Some(command),
@@ -148,7 +165,7 @@ struct ScenarioReader<'e> {
 impl ScenarioReader<'_> {
     fn read(mut self, lines: &[(u32, Tokens<'_>)], notes: &mut NotesDraft) -> Option<Scenario> {
         let mut draft = Draft::new();
-        let mut script = Vec::new();
+        let (mut script, mut user_actions) = (Vec::new(), None);
         for (number, tokens) in lines {
             let mut cursor = Cursor::new(*number, tokens);
             let head = self.head(&mut cursor, &script);
@@ -156,6 +173,10 @@ impl ScenarioReader<'_> {
                 Ok(StatementHead::Setup(head)) => self.setup(&mut draft, head, cursor, tokens),
                 Ok(StatementHead::Note(head)) => notes.read(head, cursor),
                 Ok(StatementHead::Timing) => draft.timing(cursor),
+                Ok(StatementHead::UserActions) => {
+                    user_actions = user_actions.or(Some(*number));
+                    cursor.end(Vec::new())
+                }
                 Ok(StatementHead::Script(head)) => {
                     script.push((head, cursor));
                     Ok(())
@@ -169,42 +190,28 @@ impl ScenarioReader<'_> {
         if self.errors.is_empty() {
             self.check_loops(&script);
         }
-        if let Some(Given { value, line }) = draft.controls.take() {
-            let (generations, under) = ALWAYS;
-            self.script.push(Statement {
-                line,
-                generations,
-                under,
-                action: Action::Controls(value),
-            });
-        }
-        if let Some(Given { line, .. }) = &draft.cluster
-            && self.names.deployment != Default::default()
-        {
-            let (generations, under) = ALWAYS;
-            let action = Action::Deploy(self.names.deployment.clone());
-            self.script.push(Statement { line: *line, generations, under, action });
-        }
-        timings::apply_defaults(&mut draft, &mut self.script);
         for (head, cursor) in script {
             self.statement(head, cursor);
         }
-        let cluster = draft.cluster?.value;
-        Some(Scenario {
-            slug: draft.slug?.value,
+        let mut scenario = Scenario {
             title: draft.title,
             about: draft.about,
             contrast: draft.contrast.map(|given| given.value),
-            generation: cluster.generation,
-            brokers: cluster.brokers,
+            controls: draft.controls.map(|given| given.value).unwrap_or_default(),
+            is_own_cluster: draft.is_own_cluster,
             controllers: self.names.controllers,
-            placement: cluster.placement,
-            timings: draft.timings,
+            deployment: self.names.deployment,
             topics: self.names.topics,
             group,
             preloads,
             script: self.script,
-        })
+            ..Scenario::new(&draft.slug?.value, draft.cluster?.value)
+        };
+        scenario.set_timings(|setting| draft.timings.get(&setting).map(|given| given.value));
+        if let Some(line) = user_actions {
+            scenario.mark_user_actions_after(line);
+        }
+        Some(scenario)
     }
 
     /// Which statement a line is; the cursor is then behind its first word.
@@ -221,9 +228,13 @@ impl ScenarioReader<'_> {
             if let Ok(head) = cursor.choice(NOTE_HEADS) {
                 return Ok(StatementHead::Note(head));
             }
+            if cursor.takes_word(USER_ACTIONS) {
+                return Ok(StatementHead::UserActions);
+            }
             let mut accepted = words(SETUP_HEADS);
             accepted.extend(words(SCRIPT_HEADS));
             accepted.extend(words(NOTE_HEADS));
+            accepted.push(Alternative::Word(USER_ACTIONS));
             let mut mistake = cursor.fail(Problem::UnknownStatement).accepting(accepted);
             mistake.suggestion = guess::statement(cursor.clone()).or(mistake.suggestion.take());
             self.names.let_through(mistake.suggestion.as_deref());
@@ -264,13 +275,13 @@ impl ScenarioReader<'_> {
         match &draft.cluster {
             Some(cluster) => {
                 self.names.brokers = cluster.value.brokers.clone();
-                self.names.deployment = cluster.value.deployment.clone();
+                self.names.deployment = cluster.value.deployment();
                 // The default controller can't fail. A script that stops it gets a quorum of one.
                 let stops_c1 = script.iter().any(|(head, cursor)| {
                     *head == ScriptHead::Stop
                         && cursor.peek_word().is_some_and(|word| word.text == "c1")
                 });
-                self.names.controllers = match cluster.value.controllers {
+                self.names.controllers = match cluster.value.controllers() {
                     Controllers::One if stops_c1 => Controllers::Single,
                     controllers => controllers,
                 };
@@ -326,7 +337,11 @@ impl ScenarioReader<'_> {
                         && templates::merge_translation(&mut last.action, &action)
                 });
                 if !is_translation {
-                    self.script.push(Statement { line, generations, under, action });
+                    self.script.push(Statement {
+                        generations,
+                        under,
+                        ..Statement::on_line(line, action)
+                    });
                 }
             }
             Err(error) => self.errors.push(error),
@@ -342,6 +357,7 @@ enum StatementHead {
     Note(NoteHead),
     /// `set` with the name of a time.
     Timing,
+    UserActions,
     Script(ScriptHead),
 }
 

@@ -4,12 +4,13 @@ use highwater_engine::command::{Command, Produce, RecordKey};
 use highwater_engine::traffic::{RATE_MAX, Traffic};
 use highwater_protocol::produce::Acks;
 
-use super::actions::{ACKS, restriction_and_end};
+use super::actions::restriction_and_end;
 use super::brokers::broker;
 use super::cursor::{Cursor, Parsed, whole_number};
 use super::finish::record_name;
 use super::names::{Known, Names};
 use crate::error::{Alternative, Kind, Problem};
+use crate::settings::Setting;
 
 /// The most times that a producer tries again.
 const MOST_RETRIES: u32 = 1_000;
@@ -44,7 +45,7 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Comm
             "acks" if acks.is_none() => {
                 cursor.takes_word("acks");
                 cursor.equals()?;
-                acks = Some(cursor.choice(ACKS)?);
+                acks = Some(cursor.value_as(Setting::Acks)?);
             }
             "retries" if retries.is_none() => {
                 cursor.takes_word("retries");
@@ -120,7 +121,7 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
             partition = Some(names.partition_called(cursor, spot)?);
         } else if acks.is_none() && cursor.takes_word("acks") {
             cursor.equals()?;
-            acks = Some(cursor.choice(ACKS)?);
+            acks = Some(cursor.value_as(Setting::Acks)?);
         } else {
             break;
         }

@@ -2,46 +2,40 @@
 
 use highwater_engine::Command;
 use highwater_engine::application::{ApplicationCommand, RetentionLimit};
-use highwater_protocol::unclean_recovery::RecoveryStrategy;
 
 use super::cursor::{Cursor, Parsed};
 use super::names::Names;
-use super::retention::changed_limit;
-use super::setup::UNCLEAN;
 use crate::script::Action;
+use crate::settings::Setting;
 
-/// `set orders min.insync.replicas=1`
+/// The settings that can change during a run.
+const DYNAMIC: [Setting; 5] = [
+    Setting::MinInsyncReplicas,
+    Setting::UncleanElection,
+    Setting::RecoveryStrategy,
+    Setting::RetentionMs,
+    Setting::RetentionRecords,
+];
+
+/// `set orders min.insync.replicas=1`; -1 removes a retention limit.
 pub(super) fn set(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Action> {
-    #[derive(Clone, Copy)]
-    enum SettingName {
-        MinInsyncReplicas,
-        Unclean,
-        Recovery,
-        Retention(RetentionLimit),
-    }
     let topic = names.topic(cursor)?;
-    let setting = cursor.choice(&[
-        ("min.insync.replicas", SettingName::MinInsyncReplicas),
-        ("unclean.leader.election.enable", SettingName::Unclean),
-        ("unclean.recovery.strategy", SettingName::Recovery),
-        ("retention.ms", SettingName::Retention(RetentionLimit::Time(None))),
-        ("retention.records", SettingName::Retention(RetentionLimit::Records(None))),
-    ])?;
+    let setting = cursor.choice(&DYNAMIC.map(|setting| (setting.row().text, setting)))?;
     cursor.equals()?;
     let command = match setting {
-        SettingName::MinInsyncReplicas => {
-            let most = super::setup::MOST_BROKERS;
-            Command::SetMinInsyncReplicas(topic, cursor.number(1, most)? as u8)
+        Setting::MinInsyncReplicas => {
+            Command::SetMinInsyncReplicas(topic, cursor.value_as(setting)?)
         }
-        SettingName::Recovery => Command::SetRecoveryStrategy(
-            topic,
-            cursor.choice(&RecoveryStrategy::ALL.map(|it| (it.name(), it)))?,
-        ),
-        SettingName::Retention(limit) => Command::Application(ApplicationCommand::SetRetention(
-            topic,
-            changed_limit(cursor, limit)?,
-        )),
-        SettingName::Unclean => Command::SetUncleanElection(topic, cursor.choice(UNCLEAN)?),
+        Setting::UncleanElection => Command::SetUncleanElection(topic, cursor.value_as(setting)?),
+        Setting::RecoveryStrategy => Command::SetRecoveryStrategy(topic, cursor.value_as(setting)?),
+        _ => {
+            let limit = if cursor.takes_word("-1") { None } else { Some(cursor.value(setting)?) };
+            let limit = match setting {
+                Setting::RetentionMs => RetentionLimit::Time(limit),
+                _ => RetentionLimit::Records(limit),
+            };
+            Command::Application(ApplicationCommand::SetRetention(topic, limit))
+        }
     };
     Ok(if cursor.takes_word("always") {
         Action::Reconfigure(command)

@@ -3,29 +3,20 @@
 //! Each function reads one line into a draft; what lines have to do with each other is looked at
 //! in [`super::finish`].
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use highwater_engine::config::Timings;
-use highwater_protocol::BrokerId;
-use highwater_protocol::compaction::CompactionLag;
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
-use highwater_protocol::retention::Retention;
 
-use super::cluster::{self, ClusterLine};
-use super::contrast::CONTRASTS;
-use super::cursor::{Cursor, Parsed, Spot};
+use super::OWN_CLUSTER;
+use super::cluster;
+use super::cursor::{Cursor, Parsed, Spot, words};
 use super::lexer::Tokens;
-use super::retention::retention_setting;
-use crate::controls::Control;
+use super::topic::{self, TopicDraft};
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
-use crate::script::{Contrast, Text};
-use crate::timings::{LEAST_MS, MOST_MS, TIMINGS};
-
-/// The most partitions of one topic.
-pub(crate) const MOST_PARTITIONS: u32 = 64;
-/// The most brokers.
-pub(crate) const MOST_BROKERS: u32 = BrokerId::MAX.0 as u32 + 1;
+use crate::model::ClusterSetup;
+use crate::script::Text;
+use crate::settings::{Scope, Setting, Settings};
 
 /// A statement that sets the cluster up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -36,6 +27,7 @@ pub(crate) enum SetupHead {
     Contrast,
     Controls,
     Cluster,
+    OwnCluster,
     Topic,
     Assign,
     Preload,
@@ -49,6 +41,7 @@ pub(crate) const SETUP_HEADS: &[(&str, SetupHead)] = &[
     ("contrast", SetupHead::Contrast),
     ("controls", SetupHead::Controls),
     ("cluster", SetupHead::Cluster),
+    (OWN_CLUSTER, SetupHead::OwnCluster),
     ("topic", SetupHead::Topic),
     ("assign", SetupHead::Assign),
     ("preload", SetupHead::Preload),
@@ -61,32 +54,16 @@ pub(crate) struct Given<T> {
     pub(crate) line: u32,
 }
 
-/// A topic before it is known whether it fits the cluster.
-pub(crate) struct TopicDraft {
-    pub(crate) name: Rc<str>,
-    pub(crate) line: u32,
-    /// Where the name stands, the number of partitions and the replication factor.
-    pub(crate) name_column: u32,
-    pub(crate) partitions_column: u32,
-    pub(crate) rf_column: u32,
-    pub(crate) partitions: u32,
-    pub(crate) replication_factor: u8,
-    pub(crate) min_insync_replicas: Option<u8>,
-    pub(crate) unclean: Option<UncleanElection>,
-    pub(crate) retention: Retention,
-    pub(crate) compaction_lag: CompactionLag,
-}
-
 /// What the lines read so far say.
 pub(crate) struct Draft<'t> {
     pub(crate) slug: Option<Given<Rc<str>>>,
     pub(crate) title: Text,
     pub(crate) about: Text,
-    pub(crate) contrast: Option<Given<Contrast>>,
-    pub(crate) controls: Option<Given<Vec<Control>>>,
-    pub(crate) cluster: Option<Given<ClusterLine>>,
-    pub(crate) timings: Timings,
-    pub(super) timings_given: Vec<Given<&'static str>>,
+    pub(crate) contrast: Option<Given<[Settings; 2]>>,
+    pub(crate) controls: Option<Given<Vec<Setting>>>,
+    pub(crate) cluster: Option<Given<ClusterSetup>>,
+    pub(crate) is_own_cluster: bool,
+    pub(crate) timings: BTreeMap<Setting, Given<Millis>>,
     texts_given: Vec<Given<(SetupHead, Option<Language>)>>,
     pub(crate) topics: Vec<TopicDraft>,
     /// Lines that refer to brokers and topics are read once those are known.
@@ -102,8 +79,8 @@ impl<'t> Draft<'t> {
             contrast: None,
             controls: None,
             cluster: None,
-            timings: Timings::defaults(),
-            timings_given: Vec::new(),
+            is_own_cluster: false,
+            timings: BTreeMap::new(),
             texts_given: Vec::new(),
             topics: Vec::new(),
             references: Vec::new(),
@@ -123,7 +100,8 @@ impl<'t> Draft<'t> {
             SetupHead::Contrast => self.read_contrast(cursor),
             SetupHead::Controls => self.read_controls(cursor),
             SetupHead::Cluster => self.read_cluster(cursor),
-            SetupHead::Topic => self.topic(cursor),
+            SetupHead::OwnCluster => cursor.end(Vec::new()).map(|()| self.is_own_cluster = true),
+            SetupHead::Topic => topic::read(cursor).map(|topic| self.topics.push(topic)),
             SetupHead::Assign | SetupHead::Preload | SetupHead::Group => {
                 self.references.push((head, cursor.line, tokens));
                 Ok(())
@@ -165,9 +143,10 @@ impl<'t> Draft<'t> {
         if let Some(before) = &self.controls {
             return Err(cursor.fail(Problem::Repeated { before: before.line }));
         }
-        let mut controls = vec![cursor.choice(Control::NAMES)?];
+        let names = Setting::control_names();
+        let mut controls = vec![cursor.choice(&names)?];
         while cursor.takes_comma() || cursor.peek_word().is_some() {
-            controls.push(cursor.choice(Control::NAMES)?);
+            controls.push(cursor.choice(&names)?);
         }
         cursor.end(Vec::new())?;
         self.controls = Some(Given { value: controls, line: cursor.line });
@@ -179,19 +158,19 @@ impl<'t> Draft<'t> {
         if let Some(before) = &self.contrast {
             return Err(cursor.fail(Problem::Repeated { before: before.line }));
         }
-        let setting = cursor.choice(CONTRASTS)?;
+        let setting = cursor.compared_setting()?;
         cursor.equals()?;
-        let first = setting.value(&mut cursor)?;
+        let first = cursor.side(setting)?;
         if !cursor.takes_comma() {
             return Err(cursor.unexpected(vec![Alternative::Word(",")]));
         }
         let here = cursor.fail(Problem::Repeated { before: cursor.line });
-        let second = setting.value(&mut cursor)?;
+        let second = cursor.side(setting)?;
         if first == second {
             return Err(here);
         }
         cursor.end(Vec::new())?;
-        self.contrast = Some(Given { value: Contrast([first, second]), line: cursor.line });
+        self.contrast = Some(Given { value: [first, second], line: cursor.line });
         Ok(())
     }
 
@@ -204,139 +183,21 @@ impl<'t> Draft<'t> {
         Ok(())
     }
 
-    fn topic(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
-        let spot = cursor.word(Kind::TopicName)?;
-        let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-        if !spot.text.chars().all(letter)
-            || 249 < spot.text.len()
-            || matches!(spot.text, "." | "..")
-        {
-            return Err(wrong(&cursor, spot, Kind::TopicName));
-        }
-        let mut topic = TopicDraft {
-            name: Rc::from(spot.text),
-            line: cursor.line,
-            name_column: spot.column,
-            partitions_column: spot.column,
-            rf_column: spot.column,
-            partitions: 1,
-            replication_factor: 0,
-            min_insync_replicas: None,
-            unclean: None,
-            retention: Retention::default(),
-            compaction_lag: CompactionLag::default(),
-        };
-        topic_settings(&mut cursor, &mut topic)?;
-        if topic.replication_factor == 0 {
-            return Err(missing(&cursor, "rf"));
-        }
-        self.topics.push(topic);
-        Ok(())
-    }
-
     /// `set replica.lag.time.max.ms=30000`, behind the `set`.
     pub(crate) fn timing(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
         let spot = cursor.word(Kind::TopicName)?;
-        let Some(timing) = TIMINGS.iter().find(|timing| timing.name == spot.text) else {
-            let known = TIMINGS.iter().map(|timing| Alternative::Word(timing.name)).collect();
-            return Err(cursor.fail_at(spot, Problem::Unexpected).accepting(known));
+        let known = Setting::of(Scope::Set);
+        let Some(&(_, setting)) = known.iter().find(|(name, _)| *name == spot.text) else {
+            return Err(cursor.fail_at(spot, Problem::Unexpected).accepting(words(&known)));
         };
-        if let Some(before) = self.timings_given.iter().find(|given| given.value == timing.name) {
+        if let Some(before) = self.timings.get(&setting) {
             return Err(cursor.fail_at(spot, Problem::Repeated { before: before.line }));
         }
         cursor.equals()?;
-        let ms = Millis::from(cursor.number(LEAST_MS, MOST_MS)?);
+        let value = cursor.value_as(setting)?;
         cursor.end(Vec::new())?;
-        (timing.set)(&mut self.timings, ms);
-        self.timings_given.push(Given { value: timing.name, line: cursor.line });
+        self.timings.insert(setting, Given { value, line: cursor.line });
         Ok(())
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum TopicSetting {
-    Partitions,
-    ReplicationFactor,
-    MinInsyncReplicas,
-    Unclean,
-    RetentionTime,
-    RetentionSize,
-    Segment,
-    CleanupPolicy,
-    Tombstones,
-    LeastLag,
-    MostLag,
-}
-
-const TOPIC_SETTINGS: &[(&str, TopicSetting)] = &[
-    ("partitions", TopicSetting::Partitions),
-    ("rf", TopicSetting::ReplicationFactor),
-    ("min.insync.replicas", TopicSetting::MinInsyncReplicas),
-    ("unclean.leader.election.enable", TopicSetting::Unclean),
-    ("retention.ms", TopicSetting::RetentionTime),
-    ("retention.records", TopicSetting::RetentionSize),
-    ("segment.records", TopicSetting::Segment),
-    ("cleanup.policy", TopicSetting::CleanupPolicy),
-    ("delete.retention.ms", TopicSetting::Tombstones),
-    ("min.compaction.lag.ms", TopicSetting::LeastLag),
-    ("max.compaction.lag.ms", TopicSetting::MostLag),
-];
-
-/// The values of `unclean.leader.election.enable`.
-pub(crate) const UNCLEAN: &[(&str, UncleanElection)] =
-    &[("false", UncleanElection::Disabled), ("true", UncleanElection::Enabled)];
-
-fn topic_settings(cursor: &mut Cursor<'_>, topic: &mut TopicDraft) -> Parsed<()> {
-    let mut settings = Pairs::new(TOPIC_SETTINGS);
-    while let Some(setting) = settings.next(cursor)? {
-        match setting {
-            TopicSetting::Partitions => {
-                topic.partitions_column = column(cursor);
-                topic.partitions = cursor.number(1, MOST_PARTITIONS)?;
-            }
-            TopicSetting::ReplicationFactor => {
-                topic.rf_column = column(cursor);
-                topic.replication_factor = cursor.number(1, MOST_BROKERS)? as u8;
-            }
-            TopicSetting::MinInsyncReplicas => {
-                topic.min_insync_replicas = Some(cursor.number(1, MOST_BROKERS)? as u8);
-            }
-            TopicSetting::Unclean => topic.unclean = Some(cursor.choice(UNCLEAN)?),
-            rare => retention_setting(cursor, rare, topic)?,
-        }
-    }
-    Ok(())
-}
-
-/// Where the next word stands.
-fn column(cursor: &Cursor<'_>) -> u32 {
-    cursor.peek_word().map_or(1, |spot| spot.column)
-}
-
-/// `name=value` pairs up to the end of a line, each name at most once.
-pub(crate) struct Pairs<T: 'static> {
-    known: &'static [(&'static str, T)],
-    given: Vec<T>,
-}
-
-impl<T: Copy + PartialEq> Pairs<T> {
-    pub(crate) fn new(known: &'static [(&'static str, T)]) -> Pairs<T> {
-        Pairs { known, given: Vec::new() }
-    }
-
-    /// The next name, with the cursor behind its equals sign; `None` at the end of the line.
-    pub(crate) fn next(&mut self, cursor: &mut Cursor<'_>) -> Parsed<Option<T>> {
-        if cursor.end(Vec::new()).is_ok() {
-            return Ok(None);
-        }
-        let here = cursor.fail(Problem::Repeated { before: cursor.line });
-        let setting = cursor.choice(self.known)?;
-        if self.given.contains(&setting) {
-            return Err(here);
-        }
-        self.given.push(setting);
-        cursor.equals()?;
-        Ok(Some(setting))
     }
 }
 

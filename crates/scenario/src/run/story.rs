@@ -7,10 +7,11 @@ use crate::captions::{self, Caption};
 use crate::deviation::Deviation;
 use crate::fit::Fit;
 use crate::judge;
-use crate::overrides::Overrides;
+use crate::model::Statement;
 use crate::prediction::Subject;
 use crate::roles::{Binder, Guard, TemplateKind};
-use crate::script::{Action, Statement, Text};
+use crate::script::{Action, Text};
+use crate::settings::Settings;
 
 /// What a statement asks, with a guard or without.
 pub(super) fn subject_of(action: &Action) -> Option<&Subject> {
@@ -79,7 +80,7 @@ impl ScriptPlayer<'_> {
     /// `in rf=2` says that a line was written for the scenario's settings with that one change.
     fn is_written_for_this_run(&self, statement: &Statement) -> bool {
         self.played.fit != Fit::Changed
-            || statement.under != Overrides::NONE
+            || statement.under != Settings::NONE
                 && self.scenario.plays_alike(&statement.under, self.overrides)
                 && !self.played.deviations.iter().any(Deviation::is_fallback)
     }

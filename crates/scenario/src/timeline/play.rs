@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use highwater_engine::Cluster;
 use highwater_engine::start::ConfigError;
 
 use super::Timeline;
@@ -11,12 +10,11 @@ use crate::branches::{BranchId, Branches};
 use crate::deviation::DeviationKind;
 use crate::fit::Fit;
 use crate::generations::Generations;
-use crate::history;
+use crate::model::Scenario;
 use crate::outcome::RunOutcome;
-use crate::overrides::Overrides;
 use crate::recording::{Keep, Recording};
 use crate::run::{self, ScriptEnd};
-use crate::script::Scenario;
+use crate::settings::Settings;
 
 impl Timeline {
     /// Plays a scenario to the end of its script, and on until the cluster is quiet. Under settings that the
@@ -25,25 +23,22 @@ impl Timeline {
     /// # Errors
     /// A [`ConfigError`] for a scenario that was put together by hand and does not fit; one that
     /// was read from text always does.
-    pub fn play(scenario: Rc<Scenario>, overrides: Overrides) -> Result<Timeline, ConfigError> {
-        Timeline::play_fitted(scenario, overrides, Keep::Frames)
+    pub fn run(scenario: Rc<Scenario>, settings: Settings) -> Result<Timeline, ConfigError> {
+        Timeline::play_fitted(scenario, settings, Keep::Frames)
     }
 
     /// Plays a scenario as if these were its own settings: a line that can't be done ends the script.
     ///
     /// # Errors
-    /// As [`Timeline::play`].
-    pub fn play_strict(
-        scenario: Rc<Scenario>,
-        overrides: Overrides,
-    ) -> Result<Timeline, ConfigError> {
-        Timeline::play_as(scenario, overrides, Fit::Authored, Keep::Frames)
+    /// As [`Timeline::run`].
+    pub fn run_strict(scenario: Rc<Scenario>, settings: Settings) -> Result<Timeline, ConfigError> {
+        Timeline::play_as(scenario, settings, Fit::Authored, Keep::Frames)
     }
 
-    /// What the selected branch came to, given the text that it was played from.
+    /// What the selected branch came to.
     #[doc(hidden)]
     #[must_use]
-    pub fn summary(&self, text: &str) -> Summary {
+    pub fn summary(&self) -> Summary {
         Summary {
             outcome: self.outcome(),
             script_end: self.script_end().clone(),
@@ -51,20 +46,20 @@ impl Timeline {
             is_partial: self
                 .deviations()
                 .any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
-                || !history::skipped(text, self).is_empty(),
+                || self.skipped_user_actions().next().is_some(),
             ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
         }
     }
 
     fn play_fitted(
         scenario: Rc<Scenario>,
-        overrides: Overrides,
+        settings: Settings,
         keep: Keep,
     ) -> Result<Timeline, ConfigError> {
-        let fit = scenario.fit(&overrides);
-        let run = Timeline::play_as(Rc::clone(&scenario), overrides, fit, keep)?;
+        let fit = scenario.fit(&settings);
+        let run = Timeline::play_as(Rc::clone(&scenario), settings, fit, keep)?;
         if run.fit() == Fit::OtherGeneration && !run.tells_the_same_story()? {
-            return Timeline::play_as(scenario, overrides, Fit::Changed, keep);
+            return Timeline::play_as(scenario, settings, Fit::Changed, keep);
         }
         Ok(run)
     }
@@ -77,25 +72,26 @@ impl Timeline {
         if tells_apart || !self.played.is_as_expected() {
             return Ok(self.played.is_as_expected());
         }
-        let own = Overrides { generation: None, ..self.overrides };
+        let own = self.settings.with_generation(None);
         let own = Timeline::play_as(Rc::clone(&self.scenario), own, Fit::Authored, Keep::Outcome)?;
         Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last()))
     }
 
     fn play_as(
         scenario: Rc<Scenario>,
-        overrides: Overrides,
+        settings: Settings,
         fit: Fit,
         keep: Keep,
     ) -> Result<Timeline, ConfigError> {
-        let start = Cluster::deploy(overrides.config(&scenario), scenario.deployment())?;
+        let start = settings.start(&scenario)?;
         let mut recording = Recording::new(start, keep);
-        let played = run::play(&scenario, &overrides, fit, &mut recording);
+        let played = run::play(&scenario, &settings, fit, &mut recording);
         recording.settle(usize::MAX);
         let end = recording.len();
         Ok(Timeline {
             scenario,
-            overrides,
+            settings,
+            released: Default::default(),
             played,
             original: recording,
             other: None,
@@ -125,27 +121,23 @@ pub struct Summary {
 }
 
 impl Summary {
-    /// The summary of [`Timeline::play`]. `text` marks a user's actions, and is empty for a scenario that has none.
+    /// The summary of [`Timeline::run`].
     ///
     /// # Errors
-    /// As [`Timeline::play`].
-    pub fn play(
-        scenario: &Rc<Scenario>,
-        text: &str,
-        overrides: Overrides,
-    ) -> Result<Summary, ConfigError> {
-        Ok(Timeline::play_fitted(Rc::clone(scenario), overrides, Keep::Outcome)?.summary(text))
+    /// As [`Timeline::run`].
+    pub fn play(scenario: &Rc<Scenario>, settings: Settings) -> Result<Summary, ConfigError> {
+        Ok(Timeline::play_fitted(Rc::clone(scenario), settings, Keep::Outcome)?.summary())
     }
 
-    /// The summary of [`Timeline::play_strict`].
+    /// The summary of [`Timeline::run_strict`].
     ///
     /// # Errors
-    /// As [`Timeline::play`].
+    /// As [`Timeline::run`].
     pub fn play_strict(
         scenario: &Rc<Scenario>,
-        overrides: Overrides,
+        settings: Settings,
     ) -> Result<Summary, ConfigError> {
-        let run = Timeline::play_as(Rc::clone(scenario), overrides, Fit::Authored, Keep::Outcome)?;
-        Ok(run.summary(""))
+        let run = Timeline::play_as(Rc::clone(scenario), settings, Fit::Authored, Keep::Outcome)?;
+        Ok(run.summary())
     }
 }

@@ -4,14 +4,16 @@ use std::fmt::Write;
 use std::fs;
 use std::rc::Rc;
 
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, format, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, ScriptEnd, Timeline};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 
 fn play(text: &str) -> Timeline {
-    let scenario = Rc::new(parse(text).expect(text));
-    Timeline::play_strict(scenario, Overrides::default()).expect(text)
+    let scenario = Rc::new(Scenario::parse(text).expect(text));
+    Timeline::run_strict(scenario, Settings::default()).expect(text)
 }
 
 /// What went differently than the text says.
@@ -22,7 +24,7 @@ fn failures(text: &str) -> Vec<String> {
     if *run.script_end() != ScriptEnd::Finished || run.expectations().is_empty() {
         failures.push(format!("{:?}", run.script_end()));
     }
-    failures.iter().map(|failure| format!("{}: {failure}", run.scenario().slug)).collect()
+    failures.iter().map(|failure| format!("{}: {failure}", run.model().slug())).collect()
 }
 
 fn cases() -> Vec<String> {
@@ -54,7 +56,7 @@ fn old_brokers_call_a_record_without_a_key_corrupt() {
 fn every_case_plays_the_same_after_formatting() {
     for text in cases() {
         let run = play(&text);
-        let formatted = format(run.scenario());
+        let formatted = run.model().to_string();
         assert_eq!(play(&formatted).fingerprint(), run.fingerprint(), "{formatted}");
         assert_eq!(failures(&formatted), [""; 0]);
     }
@@ -96,7 +98,7 @@ fn mistakes_are_reported_at_their_word() {
         ("seek to nowhere", "nowhere"),
         ("set t retention.ms=-2", "-2"),
     ] {
-        let errors = parse(&format!("{SETUP}{line}")).expect_err(line);
+        let errors = Scenario::parse(&format!("{SETUP}{line}")).expect_err(line);
         let places: Vec<_> = errors.iter().map(|it| (it.line, it.column as usize - 1)).collect();
         assert_eq!(places, [(5, line.rfind(word).expect(word))], "{line}");
     }

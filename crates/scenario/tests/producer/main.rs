@@ -5,7 +5,9 @@ mod order;
 use std::fs;
 use std::rc::Rc;
 
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, format, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Held, ScriptEnd, Timeline};
 
 #[test]
 fn every_case_holds_before_and_after_formatting() {
@@ -13,16 +15,16 @@ fn every_case_holds_before_and_after_formatting() {
     for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/producer/cases")).unwrap()
     {
         let text = fs::read_to_string(file.unwrap().path()).unwrap();
-        let scenario = Rc::new(parse(&text).expect(&text));
-        let formatted = Rc::new(parse(&format(&scenario)).expect(&text));
-        for side in scenario.contrast.map_or(vec![Overrides::NONE], |sides| sides.0.into()) {
-            let run = Timeline::play_strict(scenario.clone(), side).unwrap();
+        let scenario = Rc::new(Scenario::parse(&text).expect(&text));
+        let formatted = Rc::new(Scenario::parse(&scenario.to_string()).expect(&text));
+        for side in scenario.contrast().map_or(vec![Settings::NONE], |sides| sides.into()) {
+            let run = Timeline::run_strict(scenario.clone(), side).unwrap();
             let failed: Vec<_> =
                 run.expectations().iter().filter(|it| it.held == Held::No).collect();
             if !failed.is_empty() || *run.script_end() != ScriptEnd::Finished {
-                failures.push(format!("{}: {:?} {failed:?}", scenario.slug, run.script_end()));
+                failures.push(format!("{}: {:?} {failed:?}", scenario.slug(), run.script_end()));
             }
-            let again = Timeline::play_strict(formatted.clone(), side).unwrap();
+            let again = Timeline::run_strict(formatted.clone(), side).unwrap();
             assert_eq!(again.fingerprint(), run.fingerprint(), "{text}");
         }
     }

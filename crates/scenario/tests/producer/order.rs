@@ -5,7 +5,8 @@ use highwater_engine::idempotence::Idempotence;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
 use highwater_protocol::{BrokerId, Generation, RecordId};
-use highwater_scenario::{Overrides, parse};
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::strategy::ValueTree;
@@ -38,7 +39,7 @@ fn command() -> impl Strategy<Value = Command> {
 
 /// Whether each log has exactly the acknowledged records, in order, apart from those that failed.
 fn keeps_order(generation: Generation, idempotence: Idempotence, steps: &[(Command, u64)]) -> bool {
-    let config = Overrides::of_generation(generation).config(&parse(SETUP).unwrap());
+    let config = Settings::of_generation(generation).config(&Scenario::parse(SETUP).unwrap());
     let mut cluster = Cluster::start(config).unwrap();
     // A broker accepts any sequence number from a producer that it does not know, so the first batches are awaited.
     let first = PARTITIONS.map(|to| (Command::Produce(Produce::new("", to)), 100));

@@ -4,9 +4,11 @@
 
 use std::rc::Rc;
 
-use highwater_scenario::link::{RunLink, read_deeds, write_deeds};
+use highwater_scenario::Settings;
+use highwater_scenario::link::Link;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::parse::is_control;
-use highwater_scenario::{Deed, DeedAct, Overrides, Scenario, Timeline, parse};
+use highwater_scenario::{Deed, DeedAct, Timeline};
 
 /// Topics, partitions that come later, and names that deeds may meet.
 const GROWING: &str = "\
@@ -26,26 +28,26 @@ until quiet
 pub(crate) fn any(data: &[u8]) {
     let text = String::from_utf8_lossy(data);
     let (settings, acts) = text.split_once('\n').unwrap_or((&text, ""));
-    let link = RunLink { notes: Vec::new(), ..RunLink::read(&format!("?{settings}")) };
-    assert_eq!(RunLink::read(&link.write()), link);
-    let overrides = link.overrides;
-    assert_eq!(Overrides::read(&overrides.write()), Ok(overrides));
+    let link = Link { notes: Vec::new(), ..Link::read(&format!("?{settings}")) };
+    assert_eq!(Link::read(&link.write()), link);
+    let overrides = link.settings;
+    assert_eq!(Settings::read(&overrides.write()), Ok(overrides));
 
-    let growing = parse(GROWING).expect("it can be read");
+    let growing = Scenario::parse(GROWING).expect("it can be read");
     for scenario in [Scenario::free_play(3, 3), growing] {
-        let (deeds, _) = read_deeds(&scenario, acts.trim_end_matches('\n'));
+        let (deeds, _) = scenario.parse_deeds(acts.trim_end_matches('\n'));
         check_deeds(&scenario, &deeds);
         let scenario = Rc::new(scenario);
-        let mut timeline = Timeline::play(Rc::clone(&scenario), overrides).expect("a cluster");
+        let mut timeline = Timeline::run(Rc::clone(&scenario), overrides).expect("a cluster");
         timeline.repeat(short(&deeds));
         check_deeds(&scenario, timeline.deeds());
     }
 }
 
 fn check_deeds(scenario: &Scenario, deeds: &[Deed]) {
-    let written = write_deeds(scenario, deeds);
+    let written = scenario.format_deeds(deeds);
     assert!(!written.contains(|c| c == ' ' || is_control(c)), "{written:?}");
-    assert_eq!(read_deeds(scenario, &written), (deeds.to_vec(), ""), "{written}");
+    assert_eq!(scenario.parse_deeds(&written), (deeds.to_vec(), ""), "{written}");
 }
 
 /// The first deeds, as far as they take little time.

@@ -5,14 +5,16 @@
 use std::rc::Rc;
 
 use highwater_engine::Command;
+use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::parse::is_control;
-use highwater_scenario::{Action, Overrides, Scenario, ScenarioError, Timeline, format, parse};
+use highwater_scenario::{Action, ScenarioError, Timeline};
 
 /// Mistakes have a place and can be shown; what is read can be written and read again, and played
 /// where it is small.
 pub(crate) fn any(data: &[u8]) {
     let text = String::from_utf8_lossy(data);
-    match parse(&text) {
+    match Scenario::parse(&text) {
         Err(errors) => check_errors(&text, &errors),
         Ok(scenario) => {
             check_written(&scenario);
@@ -34,18 +36,19 @@ fn check_errors(text: &str, errors: &[ScenarioError]) {
 }
 
 fn check_written(scenario: &Scenario) {
-    let written = format(scenario);
+    let written = scenario.to_string();
     assert!(!written.contains(|c| c != '\n' && is_control(c)), "{written:?}");
-    let again = parse(&written).unwrap_or_else(|errors| panic!("{errors:?}\nin\n{written}"));
-    assert_eq!(format(&again), written);
+    let again =
+        Scenario::parse(&written).unwrap_or_else(|errors| panic!("{errors:?}\nin\n{written}"));
+    assert_eq!(again.to_string(), written);
 }
 
 fn check_played(scenario: Scenario) {
-    let timeline = Timeline::play(Rc::new(scenario), Overrides::default());
+    let timeline = Timeline::run(Rc::new(scenario), Settings::default());
     let timeline = timeline.expect("what was read fits together");
     let middle = timeline.state_at(timeline.len() / 2);
     assert!(middle.now() <= timeline.last().now());
-    let expected = timeline.scenario().script.iter();
+    let expected = timeline.model().script().iter();
     let expected = expected.filter(|statement| matches!(statement.action, Action::Expect(_)));
     assert_eq!(timeline.expectations().len(), expected.count(), "none is skipped in silence");
 }
@@ -58,7 +61,7 @@ const WAITED_MS_MAX: u64 = 900_000;
 const PERIOD_MS_MIN: u64 = 100;
 
 fn is_small(scenario: &Scenario) -> bool {
-    let timings = &scenario.timings;
+    let timings = &scenario.timings();
     let periods = [
         timings.replica_fetch_wait_max,
         timings.replica_fetch_backoff,
@@ -66,12 +69,12 @@ fn is_small(scenario: &Scenario) -> bool {
         timings.heartbeat_interval,
         timings.retry_backoff,
     ];
-    let replicas = scenario.topics.iter();
+    let replicas = scenario.topics().iter();
     let replicas =
         replicas.map(|topic| topic.assignments.len() * usize::from(topic.replication_factor));
-    let mut records: u32 = scenario.preloads.iter().map(|preload| preload.count).sum();
+    let mut records: u32 = scenario.preloads().iter().map(|preload| preload.count).sum();
     let mut waited = 0;
-    for statement in &scenario.script {
+    for statement in scenario.script() {
         match &statement.action {
             Action::Command(Command::Produce(produce)) => records += produce.count,
             Action::Wait(ms) => waited += ms,

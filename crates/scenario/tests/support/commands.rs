@@ -6,14 +6,15 @@ use highwater_engine::config::PartitionId;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::{BrokerId, Offset};
-use highwater_scenario::choices::GroupOverrides;
+use highwater_scenario::Settings;
 use proptest::prelude::*;
 
 /// What a reader may choose for a group, or nothing.
-pub(crate) fn any_group() -> impl Strategy<Value = GroupOverrides> {
+pub(crate) fn any_group() -> impl Strategy<Value = Settings> {
     let all = [("commit", "auto"), ("static", "true"), ("auto.offset.reset", "latest")];
-    let named = all.map(|(name, word)| GroupOverrides::named(name, word).expect("it exists"));
-    prop::sample::select([GroupOverrides::NONE].into_iter().chain(named).collect::<Vec<_>>())
+    let named =
+        all.map(|(name, word)| Settings::read(&format!("{name}={word}")).expect("it exists"));
+    prop::sample::select([Settings::NONE].into_iter().chain(named).collect::<Vec<_>>())
 }
 
 /// Something that a reader may do to three brokers.

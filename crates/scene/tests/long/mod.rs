@@ -1,10 +1,10 @@
 //! Clusters that have more to show than there is room for.
 
-use highwater_scenario::{Scenario, parse};
+use highwater_scenario::model::Scenario;
 
 /// A scenario of this text.
 pub(crate) fn text(text: &str) -> Scenario {
-    parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
+    Scenario::parse(text).unwrap_or_else(|errors| panic!("{errors:?}"))
 }
 
 /// Three logs of up to two thousand records, on five brokers.

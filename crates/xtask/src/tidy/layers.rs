@@ -89,7 +89,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     // Only re-exports, for other people's programs. No crate here may use it.
     ("highwater-explain", &["highwater-before"]),
     ("highwater-raster", &["highwater-figure", "highwater-phrase", "highwater-scenario"]),
-    ("highwater-args", &["highwater-protocol", "highwater-scenario"]),
+    ("highwater-args", &["highwater-protocol", "highwater-scenario", "highwater-words"]),
     (
         "highwater-playground",
         &[

@@ -1,14 +1,18 @@
-//! Writes a cluster as a scenario, and says where the playground differs from it.
+//! Makes a cluster into a scenario, and says where the playground differs from it.
 
+use highwater_kafka_text::paste::VOTERS;
 use highwater_kafka_text::paste::blocks::is_name;
-use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN, VOTERS};
 use highwater_phrase::{Lang, files as text};
-use highwater_scenario::failures::{self, Failure};
-use highwater_scenario::{format, parse};
+use highwater_protocol::BrokerId;
+use highwater_protocol::control::UncleanElection;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::{ClusterSetup, Scenario};
+use highwater_scenario::{Text, TopicSetup};
 
 use super::cluster::Cluster;
 use super::topic::Topic;
 
+const MAX_BROKERS: usize = BrokerId::MAX.0 as usize + 1;
 const MAX_VOTERS: usize = 5;
 const MAX_RACK_NAME: usize = 40;
 
@@ -25,19 +29,22 @@ pub(super) fn write(
     let ids = match brokers[..] {
         [only] if only.id < MIN_SINGLE_ID => {
             notes.extend((only.id != 0).then(|| text::single_broker(lang, only.id)));
-            "1".into()
+            vec![0]
         }
-        _ => brokers.iter().map(|it| it.id.to_string()).collect::<Vec<_>>().join(","),
+        _ => brokers.iter().map(|it| it.id).collect(),
     };
+    if ids.len() > MAX_BROKERS {
+        return None;
+    }
     let voters = cluster.voters.min(MAX_VOTERS);
-    let mut options =
-        format!("brokers={ids} generation={} controllers={voters}", cluster.generation);
+    let mut setup = ClusterSetup::new(ids, cluster.generation);
+    setup.voters = Some(voters);
 
     // In a scenario the combined nodes are the first brokers.
     let is_combined = brokers.iter().any(|it| it.is_controller);
     let is_exact = brokers.iter().enumerate().all(|(at, it)| it.is_controller == (at < voters));
     if is_combined {
-        options += " process.roles=broker,controller";
+        setup.deployment.is_combined = true;
         notes.extend((!is_exact).then(|| text::combined_first(lang, voters.min(brokers.len()))));
     }
     notes.extend((voters < cluster.voters).then(|| text::fewer_voters(lang, voters)));
@@ -45,25 +52,33 @@ pub(super) fn write(
         notes
             .extend((!cluster.generation.uses_zookeeper()).then(|| text::zookeeper_as_kraft(lang)));
     } else if brokers.iter().any(|it| it.service.settings.contains_key(VOTERS)) {
-        options += " quorum=static";
+        setup.is_static = Some(true);
     }
 
     let racks: Vec<&str> =
         brokers.iter().filter_map(|it| Some(&*it.service.get("broker.rack")?.text)).collect();
     let is_valid = |rack: &&str| rack.len() <= MAX_RACK_NAME && is_name(&rack.replace('/', "-"));
     if racks.len() == brokers.len() && racks.iter().all(is_valid) {
-        options += &format!(" broker.rack={}", racks.join(","));
+        setup.deployment.racks = racks.into_iter().map(Into::into).collect();
         notes.extend((!is_combined).then(|| text::controller_racks(lang)));
     } else if !racks.is_empty() {
         notes.push(text::racks_dropped(lang));
     }
 
-    let Topic { name, min_isr, unclean, .. } = topic;
-    let setup = format!(
-        "scenario {slug}\ntitle \"{title}\"\n\ncluster {options}\ntopic {name} rf={rf} {MIN_ISR}={min_isr} {UNCLEAN}={unclean}\n",
-        slug = failures::OWN_CLUSTER,
-        title = text::scenario_title(lang),
-        rf = topic.rf.min(brokers.len() as u32),
-    );
-    Some(format(&Failure::NONE.on(&parse(&setup).ok()?)))
+    let title = Some(text::scenario_title(lang).into());
+    let scenario = Scenario::new("my-cluster", setup)
+        .with_texts(Text { ko: title.clone(), en: title }, Text::default())
+        .into_own_cluster()
+        .with_topic(TopicSetup {
+            replication_factor: topic.rf.min(brokers.len() as u32).try_into().ok()?,
+            min_insync_replicas: topic.min_isr.try_into().ok()?,
+            unclean: Some(if topic.unclean {
+                UncleanElection::Enabled
+            } else {
+                UncleanElection::Disabled
+            }),
+            ..TopicSetup::named(topic.name.as_str().into())
+        });
+    // The language has limits that a cluster has not.
+    Some(Failure::NONE.on(&scenario).to_string()).filter(|text| Scenario::parse(text).is_ok())
 }

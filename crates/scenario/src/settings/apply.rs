@@ -1,105 +1,127 @@
-//! Settings that take the place of a scenario's own: what a reader moves sliders for.
-//!
-//! A setting given here holds from the start to the end, unless the script changes it with `set … always`.
+//! What settings make of a scenario: its cluster, and the commands of its script.
 
-use highwater_engine::application::ApplicationCommand;
+use std::rc::Rc;
+
+use highwater_engine::Cluster;
+use highwater_engine::application::{ApplicationCommand, Safeguard};
 use highwater_engine::command::Command;
 use highwater_engine::config::{ClusterConfig, TopicConfig};
 use highwater_engine::deployment::Deployment;
+use highwater_engine::group::GroupConfig;
+use highwater_engine::start::ConfigError;
 use highwater_engine::table::Rare;
 use highwater_engine::traffic::Traffic;
 use highwater_protocol::control::BrokerRegistration;
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::control::random::MockRandom;
 use highwater_protocol::control::topics::{CreatableTopic, TopicSurroundings, create_topic};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::{BrokerEpoch, BrokerId, BrokerList, BrokerSet, Generation};
+use highwater_protocol::{BrokerEpoch, BrokerId, BrokerList, BrokerSet};
 
+use super::{Encoded, Field, MOST_MS, Setting, Settings};
 use crate::budget::REPLICAS_MAX;
-use crate::choices::GroupOverrides;
-use crate::script::{Action, Scenario, TopicSetup, round_robin};
-use crate::timings::MOST_MS;
+use crate::model::Scenario;
+use crate::script::{Action, TopicSetup, round_robin};
 
 /// The most records that one fetch brings for one partition.
 const FETCH_RECORDS_MAX: u32 = 1_000;
 
-/// Settings in place of a scenario's own; `None` leaves the scenario's.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Overrides {
-    /// The protocol generation.
-    pub generation: Option<Generation>,
-    /// How many brokers.
-    pub brokers: Option<u8>,
-    /// The replication factor of every topic. It adds brokers as needed, unless `brokers` is given, which then
-    /// limits it, as [`REPLICAS_MAX`] does.
-    pub replication_factor: Option<u8>,
-    /// `min.insync.replicas` of every topic.
-    pub min_insync_replicas: Option<u8>,
-    /// `unclean.leader.election.enable` of every topic.
-    pub unclean: Option<UncleanElection>,
-    /// `acks` of every write in the script.
-    pub acks: Option<Acks>,
-    /// How the consumers of the group work.
-    pub group: GroupOverrides,
-    /// `replica.lag.time.max.ms`; at least twice `replica.fetch.wait.max.ms`.
-    pub replica_lag_time_max: Option<Millis>,
+impl Scenario {
+    /// The value of each setting that a script can ask for with `in`, under these settings.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn effective_settings(&self, settings: &Settings) -> Settings {
+        let (config, deployment) = (settings.config(self), settings.deployment(self));
+        let own = |setting: Setting| match setting.row().field {
+            Field::Deployment(get, _) => Some(get(&deployment)),
+            Field::Group(get, _) => get(config.group.0.as_ref()?),
+            Field::Safeguard(which) => Some(self.first_value_of(which).encode()),
+            Field::Timing(..) | Field::Topic(..) | Field::Other => None,
+        };
+        let compared = Setting::ALL.iter().filter(|setting| setting.row().is_compared);
+        let topic = config.topics.first();
+        let count = |topic: &TopicConfig| topic.assignments.first().map(|ids| ids.len() as u8);
+        let own = compared
+            .fold(Settings::NONE, |all, setting| all.with(*setting, own(*setting)))
+            .with_generation(Some(config.generation))
+            .with_replication_factor(topic.and_then(count))
+            .with_min_insync_replicas(topic.map(|topic| topic.min_insync_replicas))
+            .with_unclean(topic.map(|topic| config.unclean(topic)))
+            .with_acks(Some(Acks::All));
+        settings.over(&own)
+    }
+
+    /// The first value that the script gives a safeguard.
+    fn first_value_of(&self, safeguard: Safeguard) -> bool {
+        let value = self.script.iter().find_map(|line| match line.action.command()? {
+            Command::Application(ApplicationCommand::SetSafeguard(None, which, is_on)) => {
+                (*which == safeguard).then_some(*is_on)
+            }
+            _ => None,
+        });
+        value.unwrap_or(false)
+    }
 }
 
-impl Overrides {
-    /// The scenario's own settings.
-    pub const NONE: Overrides = Overrides {
-        generation: None,
-        brokers: None,
-        replication_factor: None,
-        min_insync_replicas: None,
-        unclean: None,
-        acks: None,
-        group: GroupOverrides::NONE,
-        replica_lag_time_max: None,
-    };
-
-    /// Nothing but another generation.
-    #[must_use]
-    pub fn of_generation(generation: Generation) -> Overrides {
-        Overrides { generation: Some(generation), ..Overrides::default() }
+impl Settings {
+    /// The cluster that a scenario starts with under these settings.
+    ///
+    /// # Errors
+    /// A [`ConfigError`] for a scenario that does not fit. One that was parsed always does.
+    pub fn start(&self, scenario: &Scenario) -> Result<Cluster, ConfigError> {
+        Cluster::deploy(self.config(scenario), self.deployment(scenario))
     }
+}
 
-    /// These settings, and `below` where these leave the scenario's own.
-    #[must_use]
-    pub fn over(&self, below: &Overrides) -> Overrides {
-        Overrides {
-            generation: self.generation.or(below.generation),
-            brokers: self.brokers.or(below.brokers),
-            replication_factor: self.replication_factor.or(below.replication_factor),
-            min_insync_replicas: self.min_insync_replicas.or(below.min_insync_replicas),
-            unclean: self.unclean.or(below.unclean),
-            acks: self.acks.or(below.acks),
-            group: self.group.over(below.group),
-            replica_lag_time_max: self.replica_lag_time_max.or(below.replica_lag_time_max),
-        }
-    }
-
+/// For Highwater's own crates.
+#[doc(hidden)]
+impl Settings {
     /// These settings as they hold for a scenario: there are no more replicas than brokers, for one.
     #[must_use]
-    pub fn in_force(&self, scenario: &Scenario) -> Overrides {
+    pub fn in_force(&self, scenario: &Scenario) -> Settings {
         let config = self.config(scenario);
         let replicas = config.topics.first().and_then(|topic| topic.assignments.first());
         let lag = config.timings.replica_lag_time_max;
-        Overrides {
-            replication_factor: self.replication_factor.and(replicas.map(|all| all.len() as u8)),
-            replica_lag_time_max: self.replica_lag_time_max.and(Some(lag)),
-            ..*self
-        }
+        self.with_replication_factor(
+            self.replication_factor().and(replicas.map(|all| all.len() as u8)),
+        )
+        .with_replica_lag_time_max(self.replica_lag_time_max().and(Some(lag)))
     }
 
-    /// The cluster that the scenario starts with under these settings.
+    /// How the scenario's cluster is deployed under these settings.
+    pub(crate) fn deployment(&self, scenario: &Scenario) -> Rc<Deployment> {
+        let mut deployment = Rc::clone(&scenario.deployment);
+        for (setting, value) in self.iter() {
+            if let Field::Deployment(_, set) = setting.row().field {
+                set(Rc::make_mut(&mut deployment), value);
+            }
+        }
+        deployment
+    }
+
+    /// A group with these settings.
+    fn group(&self, mut group: GroupConfig) -> GroupConfig {
+        for (setting, value) in self.iter() {
+            if let Field::Group(_, set) = setting.row().field {
+                set(&mut group, value);
+            }
+        }
+        group
+    }
+
+    /// The value that replaces the one in the script's `app` lines.
+    fn safeguard(&self, safeguard: Safeguard) -> Option<bool> {
+        let is_it = |setting: Setting| matches!(setting.row().field, Field::Safeguard(it) if it == safeguard);
+        self.iter().find(|(setting, _)| is_it(*setting)).map(|(_, value)| bool::decode(value))
+    }
+
+    /// The brokers, topics and timings that the scenario starts with under these settings.
     #[must_use]
     pub fn config(&self, scenario: &Scenario) -> ClusterConfig {
-        let brokers = match self.brokers {
+        let brokers = match self.brokers() {
             Some(count) => with_count(&scenario.brokers, usize::from(count)),
             None => {
-                let needed = usize::from(self.replication_factor.unwrap_or(0));
+                let needed = usize::from(self.replication_factor().unwrap_or(0));
                 if needed > scenario.brokers.len() {
                     with_count(&scenario.brokers, needed)
                 } else {
@@ -107,8 +129,13 @@ impl Overrides {
                 }
             }
         };
-        let mut timings = scenario.timings_in(self.generation.unwrap_or(scenario.generation));
-        if let Some(ms) = self.replica_lag_time_max {
+        let mut timings = scenario.timings_in(self.generation().unwrap_or(scenario.generation));
+        for (setting, value) in self.iter() {
+            if let Field::Timing(_, set) = setting.row().field {
+                set(&mut timings, value.into());
+            }
+        }
+        if let Some(ms) = self.replica_lag_time_max() {
             // With less, a leader drops followers whose idle fetches it holds back itself, and the
             // ISR never comes to rest.
             let least = 2 * timings.replica_fetch_wait_max;
@@ -122,9 +149,9 @@ impl Overrides {
         let placement = scenario.placement.is_some() || !deployment.racks.is_empty();
         let partitions: usize = scenario.topics.iter().map(|topic| topic.assignments.len()).sum();
         let most = (REPLICAS_MAX / partitions.max(1)).min(usize::from(u8::MAX)) as u8;
-        let factor = self.replication_factor.map(|wanted| wanted.min(most));
+        let factor = self.replication_factor().map(|wanted| wanted.min(most));
         ClusterConfig {
-            generation: self.generation.unwrap_or(scenario.generation),
+            generation: self.generation().unwrap_or(scenario.generation),
             topics: scenario
                 .topics
                 .iter()
@@ -133,7 +160,7 @@ impl Overrides {
                         topic,
                         factor,
                         &brokers,
-                        &deployment,
+                        deployment,
                         placement.then_some(&mut random),
                     )
                 })
@@ -144,7 +171,7 @@ impl Overrides {
             fetch_records_max: FETCH_RECORDS_MAX,
             placement_seed: random.0,
             controllers: scenario.controllers,
-            group: Rare(scenario.group.map(|group| self.group.apply(group))),
+            group: Rare(scenario.group.map(|group| self.group(group))),
         }
     }
 
@@ -156,6 +183,12 @@ impl Overrides {
         deployment: &Deployment,
         random: Option<&mut MockRandom>,
     ) -> TopicConfig {
+        let mut topic = topic.clone();
+        for (setting, value) in self.iter() {
+            if let Field::Topic(_, set) = setting.row().field {
+                set(&mut topic, value);
+            }
+        }
         let wanted = factor.unwrap_or(topic.replication_factor);
         let replication_factor = wanted.min(brokers.len() as u8).max(1);
         let placed = random.and_then(|random| {
@@ -190,11 +223,8 @@ impl Overrides {
         TopicConfig {
             name: topic.name.clone(),
             assignments: assignments.collect(),
-            min_insync_replicas: self
-                .min_insync_replicas
-                .unwrap_or(topic.min_insync_replicas)
-                .max(1),
-            unclean: self.unclean.or(topic.unclean),
+            min_insync_replicas: topic.min_insync_replicas.max(1),
+            unclean: topic.unclean,
             retention: Rare(topic.retention),
             compaction_lag: Rare(topic.compaction_lag),
         }
@@ -204,26 +234,26 @@ impl Overrides {
     #[must_use]
     pub fn command(&self, command: &Command) -> Option<Command> {
         match command {
-            Command::SetMinInsyncReplicas(..) if self.min_insync_replicas.is_some() => None,
-            Command::SetUncleanElection(..) if self.unclean.is_some() => None,
+            Command::SetMinInsyncReplicas(..) if self.min_insync_replicas().is_some() => None,
+            Command::SetUncleanElection(..) if self.unclean().is_some() => None,
             Command::Produce(produce) => {
                 let mut produce = produce.clone();
                 // A transaction is always written with acks=all.
-                let acks = self.acks.filter(|_| produce.transaction.is_none());
+                let acks = self.acks().filter(|_| produce.transaction.is_none());
                 produce.acks = acks.unwrap_or(produce.acks);
                 Some(Command::Produce(produce))
             }
             Command::StartTraffic(traffic) => {
-                let acks = self.acks.unwrap_or(traffic.acks);
+                let acks = self.acks().unwrap_or(traffic.acks);
                 Some(Command::StartTraffic(Traffic { acks, ..*traffic }))
             }
             Command::Application(command) => {
                 let mut command = command.clone();
                 match &mut command {
                     ApplicationCommand::SetSafeguard(None, which, is_on) => {
-                        *is_on = self.group.safeguard(*which).unwrap_or(*is_on);
+                        *is_on = self.safeguard(*which).unwrap_or(*is_on);
                     }
-                    ApplicationCommand::Publish(_, _, acks) => *acks = self.acks.unwrap_or(*acks),
+                    ApplicationCommand::Publish(_, _, acks) => *acks = self.acks().unwrap_or(*acks),
                     _ => {}
                 }
                 Some(Command::Application(command))

@@ -1,0 +1,194 @@
+//! A scenario as a value: the cluster that it begins with, and the script that is played on it.
+//!
+//! Made by [`Scenario::parse`], and written by its `Display`; nothing here runs anything.
+
+mod build;
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use highwater_engine::config::{Controllers, PartitionId, Preload, Timings};
+use highwater_engine::deployment::Deployment;
+use highwater_engine::group::GroupConfig;
+use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::{BrokerId, Generation};
+
+pub use build::ClusterSetup;
+
+use crate::generations::Generations;
+use crate::script::{Action, Text, TopicSetup, own_partitions, partition_in};
+use crate::settings::{Setting, Settings};
+
+/// An action with the generations, and perhaps the setting, that it is for.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct Statement {
+    /// Its line, from 1.
+    pub line: u32,
+    /// Under other generations it is skipped.
+    pub generations: Generations,
+    /// Under other settings it is skipped.
+    pub under: Settings,
+    /// Whether it follows `user-actions`.
+    pub is_user_action: bool,
+    /// What to do.
+    pub action: Action,
+}
+
+impl Statement {
+    /// An action for every generation and setting. It has no line until its scenario is formatted and parsed.
+    #[must_use]
+    pub fn of(action: Action) -> Statement {
+        Statement::on_line(0, action)
+    }
+
+    /// The same on a line.
+    #[must_use]
+    pub fn on_line(line: u32, action: Action) -> Statement {
+        let (generations, under) = (Generations::ALL, Settings::NONE);
+        Statement { line, generations, under, is_user_action: false, action }
+    }
+
+    /// Whether it is for a run of this generation under these settings ([`Scenario::effective_settings`]).
+    #[must_use]
+    pub fn is_for(&self, generation: Generation, settings: &Settings) -> bool {
+        self.generations.contains(generation) && self.under.over(settings) == *settings
+    }
+}
+
+/// A scenario.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Scenario {
+    pub(crate) slug: Rc<str>,
+    pub(crate) title: Text,
+    pub(crate) about: Text,
+    pub(crate) contrast: Option<[Settings; 2]>,
+    pub(crate) controls: Vec<Setting>,
+    pub(crate) is_own_cluster: bool,
+    pub(crate) generation: Generation,
+    pub(crate) brokers: Vec<BrokerId>,
+    pub(crate) controllers: Controllers,
+    /// The seed of Kafka's replica placer; `None` for round-robin assignment.
+    pub(crate) placement: Option<u32>,
+    pub(crate) deployment: Rc<Deployment>,
+    pub(crate) timings: Timings,
+    /// The timings that the text sets to an old release's default. They keep that value under newer releases.
+    pub(crate) kept_timings: BTreeSet<Setting>,
+    pub(crate) topics: Vec<TopicSetup>,
+    pub(crate) group: Option<GroupConfig>,
+    pub(crate) preloads: Vec<Preload>,
+    pub(crate) script: Vec<Statement>,
+}
+
+/// Defines a getter for each field: `name: Type = expression;`.
+macro_rules! getters {
+    ($this:ident; $($(#[$doc:meta])* $name:ident: $type:ty = $value:expr;)*) => {$(
+        $(#[$doc])*
+        #[must_use]
+        pub fn $name(&self) -> $type {
+            let $this = self;
+            $value
+        }
+    )*};
+}
+
+impl Scenario {
+    getters! { it;
+        /// Its name in links and on the command line.
+        slug: &str = &it.slug;
+        /// Its title.
+        title: &Text = &it.title;
+        /// What it is about, in a few sentences.
+        about: &Text = &it.about;
+        /// The generation that it was written for.
+        generation: Generation = it.generation;
+        /// What it compares: two values of one setting.
+        contrast: Option<[Settings; 2]> = it.contrast;
+    }
+
+    /// A cluster to play with: one topic of one partition, no script. Numbers that can't be are
+    /// brought to the nearest that can.
+    #[must_use]
+    pub fn free_play(brokers: u8, replication_factor: u8) -> Scenario {
+        let brokers = brokers.clamp(1, BrokerId::MAX.0 + 1);
+        let replication_factor = replication_factor.clamp(1, brokers);
+        let cluster = ClusterSetup::new((0..brokers.into()).collect(), Generation::Strict);
+        Scenario::new("free-play", cluster).with_topic(TopicSetup {
+            replication_factor,
+            // What is usually advised, as far as there are replicas for it.
+            min_insync_replicas: replication_factor.min(2),
+            ..TopicSetup::named("orders".into())
+        })
+    }
+}
+
+/// For Highwater's own crates.
+#[doc(hidden)]
+impl Scenario {
+    getters! { it;
+        /// The settings that a figure shows controls for.
+        controls: &[Setting] = &it.controls;
+        /// Whether the playground plays its failures on this cluster.
+        is_own_cluster: bool = it.is_own_cluster;
+        /// The brokers, ascending.
+        brokers: &[BrokerId] = &it.brokers;
+        /// Their `node.id`.
+        node_ids: &NodeIds = &it.deployment.node_ids;
+        /// The size of the controller quorum.
+        controllers: Controllers = it.controllers;
+        /// Racks, process roles, log directories and the brokers' configuration.
+        deployment: &Deployment = &it.deployment;
+        /// The timings under its own generation.
+        timings: &Timings = &it.timings;
+        /// The topics.
+        topics: &[TopicSetup] = &it.topics;
+        /// The consumer group.
+        group: Option<GroupConfig> = it.group;
+        /// What the logs hold at the start.
+        preloads: &[Preload] = &it.preloads;
+        /// What is done, in order.
+        script: &[Statement] = &it.script;
+        /// Whether there is no script.
+        is_free_play: bool = it.script.is_empty();
+    }
+
+    pub(crate) fn mark_user_actions_after(&mut self, line: u32) {
+        for statement in &mut self.script {
+            statement.is_user_action |= statement.line > line;
+        }
+    }
+
+    /// A broker's `node.id`.
+    #[must_use]
+    pub fn node_id(&self, broker: BrokerId) -> u32 {
+        self.node_ids().get(broker)
+    }
+
+    /// How many partitions all topics have together, those included that they get later.
+    #[must_use]
+    pub fn partition_count(&self) -> usize {
+        self.topics.iter().map(|topic| topic.assignments.len()).sum()
+    }
+
+    /// Whether a partition has to be named: there are others, or it is the one that a group's offsets are in.
+    #[must_use]
+    pub fn must_name(&self, id: PartitionId) -> bool {
+        own_partitions(&self.topics) != 1 || self.group.is_some_and(|group| group.offsets == id)
+    }
+
+    /// The topic and partition number of a partition.
+    #[must_use]
+    pub fn partition(&self, id: PartitionId) -> Option<(&TopicSetup, usize)> {
+        partition_in(&self.topics, id)
+    }
+
+    /// A partition's name as Kafka writes it, `orders-0`.
+    #[must_use]
+    pub fn partition_name(&self, id: PartitionId) -> String {
+        match self.partition(id) {
+            Some((topic, number)) => format!("{}-{number}", topic.name),
+            None => format!("?-{}", id.0),
+        }
+    }
+}

@@ -1,0 +1,165 @@
+//! Builds a scenario from values, for the parser and for programs that generate one.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use highwater_engine::config::{Controllers, Preload, Timings};
+use highwater_engine::deployment::Deployment;
+use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::{BrokerId, Generation};
+
+use super::{Scenario, Statement};
+use crate::script::{Text, TopicSetup, round_robin};
+
+/// What a `cluster` statement says.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ClusterSetup {
+    /// The brokers, ascending.
+    pub brokers: Vec<BrokerId>,
+    /// The rules.
+    pub generation: Generation,
+    /// The number of controllers, if it is stated.
+    pub voters: Option<usize>,
+    /// Whether the quorum is static, if that is stated.
+    pub is_static: Option<bool>,
+    /// The seed of Kafka's replica placer.
+    pub placement: Option<u32>,
+    /// Ids, racks, process roles and the brokers' configuration.
+    pub deployment: Deployment,
+}
+
+const QUORUMS: [Controllers; 5] = [
+    Controllers::Single,
+    Controllers::Two,
+    Controllers::Three,
+    Controllers::Four,
+    Controllers::Five,
+];
+
+impl ClusterSetup {
+    /// Brokers with these distinct ids, at most 32.
+    #[must_use]
+    pub fn new(node_ids: Vec<u32>, generation: Generation) -> ClusterSetup {
+        let (brokers, mut deployment) = (NodeIds::assign(node_ids), Deployment::default());
+        deployment.node_ids = brokers.1;
+        ClusterSetup {
+            brokers: brokers.0,
+            generation,
+            voters: None,
+            is_static: None,
+            placement: None,
+            deployment,
+        }
+    }
+
+    /// Combined nodes are all voters by default. A single controller that is only implied can't fail.
+    pub(crate) fn controllers(&self) -> Controllers {
+        let is_combined = self.deployment.is_combined;
+        match self.voters {
+            None | Some(1) if !is_combined && self.is_static.is_none() => Controllers::One,
+            voters => {
+                let count = voters.unwrap_or(if is_combined { self.brokers.len() } else { 1 });
+                QUORUMS[count.clamp(1, QUORUMS.len()) - 1]
+            }
+        }
+    }
+
+    pub(crate) fn deployment(&self) -> Rc<Deployment> {
+        let mut deployment = self.deployment.clone();
+        deployment.has_static_quorum = self.is_static == Some(true);
+        Rc::new(deployment)
+    }
+}
+
+/// For Highwater's own crates.
+#[doc(hidden)]
+impl Scenario {
+    /// A cluster without topics or a script.
+    #[must_use]
+    pub fn new(slug: &str, cluster: ClusterSetup) -> Scenario {
+        Scenario {
+            slug: slug.into(),
+            title: Text::default(),
+            about: Text::default(),
+            contrast: None,
+            controls: Vec::new(),
+            is_own_cluster: false,
+            generation: cluster.generation,
+            controllers: cluster.controllers(),
+            placement: cluster.placement,
+            deployment: cluster.deployment(),
+            timings: Timings::defaults_in(cluster.generation),
+            kept_timings: BTreeSet::new(),
+            brokers: cluster.brokers,
+            topics: Vec::new(),
+            group: None,
+            preloads: Vec::new(),
+            script: Vec::new(),
+        }
+    }
+
+    /// The same with a title and a description.
+    #[must_use]
+    pub fn with_texts(self, title: Text, about: Text) -> Scenario {
+        Scenario { title, about, ..self }
+    }
+
+    /// The same as a cluster that the playground plays its failures on.
+    #[must_use]
+    pub fn into_own_cluster(self) -> Scenario {
+        Scenario { is_own_cluster: true, ..self }
+    }
+
+    /// The same with another topic.
+    #[must_use]
+    pub fn with_topic(mut self, topic: TopicSetup) -> Scenario {
+        self.topics.push(topic);
+        self
+    }
+
+    /// The same with more records in its logs at the start.
+    #[must_use]
+    pub fn with_preload(mut self, preload: Preload) -> Scenario {
+        self.preloads.push(preload);
+        self
+    }
+
+    /// The script, to be changed.
+    pub fn script_mut(&mut self) -> &mut Vec<Statement> {
+        &mut self.script
+    }
+
+    /// The same with another script.
+    #[must_use]
+    pub fn with_script(self, script: Vec<Statement>) -> Scenario {
+        Scenario { script, ..self }
+    }
+
+    /// The same with other timings.
+    #[must_use]
+    pub fn with_timings(self, timings: Timings) -> Scenario {
+        Scenario { timings, ..self }
+    }
+
+    /// The same without its `about` text.
+    #[must_use]
+    pub fn without_about(self) -> Scenario {
+        Scenario { about: Text::default(), ..self }
+    }
+
+    /// The same without the assignments that round-robin placement gives anyway.
+    #[must_use]
+    pub fn without_default_assignments(mut self) -> Scenario {
+        let is_round_robin = self.placement.is_none() && self.deployment.racks.is_empty();
+        for topic in self.topics.iter_mut().filter(|_| is_round_robin) {
+            for (partition, replicas) in topic.assignments.iter_mut().enumerate() {
+                replicas.take_if(|it| {
+                    *it == round_robin(&self.brokers, partition, topic.replication_factor)
+                });
+            }
+        }
+        self
+    }
+}

@@ -1,0 +1,69 @@
+//! The `topic` statement.
+
+use highwater_protocol::retention::CleanupPolicy;
+
+use super::cursor::{Cursor, Parsed};
+use super::settings::Pairs;
+use super::setup::{missing, wrong};
+use crate::error::Kind;
+use crate::script::TopicSetup;
+use crate::settings::{Field, Scope, Setting};
+
+/// A topic before it is known whether it fits the cluster.
+pub(crate) struct TopicDraft {
+    pub(crate) setup: TopicSetup,
+    pub(crate) inherits_min_isr: bool,
+    pub(crate) line: u32,
+    /// Where the name stands, the number of partitions and the replication factor.
+    pub(crate) name_column: u32,
+    pub(crate) partitions_column: u32,
+    pub(crate) rf_column: u32,
+}
+
+/// `orders partitions=2 rf=3`
+pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
+    let spot = cursor.word(Kind::TopicName)?;
+    let letter = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
+    if !spot.text.chars().all(letter) || 249 < spot.text.len() || matches!(spot.text, "." | "..") {
+        return Err(wrong(&cursor, spot, Kind::TopicName));
+    }
+    let mut setup = TopicSetup::named(spot.text.into());
+    let (mut partitions_column, mut rf_column) = (spot.column, spot.column);
+    let mut settings = Pairs::new(Setting::of(Scope::Topic));
+    while let Some(setting) = settings.next(&mut cursor)? {
+        let column = cursor.peek_word().map_or(1, |spot| spot.column);
+        match setting {
+            Setting::Partitions => partitions_column = column,
+            Setting::ReplicationFactor => rf_column = column,
+            Setting::CleanupPolicy => setup.retention.policy = cleanup_policy(&mut cursor)?,
+            _ => {}
+        }
+        if let Field::Topic(_, set) = setting.row().field {
+            set(&mut setup, cursor.value(setting)?);
+        }
+    }
+    if !settings.has(Setting::ReplicationFactor) {
+        return Err(missing(&cursor, Setting::ReplicationFactor.row().text));
+    }
+    setup.assignments = vec![None; setup.partitions];
+    Ok(TopicDraft {
+        setup,
+        inherits_min_isr: !settings.has(Setting::MinInsyncReplicas),
+        line: cursor.line,
+        name_column: spot.column,
+        partitions_column,
+        rf_column,
+    })
+}
+
+/// `delete`, `compact`, or both in either order.
+fn cleanup_policy(cursor: &mut Cursor<'_>) -> Parsed<CleanupPolicy> {
+    let (policy, other) = cursor.choice(&[
+        ("delete", (CleanupPolicy::Delete, "compact")),
+        ("compact", (CleanupPolicy::Compact, "delete")),
+    ])?;
+    if cursor.takes_comma() {
+        return cursor.choice(&[(other, CleanupPolicy::CompactAndDelete)]);
+    }
+    Ok(policy)
+}

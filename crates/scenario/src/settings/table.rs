@@ -1,0 +1,157 @@
+//! The table of settings. The parser, links, flags, controls, TypeScript types and the reference page come from it.
+//!
+//! Scenarios and links are written in the order of the rows.
+
+use highwater_engine::application::Safeguard;
+use highwater_engine::consumer::LogEdge;
+use highwater_engine::deployment::LOG_DIRS_MAX;
+use highwater_engine::ledger::RECORDS_MAX;
+
+use super::row::Fallback::{Release, Required, Value};
+use super::row::Kind::{Boolean, Duration, Generation, List, Number, Words};
+use super::row::{Field, Kind, Row, Scope};
+use super::value::Encoded;
+use super::{MOST_BROKERS, MOST_MS, MOST_PARTITIONS, MOST_QUEUED, READER_BROKERS_MAX};
+
+/// A number of brokers or replicas.
+const COUNT: Kind = Number(1, MOST_BROKERS);
+/// A time in ms. With 0, a cluster could be busy without time going on.
+const MS: Kind = Number(1, MOST_MS);
+
+/// Makes an enum of the rows' names.
+macro_rules! settings {
+    ($($name:ident: $row:expr;)*) => {
+        /// A row of the table.
+        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+        #[expect(missing_docs, reason = "each has its help in the reference")]
+        #[non_exhaustive]
+        pub enum Setting {
+            $($name,)*
+        }
+
+        impl Setting {
+            /// All settings, in the order of the table.
+            pub const ALL: &[Setting] = &[$(Setting::$name,)*];
+        }
+
+        pub(super) const ROWS: &[Row] = &[$($row,)*];
+    };
+}
+
+/// A setting that is a field of the engine's configuration: `field!(Group.workers)`.
+macro_rules! field {
+    (Deployment $(.$path:tt)+) => {
+        Field::Deployment(|it| it$(.$path)+.encode(), |it, value| it$(.$path)+ = Encoded::decode(value))
+    };
+    ($variant:ident $(.$path:tt)+?) => {
+        Field::$variant(|it| it$(.$path)+.map(Encoded::encode), |it, value| it$(.$path)+ = Some(Encoded::decode(value)))
+    };
+    ($variant:ident $(.$path:tt)+) => {
+        Field::$variant(|it| Some(it$(.$path)+.encode()), |it, value| it$(.$path)+ = Encoded::decode(value))
+    };
+}
+
+macro_rules! timing {
+    ($name:literal, $field:ident) => {
+        Row::new(Scope::Set, $name, MS, Field::Timing(|it| it.$field, |it, ms| it.$field = ms))
+    };
+}
+
+const fn cluster(name: &'static str, kind: Kind, field: Field) -> Row {
+    Row::new(Scope::Cluster, name, kind, field)
+}
+
+const fn topic(name: &'static str, kind: Kind, field: Field) -> Row {
+    Row::new(Scope::Topic, name, kind, field)
+}
+
+const fn group(name: &'static str, kind: Kind, field: Field) -> Row {
+    Row::new(Scope::Group, name, kind, field)
+}
+
+const fn safeguard(which: Safeguard) -> Row {
+    Row::new(Scope::App, which.name(), Boolean, Field::Safeguard(which)).compared()
+}
+
+settings! {
+    Generation: cluster("generation", Generation, Field::Other).default(Required)
+        .compared().in_link("gen").option("generation");
+    Brokers: cluster("brokers", List("3"), Field::Other).default(Required)
+        .in_link("brokers").flag("brokers").option("brokers").reader_range(1, READER_BROKERS_MAX);
+    Controllers: cluster("controllers", Number(1, 5), Field::Other).default(Value("1"));
+    Quorum: cluster("quorum", Words(&["static", "dynamic"]), Field::Other);
+    ProcessRoles: cluster("process.roles", List("broker,controller"), Field::Other).default(Value("broker"));
+    Racks: cluster("broker.rack", List("a,b,c"), Field::Other);
+    LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Deployment.log_dirs));
+    ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Deployment.min_insync_replicas));
+    Placement: cluster("placement", Number(0, 1_000_000), Field::Other);
+
+    Partitions: topic("partitions", Number(1, MOST_PARTITIONS), field!(Topic.partitions));
+    ReplicationFactor: topic("replication.factor", COUNT, field!(Topic.replication_factor)).default(Required)
+        .compared().in_text("rf").in_link("rf").flag("rf").option("rf").reader_range(1, READER_BROKERS_MAX)
+        .control("replication.factor");
+    MinInsyncReplicas: topic("min.insync.replicas", COUNT, field!(Topic.min_insync_replicas))
+        .compared().in_link("min").flag("min-isr").option("minIsr").reader_range(1, READER_BROKERS_MAX)
+        .control("min.insync.replicas");
+    UncleanElection: topic("unclean.leader.election.enable", Boolean, field!(Topic.unclean?))
+        .default(Release(|generation| generation.unclean_election_default().into()))
+        .compared().in_link("unclean").on_off_in_link().flag("unclean").option("unclean")
+        .control("unclean election");
+    CleanupPolicy: topic("cleanup.policy", List("compact,delete"), Field::Other).default(Value("delete"));
+    RetentionMs: topic("retention.ms", MS, field!(Topic.retention.time?));
+    DeleteRetentionMs: topic("delete.retention.ms", MS, field!(Topic.retention.tombstones?)).default(Value("86400000"));
+    MinCompactionLag: topic("min.compaction.lag.ms", MS, field!(Topic.compaction_lag.least?));
+    MaxCompactionLag: topic("max.compaction.lag.ms", MS, field!(Topic.compaction_lag.most?));
+    RetentionRecords: topic("retention.records", Number(0, RECORDS_MAX), field!(Topic.retention.size?));
+    SegmentRecords: topic("segment.records", Number(1, RECORDS_MAX), field!(Topic.retention.segment?));
+
+    RecoveryStrategy: Row::new(Scope::SetTopic, "unclean.recovery.strategy", Words(&["Aggressive", "Balanced", "None"]), Field::Other);
+
+    Acks: Row::new(Scope::Produce, "acks", Words(&["all", "1", "0"]), Field::Other).default(Value("all"))
+        .compared().flag("acks").option("acks").other_words(&[("-1", "all")]);
+
+    NetworkDelay: timing!("network.delay.ms", network_delay);
+    ReplicaLagTimeMax: timing!("replica.lag.time.max.ms", replica_lag_time_max)
+        .in_link("lag").reader_range(0, u32::MAX);
+    ReplicaFetchWaitMax: timing!("replica.fetch.wait.max.ms", replica_fetch_wait_max);
+    ReplicaFetchBackoff: timing!("replica.fetch.backoff.ms", replica_fetch_backoff);
+    CheckpointInterval: timing!("replica.high.watermark.checkpoint.interval.ms", high_watermark_checkpoint_interval);
+    BrokerHeartbeatInterval: timing!("broker.heartbeat.interval.ms", heartbeat_interval);
+    BrokerSessionTimeout: timing!("broker.session.timeout.ms", session_timeout);
+    RequestTimeout: timing!("request.timeout.ms", request_timeout);
+    RetryBackoff: timing!("retry.backoff.ms", retry_backoff);
+    DeliveryTimeout: timing!("delivery.timeout.ms", delivery_timeout);
+    TransactionTimeout: timing!("transaction.timeout.ms", transaction_timeout);
+    Boot: timing!("boot.ms", boot);
+    RestartPause: timing!("restart.pause.ms", restart_pause);
+
+    Consumers: group("consumers", Words(&["0", "1", "2", "3", "4", "5", "6", "7", "8"]), field!(Group.consumers))
+        .compared();
+    Commit: group("commit", Words(&["after", "before", "auto"]), field!(Group.commit)).compared();
+    StaticMembership: group("static", Boolean, field!(Group.is_static)).compared();
+    Assignor: group("partition.assignment.strategy", Words(&["range", "sticky", "cooperative-sticky"]), field!(Group.assignor))
+        .compared();
+    AutoOffsetReset: group("auto.offset.reset", Words(&["latest", "earliest", "none"]), Field::Group(
+        |group| Some(if group.never_resets.0 { 2 } else { (group.reset == LogEdge::Earliest).into() }),
+        |group, value| {
+            group.reset = if value == 1 { LogEdge::Earliest } else { LogEdge::Latest };
+            group.never_resets.0 = value == 2;
+        },
+    )).compared();
+    GroupProtocol: group("group.protocol", Words(&["classic", "consumer"]), field!(Group.protocol.0)).compared();
+    DeadLetter: group("dead-letter", Boolean, field!(Group.poison.0.is_put_aside)).compared();
+    ProcessingTime: group("each", Duration, field!(Group.each));
+    FirstProcessingTime: group("first", Duration, field!(Group.first?));
+    Workers: group("workers", Number(1, 100), field!(Group.workers));
+    Queue: group("queue", Number(1, MOST_QUEUED), field!(Group.queue?));
+    FailingOffset: group("fails", Number(0, MOST_QUEUED), field!(Group.poison.0.at?));
+    ProcessingRetries: group("retries", Number(0, 1_000), field!(Group.poison.0.retries));
+    SessionTimeout: group("session.timeout.ms", MS, field!(Group.session_timeout));
+    MaxPollInterval: group("max.poll.interval.ms", MS, field!(Group.max_poll_interval));
+
+    Inbox: safeguard(Safeguard::Inbox);
+    DiscardLate: safeguard(Safeguard::DiscardLate);
+    DrainOnRevoke: safeguard(Safeguard::DrainOnRevoke);
+    KeyOrder: safeguard(Safeguard::KeyOrder);
+    Outbox: safeguard(Safeguard::Outbox);
+}

@@ -1,0 +1,137 @@
+//! The values of settings: as the engine's types, and as text.
+
+use highwater_engine::PartitionId;
+use highwater_engine::config::Timings;
+use highwater_engine::deployment::Deployment;
+use highwater_engine::group::{CommitTime, GroupConfig};
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::group::GroupProtocol;
+use highwater_protocol::group::assign::Assignor;
+use highwater_protocol::produce::Acks;
+use highwater_protocol::unclean_recovery::RecoveryStrategy;
+use highwater_protocol::{Generation, Offset};
+
+use super::row::{Fallback, Field, Kind, Row};
+use crate::format::duration;
+use crate::script::TopicSetup;
+
+/// A type of the engine as the value of a setting.
+pub(crate) trait Encoded {
+    fn encode(self) -> u32;
+
+    /// `value` is in the range of the setting's row.
+    fn decode(value: u32) -> Self;
+}
+
+macro_rules! numbers {
+    ($($type:ty),*) => {$(
+        impl Encoded for $type {
+            fn encode(self) -> u32 {
+                u64::try_from(self).ok().and_then(|it| it.try_into().ok()).unwrap_or(u32::MAX)
+            }
+
+            fn decode(value: u32) -> Self {
+                value as $type
+            }
+        }
+    )*};
+}
+
+numbers!(u8, u32, u64, usize);
+
+/// Each list is in the order of its row's words.
+macro_rules! choices {
+    ($($type:ty: $all:expr;)*) => {$(
+        impl Encoded for $type {
+            fn encode(self) -> u32 {
+                $all.iter().take_while(|it| **it != self).count() as u32
+            }
+
+            fn decode(value: u32) -> Self {
+                $all[value as usize]
+            }
+        }
+    )*};
+}
+
+choices! {
+    bool: [false, true];
+    Generation: Generation::ALL;
+    UncleanElection: [UncleanElection::Disabled, UncleanElection::Enabled];
+    Acks: [Acks::All, Acks::Leader, Acks::None];
+    CommitTime: [CommitTime::After, CommitTime::Before, CommitTime::Auto];
+    Assignor: [Assignor::Range, Assignor::Sticky, Assignor::CooperativeSticky];
+    RecoveryStrategy: RecoveryStrategy::ALL;
+    GroupProtocol: [GroupProtocol::Classic, GroupProtocol::Consumer];
+}
+
+impl Encoded for Offset {
+    fn encode(self) -> u32 {
+        self.0
+    }
+
+    fn decode(value: u32) -> Self {
+        Offset(value)
+    }
+}
+
+impl Row {
+    /// A value as a scenario writes it.
+    #[must_use]
+    pub fn write(&self, value: u32) -> String {
+        match self.kind.words().get(value as usize) {
+            Some(word) => (*word).to_owned(),
+            None if self.kind == Kind::Duration => duration(value.into()),
+            None => value.to_string(),
+        }
+    }
+
+    /// A value as a link writes it.
+    #[must_use]
+    pub fn write_in_link(&self, value: u32) -> String {
+        match self.kind {
+            Kind::Boolean => self.link_booleans[usize::from(value != 0)].to_owned(),
+            _ => self.write(value),
+        }
+    }
+
+    /// A value in a link; `None` if it is not one of this setting.
+    #[must_use]
+    pub fn read_in_link(&self, text: &str) -> Option<u32> {
+        let words = match self.reader_kind() {
+            Kind::Number(least, most) => {
+                return text.parse().ok().filter(|number| (least..=most).contains(number));
+            }
+            Kind::Boolean => self.link_booleans.to_vec(),
+            kind => kind.words(),
+        };
+        words.iter().position(|word| *word == text).map(|index| index as u32)
+    }
+
+    /// The value of one of its words, in any spelling.
+    #[must_use]
+    pub fn read_word(&self, text: &str) -> Option<u32> {
+        let text = self.other_words.iter().find(|it| it.0 == text).map_or(text, |it| it.1);
+        self.kind.words().iter().position(|word| *word == text).map(|index| index as u32)
+    }
+
+    /// Its default in a generation, as a scenario writes it; `None` if it has none.
+    #[must_use]
+    pub fn default_in(&self, generation: Generation) -> Option<String> {
+        let value = match (self.fallback, self.field) {
+            (Fallback::Value(text), _) => return Some(text.to_owned()),
+            (Fallback::Required, _) | (Fallback::Engine, Field::Other) => None,
+            (Fallback::Release(default), _) => Some(default(generation)),
+            (Fallback::Engine, Field::Deployment(get, _)) => Some(get(&Deployment::default())),
+            (Fallback::Engine, Field::Timing(get, _)) => {
+                Some(get(&Timings::defaults_in(generation)).encode())
+            }
+            (Fallback::Engine, Field::Topic(get, _)) => get(&TopicSetup::named("".into())),
+            (Fallback::Engine, Field::Group(get, _)) => {
+                get(&GroupConfig::new(PartitionId(0), PartitionId(0)))
+            }
+            (Fallback::Engine, Field::Safeguard(_)) => Some(false.encode()),
+        };
+        value.map(|value| self.write(value))
+    }
+}
