@@ -115,7 +115,8 @@ impl Producer {
             is_idempotent,
             is_traffic: false,
             transaction,
-            at: wish.at,
+            // A transaction has one producer id, so its batches share one run of sequence numbers.
+            at: wish.at.filter(|_| transaction.is_none()),
         };
         let queue = self.accumulator.queue_for(instance, partition, &mut self.numbering);
         self.accumulator.queues[queue].queued.push_back(id);

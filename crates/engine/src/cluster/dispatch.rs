@@ -1,9 +1,10 @@
 //! Who takes a message, and whose timer it is.
 
-use highwater_protocol::BrokerId;
+use highwater_protocol::control::IncarnationId;
 use highwater_protocol::control::election::PREFERRED_TASK_PERIOD;
 use highwater_protocol::control::heartbeat::MetadataOffset;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerEpoch, BrokerId};
 
 use super::{Cluster, Handling};
 use crate::broker::Process;
@@ -75,6 +76,19 @@ impl Cluster {
                 let answer = Message::ProduceAnswer { batch, attempt, result, append, leader };
                 self.effects.send(Node::Broker(to), from, answer);
             }
+            (_, Message::RegisterAnswer(Ok(epoch))) if self.is_superseded(to, *epoch) => {}
+            (Process::Running | Process::ShuttingDown, Message::LogBoundsAnswer(..)) => {
+                let heard = self.last_heard(to);
+                let (mut turn, mut nodes) = self.turn(Node::Broker(to));
+                let Some(broker) = nodes.broker(to) else { return };
+                broker.handle(from, message, &mut turn);
+                // A follower that may not truncate its log halts.
+                if broker.has_process() {
+                    self.note_broker(to);
+                } else {
+                    self.disconnect(to, heard, handling);
+                }
+            }
             (Process::Running | Process::ShuttingDown, _) | (_, Message::RegisterAnswer(_)) => {
                 let (mut turn, mut nodes) = self.turn(Node::Broker(to));
                 if let Some(broker) = nodes.broker(to) {
@@ -84,6 +98,15 @@ impl Cluster {
             }
             (Process::Starting | Process::Down(_), _) => self.refuse(from, to, &message),
         }
+    }
+
+    /// Whether a broker epoch was given to an earlier process, whose connection has closed since.
+    fn is_superseded(&self, id: BrokerId, epoch: BrokerEpoch) -> bool {
+        let process = self.broker(id).map(|broker| IncarnationId(broker.incarnation));
+        let registration = self.controller.controller.image().brokers.get(id);
+        // A restart that ZooKeeper's controller does not notice leaves the registration as it was.
+        !self.generation().uses_zookeeper()
+            && registration.is_some_and(|it| it.epoch != epoch || Some(it.incarnation) != process)
     }
 
     /// Nobody listens: whoever asked sees a broken connection.

@@ -18,6 +18,12 @@ impl Cluster {
         let (mut turn, mut nodes) = self.turn(Node::Broker(id));
         let Some(broker) = nodes.broker(id) else { return };
         broker.end_process(how, &mut turn);
+        self.disconnect(id, heard, handling);
+    }
+
+    /// Closes the connections of a process that has ended. The controller has heard it until `heard`.
+    pub(super) fn disconnect(&mut self, id: BrokerId, heard: Millis, handling: &mut Handling<'_>) {
+        let Some(broker) = self.broker(id) else { return };
         let (starts_again, incarnation) = (broker.starts_again, broker.incarnation);
         self.note_broker(id);
         self.settle(handling);

@@ -18,9 +18,12 @@ pub struct GroupProgress {
 }
 
 /// How far it is safe to commit: up to the first record that was polled and is not done, whatever is done behind it.
+///
+/// Never beyond the position: a consumer that gets a partition back resumes at the committed offset, while its workers
+/// may still have later records.
 #[must_use]
 pub fn safe_to_commit(position: Offset, undone: impl Iterator<Item = Offset>) -> Offset {
-    undone.min().unwrap_or(position)
+    undone.fold(position, Offset::min)
 }
 
 /// What follows from the four offsets.

@@ -115,7 +115,10 @@ impl Voter {
     #[must_use]
     pub fn patience(&self) -> Millis {
         let (count, epoch) = (self.voters.ids().len() as u32, self.epoch.0);
-        let place = (u32::from(self.id.0) + epoch) % count.max(1);
+        // Ids have gaps once a voter was removed, so a voter's rank counts.
+        let rank = self.voters.ids().iter().position(|id| id == self.id);
+        let number = rank.map_or(u32::from(self.id.0), |rank| rank as u32 + 1);
+        let place = (number + epoch) % count.max(1);
         let spread = ELECTION_TIMEOUT * Millis::from(place) / Millis::from(count.max(1));
         match self.role {
             VoterRole::Leader { .. } => FETCH_TIMEOUT * 3 / 2,

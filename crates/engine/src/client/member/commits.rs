@@ -64,7 +64,9 @@ impl GroupConsumer {
         if self.is_rejected || self.closing.is_some() {
             return self.commit_deadline.filter(|deadline| now < *deadline);
         }
-        let commits = self.config.commit == CommitTime::Auto && !self.is_processing();
+        let commits = self.config.commit == CommitTime::Auto
+            && !self.is_processing()
+            && !self.is_draining(now);
         (commits && now > 0 && self.has_news(&self.config)).then_some(self.auto_commit)
     }
 

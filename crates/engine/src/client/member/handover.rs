@@ -9,6 +9,7 @@ use highwater_protocol::lag::Millis;
 use super::{GroupConsumer, PolledRecord};
 use crate::application::{DRAIN_TIMEOUT, Safeguard};
 use crate::event::Fact;
+use crate::group::GroupConfig;
 use crate::processing::Handover;
 use crate::turn::Turn;
 
@@ -17,6 +18,15 @@ impl PolledRecord {
     #[must_use]
     pub fn is_late(&self) -> bool {
         self.is_late
+    }
+
+    /// Whether a rebalance takes its partition away, given those that the coordinator lets the member keep.
+    fn is_revoked(&self, keeps: &Option<Vec<PartitionId>>, config: &GroupConfig) -> bool {
+        match keeps {
+            _ if self.is_late => false,
+            Some(keeps) => !keeps.contains(&self.partition),
+            None => config.assignor.is_eager(),
+        }
     }
 }
 
@@ -51,11 +61,7 @@ impl GroupConsumer {
             return false;
         }
         let has_timed_out = *self.drain_deadline.get_or_insert(now + DRAIN_TIMEOUT) <= now;
-        let is_revoked = |task: &PolledRecord| match &self.keeps.0 {
-            _ if task.is_late => false,
-            Some(keeps) => !keeps.contains(&task.partition),
-            None => self.config.assignor.is_eager(),
-        };
+        let is_revoked = |task: &PolledRecord| task.is_revoked(&self.keeps.0, &self.config);
         for task in self.work.iter().filter(|task| is_revoked(task)) {
             if (has_timed_out || task.done_at.is_none())
                 && let Some(reading) = self.reading.get_mut(&task.partition)
@@ -65,6 +71,12 @@ impl GroupConsumer {
             }
         }
         self.work.retain(|task| !is_revoked(task) || task.done_at.is_some());
-        !has_timed_out && self.work.iter().any(is_revoked)
+        self.is_draining(now)
+    }
+
+    /// Whether the polling thread waits for running work before it revokes partitions.
+    pub(super) fn is_draining(&self, now: Millis) -> bool {
+        self.drain_deadline.is_some_and(|deadline| now < deadline)
+            && self.work.iter().any(|task| task.is_revoked(&self.keeps.0, &self.config))
     }
 }

@@ -11,11 +11,12 @@ use crate::turn::Turn;
 impl GroupConsumer {
     /// Finishes the work that is due, and starts more.
     pub(super) fn work(&mut self, turn: &mut Turn<'_>) {
-        if self.config.commit == CommitTime::Before && self.waits_for_commit(turn.now) {
-            return;
-        }
+        // A commit holds back the records that it covers, but not the work that is already running.
+        let is_held = self.config.commit == CommitTime::Before && self.waits_for_commit(turn.now);
         loop {
-            self.start_work(turn);
+            if !is_held {
+                self.start_work(turn);
+            }
             let is_done = |task: &PolledRecord| task.done_at.is_some_and(|at| at <= turn.now);
             let Some(place) = self.work.iter().position(is_done) else { return };
             if self.config.poison.0.at == Some(self.work[place].offset) {
