@@ -14,20 +14,25 @@ concurrency:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 120
     permissions:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: rustup toolchain install
+      - run: .ci/run
+        env:
+          # The browser that matches the runner's chromedriver.
+          CHROME: /usr/bin/google-chrome
+      # The tests built the site without its public address.
       - run: cargo xtask build
         env:
           HIGHWATER_SITE: ${{ steps.pages.outputs.base_url }}
@@ -35,7 +40,7 @@ jobs:
         run: |
           rm -r dist/api
           find dist \( -name '*.br' -o -name '*.gz' \) -delete
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
@@ -50,4 +55,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -9,14 +9,14 @@ permissions: {}
 jobs:
   package:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 22
       - run: rustup toolchain install
@@ -27,12 +27,12 @@ jobs:
             echo "::error::the tag is $GITHUB_REF_NAME, but Cargo.toml has version ${id##*@}"
             exit 1
           fi
-      - run: cargo xtask test
+      - run: .ci/run
         env:
           # The browser that matches the runner's chromedriver.
           CHROME: /usr/bin/google-chrome
       - run: cargo xtask package --no-build --verify
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: target/artifacts
@@ -44,7 +44,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: gh release create "$GITHUB_REF_NAME" ./* --draft --verify-tag --generate-notes

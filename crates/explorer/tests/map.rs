@@ -1,6 +1,5 @@
 //! The safety map of the build is what the explorer finds. Samples always; the whole map with
-//! optimized code, where `UPDATE_EXPECT=1` writes it anew:
-//! `UPDATE_EXPECT=1 cargo test --profile native -p highwater-explorer --test map`.
+//! optimized code. `cargo run --profile native -p highwater-explorer --example map` writes it.
 
 mod support;
 
@@ -80,11 +79,6 @@ fn every_figure_is_played_in_the_engine() {
 #[test]
 fn the_whole_map_is_what_the_explorer_finds() {
     let cells: Vec<MapCell> = MapBounds::DEFAULT.places().into_iter().map(compute).collect();
-    if std::env::var_os("UPDATE_EXPECT").is_some() {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/src/map/default.txt");
-        std::fs::write(path, print(&cells)).expect("the map can be written");
-        return;
-    }
     assert_eq!(print(&cells), print(&default_map()));
 }
 

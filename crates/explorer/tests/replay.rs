@@ -206,7 +206,7 @@ fn random_schedules_with_an_operator_lead_to_the_same_states_in_the_engine() {
 }
 
 fn play_random_schedules(operator: Operator) {
-    let walks = if cfg!(debug_assertions) { 20 } else { 400 };
+    let walks = if cfg!(debug_assertions) { 100 } else { 400 };
     let (mut taken, mut undecided) = (0, 0);
     for generation in Generation::ALL {
         for seed in 0..walks {
@@ -219,13 +219,14 @@ fn play_random_schedules(operator: Operator) {
             let steps = walk(&kafka, &mut dice);
             match replay(&kafka, &steps) {
                 Ok(_) => taken += steps.len(),
-                Err(what) if what.contains(support::TIME) => undecided += 1,
+                Err(what) if what.starts_with(support::RECENT_FOLLOWER) => undecided += 1,
                 Err(what) => panic!("seed {seed}, {settings:?}: {what}"),
             }
         }
     }
-    // A replica that was added has a grace of its own more often.
-    let most = if operator == Operator::Here { walks * 6 / 10 } else { walks * 6 / 20 };
-    assert!(undecided < most, "{undecided} schedules came to nothing");
+    assert!(
+        undecided <= walks * 6 / 100,
+        "{undecided} schedules ended at the explorer's assumption"
+    );
     assert!(walks as usize * 6 * 6 < taken, "only {taken} steps were taken");
 }

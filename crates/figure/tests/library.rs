@@ -262,5 +262,8 @@ fn the_film_of_the_docs_is_what_the_tool_makes() {
     let figure = Figure::open(&text, Overrides::default()).expect("it can be read");
     let film =
         Film { figure: &figure, lang: Lang::En, theme: Palette::Auto, style: STYLE }.playing();
-    expect_test::expect_file!["../../../docs/two-crashes.svg"].assert_eq(&film);
+    assert!(
+        film == include_str!("../../../docs/two-crashes.svg"),
+        "out of date: highwater svg two-crashes --animated --lang en -o docs/two-crashes.svg"
+    );
 }

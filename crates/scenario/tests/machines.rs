@@ -6,8 +6,6 @@ use std::rc::Rc;
 use highwater_engine::PartitionId;
 use highwater_protocol::BrokerId;
 use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, format, parse};
-use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 /// Plays lines that are separated by semicolons, and checks that they survive formatting.
 #[track_caller]
@@ -267,39 +265,5 @@ fn errors_name_what_is_accepted() {
             "scenario x\ncluster brokers=101,102 broker.rack=a,b generation=elr\ntopic t rf=2";
         let found = parse(&format!("{setup}\n{line}")).unwrap_err()[0].to_string();
         assert!(found.starts_with("4:") && found.contains(error), "{found}");
-    }
-}
-
-const STEPS: &[&str] = &[
-    "freeze @",
-    "resume @",
-    "fill-disk @",
-    "fail-disk @ dir=2",
-    "repair-disk @",
-    "throttle @ 1/s",
-    "stop @ crash",
-    "start @",
-    "isolate @",
-    "reconnect @",
-];
-
-proptest! {
-    #![proptest_config(ProptestConfig { cases: 40, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
-
-    #[test]
-    fn no_machine_fault_loses_an_acknowledged_record(
-        roles in prop::sample::select(&["broker", "broker,controller"][..]),
-        steps in prop::collection::vec((prop::sample::select(STEPS), 0..3, prop::sample::select(&[15, 700, 12_000][..])), 1..12),
-    ) {
-        let mut script = "topic t partitions=2 rf=3 min.insync.replicas=2; consume t-1 client.rack=1".to_owned();
-        for (index, (step, rack, ms)) in steps.into_iter().enumerate() {
-            let step = step.replace('@', &format!("rack:{rack}"));
-            script += &format!("; produce m{index} to t-1 retries=5; {step}; wait {ms}ms");
-        }
-        script += "; resume all; reconnect all; repair-disk all; start all; wait 1min
-            for b in all; restart b clean; until down b; until quiet; end
-            produce z to t-1 retries=5; until read z; until quiet
-            expect isr-size t-0 = 3 and isr-size t-1 = 3 and missing t-1 = none and not diverged t-1";
-        holds(&format!("brokers=3 broker.rack=0,1,2 log.dirs=2 process.roles={roles} generation=elr"), &script);
     }
 }

@@ -16,6 +16,8 @@ usage: cargo xtask <task> [options]
       --no-build                 pack the page that dist/ holds already
       --verify                   also compile each crate from its package
   cards                          add the pictures for link cards to a dist/ that lacks them
+  simulate [--seed N] [--minutes M]
+                                 play random clusters and faults; `simulate --help` says more
   size [--no-build]              everything that a visit loads, against its budget
   tidy                           dependency direction, banned words, file lengths and the like
   bench-engine REVISION          the engine's speed against a git revision; fails 10 % below it
@@ -51,6 +53,8 @@ pub(crate) enum Job {
     },
     /// With the words for the lab's own program.
     Lab(Vec<String>),
+    /// With the words for the simulation's own program.
+    Simulate(Vec<String>),
 }
 
 /// How the page is served.
@@ -128,8 +132,9 @@ pub(crate) fn parse(words: impl IntoIterator<Item = String>) -> Result<Job, Stri
         "serve" => serve(words),
         "test" => test(words),
         "lab" => Ok(Job::Lab(words.collect())),
+        "simulate" => Ok(Job::Simulate(words.collect())),
         other => Err(format!(
-            "there is no task `{other}`; the tasks are serve, test, build, package, size, tidy, lab, setup"
+            "there is no task `{other}`; the tasks are serve, test, simulate, build, package, size, tidy, lab, setup"
         )),
     }
 }
@@ -248,6 +253,7 @@ mod tests {
             read("package --no-build"),
             Ok(Job::Package(PackageOptions { page: Page::AsItIs, verify: false }))
         );
+        assert_eq!(read("simulate --seed 7"), Ok(Job::Simulate(vec!["--seed".into(), "7".into()])));
         assert_eq!(read("--help"), Ok(Job::Help));
         assert_eq!(
             read("serve --port 9000 --release"),

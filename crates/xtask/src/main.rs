@@ -61,12 +61,13 @@ fn run(task: Job) -> Result<(), Failure> {
         Job::BenchEngine(revision) => bench_engine::run(&places, &revision),
         Job::Tidy => tidy::run(&places),
         Job::Size { page } => page::size(&places, page),
-        Job::Lab(words) => lab(&places, &words),
+        Job::Lab(words) => run_package(&places, "highwater-lab", &words),
+        Job::Simulate(words) => run_package(&places, "highwater-simulation", &words),
     }
 }
 
-/// Hands over to the lab's own program, which is compiled for those who want it only.
-fn lab(places: &Places, words: &[String]) -> Result<(), Failure> {
-    let cargo = ["run", "--quiet", "--locked", "--package", "highwater-lab", "--"];
+/// Hands over to a package's own program, which is compiled for those who want it only.
+fn run_package(places: &Places, package: &str, words: &[String]) -> Result<(), Failure> {
+    let cargo = ["run", "--quiet", "--locked", "--package", package, "--"];
     child::run(child::Programs::new(places)?.command("cargo").args(cargo).args(words))
 }

@@ -1,7 +1,6 @@
 //! Answers to every question, for every scenario that comes with the project.
 
 mod plots;
-mod random;
 mod record;
 mod rules;
 mod runs;

@@ -56,7 +56,7 @@ fn is_a_deed(fact: &Fact) -> bool {
     )
 }
 
-pub(crate) fn check(slug: &str, event: &Event, answer: &Answer) {
+fn check(slug: &str, event: &Event, answer: &Answer) {
     let what = format!("{slug}, event {}: {:?}", event.id.0, event.fact);
     let steps = steps(answer);
     assert!((1..=6).contains(&steps.len()), "{what}: {} steps", steps.len());
@@ -147,7 +147,7 @@ fn every_event_of_elr_has_a_chain() {
 }
 
 /// Asks about every mark of every copy at a moment.
-pub(crate) fn check_marks(slug: &str, moment: Moment<'_>) {
+fn check_marks(slug: &str, moment: Moment<'_>) {
     for broker in moment.cluster().brokers() {
         for partition in broker.replicas.keys() {
             for kind in ["hw", "leo", "epoch", "isr"] {

@@ -305,7 +305,7 @@ fn an_answer_reads_well() {
         From | To | Example fault
         40 ms | 9.115 s | power failure on broker 1
 
-        Each fault was injected wherever the visible state changed, 3,245 steps in total.
+        Each fault was injected wherever the visible state changed, 4,157 steps in total.
     "#]]
     .assert_eq(&text);
 }

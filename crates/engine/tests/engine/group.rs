@@ -8,10 +8,8 @@ use highwater_engine::group::{CommitTime, GroupConfig};
 use highwater_engine::table::Rare;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, ClusterConfig, Command, PartitionId, Stop};
-use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::group::{GroupProtocol, MemberGone};
 use highwater_protocol::{BrokerId, ErrorCode, Generation, Offset, RecordId};
-use proptest::prelude::*;
 
 const ORDERS: PartitionId = PartitionId(0);
 
@@ -234,83 +232,6 @@ fn nobody_waits_for_somebody_slow() {
         assert_eq!(run.times(), [1]);
         assert!(run.cluster.group_partitions().all(|id| run.cluster.reader_of(id).is_some()));
         assert!(run.cluster.is_quiet());
-    }
-}
-
-/// Whether no two consumers take the same partition for theirs in the same generation.
-fn nobody_shares(cluster: &Cluster) -> bool {
-    let members = cluster.members().iter().filter(|member| member.is_up);
-    let mut read: Vec<_> = members
-        .filter_map(|member| Some((member.generation?, &member.reading)))
-        .flat_map(|(generation, reading)| reading.keys().map(move |id| (generation, *id)))
-        .collect();
-    read.sort_unstable();
-    read.windows(2).all(|pair| pair[0] != pair[1])
-}
-
-fn wish() -> impl Strategy<Value = Command> {
-    let member = 1..5_u8;
-    prop_oneof![
-        3 => (0..1_000_u32, 1..6_u32).prop_map(|(name, count)| {
-            Command::Produce(Produce { count, ..Produce::new(format!("r{name}-"), ORDERS) })
-        }),
-        2 => member.clone().prop_map(Command::StartMember),
-        1 => member.clone().prop_map(|id| Command::StopMember(id, Stop::Crash)),
-        1 => member.clone().prop_map(|id| Command::StopMember(id, Stop::Clean)),
-        1 => (member, 0..20_000_u64).prop_map(|(id, ms)| Command::SlowMember(id, ms)),
-        1 => (0..3_u8).prop_map(|id| Command::Stop(BrokerId(id), Stop::Crash)),
-        1 => (0..3_u8).prop_map(|id| Command::Start(BrokerId(id))),
-    ]
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig::with_cases(60))]
-
-    /// Whatever happens to consumers and brokers: no partition has two readers, nothing is committed that was not read, and
-    /// who commits after the work leaves nothing undone. Once all is well again, everything was done at least once.
-    #[test]
-    fn a_group_stays_sound(
-        assignor in prop::sample::select(Assignor::ALL),
-        protocol in prop::sample::select(vec![GroupProtocol::Classic, GroupProtocol::Consumer]),
-        is_static in any::<bool>(),
-        queue in prop::option::of(1..5_u32),
-        wishes in prop::collection::vec((wish(), 0..30_000_u64), 1..30),
-    ) {
-        let mut run = start(2, |group| {
-            (group.consumers, group.assignor) = (2, assignor.1);
-            (group.is_static, group.queue) = (is_static, queue);
-            group.protocol = Rare(protocol);
-            group.max_poll_interval = 30_000;
-        });
-        for (wish, pause) in wishes {
-            let _ = run.cluster.submit(&wish, &mut run.events);
-            let until = run.cluster.now() + pause;
-            while let Some(at) = run.cluster.next_at().filter(|at| *at <= until) {
-                prop_assert!(run.cluster.now() <= at, "time goes back");
-                run.cluster.step(&mut run.events);
-                prop_assert!(nobody_shares(&run.cluster));
-                for id in run.cluster.group_partitions() {
-                    let owners = run.cluster.group().members.iter();
-                    prop_assert!(owners.filter(|one| one.assigned.contains(&id)).count() <= 1);
-                    let Some(progress) = run.cluster.progress(id) else { continue };
-                    let committed = progress.committed.unwrap_or_default();
-                    prop_assert!(committed <= progress.position, "{progress:?}");
-                    prop_assert!(committed <= progress.effect, "{progress:?}");
-                }
-            }
-        }
-        for id in 0..3 {
-            let _ = run.cluster.submit(&Command::Start(BrokerId(id)), &mut run.events);
-        }
-        for id in 1..5 {
-            let _ = run.cluster.submit(&Command::SlowMember(id, 0), &mut run.events);
-            let _ = run.cluster.submit(&Command::StartMember(id), &mut run.events);
-        }
-        run.wait(600_000);
-        for id in run.cluster.group_partitions() {
-            let progress = run.cluster.progress(id).expect("somebody leads, and somebody reads");
-            prop_assert_eq!(progress.effect, progress.end);
-        }
     }
 }
 

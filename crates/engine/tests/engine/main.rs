@@ -1,4 +1,4 @@
-//! Tests of the engine from outside: stories, promises under random commands, the ISR in time.
+//! Tests of the engine from outside: stories, and the ISR in time. Random runs are in `highwater-simulation`.
 
 mod disks;
 mod elections;
@@ -8,7 +8,6 @@ mod group;
 mod growth;
 mod isr;
 mod offsets;
-mod promises;
 mod quorum;
 mod reassignment;
 mod reconcile;

@@ -1,19 +1,13 @@
 //! Several controllers: who of them is active, and what stands still when nobody is.
 
-use std::collections::BTreeMap;
-
 use highwater_engine::command::{Command, Node, Produce, Refusal, Stop};
 use highwater_engine::config::Controllers;
 use highwater_engine::ledger::ProduceOutcome;
-use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Event, Fact, PartitionId};
-use highwater_protocol::log::Entry;
-use highwater_protocol::produce::Acks;
-use highwater_protocol::quorum::{VoterChange, VoterRole, is_majority};
+use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::{BrokerId, ErrorCode, Generation, LeaderEpoch};
-use proptest::prelude::*;
 
-use crate::support::{Faults, Play, Wish, cluster_with, play, run};
+use crate::support::cluster_with;
 
 const P: PartitionId = PartitionId(0);
 
@@ -222,101 +216,4 @@ fn a_single_controller_can_t_fail() {
     let cluster = cluster_with(Controllers::One, Generation::Elr, 2);
     let none = Err(Refusal::NoSuchController(BrokerId(1)));
     assert_eq!(cluster.check(&crash(1)), none);
-}
-
-/// What the controllers have committed so far, and who led in each epoch, be it that nobody had heard of it yet.
-#[derive(Default)]
-struct Agreed {
-    log: Vec<Entry>,
-    leaders: BTreeMap<LeaderEpoch, BrokerId>,
-}
-
-impl Agreed {
-    fn look(&mut self, cluster: &Cluster) {
-        for node in cluster.voters() {
-            let voter = &node.voter;
-            let committed = &voter.log.entries()[..voter.log.high_watermark().0 as usize];
-            let both = committed.len().min(self.log.len());
-            assert_eq!(committed[..both], self.log[..both], "controllers disagree");
-            self.log.extend_from_slice(&committed[both..]);
-            if matches!(voter.role, VoterRole::Leader { .. }) {
-                let first = *self.leaders.entry(voter.epoch).or_insert(voter.id);
-                assert_eq!(first, voter.id, "two led in epoch {}", voter.epoch);
-            }
-        }
-        // Whoever is elected next needs the vote of one of them.
-        let nodes = cluster.voters().iter();
-        let holders = nodes.filter(|node| node.voter.log.entries().starts_with(&self.log));
-        let voters = cluster.voters().first().map(|node| node.voter.voters).unwrap_or_default();
-        assert!(is_majority(holders.count(), voters.ids()), "committed metadata are lost");
-    }
-}
-
-/// Faults of controllers, and what gives them something to write.
-fn turns() -> impl Strategy<Value = Play> {
-    let id = || 1_u8..6;
-    let wish = prop_oneof![
-        2 => id().prop_map(|id| Wish::StopController(id, Stop::PowerCut)),
-        4 => id().prop_map(Wish::StartController),
-        4 => (id(), id()).prop_map(|(a, b)| Wish::CutControllers(a, b)),
-        4 => (id(), id()).prop_map(|(a, b)| Wish::HealControllers(a, b)),
-        1 => (0_u8..3).prop_map(|id| Wish::Stop(id, Stop::Crash)),
-        1 => (0_u8..3).prop_map(Wish::Start),
-        2 => (0..6_usize).prop_map(Wish::Reassign),
-    ];
-    // Much goes wrong between a letter and its answer.
-    let wait = prop_oneof![2 => 0_u64..400, 1 => 0_u64..4_000];
-    prop::collection::vec((wish, wait), 60)
-}
-
-/// Controllers that are so far apart, in ms. The further, the more often two of them ask for votes at once.
-fn far_apart(controllers: Controllers, generation: Generation, delay: u64) -> Cluster {
-    let mut config = cluster_with(controllers, generation, 2).config().clone();
-    config.timings.network_delay = delay;
-    Cluster::start(config).expect("a valid configuration")
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
-
-    /// Controllers come and go while everything else happens, too.
-    #[test]
-    fn promises_hold_whatever_controllers_do(
-        mut play in play(Faults::Survivable, 40),
-        turns in prop::collection::vec((0_usize..40, 1_u8..4, any::<bool>(), 0_u64..5_000), 12),
-        generation in prop::sample::select(vec![Generation::Kip320, Generation::Elr]),
-    ) {
-        for (place, id, stops, wait) in turns {
-            let how = Stop::Crash;
-            let wish = if stops { Wish::StopController(id, how) } else { Wish::StartController(id) };
-            play.insert(place, (wish, wait));
-        }
-        let (cluster, _) = run(three(generation), &play, |_, _| ());
-        for (_, verdict) in cluster.verdicts() {
-            let is_known = match verdict {
-                Verdict::AckedRecordLost(loss) => loss.acks != Acks::All,
-                Verdict::Diverged { .. } | Verdict::KeyOrderBroken { .. } | Verdict::TransactionEndedEarly { .. } => false,
-                Verdict::ConsumedRecordLost { .. } | Verdict::HighWatermarkWentBack { .. } => true,
-            };
-            prop_assert!(is_known, "{verdict:?}");
-        }
-        let (again, _) = run(three(generation), &play, |_, _| ());
-        prop_assert_eq!(cluster.digest(), again.digest());
-    }
-}
-
-proptest! {
-    #![proptest_config(ProptestConfig::with_cases(200))]
-
-    /// In each epoch one controller leads at most, so no two are active, and what was committed stays with a majority.
-    #[test]
-    fn controllers_agree_whatever_happens_to_them(
-        turns in turns(),
-        controllers in prop::sample::select(vec![Controllers::Three, Controllers::Five]),
-        generation in prop::sample::select(vec![Generation::Kip320, Generation::Elr]),
-        delay in 10..400_u64,
-    ) {
-        let mut agreed = Agreed::default();
-        run(far_apart(controllers, generation, delay), &turns, |cluster, _| agreed.look(cluster));
-    }
 }

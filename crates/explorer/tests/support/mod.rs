@@ -6,14 +6,14 @@ use std::rc::Rc;
 
 use highwater_engine::command::{Command, Election, Node, Produce, Stop};
 use highwater_engine::config::{ClusterConfig, PartitionId, Preload, Timings, TopicConfig};
-use highwater_engine::event::{Fact, IsrChangedBy};
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Cluster, Event};
 use highwater_explorer::kafka::{
     Disturbance, Forbidden, Instruction, Kafka, PLAN_TIMINGS, Party, PlanAction, ProcessEnd, Sign,
-    Step,
+    Step, World,
 };
 use highwater_protocol::isr::BrokerStanding;
+use highwater_protocol::leader::RemoteReplica;
 use highwater_protocol::{BrokerId, LeaderEpoch, Offset};
 
 /// The partition that is explored: the first one of its topic, or with an operator the second one.
@@ -39,8 +39,9 @@ fn timings() -> Timings {
     }
 }
 
-/// Begins what is said where the two differ only because time has passed or hasn't.
-pub(crate) const TIME: &str = "a matter of time";
+/// Begins the message for the one difference that the explorer states as an assumption: it has no clock, so a
+/// follower outside the ISR never holds the high watermark back (`Assumption::GraceIsOver`).
+pub(crate) const RECENT_FOLLOWER: &str = "the high watermark waits for a follower outside the ISR";
 
 /// A cluster that a plan is played on.
 pub(crate) struct Replay<'a> {
@@ -70,8 +71,14 @@ pub(crate) fn replay<'a>(kafka: &'a Kafka, steps: &[Step]) -> Result<Replay<'a>,
         if stops && !kafka.settings().generation.uses_zookeeper() {
             continue;
         }
-        compare::compare(world, &replay.cluster, replay.place)
-            .map_err(|what| place(replay.excuse(what)))?;
+        if let Err(what) = compare::compare(world, &replay.cluster, replay.place) {
+            let is_assumed = replay.waits_for_recent_follower(world);
+            return Err(place(if is_assumed {
+                format!("{RECENT_FOLLOWER}: {what}")
+            } else {
+                what
+            }));
+        }
     }
     Ok(replay)
 }
@@ -211,25 +218,26 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Says so, if the difference can come from time: a follower outside the ISR holds the high
-    /// watermark back because it was caught up a short time ago; or the leader has taken a member
-    /// out that was not to fall behind.
-    fn excuse(&self, what: String) -> String {
-        let lag_max = PLAN_TIMINGS.replica_lag_time_max;
-        let now = self.cluster.wall_clock();
-        let has_grace = self.cluster.brokers().iter().any(|broker| {
-            let leadership = broker.replica(self.place).and_then(|replica| replica.leadership());
-            let isr = leadership.map(|leadership| leadership.isr.maximal());
-            broker.fetch_times.iter().any(|((_, follower), times)| {
-                isr.is_some_and(|isr| !isr.contains(*follower))
-                    && now.saturating_sub(times.last_caught_up) <= lag_max
-            })
-        });
-        let has_shrunk = self.events.iter().any(|event| match &event.fact {
-            Fact::IsrChanged { from, to, by: IsrChangedBy::Leader, .. } => to.len() < from.len(),
-            _ => false,
-        });
-        if has_grace || has_shrunk { format!("{TIME}: {what}") } else { what }
+    /// Whether the engine's leader has a lower high watermark than the explorer's only because it waits for a
+    /// follower that is outside the ISR and was caught up within `replica.lag.time.max.ms`.
+    fn waits_for_recent_follower(&self, world: &World) -> bool {
+        let Some(leader) = self.cluster.acting_leader(self.place) else { return false };
+        let (Some(broker), Some(leadership), Some(explored)) =
+            (self.cluster.broker(leader.broker), leader.leadership(), world.replica(leader.broker))
+        else {
+            return false;
+        };
+        let (ours, theirs) = (leader.log.high_watermark(), explored.log.high_watermark());
+        let holds_it_back = |remote: &RemoteReplica| {
+            let times = broker.fetch_times.get(&(self.place, remote.id));
+            let lag = times.map(|it| self.cluster.wall_clock().saturating_sub(it.last_caught_up));
+            !leadership.isr.maximal().contains(remote.id)
+                && remote.log_end < Some(theirs)
+                && lag.is_some_and(|lag| lag <= PLAN_TIMINGS.replica_lag_time_max)
+        };
+        ours < theirs
+            && leader.log.entries() == explored.log.entries()
+            && leadership.remotes.iter().any(holds_it_back)
     }
 
     /// Whether the engine says what the question asks.

@@ -3,6 +3,7 @@
 use highwater_engine::application::{ApplicationCommand, RetentionLimit, Safeguard, SeekTarget};
 use highwater_engine::command::{Command, Election, Node, Produce, ProducerCommand, Stop};
 use highwater_engine::config::PartitionId;
+use highwater_engine::host::HostAction;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::{BrokerId, Offset};
@@ -48,6 +49,7 @@ pub(crate) fn any_command() -> impl Strategy<Value = Command> {
         (node.clone(), node.clone()).prop_map(|(a, b)| Command::CutLink(a, b)),
         (node.clone(), node).prop_map(|(a, b)| Command::HealLink(a, b)),
         (broker.clone(), 0..900_u64).prop_map(|(id, ms)| Command::Slow(id, ms)),
+        (broker.clone(), host_action()).prop_map(|(id, action)| Command::Host(id, action)),
         broker.clone().prop_map(Command::Flush),
         broker.clone().prop_map(Command::Unregister),
         broker.prop_map(Command::ReplaceDisk),
@@ -67,6 +69,13 @@ pub(crate) fn any_command() -> impl Strategy<Value = Command> {
         Just(Command::Elect(partition, Election::Unclean)),
         Just(Command::Elect(partition, Election::Preferred)),
     ]
+}
+
+fn host_action() -> impl Strategy<Value = HostAction> {
+    use HostAction::{FailDisk, FillDisk, Freeze, RepairDisk, Resume, Throttle};
+    let all =
+        [Freeze, Resume, FillDisk(1), FailDisk(1), RepairDisk, Throttle(Some(6)), Throttle(None)];
+    prop::sample::select(all.to_vec())
 }
 
 fn application_command() -> impl Strategy<Value = ApplicationCommand> {

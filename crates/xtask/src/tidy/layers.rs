@@ -119,6 +119,17 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-scenario",
         ],
     ),
+    (
+        "highwater-simulation",
+        &[
+            "highwater-answers",
+            "highwater-engine",
+            "highwater-phrase",
+            "highwater-protocol",
+            "highwater-scenario",
+            "highwater-scene",
+        ],
+    ),
     ("xtask", &[]),
 ];
 

@@ -1,8 +1,10 @@
-//! The pictures that the page shows until its module arrives. `UPDATE_EXPECT=1` writes them.
+//! Writes the pictures that the page shows until its module arrives:
+//! `cargo run -p highwater-playground --example posters`. Its test only compares them.
 
+use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::{fs, io};
 
-use expect_test::expect_file;
 use highwater_phrase::{Label, Lang};
 use highwater_playground::playback::OPENING_MS;
 use highwater_scenario::{Overrides, Timeline, failures, parse};
@@ -10,12 +12,18 @@ use highwater_scene::Scene;
 use highwater_scene::diagram::{Diagram, PictureSize, Subject};
 use highwater_scene::svg::{self, PictureHead};
 
-#[test]
-fn the_posters_are_the_first_frame() {
+fn main() -> io::Result<()> {
+    posters().into_iter().try_for_each(|(path, poster)| fs::write(path, poster))
+}
+
+/// The playground's first frame in each language and width, with its file.
+fn posters() -> Vec<(PathBuf, String)> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/posters");
     let scenario = parse(failures::text(failures::HEALTHY).unwrap()).unwrap();
     let run = Timeline::play(Rc::new(scenario), Overrides::NONE).unwrap();
     let scene = Scene::tail(&run.state_at(run.position_at(OPENING_MS)), &[]);
     let subject = Subject::of(run.last(), run.events());
+    let mut posters = Vec::new();
     for lang in Lang::ALL {
         for (name, width, height) in [("wide", 860, 380), ("narrow", 340, 340)] {
             let drawing = Diagram::new(&scene, &subject, PictureSize { width, height }, lang)
@@ -25,8 +33,19 @@ fn the_posters_are_the_first_frame() {
             // That class would bring in the styles of the detailed view.
             let poster =
                 svg::write(&drawing.picture, &[], head).replacen(r#" class="stage""#, "", 1);
-            expect_file![format!("../../../web/posters/{}-{name}.svg", lang.tag())]
-                .assert_eq(&poster);
+            posters.push((folder.join(format!("{}-{name}.svg", lang.tag())), poster));
         }
+    }
+    posters
+}
+
+#[test]
+fn the_posters_are_the_first_frame() {
+    for (path, poster) in posters() {
+        assert!(
+            fs::read_to_string(&path).is_ok_and(|shipped| shipped == poster),
+            "{} is out of date: cargo run -p highwater-playground --example posters",
+            path.display()
+        );
     }
 }

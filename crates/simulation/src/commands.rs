@@ -1,0 +1,140 @@
+//! Every command, with how often it is chosen and how its arguments are chosen.
+
+mod arguments;
+
+use highwater_engine::application::{ApplicationCommand as App, RetentionLimit};
+use highwater_engine::command::{Election, Produce, ProducerCommand as Producer};
+use highwater_engine::host::HostAction as Host;
+use highwater_engine::idempotence::Idempotence;
+use highwater_engine::{Command as C, Stop};
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::quorum::VoterChange;
+use highwater_protocol::unclean_recovery::RecoveryStrategy;
+
+pub(crate) use arguments::Arguments;
+
+/// Commands that are turned on together. A seed uses only some families, so that their commands meet often.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Family {
+    Clients,
+    Brokers,
+    Network,
+    Machines,
+    Admin,
+    Traffic,
+    Transactions,
+    Quorum,
+    Groups,
+    Applications,
+    Retention,
+    /// Faults after which Kafka may lose acknowledged records.
+    Destructive,
+}
+
+/// A kind of command.
+pub(crate) struct Kind {
+    pub(crate) name: &'static str,
+    pub(crate) family: Family,
+    /// How often it is chosen, relative to the others.
+    pub(crate) weight: usize,
+    pub(crate) choose: fn(&mut Arguments<'_>) -> C,
+}
+
+/// Makes the table, and a `match` without a wildcard: a new command does not compile until it has a row.
+macro_rules! kinds {
+    ($a:ident; $($pattern:pat => $family:ident, $weight:literal, $choose:expr;)*) => {
+        pub(crate) const KINDS: &[Kind] = &[$(Kind {
+            name: stringify!($pattern),
+            family: Family::$family,
+            weight: $weight,
+            choose: |#[allow(unused_variables, reason = "some commands have no arguments")] $a| $choose,
+        }),*];
+
+        /// The name and family of a command's row.
+        pub(crate) fn kind_of(command: &C) -> (&'static str, Family) {
+            match command {
+                $($pattern => (stringify!($pattern), Family::$family),)*
+            }
+        }
+    };
+}
+
+kinds! { a;
+    C::Produce(Produce { transaction: None, .. }) => Clients, 14, C::Produce(a.produce());
+    C::Consume(..) => Clients, 1, C::Consume(a.partition(), a.start_at(), a.isolation());
+    C::ConsumeInRack(..) => Clients, 1, a.consume_in_rack();
+    C::SetIdempotence(_) => Clients, 1, C::SetIdempotence(a.pick(&[Idempotence::On, Idempotence::Off]));
+    C::Producer(Producer::SetMaxInFlight(_)) => Clients, 1, C::Producer(Producer::SetMaxInFlight(a.pick(&[1, 2, 5])));
+
+    C::Stop(_, Stop::Clean | Stop::Crash) => Brokers, 6, C::Stop(a.broker(), a.stop());
+    C::Restart(_, Stop::Clean | Stop::Crash) => Brokers, 6, C::Restart(a.broker(), a.stop());
+    C::Start(_) => Brokers, 14, C::Start(a.broker());
+    C::Flush(_) => Brokers, 1, C::Flush(a.broker());
+    C::Elect(_, Election::Preferred) => Brokers, 2, C::Elect(a.partition(), Election::Preferred);
+
+    C::CutLink(..) => Network, 8, { let (from, to) = a.link(); C::CutLink(from, to) };
+    C::HealLink(..) => Network, 6, { let (from, to) = a.cut_link(); C::HealLink(from, to) };
+    C::Slow(..) => Network, 2, C::Slow(a.broker(), a.delay(2_000));
+
+    C::Host(_, Host::Freeze) => Machines, 3, C::Host(a.broker(), Host::Freeze);
+    C::Host(_, Host::Resume) => Machines, 8, C::Host(a.broker(), Host::Resume);
+    C::Host(_, Host::FillDisk(_)) => Machines, 1, C::Host(a.broker(), Host::FillDisk(a.log_dir()));
+    C::Host(_, Host::FailDisk(_)) => Machines, 2, C::Host(a.broker(), Host::FailDisk(a.log_dir()));
+    C::Host(_, Host::RepairDisk) => Machines, 8, C::Host(a.broker(), Host::RepairDisk);
+    C::Host(_, Host::Throttle(_)) => Machines, 2, C::Host(a.broker(), Host::Throttle(a.pick(&[None, Some(6), Some(60)])));
+
+    C::Reassign(..) => Admin, 5, C::Reassign(a.partition(), a.replicas());
+    C::CancelReassignment(_) => Admin, 2, C::CancelReassignment(a.partition());
+    C::SetMinInsyncReplicas(..) => Admin, 1, C::SetMinInsyncReplicas(a.topic(), a.pick(&[1, 2, 3]));
+    C::Grow(..) => Admin, 1, a.grow();
+
+    C::StartTraffic(_) => Traffic, 3, C::StartTraffic(a.traffic());
+    C::StopTraffic => Traffic, 2, C::StopTraffic;
+
+    C::Produce(Produce { transaction: Some(_), .. }) => Transactions, 10, C::Produce(a.produce_in_transaction());
+    C::EndTransaction(..) => Transactions, 4, C::EndTransaction(a.transaction(), a.transaction_end());
+    C::Producer(Producer::EndDelayed(..)) => Transactions, 5, C::Producer(Producer::EndDelayed(a.transaction(), a.transaction_end()));
+    C::Producer(Producer::Begin { .. }) => Transactions, 8, C::Producer(Producer::Begin { after: a.transaction(), name: a.next_transaction() });
+    C::Producer(Producer::Deliver(_)) => Transactions, 4, C::Producer(Producer::Deliver(a.previous_transaction()));
+    C::Producer(Producer::Crash) => Transactions, 1, C::Producer(Producer::Crash);
+    C::Producer(Producer::Start) => Transactions, 8, C::Producer(Producer::Start);
+
+    C::StopController(..) => Quorum, 6, C::StopController(a.controller(), a.any_stop());
+    C::StartController(_) => Quorum, 16, C::StartController(a.controller());
+    C::ChangeVoters(..) => Quorum, 2, C::ChangeVoters(a.controller(), a.pick(&[VoterChange::Add, VoterChange::Remove]));
+    C::ReplaceControllerDisk(_) => Quorum, 1, C::ReplaceControllerDisk(a.controller());
+
+    C::StopMember(..) => Groups, 6, C::StopMember(a.member(), a.any_stop());
+    C::StartMember(_) => Groups, 8, C::StartMember(a.member());
+    C::SlowMember(..) => Groups, 3, C::SlowMember(a.member(), a.delay(20_000));
+
+    C::Application(App::AddGroup(..)) => Applications, 1, C::Application(a.add_group());
+    C::Application(App::SetSafeguard(..)) => Applications, 6, C::Application(a.set_safeguard());
+    C::Application(App::SetResumeAt(..)) => Applications, 1, C::Application(App::SetResumeAt(a.group(), a.pick(&[0, 1])));
+    C::Application(App::Pause(_)) => Applications, 1, C::Application(App::Pause(a.member()));
+    C::Application(App::Resume(_)) => Applications, 2, C::Application(App::Resume(a.member()));
+    C::Application(App::Seek(..)) => Applications, 2, C::Application(a.seek());
+    C::Application(App::TakeSnapshot(_)) => Applications, 1, C::Application(App::TakeSnapshot(a.group()));
+    C::Application(App::LoadSnapshot(_)) => Applications, 1, C::Application(App::LoadSnapshot(a.group()));
+    C::Application(App::CloseGate(_)) => Applications, 1, C::Application(App::CloseGate(a.topic()));
+    C::Application(App::OpenGate(_)) => Applications, 2, C::Application(App::OpenGate(a.topic()));
+    C::Application(App::RefreshMetadata) => Applications, 1, C::Application(App::RefreshMetadata);
+    C::Application(App::Publish(..)) => Applications, 3, C::Application(a.publish());
+
+    C::DeleteRecords(..) => Retention, 3, C::DeleteRecords(a.partition(), a.offset());
+    C::Application(App::SetRetention(..)) => Retention, 1, {
+        let limits = [RetentionLimit::Time(Some(1_000)), RetentionLimit::Time(None), RetentionLimit::Records(Some(2))];
+        C::Application(App::SetRetention(a.topic(), a.pick(&limits)))
+    };
+
+    C::Stop(_, Stop::PowerCut) => Destructive, 3, C::Stop(a.broker(), Stop::PowerCut);
+    C::Restart(_, Stop::PowerCut) => Destructive, 3, C::Restart(a.broker(), Stop::PowerCut);
+    C::ReplaceDisk(_) => Destructive, 2, C::ReplaceDisk(a.broker());
+    C::Unregister(_) => Destructive, 2, C::Unregister(a.broker());
+    C::Elect(_, Election::Unclean) => Destructive, 2, C::Elect(a.partition(), Election::Unclean);
+    C::SetUncleanElection(..) => Destructive, 1, C::SetUncleanElection(a.topic(), a.pick(&[UncleanElection::Enabled, UncleanElection::Disabled]));
+    C::SetRecoveryStrategy(..) => Destructive, 2, {
+        let strategies = [RecoveryStrategy::Aggressive, RecoveryStrategy::Balanced, RecoveryStrategy::None];
+        C::SetRecoveryStrategy(a.topic(), a.pick(&strategies))
+    };
+}

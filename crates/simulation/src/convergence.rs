@@ -1,0 +1,188 @@
+//! What a cluster has to reach once its faults are repaired.
+
+use highwater_engine::command::{Produce, RecordKey};
+use highwater_engine::consumer::{LogEdge, StartAt};
+use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::reconcile::Discrepancy;
+use highwater_engine::{Cluster, Command, PartitionId};
+use highwater_protocol::RecordId;
+use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
+use highwater_protocol::read::Isolation;
+use highwater_scenario::outcome::user_partitions;
+
+use crate::exceptions;
+use crate::failure::{Checked, Failure, Property, ensure};
+use crate::invariants::is_at_least_once;
+use crate::repair;
+use crate::run::Run;
+use crate::topics::{is_compacted, topic_of};
+
+/// The waits between the operator's visits, in seconds. Together they outlast every timeout.
+const WAITS: [Millis; 12] = [2, 10, 10, 20, 20, 40, 60, 60, 120, 300, 300, 600];
+
+/// What the names of the writes that have to succeed begin with.
+const LAST_WRITE: &str = "last";
+
+/// Waits for the replicas, then writes to every partition and waits for the clients.
+pub(crate) fn check(run: &mut Run) -> Checked {
+    let recovered = eventually(run, replicas_have_recovered)?;
+    if exceptions::quorum_cannot_recover(&run.cluster)
+        || exceptions::has_leader_outside_replicas(&run.cluster)
+    {
+        return Ok(());
+    }
+    recovered?;
+    if run.cluster.consumer().is_none() {
+        let from = StartAt::Edge(LogEdge::Earliest);
+        run.submit(&Command::Consume(PartitionId(0), from, Isolation::ReadUncommitted))?;
+    }
+    // After a gap in its sequence numbers, an idempotent producer loses one more write.
+    write_everywhere(run, "first", 2)?;
+    run.wait(10_000)?;
+    write_everywhere(run, LAST_WRITE, 100)?;
+    eventually(run, |run| {
+        replicas_have_recovered(run)?;
+        clients_have_recovered(run)
+    })??;
+    nothing_is_missing(run)
+}
+
+/// Waits until a check passes, and returns its last result. The outer error is a broken invariant.
+fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked, Failure> {
+    for seconds in WAITS {
+        repair::operate(run)?;
+        run.wait(seconds * 1_000)?;
+        if holds(run).is_ok() {
+            break;
+        }
+    }
+    Ok(holds(run))
+}
+
+fn write_everywhere(run: &mut Run, name: &str, retries: u32) -> Checked {
+    for id in user_partitions(&run.cluster).collect::<Vec<_>>() {
+        let write = write_to(&run.cluster, id, format!("{name}{}", id.0));
+        run.submit(&Command::Produce(Produce { retries, ..write }))?;
+    }
+    Ok(())
+}
+
+fn write_to(cluster: &Cluster, id: PartitionId, name: String) -> Produce {
+    let needs_key = is_compacted(cluster, id);
+    let key =
+        needs_key.then(|| RecordKey { name: format!("k{}", id.0).into(), is_tombstone: false });
+    let partition = if needs_key { topic_of(cluster, id) } else { id };
+    Produce { key, ..Produce::new(name, partition) }
+}
+
+/// A failure with the condition of the scenario language that does not hold.
+#[track_caller]
+fn expect(holds: bool, property: Property, condition: String) -> Checked {
+    if holds {
+        return Ok(());
+    }
+    let message = format!("`{condition}` does not hold after the repairs");
+    Err(Failure::new(property, message).expecting(condition))
+}
+
+fn replicas_have_recovered(run: &Run) -> Checked {
+    let cluster = &run.cluster;
+    let property = Property::ReplicasRecover;
+    let has_controller = cluster.voters().is_empty() || cluster.active_controller().is_some();
+    expect(has_controller, property, "not controller = none".to_owned())?;
+    for broker in cluster.brokers() {
+        ensure!(broker.is_up(), ReplicasRecover, "{:?} is {:?}", broker.id, broker.process);
+    }
+    for id in cluster.partitions() {
+        let name = cluster.config().partition_name(id);
+        let (Some(partition), Some(leader)) = (cluster.registration(id), cluster.acting_leader(id))
+        else {
+            return expect(false, property, format!("not under-min-isr {name}"));
+        };
+        let count = partition.replicas.len();
+        expect(partition.isr.len() == count, property, format!("isr-size {name} = {count}"))?;
+        expect(
+            !partition.is_reassigning(),
+            property,
+            format!("adding {name} = none and removing {name} = none"),
+        )?;
+        expect(!cluster.is_under_min_isr(id), property, format!("not under-min-isr {name}"))?;
+        for follower in &partition.replicas {
+            let offsets =
+                cluster.replica(*follower, id).map(|it| (it.log.high_watermark(), it.log.end()));
+            let end = leader.log.end();
+            ensure!(
+                offsets == Some((end, end)),
+                ReplicasRecover,
+                "{name} ends at {end}, but on {follower:?} HW and end are {offsets:?}"
+            );
+        }
+    }
+    expect(cluster.records_are_quiet(), property, "quiet".to_owned())
+}
+
+fn clients_have_recovered(run: &Run) -> Checked {
+    let cluster = &run.cluster;
+    let property = Property::ClientsRecover;
+    let written = cluster.ledger().batches().map(|(_, batch)| batch);
+    for batch in written.filter(|batch| batch.name.starts_with(LAST_WRITE)) {
+        let is_acked = matches!(batch.outcome, ProduceOutcome::Acked(_));
+        expect(is_acked, property, format!("acked {}", batch.name))?;
+    }
+    if let Some(consumer) = cluster.consumer()
+        && let Some(leader) = cluster.acting_leader(consumer.partition)
+    {
+        let end = match consumer.isolation {
+            Isolation::ReadUncommitted => leader.log.high_watermark(),
+            Isolation::ReadCommitted => cluster.last_stable(leader.broker, consumer.partition),
+        };
+        expect(consumer.position >= end, property, format!("consumed >= {end}"))?;
+    }
+    for group in
+        cluster.groups().filter(|group| !exceptions::group_may_never_finish(cluster, *group))
+    {
+        let prefix = group.name().as_ref().map(|name| format!("group {name} ")).unwrap_or_default();
+        for id in group.partitions() {
+            let name = cluster.config().partition_name(id);
+            let progress = group.reader_of(id).and(group.progress(id));
+            let has_read = progress.is_some_and(|it| it.position == it.end);
+            expect(has_read, property, format!("{prefix}unread {name} = 0"))?;
+            let has_processed = !is_at_least_once(&run.invariants, cluster, group)
+                || group.undone(id).next().is_none();
+            expect(has_processed, Property::AtLeastOnce, format!("{prefix}undone {name} = none"))?;
+        }
+    }
+    let may_be_busy =
+        cluster.groups().any(|group| exceptions::group_may_never_finish(cluster, group));
+    expect(may_be_busy || cluster.is_quiet(), property, "quiet".to_owned())
+}
+
+/// Compares the logs themselves, in case the engine has missed a verdict.
+fn nothing_is_missing(run: &Run) -> Checked {
+    let (cluster, ledger) = (&run.cluster, run.cluster.ledger());
+    for id in cluster.partitions() {
+        let Some(leader) = cluster.acting_leader(id) else { continue };
+        let name = cluster.config().partition_name(id);
+        if run.invariants.is_durable() {
+            let needs_all = |record: &RecordId| {
+                ledger.batch_of(*record).is_some_and(|(id, _)| ledger.batch(id).acks == Acks::All)
+            };
+            let missing = cluster.discrepancies(id, Discrepancy::Missing).unwrap_or_default();
+            expect(
+                !missing.iter().any(needs_all),
+                Property::NoLoss,
+                format!("missing {name} = none"),
+            )?;
+        }
+        if run.invariants.requires(Property::NoDivergence) {
+            for replica in cluster.brokers().iter().filter_map(|broker| broker.replica(id)) {
+                let (from, to) = (leader.log.start().max(replica.log.start()), leader.log.end());
+                let mut pairs = leader.log.range(from, to).iter().zip(replica.log.range(from, to));
+                let agrees = pairs.all(|(ours, theirs)| ours.agrees_with(*theirs));
+                ensure!(agrees, NoDivergence, "{name} differs on {:?}", replica.broker);
+            }
+        }
+    }
+    Ok(())
+}

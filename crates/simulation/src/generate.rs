@@ -1,0 +1,165 @@
+//! Turns a seed into the text of a scenario.
+
+use std::rc::Rc;
+
+use highwater_engine::command::{Produce, ProducerCommand};
+use highwater_engine::{Cluster, Command, Event, Fact};
+use highwater_protocol::Generation;
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Scenario;
+use highwater_scenario::format::format_command;
+
+use crate::commands::{Arguments, Family, KINDS};
+use crate::failure::catch_panic;
+use crate::random::Random;
+use crate::{run, setup};
+
+/// The longest waits after a command, in ms. A seed takes one row, and each wait one of its limits.
+const PACES: [&[u32]; 3] = [
+    &[0, 60, 60, 60, 1_200, 1_200, 1_200, 12_000, 12_000, 40_000],
+    &[0, 30, 60, 400, 400, 400, 4_000, 4_000],
+    &[60, 1_200, 8_000, 12_000],
+];
+
+/// Longer than a broker's session usually lasts, in ms.
+const TRANSITION_WAIT_MAX: Millis = 12_000;
+
+/// Which faults a seed may choose.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Faults {
+    /// All of them.
+    Any,
+    /// None that destroys data: no power cut, new disk or unclean election.
+    Survivable,
+}
+
+/// The scenario of a seed, in this generation or in one that the seed chooses.
+pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults) -> String {
+    let mut random = Random::new(seed);
+    let chosen =
+        random.pick(&[&Generation::ALL[..], &Generation::ALL[3..], &[Generation::Elr]].concat());
+    let generation = generation.unwrap_or(chosen);
+    let families = families(&mut random, generation, faults);
+    let mut text =
+        format!("scenario seed-{seed}{}", setup::lines(&mut random, generation, &families));
+    // A `grow` line makes room for the partitions that commands can add.
+    let room = if families.contains(&Family::Admin) {
+        format!("grow {} to=4", setup::TOPIC)
+    } else {
+        String::new()
+    };
+    // Whatever fails here fails again when the text is played, and is reported there.
+    let _ = catch_panic(|| {
+        let (scenario, cluster) = run::deploy(&format!("{text}{room}"))?;
+        add_commands(&mut text, &mut random, &families, &scenario, cluster);
+        Ok(())
+    });
+    text
+}
+
+fn families(random: &mut Random, generation: Generation, faults: Faults) -> Vec<Family> {
+    let mut families = vec![Family::Clients, Family::Brokers];
+    for (family, one_in, is_possible) in [
+        (Family::Network, 1, !random.one_in(4)),
+        (Family::Machines, 3, true),
+        (Family::Admin, 3, true),
+        (Family::Traffic, 6, true),
+        (Family::Transactions, 3, generation.has_transactions()),
+        (Family::Quorum, 3, !generation.uses_zookeeper()),
+        (Family::Groups, 3, true),
+        (Family::Retention, 5, true),
+        (Family::Destructive, 3, faults == Faults::Any),
+    ] {
+        if random.one_in(one_in) && is_possible {
+            families.push(family);
+        }
+    }
+    if families.contains(&Family::Groups) && random.one_in(2) {
+        families.push(Family::Applications);
+    }
+    families
+}
+
+/// Plays the commands as it chooses them, so that each fits the state that it meets.
+fn add_commands(
+    text: &mut String,
+    random: &mut Random,
+    families: &[Family],
+    scenario: &Scenario,
+    mut cluster: Cluster,
+) {
+    let mut kinds = Vec::new();
+    for family in families {
+        let emphasis = random.pick(&[1, 1, 1, 3]);
+        for kind in KINDS.iter().filter(|kind| kind.family == *family) {
+            kinds.extend(std::iter::repeat_n(kind, kind.weight * emphasis));
+        }
+    }
+    let (pace, is_reactive) = (random.pick(&PACES), random.one_in(2));
+    let mut transactions: Vec<Rc<str>> = Vec::new();
+    for number in 0..random.number(20..=100) {
+        let choose = random.pick(&kinds).choose;
+        let arguments =
+            &mut Arguments { random, cluster: &cluster, number, transactions: &transactions };
+        let command = choose(arguments);
+        let events = &mut Vec::new();
+        if cluster.check(&command).is_err() {
+            continue;
+        }
+        *text += &format!("{}\n", format_command(scenario, &command));
+        cluster.submit(&command, events).expect("the command was checked");
+        if let Command::Produce(Produce { transaction: Some(name), .. })
+        | Command::Producer(ProducerCommand::Begin { name, .. }) = command
+            && !transactions.contains(&name)
+        {
+            transactions.push(name);
+        }
+        let start = cluster.now();
+        let longest = random.pick(pace);
+        if longest == 0 {
+            let steps = random.number(0..=6);
+            (0..steps).for_each(|_| _ = cluster.step(events));
+            if steps > 0 {
+                *text += &format!("steps {steps}\n");
+            }
+            continue;
+        }
+        let mut until = start + Millis::from(random.number(1..=longest));
+        if is_reactive && !random.one_in(4) {
+            until = next_transition(&cluster).unwrap_or(until) + random.pick(&[0, 1, 10, 10, 20]);
+        }
+        *text += &format!("wait {}ms\n", until - start);
+        if !advance(&mut cluster, until, |_| false) {
+            // Time stands still, which playing the text reports.
+            return;
+        }
+    }
+}
+
+/// When a write is next acknowledged or a broker next changes its role, if that is soon. A fault at such a
+/// moment meets replicas that disagree.
+fn next_transition(cluster: &Cluster) -> Option<Millis> {
+    let is_transition = |event: &Event| {
+        matches!(
+            event.fact,
+            Fact::Acked { .. } | Fact::BecameLeader { .. } | Fact::BecameFollower { .. }
+        )
+    };
+    let (mut future, until) = (cluster.clone(), cluster.now() + TRANSITION_WAIT_MAX);
+    advance(&mut future, until, is_transition);
+    Some(future.now()).filter(|at| *at < until)
+}
+
+/// Steps up to a time, or to the first event that is wanted. Returns false if the steps do not end.
+fn advance(cluster: &mut Cluster, until: Millis, is_wanted: impl Fn(&Event) -> bool) -> bool {
+    let mut events = Vec::new();
+    (0..run::STEPS_AT_ONCE_MAX).any(|_| {
+        events.clear();
+        if cluster.next_at().is_none_or(|at| at > until) {
+            cluster.run_until(until, &mut events);
+            return true;
+        }
+        cluster.step(&mut events);
+        events.iter().any(&is_wanted)
+    })
+}

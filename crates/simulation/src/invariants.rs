@@ -1,0 +1,101 @@
+//! What has to hold after every step.
+
+mod groups;
+mod logs;
+mod quorum;
+mod records;
+
+use highwater_engine::application::ApplicationCommand;
+use highwater_engine::{Cluster, Command, Event, Stop};
+use highwater_protocol::Generation;
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::lag::Millis;
+
+pub(crate) use groups::is_at_least_once;
+
+use crate::commands::{Family, kind_of};
+use crate::failure::{Checked, Property, ensure};
+
+/// What the checks remember of a run.
+pub(crate) struct Invariants {
+    generation: Generation,
+    /// A property that is required even of a generation that lacks it.
+    also_required: Option<Property>,
+    /// Whether something was done after which Kafka may lose committed records.
+    pub(crate) may_lose_records: bool,
+    /// Whether an application has moved its position, or replaced its state.
+    pub(crate) has_sought: bool,
+    now: Millis,
+    events: u32,
+    logs: logs::Logs,
+    records: records::Records,
+    quorum: quorum::Quorum,
+    groups: groups::Groups,
+}
+
+impl Invariants {
+    pub(crate) fn new(cluster: &Cluster, also_required: Option<Property>) -> Invariants {
+        let is_unclean = |id| cluster.unclean_election(id) == Some(UncleanElection::Enabled);
+        Invariants {
+            generation: cluster.generation(),
+            also_required,
+            may_lose_records: cluster.partitions().any(is_unclean),
+            has_sought: false,
+            now: cluster.now(),
+            events: cluster.event_count(),
+            logs: Default::default(),
+            records: Default::default(),
+            quorum: Default::default(),
+            groups: Default::default(),
+        }
+    }
+
+    /// Notes a command that the cluster has accepted.
+    pub(crate) fn note_command(&mut self, command: &Command, cluster: &Cluster) {
+        self.may_lose_records |= match command {
+            // Hazards 1 to 4 of docs/hazards.md.
+            Command::Reassign(..) | Command::SetMinInsyncReplicas(..) => {
+                cluster.generation().has_elr()
+            }
+            // On a combined node these also hit the broker.
+            Command::StopController(_, Stop::PowerCut) | Command::ReplaceControllerDisk(_) => {
+                cluster.deployment().is_combined
+            }
+            _ => kind_of(command).1 == Family::Destructive,
+        };
+        self.has_sought |= matches!(
+            command,
+            Command::Application(
+                ApplicationCommand::Seek(..) | ApplicationCommand::LoadSnapshot(_)
+            )
+        );
+    }
+
+    /// Whether the run must have one of the properties that took KIP-101, KIP-279 and KIP-320 to reach.
+    pub(crate) fn requires(&self, property: Property) -> bool {
+        self.generation >= Generation::Kip320 || self.also_required == Some(property)
+    }
+
+    /// Whether every record that was acknowledged with `acks=all` has to survive.
+    pub(crate) fn is_durable(&self) -> bool {
+        self.requires(Property::NoLoss) && !self.may_lose_records
+    }
+
+    /// Checks the state after a step, and the events of that step.
+    pub(crate) fn check(&mut self, cluster: &Cluster, events: &[Event]) -> Checked {
+        ensure!(self.now <= cluster.now(), EventOrder, "time goes back from {} ms", self.now);
+        self.now = cluster.now();
+        for event in events {
+            ensure!(event.id.0 == self.events, EventOrder, "{event:?} is out of order");
+            let has_earlier_cause = event.cause.is_none_or(|cause| cause < event.id);
+            ensure!(has_earlier_cause, EventOrder, "{event:?} precedes its cause");
+            self.events += 1;
+            records::check_verdict(self, cluster, event)?;
+            self.records.check(cluster, event)?;
+        }
+        self.logs.check(cluster)?;
+        self.quorum.check(cluster, events)?;
+        self.groups.note(cluster, events);
+        groups::check(self, cluster, events)
+    }
+}

@@ -1,0 +1,46 @@
+//! Agreement among the controllers.
+
+use std::collections::BTreeMap;
+
+use highwater_engine::{Cluster, Event, Fact};
+use highwater_protocol::log::Entry;
+use highwater_protocol::quorum::{VoterRole, VoterSet, is_majority};
+use highwater_protocol::{BrokerId, LeaderEpoch};
+
+use crate::failure::{Checked, ensure};
+
+#[derive(Default)]
+pub(super) struct Quorum {
+    /// The metadata records that any controller has seen committed.
+    committed: Vec<Entry>,
+    /// Who led in each epoch, even if no other controller has heard of it.
+    leaders: BTreeMap<LeaderEpoch, BrokerId>,
+    has_replaced_disk: bool,
+}
+
+impl Quorum {
+    pub(super) fn check(&mut self, cluster: &Cluster, events: &[Event]) -> Checked {
+        let voters = || cluster.voters().iter().map(|node| &node.voter);
+        for voter in voters() {
+            let committed = &voter.log.entries()[..voter.log.high_watermark().0 as usize];
+            let common = committed.len().min(self.committed.len());
+            let agrees = committed[..common] == self.committed[..common];
+            ensure!(agrees, QuorumAgreement, "c{} has committed other records", voter.id.0);
+            self.committed.extend_from_slice(&committed[common..]);
+            if matches!(voter.role, VoterRole::Leader { .. }) {
+                let first = *self.leaders.entry(voter.epoch).or_insert(voter.id);
+                ensure!(first == voter.id, QuorumAgreement, "two leaders in epoch {}", voter.epoch);
+            }
+        }
+        // The next leader needs the vote of a controller that has them. A replaced disk takes its copy away.
+        self.has_replaced_disk |=
+            events.iter().any(|event| matches!(event.fact, Fact::ControllerEmptied { .. }));
+        let founders = voters().next().map(|voter| voter.founders);
+        let Some(founders) = founders.filter(|_| !self.has_replaced_disk) else { return Ok(()) };
+        let changed = self.committed.iter().rev().find_map(|it| VoterSet::named_by(it.record));
+        let holders = voters().filter(|it| it.log.entries().starts_with(&self.committed));
+        let is_kept = is_majority(holders.count(), changed.map_or(founders, VoterSet::ids));
+        ensure!(is_kept, QuorumAgreement, "committed metadata is not on a majority");
+        Ok(())
+    }
+}

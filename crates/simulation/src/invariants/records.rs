@@ -1,0 +1,71 @@
+//! Lost, divergent and duplicated records.
+
+use std::collections::BTreeMap;
+
+use highwater_engine::ledger::BatchId;
+use highwater_engine::verdict::Verdict;
+use highwater_engine::{Cluster, Event, Fact};
+use highwater_protocol::produce::Acks;
+use highwater_protocol::producer_state::NumberedBatch;
+use highwater_protocol::{Generation, Offset};
+
+use super::Invariants;
+use crate::exceptions;
+use crate::failure::{Checked, Failure, Property, ensure};
+
+/// Fails for a verdict of the engine that Kafka rules out in this run.
+pub(super) fn check_verdict(run: &Invariants, cluster: &Cluster, event: &Event) -> Checked {
+    let Fact::Broken(verdict) = &event.fact else { return Ok(()) };
+    let message = format!("{verdict:?}");
+    match verdict {
+        Verdict::AckedRecordLost(loss) if loss.acks == Acks::All && run.is_durable() => {
+            Err(Failure::new(Property::NoLoss, message).expecting("verdicts = 0".to_owned()))
+        }
+        Verdict::ConsumedRecordLost { .. } if run.is_durable() => {
+            Err(Failure::new(Property::NoLoss, message).expecting("verdicts = 0".to_owned()))
+        }
+        Verdict::Diverged { partition, .. } if run.requires(Property::NoDivergence) => {
+            let name = cluster.config().partition_name(*partition);
+            Err(Failure::new(Property::NoDivergence, message)
+                .expecting(format!("not diverged {name}")))
+        }
+        Verdict::TransactionEndedEarly { .. } if cluster.generation() >= Generation::Elr => {
+            Err(Failure::new(Property::TransactionIsolation, message)
+                .expecting("verdicts = 0".to_owned()))
+        }
+        // Kafka allows these. The order of a key depends on the application's workers.
+        Verdict::AckedRecordLost(_)
+        | Verdict::ConsumedRecordLost { .. }
+        | Verdict::Diverged { .. }
+        | Verdict::TransactionEndedEarly { .. }
+        | Verdict::HighWatermarkWentBack { .. }
+        | Verdict::KeyOrderBroken { .. } => Ok(()),
+    }
+}
+
+#[derive(Default)]
+pub(super) struct Records {
+    /// Where each idempotent batch was appended, and with which producer epoch and sequence numbers.
+    appends: BTreeMap<BatchId, Vec<(Offset, NumberedBatch)>>,
+}
+
+impl Records {
+    /// Fails when a leader appends an idempotent batch that its log already has.
+    pub(super) fn check(&mut self, cluster: &Cluster, event: &Event) -> Checked {
+        let Fact::Appended { batch: id, broker, first, .. } = event.fact else { return Ok(()) };
+        let batch = cluster.ledger().batch(id);
+        let (Some(numbers), Some(replica)) =
+            (batch.numbered, cluster.replica(broker, batch.partition))
+        else {
+            return Ok(());
+        };
+        let appends = self.appends.entry(id).or_default();
+        let is_repeated = appends.iter().any(|(offset, earlier)| {
+            let is_in_log = replica.log.entry(*offset).is_some_and(|it| it.record == batch.first);
+            *offset < first && is_in_log && !exceptions::is_renumbered(*earlier, numbers)
+        });
+        ensure!(!is_repeated, NoDuplicate, "{} is appended again as {numbers:?}", batch.name);
+        appends.push((first, numbers));
+        Ok(())
+    }
+}

@@ -1,0 +1,120 @@
+//! Undoes every fault, as an operator would.
+
+use highwater_engine::application::ApplicationCommand;
+use highwater_engine::command::{Election, ProducerCommand};
+use highwater_engine::host::HostAction;
+use highwater_engine::{Cluster, Command, Fact, Stop};
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::isr::BrokerStanding;
+
+use crate::exceptions;
+use crate::failure::Checked;
+use crate::run::Run;
+use crate::topics::topic_of;
+
+/// Ends the faults that last until somebody ends them. Processes are started by [`operate`].
+pub(crate) fn repair(run: &mut Run) -> Checked {
+    let cluster = &run.cluster;
+    let mut commands: Vec<Command> =
+        cluster.cut_links().map(|(a, b)| Command::HealLink(a, b)).collect();
+    commands.extend(cluster.has_traffic().then_some(Command::StopTraffic));
+    commands.push(Command::Producer(ProducerCommand::Start));
+    for broker in cluster.brokers() {
+        let actions = [HostAction::Resume, HostAction::RepairDisk, HostAction::Throttle(None)];
+        commands.extend(actions.map(|action| Command::Host(broker.id, action)));
+        commands.extend((broker.slow > 0).then_some(Command::Slow(broker.id, 0)));
+    }
+    let slow = cluster.members().iter().filter(|member| member.slow > 0);
+    commands.extend(slow.map(|member| Command::SlowMember(member.id.consumer, 0)));
+    let closed = cluster.publisher().gates.iter().filter(|(_, is_closed)| **is_closed);
+    commands.extend(closed.map(|(id, _)| Command::Application(ApplicationCommand::OpenGate(*id))));
+    commands.iter().try_for_each(|command| run.submit(command))
+}
+
+/// Does what the cluster needs from an operator now. It is repeated, because a process may exit again.
+pub(crate) fn operate(run: &mut Run) -> Checked {
+    let mut commands = zookeeper_repairs(run);
+    commands.extend(starts(&run.cluster));
+    if commands.is_empty() {
+        commands = partition_repairs(run);
+    }
+    commands.extend(member_repairs(&run.cluster));
+    commands.iter().try_for_each(|command| run.submit(command))
+}
+
+fn starts(cluster: &Cluster) -> Vec<Command> {
+    let stopped = cluster.voters().iter().filter(|node| !node.is_up);
+    let mut commands: Vec<_> =
+        stopped.map(|node| Command::StartController(node.voter.id)).collect();
+    for broker in cluster.brokers() {
+        if !broker.has_process() {
+            commands.push(Command::Start(broker.id));
+        } else if cluster.partitions().any(|id| cluster.hosts().is_offline(broker.id, id)) {
+            commands.push(Command::Restart(broker.id, Stop::Clean));
+        }
+    }
+    commands
+}
+
+/// What the releases before `kip320` need.
+fn zookeeper_repairs(run: &Run) -> Vec<Command> {
+    let cluster = &run.cluster;
+    let mut commands = Vec::new();
+    for event in &run.events {
+        let command = match event.fact {
+            // A follower halts at every start while its log is longer than the leader's.
+            Fact::CutRefused { partition, .. }
+                if cluster.unclean_election(partition) == Some(UncleanElection::Disabled) =>
+            {
+                Command::SetUncleanElection(topic_of(cluster, partition), UncleanElection::Enabled)
+            }
+            // A controller that has missed a restart still takes the broker for one that is shutting down.
+            Fact::RestartUnnoticed { broker }
+                if cluster.broker(broker).is_some_and(|it| it.is_up())
+                    && !matches!(cluster.standing(broker), BrokerStanding::Active(_)) =>
+            {
+                Command::Stop(broker, Stop::Crash)
+            }
+            _ => continue,
+        };
+        if !commands.contains(&command) {
+            commands.push(command);
+        }
+    }
+    commands
+}
+
+fn partition_repairs(run: &Run) -> Vec<Command> {
+    let cluster = &run.cluster;
+    let mut commands = Vec::new();
+    for id in cluster.partitions() {
+        let Some(partition) = cluster.registration(id) else { continue };
+        if partition.leader.is_none() {
+            // Any other partition has to get a leader by itself.
+            if run.invariants.may_lose_records {
+                commands.push(Command::Elect(id, Election::Unclean));
+            }
+        } else if partition.adding.iter().any(|added| partition.removing.contains(added)) {
+            // A second reassignment has removed what the first one adds. Kafka never completes that.
+            commands.push(Command::CancelReassignment(id));
+        } else if partition.replicas.len() < cluster.min_insync_replicas(id).into() {
+            commands.push(Command::SetMinInsyncReplicas(topic_of(cluster, id), 1));
+        }
+    }
+    commands
+}
+
+fn member_repairs(cluster: &Cluster) -> Vec<Command> {
+    let mut commands = Vec::new();
+    for group in
+        cluster.groups().filter(|group| !exceptions::group_may_never_finish(cluster, *group))
+    {
+        if !group.members().any(|member| member.is_up) {
+            commands.extend(group.members().next().map(|it| Command::StartMember(it.id.consumer)));
+        }
+        let paused = group.members().filter(|member| member.is_up && member.is_paused());
+        let resume = |id| Command::Application(ApplicationCommand::Resume(id));
+        commands.extend(paused.map(|member| resume(member.id.consumer)));
+    }
+    commands
+}

@@ -1,0 +1,140 @@
+//! Chooses a cluster and its settings, as the setup lines of a scenario.
+
+use std::fmt::{Display, Write};
+
+use highwater_protocol::Generation;
+
+use crate::commands::Family;
+use crate::random::Random;
+
+/// The topic that every cluster has.
+pub(crate) const TOPIC: &str = "t";
+
+/// The setup lines for a run with these families of commands.
+pub(crate) fn lines(random: &mut Random, generation: Generation, families: &[Family]) -> String {
+    let mut setup = Setup { random, families, text: String::new() };
+    let brokers = setup.random.pick(&[1, 2, 2, 3, 3, 3, 3, 3, 4, 5]);
+    setup.cluster(generation, brokers);
+    setup.timings();
+    setup.topic(TOPIC, brokers);
+    if setup.random.one_in(4) {
+        setup.topic("u", brokers);
+    }
+    if families.contains(&Family::Groups) {
+        setup.group();
+    }
+    if setup.random.one_in(2) {
+        setup.line(format_args!("preload {TOPIC}-0 name=old records=3 epoch=2"));
+    }
+    setup.text + "\n"
+}
+
+struct Setup<'a> {
+    random: &'a mut Random,
+    families: &'a [Family],
+    text: String,
+}
+
+impl Setup<'_> {
+    fn line(&mut self, start: impl Display) {
+        let _ = write!(self.text, "\n{start}");
+    }
+
+    /// Adds a setting to the current line.
+    fn set<T: Display + Clone>(&mut self, name: &str, values: &[T]) {
+        let _ = write!(self.text, " {name}={}", self.random.pick(values));
+    }
+
+    /// Adds a setting once in `count` times, and says whether it did.
+    fn sometimes<T: Display + Clone>(&mut self, count: u32, name: &str, values: &[T]) -> bool {
+        let is_set = self.random.one_in(count);
+        if is_set {
+            self.set(name, values);
+        }
+        is_set
+    }
+
+    fn cluster(&mut self, generation: Generation, brokers: u32) {
+        self.line(format_args!("cluster generation={generation}"));
+        let ids: Vec<String> = (1..=brokers).map(|id| (100 + id).to_string()).collect();
+        if !self.sometimes(5, "brokers", &[ids.join(",")]) {
+            self.set("brokers", &[brokers]);
+        }
+        if self.families.contains(&Family::Quorum) {
+            if brokers < 2 || !self.sometimes(4, "process.roles", &["broker,controller"]) {
+                self.set("controllers", &[2, 3, 3, 3, 4, 5, 5]);
+            }
+            self.sometimes(4, "quorum", &["static"]);
+        }
+        if self.families.contains(&Family::Machines) {
+            self.sometimes(2, "log.dirs", &[2, 3]);
+        }
+        if brokers > 1 {
+            let racks = ["a,b", "a,b,c"];
+            self.sometimes(3, "broker.rack", &racks[..racks.len().min(brokers as usize - 1)]);
+        }
+        self.sometimes(6, "min.insync.replicas", &[brokers.min(2)]);
+        self.sometimes(6, "placement", &[1, 5, 17]);
+    }
+
+    fn timings(&mut self) {
+        // Controllers that are far apart often ask for votes at the same time.
+        let is_far = self.families.contains(&Family::Quorum) && self.random.one_in(2);
+        let delay = if is_far { self.random.number(10..=400) } else { self.random.number(1..=40) };
+        if is_far || self.random.one_in(4) {
+            self.line(format_args!("set network.delay.ms={delay}"));
+        }
+        for (name, values) in [
+            ("replica.lag.time.max.ms", [4_000, 10_000]),
+            ("replica.high.watermark.checkpoint.interval.ms", [500, 60_000]),
+            ("broker.session.timeout.ms", [6_000, 18_000]),
+            ("request.timeout.ms", [3_000, 10_000]),
+            ("delivery.timeout.ms", [35_000, 60_000]),
+            ("transaction.timeout.ms", [5_000, 20_000]),
+        ] {
+            if self.random.one_in(5) {
+                self.line("set");
+                self.set(name, &values);
+            }
+        }
+    }
+
+    fn topic(&mut self, name: &str, brokers: u32) {
+        self.line(format_args!("topic {name}"));
+        let replicas = self.random.pick(&[1, 2, 2, 3, 3, 3, 3, 4]).min(brokers);
+        self.set("rf", &[replicas]);
+        self.set("partitions", &[1, 1, 2, 2, 3]);
+        self.set("min.insync.replicas", &[1, 1, replicas.min(2), replicas.min(2), replicas]);
+        let is_unclean = self.families.contains(&Family::Destructive) && self.random.one_in(2);
+        self.set("unclean.leader.election.enable", &[is_unclean]);
+        if self.families.contains(&Family::Retention) {
+            self.set("segment.records", &[1, 2, 5]);
+            if self.sometimes(2, "cleanup.policy", &["compact", "compact,delete"]) {
+                self.sometimes(2, "delete.retention.ms", &[10_000]);
+                self.sometimes(4, "min.compaction.lag.ms", &[5_000]);
+                self.sometimes(4, "max.compaction.lag.ms", &[20_000]);
+            }
+            self.sometimes(2, "retention.ms", &[5_000, 60_000]);
+            self.sometimes(3, "retention.records", &[3, 10]);
+        }
+    }
+
+    fn group(&mut self) {
+        self.line(format_args!("group {TOPIC}"));
+        self.set("consumers", &[1, 2, 2, 3]);
+        self.set("auto.offset.reset", &["earliest", "earliest", "earliest", "latest", "none"]);
+        self.set("each", &["0ms", "30ms", "1s", "1s"]);
+        self.sometimes(3, "commit", &["before", "auto"]);
+        self.sometimes(3, "queue", &[1, 2, 4]);
+        self.sometimes(4, "workers", &[2, 3]);
+        self.sometimes(3, "static", &[true]);
+        self.sometimes(2, "partition.assignment.strategy", &["sticky", "cooperative-sticky"]);
+        self.sometimes(2, "group.protocol", &["consumer"]);
+        self.sometimes(2, "session.timeout.ms", &[6_000, 10_000]);
+        self.sometimes(2, "max.poll.interval.ms", &[30_000]);
+        if self.sometimes(6, "fails", &[0, 2, 4]) {
+            self.sometimes(2, "retries", &[2]);
+            self.set("dead-letter", &[true, false]);
+        }
+    }
+}

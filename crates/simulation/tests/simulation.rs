@@ -1,0 +1,88 @@
+//! The simulation on fixed seeds, on the bugs of old Kafka releases, and on what it has found before.
+
+use std::fs;
+use std::rc::Rc;
+
+use highwater_engine::verdict::{LostBy, Verdict};
+use highwater_protocol::Generation;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, parse};
+use highwater_simulation::{Faults, Property, Simulation, find_historical_bug};
+
+#[test]
+fn fixed_seeds_pass_and_reach_every_command_and_event() {
+    let mut simulation = Simulation::default();
+    for seed in 0..1_200 {
+        if let Err(found) = simulation.run(seed) {
+            panic!("seed {seed} failed:\n{}", simulation.shrink(found));
+        }
+    }
+    assert_eq!(simulation.coverage.missing(), [""; 0], "never reached");
+}
+
+fn play(text: &str) -> Timeline {
+    let run =
+        Timeline::play_strict(Rc::new(parse(text).expect(text)), Overrides::NONE).expect(text);
+    assert_eq!(*run.script_end(), ScriptEnd::Finished, "{text}");
+    run
+}
+
+fn outcomes(run: &Timeline) -> Vec<Held> {
+    run.expectations().iter().map(|expectation| expectation.held).collect()
+}
+
+/// Finds a bug, checks that the printed scenario is short and reproduces it, and that `kip320` does not have it.
+fn find(generation: Generation, property: Property, faults: Faults) -> Timeline {
+    let found =
+        find_historical_bug(generation, property, faults, 0..5_000).expect("a seed finds it");
+    let text = found.to_string();
+    assert_eq!(found.failure.property, property, "{text}");
+    assert!(text.lines().count() <= 40, "{text}");
+    let fixed = text.replace(&format!("generation={generation}"), "generation=kip320");
+    if let Err(found) = Simulation::default().replay(&fixed) {
+        panic!("{found}");
+    }
+    let run = play(&text);
+    assert_eq!(outcomes(&run), [Held::No], "{text}");
+    run
+}
+
+#[test]
+fn kafka_0_10_truncates_an_acknowledged_record_although_no_disk_loses_data() {
+    let run = find(Generation::Hw, Property::NoLoss, Faults::Survivable);
+    assert!(run.last().verdicts().iter().any(|(_, verdict)| matches!(
+        verdict,
+        Verdict::AckedRecordLost(loss) if loss.acks == Acks::All && matches!(loss.by, LostBy::Removal(..))
+    )));
+}
+
+#[test]
+fn kafka_0_10_diverges_although_no_disk_loses_data() {
+    assert!(find(Generation::Hw, Property::NoDivergence, Faults::Survivable).outcome().diverged);
+}
+
+#[test]
+fn kafka_0_11_diverges_although_no_disk_loses_data() {
+    assert!(
+        find(Generation::Kip101, Property::NoDivergence, Faults::Survivable).outcome().diverged
+    );
+}
+
+#[test]
+fn kafka_2_0_still_diverges() {
+    assert!(find(Generation::Kip279, Property::NoDivergence, Faults::Any).outcome().diverged);
+}
+
+#[test]
+fn what_was_found_stays_fixed() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/regressions");
+    let files: Vec<_> = fs::read_dir(folder).expect(folder).flatten().collect();
+    assert!(!files.is_empty());
+    for file in files {
+        let text = fs::read_to_string(file.path()).expect(folder);
+        if let Err(found) = Simulation::default().replay(&text) {
+            panic!("{found}");
+        }
+        assert!(outcomes(&play(&text)).iter().all(|held| *held == Held::Yes), "{text}");
+    }
+}
