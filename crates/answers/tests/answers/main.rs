@@ -2,7 +2,6 @@
 #![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 mod plots;
-mod random;
 mod record;
 mod rules;
 mod runs;
