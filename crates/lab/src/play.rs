@@ -136,7 +136,7 @@ pub(crate) fn play(
         }
         let members = stage.played.cluster.running_members();
         let held_back =
-            unheard::hold_back(&scenario.script()[place..], members, &scenario.brokers())?;
+            unheard::hold_back(&scenario.script()[place..], members, scenario.brokers())?;
         if let Some((late, end)) = held_back {
             stage.late = Some((late, place + end));
         }

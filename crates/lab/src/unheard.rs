@@ -126,7 +126,7 @@ mod tests {
                  produce m\nuntil {condition}\ncut 0 producer\n"
             );
             let scenario = highwater_scenario::model::Scenario::parse(&text).unwrap();
-            loses_answer_of(from_write(&scenario.script()))
+            loses_answer_of(from_write(scenario.script()))
         };
         assert_eq!(lost("has 0 m"), Some(BrokerId(0)));
         assert_eq!(lost("acked m"), None);
@@ -140,7 +140,7 @@ mod tests {
                  produce m\nuntil has 0 m\n{rest}\n"
             );
             let scenario = highwater_scenario::model::Scenario::parse(&text).unwrap();
-            loses_copies_of(from_write(&scenario.script()))
+            loses_copies_of(from_write(scenario.script()))
         };
         let both = "stop 1 crash\nstop 2 crash\nuntil isr = 0\nexpect not has 1 m";
         assert_eq!(lost(both), Some((BrokerId(0), 3)));

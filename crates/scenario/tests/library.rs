@@ -195,7 +195,7 @@ fn slugs_are_unique_and_are_the_scenarios_own() {
     let slugs: Vec<&str> = library::slugs().collect();
     for (index, slug) in slugs.iter().enumerate() {
         assert!(!slugs[..index].contains(slug), "{slug}");
-        assert_eq!(&*load(slug).slug(), *slug);
+        assert_eq!(load(slug).slug(), *slug);
     }
     assert_eq!(load("rolling-restart-epoch").generation(), Generation::Kip320);
     assert!(library::text("no-such-scenario").is_none());

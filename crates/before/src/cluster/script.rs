@@ -227,7 +227,7 @@ impl Script {
             match step {
                 Step::Run(command) => self.push(Action::Command(self.command(command)?)),
                 Step::Rejected(command) => {
-                    self.expect(Claim::CommandRefused(self.command(command)?.into(), None))
+                    self.expect(Claim::CommandRefused(self.command(command)?, None))
                 }
                 Step::Settle => self
                     .push(Action::Until(Condition { polarity: Polarity::Is, claim: Claim::Quiet })),
