@@ -151,7 +151,11 @@ fn check_marks(slug: &str, moment: Moment<'_>) {
     for broker in moment.cluster().brokers() {
         for partition in broker.replicas.keys() {
             for kind in ["hw", "leo", "epoch", "isr"] {
-                let mark = format!("{kind}-{}-{}", broker.id.0, partition.0);
+                let mark = format!(
+                    "{kind}-{}-{}",
+                    moment.timeline.model().node_id(broker.id),
+                    partition.0
+                );
                 let answer = why::mark(moment, &mark);
                 let answer = answer.unwrap_or_else(|| panic!("{slug}: {mark} has no answer"));
                 let steps = steps(&answer);

@@ -168,12 +168,12 @@ fn everything_of_the_library_can_be_inspected() {
             let moment = at(timeline, position);
             whole(name, moment, |moment| inspect(moment, "cluster").expect("a cluster"));
             for broker in timeline.last().brokers() {
-                let mark = Mark::Broker(broker.id.0).text();
+                let mark = Mark::Broker(broker.id.0).name(timeline.model().node_ids());
                 whole(name, moment, |moment| inspect(moment, &mark).expect("a broker"));
                 for partition in broker.replicas.keys() {
                     let mark = Mark::EpochCache { broker: broker.id.0, partition: partition.0 };
                     if timeline.state_at(position).replica(broker.id, *partition).is_some() {
-                        let mark = mark.text();
+                        let mark = mark.name(timeline.model().node_ids());
                         whole(name, moment, |moment| inspect(moment, &mark).expect("a cache"));
                     }
                 }

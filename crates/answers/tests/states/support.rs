@@ -64,6 +64,6 @@ pub(crate) fn whole(name: &str, moment: Moment<'_>, ask: impl Fn(Moment<'_>) -> 
 /// Whether what follows a brace is a set of brokers, or a file of JSON.
 fn is_set(rest: &str) -> bool {
     let inside = rest.split('}').next().unwrap_or_default();
-    let numbers = inside.split(", ").all(|id| id.parse::<u8>().is_ok());
+    let numbers = inside.split(", ").all(|id| id.parse::<u32>().is_ok());
     inside.is_empty() || numbers || inside.starts_with("\"version\":0")
 }

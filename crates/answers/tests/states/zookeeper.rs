@@ -80,7 +80,8 @@ fn no_word_of_kraft_is_said_in_a_release_with_zookeeper() {
                 for position in positions(&timeline) {
                     let moment = Moment { timeline: &timeline, position, lang };
                     let brokers = timeline.last().brokers().iter();
-                    let marks = brokers.map(|broker| format!("broker-{}", broker.id));
+                    let marks = brokers
+                        .map(|broker| format!("broker-{}", timeline.model().node_id(broker.id)));
                     for mark in marks.chain(["cluster".to_owned()]) {
                         let mut answer = inspect::inspect(moment, &mark).expect(&mark);
                         // The run as a scenario is the author's text, and must be exactly that.

@@ -60,7 +60,7 @@ fn a_state_that_cannot_be_recreated_opens_and_says_so() {
 #[test]
 fn racks_stay_apart_whatever_their_names() {
     for (racks, expected) in
-        [("1=서울 2=부산", "broker.rack=r2,r1 "), ("1=/dc/a 2=b_1", "broker.rack=/dc/a,b_1 ")]
+        [("1=서울 2=부산", "broker.rack=r2,r1\n"), ("1=/dc/a 2=b_1", "broker.rack=/dc/a,b_1\n")]
     {
         let analysis = analysis(&topic("a", 2, &["1,2/1,2"]), json!({"racks": racks})).unwrap();
         let script = analysis.scenario(0, Lang::En).unwrap();

@@ -28,19 +28,19 @@ fn assert_setup(text: &str, part: &str) {
 fn a_file_becomes_its_cluster() {
     assert_setup(
         COMPOSE,
-        "brokers=1,2,3 generation=elr controllers=3 quorum=static process.roles=broker,controller broker.rack=east,east,west\ntopic orders partitions=1 rf=3 min.insync.replicas=2 ",
+        "brokers=1,2,3 generation=elr controllers=3 quorum=static process.roles=broker,controller broker.rack=east,east,west\nown-cluster\ntopic orders partitions=1 rf=3 min.insync.replicas=2 ",
     );
     assert_setup(
         SEPARATE,
-        "brokers=101,205 generation=strict controllers=1 quorum=static\ntopic orders partitions=1 rf=1 min.insync.replicas=1 ",
+        "brokers=101,205 generation=strict controllers=1 quorum=static\nown-cluster\ntopic orders partitions=1 rf=1 min.insync.replicas=1 ",
     );
     assert_setup(
         ZOOKEEPER,
-        "brokers=1001,1002,1003 generation=hw controllers=3\ntopic clicks partitions=1 rf=2 min.insync.replicas=1 unclean.leader.election.enable=true",
+        "brokers=1001,1002,1003 generation=hw controllers=3\nown-cluster\ntopic clicks partitions=1 rf=2 min.insync.replicas=1 unclean.leader.election.enable=true",
     );
     assert_setup(
         HEREDOC,
-        "brokers=1,2 generation=elr controllers=1 quorum=dynamic process.roles=broker,controller\ntopic lab partitions=1 rf=2 min.insync.replicas=2 ",
+        "brokers=1,2 generation=elr controllers=1 quorum=dynamic process.roles=broker,controller\nown-cluster\ntopic lab partitions=1 rf=2 min.insync.replicas=2 ",
     );
 }
 

@@ -1,0 +1,58 @@
+//! The table of settings, and what a scenario says about its own use.
+
+use std::rc::Rc;
+
+use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::{Kind, Scope, Setting};
+use highwater_scenario::{Settings, Timeline};
+
+const CLUSTER: &str = "cluster brokers=3 generation=elr\n";
+
+#[test]
+fn the_last_value_of_each_setting_survives_formatting() {
+    for row in Setting::ALL.iter().map(|setting| setting.row()) {
+        let value = match row.kind {
+            _ if row.is_required() => continue,
+            Kind::Number(_, most) => most.to_string(),
+            Kind::Duration => "7s".to_owned(),
+            Kind::List(example) => example.to_owned(),
+            kind => kind.words().last().unwrap().to_string(),
+        };
+        let pair = format!("{}={value}", row.text);
+        let setup = match row.scope {
+            Scope::Cluster => format!("{} {pair}\ntopic t rf=3", CLUSTER.trim_end()),
+            Scope::Topic => format!("{CLUSTER}topic t rf=3 {pair}"),
+            Scope::SetTopic => format!("{CLUSTER}topic t rf=3\nset t {pair}"),
+            Scope::Produce => format!("{CLUSTER}topic t rf=3\nproduce m {pair}"),
+            Scope::Set => format!("{CLUSTER}topic t rf=3\nset {pair}"),
+            Scope::Group => format!("{CLUSTER}topic t rf=3\ngroup t {pair}"),
+            Scope::App => format!("{CLUSTER}topic t rf=3\ngroup t\napp {pair}"),
+        };
+        let text = Scenario::parse(&format!("scenario s\n{setup}\n")).expect(&setup).to_string();
+        assert!(text.split_whitespace().any(|word| word == pair), "no {pair} in\n{text}");
+    }
+}
+
+#[test]
+fn a_statement_or_the_former_name_makes_a_cluster_the_users_own() {
+    let is_own = |name: &str, line: &str| {
+        let text = format!("# A comment\nscenario {name}\n{CLUSTER}{line}topic t rf=3\n");
+        let written = Scenario::parse(&text).unwrap().to_string().replace(name, "renamed");
+        Scenario::parse(&written).unwrap().is_own_cluster()
+    };
+    assert!(is_own("staging", "own-cluster\n") && is_own("my-cluster", ""));
+    assert!(!is_own("staging", ""));
+}
+
+#[test]
+fn a_statement_or_the_former_comment_marks_the_users_actions() {
+    let skipped = |marker: &str| {
+        let text =
+            format!("scenario s\n{CLUSTER}topic t rf=3\nwait 1s\n{marker}\nstop follower crash\n");
+        let written = Scenario::parse(&text).unwrap().to_string();
+        let scenario = Rc::new(Scenario::parse(&written).unwrap());
+        let run = Timeline::run(scenario, Settings::read("rf=1").unwrap()).unwrap();
+        run.skipped_user_actions().count()
+    };
+    assert_eq!(["user-actions", "# User actions", "# Other"].map(skipped), [1, 1, 0]);
+}
