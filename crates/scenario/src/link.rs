@@ -13,7 +13,7 @@
 //! # use highwater_scenario::{library, link::Link};
 //! let mut link = Link::read("two-crashes?gen=kip101&rf=none&at=5");
 //! assert_eq!(link.notes.len(), 1, "`rf=none` is left out");
-//! let scenario = library::load(&link.slug).expect("it is in the library");
+//! let scenario = library::scenario(&link.slug).expect("it is in the library");
 //! let timeline = link.play(Rc::new(scenario)).expect("it fits together");
 //! assert!(link.at <= timeline.len());
 //! ```

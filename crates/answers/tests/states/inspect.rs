@@ -205,7 +205,7 @@ fn a_broker_reads_well() {
         Role | Leader | Leader: Broker 1
         Leader epoch | 5 | 5
         Partition epoch | 0 | 0
-        ISR | {0, 1} | {0, 1}
+        ISR | {1, 0} | {1, 0}
 
         Log
         What | Broker 1
