@@ -56,7 +56,7 @@ function engine(dist: string): Plugin {
 
 /** `npm run typecheck` checks the sources; this only emits their declarations. */
 function writeTypes(folder: string): void {
-  for (const name of [...Object.values(EXPORTS), "error", "report", "types"]) {
+  for (const name of [...Object.values(EXPORTS), "error", "report", "settings", "types"]) {
     const { outputText, diagnostics = [] } = ts.transpileDeclaration(readFileSync(source(name), "utf8"), { reportDiagnostics: true });
     if (diagnostics.length > 0) throw new Error(`${source(name)}: ${ts.flattenDiagnosticMessageText(diagnostics[0].messageText, "\n")}`);
     mkdirSync(dirname(join(folder, types(name))), { recursive: true });

@@ -7,7 +7,7 @@ export type Generation = "hw" | "kip101" | "kip279" | "kip320" | "strict" | "elr
 export interface Settings {
   /** `generation`: The Kafka versions whose rules apply. `elr` is the latest. */
   generation?: Generation;
-  /** `brokers`: The number of brokers, or a list of their ids. From 1 to 9. */
+  /** `brokers`: The number of brokers. A scenario can list their ids instead. From 1 to 9. */
   brokers?: number;
   /** `replication.factor`: The replication factor. From 1 to 9. */
   rf?: number;
