@@ -25,7 +25,7 @@ async function useControls(page, use) {
   const first = await position(page);
   assert.ok(0 < first && first < end, `a step leads to ${first}`);
   await use("step");
-  assert.ok((await position(page)) > first);
+  await page.waitForFunction((first) => Number(document.querySelector("[data-testid=scrubber]").value) > first, first);
   await use("step-back");
   assert.equal(await position(page), first);
   await use("to-end");
