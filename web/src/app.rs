@@ -26,8 +26,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::intent::{Intent, Panel};
-use crate::player::SPEED_NORMAL;
-use crate::store::{Beginning, Slot, Store, wanted};
+use crate::store::{Beginning, SPEED_NORMAL, Slot, Store, wanted};
 use crate::{fetch, keys, page, prefs};
 
 /// The whole page.
@@ -219,7 +218,7 @@ impl Component for App {
             let on_response = ctx.link().callback(RootMessage::Runs);
             self.workers.request(&mut self.store.borrow_mut(), &on_response);
         }
-        if is_input || !self.store.borrow().player().playing {
+        if is_input || !self.store.borrow().is_playing() {
             self.show_address();
         }
         true
@@ -353,7 +352,7 @@ impl App {
 
     /// Asks for the next frame while the film runs.
     fn go_on(&mut self, ctx: &Context<App>) {
-        if self.store.borrow().player().playing && self.store.borrow().is_visible {
+        if self.store.borrow().is_playing() && self.store.borrow().is_visible {
             let link = ctx.link().clone();
             let frame =
                 request_animation_frame(move |at| link.send_message(RootMessage::Frame(at as u32)));
@@ -370,7 +369,7 @@ impl App {
         let now = Date::now() as u64;
         let rest = LIVE_MS.saturating_sub(now.saturating_sub(self.live.1));
         let fast = SPEED_NORMAL < self.store.borrow().speed;
-        if self.store.borrow().player().playing && (fast || 0 < rest) {
+        if self.store.borrow().is_playing() && (fast || 0 < rest) {
             return;
         }
         let news = self.store.borrow().now();

@@ -1,8 +1,7 @@
 //! What a reader can want. Components send these and know nothing of what comes of them.
 
-use highwater_engine::Command;
-use highwater_engine::Node;
 use highwater_phrase::Lang;
+use highwater_playground::actions::Action;
 use highwater_playground::stress::Fault;
 use highwater_scenario::link::Link;
 use highwater_scenario::settings::Setting;
@@ -42,23 +41,6 @@ pub enum Panel {
     Comparing,
     /// The scenario's text.
     Scenario,
-}
-
-/// What happens to a broker, before it is known what that means at the moment.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Act {
-    /// The command itself.
-    Do(Command),
-    /// Crash it if it runs, start it if it doesn't.
-    CrashOrStart(u8),
-    /// Cut the link if it is whole, mend it if it is cut.
-    Link(u8, Node),
-    /// Slow if it is not, and the other way round.
-    Slow(u8),
-    /// Write a record with a new name.
-    Produce,
-    /// Start the consumer.
-    Consume,
 }
 
 /// What a reader wants of the search for the least that must go wrong.
@@ -140,12 +122,12 @@ pub enum Intent {
     Seek(usize),
     /// How far a step goes.
     StepMode(StepMode),
-    /// How fast it plays; an index into [`crate::player::SPEEDS`].
+    /// How fast it plays; an index into [`crate::store::SPEEDS`].
     Speed(usize),
     /// So many ms of the reader's time have passed.
     Tick(u32),
     /// Do something to the cluster.
-    Act(Act),
+    Act(Action),
     /// Choose a branch.
     Branch(BranchId),
     /// Undo the last act.

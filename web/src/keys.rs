@@ -3,12 +3,14 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
+use highwater_engine::Node;
+use highwater_playground::actions::Action;
+use highwater_protocol::BrokerId;
 use highwater_scenario::Direction;
 
-use crate::intent::{Act, Intent, Panel, StepMode};
+use crate::intent::{Intent, Panel, StepMode};
 use crate::page;
-use crate::player::SPEEDS;
-use highwater_engine::Node;
+use crate::store::SPEEDS;
 
 /// What a key means, given the speed and the broker that has the focus.
 pub(crate) fn intent(event: &KeyboardEvent, speed: usize, brokers: &[u8]) -> Option<Intent> {
@@ -21,6 +23,7 @@ pub(crate) fn intent(event: &KeyboardEvent, speed: usize, brokers: &[u8]) -> Opt
         return None;
     }
     let broker = focused_broker(&target);
+    let node = broker.map(|id| Node::Broker(BrokerId(id)));
     let found = match &*event.key() {
         " " if !matches!(&*target.tag_name(), "BUTTON" | "A") => Some(Intent::TogglePlay),
         "ArrowRight" => Some(step(event, Direction::Forward)),
@@ -31,9 +34,9 @@ pub(crate) fn intent(event: &KeyboardEvent, speed: usize, brokers: &[u8]) -> Opt
         "]" => Some(Intent::Speed((speed + 1).min(SPEEDS.len() - 1))),
         "ArrowDown" => walk(broker, brokers, Direction::Forward),
         "ArrowUp" => walk(broker, brokers, Direction::Backward),
-        "p" | "P" => Some(Intent::Act(Act::Produce)),
-        "k" | "K" | "s" | "S" => broker.map(|id| Intent::Act(Act::CrashOrStart(id))),
-        "x" | "X" => broker.map(|id| Intent::Act(Act::Link(id, Node::Controller))),
+        "p" | "P" => Some(Intent::Act(Action::Produce)),
+        "k" | "K" | "s" | "S" => node.map(|node| Intent::Act(Action::CrashOrStart(node))),
+        "x" | "X" => node.map(|node| Intent::Act(Action::ToggleLink(node, Node::Controller))),
         "z" | "Z" => Some(Intent::Undo),
         "w" | "W" => Some(Intent::AskWhy),
         "?" => Some(Intent::Show(Some(Panel::Scenario))),

@@ -14,10 +14,8 @@ mod fetch;
 pub mod intent;
 mod keys;
 mod page;
-pub mod player;
 pub mod prefs;
 pub mod searching;
-pub mod shown;
 pub mod store;
 mod worker;
 

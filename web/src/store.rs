@@ -19,11 +19,14 @@ mod stress;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+use highwater_answers::changed::Change;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
+use highwater_playground::caption::{self, Caption, Level};
 use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
-use highwater_playground::grid::Cell;
+use highwater_playground::playback::{Motion, Playback};
+use highwater_playground::strip::{self, Tick};
 use highwater_protocol::BrokerId;
 use highwater_scenario::Settings;
 use highwater_scenario::link::{self, Link, Note};
@@ -34,9 +37,7 @@ use highwater_scene::diagram::Subject;
 use highwater_wire::answers::why_event;
 
 use crate::intent::{Intent, Panel, StepMode};
-use crate::player::{Motion, Player, SPEED_NORMAL};
 use crate::searching::Searching;
-use crate::shown::{self, Look, Now, Tick};
 
 pub use asking::{Inquiry, Slot, Wish};
 pub use grid::Grid;
@@ -46,6 +47,7 @@ pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
 pub use runs::Runs;
 pub use settings::explored;
+pub use stepping::{SPEED_NORMAL, SPEEDS};
 pub use stress::Stress;
 
 /// Where the scenario comes from.
@@ -111,7 +113,7 @@ pub struct Store {
     pub is_visible: bool,
     /// The challenge, and whether it has been won.
     pub challenge: Option<(&'static Challenge, bool)>,
-    /// The clock and milestones of a live run.
+    /// The milestones of a live run.
     pub live: Live,
     /// The history under other settings.
     pub grid: Grid,
@@ -142,21 +144,22 @@ pub struct Store {
     timeline: Timeline,
     /// Which setting was changed last.
     last_set: Option<Setting>,
-    /// The settings before that change, as text.
-    pub changed_from: Option<Rc<str>>,
-    /// The settings and the result that this run is compared with.
-    compared_with: Option<(Settings, Cell)>,
+    /// The end of the run under the settings before that change.
+    compared_with: Option<Timeline>,
     /// The outcome of the whole run.
     pub outcome: RunOutcome,
-    /// What that change came to, as HTML.
-    changed: Rc<str>,
+    /// What that change did.
+    change: Option<Change>,
     pub(crate) course: Rc<[u32]>,
     pub(crate) pan: Option<u32>,
     /// The marks on the time line.
     pub ticks: Rc<[Tick]>,
 
     position: usize,
-    player: Player,
+    clock: Playback,
+    is_playing: bool,
+    /// Whether playback pauses only at the captions of the script.
+    stops_at_captions: bool,
     /// An index into the speeds.
     pub speed: usize,
     /// How far a step goes.
@@ -181,8 +184,11 @@ pub struct Store {
     /// Its errors, as HTML.
     mistakes_told: Rc<str>,
 
-    shown: RefCell<Option<(Look, Rc<Now>)>>,
+    caption: RefCell<Option<(CaptionKey, Rc<Caption>)>>,
 }
+
+/// What the caption of a run depends on.
+type CaptionKey = (usize, Level, Lang);
 
 impl Store {
     /// A page as a link and the browser want it.
@@ -222,15 +228,16 @@ impl Store {
             overrides: *opened.timeline.settings(),
             timeline: opened.timeline,
             last_set: None,
-            changed_from: None,
             compared_with: None,
             outcome: RunOutcome::default(),
-            changed: Rc::from(""),
+            change: None,
             course: Rc::from([]),
             pan: None,
             ticks: Rc::from([]),
             position: 0,
-            player: Player::default(),
+            clock: Playback::default(),
+            is_playing: false,
+            stops_at_captions: false,
             speed: SPEED_NORMAL,
             mode: StepMode::Meaning,
             panel: None,
@@ -241,9 +248,9 @@ impl Store {
             searching: Searching::default(),
             notice: opened.notice,
             mistakes_told: Rc::from(""),
-            shown: RefCell::new(None),
+            caption: RefCell::new(None),
         };
-        store.compared_with = store.result_under(Settings::NONE);
+        store.compare_with(Some(Settings::NONE));
         store.new_run();
         store.look_over(&link);
         store.start_at(opened.at);
@@ -283,7 +290,7 @@ impl Store {
             Intent::Ask(question) => self.ask(question.into()),
             Intent::AskWhy => {
                 if let Some(event) = self.now().event {
-                    self.ask(why_event(event).into());
+                    self.ask(why_event(event.0).into());
                 }
             }
             Intent::AskNoMore => self.ask_no_more(),
@@ -295,7 +302,7 @@ impl Store {
                 self.guess(PredictedValue::Leader(Some(BrokerId(broker))));
             }
             Intent::OpenMenu(broker) => {
-                self.player.playing &= self.timeline.is_live();
+                self.is_playing &= self.timeline.is_live();
                 self.menu = Some(broker);
             }
             Intent::CloseMenu if self.menu.is_none() => self.ask_no_more(),
@@ -318,7 +325,7 @@ impl Store {
             }
             Intent::Search(wish) => self.wish_of_search(wish),
             Intent::SearchFor(what) => self.search_for(&what),
-            Intent::Share => self.player.playing = false,
+            Intent::Share => self.is_playing = false,
         }
         if !is_tick || run != self.run {
             self.update_stress();
@@ -332,6 +339,7 @@ impl Store {
         self.outcome = self.timeline.outcome();
         self.inquiry.is_old = true;
         self.update_history();
+        self.update_change();
         self.live = Live::of(&self.timeline);
         self.subject = Subject::of(self.timeline.last(), self.timeline.events());
         self.subject.producer |= self.source == Source::FreePlay;
@@ -340,10 +348,10 @@ impl Store {
         } else {
             highwater_scene::course(self.timeline.last().config(), self.timeline.events()).into()
         };
-        self.ticks = shown::ticks(&self.timeline).into();
+        self.ticks = strip::ticks(&self.timeline).into();
         self.position = self.position.min(self.timeline.len());
-        self.player.settle();
-        self.shown.replace(None);
+        self.clock = Playback::at(self.timeline.time_at(self.position));
+        self.caption.replace(None);
     }
 
     /// The number of the run, another one whenever anything in it is.
@@ -394,10 +402,16 @@ impl Store {
         self.position
     }
 
-    /// The clock.
+    /// Whether the run is playing.
     #[must_use]
-    pub fn player(&self) -> &Player {
-        &self.player
+    pub fn is_playing(&self) -> bool {
+        self.is_playing
+    }
+
+    /// The simulated time that is shown, in µs.
+    #[must_use]
+    pub fn micros(&self) -> u64 {
+        self.clock.micros()
     }
 
     /// How things move.
@@ -408,23 +422,26 @@ impl Store {
 
     /// The sentence below the picture.
     #[must_use]
-    pub fn now(&self) -> Rc<Now> {
-        let by_milestone = self.timeline.is_live() && !self.options.detailed;
-        let by_caption = self.player.by_caption && self.player.playing;
-        let look = Look {
-            position: if by_milestone || by_caption {
-                self.narrated_position()
-            } else {
-                self.position
-            },
-            lang: self.lang,
-            details: self.mode == StepMode::Event && !self.player.playing,
-            by_milestone,
+    pub fn now(&self) -> Rc<Caption> {
+        let (run, milestones) = (&self.timeline, &self.live.milestones);
+        let level = if run.is_live() && !self.options.detailed {
+            Level::Milestones
+        } else if self.mode == StepMode::Event && !self.is_playing {
+            Level::Events
+        } else {
+            Level::Changes
         };
-        let mut kept = self.shown.borrow_mut();
-        kept.take_if(|(known, _)| *known != look);
-        let make = || (look, Rc::new(shown::now(&self.timeline, &self.live.milestones, look)));
-        Rc::clone(&kept.get_or_insert_with(make).1)
+        let position = if level == Level::Milestones || (self.stops_at_captions && self.is_playing)
+        {
+            caption::last_captioned(run, milestones, self.position)
+        } else {
+            self.position
+        };
+        let key = (position, level, self.lang);
+        let mut cached = self.caption.borrow_mut();
+        cached.take_if(|(known, _)| *known != key);
+        let choose = || (key, Rc::new(Caption::at(run, milestones, position, level, self.lang)));
+        Rc::clone(&cached.get_or_insert_with(choose).1)
     }
 
     /// The link to what is shown.

@@ -1,40 +1,87 @@
-//! What came out differently after settings were changed.
+//! What a change of settings did: a headline, and the differences in detail.
+
+mod headline;
 
 use std::rc::Rc;
 
-use highwater_phrase::Locale;
+use highwater_engine::config::ClusterConfig;
 use highwater_phrase::difference::{AnswerWord, DifferenceWord, EndWord, FateWord};
-use highwater_phrase::{Label, Lang};
+use highwater_phrase::{Label, Lang, Locale};
 use highwater_protocol::{BrokerId, BrokerSet};
-use highwater_scenario::Settings;
 use highwater_scenario::condition::Condition;
 use highwater_scenario::differences::{BatchFate, ProduceAnswer as Told};
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{Difference, ScriptEnd, Timeline, differences};
+use highwater_scenario::{
+    Completion, Difference, RunOutcome, ScriptEnd, Settings, Timeline, differences,
+};
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::{changed, end};
-use crate::document::{Answer, Block, Line, Piece};
+use crate::document::{Answer, Block};
 use crate::moment::Moment;
-
-/// More lines than these are not read.
-const LINES_MAX: usize = 5;
-
-/// The script of a run as it ended under other settings before, against how it ends now, the
-/// weightiest difference first. `None` for settings that don't fit the script.
-#[must_use]
 #[doc(hidden)]
-pub fn since(moment: Moment<'_>, before: Settings) -> Option<Answer> {
-    let scenario = moment.timeline.model();
-    let before = Timeline::run(Rc::clone(scenario), before).ok()?;
-    let found = differences(&before, moment.timeline);
-    let line =
-        |found| Line(vec![Piece::Text(difference(found, moment.timeline, &moment.locale()))]);
-    let mut blocks: Vec<Block> =
-        found.iter().take(LINES_MAX).map(|found| Block::Text(line(found))).collect();
-    if blocks.is_empty() {
-        blocks.push(Block::Text(Label::NoDifference.text(moment.lang).into()));
+pub use headline::differing_settings;
+pub(crate) use headline::headline;
+
+/// The most details that are listed.
+const DETAILS_MAX: usize = 5;
+
+/// The comparison of two runs of one script under different settings.
+#[doc(hidden)]
+#[derive(Debug)]
+pub struct Change {
+    scenario: Rc<Scenario>,
+    before: (Settings, RunOutcome),
+    now: (Settings, RunOutcome),
+    differences: Vec<Difference>,
+}
+
+impl Change {
+    /// Compares the ends of two runs.
+    #[must_use]
+    pub fn new(before: &Timeline, now: &Timeline) -> Change {
+        let mut outcome = now.outcome();
+        let has_skipped = now.skipped_user_actions().next().is_some();
+        if has_skipped && outcome.completion == Completion::Complete {
+            outcome.completion = Completion::Deviated;
+        }
+        Change {
+            scenario: Rc::clone(now.model()),
+            before: (*before.settings(), before.outcome()),
+            now: (*now.settings(), outcome),
+            // While traffic goes on, the last state depends on how far the run was played.
+            differences: if now.is_live() { Vec::new() } else { differences(before, now) },
+        }
     }
+
+    /// Which settings differ, and what that does to losses and costs.
+    #[must_use]
+    pub fn headline(&self, lang: Lang) -> String {
+        let (before, now) = (&self.before, &self.now);
+        headline(&self.scenario, (&before.0, &before.1), (&now.0, &now.1), lang)
+    }
+
+    /// How the last states differ, the most important difference first.
+    #[must_use]
+    pub fn details(&self, lang: Lang) -> Vec<String> {
+        let locale = Locale::new(lang, self.scenario.node_ids());
+        let config = self.now.0.config(&self.scenario);
+        let shown = self.differences.iter().take(DETAILS_MAX);
+        shown.map(|it| difference(it, &self.scenario, &config, &locale)).collect()
+    }
+}
+
+/// The details of a [`Change`] as an answer. `None` for settings that don't fit the script.
+pub(crate) fn since(moment: Moment<'_>, before: Settings) -> Option<Answer> {
+    let before = Timeline::run_to_end(Rc::clone(moment.timeline.model()), before).ok()?;
+    let change = Change::new(&before, moment.timeline);
+    let mut lines = change.details(moment.lang);
+    if moment.timeline.is_live() {
+        lines.push(change.headline(moment.lang));
+    } else if lines.is_empty() {
+        lines.push(Label::NoDifference.text(moment.lang).to_owned());
+    }
+    let blocks = lines.iter().map(|line| Block::Text(line.as_str().into())).collect();
     let title = Label::Difference.text(moment.lang).to_owned();
     Some(Answer { title, blocks, ..Answer::default() })
 }
@@ -63,14 +110,18 @@ pub fn script_end(
     }
 }
 
-/// A difference in a sentence; `timeline` knows the partitions' names.
-fn difference(difference: &Difference, timeline: &Timeline, locale: &Locale) -> String {
-    let name = |id| timeline.last().config().partition_name(id);
+/// A difference in a sentence.
+fn difference(
+    difference: &Difference,
+    scenario: &Scenario,
+    config: &ClusterConfig,
+    locale: &Locale,
+) -> String {
+    let name = |id| config.partition_name(id);
     let broker = |id: Option<BrokerId>| id.map(|id| id.0);
     match difference {
         Difference::End(change) => {
-            DifferenceWord::End(ended(&change.after, timeline.model(), locale.lang))
-                .localize(locale)
+            DifferenceWord::End(ended(&change.after, scenario, locale.lang)).localize(locale)
         }
         Difference::Fate(name, change) => {
             let (before, after) = (fate(change.before), fate(change.after));

@@ -10,7 +10,7 @@ use highwater_scenario::{Overrides, RunOutcome, Scenario, ScriptEnd, Settings};
 use crate::compare::Columns;
 use crate::document::Answer;
 use crate::question::{Question, QuestionError};
-use crate::{Moment, changed, compare, html, outcome};
+use crate::{Moment, changed, compare, html};
 
 impl Question {
     /// Reads a question, with the broker ids that are selected for the thread.
@@ -69,7 +69,7 @@ pub fn change(
     (new_settings, now): (&Overrides, &RunOutcome),
     lang: Lang,
 ) -> String {
-    outcome::change_sentence(
+    changed::headline(
         &scenario.into(),
         (&(*old_settings).into(), before),
         (&(*new_settings).into(), now),
@@ -86,5 +86,5 @@ pub fn changed_settings(
     now: &Overrides,
     lang: Lang,
 ) -> String {
-    outcome::differing_settings(&scenario.into(), &(*before).into(), &(*now).into(), lang)
+    changed::differing_settings(&scenario.into(), &(*before).into(), &(*now).into(), lang)
 }

@@ -12,7 +12,7 @@ use std::cmp::Reverse;
 use highwater_engine::{Cluster, Event, EventId, PartitionId, Weight};
 use highwater_phrase::Locale;
 use highwater_phrase::step::Clause;
-use highwater_phrase::{Lang, tell};
+use highwater_phrase::{Lang, Sentence, tell};
 use highwater_protocol::control::UncleanElection;
 use highwater_scenario::Timeline;
 use highwater_scenario::captions::Caption;
@@ -112,21 +112,41 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
     }
     let events: Vec<&Event> = (from + 1..=to).flat_map(|at| timeline.events_at(at)).collect();
     let mut step = Step { before: &before, after: &after, events: &events, clauses: Vec::new() };
-    step.describe_nodes();
+    let others = step.describe_nodes();
     step.describe_records();
     step.describe_applications();
     user_partitions(&after).for_each(|partition| step.describe_partition(partition));
     let clauses = step.chosen();
-    if !clauses.is_empty() {
-        return locale.join_clauses(&clauses);
+    // A fault that has no clause is not left out: it gets a sentence of its own.
+    let other = others.last().map(|event| sentence(timeline, event, lang).what);
+    let joined = (!clauses.is_empty()).then(|| locale.join_clauses(&clauses));
+    let sentences: Vec<String> = other.into_iter().chain(joined).collect();
+    if !sentences.is_empty() {
+        return sentences.join(" ");
     }
     match tell::headline(&events).filter(|event| event.fact.weight() > Weight::Detail) {
-        Some(event) => {
-            let state = timeline.state_at(timeline.position_of(event.id).unwrap_or(to));
-            tell::sentence(&state, event, &|id| tell::removed_by(timeline.event(id)?), lang).what
-        }
+        Some(event) => sentence(timeline, event, lang).what,
         None => locale.join_clauses(&[Clause::Nothing]),
     }
+}
+
+/// One event of a run, and its explanation.
+#[doc(hidden)]
+#[must_use]
+pub fn sentence(timeline: &Timeline, event: &Event, lang: Lang) -> Sentence {
+    let state = timeline.state_at(timeline.position_of(event.id).unwrap_or(timeline.len()));
+    tell::sentence(&state, event, &|id| tell::removed_by(timeline.event(id)?), lang)
+}
+
+/// The first sentence of a text, and the rest.
+#[doc(hidden)]
+#[must_use]
+pub fn split_first_sentence(text: &str) -> (&str, &str) {
+    let end = text.match_indices(['.', '!', '?']).find(|(at, _)| {
+        let rest = &text[at + 1..];
+        rest.is_empty() || rest.starts_with(char::is_whitespace)
+    });
+    end.map_or((text, ""), |(at, _)| text.split_at(at + 1))
 }
 
 fn opening(cluster: &Cluster, lang: Lang) -> Option<String> {

@@ -1,18 +1,12 @@
-//! The outcome of a run in words: by itself, and against the run before a setting was changed.
+//! The outcome of a run in words.
 
-use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
-use highwater_phrase::{Label, Lang, caption, grouped, step, tradeoffs as words};
+use highwater_phrase::outcome::duration;
+use highwater_phrase::{Label, Lang, caption, grouped, tradeoffs as words};
 use highwater_protocol::lag::Millis;
-use highwater_scenario::Settings;
-use highwater_scenario::model::Scenario;
-use highwater_scenario::settings::Setting;
 use highwater_scenario::{Completion, RunOutcome};
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::{change, changed_settings};
-
-/// Times that differ by less are the same to a reader.
-const NOTICEABLE_MS: Millis = 1_000;
 
 /// The seven figures of an outcome, each with its name.
 #[must_use]
@@ -83,140 +77,5 @@ pub fn reservation(outcome: &RunOutcome) -> Option<Label> {
         Completion::EndedEarly => Some(Label::NoVerdictEndedEarly),
         Completion::Deviated => Some(Label::NoVerdictDeviated),
         Completion::Complete => outcome.ends_without_leader.then_some(Label::NoVerdictOffline),
-    }
-}
-
-/// One sentence on what a change of settings did.
-#[must_use]
-#[doc(hidden)]
-pub fn change_sentence(
-    scenario: &Scenario,
-    (old_settings, before): (&Settings, &RunOutcome),
-    (new_settings, now): (&Settings, &RunOutcome),
-    lang: Lang,
-) -> String {
-    let loss = match now.lost {
-        0 if now.unprocessed == 0
-            && !now.diverged
-            && now.lost_commits == 0
-            && !now.ends_without_leader =>
-        {
-            Finding::NothingLost
-        }
-        lost => Finding::Lost(lost),
-    };
-    let (worse, better) = findings(before, now);
-    let costs = changed_costs(before, now, lang);
-    let (relation, others) = if now.completion == Completion::EndedEarly {
-        (Relation::Unknown, Vec::new())
-    } else if before.lost > 0 && loss == Finding::NothingLost && !worse.is_empty() {
-        (Relation::TradeOff, worse)
-    } else {
-        let is_same =
-            (before.lost, before.completion) == (now.lost, now.completion) && costs.is_empty();
-        (if is_same { Relation::Same } else { Relation::Different }, [worse, better].concat())
-    };
-    let settings = differing_settings(scenario, old_settings, new_settings, lang);
-    let mut sentences = vec![comparison(lang, &settings, relation, loss, &others)];
-    if now.completion != Completion::EndedEarly {
-        sentences.extend(costs);
-    }
-    if now.completion == Completion::Deviated {
-        sentences.push(Label::OutcomeDeviated.text(lang).to_owned());
-    }
-    sentences.join(" ")
-}
-
-/// A sentence for each cost that has changed and is no [`Finding`].
-fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<String> {
-    let mut costs = Vec::new();
-    let writes = now.without_writes.abs_diff(before.without_writes);
-    let reads = now.without_reads.abs_diff(before.without_reads);
-    // A longer outage delays writes, reads and acks alike, which needs no sentence of its own.
-    if reads >= NOTICEABLE_MS.max(2 * writes) {
-        let [now, before] = [now, before].map(|it| duration(lang, it.without_reads));
-        costs.push(words::reads_changed(lang, now, before));
-    }
-    if writes < NOTICEABLE_MS
-        && let (Some(now), Some(before)) = (now.ack_latency_p50, before.ack_latency_p50)
-        && 4 * now.abs_diff(before) > now.max(before)
-    {
-        let [now, before] = [now, before].map(|ms| ack_latency(lang, ms));
-        costs.push(words::latency_changed(lang, now, before));
-    }
-    if now.storage_factor != before.storage_factor {
-        costs.push(words::storage_changed(lang, now.storage_factor, before.storage_factor));
-    }
-    costs
-}
-
-/// What is worse than before or must be said in any case, and what is better.
-fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, Vec<Finding>) {
-    let (mut worse, mut better) = (Vec::new(), Vec::new());
-    let mut note = |is_worse: bool, is_better: bool, finding| {
-        if is_worse {
-            worse.push(finding);
-        } else if is_better {
-            better.push(finding);
-        }
-    };
-    note(now.diverged, before.diverged, Finding::Diverged(now.diverged));
-    note(now.lost_commits > 0, before.lost_commits > 0, Finding::LostCommits(now.lost_commits > 0));
-    note(now.unprocessed > 0, before.unprocessed > 0, Finding::Unprocessed(now.unprocessed));
-    for (now, before, finding) in [
-        (now.reprocessed, before.reprocessed, Finding::Reprocessed(now.reprocessed)),
-        (now.rejected, before.rejected, Finding::Rejected(now.rejected)),
-        (now.unknown, before.unknown, Finding::Unknown(now.unknown)),
-        (now.duplicated, before.duplicated, Finding::Duplicated(now.duplicated)),
-    ] {
-        note(now > before, now < before, finding);
-    }
-    if now.ends_without_leader || before.ends_without_leader {
-        note(now.ends_without_leader, true, Finding::EndsWithoutLeader(now.ends_without_leader));
-    } else if now.went_offline != before.went_offline {
-        note(now.went_offline, true, Finding::WentOffline(now.went_offline));
-    }
-    // A setting can avoid a loss by delaying writes, so that time is always told.
-    let differ = |(now, before): &(Millis, Millis)| now.abs_diff(*before) >= NOTICEABLE_MS;
-    if let Some((now, before)) = Some((now.without_writes, before.without_writes)).filter(differ) {
-        note(now > before, true, Finding::WithoutWrites { now, before });
-    } else if now.without_reads.abs_diff(before.without_reads) < NOTICEABLE_MS
-        && let Some((now, before)) =
-            Some((now.without_leader, before.without_leader)).filter(differ)
-    {
-        note(now > before, true, Finding::WithoutLeader { now, before });
-    }
-    (worse, better)
-}
-
-/// The settings that differ, by Kafka's names.
-#[must_use]
-#[doc(hidden)]
-pub fn differing_settings(
-    scenario: &Scenario,
-    before: &Settings,
-    now: &Settings,
-    lang: Lang,
-) -> String {
-    let named = |settings: &Settings| {
-        let lag = settings.config(scenario).timings.replica_lag_time_max;
-        // The script has an `acks` for each write, so it is named only where it is overridden.
-        scenario
-            .effective_settings(&settings.in_force(scenario))
-            .with_acks(settings.acks())
-            .with_replica_lag_time_max(Some(lag))
-    };
-    let (before, now) = (named(before), named(now));
-    let changed = now.iter().filter(|(setting, value)| before.get(*setting) != Some(*value));
-    let changed: Vec<String> = changed
-        .map(|(setting, value)| match (setting, now.generation()) {
-            (Setting::Generation, Some(generation)) => format!("Kafka {}", generation.releases()),
-            _ => format!("{}={}", setting.row().name, setting.row().write(value)),
-        })
-        .collect();
-    if changed.is_empty() {
-        Label::TheseSettings.text(lang).to_owned()
-    } else {
-        step::list(lang, &changed)
     }
 }

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use highwater_answers::changed::Change;
 use highwater_answers::{notices, outcome};
 use highwater_engine::Cluster;
 use highwater_phrase::{Label, Lang, caption, cli};
@@ -61,12 +62,7 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     if *timeline.settings() != own
         && let Ok(before) = source::play(scenario, own)
     {
-        let change = outcome::change_sentence(
-            scenario,
-            (&own, &before.outcome()),
-            (timeline.settings(), &result),
-            lang,
-        );
+        let change = Change::new(&before, timeline).headline(lang);
         for sentence in [change].into_iter().chain(notices::min_above_rf(timeline, lang)) {
             let _ = writeln!(text, "{sentence}");
         }

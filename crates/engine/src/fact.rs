@@ -1,7 +1,7 @@
 //! Everything that can be said to have happened, and what is to be known of it.
 //!
 //! A [`Fact`] has one place: its row in the file of its family. The row says what it means, what it
-//! carries, its name for machines, how much it weighs, which rule of Kafka decided it and what explains
+//! carries, its name for machines, its category, how much it weighs, which rule of Kafka decided it and what explains
 //! it. To add a fact, write a row; the compiler asks for every part, and then for the sentence in
 //! `highwater-phrase`. Rows carry no text for a reader, and looking back never changes a run.
 //!
@@ -9,11 +9,12 @@
 //! |---|---|
 //! | `name` | the kind of the event in JSON; `field as "other"` gives a field another name there |
 //! | `setting` | only for what sets one: its name in Kafka |
+//! | `category` | its [`Category`], by which playback, figures and narration treat it |
 //! | `weight` | how much it means to somebody who steps through a run |
 //! | `rule` | the [`Rule`] that decided, or `Rule::Nobodys` for a wish, an accident or a mere message |
 //! | `because` | the earlier event that explains it: a search in `past`, which is [`Before`] it |
 //!
-//! Fields are at hand in `weight`, `rule` and `because`, as references. A field of a new type implements
+//! Fields are at hand in `category`, `weight`, `rule` and `because`, as references. A field of a new type implements
 //! `Field`, beside the row or in `value.rs`.
 //!
 //! Each family hands its rows on to the next one, and the last hands them all to `facts!` below, which makes
@@ -43,6 +44,7 @@ mod producer;
 mod hosts;
 #[macro_use]
 mod applications;
+mod category;
 mod history;
 mod rule;
 mod value;
@@ -69,6 +71,7 @@ use crate::verdict::Verdict;
 use Weight::{Detail, Landmark, Meaningful};
 use value::{Field, called};
 
+pub use category::Category;
 pub use control::{ElectedFrom, IsrChangedBy};
 pub use history::{Before, Explanation, Ground, History, Root, Snapshot, hindrance};
 pub use replication::{HeldBack, HighWatermarkCause, RemovedBy};
@@ -98,6 +101,7 @@ macro_rules! facts {
             => {
                 name: $name:literal,
                 $(setting: $setting:literal,)?
+                category: $category:expr,
                 weight: $weight:expr,
                 rule: $rule:expr,
                 because: $because:expr $(,)?
@@ -116,6 +120,15 @@ macro_rules! facts {
 
         #[expect(unused_variables, reason = "a row uses those of its fields that it needs")]
         impl Fact {
+            /// What kind of event it is.
+            #[doc(hidden)]
+            #[must_use]
+            pub fn category(&self) -> Category {
+                match self {
+                    $($(Fact::$fact $({ $($field),* })? $(($verdict))? => $category,)*)*
+                }
+            }
+
             /// How much it means.
             #[must_use]
             pub fn weight(&self) -> Weight {

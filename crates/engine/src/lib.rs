@@ -104,6 +104,8 @@ pub use cluster::Cluster;
 pub use command::{Command, Node, Refusal, Stop};
 pub use config::{ClusterConfig, PartitionId};
 pub use event::{Event, EventId, Fact, Weight};
+#[doc(hidden)]
+pub use fact::Category;
 
 /// Deprecated paths of items that have moved.
 pub mod client_metadata {

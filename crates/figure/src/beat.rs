@@ -6,7 +6,8 @@
 
 use highwater_engine::command::Node;
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
-use highwater_engine::{Cluster, PartitionId};
+use highwater_engine::ledger::BatchId;
+use highwater_engine::{Category, Cluster, PartitionId};
 use highwater_protocol::{BrokerId, Offset};
 use highwater_scene::model::Span;
 use highwater_scene::sketch::travel::{Freight, News, Travel};
@@ -57,100 +58,84 @@ impl Beat {
     }
 }
 
-/// What can be seen of an event; `after` is the cluster when it has happened.
+/// What a figure shows of an event; `after` is the cluster when it has happened.
 fn seen(event: &Event, after: &Cluster) -> Option<(BeatKind, Option<Travel>)> {
-    if event.fact.partition().is_some_and(|id| after.config().is_internal(id)) {
+    let fact = &event.fact;
+    if fact.partition().is_some_and(|id| after.config().is_internal(id)) {
         return None;
     }
-    let leader = |id: PartitionId| after.registration(id)?.leader.map(Node::Broker);
-    let travel =
-        |from, to, id: PartitionId, freight| Some(Travel { from, to, partition: id.0, freight });
-    let coordinator = |batch: &_| after.ledger().transactions().marker_sender(*batch);
-    let told = |id: PartitionId, text: String, news| {
-        travel(leader(id)?, Node::Producer, id, Freight::Word(text, news))
+    let is_marker = |batch| after.ledger().transactions().marker_sender(batch).is_some();
+    let kind = match fact.category() {
+        Category::Protocol | Category::Read | Category::Configuration => return None,
+        // The change of the ISR or the leader that follows is shown.
+        Category::SessionTimeout => return None,
+        // A marker comes from the transaction coordinator, and the producer gets no response.
+        Category::Response if fact.batch().is_some_and(is_marker) => return None,
+        Category::Response => BeatKind::Heard,
+        Category::Append => BeatKind::Written,
+        Category::Replication => BeatKind::Copied,
+        Category::HighWatermark => BeatKind::Commit,
+        Category::Divergence => BeatKind::Asked,
+        Category::Poll => BeatKind::Polled,
+        Category::Processing | Category::Operation => BeatKind::Worked,
+        Category::Fault => BeatKind::Fault,
+        Category::Membership => BeatKind::Membership,
+        Category::Election => BeatKind::Elected,
+        Category::Cleanup | Category::Truncation => BeatKind::Cut,
+        Category::Violation => BeatKind::Lost,
     };
-    Some(match &event.fact {
-        // A marker comes from the transaction coordinator, and the producer hears nothing of it.
-        Fact::Acked { batch } if coordinator(batch).is_some() => return None,
+    Some((kind, message(fact, after)))
+}
+
+/// The message that is animated for an event, if there is one.
+fn message(fact: &Fact, after: &Cluster) -> Option<Travel> {
+    let leader = |id: PartitionId| after.registration(id)?.leader.map(Node::Broker);
+    let travel = |from, to, id: PartitionId, freight| {
+        (from != to).then_some(Travel { from, to, partition: id.0, freight })
+    };
+    let response = |batch: &BatchId, sign: char, news| {
+        let batch = after.ledger().batch(*batch);
+        let text = Freight::Word(format!("{} {sign}", batch.name), news);
+        travel(leader(batch.partition)?, Node::Producer, batch.partition, text)
+    };
+    match fact {
         Fact::Appended { batch, partition, broker, first, end, epoch, .. } => {
-            let freight = Freight::Records(span(*first, *end), epoch.0);
-            let to = Node::Broker(*broker);
-            let from = coordinator(batch).map_or(Node::Producer, Node::Broker);
-            (BeatKind::Written, travel(from, to, *partition, freight).filter(|_| from != to))
+            let coordinator = after.ledger().transactions().marker_sender(*batch);
+            let from = coordinator.map_or(Node::Producer, Node::Broker);
+            let records = Freight::Records(span(*first, *end), epoch.0);
+            travel(from, Node::Broker(*broker), *partition, records)
         }
         Fact::Replicated { partition, broker, from, to } if from < to => {
-            (BeatKind::Copied, copied(after, *partition, *broker, span(*from, *to)))
+            copied(after, *partition, *broker, span(*from, *to))
         }
-        Fact::HighWatermarkMoved { partition, broker, to, cause, .. } => match cause {
-            HighWatermarkCause::LeaderMinimum { .. } => (BeatKind::Commit, None),
-            HighWatermarkCause::FollowerResponse { .. } => {
-                let freight = Freight::HighWatermark(to.0);
-                let to = Node::Broker(*broker);
-                (
-                    BeatKind::Commit,
-                    leader(*partition).and_then(|from| travel(from, to, *partition, freight)),
-                )
-            }
-        },
-        Fact::Acked { batch } => {
-            let batch = after.ledger().batch(*batch);
-            (BeatKind::Heard, told(batch.partition, format!("{} ✓", batch.name), News::Good))
+        Fact::HighWatermarkMoved {
+            partition,
+            broker,
+            to,
+            cause: HighWatermarkCause::FollowerResponse { .. },
+            ..
+        } => {
+            let offset = Freight::HighWatermark(to.0);
+            travel(leader(*partition)?, Node::Broker(*broker), *partition, offset)
         }
+        Fact::Acked { batch } => response(batch, '✓', News::Good),
         Fact::Refused { batch, .. } | Fact::Unknown { batch, .. } => {
-            let batch = after.ledger().batch(*batch);
-            (BeatKind::Heard, told(batch.partition, format!("{} ✗", batch.name), News::Bad))
+            response(batch, '✗', News::Bad)
         }
-        Fact::EpochAnswered { partition, follower, leader, answer: Some(answer), .. } => {
-            let freight = Freight::Word(format!("→ {}", answer.end.0), News::Plain);
-            let (from, to) = (Node::Broker(*leader), Node::Broker(*follower));
-            (BeatKind::Asked, travel(from, to, *partition, freight))
-        }
-        Fact::DivergenceReported { partition, leader, follower, at } => {
-            let freight = Freight::Word(format!("→ {}", at.end.0), News::Plain);
-            let (from, to) = (Node::Broker(*leader), Node::Broker(*follower));
-            (BeatKind::Asked, travel(from, to, *partition, freight))
+        Fact::EpochAnswered { partition, follower, leader, answer: Some(at), .. }
+        | Fact::DivergenceReported { partition, leader, follower, at } => {
+            let text = Freight::Word(format!("→ {}", at.end.0), News::Plain);
+            travel(Node::Broker(*leader), Node::Broker(*follower), *partition, text)
         }
         Fact::Polled { member, partition, from, to } => {
             let leader = after.registration(*partition)?.leader?;
             let log = &after.replica(leader, *partition)?.log;
             let epoch = log.entry(*from).map_or(0, |entry| entry.epoch.0);
-            let freight = Freight::Records(span(*from, *to), epoch);
-            let travel = travel(Node::Broker(leader), Node::Member(*member), *partition, freight);
-            (BeatKind::Polled, travel)
+            let records = Freight::Records(span(*from, *to), epoch);
+            travel(Node::Broker(leader), Node::Member(*member), *partition, records)
         }
-        Fact::RecordsDeleted { .. } | Fact::LogCompacted { .. } => (BeatKind::Cut, None),
-        Fact::OffsetCommitted { .. } | Fact::ReadsOn { .. } | Fact::PositionReset { .. } => {
-            (BeatKind::Polled, None)
-        }
-        Fact::GroupAdded { .. }
-        | Fact::ApplicationConfigured { .. }
-        | Fact::EventRelayed { .. } => return None,
-        Fact::WorkDone { .. } | highwater_engine::application_fact!() => (BeatKind::Worked, None),
-        Fact::PositionUnknown { .. }
-        | Fact::WorkFailed { .. }
-        | Fact::PutAside { .. }
-        | Fact::ProducerCrashed
-        | Fact::ProducerStarted
-        | Fact::MemberStarted { .. }
-        | Fact::MemberStopped { .. }
-        | Fact::MemberGone { .. } => (BeatKind::Fault, None),
-        Fact::Removed { from, to, .. } if from != to => (BeatKind::Cut, None),
-        Fact::Broken(_) => (BeatKind::Lost, None),
-        Fact::LeaderElected { .. } | Fact::WentOffline { .. } | Fact::BecameLeader { .. } => {
-            (BeatKind::Elected, None)
-        }
-        Fact::Stopped { .. }
-        | Fact::Started { .. }
-        | Fact::HostChanged { .. }
-        | Fact::LogDirOffline { .. }
-        | Fact::ReadReplicaChosen { .. }
-        | Fact::LinkCut { .. }
-        | Fact::LinkHealed { .. } => (BeatKind::Fault, None),
-        Fact::IsrChanged { .. } | Fact::ElrChanged { .. } | Fact::ReplicasChanged { .. } => {
-            (BeatKind::Membership, None)
-        }
-        _ => return None,
-    })
+        _ => None,
+    }
 }
 
 fn span(from: Offset, to: Offset) -> Span {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_answers::outcome;
+use highwater_answers::changed::Change;
 use highwater_phrase::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::settings::Setting;
@@ -25,12 +25,7 @@ impl Figure {
         let settings = changed.over(before.settings()).without_defaults(&self.scenario);
         let figure = Figure::new(Rc::clone(&self.scenario), settings);
         let now = figure.take()?.timeline();
-        let sentence = outcome::change_sentence(
-            &self.scenario,
-            (before.settings(), &before.outcome()),
-            (now.settings(), &now.outcome()),
-            lang,
-        );
+        let sentence = Change::new(before, now).headline(lang);
         *self = figure;
         Some(sentence)
     }

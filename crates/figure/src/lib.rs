@@ -202,11 +202,7 @@ fn side_name(side: &Settings) -> String {
 /// The first sentence of a text, which carries the point, and the rest.
 #[must_use]
 pub fn in_sentences(text: &str) -> (&str, &str) {
-    let ends = text.match_indices(['.', '!', '?']).find(|(at, _)| {
-        let behind = &text[at + 1..];
-        behind.is_empty() || behind.starts_with(char::is_whitespace)
-    });
-    ends.map_or((text, ""), |(at, _)| text.split_at(at + 1))
+    highwater_answers::narration::split_first_sentence(text)
 }
 
 /// A text in a language, or in the other one.

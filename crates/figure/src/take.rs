@@ -2,13 +2,14 @@
 
 use std::rc::Rc;
 
-use highwater_answers::{narration, notices, outcome};
+use highwater_answers::changed::Change;
+use highwater_answers::{narration, notices};
 use highwater_engine::event::{Event, Fact};
-use highwater_engine::{EventId, Weight};
+use highwater_engine::{Category, EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{Fit, RunOutcome, ScriptEnd, Text, Timeline};
+use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::{PictureSize, Sketch};
@@ -52,8 +53,8 @@ enum ShotText {
     Event(EventId),
     /// The engine's, of the whole scene, where the author's is not known to hold.
     Step,
-    /// What the reader's settings changed: the outcome without them, and with them.
-    Outcome(Box<(Settings, RunOutcome, RunOutcome)>),
+    /// What the reader's settings changed.
+    Outcome(Rc<Change>),
 }
 
 impl Take {
@@ -104,10 +105,10 @@ impl Take {
     /// Ends a run under changed settings with what they changed, against these settings.
     pub(crate) fn compare_with(&mut self, settings: Settings) {
         if self.timeline.fit() == Fit::Changed
-            && let Ok(own) = Timeline::run(Rc::clone(self.timeline.model()), settings)
+            && let Ok(own) = Timeline::run_to_end(Rc::clone(self.timeline.model()), settings)
         {
-            let outcomes = Box::new((settings, own.outcome(), self.timeline.outcome()));
-            self.add(self.timeline.len(), ShotText::Outcome(outcomes));
+            let change = Rc::new(Change::new(&own, &self.timeline));
+            self.add(self.timeline.len(), ShotText::Outcome(change));
         }
     }
 
@@ -155,15 +156,10 @@ impl Take {
         for position in 1..=self.timeline.len() {
             let events: Vec<&Event> = self.timeline.events_at(position).iter().collect();
             let Some(event) = tell::headline(&events) else { continue };
-            let is_news = match event.fact {
-                Fact::Acked { batch }
-                | Fact::Refused { batch, .. }
-                | Fact::Unknown { batch, .. } => {
-                    !self.timeline.last().ledger().batch(batch).is_traffic()
-                }
-                Fact::Stopped { .. } => true,
-                _ => false,
-            };
+            let is_named = |batch| !self.timeline.last().ledger().batch(batch).is_traffic();
+            let category = event.fact.category();
+            let is_news = category == Category::Fault
+                || (category == Category::Response && event.fact.batch().is_some_and(is_named));
             if is_news || event.fact.weight() == Weight::Landmark {
                 told.push((position, ShotText::Event(event.id)));
             }
@@ -216,15 +212,7 @@ impl Take {
                 let from = scene.checked_sub(1).map_or(0, |before| self.scenes[before].position);
                 narration::between(&self.timeline, from, self.scenes[scene].position, lang)
             }
-            Some(ShotText::Outcome(outcomes)) => {
-                let (settings, before, now) = &**outcomes;
-                outcome::change_sentence(
-                    self.timeline.model(),
-                    (settings, before),
-                    (self.timeline.settings(), now),
-                    lang,
-                )
-            }
+            Some(ShotText::Outcome(change)) => change.headline(lang),
             Some(ShotText::Opening) => {
                 let state = self.timeline.state_at(0);
                 let topic = state.config().topics.first();
@@ -240,13 +228,8 @@ impl Take {
 
     /// An event in the engine's words. Not for those who have but a part of them.
     pub(crate) fn tell(&self, id: EventId, lang: Lang) -> Sentence {
-        let (Some(event), Some(position)) =
-            (self.timeline.event(id), self.timeline.position_of(id))
-        else {
-            return Sentence::default();
-        };
-        let removed = |id| self.timeline.event(id).and_then(tell::removed_by);
-        tell::sentence(&self.timeline.state_at(position), event, &removed, lang)
+        let event = self.timeline.event(id);
+        event.map(|event| narration::sentence(&self.timeline, event, lang)).unwrap_or_default()
     }
 
     /// What there is to see at a beat of a scene; what came or went since the one before is fresh.

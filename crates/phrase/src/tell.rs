@@ -317,7 +317,7 @@ impl Teller<'_> {
             }
 
             Fact::ShutdownStarted { broker } => sentence!(locale, ShutdownStarted { broker }),
-            Fact::ShutdownAccepted { broker: _ } => Sentence::default(),
+            Fact::ShutdownAccepted { broker } => sentence!(locale, ShutdownAccepted { broker }),
             Fact::Stopped { broker, how } => match how {
                 Stop::Clean => sentence!(locale, StoppedClean { broker }),
                 Stop::Crash => sentence!(locale, StoppedCrash { broker }),

@@ -1,14 +1,177 @@
-//! Actions for consumers and controllers, which have no menu in the picture.
+//! What a user can do to the cluster, and the menus that offer it.
+
+use std::rc::Rc;
 
 use highwater_engine::application::ApplicationCommand;
+use highwater_engine::broker::Broker;
+use highwater_engine::command::{Election, Produce, ProducerCommand};
 use highwater_engine::consumer::{LogEdge, StartAt};
-use highwater_engine::{Cluster, Command, PartitionId};
-use highwater_phrase::{Lang, hosts};
+use highwater_engine::host::HostAction;
+use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
+use highwater_phrase::{Label, Lang, Locale, hosts};
+use highwater_protocol::BrokerId;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
+use highwater_scenario::Settings;
 
-/// The commands that the cluster accepts now, with their labels.
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::available;
+
+/// The delay of a slow broker, each way, in ms.
+const SLOW_MS: u64 = 200;
+/// The `retries` of a record that the user sends.
+const RETRIES: u32 = 2;
+/// A throttle of twice the playground's traffic, so that catching up takes as long as the outage did.
+const RECORDS_PER_MINUTE: u32 = 120;
+
+/// An action whose command can depend on the state in which it is taken.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Action {
+    /// This command.
+    Do(Command),
+    /// Crashes a process that runs, and starts one that doesn't.
+    CrashOrStart(Node),
+    /// Cuts a link, or heals it if it is cut.
+    ToggleLink(Node, Node),
+    /// Sends a record with a new name.
+    Produce,
+}
+
+impl Action {
+    /// Its command in a state. `None` for a node that can't be stopped.
+    #[must_use]
+    pub fn command(self, cluster: &Cluster, settings: &Settings) -> Option<Command> {
+        Some(match self {
+            Action::Do(command) => command,
+            Action::CrashOrStart(node) => {
+                let (crash, start) = crash_and_start(node)?;
+                if cluster.check(&start).is_ok() { start } else { crash }
+            }
+            Action::ToggleLink(a, b) if cluster.is_cut(a, b) => Command::HealLink(a, b),
+            Action::ToggleLink(a, b) => Command::CutLink(a, b),
+            Action::Produce => Command::Produce(Produce {
+                acks: settings.acks().unwrap_or(Acks::All),
+                retries: RETRIES,
+                ..Produce::new(unused_name(cluster)?, PartitionId(0))
+            }),
+        })
+    }
+}
+
+fn crash_and_start(node: Node) -> Option<(Command, Command)> {
+    Some(match node {
+        Node::Broker(id) => (Command::Stop(id, Stop::Crash), Command::Start(id)),
+        Node::Voter(id) => (Command::StopController(id, Stop::Crash), Command::StartController(id)),
+        Node::Member(id) => (Command::StopMember(id, Stop::Crash), Command::StartMember(id)),
+        Node::Producer => {
+            (Command::Producer(ProducerCommand::Crash), Command::Producer(ProducerCommand::Start))
+        }
+        _ => return None,
+    })
+}
+
+/// The first of m1, m2, … that no record has had.
+fn unused_name(cluster: &Cluster) -> Option<Rc<str>> {
+    let ledger = cluster.ledger();
+    let is_used = |name: &str| {
+        // The records of a larger batch `m` are called m0, m1, …
+        ledger.by_name(name).is_some()
+            || ledger.batches().any(|(_, batch)| {
+                let index = name.strip_prefix(&*batch.name).and_then(|rest| rest.parse().ok());
+                batch.count > 1 && index.is_some_and(|index: u32| index < batch.count)
+            })
+    };
+    (1..=u32::MAX).map(|number| format!("m{number}")).find(|name| !is_used(name)).map(Rc::from)
+}
+
+/// An entry of a menu.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct MenuItem {
+    /// Names it in the page, in every language.
+    pub id: Option<String>,
+    /// Its text.
+    pub label: String,
+    /// What it does.
+    pub action: Action,
+}
+
+/// The menu of a broker.
+#[doc(hidden)]
 #[must_use]
-pub fn available(cluster: &Cluster, lang: Lang) -> Vec<(String, Command)> {
+pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuItem> {
+    let (id, locale) = (broker.id, Locale::of(lang, cluster));
+    let item = |name: &str, label: String, action| MenuItem {
+        id: Some(format!("broker-{name}")),
+        label,
+        action,
+    };
+    let fixed =
+        |name, label: Label, command| item(name, label.text(lang).to_owned(), Action::Do(command));
+    let mut items = if broker.has_process() {
+        vec![
+            fixed("stop-clean", Label::StopClean, Command::Stop(id, Stop::Clean)),
+            fixed("crash", Label::StopCrash, Command::Stop(id, Stop::Crash)),
+            fixed("power-cut", Label::StopPower, Command::Stop(id, Stop::PowerCut)),
+            fixed("restart", Label::Restart, Command::Restart(id, Stop::Clean)),
+        ]
+    } else {
+        vec![fixed("start", Label::Start, Command::Start(id))]
+    };
+    items.push(match broker.slow {
+        0 => fixed("slow", Label::MakeSlow, Command::Slow(id, SLOW_MS)),
+        _ => fixed("slow", Label::MakeFast, Command::Slow(id, 0)),
+    });
+    items.push(fixed("flush", Label::Flush, Command::Flush(id)));
+    items.extend(host_actions(cluster, id).map(|action| {
+        item(action.name(), hosts::menu_item(lang, action), Action::Do(Command::Host(id, action)))
+    }));
+    let others = cluster.brokers().iter().filter(|other| other.id != id).map(Broker::node);
+    items.extend(others.chain([Node::Controller]).map(|other| {
+        let label = locale.link_menu_item(other, cluster.is_cut(broker.node(), other));
+        let name = format!("link-{}", other.name(&locale.ids));
+        item(&name, label, Action::ToggleLink(broker.node(), other))
+    }));
+    let elect = Command::Elect(PartitionId(0), Election::Unclean);
+    items.push(fixed("elect-unclean", Label::ElectUnclean, elect));
+    items
+}
+
+/// What can be done to a broker's machine now.
+fn host_actions(cluster: &Cluster, id: BrokerId) -> impl Iterator<Item = HostAction> {
+    let last_dir = cluster.deployment().log_dirs;
+    let throttle = cluster.hosts().throttle(id).xor(Some(RECORDS_PER_MINUTE));
+    [HostAction::Freeze, HostAction::Resume, HostAction::FillDisk(1)]
+        .into_iter()
+        .chain((last_dir > 1).then_some(HostAction::FailDisk(last_dir)))
+        .chain([HostAction::RepairDisk, HostAction::Throttle(throttle)])
+        .filter(move |action| cluster.check(&Command::Host(id, *action)).is_ok())
+}
+
+/// The actions for clients and controllers, which have no menu in the picture.
+#[doc(hidden)]
+#[must_use]
+pub fn client_menu(cluster: &Cluster, lang: Lang) -> Vec<MenuItem> {
+    let from = StartAt::Edge(LogEdge::Earliest);
+    let consume = Command::Consume(PartitionId(0), from, Isolation::ReadUncommitted);
+    let fixed = [
+        ("produce", Label::Produce, Action::Produce),
+        ("consume", Label::StartConsumer, Action::Do(consume)),
+    ];
+    let fixed = fixed.map(|(id, label, action)| MenuItem {
+        id: Some(id.to_owned()),
+        label: label.text(lang).to_owned(),
+        action,
+    });
+    let commands = client_commands(cluster, lang).into_iter();
+    let others =
+        commands.map(|(label, command)| MenuItem { id: None, label, action: Action::Do(command) });
+    fixed.into_iter().chain(others).collect()
+}
+
+/// The commands for racks, group members and controllers that the cluster accepts now, with their labels.
+pub(crate) fn client_commands(cluster: &Cluster, lang: Lang) -> Vec<(String, Command)> {
     let mut actions = Vec::new();
     for (rack, name) in cluster.deployment().distinct_racks() {
         let from = StartAt::Edge(LogEdge::Earliest);

@@ -1,6 +1,6 @@
 //! The smallest change of settings that would have avoided a loss or an outage, and its price.
 
-use highwater_answers::outcome::differing_settings;
+use highwater_answers::changed::differing_settings;
 use highwater_phrase::outcome::duration;
 use highwater_phrase::playground::{self as words, Text};
 use highwater_phrase::{Lang, tradeoffs};

@@ -1,12 +1,16 @@
 //! Released items that the product no longer uses. They are re-exported at their old paths.
 #![expect(deprecated, reason = "adapters for released callers")]
 
+use highwater_engine::{Cluster, Command};
 use highwater_phrase::Lang;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Overrides, Scenario, Timeline, history};
 
+use crate::actions::client_commands;
 use crate::advice::recommend;
 use crate::grid::{Cell, settings_to_play, slider_position};
+use crate::milestones::Milestone;
+use crate::playback::{Motion, Pace, Playback};
 
 impl Cell {
     /// The result of a run of this text.
@@ -58,4 +62,20 @@ pub fn advise(
         change: found.change.map(|(settings, name)| (settings.into(), name)),
         text: found.text,
     })
+}
+
+impl Playback {
+    /// Lets page time pass in a live run.
+    #[deprecated(note = "plays only live runs")]
+    pub fn advance(&mut self, run: &Timeline, milestones: &[Milestone], page_ms: u64) {
+        let (position, pace) = (run.position_at(self.now()), Pace::Milestones(milestones));
+        self.play(run, position, pace, Motion::Full, page_ms * 1_000);
+    }
+}
+
+/// The commands for consumers and controllers that the cluster accepts now, with their labels.
+#[must_use]
+#[deprecated(note = "lists only a part of the playground's actions")]
+pub fn available(cluster: &Cluster, lang: Lang) -> Vec<(String, Command)> {
+    client_commands(cluster, lang)
 }

@@ -2,6 +2,8 @@
 
 pub mod actions;
 pub mod advice;
+#[doc(hidden)]
+pub mod caption;
 pub mod challenge;
 #[doc(hidden)]
 pub mod charts;

@@ -1,10 +1,11 @@
 //! The moments of a run that stand out from its steady traffic.
 
 use highwater_engine::event::IsrChangedBy;
-use highwater_engine::{EventId, Fact};
+use highwater_engine::{Category, Cluster, Event, EventId, Fact};
 use highwater_phrase::playground::Text;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
+use highwater_scenario::outcome::is_data;
 
 /// Events within this time of the first belong to one milestone.
 const MERGE_MS: Millis = 150;
@@ -28,10 +29,10 @@ pub struct Milestone {
 /// Appends the milestones after a position.
 pub fn extend(milestones: &mut Vec<Milestone>, run: &Timeline, after: usize) {
     let is_violation =
-        |id| run.event(id).is_some_and(|event| matches!(event.fact, Fact::Broken(_)));
+        |id| run.event(id).is_some_and(|event| event.fact.category() == Category::Violation);
     for to in after + 1..=run.len() {
         for event in run.events_at(to) {
-            let Some(wait) = wait_for(&event.fact) else { continue };
+            let Some(wait) = wait_for(event, run.last()) else { continue };
             match milestones.last_mut() {
                 Some(last) if event.at <= last.at + MERGE_MS => {
                     (last.to, last.event) = (to, event.id);
@@ -53,26 +54,35 @@ pub fn extend(milestones: &mut Vec<Milestone>, run: &Timeline, after: usize) {
     }
 }
 
-fn wait_for(fact: &Fact) -> Option<Text> {
-    match fact {
-        Fact::Fenced { .. } => Some(Text::SessionTimeout),
-        Fact::IsrChanged { from, to, by: IsrChangedBy::Leader, .. } if to.len() < from.len() => {
-            Some(Text::LagCheck)
-        }
-        Fact::ShutdownStarted { .. }
-        | Fact::Stopped { .. }
-        | Fact::Started { .. }
-        | Fact::LinkCut { .. }
-        | Fact::LinkHealed { .. }
-        | Fact::Slowed { .. }
-        | Fact::Flushed { .. }
-        | Fact::IsrChanged { .. }
-        | Fact::LeaderElected { .. }
-        | Fact::BecameLeader { .. }
-        | Fact::WentOffline { .. }
-        | Fact::ElectionRefused { .. }
-        | Fact::Removed { .. }
-        | Fact::Broken(_) => Some(Text::NextEvent),
-        _ => None,
+/// What a countdown to an event is called. `None` for the events of steady traffic, which are no milestones.
+pub(crate) fn wait_for(event: &Event, end: &Cluster) -> Option<Text> {
+    let is_named_write = || {
+        let batch = event.fact.batch().map(|id| end.ledger().batch(id));
+        batch.is_some_and(|batch| !batch.is_traffic() && is_data(end, batch))
+    };
+    match event.fact.category() {
+        Category::SessionTimeout => Some(Text::SessionTimeout),
+        Category::Membership if is_shrink_for_lag(&event.fact) => Some(Text::LagCheck),
+        Category::Fault
+        | Category::Operation
+        | Category::Membership
+        | Category::Election
+        | Category::Truncation
+        | Category::Violation => Some(Text::NextEvent),
+        // What a script configures before time starts is part of its set-up.
+        Category::Configuration => (event.at > 0).then_some(Text::NextEvent),
+        Category::Append | Category::Response => is_named_write().then_some(Text::NextEvent),
+        Category::Protocol
+        | Category::Replication
+        | Category::HighWatermark
+        | Category::Divergence
+        | Category::Read
+        | Category::Poll
+        | Category::Processing
+        | Category::Cleanup => None,
     }
+}
+
+fn is_shrink_for_lag(fact: &Fact) -> bool {
+    matches!(fact, Fact::IsrChanged { from, to, by: IsrChangedBy::Leader, .. } if to.len() < from.len())
 }

@@ -2,9 +2,10 @@
 
 use std::ops::Range;
 
-use highwater_engine::Cluster;
 use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::{Category, Cluster, Fact, Weight};
 use highwater_protocol::lag::Millis;
+use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
 
 /// When the records were acknowledged that are lost in this state. Each covers `width`, and neighbors are merged.
@@ -42,4 +43,55 @@ pub fn timed_out(state: &Cluster) -> u32 {
         })
         .map(|batch| batch.count)
         .sum()
+}
+
+/// A mark on the timeline.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Tick {
+    /// Where.
+    pub position: usize,
+    /// What is there.
+    pub kind: TickKind,
+}
+
+/// What a mark on the timeline stands for.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum TickKind {
+    /// The script has a caption.
+    Caption,
+    /// Records disappeared from a log.
+    Truncation,
+    /// A leader was chosen, or there is none.
+    Landmark,
+    /// A guarantee was violated.
+    Violation,
+}
+
+/// The marks on the timeline, in order.
+#[doc(hidden)]
+#[must_use]
+pub fn ticks(timeline: &Timeline) -> Vec<Tick> {
+    let mut ticks: Vec<Tick> = timeline
+        .captions()
+        .map(|caption| Tick { position: caption.position, kind: TickKind::Caption })
+        .collect();
+    for (index, frame) in timeline.frames().enumerate() {
+        if frame.weight < Weight::Landmark {
+            continue;
+        }
+        let events = timeline.events_at(index + 1);
+        let broken = events.iter().any(
+            |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
+        );
+        let cut = events.iter().any(|event| event.fact.category() == Category::Truncation);
+        let kind = match (broken, cut) {
+            (true, _) => TickKind::Violation,
+            (false, true) => TickKind::Truncation,
+            (false, false) => TickKind::Landmark,
+        };
+        ticks.push(Tick { position: index + 1, kind });
+    }
+    ticks
 }

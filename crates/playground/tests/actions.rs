@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
-use highwater_playground::actions::available;
+use highwater_playground::actions::client_menu;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, history};
@@ -22,9 +22,10 @@ fn each_action_is_offered_where_it_applies_and_replays_in_the_grid() {
         ("Start the consumer in rack b", "Start the consumer in rack c"),
         ("Replace the disk of controller 3", "Replace the disk of controller 1"),
     ] {
-        let actions = available(run.last(), Lang::En);
-        assert!(actions.iter().all(|(text, _)| text != absent), "{absent}");
-        let (_, command) = actions.into_iter().find(|(text, _)| text == label).expect(label);
+        let actions = client_menu(run.last(), Lang::En);
+        assert!(actions.iter().all(|item| item.label != absent), "{absent}");
+        let item = actions.into_iter().find(|item| item.label == label).expect(label);
+        let command = item.action.command(run.last(), &Settings::NONE).unwrap();
         run.act(run.len(), command).unwrap();
     }
     let replayed = play(&history::write(text, &run).unwrap());

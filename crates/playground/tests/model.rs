@@ -7,7 +7,7 @@ use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
 use highwater_playground::advice::{Recommendation, recommend};
 use highwater_playground::grid::Cell;
-use highwater_playground::playback::{Playback, packets};
+use highwater_playground::playback::{Motion, Pace, Playback, packets};
 use highwater_playground::{challenge, milestones, strip};
 use highwater_protocol::BrokerId;
 use highwater_scenario::Settings;
@@ -189,12 +189,11 @@ fn playback_shows_each_hop_and_counts_long_waits_down() {
     let mut stops = Vec::new();
     milestones::extend(&mut stops, &run, 0);
     let (mut clock, mut waits, mut hops) = (Playback::at(0), Vec::new(), Vec::new());
+    let mut position = 0;
     for _ in 0..300 {
-        clock.advance(&run, &stops, 100);
+        position = clock.play(&run, position, Pace::Milestones(&stops), Motion::Full, 100_000);
         waits.extend(clock.waiting_for(&stops).map(|(next, _)| next.wait));
-        hops.extend(
-            packets(&run, run.position_at(clock.now()), clock.micros()).iter().map(|it| it.to),
-        );
+        hops.extend(packets(&run, position, clock.micros()).iter().map(|it| it.to));
     }
     assert!(waits.contains(&Text::LagCheck) && waits.contains(&Text::SessionTimeout));
     for node in

@@ -1,7 +1,7 @@
 //! The known exceptions: where a property is not required, and why.
 
+use highwater_engine::Cluster;
 use highwater_engine::group_status::GroupStatus;
-use highwater_engine::{Cluster, Fact};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::producer_state::NumberedBatch;
 use highwater_protocol::quorum::{ELECTION_TIMEOUT, Voter, VoterSet, is_majority};
@@ -10,11 +10,6 @@ use highwater_protocol::quorum::{ELECTION_TIMEOUT, Voter, VoterSet, is_majority}
 /// that already has one of them appends it again.
 pub(crate) fn is_renumbered(earlier: NumberedBatch, later: NumberedBatch) -> bool {
     earlier.epoch != later.epoch
-}
-
-/// The controller's acceptance of a shutdown has no sentence. The ISR changes that it causes have theirs.
-pub(crate) fn has_no_sentence(fact: &Fact) -> bool {
-    matches!(fact, Fact::ShutdownAccepted { .. })
 }
 
 /// The controller has elected the last known leader, although a reassignment has removed that replica since. The

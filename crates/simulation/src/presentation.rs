@@ -10,7 +10,6 @@ use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::{Diagram, PictureSize, Subject};
 
 use crate::coverage::{kind_of, needs_rule};
-use crate::exceptions;
 use crate::failure::{Checked, ensure};
 
 /// How many events of each kind are worded and explained in a run. Fetches and traffic repeat a few kinds
@@ -50,10 +49,8 @@ pub(crate) fn check(timeline: &Timeline) -> Checked {
 fn word(moment: Moment<'_>, event: &Event) -> Checked {
     let removed_by = |id| tell::removed_by(moment.timeline.event(id)?);
     let sentence = tell::sentence(&moment.cluster(), event, &removed_by, moment.lang);
-    let is_silent = exceptions::has_no_sentence(&event.fact);
-    let is_worded = sentence.what.is_empty() == is_silent
-        && is_complete(&sentence.what)
-        && is_complete(&sentence.why);
+    let is_worded =
+        !sentence.what.is_empty() && is_complete(&sentence.what) && is_complete(&sentence.why);
     ensure!(is_worded, Worded, "{event:?} is {sentence:?}");
     if event.fact.weight() == Weight::Detail {
         return Ok(());

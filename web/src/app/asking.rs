@@ -32,7 +32,7 @@ impl Asking {
     /// Opens the way.
     pub(super) fn open(on: Callback<Result<FromAnswers, String>>) -> Asking {
         let worker = Worker::start("answers", on);
-        Asking { worker, run: None, asked: [const { None }; 3], under_way: UnderWay::Nothing }
+        Asking { worker, run: None, asked: Default::default(), under_way: UnderWay::Nothing }
     }
 
     /// Asks what is to be asked next, if anything is.
@@ -79,5 +79,5 @@ impl Asking {
 fn waits(store: &Store, wish: &Wish, asked: Option<&Wish>) -> bool {
     let is_same = |asked: &Wish| asked.text == wish.text && asked.run == wish.run;
     let is_answered = || asked.is_some_and(is_same);
-    &*wish.text == "danger" && store.player().playing && is_answered()
+    &*wish.text == "danger" && store.is_playing() && is_answered()
 }

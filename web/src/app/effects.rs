@@ -1,6 +1,7 @@
 //! What the page does to the world around it: document, address, storage, listeners.
 
 use highwater_phrase::Lang;
+use highwater_playground::playback::Motion;
 use highwater_scenario::link::Link;
 
 use wasm_bindgen::closure::Closure;
@@ -10,7 +11,6 @@ use web_sys::{Element, HashChangeEvent};
 use yew::Callback;
 
 use crate::intent::Intent;
-use crate::player::Motion;
 use crate::store::{Beginning, Options, Store, wanted};
 use crate::{fetch, page, prefs};
 

@@ -44,7 +44,7 @@ impl Revisions {
 impl App {
     pub(super) fn progress(&self) -> Progress {
         let store = self.store.borrow();
-        Progress { run: store.run(), playing: store.player().playing, position: store.position() }
+        Progress { run: store.run(), playing: store.is_playing(), position: store.position() }
     }
 
     fn ui(&self, revision: u64) -> Ui {
@@ -113,8 +113,6 @@ impl App {
                         <MoreSettings ..run() />
                         <Outcome ..run() />
                         <Verdict ..verdict />
-                        <div class="card difference" data-testid="difference" hidden={store.changed_from.is_none()}
-                            ref={self.place(Slot::Changed)} />
                     </div>
                     <div hidden={closed(Panel::Answers) || store.options.embed}><Questions ..run() /></div>
                     <div hidden={closed(Panel::Answers) && closed(Panel::Comparing)}>

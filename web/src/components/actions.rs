@@ -1,19 +1,22 @@
 //! Actions that have no place in the picture, and the branches that actions have made.
 
 use highwater_phrase::{Label, caption};
-use highwater_playground::actions::available;
+use highwater_playground::actions::client_menu;
 use yew::prelude::*;
 
 use super::Ui;
-use crate::intent::{Act, Intent};
+use crate::intent::Intent;
 
 #[component]
 pub(crate) fn Actions(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
-    let actions = available(&store.timeline().state_at(store.position()), lang);
+    let actions = client_menu(&store.timeline().state_at(store.position()), lang);
     let (branches, selected) = (store.timeline().branches(), store.timeline().selected());
     let rows = branches.iter().enumerate().map(|(index, branch)| {
-let text = branch.origin.as_ref().map_or(Label::Original.text(lang).into(), |origin| format!("{} — {}", caption::branch(lang, &letters(index), origin.at), store.scenario().format_command(&origin.command)));
+        let text = branch.origin.as_ref().map_or(Label::Original.text(lang).into(), |origin| {
+            let name = caption::branch(lang, &letters(index), origin.at);
+            format!("{name} — {}", store.scenario().format_command(&origin.command))
+        });
         html! {
             <li key={branch.id.0}>
                 <button type="button" data-testid={format!("branch-{}", branch.id.0)}
@@ -24,10 +27,8 @@ let text = branch.origin.as_ref().map_or(Label::Original.text(lang).into(), |ori
     html! {
         <>
             <section class="card row" aria-label={Label::Act.text(lang)}>
-                { ui.button("produce", Label::Produce.text(lang), Intent::Act(Act::Produce)) }
-                { ui.button("consume", Label::StartConsumer.text(lang), Intent::Act(Act::Consume)) }
-                for (text, command) in actions {
-                    <button type="button" onclick={ui.send(Intent::Act(Act::Do(command)))}>{ text }</button>
+                for item in actions {
+                    <button type="button" data-testid={item.id} onclick={ui.send(Intent::Act(item.action))}>{ item.label }</button>
                 }
             </section>
             <section class="card branches" data-testid="branches" hidden={branches.len() < 2}>

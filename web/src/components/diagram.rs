@@ -1,8 +1,8 @@
 //! The cluster's diagram, with a button over everything that can be pressed.
 
-use highwater_engine::command::ProducerCommand;
-use highwater_engine::{Command, Node, Stop};
-use highwater_playground::playback;
+use highwater_playground::actions::Action;
+use highwater_playground::caption::recent_events;
+use highwater_playground::playback::{self, Motion};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Target, TargetKind};
@@ -10,23 +10,20 @@ use yew::prelude::*;
 
 use super::shapes::{class_text, elements};
 use super::{Ui, WithClock, percent};
-use crate::intent::{Act, Intent};
-use crate::player::Motion;
-use crate::shown;
+use crate::intent::Intent;
 
 #[component]
 pub(crate) fn DiagramStage(WithClock { ui, micros }: &WithClock) -> Html {
     let store = ui.store();
     let (run, position) = (store.timeline(), store.position());
     let drawn = use_memo(ui.revision, |_| {
-        let scene = SceneSnapshot::of(&run.state_at(position), &shown::recent(run, position));
+        let scene = SceneSnapshot::of(&run.state_at(position), &recent_events(run, position));
         let size = PictureSize { width: store.size.0, height: store.size.1 };
         let diagram = Diagram::of(&scene, &store.subject, size, ui.lang).interactive();
         (AttrValue::from(diagram.describe()), std::rc::Rc::new(diagram.draw()))
     });
     let (description, drawing) = &*drawn;
-    let is_still = store.motion() == Motion::Reduced
-        || store.live.clock.waiting_for(&store.live.milestones).is_some();
+    let is_still = store.motion() == Motion::Reduced || store.countdown().is_some();
     let packets = if is_still { Vec::new() } else { playback::packets(run, position, *micros) };
     let packets: Vec<_> = packets
         .iter()
@@ -101,34 +98,23 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
             "target",
             broker.filter(|id| store.inquiry.endangered().contains(id)).map(|_| "endangered")
         );
-        Some(html! {
+        html! {
             <button type="button" key={target.id(ids)} {class} ~{style} data-testid={target.id(ids)} data-mark={mark}
                 aria-label={target.label.clone()} title={target.label.clone()} tabindex={is_skipped.then_some("-1")}
                 data-broker={broker.map(|id| id.to_string())} aria-haspopup={broker.map(|_| "menu")}
-                onclick={ui.send(intent(&target.kind, ids)?)} />
-        })
+                onclick={ui.send(intent(&target.kind, ids))} />
+        }
     };
-    drawing.targets.iter().filter_map(button).collect()
+    drawing.targets.iter().map(button).collect()
 }
 
-fn intent(kind: &TargetKind, ids: &NodeIds) -> Option<Intent> {
-    let command = match *kind {
-        TargetKind::Menu(id) => return Some(Intent::OpenMenu(id)),
+fn intent(kind: &TargetKind, ids: &NodeIds) -> Intent {
+    match *kind {
+        TargetKind::Menu(id) => Intent::OpenMenu(id),
         TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => {
-            return Some(Intent::Ask(mark.name(ids)));
+            Intent::Ask(mark.name(ids))
         }
-        TargetKind::Link { a, b, is_cut: true } => Command::HealLink(a, b),
-        TargetKind::Link { a, b, is_cut: false } => Command::CutLink(a, b),
-        TargetKind::Power { node, is_up } => match node {
-            Node::Broker(id) => return Some(Intent::Act(Act::CrashOrStart(id.0))),
-            Node::Voter(id) if is_up => Command::StopController(id, Stop::Crash),
-            Node::Voter(id) => Command::StartController(id),
-            Node::Producer if is_up => Command::Producer(ProducerCommand::Crash),
-            Node::Producer => Command::Producer(ProducerCommand::Start),
-            Node::Member(id) if is_up => Command::StopMember(id, Stop::Crash),
-            Node::Member(id) => Command::StartMember(id),
-            _ => return None,
-        },
-    };
-    Some(Intent::Act(Act::Do(command)))
+        TargetKind::Link { a, b, .. } => Intent::Act(Action::ToggleLink(a, b)),
+        TargetKind::Power { node, .. } => Intent::Act(Action::CrashOrStart(node)),
+    }
 }

@@ -16,7 +16,7 @@ use crate::store::Notice;
 pub(crate) fn Notices(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let result = match store.timeline().script_end() {
-        ScriptEnd::Finished => store.outcome_change(),
+        ScriptEnd::Finished => store.change().map(|change| change.headline(lang)),
         end => Some(
             changed::script_end(end, &ui.locale(), |line, _| numbered_line(store.text(), line))
                 .say(lang),

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use super::Ui;
 use crate::intent::Intent;
-use crate::shown::Tone;
 
 #[component]
 pub(crate) fn Narration(ui: &Ui) -> Html {
@@ -16,7 +15,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     let is_milestone = store.timeline().is_live() && now.event.is_some();
     let lost = if is_milestone { store.timeline().score_at(store.position()).lost } else { 0 };
     html! {
-        <section class={classes!("now", (now.tone == Tone::Alarm).then_some("alarm"))} data-testid="now"
+        <section class={classes!("now", now.is_violation.then_some("alarm"))} data-testid="now"
             aria-label={Label::Now.text(ui.lang)}>
             <div>
                 <p class="what">
@@ -25,7 +24,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
                     if lost > 0 { <span class="loss">{ " " }{ playground::lost_so_far(ui.lang, lost) }</span> }
                 </p>
                 <p class="why">{ &now.sentence.why }</p>
-                if store.options.detailed { <ul class="also">for what in &now.also { <li>{ what }</li> }</ul> }
+                if store.options.detailed { <ul class="also">for what in &now.others { <li>{ what }</li> }</ul> }
             </div>
             <button type="button" data-testid="why" hidden={now.event.is_none()} onclick={ui.send(Intent::AskWhy)}>
                 { Label::AskWhy.text(ui.lang) }

@@ -21,11 +21,15 @@ pub(crate) fn Outcome(ui: &Ui) -> Html {
         let is_loss = name == Label::OutcomeLost.text(lang) && store.outcome.lost > 0;
         html! { <div class={classes!(is_loss.then_some("loss"))}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
+    let details = store.change().map(|change| change.details(lang)).unwrap_or_default();
     let title = Label::OutcomeTitle.text(lang);
     html! {
         <section class="card outcome" data-testid="outcome" aria-label={title}>
             <h2>{ title }</h2>
-            <p data-testid="outcome-change">{ store.outcome_change().unwrap_or_default() }</p>
+            <p data-testid="outcome-change">{ store.change().map(|it| it.headline(lang)).unwrap_or_default() }</p>
+            <ul class="difference" data-testid="difference" hidden={details.is_empty()}>
+                for line in &details { <li>{ line }</li> }
+            </ul>
             <dl>{ for outcome::all_figures(&store.outcome, lang).into_iter().map(figure) }</dl>
             { for notes.map(|note| html! { <p class="hint" data-testid="outcome-note">{ note }</p> }) }
         </section>

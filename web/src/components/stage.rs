@@ -12,7 +12,6 @@ use super::part::PartView;
 use super::shapes::elements;
 use super::{Ui, WithClock, filtered, percent};
 use crate::intent::Intent;
-use crate::shown;
 
 /// The width of the slider's thumb, as in the style sheet.
 const THUMB: i32 = 14;
@@ -22,8 +21,11 @@ pub(crate) fn DetailedStage(WithClock { ui, micros }: &WithClock) -> Html {
     let (store, locale) = (ui.store(), &ui.locale());
     let drawn = use_memo(ui.revision, |_| {
         let (run, position) = (store.timeline(), store.position());
-        let view =
-            View { recent: &shown::recent(run, position), course: &store.course, pan: store.pan };
+        let view = View {
+            recent: &highwater_playground::caption::recent_events(run, position),
+            course: &store.course,
+            pan: store.pan,
+        };
         let scene = Scene::of(&run.state_at(position), view);
         let layout = Layout::new(&scene, store.size.0);
         (draw::detailed_picture(&scene, &layout, locale), scene, layout)

@@ -6,7 +6,7 @@ use std::ops;
 
 use highwater_phrase::{Label, caption, playground};
 use highwater_playground::label::short_duration;
-use highwater_playground::strip;
+use highwater_playground::strip::{self, TickKind};
 use highwater_scenario::availability::Availability;
 use yew::prelude::*;
 
@@ -14,7 +14,6 @@ use super::charts::Charts;
 use super::controls::Range;
 use super::{Ui, percent};
 use crate::intent::Intent;
-use crate::shown::TickKind;
 use crate::store::Store;
 
 /// One step of the slider in a live run.
@@ -36,7 +35,7 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
     } else {
         (position as u64, run.len() as u64, ui.on.reform(|to| Intent::Seek(to as usize)))
     };
-    let wait = store.live.clock.waiting_for(&store.live.milestones);
+    let wait = store.countdown();
     html! {
         <div class="scrub" ~style={format!("--now:{}", percent(value, max.max(1)))}>
             if !store.options.embed { <Charts ..ui.clone() /> }
@@ -78,9 +77,15 @@ fn marks(store: &Store) -> Html {
     });
     let losses = strip::losses(run.last(), if run.is_live() { 1_000 } else { 10 });
     let ticks = store.ticks.iter().map(|tick| {
-let class = match tick.kind { TickKind::Told => "told", TickKind::Cut => "cut", TickKind::Landmark => "peak", TickKind::Alarm => "peak alarm" };
-html! { <span {class} ~style={format!("left:{}", percent(of_position(tick.position), end))} /> }
-});
+        let class = match tick.kind {
+            TickKind::Caption => "told",
+            TickKind::Truncation => "cut",
+            TickKind::Landmark => "peak",
+            TickKind::Violation => "peak alarm",
+        };
+        let style = format!("left:{}", percent(of_position(tick.position), end));
+        html! { <span {class} ~{style} /> }
+    });
     html! {
         <>
             { for periods }

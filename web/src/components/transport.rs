@@ -9,7 +9,7 @@ use super::controls::Select;
 use super::timeline::Scrubber;
 use super::{Ui, filtered};
 use crate::intent::{Intent, StepMode};
-use crate::player::SPEEDS;
+use crate::store::SPEEDS;
 
 const TO_START: &str = "M4 4h2v12H4zM16 4v12L7 10z";
 const BACK: &str = "M12 4l1.5 1.5L9 10l4.5 4.5L12 16l-6-6z";
@@ -34,8 +34,7 @@ const LEGEND: [(&str, Text); 4] = [
 pub(crate) fn Transport(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let detailed = store.options.detailed;
-    let (play, icon) =
-        if store.player().playing { (Label::Pause, PAUSE) } else { (Label::Play, PLAY) };
+    let (play, icon) = if store.is_playing() { (Label::Pause, PAUSE) } else { (Label::Play, PLAY) };
     let options: Vec<_> = SPEED_NAMES
         .iter()
         .enumerate()

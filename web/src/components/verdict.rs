@@ -1,15 +1,14 @@
 //! Whether Kafka's guarantees held: which record was lost, by whom, and where its last copy is.
 
 use highwater_answers::outcome::reservation;
-use highwater_scenario::Settings;
-
+use highwater_engine::EventId;
+use highwater_phrase::tell::{self, Card};
 use highwater_phrase::{Label, caption};
-
+use highwater_scenario::Settings;
 use yew::prelude::*;
 
 use super::Ui;
 use crate::intent::Intent;
-use crate::shown::{self, VerdictCard, VerdictView};
 use crate::store::{Source, Store};
 
 const CARDS_MAX: usize = 3;
@@ -18,8 +17,11 @@ const CARDS_MAX: usize = 3;
 pub(crate) fn Verdict(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let (run, position) = (store.timeline(), store.position());
-    let VerdictView { cards, acked, at_end } = shown::verdict(run, position, lang);
-    let broken = cards.iter().any(|card| card.breaks);
+    let state = run.state_at(position);
+    let cards = tell::cards(&state, &|id| tell::removed_by(run.event(id)?), lang);
+    let (violations, remarks): (Vec<_>, Vec<_>) = cards.iter().partition(|(_, breaks, _)| *breaks);
+    let (broken, at_end) = (!violations.is_empty(), position == run.len());
+    let acked = state.ledger().batches().filter(|(_, it)| it.acked_append.is_some()).count() as u32;
     let mut score = run.score_at(position);
     score.completion = store.outcome.completion;
     let doubt = reservation(&score)
@@ -33,29 +35,35 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
                 <h2>{ doubt.unwrap_or(kept.text(lang)) }</h2>
                 if doubt.is_none() { <p class="hint">{ caption::kept_so_far(lang, acked) }</p> }
             }
-            { for cards.iter().filter(|card| card.breaks).take(CARDS_MAX).map(|card| violation(ui, card)) }
-            { for cards.iter().filter(|card| !card.breaks).map(remark) }
+            { for violations.iter().take(CARDS_MAX).map(|(event, _, card)| violation(ui, *event, card)) }
+            { for remarks.iter().map(|(_, _, card)| remark(card)) }
             // played/marks.css shows the link where such a page exists.
             <a class="played" href={recording(&store)}>{ Label::PlayedOnKafka.text(lang) }</a>
         </section>
     }
 }
 
-fn violation(ui: &Ui, card: &VerdictCard) -> Html {
+/// The time of an event.
+fn when(ui: &Ui, event: EventId) -> String {
+    caption::time(ui.lang, ui.store().timeline().event(event).map_or(0, |event| event.at))
+}
+
+fn violation(ui: &Ui, event: EventId, card: &Card) -> Html {
+    let position = ui.store().timeline().position_of(event).unwrap_or(0);
     html! {
         <div class="verdict-card">
-            <h2>{ &card.card.title }</h2>
-            <dl class="fate">for (term, text) in &card.card.rows { <dt>{ term }</dt><dd>{ text }</dd> }</dl>
-            <button type="button" class="link" onclick={ui.send(Intent::Seek(card.position))}>
-                { format!("{} ({})", Label::GoThere.text(ui.lang), card.when) }
+            <h2>{ &card.title }</h2>
+            <dl class="fate">for (term, text) in &card.rows { <dt>{ term }</dt><dd>{ text }</dd> }</dl>
+            <button type="button" class="link" onclick={ui.send(Intent::Seek(position))}>
+                { format!("{} ({})", Label::GoThere.text(ui.lang), when(ui, event)) }
             </button>
         </div>
     }
 }
 
-fn remark(card: &VerdictCard) -> Html {
-    let change = card.card.rows.get(1).map(|(term, text)| format!("{term} {text}"));
-    html! { <p class="hint mild">{ format!("{} ({})", card.card.title, change.unwrap_or_default()) }</p> }
+fn remark(card: &Card) -> Html {
+    let change = card.rows.get(1).map(|(term, text)| format!("{term} {text}"));
+    html! { <p class="hint mild">{ format!("{} ({})", card.title, change.unwrap_or_default()) }</p> }
 }
 
 /// The page about the same run on a real cluster.

@@ -51,15 +51,13 @@ impl Inquiry {
 pub enum Slot {
     /// The reader's question.
     Question,
-    /// What is different since a setting was changed.
-    Changed,
     /// What is wrong with the text of a link.
     Mistakes,
 }
 
 impl Slot {
     /// All, the most urgent first.
-    pub const ALL: [Slot; 3] = [Slot::Changed, Slot::Mistakes, Slot::Question];
+    pub const ALL: [Slot; 2] = [Slot::Mistakes, Slot::Question];
 }
 
 /// Something to be asked. While it stays the same the answer does, too.
@@ -82,7 +80,6 @@ impl Wish {
         let text = self.text.to_string();
         match slot {
             Slot::Question => Request::Ask { position: self.position, question: text },
-            Slot::Changed => Request::Changed { from: text },
             Slot::Mistakes => Request::Check { lang: self.lang, scenario: text },
         }
     }
@@ -92,7 +89,7 @@ impl Store {
     pub(super) fn ask(&mut self, question: Rc<str>) {
         self.menu = None;
         // A live run would scroll away from what was asked about.
-        self.player.playing &= !self.timeline.is_live();
+        self.is_playing &= !self.timeline.is_live();
         let compares = question.starts_with(COMPARE);
         self.panel = Some(if compares { Panel::Comparing } else { Panel::Answers });
         self.inquiry.question = Some(question);
@@ -136,7 +133,6 @@ impl Store {
     pub fn wish(&self, slot: Slot) -> Option<Wish> {
         let (text, position, run) = match slot {
             Slot::Question => (self.inquiry.question.clone()?, self.position, self.run),
-            Slot::Changed => (self.changed_from.clone()?, 0, self.run),
             Slot::Mistakes => (self.invalid_text.clone()?, 0, 0),
         };
         Some(Wish { text, position, lang: self.lang, run })
@@ -173,10 +169,8 @@ impl Store {
                     self.inquiry.answered = None;
                 }
             }
-            (Slot::Changed, Some(answered)) => self.changed = answered.html,
             (Slot::Mistakes, Some(answered)) => self.mistakes_told = answered.html,
             // Without an answer what stands there says nothing, and nothing false.
-            (Slot::Changed, None) => self.changed = Rc::from(""),
             (Slot::Mistakes, None) => self.mistakes_told = Rc::from(""),
         }
     }
@@ -189,7 +183,6 @@ impl Store {
                 Some(answered) => Rc::clone(&answered.html),
                 None => Rc::from(""),
             },
-            Slot::Changed => Rc::clone(&self.changed),
             Slot::Mistakes if self.invalid_text.is_none() => Rc::from(""),
             Slot::Mistakes => Rc::clone(&self.mistakes_told),
         }

@@ -68,9 +68,8 @@ impl Store {
     /// A failure in which the last change of a setting makes more of a difference than in this run.
     #[must_use]
     pub fn clearer_failure(&self) -> Option<&FailureScenario> {
-        let (_, before) = self.compared_with.as_ref()?;
-        let now = Cell::of_run(&self.timeline);
-        self.comparison(self.dial_settings_before()?)?.clearer_failure(&now, before)
+        let [before, now] = [self.compared_with.as_ref()?, &self.timeline].map(Cell::of_run);
+        self.comparison(self.dial_settings_before()?)?.clearer_failure(&now, &before)
     }
 
     /// Opens a failure shortly before its first fault.
@@ -80,7 +79,7 @@ impl Store {
         let slug = if text.is_some() { OWN_TEXT } else { name }.to_owned();
         let overrides = failure.settings(&settings);
         self.show_on_same_cluster(&Link { slug, text, settings: overrides, ..Link::default() });
-        self.player.playing |= name != HEALTHY;
+        self.is_playing |= name != HEALTHY;
     }
 
     /// The controls move to the reference, so the settings that they had become the reference.
@@ -96,6 +95,6 @@ impl Store {
         let before = self.dial_settings_before();
         self.open_failure(name, self.dial_settings());
         let before = self.failure_named(name).zip(before).map(|(it, before)| it.settings(&before));
-        self.compared_with = before.and_then(|before| self.result_under(before));
+        self.compare_with(before);
     }
 }

@@ -88,6 +88,6 @@ impl Store {
             Some(first) => self.go_to_time(first.at.saturating_sub(400)),
             None => self.go_to(0),
         }
-        self.player.play();
+        self.play();
     }
 }

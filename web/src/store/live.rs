@@ -2,32 +2,24 @@
 
 use highwater_phrase::playground::Text;
 use highwater_playground::milestones::{self, Milestone};
-use highwater_playground::playback::{OPENING_MS, Playback};
+use highwater_playground::playback::{Motion, OPENING_MS, Playback};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Timeline, failures};
 
 use super::{Notice, Store};
-use crate::player::{Motion, SPEEDS};
 
 /// A live run is recorded ahead in pieces of this length.
 const PIECE_MS: Millis = 30_000;
 /// How long a run goes on after its script and its last action, before it starts over.
 const IDLE_MAX_MS: Millis = 15 * 60_000;
 
-/// With reduced motion, the picture changes once in this much page time.
-const STILL_MS: u64 = 1_200;
-
-/// The clock and the milestones of a live run.
+/// The milestones of a live run, and how far it is recorded.
 #[derive(Default)]
 pub struct Live {
-    /// The clock.
-    pub clock: Playback,
     /// The milestones of what is recorded.
     pub milestones: Vec<Milestone>,
     scanned: usize,
     limit: Millis,
-    /// Page time that has not been played yet.
-    owed_ms: u64,
 }
 
 impl Live {
@@ -37,14 +29,10 @@ impl Live {
 }
 
 impl Store {
-    /// The simulated time that is shown, in µs.
+    /// The milestone that playback is fast-forwarding to, and the length of the whole wait.
     #[must_use]
-    pub fn micros(&self) -> u64 {
-        if self.timeline.is_live() {
-            self.live.clock.micros()
-        } else {
-            self.player.clock(&self.timeline, self.position).micros
-        }
+    pub fn countdown(&self) -> Option<(&Milestone, Millis)> {
+        self.clock.waiting_for(&self.live.milestones)
     }
 
     /// Begins a run that was just opened. A live one plays by itself.
@@ -55,21 +43,21 @@ impl Store {
         } else {
             self.go_to(position);
         }
-        self.player.playing = self.timeline.is_live() && self.motion == Motion::Full;
+        self.is_playing = self.timeline.is_live() && self.motion == Motion::Full;
     }
 
     pub(super) fn go_to_time(&mut self, time: Millis) {
         self.go_to(self.timeline.position_at(time));
-        self.live.clock = Playback::at(time.min(self.timeline.last().now()));
+        self.clock = Playback::at(time.min(self.timeline.last().now()));
     }
 
     pub(super) fn sync_clock(&mut self) {
-        self.live.clock = Playback::at(self.timeline.time_at(self.position));
+        self.clock = Playback::at(self.timeline.time_at(self.position));
         self.record_until(self.timeline.last().now());
     }
 
     pub(super) fn record_ahead(&mut self) {
-        self.record_until(self.live.clock.now() + 2_000);
+        self.record_until(self.clock.now() + 2_000);
     }
 
     fn record_until(&mut self, time: Millis) {
@@ -81,42 +69,14 @@ impl Store {
         self.live.scanned = self.timeline.len();
     }
 
-    pub(super) fn tick_live(&mut self, ms: u32) {
-        if !self.player.playing || self.menu.is_some() {
-            return;
-        }
-        // A tab that was hidden reports a long time at once.
-        self.live.owed_ms +=
-            u64::from(ms.min(200) * SPEEDS[self.speed.min(SPEEDS.len() - 1)]).div_ceil(8);
-        if self.motion == Motion::Reduced && self.live.owed_ms < STILL_MS {
-            return;
-        }
-        self.record_ahead();
-        if self.position == self.timeline.len() || self.live.clock.now() > self.live.limit {
+    /// Starts over if a live run has gone on for too long, and says whether it did.
+    pub(super) fn start_over_at_limit(&mut self) -> bool {
+        let is_over = self.position == self.timeline.len() || self.clock.now() > self.live.limit;
+        if is_over {
             self.open_failure(failures::HEALTHY, self.dial_settings());
             self.notice = Some(Notice::Text(Text::HistoryDropped));
-            return;
         }
-        self.live.clock.advance(
-            &self.timeline,
-            &self.live.milestones,
-            std::mem::take(&mut self.live.owed_ms),
-        );
-        let position = self.timeline.position_at(self.live.clock.now());
-        if let Some(question) = self.next_open(self.position, position) {
-            self.go_to(question);
-        } else if position != self.position {
-            self.position = position;
-            self.count_guesses();
-            self.judge_challenge();
-        }
-    }
-
-    /// The last position with a caption or a milestone.
-    pub(super) fn narrated_position(&self) -> usize {
-        let milestone = self.live.milestones.iter().rfind(|it| it.from < self.position);
-        let caption = self.timeline.captions().rfind(|it| it.position <= self.position);
-        milestone.map(|it| it.to.min(self.position)).max(caption.map(|it| it.position)).unwrap_or(0)
+        is_over
     }
 
     pub(super) fn judge_challenge(&mut self) {

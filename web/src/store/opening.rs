@@ -100,18 +100,18 @@ impl Store {
     fn show(&mut self, link: &Link, file: Option<&str>) {
         let opened = open(link, file);
         self.failures = on_cluster_of(opened.timeline.model());
-        self.start(opened, link);
+        self.start(opened, link, Some(Settings::NONE));
     }
 
     /// Shows a failure or an incident. The failures stay on the cluster that they are on.
     pub(super) fn show_on_same_cluster(&mut self, link: &Link) {
-        self.start(open(link, None), link);
-        self.compared_with = None;
+        self.start(open(link, None), link, None);
     }
 
-    fn start(&mut self, opened: Opened, link: &Link) {
+    fn start(&mut self, opened: Opened, link: &Link, compared_with: Option<Settings>) {
         let at = opened.at;
         self.take(opened);
+        self.compare_with(compared_with);
         self.look_over(link);
         self.start_at(at);
     }
@@ -143,12 +143,11 @@ impl Store {
         self.forget_search();
         self.guesses.forget();
         self.last_set = None;
-        self.changed_from = None;
-        self.compared_with = self.result_under(Settings::NONE);
+        self.compared_with = None;
         self.menu = None;
         self.pan = None;
         self.position = 0;
-        self.player = crate::player::Player::default();
+        self.stops_at_captions = false;
         self.new_run();
     }
 }

@@ -102,7 +102,7 @@ impl Store {
         if let Some((index, _, Standing::Open)) = self.asked() {
             self.guesses.put(index, Guess::Given(outcome));
             if !matches!(self.asked(), Some((_, _, Standing::Open))) {
-                self.player.play();
+                self.play();
             }
         }
     }

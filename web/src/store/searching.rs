@@ -118,8 +118,8 @@ impl Store {
             self.show_text(Rc::from(text));
             self.searching = searching;
             // The script cuts links to hold fetches back. That is not part of the failure.
-            self.player.by_caption = !self.options.detailed;
-            self.player.play();
+            self.stops_at_captions = !self.options.detailed;
+            self.play();
         }
     }
 }

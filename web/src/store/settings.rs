@@ -2,10 +2,9 @@
 
 use std::rc::Rc;
 
-use highwater_answers::outcome;
+use highwater_answers::changed::Change;
 use highwater_engine::config::ClusterConfig;
 use highwater_explorer::map;
-use highwater_playground::grid::Cell;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
@@ -21,14 +20,24 @@ impl Store {
         self.overrides.config(&self.scenario)
     }
 
-    /// What the last change of a setting did to the outcome.
+    /// What the last change of a setting did.
     #[must_use]
-    pub fn outcome_change(&self) -> Option<String> {
-        let (settings, before) =
-            self.compared_with.as_ref().filter(|_| self.timeline.deeds().is_empty())?;
-        let (before, now) = (&before.outcome, (&self.overrides, &self.outcome));
-        (*settings != self.overrides)
-            .then(|| outcome::change_sentence(&self.scenario, (settings, before), now, self.lang))
+    pub fn change(&self) -> Option<&Change> {
+        self.change.as_ref()
+    }
+
+    /// Compares the run with the same script under other settings, until the user acts.
+    pub(super) fn compare_with(&mut self, settings: Option<Settings>) {
+        let play = |settings| Timeline::run_to_end(Rc::clone(&self.scenario), settings).ok();
+        self.compared_with = settings.filter(|it| *it != self.overrides).and_then(play);
+        self.update_change();
+    }
+
+    pub(super) fn update_change(&mut self) {
+        let before = self.compared_with.as_ref().filter(|before| {
+            *before.settings() != self.overrides && self.timeline.deeds().is_empty()
+        });
+        self.change = before.map(|before| Change::new(before, &self.timeline));
     }
 
     /// The settings that the controls show, to carry over to another scenario.
@@ -39,8 +48,8 @@ impl Store {
 
     /// The same before the last change of a setting, unless that was taken back.
     pub(super) fn dial_settings_before(&self) -> Option<Settings> {
-        let (before, _) = self.compared_with.as_ref()?;
-        Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
+        let before = self.compared_with.as_ref()?;
+        Some(self.explicit(before.settings())).filter(|before| *before != self.dial_settings())
     }
 
     /// The setting that was changed last.
@@ -56,12 +65,6 @@ impl Store {
         shown
             .with_acks(settings.acks().or(scripted).filter(|acks| *acks != Acks::All))
             .filter(|setting, _| !setting.is_of_group())
-    }
-
-    /// The result of the script under some settings, without the reader's actions.
-    pub(super) fn result_under(&self, settings: Settings) -> Option<(Settings, Cell)> {
-        let known = self.runs.cell(&self.text, &settings);
-        Some((settings, known.or_else(|| Cell::play(&self.scenario, settings).ok())?))
     }
 
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
@@ -81,28 +84,26 @@ impl Store {
             self.rerun(Settings::default(), Setting::Generation);
         }
         self.last_set = None;
-        self.changed_from = None;
-        self.compared_with = None;
+        self.compare_with(None);
     }
 
     /// Plays the script again from where the story was; a film goes on.
     pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting) {
         self.notice = None;
         self.adopt_history();
-        let time = self.live.clock.now();
+        let time = self.clock.now();
         let is_live = self.timeline.is_live();
         let Ok(timeline) = Timeline::run(Rc::clone(&self.scenario), overrides) else {
             return;
         };
         let place = StoryPlace::of(&self.timeline, self.position);
-        let was_playing = self.player.playing;
+        let was_playing = self.is_playing;
         let before = std::mem::replace(&mut self.overrides, overrides);
         self.timeline = timeline;
         self.guesses.forget();
         // While one slider is dragged, the run before the drag is what the reader compares with.
         if self.last_set != Some(setting) {
-            self.changed_from = (!is_live).then(|| before.write().into());
-            self.compared_with = self.result_under(before);
+            self.compare_with(Some(before));
             self.last_set = Some(setting);
         }
         self.menu = None;
@@ -115,7 +116,7 @@ impl Store {
             self.go_to(place.on(&self.timeline));
         }
         if was_playing {
-            self.player.play();
+            self.play();
         }
     }
 }

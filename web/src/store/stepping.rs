@@ -1,5 +1,6 @@
 //! Moving in time.
 
+use highwater_playground::playback::Pace;
 use highwater_scenario::Direction;
 
 use super::{Notice, Source, Store};
@@ -7,11 +8,16 @@ use crate::intent::{Intent, StepMode};
 
 /// How long time goes on when somebody wants more of a run that has come to rest, in ms.
 const GO_ON_MS: u64 = 1_000;
+/// A tab that was hidden reports a long time at once. Only this much of it is played, in ms.
+const TICK_MAX_MS: u32 = 200;
+/// Speeds, in thousandths of the normal one.
+pub const SPEEDS: [u32; 7] = [125, 250, 500, 1_000, 2_000, 4_000, 16_000];
+/// The index of the normal speed.
+pub const SPEED_NORMAL: usize = 3;
 
 impl Store {
     pub(super) fn move_in_time(&mut self, intent: Intent) {
         match intent {
-            Intent::Tick(ms) if self.timeline.is_live() => self.tick_live(ms),
             Intent::SeekTime(time) => self.go_to_time(time),
             Intent::Tick(ms) => self.tick(ms),
             Intent::TogglePlay => self.toggle_play(),
@@ -25,8 +31,7 @@ impl Store {
 
     /// Stands still at a position.
     pub(super) fn go_to(&mut self, position: usize) {
-        self.player.playing = false;
-        self.player.settle();
+        self.is_playing = false;
         self.position = position.min(self.timeline.len());
         self.menu = None;
         self.count_guesses();
@@ -34,31 +39,50 @@ impl Store {
         self.judge_challenge();
     }
 
+    pub(super) fn play(&mut self) {
+        self.is_playing = true;
+        self.clock.skip_pause();
+    }
+
     fn tick(&mut self, ms: u32) {
-        let (timeline, position) = (&self.timeline, self.position);
-        self.position = self.player.advance(timeline, position, ms, self.speed, self.motion);
-        if let Some(open) = self.next_open(position, self.position) {
-            self.go_to(open);
+        if !self.is_playing || self.menu.is_some() {
+            return;
         }
-        self.count_guesses();
-        self.judge_challenge();
+        self.record_ahead();
+        if self.timeline.is_live() && self.start_over_at_limit() {
+            return;
+        }
+        let pace = match (self.timeline.is_live(), self.stops_at_captions) {
+            (true, _) => Pace::Milestones(&self.live.milestones),
+            (false, true) => Pace::Captions,
+            (false, false) => Pace::Changes,
+        };
+        let micros = ms.min(TICK_MAX_MS) * SPEEDS[self.speed.min(SPEEDS.len() - 1)];
+        let to = self.clock.play(&self.timeline, self.position, pace, self.motion, micros.into());
+        if let Some(question) = self.next_open(self.position, to) {
+            self.go_to(question);
+        } else if to != self.position {
+            self.position = to;
+            self.count_guesses();
+            self.judge_challenge();
+        }
+        self.is_playing &= self.timeline.is_live() || self.position < self.timeline.len();
     }
 
     fn toggle_play(&mut self) {
         self.notice = None;
-        if self.player.playing {
-            self.player.playing = false;
+        if self.is_playing {
+            self.is_playing = false;
             return;
         }
         if self.position == self.timeline.len() && !self.timeline.is_live() {
             if self.is_open_ended() {
                 self.go_on();
             } else {
-                self.position = 0;
-                self.player.settle();
+                self.go_to(0);
             }
         }
-        self.player.play();
+        self.play();
     }
 
     /// Whether a run has no end of its own, because a reader makes it.

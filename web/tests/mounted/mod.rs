@@ -2,10 +2,10 @@
 #![allow(dead_code, reason = "each test file uses a part of it")]
 
 use highwater_phrase::Lang;
+use highwater_playground::playback::Motion;
 use highwater_scenario::library;
 use highwater_scenario::link::Link;
 use highwater_web::app::{App, AppProps};
-use highwater_web::player::Motion;
 use highwater_web::store::{Beginning, Options, wanted};
 use js_sys::futures::JsFuture;
 use wasm_bindgen::{JsCast, JsValue};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use highwater_engine::{Cluster, EventId, Fact, Node, Stop};
+use highwater_engine::{Category, Cluster, Event, EventId, Fact, Node, Stop};
 use highwater_phrase::step::Clause;
 use highwater_protocol::control::UncleanElection;
 
@@ -19,50 +19,55 @@ enum Change {
     Slowed,
 }
 
-impl Step<'_> {
-    pub(super) fn describe_nodes(&mut self) {
-        self.processes();
-        self.hosts();
-        self.links();
-        self.settings();
-        let is_election = |fact: &Fact| {
-            matches!(fact, Fact::ControllerElected { .. } | Fact::ControllerLost { .. })
-        };
+impl<'a> Step<'a> {
+    /// Returns the faults for which there is no clause.
+    pub(super) fn describe_nodes(&mut self) -> Vec<&'a Event> {
+        let mut faults = Vec::new();
+        for &event in self.events {
+            match event.fact.category() {
+                Category::Fault => faults.push(event),
+                Category::Configuration | Category::Operation => self.operation(event),
+                // These are described with their records, partitions and applications.
+                Category::Append
+                | Category::Response
+                | Category::Replication
+                | Category::HighWatermark
+                | Category::Read
+                | Category::Poll
+                | Category::Processing
+                | Category::Membership
+                | Category::Election
+                | Category::Truncation
+                | Category::Violation => {}
+                // These are described only in a step in which nothing else happens.
+                Category::Protocol
+                | Category::Divergence
+                | Category::Cleanup
+                | Category::SessionTimeout => {}
+            }
+        }
+        self.processes(&mut faults);
+        self.hosts(&mut faults);
+        self.links(&mut faults);
+        let is_election =
+            |fact: &Fact| fact.category() == Category::Election && fact.is_about_controllers();
         if let Some(event) = self.events.iter().rfind(|event| is_election(&event.fact)) {
             let active = self.after.active_controller().map(|voter| voter.id);
             self.add(Rank::Result, event.id, Clause::ActiveController(active));
         }
+        faults
     }
 
-    fn processes(&mut self) {
+    fn processes(&mut self, faults: &mut Vec<&Event>) {
         let mut changes: BTreeMap<Node, (Change, EventId)> = BTreeMap::new();
-        for event in self.events {
-            let (node, change) = match event.fact {
-                Fact::ShutdownStarted { broker } => (Node::Broker(broker), Change::ShuttingDown),
-                Fact::Stopped { broker, how } => (Node::Broker(broker), Change::Stopped(how)),
-                Fact::CutRefused { broker, .. } => (Node::Broker(broker), Change::Halted),
-                Fact::Started { broker } => (Node::Broker(broker), Change::Started),
-                Fact::Slowed { broker, extra: 1.. } => (Node::Broker(broker), Change::Slowed),
-                Fact::ControllerStopped { controller, how } => {
-                    (Node::Voter(controller), Change::Stopped(how))
-                }
-                Fact::ControllerStarted { controller } => {
-                    (Node::Voter(controller), Change::Started)
-                }
-                Fact::MemberStopped { member, how } => (Node::Member(member), Change::Stopped(how)),
-                Fact::ProducerCrashed => (Node::Producer, Change::Stopped(Stop::Crash)),
-                Fact::ProducerStarted => (Node::Producer, Change::Started),
-                Fact::MemberStarted { member } => (Node::Member(member), Change::Started),
-                Fact::MemberSlowed { member, extra: 1.. } => (Node::Member(member), Change::Slowed),
-                _ => continue,
-            };
+        for (id, (node, change)) in take(faults, process_change) {
             let net = match (changes.get(&node).copied(), change) {
                 (Some((Change::Halted, _)), Change::Stopped(_)) | (Some(_), Change::Slowed) => {
                     continue;
                 }
                 (Some((Change::ShuttingDown, at)), Change::Stopped(_)) => (change, at),
                 (Some((Change::Stopped(_), at)), Change::Started) => (Change::Restarted, at),
-                _ => (change, event.id),
+                _ => (change, id),
             };
             changes.insert(node, net);
         }
@@ -87,33 +92,25 @@ impl Step<'_> {
         }
     }
 
-    fn hosts(&mut self) {
-        let mut changes = Vec::new();
-        for event in self.events {
-            match event.fact {
-                Fact::HostChanged { broker, action } => {
-                    changes.push((action, event.id, Node::Broker(broker)))
-                }
-                Fact::ReadReplicaChosen { broker, .. }
-                    if self.after.read_replica() == Some(broker) =>
-                {
-                    self.add(Rank::Result, event.id, Clause::ReadReplica(broker))
-                }
-                _ => {}
-            }
-        }
+    fn hosts(&mut self, faults: &mut Vec<&Event>) {
+        let changes = take(faults, |fact| match *fact {
+            Fact::HostChanged { broker, action } => Some((action, Node::Broker(broker))),
+            _ => None,
+        });
+        let changes = changes.into_iter().map(|(at, (action, node))| (action, at, node));
         for (action, at, nodes) in grouped(changes) {
             let rank = if action.is_repair() { Rank::Result } else { Rank::Cause };
             self.add(rank, at, Clause::Host(nodes, action));
         }
     }
 
-    fn links(&mut self) {
+    fn links(&mut self, faults: &mut Vec<&Event>) {
         let (before, after) = (self.before, self.after);
-        let changed = self.events.iter().filter_map(|event| {
-            let (Fact::LinkCut { a, b } | Fact::LinkHealed { a, b }) = event.fact else {
-                return None;
-            };
+        let links = take(faults, |fact| match *fact {
+            Fact::LinkCut { a, b } | Fact::LinkHealed { a, b } => Some((a, b)),
+            _ => None,
+        });
+        let changed = links.into_iter().filter_map(|(at, (a, b))| {
             // The node with the most cut links is the subject.
             let cuts = |node| {
                 before
@@ -124,7 +121,7 @@ impl Step<'_> {
             };
             let (a, b) = if cuts(b) > cuts(a) { (b, a) } else { (a, b) };
             let is_cut = after.is_cut(a, b);
-            (is_cut != before.is_cut(a, b)).then_some(((a, is_cut), event.id, b))
+            (is_cut != before.is_cut(a, b)).then_some(((a, is_cut), at, b))
         });
         for ((node, is_cut), at, others) in grouped(changed) {
             let is_running = |cluster: &Cluster| match node {
@@ -139,19 +136,47 @@ impl Step<'_> {
         }
     }
 
-    fn settings(&mut self) {
-        for event in self.events {
-            let (name, value) = match event.fact {
-                Fact::MinInsyncReplicasSet { value, .. } => {
-                    ("min.insync.replicas", value.to_string())
-                }
-                Fact::UncleanElectionSet { value, .. } => (
-                    "unclean.leader.election.enable",
-                    (value == UncleanElection::Enabled).to_string(),
-                ),
-                _ => continue,
-            };
-            self.add(Rank::Cause, event.id, Clause::Configured(name, value));
-        }
+    fn operation(&mut self, event: &Event) {
+        let (rank, clause) = match event.fact {
+            Fact::MinInsyncReplicasSet { value, .. } => {
+                (Rank::Cause, Clause::Configured("min.insync.replicas", value.to_string()))
+            }
+            Fact::UncleanElectionSet { value, .. } => {
+                let value = (value == UncleanElection::Enabled).to_string();
+                (Rank::Cause, Clause::Configured("unclean.leader.election.enable", value))
+            }
+            Fact::ReadReplicaChosen { broker, .. } if self.after.read_replica() == Some(broker) => {
+                (Rank::Result, Clause::ReadReplica(broker))
+            }
+            _ => return,
+        };
+        self.add(rank, event.id, clause);
     }
+}
+
+/// Removes the events that `read` understands, and returns what it read.
+fn take<T>(events: &mut Vec<&Event>, read: impl Fn(&Fact) -> Option<T>) -> Vec<(EventId, T)> {
+    let mut taken = Vec::new();
+    events.retain(|event| read(&event.fact).map(|value| taken.push((event.id, value))).is_none());
+    taken
+}
+
+fn process_change(fact: &Fact) -> Option<(Node, Change)> {
+    Some(match *fact {
+        Fact::ShutdownStarted { broker } => (Node::Broker(broker), Change::ShuttingDown),
+        Fact::Stopped { broker, how } => (Node::Broker(broker), Change::Stopped(how)),
+        Fact::CutRefused { broker, .. } => (Node::Broker(broker), Change::Halted),
+        Fact::Started { broker } => (Node::Broker(broker), Change::Started),
+        Fact::Slowed { broker, extra: 1.. } => (Node::Broker(broker), Change::Slowed),
+        Fact::ControllerStopped { controller, how } => {
+            (Node::Voter(controller), Change::Stopped(how))
+        }
+        Fact::ControllerStarted { controller } => (Node::Voter(controller), Change::Started),
+        Fact::MemberStopped { member, how } => (Node::Member(member), Change::Stopped(how)),
+        Fact::ProducerCrashed => (Node::Producer, Change::Stopped(Stop::Crash)),
+        Fact::ProducerStarted => (Node::Producer, Change::Started),
+        Fact::MemberStarted { member } => (Node::Member(member), Change::Started),
+        Fact::MemberSlowed { member, extra: 1.. } => (Node::Member(member), Change::Slowed),
+        _ => return None,
+    })
 }

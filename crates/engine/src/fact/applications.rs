@@ -29,6 +29,7 @@ macro_rules! applications {
     /// Another consumer group subscribed to a topic.
     GroupAdded { group: Rc<str> } => {
         name: "group-added",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::Group,
         because: past.asked(),
@@ -36,6 +37,7 @@ macro_rules! applications {
     /// A setting of an application changed.
     ApplicationConfigured { name: Rc<str>, value: Rc<str> } => {
         name: "application-configured",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -43,6 +45,7 @@ macro_rules! applications {
     /// A topic's retention changed.
     RetentionSet { topic: Rc<str>, name: Rc<str>, value: Rc<str> } => {
         name: "retention-set",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -50,6 +53,7 @@ macro_rules! applications {
     /// The inbox recognized an event, so its effect was not repeated.
     DuplicateSkipped { member: u8, partition: PartitionId, offset: Offset } => {
         name: "duplicate-skipped",
+        category: Category::Processing,
         weight: Landmark,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -57,6 +61,7 @@ macro_rules! applications {
     /// A worker finished after its member gave up the partition, and the result was not applied.
     ResultDiscarded { member: u8, partition: PartitionId, offset: Offset } => {
         name: "result-discarded",
+        category: Category::Processing,
         weight: Landmark,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -64,6 +69,7 @@ macro_rules! applications {
     /// A member gave up a partition while it still owned it.
     PartitionRevoked { member: u8, partition: PartitionId } => {
         name: "partition-revoked",
+        category: Category::Processing,
         weight: Meaningful,
         rule: Rule::Group,
         because: past.caused(),
@@ -71,6 +77,7 @@ macro_rules! applications {
     /// A member learned that a partition is no longer its own.
     PartitionLost { member: u8, partition: PartitionId } => {
         name: "partition-lost",
+        category: Category::Processing,
         weight: Landmark,
         rule: Rule::Group,
         because: past.caused(),
@@ -78,6 +85,7 @@ macro_rules! applications {
     /// A member stopped fetching. It keeps polling.
     MemberPaused { member: u8 } => {
         name: "member-paused",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -85,6 +93,7 @@ macro_rules! applications {
     /// It fetches again.
     MemberResumed { member: u8 } => {
         name: "member-resumed",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -92,6 +101,7 @@ macro_rules! applications {
     /// A member called `seek`.
     PositionSet { member: u8, partition: PartitionId, to: Offset } => {
         name: "position-set",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -99,6 +109,7 @@ macro_rules! applications {
     /// The source's state was copied.
     SnapshotTaken { keys: u32 } => {
         name: "snapshot-taken",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -106,6 +117,7 @@ macro_rules! applications {
     /// The copy replaced a group's cache.
     SnapshotLoaded { keys: u32 } => {
         name: "snapshot-loaded",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -113,6 +125,7 @@ macro_rules! applications {
     /// The application holds back its writes to a topic.
     GateClosed { topic: Rc<str> } => {
         name: "gate-closed",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -120,6 +133,7 @@ macro_rules! applications {
     /// It sends them again.
     GateOpened { topic: Rc<str> } => {
         name: "gate-opened",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -127,6 +141,7 @@ macro_rules! applications {
     /// A write waits at a closed gate.
     WriteHeld { name: Rc<str> } => {
         name: "write-held",
+        category: Category::Processing,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -134,6 +149,7 @@ macro_rules! applications {
     /// The outbox relay sent an event that a destination had not acknowledged.
     EventRelayed { name: Rc<str>, partition: PartitionId } => {
         name: "event-relayed",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.caused(),

@@ -12,6 +12,7 @@ macro_rules! brokers {
     /// A broker began its controlled shutdown.
     ShutdownStarted { broker: BrokerId } => {
         name: "shutdown-started",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Shutdown,
         because: past.asked(),
@@ -19,6 +20,7 @@ macro_rules! brokers {
     /// The controller accepted it and moved the broker's leaderships.
     ShutdownAccepted { broker: BrokerId } => {
         name: "shutdown-accepted",
+        category: Category::Protocol,
         weight: Detail,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -26,6 +28,7 @@ macro_rules! brokers {
     /// A broker's process ended.
     Stopped { broker: BrokerId, how: Stop } => {
         name: "stopped",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.ended(),
@@ -33,6 +36,7 @@ macro_rules! brokers {
     /// A broker's process started.
     Started { broker: BrokerId } => {
         name: "started",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Load,
         because: past.asked(),
@@ -44,6 +48,7 @@ macro_rules! brokers {
         previous as "previousShutdown": PreviousShutdown,
     } => {
         name: "registered",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::of_registration(past.generation(), *previous),
         because: past.caused(),
@@ -51,6 +56,7 @@ macro_rules! brokers {
     /// The controller took a broker out of the cluster.
     Unregistered { broker: BrokerId } => {
         name: "unregistered",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Register,
         because: past.asked(),
@@ -58,6 +64,7 @@ macro_rules! brokers {
     /// The controller took a quick restart for the process it knew (before 2.2).
     RestartUnnoticed { broker: BrokerId } => {
         name: "restart-unnoticed",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::UnseenRestart,
         because: past.caused(),
@@ -65,6 +72,7 @@ macro_rules! brokers {
     /// The controller refused a registration.
     RegistrationRefused { broker: BrokerId, error: ErrorCode } => {
         name: "registration-refused",
+        category: Category::Protocol,
         weight: Detail,
         rule: if past.zk() { Rule::RegisterZk } else { Rule::Register },
         because: past.stopped(*broker),
@@ -72,6 +80,7 @@ macro_rules! brokers {
     /// The controller fenced a broker.
     Fenced { broker: BrokerId } => {
         name: "fenced",
+        category: Category::SessionTimeout,
         weight: Meaningful,
         rule: match past.cause() {
             // It was let go in order; no session ran out.
@@ -84,6 +93,7 @@ macro_rules! brokers {
     /// The controller unfenced a broker.
     Unfenced { broker: BrokerId } => {
         name: "unfenced",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: if past.zk() { Rule::RegisterZk } else { Rule::Heartbeat },
         because: past.caused(),
@@ -91,6 +101,7 @@ macro_rules! brokers {
     /// A broker applied newer metadata.
     MetadataApplied { broker: BrokerId } => {
         name: "metadata-applied",
+        category: Category::Protocol,
         weight: Detail,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -99,6 +110,7 @@ macro_rules! brokers {
     /// A link was cut.
     LinkCut { a as "between": Node, b as "between": Node } => {
         name: "link-cut",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -106,6 +118,7 @@ macro_rules! brokers {
     /// A link was mended.
     LinkHealed { a as "between": Node, b as "between": Node } => {
         name: "link-healed",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -113,6 +126,7 @@ macro_rules! brokers {
     /// A broker replicates slowly, or no longer does (0 ms).
     Slowed { broker: BrokerId, extra as "ms": Millis } => {
         name: "slowed",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -121,6 +135,7 @@ macro_rules! brokers {
     MinInsyncReplicasSet { topic: Rc<str>, value: u8 } => {
         name: "config-set",
         setting: "min.insync.replicas",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::MinIsr,
         because: past.asked(),
@@ -129,6 +144,7 @@ macro_rules! brokers {
     UncleanElectionSet { topic: Rc<str>, value: UncleanElection } => {
         name: "config-set",
         setting: "unclean.leader.election.enable",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::Unclean,
         because: past.asked(),
@@ -137,6 +153,7 @@ macro_rules! brokers {
     IdempotenceSet { value: Idempotence } => {
         name: "config-set",
         setting: "enable.idempotence",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::ExactlyOnce,
         because: past.asked(),
@@ -144,6 +161,7 @@ macro_rules! brokers {
     /// A broker's logs were flushed.
     Flushed { broker: BrokerId } => {
         name: "flushed",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),

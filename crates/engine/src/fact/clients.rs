@@ -17,6 +17,7 @@ macro_rules! clients {
     /// A person or scenario wrote: the producer sent a batch. Or the transaction coordinator sent a marker.
     ProduceSent { batch: BatchId, partition: PartitionId, to: BrokerId, attempt: u32 } => {
         name: "produce-sent",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::Produce,
         because: if *attempt < 2 { past.written(*batch).plainly(past.event) } else { past.retried(*batch) },
@@ -33,6 +34,7 @@ macro_rules! clients {
         epoch: LeaderEpoch,
     } => {
         name: "appended",
+        category: Category::Append,
         weight: Meaningful,
         rule: Rule::Append,
         because: past.caused(),
@@ -40,6 +42,7 @@ macro_rules! clients {
     /// The leader recognized a batch that it has already (KIP-98) and appended nothing.
     Recognized { batch: BatchId, partition: PartitionId, broker: BrokerId, first: Offset } => {
         name: "recognized",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::ExactlyOnce,
         because: past.caused().with(past.appended(*batch)),
@@ -47,6 +50,7 @@ macro_rules! clients {
     /// The producer heard of success.
     Acked { batch: BatchId } => {
         name: "acked",
+        category: Category::Response,
         weight: Meaningful,
         rule: match past.history.latest().ledger().batch(*batch).acks {
             Acks::None => Rule::AckNone,
@@ -58,6 +62,7 @@ macro_rules! clients {
     /// The producer heard that nothing was appended.
     Refused { batch: BatchId, error: ErrorCode } => {
         name: "refused",
+        category: Category::Response,
         weight: Meaningful,
         rule: Rule::of_failed_write(*error),
         because: past.failed(*batch, *error),
@@ -65,6 +70,7 @@ macro_rules! clients {
     /// The producer heard an error (or nothing) that leaves open whether the records exist.
     Unknown { batch: BatchId, error: ErrorCode } => {
         name: "unknown",
+        category: Category::Response,
         weight: Meaningful,
         rule: Rule::of_failed_write(*error),
         because: past.failed(*batch, *error),
@@ -72,6 +78,7 @@ macro_rules! clients {
     /// The producer will try again after an error.
     WillRetry { batch: BatchId, error: ErrorCode } => {
         name: "will-retry",
+        category: Category::Protocol,
         weight: Detail,
         rule: Rule::Retry,
         because: past.failed(*batch, *error),
@@ -84,6 +91,7 @@ macro_rules! clients {
         epoch: LeaderEpoch,
     } => {
         name: "leader-learned",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::ClientMetadata,
         because: past.found(past.leadership(*partition)),
@@ -98,6 +106,7 @@ macro_rules! clients {
         hidden: u32,
     } => {
         name: "consumed",
+        category: Category::Read,
         weight: Meaningful,
         rule: if past.reads_committed() { Rule::ReadCommitted } else { Rule::ReadBound },
         because: past.reading(*partition, past.shown(*partition, *to)),
@@ -105,6 +114,7 @@ macro_rules! clients {
     /// The consumer has learned where the log begins or ends, and begins there.
     ConsumerStarted { partition: PartitionId, edge as "at": LogEdge, to: Offset } => {
         name: "consumer-started",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::ListOffsets,
         because: past.reading(*partition, None),
@@ -112,6 +122,7 @@ macro_rules! clients {
     /// A leader did not say where its log begins or ends.
     OffsetWithheld { partition: PartitionId, broker: BrokerId, error: ErrorCode } => {
         name: "offset-withheld",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: match error {
             ErrorCode::OffsetNotAvailable => Rule::LatestGuard,
@@ -122,6 +133,7 @@ macro_rules! clients {
     /// The consumer's position was outside the log; it starts again at one of its ends.
     ConsumerReset { partition: PartitionId, from: Offset, to: Offset } => {
         name: "consumer-reset",
+        category: Category::Read,
         weight: Meaningful,
         rule: Rule::ListOffsets,
         because: past.found(past.leadership(*partition)),
@@ -129,6 +141,7 @@ macro_rules! clients {
     /// The coordinator ended a transaction: somebody asked for it, or its time was over.
     TransactionEnded { transaction: Rc<str>, end: crate::transactions::TransactionEnd } => {
         name: "transaction-ended",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::ExactlyOnce,
         because: past.asked(),

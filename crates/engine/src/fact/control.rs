@@ -38,6 +38,7 @@ macro_rules! control {
     /// A leader asks for another ISR.
     IsrChangeProposed { partition: PartitionId, leader: BrokerId, isr: BrokerList } => {
         name: "isr-change-proposed",
+        category: Category::Protocol,
         weight: Detail,
         rule: match past.generation().isr_change() {
             IsrChange::AlterPartition => Rule::AlterPartition,
@@ -49,6 +50,7 @@ macro_rules! control {
     /// The controller refused it.
     IsrChangeRefused { partition: PartitionId, leader: BrokerId, error: ErrorCode } => {
         name: "isr-change-refused",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: match past.generation().isr_change() {
             IsrChange::AlterPartition => Rule::AlterPartition,
@@ -65,6 +67,7 @@ macro_rules! control {
         by: IsrChangedBy,
     } => {
         name: "isr-changed",
+        category: Category::Membership,
         weight: Meaningful,
         rule: Rule::of_changed_isr(past.generation(), from, to, *by),
         because: match by {
@@ -76,6 +79,7 @@ macro_rules! control {
     /// The ELR alone changed.
     ElrChanged { partition: PartitionId, from: BrokerList, to: BrokerList } => {
         name: "elr-changed",
+        category: Category::Membership,
         weight: Meaningful,
         rule: Rule::Elr,
         because: past.caused(),
@@ -90,6 +94,7 @@ macro_rules! control {
         recovery: LeaderRecoveryState,
     } => {
         name: "leader-elected",
+        category: Category::Election,
         weight: Landmark,
         rule: match from {
             ElectedFrom::Isr => Rule::of_election(past.generation()),
@@ -105,6 +110,7 @@ macro_rules! control {
         epoch: LeaderEpoch,
     } => {
         name: "went-offline",
+        category: Category::Election,
         weight: Landmark,
         rule: if past.allows_unclean(*partition) || past.generation().unclean_election_default() {
             Rule::Unclean
@@ -121,6 +127,7 @@ macro_rules! control {
         removing: BrokerList,
     } => {
         name: "replicas-changed",
+        category: Category::Membership,
         weight: Meaningful,
         rule: Rule::Reassignment,
         because: past.caused(),
@@ -128,6 +135,7 @@ macro_rules! control {
     /// The controller created a partition of a topic that grew.
     PartitionCreated { partition: PartitionId, replicas: BrokerList } => {
         name: "partition-created",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::Growth,
         because: past.caused(),
@@ -135,6 +143,7 @@ macro_rules! control {
     /// A broker deleted a copy that it is no longer to keep.
     CopyDeleted { partition: PartitionId, broker: BrokerId } => {
         name: "copy-deleted",
+        category: Category::Cleanup,
         weight: Meaningful,
         rule: Rule::Reassignment,
         because: past.found(past.moved(*partition)),
@@ -142,6 +151,7 @@ macro_rules! control {
     /// The controller refused a request about partitions' replicas or number.
     RequestRefused { partition: PartitionId, error: ErrorCode } => {
         name: "request-refused",
+        category: Category::Operation,
         weight: Meaningful,
         rule: match past.command() {
             Some(Command::Grow(..)) => Rule::Growth,
@@ -152,6 +162,7 @@ macro_rules! control {
     /// An asked-for election was refused.
     ElectionRefused { partition: PartitionId, error: ErrorCode } => {
         name: "election-refused",
+        category: Category::Operation,
         weight: Meaningful,
         rule: Rule::ElectLeaders,
         because: past.caused(),
@@ -165,6 +176,7 @@ macro_rules! control {
         high_watermark as "hw": Offset,
     } => {
         name: "became-leader",
+        category: Category::Election,
         weight: Meaningful,
         rule: Rule::of_new_leader(past.generation()),
         because: past.began_to_lead(*partition, *broker),
@@ -178,6 +190,7 @@ macro_rules! control {
         log_end as "leo": Offset,
     } => {
         name: "became-follower",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::MakeFollower,
         because: past.began_to_follow(*partition, *broker),

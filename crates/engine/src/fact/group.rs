@@ -10,6 +10,7 @@ macro_rules! group {
     /// A consumer's process started.
     MemberStarted { member: u8 } => {
         name: "member-started",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -17,6 +18,7 @@ macro_rules! group {
     /// A consumer's process ended.
     MemberStopped { member: u8, how: Stop } => {
         name: "member-stopped",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -24,6 +26,7 @@ macro_rules! group {
     /// Each record takes a consumer so much longer.
     MemberSlowed { member: u8, extra: Millis } => {
         name: "member-slowed",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -31,6 +34,7 @@ macro_rules! group {
     /// A consumer belongs to its group no more.
     MemberGone { member: u8, why: MemberGone } => {
         name: "member-gone",
+        category: Category::Fault,
         weight: Meaningful,
         rule: match why {
             MemberGone::Left | MemberGone::Unreleased => Rule::Group,
@@ -42,6 +46,7 @@ macro_rules! group {
     /// The group has a new generation: its partitions were dealt anew.
     GroupRebalanced { generation: u32, members: u32 } => {
         name: "group-rebalanced",
+        category: Category::Membership,
         weight: Landmark,
         rule: Rule::Group,
         because: past.caused(),
@@ -55,6 +60,7 @@ macro_rules! group {
         skipped: u32,
     } => {
         name: "reads-on",
+        category: Category::Poll,
         weight: if *skipped == 0 { Meaningful } else { Landmark },
         rule: Rule::OffsetCommit,
         because: past.caused(),
@@ -62,6 +68,7 @@ macro_rules! group {
     /// The application got records.
     Polled { member: u8, partition: PartitionId, from: Offset, to: Offset } => {
         name: "polled",
+        category: Category::Poll,
         weight: Meaningful,
         rule: Rule::ReadBound,
         because: past.found(past.shown(*partition, *to)),
@@ -69,6 +76,7 @@ macro_rules! group {
     /// The work on a record is done outside, for the first time or again.
     WorkDone { member: u8, partition: PartitionId, offset: Offset, times: u32 } => {
         name: "work-done",
+        category: Category::Processing,
         weight: if *times == 1 { Meaningful } else { Landmark },
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -76,6 +84,7 @@ macro_rules! group {
     /// The group begins here from now on.
     OffsetCommitted { member: u8, partition: PartitionId, offset: Offset } => {
         name: "offset-committed",
+        category: Category::Poll,
         weight: Meaningful,
         rule: Rule::OffsetCommit,
         because: past.caused(),
@@ -83,6 +92,7 @@ macro_rules! group {
     /// A leader deleted its first records: they were old enough, or somebody asked for it.
     RecordsDeleted { partition: PartitionId, broker: BrokerId, to: Offset } => {
         name: "records-deleted",
+        category: Category::Cleanup,
         weight: Meaningful,
         rule: Rule::Retention,
         because: past.asked(),
@@ -90,6 +100,7 @@ macro_rules! group {
     /// What a consumer wanted to read next was deleted, or lost: it goes on at one end of the log.
     PositionReset { member: u8, partition: PartitionId, from: Offset, to: Offset } => {
         name: "position-reset",
+        category: Category::Poll,
         weight: Landmark,
         rule: Rule::ListOffsets,
         because: past.caused(),
@@ -97,6 +108,7 @@ macro_rules! group {
     /// The coordinator refused an offset commit.
     OffsetCommitRefused { member: u8, partition: PartitionId, offset: Offset, error: ErrorCode } => {
         name: "offset-commit-refused",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::OffsetCommit,
         because: past.caused(),
@@ -104,6 +116,7 @@ macro_rules! group {
     /// A leader's log was compacted: so many records are gone whose key has a newer one, or no value.
     LogCompacted { partition: PartitionId, broker: BrokerId, records: u32 } => {
         name: "log-compacted",
+        category: Category::Cleanup,
         weight: Meaningful,
         rule: Rule::Compaction,
         because: past.caused(),
@@ -111,6 +124,7 @@ macro_rules! group {
     /// A consumer ends: it has no offset that it can read from, and may not choose one (`auto.offset.reset=none`).
     PositionUnknown { member: u8, partition: PartitionId, at: Offset } => {
         name: "position-unknown",
+        category: Category::Fault,
         weight: Landmark,
         rule: Rule::ListOffsets,
         because: past.caused(),
@@ -118,6 +132,7 @@ macro_rules! group {
     /// The work on a record has failed so many times now.
     WorkFailed { member: u8, partition: PartitionId, offset: Offset, times: u32 } => {
         name: "work-failed",
+        category: Category::Processing,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -125,6 +140,7 @@ macro_rules! group {
     /// A record on which the work fails was put aside, and the application goes on behind it.
     PutAside { member: u8, partition: PartitionId, offset: Offset } => {
         name: "put-aside",
+        category: Category::Processing,
         weight: Landmark,
         rule: Rule::Nobodys,
         because: past.caused(),

@@ -14,6 +14,7 @@ macro_rules! hosts {
         /// A broker was frozen or throttled, its disk broke, or that was undone.
         HostChanged { broker: BrokerId, action: HostAction } => {
             name: "host-changed",
+        category: Category::Fault,
             weight: Meaningful,
             rule: if let HostAction::Throttle(_) = action { Rule::Throttle } else { Rule::Nobodys },
             because: past.asked(),
@@ -21,6 +22,7 @@ macro_rules! hosts {
         /// A broker took a log directory offline, and goes on.
         LogDirOffline { broker: BrokerId, dir: u8 } => {
             name: "log-dir-offline",
+        category: Category::Fault,
             weight: Landmark,
             rule: Rule::LogDirFailure,
             because: past.disk_fault(*broker),
@@ -28,6 +30,7 @@ macro_rules! hosts {
         /// A broker halts, because it can't do without a log directory.
         HaltedByLogDir { broker: BrokerId, dir: u8 } => {
             name: "halted-by-log-dir",
+        category: Category::Fault,
             weight: Landmark,
             rule: Rule::LogDirFailure,
             because: past.disk_fault(*broker),
@@ -35,6 +38,7 @@ macro_rules! hosts {
         /// The leader sent the consumer to a follower in its rack.
         ReadReplicaChosen { partition: PartitionId, broker: BrokerId } => {
             name: "read-replica-chosen",
+        category: Category::Operation,
             weight: Meaningful,
             rule: Rule::FollowerFetch,
             because: past.caused(),
@@ -43,6 +47,7 @@ macro_rules! hosts {
         RecoveryStrategySet { topic: Rc<str>, value: RecoveryStrategy } => {
             name: "config-set",
             setting: "unclean.recovery.strategy",
+        category: Category::Configuration,
             weight: Meaningful,
             rule: Rule::UncleanRecovery,
             because: past.asked(),
@@ -50,6 +55,7 @@ macro_rules! hosts {
         /// The controller compared the replicas' logs, and this one is the best.
         UncleanRecovery { partition: PartitionId, broker: BrokerId, log_end as "leo": Offset } => {
             name: "unclean-recovery",
+        category: Category::Election,
             weight: Landmark,
             rule: Rule::UncleanRecovery,
             because: past.caused(),

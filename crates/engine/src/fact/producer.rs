@@ -7,6 +7,7 @@ macro_rules! producer {
     MaxInFlightSet { value: u8 } => {
         name: "max-in-flight-set",
         setting: "max.in.flight.requests.per.connection",
+        category: Category::Configuration,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -14,6 +15,7 @@ macro_rules! producer {
     /// The producer's process was killed.
     ProducerCrashed => {
         name: "producer-crashed",
+        category: Category::Fault,
         weight: Landmark,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -21,6 +23,7 @@ macro_rules! producer {
     /// It was started again.
     ProducerStarted => {
         name: "producer-started",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -28,6 +31,7 @@ macro_rules! producer {
     /// The producer of an earlier transaction began another.
     TransactionBegun { transaction: Rc<str>, after: Rc<str> } => {
         name: "transaction-begun",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -35,6 +39,7 @@ macro_rules! producer {
     /// A delayed `EndTxn` request ended a later transaction.
     DelayedEndApplied { transaction: Rc<str>, end: crate::transactions::TransactionEnd, ended: Rc<str> } => {
         name: "delayed-end-applied",
+        category: Category::Fault,
         weight: Landmark,
         rule: Rule::ExactlyOnce,
         because: past.asked(),
@@ -42,6 +47,7 @@ macro_rules! producer {
     /// A delayed `EndTxn` request had no effect.
     DelayedEndIgnored { transaction: Rc<str>, end: crate::transactions::TransactionEnd } => {
         name: "delayed-end-ignored",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::ExactlyOnce,
         because: past.asked(),

@@ -13,6 +13,7 @@ macro_rules! promises {
     /// An invariant was broken.
     Broken(verdict: Verdict) => {
         name: "broken",
+        category: Category::Violation,
         weight: Landmark,
         rule: past.broken_under(verdict),
         because: past.broken(verdict),

@@ -6,6 +6,7 @@ macro_rules! quorum {
     /// A controller's process ended.
     ControllerStopped { controller: BrokerId, how: Stop } => {
         name: "controller-stopped",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -13,6 +14,7 @@ macro_rules! quorum {
     /// A controller's process started.
     ControllerStarted { controller: BrokerId } => {
         name: "controller-started",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::Nobodys,
         because: past.asked(),
@@ -20,6 +22,7 @@ macro_rules! quorum {
     /// No controller is active any more: metadata stay as they are.
     ControllerLost { controller: BrokerId } => {
         name: "controller-lost",
+        category: Category::Election,
         weight: Landmark,
         rule: Rule::Quorum,
         because: past.caused(),
@@ -27,6 +30,7 @@ macro_rules! quorum {
     /// A controller was elected and a majority has its first record: it is the active one.
     ControllerElected { controller: BrokerId, epoch: LeaderEpoch } => {
         name: "controller-elected",
+        category: Category::Election,
         weight: Landmark,
         rule: Rule::Quorum,
         because: past.caused(),

@@ -55,6 +55,7 @@ macro_rules! replication {
     /// A follower sent a fetch (all its partitions with this leader at once).
     FetchSent { follower: BrokerId, leader: BrokerId } => {
         name: "fetch-sent",
+        category: Category::Protocol,
         weight: Detail,
         rule: Rule::Nobodys,
         because: past.caused(),
@@ -67,6 +68,7 @@ macro_rules! replication {
         log_end as "leo": Offset,
     } => {
         name: "fetch-noted",
+        category: Category::Protocol,
         weight: Detail,
         rule: Rule::FetchState,
         because: past.reached(*partition, *follower, *log_end),
@@ -74,6 +76,7 @@ macro_rules! replication {
     /// The leader answered a fetch.
     FetchAnswered { follower: BrokerId, leader: BrokerId } => {
         name: "fetch-answered",
+        category: Category::Protocol,
         weight: Detail,
         rule: Rule::Nobodys,
         because: past.answered(*follower, *leader),
@@ -86,6 +89,7 @@ macro_rules! replication {
         error: ErrorCode,
     } => {
         name: "fetch-refused",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: match error {
             ErrorCode::OffsetOutOfRange => Rule::FetchRange,
@@ -106,6 +110,7 @@ macro_rules! replication {
         at: EpochEnd,
     } => {
         name: "divergence-reported",
+        category: Category::Divergence,
         weight: Meaningful,
         rule: Rule::Diverging,
         because: past.found(past.follows(*partition, *follower)),
@@ -118,6 +123,7 @@ macro_rules! replication {
         epoch: LeaderEpoch,
     } => {
         name: "epoch-asked",
+        category: Category::Protocol,
         weight: Detail,
         rule: Rule::of_epoch_end(past.generation()),
         because: past.found(past.follows(*partition, *follower)),
@@ -131,6 +137,7 @@ macro_rules! replication {
         answer: Option<EpochEnd>,
     } => {
         name: "epoch-answered",
+        category: Category::Divergence,
         weight: Meaningful,
         rule: Rule::of_epoch_end(past.generation()),
         because: past.found(past.follows(*partition, *follower)),
@@ -138,6 +145,7 @@ macro_rules! replication {
     /// A follower appended what it fetched.
     Replicated { partition: PartitionId, broker: BrokerId, from: Offset, to: Offset } => {
         name: "replicated",
+        category: Category::Replication,
         weight: Meaningful,
         rule: Rule::Fetch,
         because: past.copied(*partition, *broker, *from),
@@ -145,6 +153,7 @@ macro_rules! replication {
     /// A follower knows where its log has to end and fetches from there on.
     FollowerSettled { partition: PartitionId, broker: BrokerId, log_end as "leo": Offset } => {
         name: "follower-settled",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::Fetch,
         because: past.settled(*partition, *broker),
@@ -157,6 +166,7 @@ macro_rules! replication {
         leader_end as "leaderEndOffset": Offset,
     } => {
         name: "cut-refused",
+        category: Category::Fault,
         weight: Meaningful,
         rule: Rule::FetchRange,
         because: past.cut(*partition, *broker, CutRule::OutOfRange),
@@ -171,6 +181,7 @@ macro_rules! replication {
         to: Offset,
     } => {
         name: "removed",
+        category: if from == to { Category::Protocol } else { Category::Truncation },
         weight: if from == to { Detail } else { Landmark },
         rule: Rule::of_removal(*by),
         because: match by {
@@ -187,6 +198,7 @@ macro_rules! replication {
         cause: HighWatermarkCause,
     } => {
         name: "high-watermark-moved",
+        category: Category::HighWatermark,
         weight: Meaningful,
         rule: match cause {
             HighWatermarkCause::LeaderMinimum { .. } => Rule::LeaderMinimum,
@@ -207,6 +219,7 @@ macro_rules! replication {
         high_watermark as "hw": Offset,
     } => {
         name: "last-stable",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: Rule::ExactlyOnce,
         because: match past.began_at(*partition, *at).filter(|_| at < high_watermark) {
@@ -217,6 +230,7 @@ macro_rules! replication {
     /// A leader's high watermark stays although the log is longer.
     HighWatermarkHeld { partition: PartitionId, broker: BrokerId, at: Offset, why: HeldBack } => {
         name: "high-watermark-held",
+        category: Category::Protocol,
         weight: Meaningful,
         rule: match why {
             HeldBack::BelowMinIsr { .. } => Rule::MinIsrGate,

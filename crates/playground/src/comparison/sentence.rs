@@ -2,7 +2,8 @@
 
 use std::cmp::Ordering;
 
-use highwater_answers::outcome::{ack_latency, differing_settings};
+use highwater_answers::changed::differing_settings;
+use highwater_answers::outcome::ack_latency;
 use highwater_phrase::{Lang, step, tradeoffs as words};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;

@@ -27,6 +27,15 @@ impl Timeline {
         Timeline::play_fitted(scenario, settings, Keep::Frames)
     }
 
+    /// As [`Timeline::run`], but keeps only the last state and the outcome.
+    ///
+    /// # Errors
+    /// As [`Timeline::run`].
+    #[doc(hidden)]
+    pub fn run_to_end(scenario: Rc<Scenario>, settings: Settings) -> Result<Timeline, ConfigError> {
+        Timeline::play_fitted(scenario, settings, Keep::Outcome)
+    }
+
     /// Plays a scenario as if these were its own settings: a line that can't be done ends the script.
     ///
     /// # Errors
@@ -126,7 +135,7 @@ impl Summary {
     /// # Errors
     /// As [`Timeline::run`].
     pub fn play(scenario: &Rc<Scenario>, settings: Settings) -> Result<Summary, ConfigError> {
-        Ok(Timeline::play_fitted(Rc::clone(scenario), settings, Keep::Outcome)?.summary())
+        Ok(Timeline::run_to_end(Rc::clone(scenario), settings)?.summary())
     }
 
     /// The summary of [`Timeline::run_strict`].

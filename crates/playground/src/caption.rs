@@ -1,0 +1,169 @@
+//! Chooses the caption below the picture.
+//!
+//! It depends only on the run and the position, so scrubbing to a position shows the same as playing to it.
+
+use highwater_answers::narration;
+use highwater_engine::{Category, Event, EventId, Fact, Weight};
+use highwater_phrase::playground::Text;
+use highwater_phrase::{Label, Lang, Sentence, tell};
+use highwater_protocol::lag::Millis;
+use highwater_scenario::{Direction, Timeline};
+
+use crate::milestones::{Milestone, wait_for};
+
+/// The most further events that a caption lists.
+const OTHERS_MAX: usize = 3;
+
+/// Which events get a caption.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Level {
+    /// The milestones of a live run. Steady traffic is left out.
+    Milestones,
+    /// Every change of the picture.
+    Changes,
+    /// Every event.
+    Events,
+}
+
+/// What just happened.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Caption {
+    /// What happened, and why.
+    pub sentence: Sentence,
+    /// What else happened in the same step.
+    pub others: Vec<String>,
+    /// The event that it is about.
+    pub event: Option<EventId>,
+    /// Whether that event violates a guarantee.
+    pub is_violation: bool,
+    /// When it happened, which can be before the time that is shown.
+    pub at: Millis,
+}
+
+/// The last position up to this one with a milestone or a caption of the script.
+#[must_use]
+pub fn last_captioned(run: &Timeline, milestones: &[Milestone], position: usize) -> usize {
+    let milestone = milestones.iter().rfind(|it| it.from < position);
+    let scripted = run.captions().rfind(|it| it.position <= position);
+    milestone.map(|it| it.to.min(position)).max(scripted.map(|it| it.position)).unwrap_or(0)
+}
+
+/// The events since the previous change of the picture, up to this position.
+#[must_use]
+pub fn recent_events(run: &Timeline, position: usize) -> Vec<&Event> {
+    events_between(run, run.step_meaningful(position, Direction::Backward), position)
+}
+
+fn events_between(run: &Timeline, from: usize, to: usize) -> Vec<&Event> {
+    (from + 1..=to).flat_map(|position| run.events_at(position)).collect()
+}
+
+impl Caption {
+    /// The caption at a position. What the script says there comes before what the engine says.
+    #[must_use]
+    pub fn at(
+        run: &Timeline,
+        milestones: &[Milestone],
+        position: usize,
+        level: Level,
+        lang: Lang,
+    ) -> Caption {
+        let generated = match level {
+            Level::Milestones => of_milestone(run, milestones, position, lang),
+            Level::Changes => of_events(run, position, &last_change(run, position), lang),
+            Level::Events => {
+                let events: Vec<&Event> = run.events_at(position).iter().collect();
+                of_events(run, position, &events, lang)
+            }
+        };
+        let Some(scripted) = run.captions().find(|caption| caption.position == position) else {
+            return generated;
+        };
+        let text = narration::caption(run, scripted, lang);
+        let (what, why) = narration::split_first_sentence(&text);
+        let sentence = Sentence { what: what.to_owned(), why: why.to_owned() };
+        Caption { sentence, others: Vec::new(), at: run.time_at(position), ..generated }
+    }
+
+    fn new(sentence: Sentence, event: Option<&Event>, at: Millis) -> Caption {
+        let is_violation = event.is_some_and(
+            |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
+        );
+        Caption { sentence, others: Vec::new(), event: event.map(|it| it.id), is_violation, at }
+    }
+
+    fn fixed(what: &str, why: &str, at: Millis) -> Caption {
+        Caption::new(Sentence { what: what.to_owned(), why: why.to_owned() }, None, at)
+    }
+}
+
+/// The events of the last step up to a position in which the picture changed.
+fn last_change(run: &Timeline, position: usize) -> Vec<&Event> {
+    let is_change = |at: &usize| {
+        run.events_at(*at).iter().any(|event| event.fact.weight() >= Weight::Meaningful)
+    };
+    (1..=position).rev().find(is_change).map(|at| recent_events(run, at)).unwrap_or_default()
+}
+
+fn of_events(run: &Timeline, position: usize, events: &[&Event], lang: Lang) -> Caption {
+    let Some(headline) = tell::headline(events) else {
+        let (what, why) = match position {
+            0 => (Label::NothingYet, Label::PressStep),
+            _ => (Label::TimePassed, Label::TimePassedWhy),
+        };
+        return Caption::fixed(what.text(lang), why.text(lang), run.time_at(position));
+    };
+    let others = events
+        .iter()
+        .filter(|event| event.id != headline.id && event.fact.weight() >= Weight::Meaningful)
+        .map(|event| narration::sentence(run, event, lang).what)
+        .take(OTHERS_MAX)
+        .collect();
+    let sentence = narration::sentence(run, headline, lang);
+    Caption { others, ..Caption::new(sentence, Some(headline), headline.at) }
+}
+
+fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang: Lang) -> Caption {
+    let at = run.time_at(position);
+    let Some(milestone) = milestones.iter().rfind(|it| it.from < position) else {
+        return match milestones {
+            [] => Caption::fixed(Text::Welcome.text(lang), Text::WelcomeHint.text(lang), at),
+            _ => Caption::fixed(Text::BeforeFailure.text(lang), "", at),
+        };
+    };
+    let mut events = events_between(run, milestone.from, position);
+    events.retain(|event| wait_for(event, run.last()).is_some());
+    let headline = tell::headline(&events);
+    let sentence = match headline.filter(|event| is_explained(event.fact.category())) {
+        Some(event) => narration::sentence(run, event, lang),
+        None => {
+            let what = narration::between(run, milestone.from, position, lang);
+            Sentence { what, why: String::new() }
+        }
+    };
+    Caption::new(sentence, headline, at)
+}
+
+/// Whether an event gets its own sentence with an explanation. Otherwise the whole milestone is summarized.
+fn is_explained(category: Category) -> bool {
+    match category {
+        Category::Election
+        | Category::Membership
+        | Category::Violation
+        | Category::Configuration
+        | Category::Operation
+        | Category::Append
+        | Category::Response => true,
+        // Several of these come at once, as when a rack loses power.
+        Category::Fault | Category::SessionTimeout | Category::Truncation => false,
+        // These are never milestones.
+        Category::Protocol
+        | Category::Replication
+        | Category::HighWatermark
+        | Category::Divergence
+        | Category::Read
+        | Category::Poll
+        | Category::Processing
+        | Category::Cleanup => false,
+    }
+}

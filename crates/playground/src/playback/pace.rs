@@ -1,0 +1,126 @@
+//! How fast simulated time passes, and where playback pauses.
+
+use highwater_engine::{Category, Weight};
+use highwater_scenario::{Direction, Timeline};
+
+use super::Playback;
+use super::packets::{arrivals, hop};
+use crate::milestones::Milestone;
+
+/// Page time for one network hop of a live run, in ms.
+const HOP_MS: u64 = 400;
+/// Page time for reading about a milestone.
+const MILESTONE_MS: u64 = 1_500;
+/// Page time for the longest wait between milestones.
+const WAIT_MS: u64 = 3_000;
+/// Simulated µs per ms of page time while nothing is in transit.
+const IDLE_RATE: u64 = 2_500;
+/// Page time from one caption to the next.
+const CAPTION_MS: u64 = 1_200;
+/// About how many characters a generated caption has.
+const GENERATED_LENGTH: usize = 70;
+
+/// Where playback pauses, and how it gets there.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub enum Pace<'a> {
+    /// For a live run: slow motion while a record is in transit, and fast-forward between milestones.
+    Milestones(&'a [Milestone]),
+    /// At every change of the picture.
+    Changes,
+    /// At the script's captions.
+    Captions,
+}
+
+/// A part of a run that is played at one rate.
+pub(super) struct Segment {
+    /// Its last position.
+    pub(super) end: usize,
+    /// Simulated µs per ms of page time.
+    pub(super) rate: u64,
+    /// The pause at its end, in ms of page time.
+    pub(super) pause: u64,
+}
+
+impl Pace<'_> {
+    /// The segment that is played next, from a position before the end of the run.
+    pub(super) fn segment(self, run: &Timeline, position: usize, clock: Playback) -> Segment {
+        let scripted = |start, end, page_ms: fn(u64) -> u64| {
+            let micros = (run.time_at(end) - run.time_at(start)) * 1_000;
+            Segment { end, rate: (micros / page_ms(micros)).max(1), pause: reading_time(run, end) }
+        };
+        match self {
+            Pace::Milestones(milestones) => {
+                let end = run.position_at(run.time_at(position + 1));
+                let is_reached = milestones.iter().any(|it| position < it.to && it.to <= end);
+                let rate = live_rate(run, milestones, position, clock);
+                Segment { end, rate, pause: if is_reached { MILESTONE_MS } else { 0 } }
+            }
+            Pace::Changes => scripted(
+                run.step_meaningful(position + 1, Direction::Backward),
+                run.step_meaningful(position, Direction::Forward),
+                compressed,
+            ),
+            Pace::Captions => {
+                let stops = || run.captions().map(|caption| caption.position);
+                let start = stops().rfind(|stop| *stop <= position).unwrap_or(0);
+                let end = stops().find(|stop| *stop > position).unwrap_or(run.len());
+                scripted(start, end, |_| CAPTION_MS)
+            }
+        }
+    }
+}
+
+fn live_rate(run: &Timeline, milestones: &[Milestone], position: usize, clock: Playback) -> u64 {
+    if let Some((_, wait)) = clock.waiting_for(milestones) {
+        return (wait * 1_000 / WAIT_MS).max(IDLE_RATE);
+    }
+    let is_in_transit = arrivals(run, position, clock.now()).any(|event| {
+        use Category::{Append, Read, Replication, Response};
+        matches!(event.fact.category(), Append | Replication | Response | Read)
+    });
+    if is_in_transit { hop(run) * 1_000 / HOP_MS } else { IDLE_RATE }
+}
+
+/// The page time for so many simulated µs, in ms: 45 for each of the first 30 ms, then less and less.
+fn compressed(micros: u64) -> u64 {
+    const LINEAR: u64 = 30_000;
+    if micros <= LINEAR {
+        return (micros * 45 / 1_000).max(1);
+    }
+    let doublings = u64::from((micros / LINEAR).ilog2());
+    let rest = (micros >> doublings).saturating_sub(LINEAR);
+    1_350 + 260 * doublings + 260 * rest / LINEAR
+}
+
+/// The page time for looking at a position and reading its caption, in ms.
+fn reading_time(run: &Timeline, position: usize) -> u64 {
+    let caption = run.captions().rfind(|caption| caption.position == position);
+    let to_read = caption.map_or(0, |caption| {
+        // Measured on the Korean text, so that both languages play alike.
+        let length =
+            caption.text.as_ref().map_or(GENERATED_LENGTH, |text| text.korean().chars().count());
+        (length as u64 * 26).clamp(900, 4_200)
+    });
+    let frame = run.frame(position.saturating_sub(1));
+    let to_look = match frame.map_or(Weight::Detail, |frame| frame.weight) {
+        Weight::Detail => 0,
+        Weight::Meaningful => 320,
+        Weight::Landmark => 1_300,
+    };
+    to_look.max(to_read)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::compressed;
+
+    #[test]
+    fn long_waits_take_little_page_time() {
+        assert_eq!(compressed(10_000), 450);
+        assert_eq!(compressed(30_000), 1_350);
+        assert!(compressed(500_000) < 2_700);
+        assert!(compressed(30_000_000) < 4_500);
+        assert!(compressed(100_000) < compressed(200_000));
+    }
+}
