@@ -18,13 +18,11 @@ mod menu;
 mod notices;
 mod now;
 mod outcome;
-mod part;
 mod prediction;
 mod score;
 mod script;
 mod settings;
 mod shapes;
-mod stage;
 mod stress;
 mod timeline;
 mod transport;
@@ -49,7 +47,6 @@ pub(crate) use {
     score::Score,
     script::Script,
     settings::{Dials, MoreSettings},
-    stage::{ControllerStrip, DetailedStage},
     stress::StressTest,
     transport::Transport,
     verdict::Verdict,

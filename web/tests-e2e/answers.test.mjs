@@ -172,7 +172,7 @@ test("a number and its place in the picture light each other up, by pointer and 
     }, await outside.elementHandle());
     assert.ok(lights, `the number of ${mark}, when the picture is pointed at`);
   }
-  await page.getByTestId("broker-0").focus();
+  await page.getByTestId("menu-0").focus();
   assert.ok(await isLit(number("broker-0")), "the number of a broker that has the focus");
 });
 
@@ -230,7 +230,7 @@ test("two to four columns stand side by side, each with its verdict, and follow 
 
 test("brokers that one fault would make lose a record are shaded, and only those, and only then", async (t) => {
   const page = await openInDanger(t);
-  const shaded = page.locator("[data-testid=stage] .endangered [data-broker]");
+  const shaded = page.locator("[data-testid=stage] .endangered[data-broker]");
   assert.equal(await shaded.count(), 0, "nothing is shaded before it is asked");
   const answer = await ask(page, "ask-danger", "What one fault would cost now");
   await shaded.first().waitFor();

@@ -71,7 +71,7 @@ test("another language keeps time, branch, settings and answer", async (t) => {
 
 test("the link of a run with a hundred deeds is short and leads to the same run", async (t) => {
   const { page } = await open(t, { lang: "en", hash: "kip101-loss?gen=kip320" });
-  await page.getByTestId("broker-0").focus();
+  await page.getByTestId("menu-0").focus();
   for (let count = 0; count < 100; count += 1) {
     await page.keyboard.press(["p", "k", "p", "s"][count % 4]);
   }

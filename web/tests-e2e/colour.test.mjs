@@ -147,15 +147,15 @@ for (const theme of ["light", "dark"]) {
     }
     await devtools.send("Emulation.setEmulatedVisionDeficiency", { type: "achromatopsia" });
     await reader.toStart(page);
-    while ((await page.locator("[data-testid=stage] .c .cell.open").count()) === 0) {
+    while ((await page.locator("[data-testid=stage] .c .d-tile.d-uncommitted").count()) === 0) {
       await page.getByTestId("step").click();
     }
     await page.getByTestId("figure").screenshot({ path: join(PICTURES, `${theme}-achromatopsia-uncommitted.png`) });
     const { colourful, colours } = await look(page, [
-      { selector: ".c .cell.solid", dx: 0.5, dy: 0.15 },
-      { selector: ".c .cell.open", dx: 0.5, dy: 0.15 },
-      { selector: ".flag-hw", dx: 0.5, dy: 0.7 },
-      { selector: ".flag-leo", dx: 0.5, dy: 0.35 },
+      { selector: ".c .d-tile.d-committed", dx: 0.5, dy: 0.15 },
+      { selector: ".c .d-tile.d-uncommitted", dx: 0.5, dy: 0.15 },
+      { selector: ".d-watermark", dx: 0.5, dy: 0.3 },
+      { selector: ".d-pointer.d-off", dx: 0.5, dy: 0.65 },
     ]);
     assert.ok(colourful <= 10, `no colour is left, but for ${colourful} of 255`);
     const [committed, uncommitted, hw, leo] = colours.map(hex);

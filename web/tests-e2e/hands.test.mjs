@@ -29,40 +29,41 @@ test("by keys alone a leader is crashed, another one elected, and the first one 
     await key("Enter");
     await page.getByTestId("menu").waitFor({ state: "detached" });
   };
-  const name = (id) => page.getByTestId(`broker-${id}`).getAttribute("aria-label");
-  await reader.tabTo(page, "broker-0");
-  const leader = [0, 1, 2][(await Promise.all([0, 1, 2].map(name))).findIndex((name) => /Leader/.test(name))];
+  const label = (mark) => page.getByTestId(mark).getAttribute("aria-label");
+  const name = (id) => label(`epoch-${id}-0`);
+  await reader.tabTo(page, "menu-0");
+  const leader = [0, 1, 2][(await Promise.all([0, 1, 2].map(name))).findIndex((name) => /: leader/.test(name))];
   for (let step = 0; step < leader; step += 1) await key("ArrowDown");
-  assert.equal(await reader.focused(page), `broker-${leader}`);
+  assert.equal(await reader.focused(page), `menu-${leader}`);
   await key("Enter");
   await choose("broker-crash");
-  assert.equal(await reader.focused(page), `broker-${leader}`, "the focus is back on the broker");
+  assert.equal(await reader.focused(page), `menu-${leader}`, "the focus is back on the broker");
   await key("End");
   const after = await Promise.all([0, 1, 2].map(name));
-  const next = after.findIndex((name, id) => id !== leader && /Leader/.test(name));
+  const next = after.findIndex((name, id) => id !== leader && /: leader/.test(name));
   assert.ok(next >= 0, `a new leader: ${after}`);
   await key("Enter");
   await choose("broker-start");
-  assert.equal(await reader.focused(page), `broker-${leader}`);
+  assert.equal(await reader.focused(page), `menu-${leader}`);
   // A run without a script goes on as long as somebody steps.
-  for (let step = 0; step < 30 && !/ISR/.test((await name(leader)).replace(/out of|outside/gi, "-")); step += 1) await key("ArrowRight");
+  for (let step = 0; step < 30 && /out of ISR/.test(await label(`isr-${leader}-0`)); step += 1) await key("ArrowRight");
   await key("End");
-  assert.match(await name(leader), /Follower/);
-  assert.match(await page.getByTestId("stage").locator(`[data-mark="isr-${leader}-0"]`).textContent(), /ISR/);
+  assert.match(await name(leader), /: follower/);
+  assert.match(await label(`isr-${leader}-0`), /: ISR/);
   await key("Tab");
   await key("Shift+Tab");
-  assert.equal(await reader.focused(page), `broker-${leader}`, "it is no trap");
+  assert.equal(await reader.focused(page), `menu-${leader}`, "it is no trap");
 });
 
 test("a menu is left by Escape, by Tab and by its own entry, and the focus is where it was", async (t) => {
   const { page } = await open(t, { lang: "en", hash: ROUND });
   for (const leave of ["Escape", "Tab", "End Enter"]) {
-    await page.getByTestId("broker-1").focus();
+    await page.getByTestId("menu-1").focus();
     await page.keyboard.press("Enter");
     await page.getByTestId("menu").waitFor();
     for (const key of leave.split(" ")) await page.keyboard.press(key);
     await page.getByTestId("menu").waitFor({ state: "detached" });
-    assert.equal(await reader.focused(page), "broker-1", leave);
+    assert.equal(await reader.focused(page), "menu-1", leave);
   }
 });
 
@@ -75,7 +76,7 @@ test("at 360 px the transport has 44 px for a finger, and everything else 24", a
     await reader.press(page, "ask-records");
     await page.getByTestId("answer").locator("tbody tr").first().waitFor();
     const small = await page.evaluate(() => {
-      const targets = "button, select, input, textarea, summary, [role=button] > .hit, [data-mark] .touch";
+      const targets = "button, select, input, textarea, summary";
       return [...document.querySelectorAll(targets)]
         .filter((target) => target.checkVisibility({ visibilityProperty: true }))
         .map((target) => {

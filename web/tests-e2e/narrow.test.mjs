@@ -16,13 +16,14 @@ function sticking() {
   if (wide < document.documentElement.scrollWidth) {
     found.push(`the page needs ${document.documentElement.scrollWidth} px of ${wide}`);
   }
-  const stage = document.querySelector("[data-testid=stage]").getBoundingClientRect();
+  const stage = document.querySelector("[data-testid=diagram]").getBoundingClientRect();
   const say = (element) => `${element.tagName} "${(element.textContent ?? "").trim().slice(0, 30)}"`;
   for (const element of document.querySelectorAll("#app *")) {
     const box = element.getBoundingClientRect();
     // What nobody sees, and what scrolls inside a frame of its own.
     if (box.width === 0 || element.closest(".out-of-sight, .skip, .scroll, .backdrop, defs, option, textarea")) continue;
-    if (element.closest("svg.stage")) {
+    // A diagram with several partitions scrolls sideways in its frame.
+    if (element.closest(".cluster")) {
       const outside = box.left < stage.left - 1 || stage.right + 1 < box.right || box.top < stage.top - 1;
       if (outside && element.tagName === "text") found.push(`outside the picture: ${say(element)}`);
     } else if (box.left < -1 || wide + 1 < box.right) {
@@ -48,7 +49,7 @@ async function enlarge(page, share) {
 /** The smallest and the largest texts of the picture, in pixels on the screen. */
 const letters = (page) =>
   page.evaluate(() => {
-    const svg = document.querySelector("[data-testid=stage]");
+    const svg = document.querySelector("[data-testid=diagram]");
     const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
     const sizes = [...svg.querySelectorAll("text")].map((text) => parseFloat(getComputedStyle(text).fontSize) * scale);
     return Math.min(...sizes);

@@ -78,7 +78,7 @@ for (const touch of [false, true]) {
     const size = touch ? { width: 360, height: 740 } : {};
     const { page } = await open(t, { lang: "en", hash: "clean-failover", touch, ...size, held: true });
     await toQuestion(page, /\S/);
-    const broker = page.getByTestId("broker-2");
+    const broker = page.getByTestId("menu-2");
     // Where there is nothing but the broker itself.
     const at = { position: { x: 6, y: 6 } };
     await (touch ? broker.tap(at) : broker.click(at));

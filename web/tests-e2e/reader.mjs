@@ -98,12 +98,12 @@ export async function ask(page, id, heading) {
 
 /** Crashes a broker by its menu; what follows from it plays. */
 export async function crash(page, id) {
-  await page.getByTestId(`broker-${id}`).press("Enter");
+  await page.getByTestId(`menu-${id}`).press("Enter");
   await page.getByTestId("broker-crash").click();
 }
 
 /** A place of the picture. */
-export const place = (page, mark) => page.locator(`[data-testid=stage] [data-mark="${mark}"]`);
+export const place = (page, mark) => page.locator(`[data-testid=stage] .target[data-mark="${mark}"]`);
 
 /** Fails when the page is wider than the screen, or an answer than its place. */
 export async function assertNotSideways(page, state) {
@@ -138,12 +138,8 @@ export function hasVisibleFocus(page) {
   const isSeen = () => {
     const { activeElement: element } = document;
     if (!element || element === document.body) return false;
-    // A part of a drawing wears its ring on the shape that is pressed.
-    const wearer = element.querySelector(":scope > .hit") ?? element;
-    const style = getComputedStyle(wearer);
-    const outlined = style.outlineStyle !== "none" && Number.parseFloat(style.outlineWidth) >= 2;
-    const stroked = wearer !== element && !["none", "rgba(0, 0, 0, 0)"].includes(style.stroke);
-    return outlined || stroked;
+    const style = getComputedStyle(element);
+    return style.outlineStyle !== "none" && Number.parseFloat(style.outlineWidth) >= 2;
   };
   return comes(page, () => page.evaluate(isSeen));
 }

@@ -16,8 +16,8 @@ async function settled(t, options) {
   await opened.page.evaluate(() =>
     new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   await opened.page.waitForFunction(() => {
-    const [frame, drawing] = [".stage-frame", ".drawing"].map((name) => document.querySelector(name).clientWidth);
-    return frame - drawing <= 1;
+    const [frame, drawing] = [".stage-frame", "[data-testid=diagram]"].map((name) => document.querySelector(name));
+    return Math.abs(frame.clientWidth - drawing.viewBox.baseVal.width) <= 1;
   });
   return opened;
 }
@@ -25,7 +25,7 @@ async function settled(t, options) {
 /** The numbers on the axis. */
 const offsets = (page) =>
   page.evaluate(() =>
-    [...document.querySelectorAll("[data-testid=stage] .axis-part .m")]
+    [...document.querySelectorAll("[data-testid=diagram] .d-slide > .d-note")]
       .map((text) => text.textContent)
       .filter((text) => /^\d+$/.test(text))
       .map(Number));
@@ -68,7 +68,7 @@ for (const width of [360, 640, 1280]) {
   test(`at ${width} px flags are large enough to be pressed`, async (t) => {
     const { page } = await settled(t, { lang: "ko", width, hash: "kip101-loss?gen=kip101" });
     const sizes = await page.evaluate(() =>
-      [...document.querySelectorAll("[data-testid=stage] .flag .touch")].map((area) => {
+      [...document.querySelectorAll(".target:is([data-mark^=hw-], [data-mark^=leo-])")].map((area) => {
         const { width, height } = area.getBoundingClientRect();
         return [width, height];
       }));
@@ -85,4 +85,13 @@ test("marks on the line tell elections, cuts and losses apart", async (t) => {
   await page.locator(".ticks .alarm").waitFor({ state: "detached" });
   // The election, and the high watermark that the new leader goes back to.
   assert.deepEqual([await count(".peak"), await count(".cut")], [2, 0]);
+});
+
+test("on a laptop the detailed view shows three brokers without scrolling", async (t) => {
+  for (const hash of ["playground", "two-crashes", "last-replica-standing?gen=elr"]) {
+    const { page } = await settled(t, { lang: "en", hash, width: 1366, height: 768 });
+    const hidden = await page.locator(".stage-frame").evaluate((it) => it.scrollHeight - it.clientHeight);
+    assert.ok(hidden <= 1, `${hash}: ${hidden} px are hidden`);
+    assert.equal(await page.locator(".target[data-mark^=leo-]").count(), 3);
+  }
 });

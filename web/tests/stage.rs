@@ -21,7 +21,7 @@ async fn the_picture_has_every_broker_its_role_its_log_and_its_flags() {
         assert!(name.contains(&id.to_string()), "{name}");
     }
     let picture = page.text("stage");
-    for word in ["Leader", "Follower", "ISR", "LEO", "HW", "m1"] {
+    for word in ["leader", "follower", "ISR", "LEO", "HW", "m1"] {
         assert!(picture.contains(word), "{word} is not in {picture}");
     }
 }
@@ -33,7 +33,7 @@ async fn a_lost_record_leaves_a_scar_and_a_card_that_names_it() {
     page.press("to-end").await;
     assert_eq!(page.count("[data-testid=verdict][data-broken=true]"), 1);
     assert!(page.text("verdict").contains("m2"));
-    assert!(page.count("[data-testid=stage] .lost, [data-testid=stage] .scar") > 0);
+    assert!(page.count("[data-testid=stage] .c .lost") > 0);
     page.press("to-start").await;
     assert_eq!(page.count("[data-testid=verdict][data-broken=true]"), 0);
 }
@@ -68,10 +68,10 @@ async fn pressing_a_broker_opens_its_menu_and_a_crash_forks_the_run() {
 async fn what_a_place_shows_can_be_asked_about_and_that_opens_no_menu() {
     let page = mount("kip101-loss?gen=kip101", Lang::En).await;
     for mark in ["leo-0-0", "hw-1-0", "epoch-0-0", "isr-1-0", "rec-0-0-1", "cache-1-0"] {
-        page.click(&format!("[data-mark='{mark}'] > *")).await;
+        page.press(mark).await;
         assert_eq!(page.count("[data-testid=menu]"), 0, "{mark}");
     }
-    page.click("[data-mark='broker-1'] > *").await;
+    page.click("[data-mark='broker-1']").await;
     assert_eq!(page.count("[data-testid=menu]"), 1, "beside all of them there is the broker");
 }
 
@@ -79,12 +79,11 @@ async fn what_a_place_shows_can_be_asked_about_and_that_opens_no_menu() {
 async fn another_generation_plays_the_script_again_and_tells_the_difference() {
     let page = mount("kip101-loss?gen=hw", Lang::En).await;
     page.set("[data-testid=generation]", "kip101", "change").await;
-    // What it says comes from the program that answers, which is not part of these tests.
-    assert_eq!(page.count("[data-testid=difference]:not([hidden])"), 1);
+    assert!(page.text("difference").contains("m2"), "{}", page.text("difference"));
     page.press("to-end").await;
     assert_eq!(page.count("[data-testid=verdict][data-broken=true]"), 0);
     page.press("reset-settings").await;
-    assert!(page.text("strip-0").contains("0.10"), "{}", page.text("strip-0"));
+    assert_eq!(page.count("[data-testid=difference]:not([hidden])"), 0);
     page.press("to-end").await;
     assert_eq!(page.count("[data-testid=verdict][data-broken=true]"), 1);
 }

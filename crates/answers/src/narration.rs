@@ -120,7 +120,7 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
     // A fault that has no clause is not left out: it gets a sentence of its own.
     let other = others.last().map(|event| sentence(timeline, event, lang).what);
     let joined = (!clauses.is_empty()).then(|| locale.join_clauses(&clauses));
-    let sentences: Vec<String> = other.into_iter().chain(joined).collect();
+    let sentences: Vec<String> = joined.into_iter().chain(other).collect();
     if !sentences.is_empty() {
         return sentences.join(" ");
     }

@@ -7,9 +7,9 @@ use std::rc::Rc;
 use highwater_phrase::Lang;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Control, Overrides, Prediction, Scenario, ScenarioError};
-use highwater_scene::sketch::Sketch;
 use highwater_scene::sketch::travel::Flight;
-use highwater_scene::svg;
+use highwater_scene::sketch::{PictureSize, Sketch};
+use highwater_scene::{Mark, Scene, svg};
 
 use crate::take::Take;
 use crate::{Figure, words};
@@ -18,6 +18,20 @@ use crate::{Figure, words};
 pub(crate) type Released = OnceCell<(Rc<Scenario>, Overrides)>;
 
 impl Take {
+    /// The sketch of a view, with the question at the number that the scene is about.
+    #[deprecated(note = "use `Figure::picture`")]
+    #[must_use]
+    pub fn sketch<'a>(
+        &self,
+        view: &'a Scene,
+        other: Option<&'a Scene>,
+        asked: Option<Mark>,
+        room: PictureSize,
+        lang: Lang,
+    ) -> Sketch<'a> {
+        Sketch { scene: view, course: self.course, room, asked, other, lang }
+    }
+
     /// A picture as SVG that takes its style from where it is put.
     #[deprecated(note = "use `Figure::picture`")]
     #[must_use]

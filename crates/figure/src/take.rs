@@ -12,8 +12,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
-use highwater_scene::sketch::{PictureSize, Sketch};
-use highwater_scene::{Mark, Scene as View, View as Look, course};
+use highwater_scene::{Scene as View, View as Look, course};
 
 use crate::beat::{Beat, Beats};
 use crate::in_language;
@@ -252,18 +251,5 @@ impl Take {
         let position = beats.get(beat).map_or_else(|| end_of(scene), |beat| beat.position);
         let before = beat.checked_sub(1).and_then(|before| beats.get(before));
         (before.map_or(begins, |beat| beat.position), position)
-    }
-
-    /// The sketch of a view, with the question at the number that the scene is about.
-    #[must_use]
-    pub fn sketch<'a>(
-        &self,
-        view: &'a View,
-        other: Option<&'a View>,
-        asked: Option<Mark>,
-        room: PictureSize,
-        lang: Lang,
-    ) -> Sketch<'a> {
-        Sketch { scene: view, course: self.course, room, asked, other, lang }
     }
 }

@@ -167,3 +167,17 @@ impl Locale {
         text!(self, DiagramRecord { name, broker, offset, state })
     }
 }
+
+/// The followers whose fetch requests wait at a leader, longest wording first.
+#[doc(hidden)]
+#[must_use]
+pub fn waiting_fetches(lang: Lang, brokers: &str) -> [String; 2] {
+    [text!(lang, DiagramWaitingFetches { brokers }), format!("Fetch {brokers}")]
+}
+
+/// A response with an error, in the legend.
+#[doc(hidden)]
+#[must_use]
+pub fn error_response(lang: Lang) -> String {
+    text!(lang, DiagramErrorResponse {})
+}

@@ -133,7 +133,12 @@ fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang:
     };
     let mut events = events_between(run, milestone.from, position);
     events.retain(|event| wait_for(event, run.last()).is_some());
-    let headline = tell::headline(&events);
+    let mut visible = events.clone();
+    visible.retain(|event| {
+        let is_internal = event.fact.partition().is_some_and(|id| run.last().config().is_internal(id));
+        !is_internal || event.fact.category() == Category::Violation
+    });
+    let headline = tell::headline(&visible).or_else(|| tell::headline(&events));
     let sentence = match headline.filter(|event| is_explained(event.fact.category())) {
         Some(event) => narration::sentence(run, event, lang),
         None => {

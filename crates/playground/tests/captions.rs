@@ -42,8 +42,7 @@ fn actions(cluster: &Cluster) -> Vec<Action> {
     let menus = brokers.chain(client_menu(cluster, Lang::En)).map(|item| item.action);
     let nodes = (cluster.brokers().iter().map(|broker| broker.node()))
         .chain(cluster.voters().iter().map(|node| Node::Voter(node.voter.id)))
-        .chain(cluster.members().iter().map(|member| Node::Member(member.id.consumer)))
-        .chain([Node::Producer]);
+        .chain([Node::Member(1), Node::Producer]);
     menus.chain(nodes.map(Action::CrashOrStart)).collect()
 }
 
@@ -56,7 +55,7 @@ fn every_action_of_the_menus_produces_a_caption() {
         let text = format!("{CLUSTER}\n{faults}\nwait 45500ms");
         let start = play(&text);
         let now = start.last().now();
-        captions += &format!("# {}\n", faults.replace('\n', "; "));
+        captions += &format!("## after [{}]\n", faults.replace('\n', "; "));
         for action in actions(start.last()) {
             let command = action.command(start.last(), &Settings::NONE).unwrap();
             let line = start.model().format_command(&command);

@@ -3,19 +3,24 @@
 //! Brokers are cards with aligned offsets, grouped into the ISR, the ELR and the rest. Clients and
 //! controllers stand beside them, or above and below in a narrow picture. A diagram is laid out for
 //! the size it is given and never scaled: with less room, labels get shorter and details are left out.
+//!
+//! A detailed diagram has one more layer: `details` on each replica, and the `requests` in flight.
 
 mod brokers;
 mod canvas;
 mod columns;
+mod details;
 mod flights;
 mod frame;
 mod group;
 mod headings;
 mod hosts;
+mod legend;
 mod links;
 mod nodes;
 mod panels;
 mod records;
+mod requests;
 mod subject;
 mod target;
 mod text;
@@ -34,6 +39,8 @@ use canvas::Canvas;
 use columns::Columns;
 pub use flights::Route;
 use frame::Frame;
+#[doc(hidden)]
+pub use legend::legend;
 pub use subject::Subject;
 pub use target::{Target, TargetKind};
 pub use text::text_width;
@@ -49,6 +56,7 @@ pub struct Diagram<'a> {
     size: PictureSize,
     locale: Locale,
     is_interactive: bool,
+    is_detailed: bool,
     offsets: Option<Span>,
     highlight: Option<Mark>,
     other: Option<&'a Scene>,
@@ -64,6 +72,7 @@ pub struct Drawing {
     pub targets: Vec<Target>,
     frame: Frame,
     columns: Columns,
+    requests: Vec<requests::Request>,
 }
 
 impl<'a> Diagram<'a> {
@@ -76,6 +85,7 @@ impl<'a> Diagram<'a> {
             size,
             locale: Locale::new(lang, &subject.deployment.node_ids),
             is_interactive: false,
+            is_detailed: false,
             offsets: None,
             highlight: None,
             other: None,
@@ -100,6 +110,16 @@ impl<'a> Diagram<'a> {
     #[must_use]
     pub fn interactive(self) -> Self {
         Diagram { is_interactive: true, ..self }
+    }
+
+    /// Adds requests, log end offsets and epochs. Nothing is left out of such a diagram, so it can be
+    /// larger than its size.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn detailed(mut self) -> Self {
+        self.is_detailed = true;
+        self.subject.controller = true;
+        self
     }
 
     /// Keeps the axis on these offsets if they fit, so that it stands still during a run.
@@ -129,6 +149,14 @@ impl<'a> Diagram<'a> {
     /// Lays the diagram out and draws it.
     #[must_use]
     pub fn draw(&self) -> Drawing {
+        if self.is_detailed {
+            Diagram { size: frame::required_size(self), ..self.clone() }.draw_at_size()
+        } else {
+            self.draw_at_size()
+        }
+    }
+
+    fn draw_at_size(&self) -> Drawing {
         let frame = Frame::new(self);
         let columns = Columns::new(self, &frame);
         let mut canvas = Canvas::new(self, &frame, &columns);
@@ -138,7 +166,8 @@ impl<'a> Diagram<'a> {
         group::draw(&mut canvas);
         nodes::draw(&mut canvas);
         let (picture, targets) = canvas.finish();
-        Drawing { picture, targets, frame, columns }
+        let requests = requests::in_flight(self, &frame);
+        Drawing { picture, targets, frame, columns, requests }
     }
 
     /// The text alternative.

@@ -4,31 +4,17 @@
 //! colours. A page turns shapes into elements, [`crate::svg`] into text, so that both show the
 //! same. Whatever can change place or come and go has a key of its own.
 
-mod axis;
-mod brokers;
-mod clients;
-pub(crate) mod icons;
-mod lane;
-mod legend;
-mod log;
 pub(crate) mod measure;
-mod messages;
 mod style;
 pub(crate) mod trace;
 
 use std::rc::Rc;
 
-use highwater_phrase::Locale;
-
 #[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{messages, picture};
+pub use crate::compat::{Clock, messages, picture, signs};
 use crate::draw::trace::trace;
-use crate::layout::Layout;
 use crate::mark::Mark;
-use crate::model::Scene;
 
-pub use legend::signs;
-pub use messages::{Clock, message_shapes};
 pub use style::Style;
 
 /// Up to three names for the style sheet; [`Style::None`] doesn't count.
@@ -137,29 +123,10 @@ pub struct Picture {
     pub parts: Vec<Rc<Part>>,
 }
 
-/// Everything but the messages under way, which change with every frame of a film.
-#[must_use]
-#[doc(hidden)]
-pub fn detailed_picture(scene: &Scene, layout: &Layout, locale: &Locale) -> Picture {
-    let mut parts = vec![axis::axis(scene, layout, locale.lang), axis::cuts(scene, layout)];
-    for (broker, place) in scene.brokers.iter().zip(&layout.brokers) {
-        parts.push(brokers::broker(scene, layout, broker, place, locale));
-    }
-    parts.push(axis::guide(scene, layout, locale.lang));
-    parts.push(clients::producer(scene, layout, locale.lang));
-    parts.push(clients::consumer(scene, layout, locale.lang));
-    Picture {
-        width: layout.width,
-        height: layout.height,
-        parts: parts.into_iter().map(Rc::new).collect(),
-    }
-}
-
 /// Keys of parts; brokers follow from [`key::BROKER`] on.
 pub(crate) mod key {
     pub(crate) const AXIS: u32 = 1;
     pub(crate) const CUTS: u32 = 2;
-    pub(crate) const GUIDE: u32 = 3;
     pub(crate) const PRODUCER: u32 = 4;
     pub(crate) const CONSUMER: u32 = 5;
     pub(crate) const LEGEND: u32 = 6;
@@ -201,16 +168,6 @@ impl Shape {
             other => other,
         }
     }
-
-    /// What makes a small thing large enough for a finger. It has no looks.
-    pub(crate) fn touch((x, y): (i32, i32), (w, h): (i32, i32)) -> Shape {
-        Shape::Rect { class: [Style::Touch, Style::None, Style::None], x, y, w, h, r: 4 }
-    }
-}
-
-/// How wide a record's name will be.
-pub(crate) fn name_width(name: &str) -> i32 {
-    measure::width(name, 13)
 }
 
 /// The class of a leader epoch's hue: four hues, then the same with a pattern.

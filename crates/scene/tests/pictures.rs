@@ -1,13 +1,11 @@
-//! Pictures of moments that matter, as files that anybody can open.
+//! Detailed diagrams of moments that matter, as files that anybody can open.
 //!
 //! Each is drawn of a scenario at the first moment that fits, in one language and at one width, with
-//! the style sheet's rules for the stage in it. `UPDATE_EXPECT=1` writes them again; look at them
+//! the style sheet in it. `UPDATE_EXPECT=1` writes them again; look at them
 //! before they are committed.
-#![allow(deprecated, reason = "these tests also cover the released adapters")]
 
 mod long;
 
-use std::fmt::Write;
 use std::path::PathBuf;
 use std::rc::Rc;
 use std::{env, fs};
@@ -17,10 +15,9 @@ use highwater_protocol::Generation;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Direction, Timeline, library};
-use highwater_scene::draw::{self, Clock};
-use highwater_scene::layout::Layout;
+use highwater_scene::diagram::{self, Diagram, PictureSize, Subject};
 use highwater_scene::model::{BatchState, Fate, LaneView, MembershipView, RoleView};
-use highwater_scene::{Scene, View, course, svg};
+use highwater_scene::{Scene, SceneSnapshot, View, course, svg};
 use long::{LONG_LOGS, NINE_BROKERS, text};
 
 /// What a figure gets on screens 360, 640 and 1280 wide.
@@ -158,7 +155,7 @@ impl Picture {
             let from = timeline.step_meaningful(position, Direction::Backward) + 1;
             let events = (from..=position).flat_map(|at| timeline.events_at(at));
             let recent: Vec<_> = events.collect();
-            Scene::of(
+            SceneSnapshot::detailed(
                 &timeline.state_at(position),
                 View { recent: &recent, course: &course, pan: None },
             )
@@ -168,31 +165,24 @@ impl Picture {
             Moment::End => scene_at(timeline.len()),
             Moment::When(fits) => (0..=timeline.len())
                 .map(scene_at)
-                .find(fits)
+                .find(|scene| fits(scene))
                 .unwrap_or_else(|| panic!("{}: that never comes", self.file)),
         };
-        let layout = Layout::new(&scene, self.width);
-        let figure = draw::picture(&scene, &layout, self.lang);
-        let messages = draw::messages(&scene, &layout, Clock::at(scene.at), self.lang);
+        let subject = Subject::of(timeline.last(), timeline.events());
+        let size = PictureSize { width: self.width, height: 0 };
+        let diagram = Diagram::of(&scene, &subject, size, self.lang).interactive().detailed();
+        let drawing = diagram.draw();
         let head = svg::PictureHead { title: Label::StageTitle.text(self.lang), style };
-        svg::write(&figure, &messages, head)
+        let requests = drawing.requests(scene.at * 1_000);
+        svg::document(&drawing.picture, &requests, head, diagram.node_ids())
     }
 }
 
-/// The tokens of the light theme and the rules of the stage.
+/// The colours of the light theme, and the diagram's rules.
 fn style() -> String {
-    let sheet = concat!(
-        include_str!("../../../static/site.css"),
-        include_str!("../../../web/workbench/stage.css")
-    );
-    let part = |from: &str, to: &str| {
-        let start = sheet.find(from).unwrap_or_else(|| panic!("{from} is not in the style sheet"));
-        let len = sheet[start..].find(to).unwrap_or_else(|| panic!("{to} does not follow"));
-        sheet[start..start + len].to_owned()
-    };
-    let mut style = part(":root {", "\n\n");
-    let _ = write!(style, "\nsvg {{\n  background: var(--panel);\n}}\n");
-    style + &part("svg.stage {", "@media (prefers-reduced-motion")
+    let colours = "svg{--ink:#1b1d21;--soft:#565c66;--line:#dcdad3;--card:#fff;--ask:#f1f0ea;--good:#00694a;\
+        --loss:#b3261e;--e0:#0072b2;--e1:#d55e00;--e2:#009e73;--e3:#a0527f;background:#fff}\n";
+    colours.to_owned() + diagram::STYLE
 }
 
 #[test]

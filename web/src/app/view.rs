@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use super::App;
 use crate::components::{
-    About, Actions, Answer, BrokerMenu, ChallengeBanner, ControllerStrip, DetailedStage,
+    About, Actions, Answer, BrokerMenu, ChallengeBanner, 
     DiagramStage, Dials, Explorer, FailureTable, Failures, Header, MoreSettings, Narration,
     Notices, OpenFull, Outcome, Questions, Quiz, Score, Script, SettingsGrid, StressTest, Tabs,
     Transport, Ui, Verdict,
@@ -71,14 +71,9 @@ impl App {
                     <div class="figure tile" data-testid="figure">
                         <ChallengeBanner ..moment() />
                         if !embed { <Failures ..run() /> }
-                        if detailed { <ControllerStrip ..moment() /> }
                         <div class="stage-frame" ref={&self.stage}>
                             <div class="ruler" aria-hidden="true" />
-                            if detailed {
-                                <DetailedStage ui={moment()} micros={store.micros()} />
-                            } else {
-                                <DiagramStage ui={moment()} micros={store.micros()} />
-                            }
+                            <DiagramStage ui={moment()} micros={store.micros()} />
                         </div>
                         <BrokerMenu ..run() />
                         <div class="say" tabindex="0">

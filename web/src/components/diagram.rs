@@ -1,56 +1,120 @@
 //! The cluster's diagram, with a button over everything that can be pressed.
 
+use std::rc::Rc;
+
+use highwater_phrase::Label;
 use highwater_playground::actions::Action;
 use highwater_playground::caption::recent_events;
-use highwater_playground::playback::{self, Motion};
+use highwater_playground::playback::{self, Motion, Packet};
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Target, TargetKind};
+use highwater_scene::draw::{Part, Shape};
+use highwater_scene::model::Span;
+use highwater_scene::{Mark, SceneSnapshot, View};
 use yew::prelude::*;
 
+use super::controls::Range;
 use super::shapes::{class_text, elements};
 use super::{Ui, WithClock, percent};
 use crate::intent::Intent;
+use crate::store::Store;
+
+/// The height of the slider below a long log, as in the style sheet.
+const SLIDER_HEIGHT: i32 = 28;
+
+/// A diagram at one position.
+struct Drawn {
+    description: AttrValue,
+    drawing: Rc<Drawing>,
+    /// The offsets of a detailed diagram, if they don't all fit.
+    offsets: Option<Span>,
+}
+
+impl Drawn {
+    fn of(store: &Store) -> Drawn {
+        let (run, position) = (store.timeline(), store.position());
+        let (state, recent) = (run.state_at(position), recent_events(run, position));
+        let is_detailed = store.options.detailed;
+        let scene = if is_detailed {
+            let view = View { recent: &recent, course: &store.course, pan: store.pan };
+            SceneSnapshot::detailed(&state, view)
+        } else {
+            SceneSnapshot::of(&state, &recent)
+        };
+        let diagram = |height| {
+            let size = PictureSize { width: store.size.0, height };
+            let diagram = Diagram::of(&scene, &store.subject, size, store.lang).interactive();
+            if is_detailed { diagram.detailed() } else { diagram }
+        };
+        let full = diagram(store.size.1);
+        let mut drawing = full.draw();
+        let offsets = (is_detailed && drawing.has_folds()).then_some(scene.span);
+        if offsets.is_some() {
+            drawing = diagram(store.size.1 - SLIDER_HEIGHT).draw();
+        }
+        Drawn { description: full.describe().into(), drawing: Rc::new(drawing), offsets }
+    }
+}
 
 #[component]
 pub(crate) fn DiagramStage(WithClock { ui, micros }: &WithClock) -> Html {
     let store = ui.store();
-    let (run, position) = (store.timeline(), store.position());
-    let drawn = use_memo(ui.revision, |_| {
-        let scene = SceneSnapshot::of(&run.state_at(position), &recent_events(run, position));
-        let size = PictureSize { width: store.size.0, height: store.size.1 };
-        let diagram = Diagram::of(&scene, &store.subject, size, ui.lang).interactive();
-        (AttrValue::from(diagram.describe()), std::rc::Rc::new(diagram.draw()))
-    });
-    let (description, drawing) = &*drawn;
-    let is_still = store.motion() == Motion::Reduced || store.countdown().is_some();
-    let packets = if is_still { Vec::new() } else { playback::packets(run, position, *micros) };
-    let packets: Vec<_> = packets
-        .iter()
-        .filter_map(|it| {
-            let route = drawing.route(it.from, it.to, it.partition.0, it.offset)?;
-            Some(drawing.packet(it.id, route.at(it.progress), it.epoch))
-        })
-        .collect();
+    let drawn = use_memo(ui.revision, |_| Drawn::of(&store));
+    let Drawn { description, drawing, offsets } = &*drawn;
+    let moving = if store.options.detailed {
+        drawing.requests(*micros)
+    } else {
+        packets(&store, drawing, *micros)
+    };
     let (width, height) = (drawing.picture.width, drawing.picture.height);
-    let ids = run.last().node_ids();
+    let ids = store.timeline().last().node_ids();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
+    let style = format!("width:{}", percent(width, store.size.0.max(1)));
     html! {
-        <div class="cluster">
-            <svg role="img" aria-label={description} data-testid="diagram" viewBox={&view_box}>
-                for part in &drawing.picture.parts { <Layer key={part.key} part={part.clone()} ids={ids.clone()} /> }
-            </svg>
-            <svg class="packets" aria-hidden="true" data-testid="packets" viewBox={view_box}>
-                <g class="diagram">{ elements(&packets, ids) }</g>
-            </svg>
-            <Targets ui={ui.clone()} drawing={drawing.clone()} />
+        <div class="stage" data-testid="stage">
+            <div class="cluster" ~{style}>
+                <svg role="img" aria-label={description} data-testid="diagram" viewBox={&view_box}>
+                    for part in &drawing.picture.parts { <Layer key={part.key} part={part.clone()} ids={ids.clone()} /> }
+                </svg>
+                <svg class="packets" aria-hidden="true" data-testid="packets" viewBox={view_box}>
+                    <g class="diagram">{ elements(&moving, ids) }</g>
+                </svg>
+                <Targets ui={ui.clone()} drawing={drawing.clone()} />
+            </div>
+            if let Some(offsets) = offsets { { offset_slider(ui, *offsets) } }
         </div>
     }
 }
 
+/// Moves along a log that is longer than the picture.
+fn offset_slider(ui: &Ui, offsets: Span) -> Html {
+    let (pan, label) = (ui.store().pan, Label::LookAt.text(ui.lang));
+    html! {
+        <div class="along">
+            <span aria-hidden="true">{ label }</span>
+            <Range id="along" {label} min={u64::from(offsets.from)} max={u64::from(offsets.to)}
+                value={u64::from(pan.unwrap_or(offsets.to))} oninput={ui.on.reform(|from| Intent::LookAt(Some(from as u32)))} />
+            <button type="button" class="link" data-testid="along-ends" disabled={pan.is_none()}
+                onclick={ui.send(Intent::LookAt(None))}>{ Label::LookAtEnds.text(ui.lang) }</button>
+        </div>
+    }
+}
+
+/// The dots for records and acknowledgements in transit.
+fn packets(store: &Store, drawing: &Drawing, micros: u64) -> Vec<Shape> {
+    if store.motion() == Motion::Reduced || store.countdown().is_some() {
+        return Vec::new();
+    }
+    let dot = |it: &Packet| {
+        let route = drawing.route(it.from, it.to, it.partition.0, it.offset)?;
+        Some(drawing.packet(it.id, route.at(it.progress), it.epoch))
+    };
+    playback::packets(store.timeline(), store.position(), micros).iter().filter_map(dot).collect()
+}
+
 #[derive(PartialEq, Properties)]
 struct LayerProps {
-    part: std::rc::Rc<highwater_scene::draw::Part>,
+    part: Rc<Part>,
     ids: NodeIds,
 }
 
@@ -62,7 +126,7 @@ fn Layer(LayerProps { part, ids }: &LayerProps) -> Html {
 #[derive(Properties)]
 struct TargetsProps {
     ui: Ui,
-    drawing: std::rc::Rc<Drawing>,
+    drawing: Rc<Drawing>,
 }
 
 impl PartialEq for TargetsProps {
@@ -87,13 +151,14 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
         );
         let broker = if let TargetKind::Menu(id) = target.kind { Some(id) } else { None };
         let mark = match target.kind {
-            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => {
+            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) | TargetKind::Detail(mark) => {
                 Some(mark.name(ids))
             }
-            _ => None,
+            TargetKind::Menu(id) => Some(Mark::Broker(id).name(ids)),
+            TargetKind::Power { .. } | TargetKind::Link { .. } => None,
         };
-        // The drawer lists all records, so Tab stops only at the lost ones.
-        let is_skipped = matches!(target.kind, TargetKind::Record { is_lost: false, .. });
+        // The drawer lists all records and details, so Tab stops only at lost records.
+        let is_skipped = matches!(target.kind, TargetKind::Record { is_lost: false, .. } | TargetKind::Detail(_));
         let class = classes!(
             "target",
             broker.filter(|id| store.inquiry.endangered().contains(id)).map(|_| "endangered")
@@ -111,7 +176,7 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
 fn intent(kind: &TargetKind, ids: &NodeIds) -> Intent {
     match *kind {
         TargetKind::Menu(id) => Intent::OpenMenu(id),
-        TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => {
+        TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) | TargetKind::Detail(mark) => {
             Intent::Ask(mark.name(ids))
         }
         TargetKind::Link { a, b, .. } => Intent::Act(Action::ToggleLink(a, b)),

@@ -1,16 +1,14 @@
-//! The columns as pictures, narrow and without a legend, what differs from the first one marked.
+//! The columns as narrow diagrams, in which what differs from the first one is marked.
 
 use std::rc::Rc;
 
 use highwater_engine::{Cluster, EventId};
-use highwater_phrase::Locale;
 use highwater_phrase::{Label, Lang, caption, compare as phrase, tell};
 use highwater_scenario::Timeline;
 use highwater_scenario::run::ScriptEnd;
-use highwater_scene::draw::{self, Clock, Picture, Shape, Style};
-use highwater_scene::layout::Layout;
-use highwater_scene::model::{BrokerView, LaneView};
-use highwater_scene::{Scene, View, course, svg};
+use highwater_scene::diagram::{Diagram, PictureSize, Subject};
+use highwater_scene::draw::Shape;
+use highwater_scene::{SceneSnapshot, View, course, svg};
 
 use super::columns::{Column, is_at_end};
 use crate::changed;
@@ -25,8 +23,12 @@ pub(super) fn figures(moment: Moment<'_>, columns: &[Column<'_>], names: &[Strin
     // One axis for all, so that offsets stand at the same place.
     let events = columns.iter().filter_map(Column::timeline).flat_map(Timeline::events);
     let course = course(moment.timeline.last().config(), events);
-    let scenes: Vec<Option<Scene>> = columns.iter().map(|column| scene(column, &course)).collect();
-    let first = scenes.first().and_then(Option::as_ref);
+    let scenes: Vec<Option<SceneSnapshot>> = columns.iter().map(|column| scene(column, &course)).collect();
+    let first = scenes.first().and_then(Option::as_deref);
+    let mut subject = Subject::default();
+    for run in columns.iter().filter_map(Column::timeline) {
+        subject.add_run(run.last(), run.events());
+    }
     let figures = columns.iter().zip(&scenes).zip(names).map(|((column, scene), name)| {
         let Some((timeline, scene)) = column.timeline().zip(scene.as_ref()) else {
             let note = Line::text(phrase::unplayable(moment.lang));
@@ -37,8 +39,10 @@ pub(super) fn figures(moment: Moment<'_>, columns: &[Column<'_>], names: &[Strin
             };
         };
         let caption = format!("{name} · {}", caption::time(moment.lang, scene.at));
+        let size = PictureSize { width: WIDTH, height: 0 };
+        let diagram = Diagram::of(scene, &subject, size, moment.lang).detailed().compare(first);
         Block::Figure {
-            svg: picture(scene, first, &caption, &moment.locale()),
+            svg: picture(&diagram, scene.at, &caption),
             caption: caption.into(),
             notes: notes(moment, column, timeline),
         }
@@ -46,20 +50,18 @@ pub(super) fn figures(moment: Moment<'_>, columns: &[Column<'_>], names: &[Strin
     figures.collect()
 }
 
-fn scene(column: &Column<'_>, course: &[u32]) -> Option<Scene> {
+fn scene(column: &Column<'_>, course: &[u32]) -> Option<SceneSnapshot> {
     let recent: Vec<_> = column.timeline()?.events_at(column.position).iter().collect();
-    Some(Scene::of(&*column.cluster()?, View { recent: &recent, course, pan: None }))
+    Some(SceneSnapshot::detailed(&*column.cluster()?, View { recent: &recent, course, pan: None }))
 }
 
-fn picture(scene: &Scene, first: Option<&Scene>, title: &str, locale: &Locale) -> String {
-    let layout = Layout::new(scene, WIDTH);
-    let mut figure = draw::detailed_picture(scene, &layout, locale);
-    mark(&mut figure, scene, first);
-    for part in &mut figure.parts {
+fn picture(diagram: &Diagram<'_>, at: u64, title: &str) -> String {
+    let mut drawing = diagram.draw();
+    for part in &mut drawing.picture.parts {
         Rc::make_mut(part).shapes.iter_mut().for_each(unmark);
     }
-    let messages = draw::message_shapes(scene, &layout, Clock::at(scene.at), locale);
-    svg::document(&figure, &messages, svg::PictureHead { title, style: "" }, &locale.ids)
+    let (requests, head) = (drawing.requests(at * 1_000), svg::PictureHead { title, style: "" });
+    svg::document(&drawing.picture, &requests, head, diagram.node_ids())
 }
 
 /// What is pressed on the stage is asked of the run; a column is another one.
@@ -68,30 +70,6 @@ fn unmark(shape: &mut Shape) {
         group.mark = None;
         group.shapes.iter_mut().for_each(unmark);
     }
-}
-
-fn mark(figure: &mut Picture, scene: &Scene, first: Option<&Scene>) {
-    for part in &mut figure.parts {
-        let Some(id) = part.broker.as_ref().map(|(id, _)| *id) else { continue };
-        let views = scene.broker(id).zip(first.and_then(|first| first.broker(id)));
-        if views.is_some_and(|(here, there)| looks_the_same(here, there)) {
-            continue;
-        }
-        let classes = &mut Rc::make_mut(part).class;
-        if let Some(free) = classes.iter_mut().find(|class| **class == Style::None) {
-            *free = Style::Differs;
-        }
-    }
-}
-
-fn looks_the_same(a: &BrokerView, b: &BrokerView) -> bool {
-    let lane = |a: &LaneView, b: &LaneView| {
-        (a.role, a.membership, a.epoch, a.leo, a.hw) == (b.role, b.membership, b.epoch, b.leo, b.hw)
-            && a.runs == b.runs
-    };
-    let pairs = || a.lanes.iter().zip(&b.lanes);
-    (a.process, a.fenced, a.lanes.len()) == (b.process, b.fenced, b.lanes.len())
-        && pairs().all(|(a, b)| lane(a, b))
 }
 
 /// The verdict, and where the column's run is not what one would take it for.

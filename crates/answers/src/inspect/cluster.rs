@@ -6,7 +6,7 @@ use highwater_phrase::{Label, inspect as phrase};
 use highwater_scenario::retold::as_scenario;
 use highwater_scene::mark::Mark;
 use highwater_scene::svg::{self, PictureHead};
-use highwater_scene::{Scene, View, describe, draw};
+use highwater_scene::{describe, diagram};
 
 use super::broker::{label, state};
 use super::{InspectedMoment, nothing};
@@ -51,12 +51,11 @@ fn as_text(looked: &InspectedMoment<'_>) -> Block {
     }
 }
 
-/// What the signs of the stage mean.
+/// What the signs of the picture mean.
 fn signs(looked: &InspectedMoment<'_>) -> Block {
-    const WIDTH: i32 = 600;
-    let scene = Scene::of(&looked.cluster, View::default());
+    const WIDTH: i32 = 360;
     let title = looked.say(Label::Signs);
-    let picture = draw::signs(&scene, WIDTH, looked.lang);
+    let picture = diagram::legend(looked.cluster.generation(), WIDTH, looked.lang);
     let svg = svg::document(
         &picture,
         &[],

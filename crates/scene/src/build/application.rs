@@ -8,7 +8,7 @@ use highwater_engine::{Cluster, Event};
 use highwater_phrase::application::ApplicationLabel as Label;
 use highwater_protocol::RecordId;
 
-use super::{group, record_name, tail};
+use super::{Extent, View, group, record_name, tail};
 use crate::application::{AddedGroup, ApplicationPanel, Chip, SceneSnapshot};
 use crate::draw::Style;
 use crate::model::Scene;
@@ -20,12 +20,23 @@ impl SceneSnapshot {
     /// [`Scene::tail`], with the applications.
     #[must_use]
     pub fn of(cluster: &Cluster, recent: &[&Event]) -> SceneSnapshot {
-        let scene = Scene::tail(cluster, recent);
+        SceneSnapshot::with(cluster, Scene::tail(cluster, recent))
+    }
+
+    /// The same for a detailed diagram. It reads the whole logs.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn detailed(cluster: &Cluster, view: View<'_>) -> SceneSnapshot {
+        SceneSnapshot::with(cluster, Scene::build(cluster, view, Extent::Detailed))
+    }
+
+    fn with(cluster: &Cluster, scene: Scene) -> SceneSnapshot {
+        let spans = || tail::spans(cluster, &scene.partitions, &scene.focus, scene.pan);
         let groups = cluster.groups().filter_map(|status| {
             let name = status.name().clone()?;
             Some(AddedGroup {
                 name,
-                view: group::group(cluster, status, &tail::spans(cluster, &scene.partitions)),
+                view: group::group(cluster, status, &spans()),
             })
         });
         let members = cluster.groups().flat_map(|group| {

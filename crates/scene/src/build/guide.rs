@@ -34,7 +34,7 @@ fn difference(cluster: &Cluster, id: PartitionId, extent: Extent) -> Option<u32>
 fn parting(one: &ReplicaLog, other: &ReplicaLog, extent: Extent) -> Option<u32> {
     let (from, to) = (one.start().max(other.start()), one.end().min(other.end()));
     let from = match extent {
-        Extent::Whole => from,
+        Extent::Whole | Extent::Detailed => from,
         Extent::Tail => from.max(Offset(to.0.saturating_sub(COMPARED))),
     };
     let pairs = one.range(from, to).iter().zip(other.range(from, to));

@@ -27,10 +27,10 @@ pub(super) fn of(
     let log = &replica.log;
     let moved = Moved::in_events(look.recent, home.id, id);
     let everything = [Span { from: 0, to: u32::MAX }];
-    let is_whole = look.extent == Extent::Whole;
-    let gone = removed(cluster, home.id, id, if is_whole { &everything } else { look.spans });
+    let has_runs = look.extent != Extent::Tail;
+    let gone = removed(cluster, home.id, id, if has_runs { &everything } else { look.spans });
     let mut cells = cells(cluster, log, look.spans, &Changes { gone: &gone, moved: &moved });
-    if !is_whole {
+    if look.extent != Extent::Whole {
         mark_lost(cluster, partition, log, &mut cells);
     }
     Some(LaneView {
@@ -47,7 +47,7 @@ pub(super) fn of(
         disk: log.recovery_point().0,
         leo_before: moved.leo.filter(|before| *before != log.end().0),
         hw_before: moved.hw.filter(|before| *before != log.high_watermark().0),
-        runs: if is_whole { runs(log) } else { Vec::new() },
+        runs: if has_runs { runs(log) } else { Vec::new() },
         cells,
         ghosts: ghosts(cluster, log, &gone),
         epochs: cluster.generation().has_epoch_cache().then(|| epoch_rows(log)),

@@ -64,10 +64,12 @@ impl Scene {
         let ends = focus::ends(cluster, &partitions);
         let near = focus::around(&ends, span.from);
         let course = focus::around(view.course, span.from);
-        let looked = match view.pan {
-            _ if extent == Extent::Tail => tail::spans(cluster, &partitions),
-            Some(from) => vec![focus::from(from, span)],
-            None => focus::looked(view.course, ends, span),
+        let looked = match (extent, view.pan) {
+            (Extent::Whole, Some(from)) => vec![focus::from(from, span)],
+            (Extent::Whole, None) => focus::looked(view.course, ends, span),
+            (Extent::Tail | Extent::Detailed, _) => {
+                tail::spans(cluster, &partitions, &course, view.pan)
+            }
         };
         let look = Focus { spans: &looked, recent: view.recent, extent };
         let brokers = cluster
@@ -167,6 +169,8 @@ fn first_epoch(cluster: &Cluster, id: PartitionId) -> LeaderEpoch {
 enum Extent {
     Whole,
     Tail,
+    /// The records of the tail, and the rest as runs.
+    Detailed,
 }
 
 /// Where to look closely, and at what.

@@ -15,9 +15,15 @@ const NEAR: u32 = 3;
 const VERDICTS: usize = 8;
 
 /// Ascending spans that do not overlap.
-pub(super) fn spans(cluster: &Cluster, partitions: &[Rc<PartitionView>]) -> Vec<Span> {
+pub(super) fn spans(
+    cluster: &Cluster,
+    partitions: &[Rc<PartitionView>],
+    focus: &[Span],
+    pan: Option<u32>,
+) -> Vec<Span> {
     let around = |at: u32, by: u32| Span { from: at.saturating_sub(by), to: at.saturating_add(by) };
-    let mut spans = Vec::new();
+    let mut spans = focus.to_vec();
+    spans.extend(pan.map(|from| around(from, TAIL)));
     for partition in partitions {
         let id = PartitionId(partition.id);
         for replica in cluster.brokers().iter().filter_map(|broker| broker.replica(id)) {

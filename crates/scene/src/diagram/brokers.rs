@@ -6,10 +6,10 @@ use highwater_phrase::{Label, hosts};
 use highwater_protocol::BrokerId;
 
 use super::canvas::{CROWN, Canvas, class, crown, rect, when};
-use super::columns::Column;
+use super::columns::{Column, has_header};
 use super::target::TargetKind;
 use super::text::{LINE, Line, prefixes};
-use super::{Diagram, headings, links, records};
+use super::{Diagram, details, headings, links, records};
 use crate::describe;
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, hue, key};
@@ -32,7 +32,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         } else {
             when(is_down, Style::Off)
         };
-        let mut shapes = vec![rect([Style::Card, state], frame.card, 7)];
+        let differs = when(diagram.is_detailed && details::differs(diagram, broker), Style::Differs);
+        let mut shapes = vec![rect([Style::Card, state, differs], frame.card, 7)];
         if diagram.is_interactive {
             shapes.extend(canvas.power(node, !is_down, columns.power, top));
             let (x, y) = columns.menu.centre();
@@ -41,7 +42,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             let label = || diagram.locale.menu_button(broker.id);
             canvas.target(TargetKind::Menu(broker.id), columns.menu.down(top), label);
         }
-        shapes.extend(label(diagram, broker, columns.label));
+        // Beside the log, the details of the only replica take the place of the status.
+        let is_beside =
+            diagram.is_detailed && !has_header(diagram, frame.card.w) && !broker.lanes.is_empty();
+        let status = if is_beside { Vec::new() } else { status_wordings(diagram, broker) };
+        shapes.extend(label(diagram, broker, &status, columns.label));
         for (partition, column) in diagram.scene.partitions.iter().zip(&columns.partitions) {
             let lane = broker.lanes.iter().find(|lane| lane.partition == partition.id);
             let mut replica = Vec::new();
@@ -51,6 +56,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                 }
                 replica.extend(records::log(canvas, lane, column, top));
                 replica.extend(remark(diagram, broker, partition, lane, column));
+                if diagram.is_detailed {
+                    let notes = if is_beside { status_wordings(diagram, broker) } else { Vec::new() };
+                    replica.extend(details::role(canvas, broker, lane, &notes, column, top));
+                    replica.extend(details::log(canvas, partition, lane, column, top));
+                }
             } else {
                 let text = [Term::NoReplica.text(diagram.locale.lang)];
                 let line = Line::first(&text, Style::Note, column.log.w);
@@ -88,6 +98,7 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     let Some(lane) = broker.lanes.first() else { return notes };
     let role = describe::role(broker, lane, lang).to_lowercase();
     match lane.role {
+        _ if diagram.is_detailed => {}
         _ if broker.process != ProcessView::Running => notes.insert(0, role),
         _ if diagram.has_several_partitions() => {}
         RoleView::Follower(Some(_)) => notes.push(role),
@@ -101,8 +112,8 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     notes
 }
 
-fn label(diagram: &Diagram<'_>, broker: &BrokerView, area: Box4) -> Vec<Shape> {
-    let only = broker.lanes.first().filter(|_| !diagram.has_several_partitions());
+/// The status with the rack, longest wording first.
+fn status_wordings(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     let mut status = prefixes(&status(diagram, broker));
     if let Some(name) = super::hosts::rack(diagram, Node::Broker(BrokerId(broker.id))) {
         let rack = hosts::rack(diagram.locale.lang, name);
@@ -113,6 +124,11 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, area: Box4) -> Vec<Shape> {
             if broker.process == ProcessView::Running { Vec::new() } else { status.clone() };
         status = [both(&rack), both(name), failure, vec![rack, name.to_owned()]].concat();
     }
+    status
+}
+
+fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Box4) -> Vec<Shape> {
+    let only = broker.lanes.first().filter(|_| !diagram.has_several_partitions());
     let has_two_lines = area.h >= 2 * LINE && area.w >= 48 && !status.is_empty();
     let font = if area.h >= 40 && area.w >= 100 { Style::Title } else { Style::Strong };
     let half = if font == Style::Title { 9 } else { 7 };
@@ -126,9 +142,9 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, area: Box4) -> Vec<Shape> {
         x += CROWN;
     }
     let (line, x, y) = if has_two_lines {
-        (Line::fit(&status, Style::Note, area.w), area.x, y + 2 * half)
+        (Line::fit(status, Style::Note, area.w), area.x, y + 2 * half)
     } else {
-        (Line::first(&status, Style::Note, area.right() - x), x, y)
+        (Line::first(status, Style::Note, area.right() - x), x, y)
     };
     shapes.extend(line.map(|line| line.tone(when(broker.process.is_down(), Style::Bad)).at(x, y)));
     shapes
@@ -163,7 +179,7 @@ fn remark(
 ) -> Option<Shape> {
     let (scene, lang) = (diagram.scene, diagram.locale.lang);
     let last = lane.cells.iter().rfind(|cell| column.cell(cell.offset).is_some());
-    let x = column.window.edge(last.map_or(0, |cell| cell.offset + 1).max(lane.leo)) + 10;
+    let x = column.window.after(last.map_or(0, |cell| cell.offset + 1).max(lane.leo)) + 10;
     let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
     let wordings = if is_lost {
         vec![Term::AckedAndLost.text(lang), Label::LostRecord.text(lang).to_owned()]
@@ -180,7 +196,9 @@ fn remark(
             Vec::from_iter((behind >= FAR_BEHIND).then(|| picture::behind(lang, behind)));
         let rate = if let RoleView::Throttled(_, rate) = lane.role { Some(rate) } else { None };
         notes.extend(rate.map(|rate| hosts::throttled(lang, rate)));
-        if lane.membership == MembershipView::Outside {
+        // The details of a single partition already say it.
+        let is_said = diagram.is_detailed && !diagram.has_several_partitions();
+        if lane.membership == MembershipView::Outside && !is_said {
             notes.push(Label::OutOfIsr.text(lang).to_owned());
         }
         notes.extend(

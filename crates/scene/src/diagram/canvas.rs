@@ -119,6 +119,13 @@ impl Box4 {
         Box4 { x: self.x - by, y: self.y - by, w: self.w + 2 * by, h: self.h + 2 * by }
     }
 
+    pub(super) fn overlaps(self, other: Box4) -> bool {
+        self.x < other.right()
+            && other.x < self.right()
+            && self.y < other.bottom()
+            && other.y < self.bottom()
+    }
+
     pub(super) fn union(self, other: Box4) -> Box4 {
         let (x, y) = (self.x.min(other.x), self.y.min(other.y));
         Box4 {

@@ -10,6 +10,7 @@ use super::text::{LINE, text_width};
 use super::window::Window;
 use crate::draw::Style;
 use crate::layout::Box4;
+use crate::model::PartitionView;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Columns {
@@ -31,6 +32,9 @@ pub(super) struct Column {
     pub(super) log: Box4,
     pub(super) window: Window,
     pub(super) hw_label: HwLabel,
+    /// Where a detailed diagram has the replica's role and its membership.
+    pub(super) role: Box4,
+    pub(super) membership: Box4,
 }
 
 /// Where the number of a high watermark goes.
@@ -44,17 +48,51 @@ pub(super) enum HwLabel {
     Hidden,
 }
 
+/// The height of the epoch cache above a log.
+pub(super) const EPOCH_CACHE: i32 = 18;
+/// The least height of a record in a detailed diagram.
+const DETAILED_RECORD: i32 = 26;
+/// The least width of a replica in a detailed diagram.
+const DETAILED_COLUMN: i32 = 172;
+
+/// Whether the cards of a detailed diagram have the broker's name above its replicas.
+pub(super) fn has_header(diagram: &Diagram<'_>, card_width: i32) -> bool {
+    card_width < 380 || diagram.has_several_partitions()
+}
+
+/// The height of a log with its epoch cache and its offsets, apart from the records.
+fn log_margins(diagram: &Diagram<'_>) -> (i32, i32) {
+    (3 + if diagram.scene.generation.has_epoch_cache() { EPOCH_CACHE } else { 0 }, LINE + 5)
+}
+
+/// The least height of a card in a detailed diagram.
+pub(super) fn detailed_height(diagram: &Diagram<'_>, card_width: i32) -> i32 {
+    let (above, below) = log_margins(diagram);
+    let log = above + DETAILED_RECORD + below;
+    if has_header(diagram, card_width) { 2 * TARGET + 6 + log } else { log.max(20 + 2 * TARGET) }
+}
+
 impl Columns {
+    /// Whether cards of this width have room for the details of every replica.
+    pub(super) fn have_room(diagram: &Diagram<'_>, card_width: i32) -> bool {
+        card_width - 8 >= diagram.scene.partitions.len() as i32 * DETAILED_COLUMN
+    }
+
     pub(super) fn new(diagram: &Diagram<'_>, frame: &Frame) -> Columns {
         let (card, several) = (frame.card, diagram.has_several_partitions());
         let count = frame.partitions.max(1) as i32;
         let header = if diagram.is_interactive { TARGET + 2 } else { LINE + 4 };
-        let is_stacked = card.w < 380 && card.h >= header + if several { 40 } else { 26 };
+        let is_stacked = if diagram.is_detailed {
+            has_header(diagram, card.w)
+        } else {
+            card.w < 380 && card.h >= header + if several { 40 } else { 26 }
+        };
         let head = Box4 { h: if is_stacked { header } else { card.h }, ..card };
 
         let (power_w, menu_w) = match (diagram.is_interactive, card.w) {
             (false, _) => (0, 0),
             (true, ..380) => (TARGET, TARGET),
+            (true, _) if diagram.is_detailed => ((head.h - 8).clamp(TARGET, 32), TARGET),
             (true, _) => ((head.h - 8).clamp(TARGET, 44), TARGET + 4),
         };
         let middle = head.h / 2;
@@ -74,6 +112,11 @@ impl Columns {
         let mut partitions = Vec::new();
         for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {
             let area = Box4 { x: body.x + body.w / count * index, w: body.w / count - 2, ..body };
+            if diagram.is_detailed {
+                let beside = (!is_stacked).then_some(label);
+                partitions.push(Column::detailed(diagram, partition, area, beside));
+                continue;
+            }
             let free = area.h - if is_below { LINE } else { 0 };
             let h = (free - if free < 26 { 4 } else { 8 }).min(44);
             let indent = if several { CROWN + 2 } else { 2 };
@@ -97,7 +140,12 @@ impl Columns {
                 log,
                 window: Window::new(diagram, partition, log),
                 hw_label,
+                role: Box4::default(),
+                membership: Box4::default(),
             });
+        }
+        if let ([only], true) = (&partitions[..], diagram.is_detailed && !is_stacked) {
+            label = Box4 { y: only.role.y - 18, h: TARGET, ..label };
         }
         Columns { power, menu, label, partitions }
     }
@@ -112,6 +160,7 @@ fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
     let last = diagram.scene.brokers.last().map_or(0, |broker| broker.id);
     let name = text_width(&diagram.locale.broker(last), Style::Strong);
     match room.w {
+        _ if diagram.is_detailed => 132,
         w if w - name < (count * 52).max(130) => 32,
         ..380 if count > 1 => name + 2,
         _ if count > 1 => name + 20,
@@ -122,6 +171,42 @@ fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
 }
 
 impl Column {
+    /// A replica with its details. Its role is in `label` if that is beside the log, and else above the log.
+    fn detailed(
+        diagram: &Diagram<'_>,
+        partition: &PartitionView,
+        area: Box4,
+        label: Option<Box4>,
+    ) -> Column {
+        let indent = if diagram.has_several_partitions() { CROWN + 2 } else { 2 };
+        let (x, w) = (area.x + indent, area.w - indent - 2);
+        let (role, membership, top) = match label {
+            Some(label) => {
+                let role = Box4 { y: label.centre().1 - 14, h: TARGET, ..label };
+                (role, role.down(TARGET), area.y)
+            }
+            None => {
+                let width = if w < 200 { 34 } else { 80 };
+                let role = Box4 { x: area.x + 4, y: area.y + 2, w: area.w - width - 6, h: TARGET };
+                (role, Box4 { x: role.right(), w: width, ..role }, role.bottom() + 3)
+            }
+        };
+        let (above, below) = log_margins(diagram);
+        let free = area.bottom() - top - above - below;
+        let h = free.min(40);
+        let log = Box4 { x, y: top + above + (free - h) / 2, w, h };
+        Column {
+            partition: partition.id,
+            first_epoch: partition.first_epoch,
+            area,
+            log,
+            window: Window::new(diagram, partition, log),
+            hw_label: HwLabel::Hidden,
+            role,
+            membership,
+        }
+    }
+
     /// The place of the record at an offset, if it is in the window.
     pub(super) fn cell(&self, offset: u32) -> Option<Box4> {
         self.window.cell_x(offset).map(|x| Box4 { x, w: self.window.cell_width(), ..self.log })

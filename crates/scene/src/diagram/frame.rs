@@ -3,11 +3,12 @@
 use highwater_engine::Node;
 use highwater_protocol::BrokerId;
 
-use super::Diagram;
+use super::columns::{self, Columns};
 use super::links::{Side, Tracks};
 use super::panels::PANEL;
 use super::target::TARGET;
 use super::text::LINE;
+use super::{Diagram, PictureSize};
 use crate::layout::Box4;
 use crate::model::{BrokerView, MembershipView};
 
@@ -25,6 +26,13 @@ const NODE_WIDTH: i32 = 88;
 const ROW_PREFERRED: i32 = 72;
 const ROW_MAX: i32 = 92;
 const ROW_MIN: i32 = 18;
+/// The gap between the cards of a detailed diagram.
+const DETAILED_GAP: i32 = 6;
+/// The width of the clients of a detailed diagram.
+const DETAILED_NODE_WIDTH: i32 = 160;
+/// The width in which requests move: between clients and cards, or right of the cards in a narrow picture.
+const REQUESTS_WIDTH: i32 = 116;
+const REQUESTS_WIDTH_NARROW: i32 = 72;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Frame {
@@ -47,6 +55,8 @@ pub(super) struct Frame {
     pub(super) partitions: usize,
     pub(super) hidden_brokers: usize,
     pub(super) tracks: Tracks,
+    /// Where the requests of a detailed diagram move.
+    pub(super) requests: Box4,
 }
 
 /// The nodes other than brokers.
@@ -77,6 +87,11 @@ impl Peers {
         }
     }
 
+    /// The consumers left and right of the brokers. All nodes whose requests are drawn are on the left.
+    fn split_consumers(&self, diagram: &Diagram<'_>) -> (&[Node], &[Node]) {
+        self.consumers.split_at(usize::from(diagram.is_detailed && diagram.subject.consumer))
+    }
+
     /// The widths of the columns left and right of the brokers; `None` if they do not fit.
     fn side_widths(&self, diagram: &Diagram<'_>) -> Option<(i32, i32)> {
         let width = |nodes: &[Node]| match nodes.last() {
@@ -85,9 +100,13 @@ impl Peers {
             _ if nodes.len() > 5 => 132,
             _ => 112,
         };
-        let left = width(&self.producer).max(width(&self.controllers));
-        let right = width(&self.consumers);
+        let (left, right) = if diagram.is_detailed {
+            (DETAILED_NODE_WIDTH, width(self.split_consumers(diagram).1))
+        } else {
+            (width(&self.producer).max(width(&self.controllers)), width(&self.consumers))
+        };
         let needed = match diagram.size.height {
+            _ if diagram.is_detailed => REQUESTS_WIDTH + 420,
             _ if diagram.is_interactive => 480,
             // A low picture has no height to spare for nodes above and below.
             ..220 => 270,
@@ -100,9 +119,32 @@ impl Peers {
 pub(super) fn preferred_height(diagram: &Diagram<'_>) -> i32 {
     let mut tall = diagram.clone();
     tall.size.height = 10_000;
-    let strips = tall.size.height - Frame::new(&tall).centre.h;
+    let frame = Frame::new(&tall);
+    let strips = tall.size.height - frame.centre.h;
     let panels = diagram.panels().len() as i32 * PANEL;
-    strips + panels + headings_height(diagram) + LINE + FOOTER + row_count(diagram) * ROW_PREFERRED
+    let row = if diagram.is_detailed { least_row(diagram, frame.card.w) } else { ROW_PREFERRED };
+    strips + panels + headings_height(diagram) + LINE + FOOTER + row_count(diagram) * row
+}
+
+/// The size of a detailed diagram: the given one, enlarged until every replica has room.
+pub(super) fn required_size(diagram: &Diagram<'_>) -> PictureSize {
+    let mut enlarged = diagram.clone();
+    while !Columns::have_room(&enlarged, Frame::new(&enlarged).card.w) {
+        enlarged.size.width += 32;
+    }
+    let height = diagram.size.height.max(preferred_height(&enlarged));
+    PictureSize { height, ..enlarged.size }
+}
+
+/// The least height of a card together with the gap below it.
+fn least_row(diagram: &Diagram<'_>, card_width: i32) -> i32 {
+    if diagram.is_detailed {
+        columns::detailed_height(diagram, card_width) + DETAILED_GAP
+    } else if diagram.is_interactive {
+        TARGET + 2
+    } else {
+        ROW_MIN
+    }
 }
 
 fn row_count(diagram: &Diagram<'_>) -> i32 {
@@ -129,15 +171,26 @@ impl Frame {
         let (left, right) = sides.unwrap_or_default();
         let gutter =
             |column: i32, side| column + tracks.width(side) + if column > 0 { 6 } else { 0 };
-        let (before, after) = (gutter(left, Side::Left), gutter(right, Side::Right));
+        let (mut before, after) = (gutter(left, Side::Left), gutter(right, Side::Right));
+        if diagram.is_detailed && !is_narrow {
+            before = before.max(left + REQUESTS_WIDTH);
+        }
         let centre = Box4 { x: all.x + before, w: all.w - before - after, ..all };
         let mut frame = Frame { is_narrow, centre, tracks, ..Frame::default() };
         if is_narrow {
             frame.place_strips(diagram, &peers);
+            if diagram.is_detailed {
+                frame.centre.w -= (REQUESTS_WIDTH_NARROW - after).max(0);
+                let x = frame.centre.right();
+                frame.requests = Box4 { x, w: all.right() - x, ..all };
+            }
         } else {
-            let nodes = [peers.producer, peers.controllers].concat();
-            frame.place_column(&nodes, Box4 { w: left, ..all });
-            frame.place_column(&peers.consumers, Box4 { x: all.right() - right, w: right, ..all });
+            let (on_left, on_right) = peers.split_consumers(diagram);
+            let nodes = [&peers.producer[..], &peers.controllers, on_left].concat();
+            let height = if diagram.is_detailed { 76 } else { 64 };
+            frame.place_column(&nodes, Box4 { w: left, ..all }, height);
+            frame.place_column(on_right, Box4 { x: all.right() - right, w: right, ..all }, 64);
+            frame.requests = Box4 { x: all.x + left, w: before - left, ..all };
         }
         frame.place_cards(diagram);
         frame
@@ -160,9 +213,9 @@ impl Frame {
         }
     }
 
-    fn place_column(&mut self, nodes: &[Node], area: Box4) {
+    fn place_column(&mut self, nodes: &[Node], area: Box4, height: i32) {
         let lines = (area.h / TARGET).max(1) as usize;
-        let h = area.h.min(nodes.len() as i32 * 64);
+        let h = area.h.min(nodes.len() as i32 * height);
         let per_line = nodes.len().div_ceil(lines).max(1);
         self.place_grid(nodes, Box4::around(area.centre(), area.w, h), per_line);
     }
@@ -202,17 +255,19 @@ impl Frame {
         let buttons = if diagram.is_interactive { 2 * TARGET } else { 0 };
         self.partitions =
             scene.partitions.len().min(((centre.w - buttons - 44) / 50).max(1) as usize);
+        let inset = if diagram.has_several_partitions() { 0 } else { PADDING };
 
         // The legend goes first when room is short, then the offsets, then brokers.
-        let least = if diagram.is_interactive { TARGET + 2 } else { ROW_MIN };
+        let least = least_row(diagram, centre.w - 2 * inset);
         let mut room = centre.h - headings_height(diagram);
         let groups = (diagram.groups().count() as i32).min((room / least - 2).max(1));
         let rows = scene.brokers.len().max(1) as i32 + groups;
         let panels = ((room - rows * least) / PANEL).clamp(0, diagram.panels().len() as i32);
         room -= panels * PANEL;
-        let has_axis = room - LINE >= rows * (least + 4);
+        let has_axis = diagram.is_detailed || room - LINE >= rows * (least + 4);
         room -= if has_axis { LINE } else { 0 };
         let has_footer = room - FOOTER >= rows * if diagram.subject.flush { 38 } else { 56 }
+            || diagram.is_detailed
             || diagram.subject.is_unreleased
             || room < rows * least
             || self.partitions < scene.partitions.len();
@@ -224,9 +279,8 @@ impl Frame {
             step @ ..46 if groups > 0 => (groups * (46 - step)).min(room - shown * least).max(0),
             _ => 0,
         };
-        let step = ((room - group_extra) / shown).clamp(least, ROW_MAX);
-        let gap = (step / 12).clamp(2, 8);
-        let inset = if diagram.has_several_partitions() { 0 } else { PADDING };
+        let step = ((room - group_extra) / shown).clamp(least, ROW_MAX.max(least));
+        let gap = if diagram.is_detailed { DETAILED_GAP } else { (step / 12).clamp(2, 8) };
         self.card = Box4 { x: centre.x + inset, y: 0, w: centre.w - 2 * inset, h: step - gap };
 
         self.centre.y += (room - group_extra - step * shown).max(0) / 2;

@@ -1,14 +1,14 @@
 //! What surrounds the cards: the ISR and ELR regions, partition names, offsets and the legend.
 
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, hosts};
+use highwater_phrase::{Label, caption, hosts};
 use highwater_protocol::leader::effective_min_isr;
 
-use super::Diagram;
 use super::canvas::{Canvas, class, rect};
 use super::frame::HEADING;
 use super::records::{replaced, tile};
 use super::text::{LINE, Line};
+use super::{Diagram, details};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 use crate::model::{MembershipView, PartitionView};
@@ -32,15 +32,25 @@ pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: Member
 fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> {
     let (size, min) = (partition.isr.len() as u32, minimum(diagram, partition) as u32);
     let plain = picture::isr(diagram.locale.lang, size, min);
-    let note = if partition.leader.is_none() {
+    let epoch = || leader_epoch(diagram, partition);
+    let note = if partition.leader.is_none() && diagram.is_detailed {
+        format!("{} · {}", Label::NoLeaderToFollow.text(diagram.locale.lang), epoch())
+    } else if partition.leader.is_none() {
         Label::NoLeaderToFollow.text(diagram.locale.lang).to_owned()
     } else if diagram.has_several_partitions() && !partition.elr.is_empty() {
         format!("ELR {}", partition.elr.len())
+    } else if diagram.is_detailed {
+        epoch()
     } else {
         return plain.into();
     };
     let noted: Vec<String> = plain[..3].iter().map(|text| format!("{text} · {note}")).collect();
     noted.into_iter().chain(plain).collect()
+}
+
+/// The leader epoch that the controller has.
+fn leader_epoch(diagram: &Diagram<'_>, partition: &PartitionView) -> String {
+    caption::epoch(diagram.locale.lang, partition.epoch)
 }
 
 /// A partition's name without its topic, unless that would be ambiguous.
@@ -152,6 +162,14 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         (has(Style::Truncated), Style::Truncated, Term::Truncated.text(lang)),
     ];
     let mut shapes = Vec::new();
+    let guide = diagram.scene.partitions.iter().find_map(|partition| partition.guide);
+    if let Some(guide) = guide.filter(|_| diagram.is_detailed)
+        && let Some(line) = Line::first(&[details::guide_label(guide).text(lang)], Style::Note, area.w)
+    {
+        let width = line.width();
+        shapes.extend([details::guide(x, y - 8, y + 8), line.tone(Style::Bad).at(x + 6, y)]);
+        x += width + 18;
+    }
     let shows_replaced = lanes().any(|lane| {
         let column = canvas.columns.partition(lane.partition);
         lane.cells.iter().any(|cell| {
@@ -159,7 +177,7 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         })
     });
     if shows_replaced
-        && let Some(line) = Line::first(&[Term::ReplacedLost.text(lang)], Style::Note, area.w - 24)
+        && let Some(line) = Line::first(&[Term::ReplacedLost.text(lang)], Style::Note, area.right() - x - 20)
     {
         let sample = Box4 { x, y: y - 3, w: 15, h: 11 };
         shapes.push(replaced(sample));

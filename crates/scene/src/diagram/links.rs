@@ -47,6 +47,7 @@ impl Tracks {
         }
         for (hub, ends) in peer_links(diagram, is_narrow) {
             let side = match (hub, is_narrow) {
+                (Node::Consumer, false) if diagram.is_detailed => Side::Left,
                 (Node::Consumer | Node::Member(_), false)
                 | (Node::Controller | Node::Voter(_), true) => Side::Right,
                 _ => Side::Left,

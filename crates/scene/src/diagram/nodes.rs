@@ -1,8 +1,8 @@
 //! The producer, consumers and controllers, each a box with a name and a status.
 
 use highwater_engine::Node;
-use highwater_phrase::Label;
 use highwater_phrase::picture::{self, Term};
+use highwater_phrase::{Label, Lang, caption};
 
 use super::canvas::{Canvas, rect, when};
 use super::frame::Peers;
@@ -11,7 +11,7 @@ use super::text::{LINE, Line};
 use super::{Diagram, headings};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
-use crate::model::BatchState;
+use crate::model::{BatchState, BatchView};
 
 /// What a node's box says.
 #[derive(Default)]
@@ -43,7 +43,8 @@ impl Status {
 
 fn producer(diagram: &Diagram<'_>) -> Status {
     let is_up = diagram.applications.and_then(|it| it.producer_is_up);
-    let mut status = Status { is_up, ..last_write(diagram) };
+    let writes = if diagram.is_detailed { recent_writes(diagram) } else { last_write(diagram) };
+    let mut status = Status { is_up, ..writes };
     if is_up == Some(false) {
         // A loss stays in the first line.
         let line = usize::from(diagram.scene.producer.lost > 0).min(status.lines.len());
@@ -56,13 +57,7 @@ fn last_write(diagram: &Diagram<'_>) -> Status {
     let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
     let lost = producer.batches.iter().find(|batch| batch.state == BatchState::Lost);
     let Some(batch) = lost.or(producer.batches.first()) else { return Status::default() };
-    let (word, sign, tone) = match batch.state {
-        BatchState::Pending => (Label::Pending.text(lang).to_owned(), "…", Style::None),
-        BatchState::Acked => (Label::Acked.text(lang).to_owned(), "✓", Style::Healthy),
-        BatchState::Refused(_) => (Term::Rejected.text(lang), "✗", Style::Bad),
-        BatchState::Unknown(_) => (Label::Unknown.text(lang).to_owned(), "?", Style::Bad),
-        BatchState::Lost => (Label::LostTag.text(lang).to_owned(), "✗", Style::Bad),
-    };
+    let (word, sign, tone) = result(batch.state, lang);
     let name = &batch.name;
     let wordings = vec![
         format!("{name} {word} {sign}"),
@@ -78,11 +73,50 @@ fn last_write(diagram: &Diagram<'_>) -> Status {
     status
 }
 
+/// The last writes with their `acks`, newest first.
+fn recent_writes(diagram: &Diagram<'_>) -> Status {
+    let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
+    let line = |batch: &BatchView| {
+        let (word, sign, tone) = result(batch.state, lang);
+        let acks = caption::acks(batch.acks);
+        let name = match batch.count {
+            1 => batch.name.to_string(),
+            count => format!("{} ×{count}", batch.name),
+        };
+        let wordings = vec![
+            format!("{name} · {acks} · {word}"),
+            format!("{name} · {acks} {sign}"),
+            format!("{name} {sign}"),
+        ];
+        (wordings, tone)
+    };
+    let mut lines: Vec<_> = producer.batches.iter().map(line).collect();
+    // Later writes never hide a loss.
+    if producer.lost > 0 && producer.batches.first().is_none_or(|it| it.state != BatchState::Lost) {
+        lines.insert(0, (vec![Term::RecordsLost.text(lang)], Style::Bad));
+    }
+    Status { lines, ..Status::default() }
+}
+
+/// The result of a write as a word and as a sign, with its tone.
+fn result(state: BatchState, lang: Lang) -> (String, &'static str, Style) {
+    match state {
+        BatchState::Pending => (Label::Pending.text(lang).to_owned(), "…", Style::None),
+        BatchState::Acked => (Label::Acked.text(lang).to_owned(), "✓", Style::Healthy),
+        BatchState::Refused(_) => (Term::Rejected.text(lang), "✗", Style::Bad),
+        BatchState::Unknown(_) => (Label::Unknown.text(lang).to_owned(), "?", Style::Bad),
+        BatchState::Lost => (Label::LostTag.text(lang).to_owned(), "✗", Style::Bad),
+    }
+}
+
 fn consumer(diagram: &Diagram<'_>) -> Status {
     let (consumer, lang) = (&diagram.scene.consumer, diagram.locale.lang);
-    let read = consumer.read.last().map(|name| picture::read(lang, name));
+    let shown = consumer.read.len().min(if diagram.is_detailed { 4 } else { 1 });
+    let last = |count: usize| consumer.read[consumer.read.len() - count..].join(" ");
+    let read: Vec<String> = (1..=shown).rev().map(|n| picture::read(lang, &last(n))).collect();
     let position = consumer.position.map(|at| format!("{} {at}", Label::ReadingAt.text(lang)));
-    let lines = read.into_iter().chain(position).map(|text| (vec![text], Style::None));
+    let lines = [read, position.into_iter().collect()].into_iter().filter(|it| !it.is_empty());
+    let lines = lines.map(|wordings| (wordings, Style::None));
     let lso = diagram.applications.and_then(|it| it.blocking_lso);
     let blocked =
         lso.map(|lso| (vec![picture::waits_at_lso(lang, lso), format!("LSO {lso}")], Style::Bad));

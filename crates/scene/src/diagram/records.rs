@@ -6,11 +6,11 @@
 use highwater_phrase::picture::Term;
 use highwater_phrase::{Label, figure};
 
-use super::Diagram;
 use super::canvas::{Canvas, class, cross, rect, when};
 use super::columns::{Column, HwLabel};
 use super::target::{TARGET, TargetKind};
 use super::text::{LINE, Line};
+use super::{Diagram, details};
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, hue, pattern};
 use crate::layout::Box4;
@@ -78,7 +78,9 @@ pub(super) fn log(
 ) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (fold, x) in &column.window.folds {
-        if fold.from.max(lane.start) < fold.to.min(lane.leo) {
+        if canvas.diagram.is_detailed {
+            shapes.extend(details::folded(lane, column, *fold, *x));
+        } else if fold.from.max(lane.start) < fold.to.min(lane.leo) {
             let dots = trace("M# #h0m4 0h0m4 0h0", &[x - 4, column.log.centre().1]);
             shapes.push(Shape::path(class([Style::Fold]), dots));
         }
@@ -87,7 +89,7 @@ pub(super) fn log(
         let Some(area) = column.cell(offset) else { continue };
         if let Some(cell) = lane.cells.iter().find(|cell| cell.offset == offset) {
             shapes.push(record(canvas, lane, cell, area, top));
-        } else if is_deleted(lane, offset) {
+        } else if is_deleted(canvas.diagram, lane, offset) {
             let deleted = Term::Deleted.text(canvas.diagram.locale.lang);
             let line = Line::first(&[&deleted, "–"], Style::Note, area.w);
             shapes.extend(line.map(|line| line.centred(area.centre())));
@@ -101,13 +103,14 @@ pub(super) fn log(
 }
 
 /// Whether retention or compaction removed the record at an offset that has no cell.
-fn is_deleted(lane: &LaneView, offset: u32) -> bool {
-    // A scene with runs has cells for only some of its records, so a missing one proves nothing.
-    offset < lane.start || (offset < lane.leo && lane.runs.is_empty())
+fn is_deleted(diagram: &Diagram<'_>, lane: &LaneView, offset: u32) -> bool {
+    // `Scene::of` has cells for only some of the records in a window, so a missing one proves nothing.
+    let has_all_cells = diagram.applications.is_some() || lane.runs.is_empty();
+    offset < lane.start || (offset < lane.leo && has_all_cells)
 }
 
 /// The same replica in the scene that this one is compared with.
-fn twin<'a>(diagram: &Diagram<'a>, lane: &LaneView) -> Option<&'a LaneView> {
+pub(super) fn twin<'a>(diagram: &Diagram<'a>, lane: &LaneView) -> Option<&'a LaneView> {
     let lanes = &diagram.other?.broker(lane.broker)?.lanes;
     lanes.iter().map(AsRef::as_ref).find(|twin| twin.partition == lane.partition)
 }

@@ -28,7 +28,7 @@ pub struct Subject {
     /// Whether to leave room for a cut link between brokers.
     pub(super) broker_links: bool,
     /// Node ids, racks and process roles.
-    pub(super) deployment: Deployment,
+    pub(crate) deployment: Deployment,
     /// Whether the run uses a feature that no release of Kafka has.
     pub(super) is_unreleased: bool,
 }

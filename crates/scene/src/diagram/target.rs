@@ -34,6 +34,9 @@ pub enum TargetKind {
     Record { mark: Mark, is_lost: bool },
     /// A replica's high watermark.
     HighWatermark(Mark),
+    /// Another value of a replica, in a detailed diagram.
+    #[doc(hidden)]
+    Detail(Mark),
 }
 
 impl Target {
@@ -45,7 +48,7 @@ impl Target {
             TargetKind::Power { node, .. } => format!("power-{}", node.name(ids)),
             TargetKind::Menu(broker) => format!("menu-{broker}"),
             TargetKind::Link { a, b, .. } => format!("link-{}-{}", a.name(ids), b.name(ids)),
-            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) => mark.name(ids),
+            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) | TargetKind::Detail(mark) => mark.name(ids),
         }
     }
 }

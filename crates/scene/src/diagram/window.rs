@@ -16,6 +16,8 @@ use crate::model::{Fate, LaneView, PartitionView, Span};
 const GAP: i32 = 6;
 /// The width of folded offsets.
 const FOLD: i32 = 14;
+/// The same in a detailed diagram, which shows their epochs.
+const FOLD_DETAILED: i32 = 36;
 /// A lost record stays in a moving window until the log has grown by so many records.
 const LOSS_KEPT: u32 = 100;
 
@@ -27,6 +29,8 @@ pub(super) struct Window {
     pub(super) folds: Vec<(Span, i32)>,
     /// The width of a slot.
     pub(super) pitch: i32,
+    /// The width of a fold.
+    pub(super) fold: i32,
     end: i32,
 }
 
@@ -37,9 +41,10 @@ impl Window {
             lanes.map(AsRef::as_ref).filter(|lane| lane.partition == partition.id).collect();
         let end = lanes.iter().map(|lane| lane.leo).max().unwrap_or(0);
         let least = least_pitch(diagram, &lanes, log);
+        let fold = if diagram.is_detailed { FOLD_DETAILED } else { FOLD };
         let fits = |offsets: &BTreeSet<u32>| {
             offsets.len() <= TAIL as usize
-                && offsets.len() as i32 * least + folds(offsets, end).len() as i32 * FOLD <= log.w
+                && offsets.len() as i32 * least + folds(offsets, end).len() as i32 * fold <= log.w
         };
         let fixed = diagram
             .offsets
@@ -48,9 +53,13 @@ impl Window {
         let fixed =
             spans.filter(|span| span.len() <= TAIL as usize).map(BTreeSet::from_iter).find(fits);
         let widest = if fixed.is_some() { least.max(72) } else { least };
-        let offsets = fixed.unwrap_or_else(|| {
+        let offsets = fixed.or_else(|| of_whole_run(diagram).find(fits)).unwrap_or_else(|| {
+            let wanted = match diagram.scene.pan.filter(|_| diagram.is_detailed) {
+                Some(from) => from_chosen(from.min(diagram.scene.span.to.saturating_sub(1)), diagram.scene.span),
+                None => by_importance(diagram, partition, &lanes),
+            };
             let mut offsets = BTreeSet::new();
-            for offset in by_importance(diagram, partition, &lanes) {
+            for offset in wanted {
                 if offsets.insert(offset) && offsets.len() > 1 && !fits(&offsets) {
                     offsets.remove(&offset);
                 }
@@ -59,16 +68,17 @@ impl Window {
         });
 
         let folded = folds(&offsets, end);
-        let room = log.w - folded.len() as i32 * FOLD;
+        let room = log.w - folded.len() as i32 * fold;
         let pitch = (room / offsets.len().max(1) as i32).clamp(GAP + 2, widest);
         let x = |offset: u32| {
-            let folds = folded.iter().filter(|fold| fold.from < offset).count() as i32;
-            log.x + offsets.range(..offset).count() as i32 * pitch + folds * FOLD
+            let folds = folded.iter().filter(|span| span.from < offset).count() as i32;
+            log.x + offsets.range(..offset).count() as i32 * pitch + folds * fold
         };
         Window {
             slots: offsets.iter().map(|offset| (*offset, x(*offset))).collect(),
-            folds: folded.iter().map(|fold| (*fold, x(fold.from) + FOLD / 2)).collect(),
+            folds: folded.iter().map(|span| (*span, x(span.from) + fold / 2)).collect(),
             pitch,
+            fold,
             end: x(u32::MAX),
         }
     }
@@ -85,14 +95,37 @@ impl Window {
         self.slots.iter().find(|slot| slot.0 == offset).map(|(_, x)| x + GAP / 2)
     }
 
+    /// Where the records before an offset end. Of a fold, only its part that is wider than dots counts.
+    pub(super) fn after(&self, offset: u32) -> i32 {
+        let is_folded = self.folds.iter().any(|(fold, _)| fold.from < offset && offset < fold.to);
+        self.edge(offset) + if is_folded { (self.fold - FOLD) / 2 } else { 0 }
+    }
+
     /// The boundary between an offset and the one before it.
     pub(super) fn edge(&self, offset: u32) -> i32 {
         match self.folds.iter().find(|(fold, _)| (fold.from..fold.to).contains(&offset)) {
-            Some((fold, x)) if fold.from == offset => x - FOLD / 2,
+            Some((fold, x)) if fold.from == offset => x - self.fold / 2,
             Some((_, x)) => *x,
             None => self.cell_x(offset).map_or(self.end, |x| x - GAP / 2),
         }
     }
+}
+
+/// Windows with which the axis of a detailed diagram stands still: all offsets of the run, or those around
+/// which something ends at any time.
+fn of_whole_run(diagram: &Diagram<'_>) -> impl Iterator<Item = BTreeSet<u32>> {
+    let scene = diagram.scene;
+    let ends: BTreeSet<u32> = scene.focus.iter().flat_map(|span| span.from..span.to).collect();
+    let covers_now = scene.near.iter().all(|span| ends.contains(&(span.to - 1)));
+    let all = (scene.span.from..=scene.span.to).take(TAIL as usize + 1).collect();
+    let applies = diagram.is_detailed && scene.pan.is_none() && covers_now;
+    [all, ends].into_iter().filter(move |_| applies)
+}
+
+/// The offsets from one that the user chose, and then those before it.
+fn from_chosen(first: u32, all: Span) -> Vec<u32> {
+    let before = (first.saturating_sub(TAIL).max(all.from)..first).rev();
+    (first..all.to.min(first + TAIL)).chain(before).collect()
 }
 
 /// The narrowest slot in which the records' names can be read.

@@ -4,7 +4,6 @@
 
 use highwater_engine::Node;
 
-use super::Sketch;
 use crate::draw::Shape;
 use crate::model::Span;
 
@@ -50,12 +49,4 @@ pub struct Flight {
     pub shape: Shape,
     /// To the right, and down.
     pub by: (i32, i32),
-}
-
-impl Sketch<'_> {
-    /// The ways of all that travels while the picture becomes the next one.
-    #[must_use]
-    pub fn ways(&self, travels: &[Travel]) -> Vec<Flight> {
-        self.diagram().flights(travels)
-    }
 }
