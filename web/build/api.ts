@@ -1,6 +1,5 @@
-// Writes api/, from which web/package builds the npm package. No page loads it.
+// Writes api/, from which and the playground's module web/package builds the npm package. No page loads it.
 
-import { renameSync } from "node:fs";
 import { join } from "node:path";
 
 import { build } from "esbuild";
@@ -9,14 +8,15 @@ import { data, read, staging, write } from "./site.ts";
 
 export async function writeApi(): Promise<void> {
   await build({
-    entryPoints: [join(staging, "api.js")],
+    entryPoints: [join(staging, "web.js")],
     outfile: join(staging, "api/module.js"),
+    bundle: true,
     format: "esm",
     // Otherwise a user's bundler would look for the .wasm file that wasm-bindgen's script loads by default.
     define: { "import.meta.url": "undefined" },
     logLevel: "warning",
+    logOverride: { "duplicate-object-key": "silent" },
   });
-  renameSync(join(staging, "api_bg.wasm"), join(staging, "api/module.wasm"));
   write("api/texts.json", JSON.stringify({
     catalogs: Object.fromEntries(Object.keys(data.labels).map((lang) => [lang, read(`words/${lang}.txt`).toString()])),
     scenarios: Object.fromEntries(data.scenarios.map(({ slug, text }) => [slug, text])),

@@ -1,6 +1,6 @@
 // The entry point of before.js. It is a classic script in the head, so that the first paint is in the reader's language.
 
-import init, { mount } from "wasm:cluster";
+import init, { installCatalog, mount } from "wasm:cluster";
 
 import { whenParsed } from "../figure/dom.ts";
 import { preferredLanguage } from "../site/language.ts";
@@ -17,7 +17,8 @@ async function start(): Promise<void> {
   });
   const [catalog] = await Promise.all([fetchCatalog(lang, location.href), init({ module_or_path: `cluster_bg.wasm?${BUILD_ID}` }), parsed]);
   const focused = document.activeElement?.id;
-  mount(lang, catalog, document.querySelector("textarea")?.value ?? "", wantsExample);
+  installCatalog(lang, catalog);
+  mount(lang, document.querySelector("textarea")?.value ?? "", wantsExample);
   if (focused) requestAnimationFrame(() => document.getElementById(focused)?.focus());
 }
 

@@ -1,4 +1,4 @@
-/** wasm-bindgen's output for `web/src/bin/player.rs`, which documents each item. */
+/** wasm-bindgen's output for `web/src/bin/exports/player.rs`, which documents each item. */
 declare module "wasm:player" {
   export interface Outline {
     title: string;
@@ -71,5 +71,5 @@ declare module "wasm:player" {
   }
 
   export function installCatalog(lang: string, catalog: string): void;
-  export default function init(options: { module_or_path: Response }): Promise<unknown>;
+  export default function init(options: { module_or_path: Response | URL }): Promise<unknown>;
 }

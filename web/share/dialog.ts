@@ -29,7 +29,7 @@ export class ShareDialog {
   private readonly atMoment = element("input", { type: "checkbox", checked: "" });
   private readonly addressNote = element("p", { role: "status" });
   private readonly messages: Messages;
-  private figure?: Promise<OpenFigure>;
+  private figure?: OpenFigure;
   /** Aborted when the steps are replaced. */
   private shown = new AbortController();
 
@@ -62,7 +62,7 @@ export class ShareDialog {
   private dispose(): void {
     this.shown.abort();
     this.host.remove();
-    if (this.subject.kind === "run") this.figure?.then(({ player }) => player.free(), () => undefined);
+    if (this.subject.kind === "run") this.figure?.player.free();
   }
 
   private header(): HTMLElement {
@@ -122,10 +122,13 @@ export class ShareDialog {
   private step({ instruction, form, alternative }: Step, target: snippets.Target): HTMLElement {
     const { messages } = this;
     const content = element("div", {}, element("progress", { "aria-label": messages.rendering }));
-    const fill = () => void this.content(form, target).then(
-      (children) => content.replaceChildren(...children),
-      (error: unknown) => content.replaceChildren(warning(format(messages.failed, { reason: String(error) }))),
-    );
+    const fill = () => {
+      try {
+        content.replaceChildren(...this.content(form, target));
+      } catch (error) {
+        content.replaceChildren(warning(format(messages.failed, { reason: String(error) })));
+      }
+    };
     const children = [element("p", {}, ...withCode(messages[instruction])), content];
     if (!alternative) {
       fill();
@@ -136,7 +139,7 @@ export class ShareDialog {
     return details;
   }
 
-  private async content(form: Step["form"], target: snippets.Target): Promise<HTMLElement[]> {
+  private content(form: Step["form"], target: snippets.Target): HTMLElement[] {
     const { messages, subject: { text }, shown: { signal } } = this;
     const field = (snippet: string, note?: string | false) => [copyField(snippet, messages), ...(note ? [warning(note)] : [])];
     if (form === "link" || form === "frameLink") {
@@ -151,9 +154,8 @@ export class ShareDialog {
     if (form === "block") return field(snippets.block(target, text), /\{[{%]/.test(text) && messages.templateBraces);
     if (form === "markdownPicture") return field(snippets.markdownPicture(target, fileName(fileStem(text), "animatedSvg")));
 
-    this.figure ??= openFigure(this.subject, text, this.page.base);
-    this.figure.catch(() => (this.figure = undefined));
-    const { player, scene } = await this.figure;
+    this.figure ??= openFigure(this.subject, text);
+    const { player, scene } = this.figure;
     if (form === "mermaid") return field(snippets.fenced("mermaid", player.sequence()));
     return [fileButtons(form, { player, scene: target.atMoment ? scene : 0, stem: fileStem(text), dark: this.page.dark, messages, signal })];
   }

@@ -35,6 +35,8 @@ export interface SharedRun extends Common {
   fragment: string;
   /** The same without the position. */
   startFragment: string;
+  /** Opens a text as a figure, under the same settings. */
+  open: (text: string) => Player;
 }
 
 export type Subject = SharedFigure | SharedRun;

@@ -3,14 +3,13 @@
 //! A worker computes every verdict and sentence about the cluster. The input is neither stored nor sent anywhere.
 
 mod attachments;
-mod commands;
+mod buttons;
 mod fields;
 mod form;
 mod guide;
 pub mod messages;
 mod page;
 mod picture;
-mod report;
 
 use highwater_phrase::Lang;
 
@@ -26,7 +25,8 @@ pub fn mount(lang: Lang, text: String, wants_example: bool) {
 }
 
 /// The address that opens a scenario in the playground. Browsers don't send its fragment to the server.
-fn playground_href(scenario: &str, lang: Lang) -> String {
+#[must_use]
+pub fn playground_href(scenario: &str, lang: Lang) -> String {
     let (slug, text) = (highwater_scenario::link::OWN_TEXT, js_sys::encode_uri_component(scenario));
     format!("./?lang={}#{slug}?text={text}", lang.tag())
 }

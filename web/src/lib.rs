@@ -8,8 +8,6 @@ pub mod app;
 pub mod cluster;
 pub mod components;
 mod crash;
-
-pub mod explain;
 mod fetch;
 pub mod intent;
 mod keys;

@@ -5,15 +5,15 @@
 
 const beside = (name) => new URL(name, document.baseURI).href;
 
-/** Opens a way; `reply` gets every answer. Closing it stops whatever is under way. */
-export function open(name, reply) {
+/** Opens a way to a service of the compiled `module`; `reply` gets every answer. Closing it stops whatever is under way. */
+export function open(name, module, reply) {
   const port = { send: null, close: null, here: false };
   let closed = false;
   const answer = (message) => closed || reply(message);
 
   const here = () => {
     port.here = true;
-    const program = import(beside("services.js")).then(({ load }) => load(name));
+    const program = import(beside("services.js")).then(({ load }) => load(name, module));
     port.send = async (message) => {
       try {
         const service = await program;
@@ -30,6 +30,7 @@ export function open(name, reply) {
 
   try {
     const worker = new Worker(beside("worker.js?" + name), { type: "module" });
+    worker.postMessage(module);
     const waiting = [];
     worker.onmessage = ({ data }) => {
       waiting.shift();

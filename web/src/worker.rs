@@ -13,7 +13,7 @@ extern "C" {
     /// What `open` returns.
     type Port;
 
-    fn open(service: &str, on_response: &Closure<dyn Fn(JsValue)>) -> Port;
+    fn open(service: &str, module: JsValue, on_response: &Closure<dyn Fn(JsValue)>) -> Port;
 
     #[wasm_bindgen(method)]
     fn send(this: &Port, request: JsValue);
@@ -33,7 +33,7 @@ pub(crate) struct Worker<Request> {
 }
 
 impl<Request: Serialize> Worker<Request> {
-    /// Starts a service of `web/worker/services.ts`.
+    /// Starts a service of `web/worker/services.ts`, in another instance of this module.
     pub(crate) fn start<Response: DeserializeOwned + 'static>(
         service: &str,
         on_response: Callback<Result<Response, String>>,
@@ -41,7 +41,11 @@ impl<Request: Serialize> Worker<Request> {
         let closure = Closure::<dyn Fn(JsValue)>::new(move |response| {
             on_response.emit(from_value(response).unwrap_or_else(|error| Err(error.to_string())));
         });
-        Worker { port: open(service, &closure), _on_response: closure, _request: PhantomData }
+        Worker {
+            port: open(service, wasm_bindgen::module(), &closure),
+            _on_response: closure,
+            _request: PhantomData,
+        }
     }
 
     /// Sends a request, which gets exactly one response. A long one can report its progress first.

@@ -44,7 +44,7 @@ test("a paste becomes a picture, and a finding opens in the playground with the 
   assert.deepEqual([await marked(page, "taken-down"), await marked(page, "stops-writes")], [[1002], [1001, 1003]]);
   assert.equal((await broker.boundingBox()).y, y);
 
-  const finding = page.locator("[data-question=Restart] .finding").first();
+  const finding = page.locator("[data-question=Restart] li").first();
   await finding.getByText("Affected partitions").click();
   assert.equal(await finding.locator("pre").textContent(), "invoices: 0–9\n");
   const [playground] = await Promise.all([page.context().waitForEvent("page"), finding.getByRole("link").click()]);
@@ -200,12 +200,12 @@ test("a large paste shows its progress, can be cancelled, and draws 100 brokers"
   await page.getByText("partitions 5,000, brokers 100").waitFor();
   assert.deepEqual([await page.locator(".broker").count(), await marked(page, "down")], [100, [1002]]);
   await page.locator("[data-question=Restart]").getByText(/Show \d+ more/).click();
-  await page.waitForFunction(() => !document.querySelector(".finding:not(:has(a))"));
+  await page.locator("[data-question=Restart] li").nth(3).getByRole("link").waitFor();
   await assertAccessible(page, "100 brokers");
 });
 
 test("the input survives a worker that can't load", async (t) => {
-  const prepare = (page) => page.context().route("**/foresee_bg.wasm*", (route) => route.abort());
+  const prepare = (page) => page.context().route(/(worker|services)\.js/, (route) => route.abort());
   const page = await before(t, { prepare, text: read("healthy.txt"), expectProblems: true });
   await status(page, "The check could not run");
   await page.context().unrouteAll();

@@ -67,7 +67,7 @@ test("without workers the search runs in the page, in slices", async (t) => {
 });
 
 test("an explorer that does not arrive is said so", async (t) => {
-  const prepare = (page) => page.route("**/answers_bg.wasm*", (route) => route.abort());
+  const prepare = (page) => page.context().route(/(worker|services)\.js/, (route) => route.abort());
   const { page } = await open(t, { lang: "en", expectProblems: true, prepare });
   const answer = await ask(page);
   assert.match(await answer.innerText(), /can't be explored/);

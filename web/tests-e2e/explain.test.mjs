@@ -35,7 +35,7 @@ test("two epoch files are drawn on a phone, with the mark where the new epoch st
 
 test("a docker-compose file opens in the playground, and a failure keeps its cluster", async (t) => {
   const { page, answer } = await paste(t, (await example("compose.yaml")).replaceAll("NODE_ID: ", "NODE_ID: 70"));
-  const tab = await follow(page, answer.getByRole("button", { name: "Open this cluster" }));
+  const tab = await follow(page, answer.getByRole("link", { name: "Open this cluster" }));
   await tab.getByTestId("min-isr").fill("3");
   for (const failure of ["zone-lost", "crash-mid-write"]) {
     await tab.getByTestId(`yours-${failure}`).click();

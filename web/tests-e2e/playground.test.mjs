@@ -231,7 +231,7 @@ test("a run that is left alone starts over and says so", async (t) => {
 });
 
 test("a grid that cannot be computed says so", async (t) => {
-  const prepare = (page) => page.context().route("**/answers_bg.wasm*", (route) => route.abort());
+  const prepare = (page) => page.context().route(/(worker|services)\.js/, (route) => route.abort());
   await shows((await open(t, { prepare, expectProblems: true })).page, "no-grid", "could not be computed");
 });
 

@@ -1,6 +1,6 @@
 // The entry point of workbench.js. It replaces trunk's inline loader, which a Content Security Policy would block.
 
-import init from "wasm:web";
+import init, { mount, Player } from "wasm:web";
 
 import { openShare } from "../share/open.ts";
 import type { SharedRun } from "../share/subject.ts";
@@ -32,12 +32,14 @@ addEventListener("message", ({ source, data }: MessageEvent<{ type?: string; the
 });
 
 /** Called by `web/src/app/share.rs`. */
-function highwaterShareRun(run: Omit<SharedRun, "kind">): Promise<void> {
+function highwaterShareRun(run: Omit<SharedRun, "kind" | "open">): Promise<void> {
   const dark = getComputedStyle(document.documentElement).colorScheme === "dark";
-  return openShare({ kind: "run", ...run }, { base: new URL(".", import.meta.url).href, dark });
+  const open = (text: string) => Player.open(text, run.settings, "", run.lang);
+  return openShare({ kind: "run", open, ...run }, { base: new URL(".", import.meta.url).href, dark });
 }
 Object.assign(window, { highwaterShareRun });
 
 // boot.js reports a failure, and listens for the event.
 void init({ module_or_path: new URL(`web_bg.wasm?${BUILD_ID}`, import.meta.url) })
+  .then(mount)
   .then(() => dispatchEvent(new Event("TrunkApplicationStarted")));

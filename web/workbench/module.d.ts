@@ -1,4 +1,17 @@
-/** wasm-bindgen's output for `web/src/main.rs`. */
+/** wasm-bindgen's output for `web/src/bin/web.rs`. Rust defines and validates the messages; the scripts only pass them on. */
 declare module "wasm:web" {
-  export default function init(options: { module_or_path: URL }): Promise<unknown>;
+  export { installCatalog, Player } from "wasm:player";
+  export function mount(): void;
+  export class AnswerService {
+    missingCatalog(request: unknown): string | undefined;
+    handle(request: unknown): unknown;
+    free(): void;
+  }
+  export class SearchService {
+    handle(request: unknown): unknown;
+    free(): void;
+  }
+  export function sweep(requests: unknown): unknown;
+  export function playIncidents(request: unknown): unknown;
+  export default function init(options: { module_or_path: URL | WebAssembly.Module }): Promise<unknown>;
 }

@@ -1,9 +1,9 @@
 // The services that run in a worker, or on the page's thread where no worker can start.
 
-import initAnswers, { answer, cancelSearch, explore, installCatalog, missingCatalog, playIncidents, sweep } from "wasm:answers";
-import initForesee, * as foresee from "wasm:foresee";
+import initCluster, { ClusterService, installCatalog as installClusterCatalog } from "wasm:cluster";
+import initWeb, { AnswerService, installCatalog, playIncidents, SearchService, sweep } from "wasm:web";
 
-import { fetchCatalog, moduleOptions } from "./assets.ts";
+import { fetchCatalog } from "./assets.ts";
 
 export interface Service {
   /** Returns the response or a promise of it. A Rust `Err` is thrown. */
@@ -12,44 +12,37 @@ export interface Service {
   cancel?: () => void;
 }
 
-let answersModule: Promise<unknown> | undefined;
-
-/** On the page's thread several services share this module's instance. */
-function loadAnswers(): Promise<unknown> {
-  answersModule ??= initAnswers(moduleOptions("answers"));
-  answersModule.catch(() => (answersModule = undefined));
-  return answersModule;
+/** Fetches the catalog that a request needs before the service handles it. */
+function withCatalog(service: AnswerService | ClusterService, install: typeof installCatalog): Service {
+  return {
+    async handle(request, onProgress) {
+      const lang = service.missingCatalog(request);
+      if (lang) install(lang, await fetchCatalog(lang));
+      return service.handle(request, onProgress);
+    },
+    cancel: () => service.free(),
+  };
 }
 
-async function answerWithCatalog(request: unknown): Promise<unknown> {
-  const lang = missingCatalog(request);
-  if (lang) installCatalog(lang, await fetchCatalog(lang));
-  return answer(request);
-}
+/** On the page's thread, several services share one instance. */
+let instance: Promise<unknown> | undefined;
 
-async function assessWithCatalog(request: unknown, onProgress?: (progress: unknown) => void): Promise<unknown> {
-  const lang = foresee.missingCatalog(request);
-  if (lang) foresee.installCatalog(lang, await fetchCatalog(lang));
-  return foresee.assess(request, onProgress);
-}
-
-export async function load(name: string): Promise<Service> {
+export async function load(name: string, module: WebAssembly.Module): Promise<Service> {
+  instance ??= (name === "cluster" ? initCluster : initWeb)({ module_or_path: module });
+  await instance;
   switch (name) {
     case "answers":
-      await loadAnswers();
-      return { handle: answerWithCatalog };
-    case "explorer":
-      await loadAnswers();
-      return { handle: explore, cancel: cancelSearch };
+      return withCatalog(new AnswerService(), installCatalog);
+    case "explorer": {
+      const service = new SearchService();
+      return { handle: (request) => service.handle(request), cancel: () => service.free() };
+    }
     case "grid":
-      await loadAnswers();
       return { handle: sweep };
     case "stress":
-      await loadAnswers();
       return { handle: playIncidents };
-    case "foresee":
-      await initForesee(moduleOptions("foresee"));
-      return { handle: assessWithCatalog };
+    case "cluster":
+      return withCatalog(new ClusterService(), installClusterCatalog);
     default:
       throw new Error(`unknown service: ${name}`);
   }

@@ -6,7 +6,7 @@ import { type Diagnostic, lintGutter, nextDiagnostic, setDiagnostics } from "@co
 import { searchKeymap } from "@codemirror/search";
 import { EditorState } from "@codemirror/state";
 import { EditorView, highlightActiveLine, highlightSpecialChars, keymap, lineNumbers, placeholder, type ViewUpdate } from "@codemirror/view";
-import { check, type Problem, type Report } from "wasm:answers";
+import { check, type Problem, type Report } from "wasm:player";
 
 import { element, styleSheet } from "../figure/dom.ts";
 import { format, withCode } from "../share/text.ts";

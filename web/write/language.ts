@@ -3,7 +3,7 @@
 import { autocompletion, type Completion, type CompletionContext, type CompletionResult, pickedCompletion, startCompletion } from "@codemirror/autocomplete";
 import { type Extension, StateEffect, StateField, type Text } from "@codemirror/state";
 import { Decoration, type DecorationSet, EditorView, hoverTooltip } from "@codemirror/view";
-import { complete, tokens } from "wasm:answers";
+import { complete, tokens } from "wasm:player";
 
 import { element } from "../figure/dom.ts";
 import { withCode } from "../share/text.ts";

@@ -1,6 +1,6 @@
 // The entry point of write.js.
 
-import init, { installCatalog } from "wasm:answers";
+import init, { installCatalog } from "wasm:player";
 
 import { button, element } from "../figure/dom.ts";
 import { format } from "../share/text.ts";
@@ -19,7 +19,7 @@ function languageSwitch(): HTMLElement {
 
 async function start(main: HTMLElement): Promise<void> {
   try {
-    const [catalog] = await Promise.all([fetchCatalog(lang), init(moduleOptions("answers"))]);
+    const [catalog] = await Promise.all([fetchCatalog(lang), init(moduleOptions("player"))]);
     installCatalog(lang, catalog);
     if (!customElements.get("highwater-figure")) throw new Error("could not load figure.js");
     new WritePage(main);

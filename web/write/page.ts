@@ -1,6 +1,6 @@
 // Connects the editor with drafts, files, the address and the preview.
 
-import { applySettings, decode } from "wasm:answers";
+import { applySettings, decode } from "wasm:player";
 
 import { button, element } from "../figure/dom.ts";
 import { download, fileStem, format } from "../share/text.ts";

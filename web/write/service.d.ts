@@ -1,5 +1,5 @@
-/** wasm-bindgen's output for `web/src/bin/answers/editor.rs`. `crates/editor` documents the types. */
-declare module "wasm:answers" {
+/** wasm-bindgen's output for `web/src/bin/exports/editor.rs`. `crates/editor` documents the types. */
+declare module "wasm:player" {
   interface TextRange {
     from: number;
     to: number;

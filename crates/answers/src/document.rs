@@ -1,4 +1,4 @@
-//! An answer as a small document: titles, sentences, tables, in no notation yet.
+//! The one document type, for answers, cluster reports and explanations. `html` and `plain` render it.
 
 use highwater_scene::mark::Mark;
 
@@ -60,6 +60,70 @@ pub enum Block {
     Columns(Vec<Block>),
     /// What can be asked next: words for a question.
     Choices(Vec<(String, String)>),
+    /// A remark in small print.
+    #[doc(hidden)]
+    Note(Line),
+    /// What was read, the main result, and its details.
+    #[doc(hidden)]
+    Article { source: String, title: String, blocks: Vec<Block> },
+    /// Blocks under a title. `name` is the same in every language.
+    #[doc(hidden)]
+    Section { name: String, title: String, blocks: Vec<Block> },
+    /// Findings or recommendations.
+    #[doc(hidden)]
+    Items(Vec<Item>),
+    /// Blocks that a page shows on request.
+    #[doc(hidden)]
+    Details { summary: String, blocks: Vec<Block> },
+    /// Preformatted text. With the label `copy`, a page has a button that copies it.
+    #[doc(hidden)]
+    Code { text: String, copy: Option<String> },
+    /// Named rows with a picture each, such as logs.
+    #[doc(hidden)]
+    Chart { rows: Vec<ChartRow>, more: Line, legend: String },
+    /// Small cards, such as containers.
+    #[doc(hidden)]
+    Cards(Vec<Card>),
+}
+
+/// A finding or a recommendation.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Item {
+    pub line: Line,
+    pub severity: Severity,
+    pub blocks: Vec<Block>,
+}
+
+/// How much attention an item needs.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Severity {
+    #[default]
+    None,
+    Warning,
+    Unknown,
+    StopsWrites,
+    LosesData,
+}
+
+/// A row of a chart. Its `description` says in words what `svg` shows.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ChartRow {
+    pub name: String,
+    pub description: String,
+    pub svg: String,
+}
+
+/// A name with a few short lines.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Card {
+    pub name: String,
+    pub lines: Vec<String>,
+    /// Whether it is shown in the background.
+    pub is_muted: bool,
 }
 
 /// A row of a table.
@@ -112,6 +176,9 @@ pub enum Piece {
         /// What is searched for, as `highwater-wire` writes it.
         search: String,
     },
+    /// A link that opens in a new tab.
+    #[doc(hidden)]
+    Link { text: String, href: String },
 }
 
 impl Line {
@@ -158,7 +225,8 @@ impl Line {
             | Piece::Marked(text, _)
             | Piece::Ask(text, _)
             | Piece::Seek(text, _)
-            | Piece::Search { text, .. } => text.as_str(),
+            | Piece::Search { text, .. }
+            | Piece::Link { text, .. } => text.as_str(),
         });
         texts.collect()
     }

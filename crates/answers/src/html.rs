@@ -1,13 +1,14 @@
 //! An answer as HTML, for the page that asked.
 //!
 //! Everything that is not written here is escaped. A place in the picture is `data-mark`, a question
-//! `data-ask`, a position `data-seek`; what pressing these does is the page's business.
+//! `data-ask`, a position `data-seek`, a button that copies the text before it `data-copy`;
+//! what pressing these does is the page's business.
 
 use highwater_protocol::node_ids::NodeIds;
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::write;
-use crate::document::{Answer, Block, ChainStep, Line, Piece, Row};
+use crate::document::{Answer, Block, Card, ChainStep, ChartRow, Item, Line, Piece, Row, Severity};
 
 /// Writes an answer about a cluster with these broker ids.
 #[must_use]
@@ -16,9 +17,16 @@ pub fn render(answer: &Answer, ids: &NodeIds) -> String {
     if !answer.title.is_empty() {
         out.element("h2", "", |out| out.text(&answer.title));
     }
-    for block in &answer.blocks {
-        out.block(block);
-    }
+    out.blocks(&answer.blocks);
+    out.0
+}
+
+/// A text as it is written within an element.
+#[doc(hidden)]
+#[must_use]
+pub fn escaped(text: &str) -> String {
+    let mut out = Html(String::new(), NodeIds::default());
+    out.text(text);
     out.0
 }
 
@@ -94,18 +102,97 @@ impl Html {
             Block::Table { name, head, rows } => self.table(name, head, rows),
             Block::Verbatim { name, text } => self.verbatim(name, text),
             Block::Figure { caption, svg, notes } => self.figure(caption, svg, notes),
-            Block::Columns(blocks) => self.element("div", "side-by-side", |out| {
-                for block in blocks {
-                    out.block(block);
-                }
-            }),
+            Block::Columns(blocks) => self.element("div", "side-by-side", |out| out.blocks(blocks)),
             Block::Choices(choices) => self.element("p", "choices", |out| {
                 for (words, question) in choices {
                     out.piece(&Piece::Ask(words.clone(), question.clone()));
                     out.0.push(' ');
                 }
             }),
+            Block::Note(line) => self.element("p", "hint", |out| out.line(line)),
+            Block::Article { source, title, blocks } => self.element("section", "", |out| {
+                out.element("p", "hint", |out| out.text(source));
+                out.element("h2", "", |out| out.text(title));
+                out.blocks(blocks);
+            }),
+            Block::Section { name, title, blocks } => {
+                self.open("section", "question");
+                self.attribute("data-question", name);
+                self.0.push('>');
+                self.element("h3", "", |out| out.text(title));
+                self.element("div", "", |out| out.blocks(blocks));
+                self.close("section");
+            }
+            Block::Items(items) => {
+                self.element("ul", "items", |out| items.iter().for_each(|item| out.item(item)));
+            }
+            Block::Details { summary, blocks } => self.element("details", "", |out| {
+                out.element("summary", "", |out| out.text(summary));
+                out.blocks(blocks);
+            }),
+            Block::Code { text, copy } => self.code(text, copy.as_deref()),
+            Block::Chart { rows, more, legend } => self.chart(rows, more, legend),
+            Block::Cards(cards) => {
+                self.element("ul", "cards", |out| cards.iter().for_each(|card| out.card(card)));
+            }
         }
+    }
+
+    fn blocks(&mut self, blocks: &[Block]) {
+        blocks.iter().for_each(|block| self.block(block));
+    }
+
+    fn item(&mut self, item: &Item) {
+        let class = match item.severity {
+            Severity::None => "",
+            Severity::Warning => "warning",
+            Severity::Unknown => "unknown",
+            Severity::StopsWrites => "stops-writes",
+            Severity::LosesData => "loses-data",
+        };
+        self.element("li", class, |out| {
+            out.line(&item.line);
+            out.blocks(&item.blocks);
+        });
+    }
+
+    fn code(&mut self, text: &str, copy: Option<&str>) {
+        self.element("div", "commands", |out| {
+            out.0.push_str("<pre tabindex=\"0\">");
+            out.text(text);
+            out.close("pre");
+            if let Some(label) = copy {
+                out.0.push_str("<button type=\"button\" aria-live=\"polite\" data-copy>");
+                out.text(label);
+                out.close("button");
+            }
+        });
+    }
+
+    fn chart(&mut self, rows: &[ChartRow], more: &Line, legend: &str) {
+        self.element("figure", "chart", |out| {
+            for row in rows {
+                out.element("div", "chart-row", |out| {
+                    out.element("p", "", |out| {
+                        out.element("b", "", |out| out.text(&row.name));
+                        out.0.push(' ');
+                        out.element("span", "hint", |out| out.text(&row.description));
+                    });
+                    out.0.push_str(&row.svg);
+                });
+            }
+            out.line(more);
+            out.element("figcaption", "hint", |out| out.text(legend));
+        });
+    }
+
+    fn card(&mut self, card: &Card) {
+        self.element("li", if card.is_muted { "muted" } else { "" }, |out| {
+            out.element("b", "", |out| out.text(&card.name));
+            for line in &card.lines {
+                out.element("span", "", |out| out.text(line));
+            }
+        });
     }
 
     fn line(&mut self, line: &Line) {
@@ -133,6 +220,13 @@ impl Html {
                 self.0.push('>');
                 self.text(text);
                 self.close("button");
+            }
+            Piece::Link { text, href } => {
+                self.open("a", "");
+                self.attribute("href", href);
+                self.0.push_str(" target=\"_blank\" rel=\"noopener\">");
+                self.text(text);
+                self.close("a");
             }
         }
     }

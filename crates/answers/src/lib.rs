@@ -33,5 +33,7 @@ mod unmet;
 pub mod why;
 
 pub use document::{Answer, Block, ChainStep, Line, Piece, Row};
+#[doc(hidden)]
+pub use document::{Card, ChartRow, Item, Severity};
 pub use moment::Moment;
 pub use question::Question;

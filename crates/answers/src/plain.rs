@@ -5,18 +5,45 @@ use std::fmt::Write;
 
 use highwater_wire::answers::event_asked;
 
-use crate::document::{Answer, Block, ChainStep, Line, Piece, Row};
+use crate::document::{Answer, Block, ChainStep, Line, Piece, Row, Severity};
 
 /// Writes an answer.
 #[must_use]
 pub fn write(answer: &Answer) -> String {
-    let mut out = format!("{}\n", answer.title);
-    // A terminal has no buttons; the command's help says what else can be asked.
-    for block in answer.blocks.iter().filter(|block| !matches!(block, Block::Choices(_))) {
-        out.push('\n');
-        block_text(&mut out, block);
-    }
+    let mut out =
+        if answer.title.is_empty() { String::new() } else { format!("{}\n", answer.title) };
+    paragraphs(&mut out, &answer.blocks);
     out
+}
+
+/// Blocks with an empty line before each. Sections follow each other without one.
+fn paragraphs(out: &mut String, blocks: &[Block]) {
+    let mut follows_section = false;
+    // A terminal has no buttons; the command's help says what else can be asked.
+    for block in blocks.iter().filter(|block| !matches!(block, Block::Choices(_))) {
+        let is_section = matches!(block, Block::Section { .. });
+        if !(out.is_empty() || (follows_section && is_section)) {
+            out.push('\n');
+        }
+        follows_section = is_section;
+        block_text(out, block);
+    }
+}
+
+fn indented(out: &mut String, indent: &str, blocks: &[Block]) {
+    let mut text = String::new();
+    blocks.iter().for_each(|block| block_text(&mut text, block));
+    for line in text.lines() {
+        let _ = writeln!(out, "{indent}{line}");
+    }
+}
+
+/// Names in one column, and what is said of each in another.
+fn aligned<'a>(out: &mut String, rows: impl Iterator<Item = (&'a String, String)> + Clone) {
+    let width = rows.clone().map(|(name, _)| name.chars().count()).max().unwrap_or(0).min(40);
+    for (name, text) in rows {
+        let _ = writeln!(out, "  {name:width$}  {text}");
+    }
 }
 
 fn block_text(out: &mut String, block: &Block) {
@@ -24,7 +51,7 @@ fn block_text(out: &mut String, block: &Block) {
         Block::Heading(text) => {
             let _ = writeln!(out, "## {text}");
         }
-        Block::Text(line) => {
+        Block::Text(line) | Block::Note(line) => {
             let _ = writeln!(out, "{}", line_text(line));
         }
         Block::Steps(steps) => {
@@ -53,12 +80,39 @@ fn block_text(out: &mut String, block: &Block) {
                 let _ = writeln!(out, "  {}", line_text(note));
             }
         }
-        Block::Columns(blocks) => {
+        Block::Columns(blocks) | Block::Details { blocks, .. } => {
             for block in blocks {
                 block_text(out, block);
             }
         }
         Block::Choices(_) => {}
+        Block::Article { source, title, blocks } => {
+            let _ = writeln!(out, "{source}\n{title}");
+            paragraphs(out, blocks);
+        }
+        Block::Section { title, blocks, .. } => {
+            let _ = writeln!(out, "{title}");
+            indented(out, "  ", blocks);
+        }
+        Block::Items(items) => {
+            for item in items {
+                let sign = if item.severity == Severity::Warning { '!' } else { '-' };
+                let _ = writeln!(out, "{sign} {}", line_text(&item.line));
+                indented(out, "    ", &item.blocks);
+            }
+        }
+        Block::Code { text, .. } => {
+            let _ = writeln!(out, "{}", text.trim_end_matches('\n'));
+        }
+        Block::Chart { rows, more, .. } => {
+            aligned(out, rows.iter().map(|row| (&row.name, row.description.clone())));
+            if !more.is_empty() {
+                let _ = writeln!(out, "  {}", line_text(more));
+            }
+        }
+        Block::Cards(cards) => {
+            aligned(out, cards.iter().map(|card| (&card.name, card.lines.join(", "))));
+        }
     }
 }
 
@@ -76,7 +130,8 @@ fn line_text(line: &Line) -> String {
             Piece::Text(text)
             | Piece::Marked(text, _)
             | Piece::Seek(text, _)
-            | Piece::Search { text, .. } => out.push_str(text),
+            | Piece::Search { text, .. }
+            | Piece::Link { text, .. } => out.push_str(text),
         }
     }
     out

@@ -15,6 +15,8 @@ pub mod files;
 mod harm;
 #[doc(hidden)]
 pub mod inputs;
+#[doc(hidden)]
+pub mod medium;
 mod objection;
 mod plan;
 mod play;

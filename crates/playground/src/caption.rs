@@ -135,7 +135,8 @@ fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang:
     events.retain(|event| wait_for(event, run.last()).is_some());
     let mut visible = events.clone();
     visible.retain(|event| {
-        let is_internal = event.fact.partition().is_some_and(|id| run.last().config().is_internal(id));
+        let is_internal =
+            event.fact.partition().is_some_and(|id| run.last().config().is_internal(id));
         !is_internal || event.fact.category() == Category::Violation
     });
     let headline = tell::headline(&visible).or_else(|| tell::headline(&events));

@@ -23,7 +23,13 @@ fn play(slug: &str, generation: Generation) -> Timeline {
     Timeline::run(scenario, Settings::of_generation(generation)).unwrap()
 }
 
-fn draw(run: &Timeline, position: usize, size: PictureSize, pan: Option<u32>, lang: Lang) -> Drawing {
+fn draw(
+    run: &Timeline,
+    position: usize,
+    size: PictureSize,
+    pan: Option<u32>,
+    lang: Lang,
+) -> Drawing {
     let course = course(run.last().config(), run.events());
     let view = View { recent: &[], course: &course, pan };
     let scene = SceneSnapshot::detailed(&run.state_at(position), view);
@@ -51,9 +57,12 @@ fn every_replica_has_all_its_details_at_every_width_and_nothing_overlaps() {
         let run = play(slug, [Generation::Elr, Generation::Hw, Generation::Kip320][index % 3]);
         for position in some_positions(&run, 3) {
             let state = run.state_at(position);
-            for (width, lang) in [(300, Lang::En), (380, Lang::Ko), (720, Lang::En), (866, Lang::Ko)] {
+            for (width, lang) in
+                [(300, Lang::En), (380, Lang::Ko), (720, Lang::En), (866, Lang::Ko)]
+            {
                 let drawing = draw(&run, position, PictureSize { width, height: 320 }, None, lang);
-                let ids: Vec<_> = drawing.targets.iter().map(|it| it.id(state.node_ids())).collect();
+                let ids: Vec<_> =
+                    drawing.targets.iter().map(|it| it.id(state.node_ids())).collect();
                 let mut problems = defects(&drawing);
                 for lane in SceneSnapshot::of(&state, &[]).brokers.iter().flat_map(|it| &it.lanes) {
                     let broker = state.node_ids().get(BrokerId(lane.broker));

@@ -2,7 +2,7 @@
 
 declare const PACKAGE_VERSION: string;
 
-/** `web/src/bin/api.rs`. */
+/** `web/src/bin/exports/api.rs`. */
 declare module "wasm:api" {
   export default function init(options: { module_or_path: BufferSource }): Promise<unknown>;
   export function initSync(options: { module: BufferSource }): unknown;

@@ -1,4 +1,4 @@
-// Options and results of the API. The results mirror web/src/bin/api.rs.
+// Options and results of the API. The results mirror web/src/bin/exports/api.rs.
 
 import type { Generation, Settings } from "./settings.ts";
 

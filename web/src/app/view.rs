@@ -6,10 +6,9 @@ use yew::prelude::*;
 
 use super::App;
 use crate::components::{
-    About, Actions, Answer, BrokerMenu, ChallengeBanner, 
-    DiagramStage, Dials, Explorer, FailureTable, Failures, Header, MoreSettings, Narration,
-    Notices, OpenFull, Outcome, Questions, Quiz, Score, Script, SettingsGrid, StressTest, Tabs,
-    Transport, Ui, Verdict,
+    About, Actions, Answer, BrokerMenu, ChallengeBanner, DiagramStage, Dials, Explorer,
+    FailureTable, Failures, Header, MoreSettings, Narration, Notices, OpenFull, Outcome, Questions,
+    Quiz, Score, Script, SettingsGrid, StressTest, Tabs, Transport, Ui, Verdict,
 };
 use crate::intent::Panel;
 use crate::store::Slot;

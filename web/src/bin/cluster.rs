@@ -1,15 +1,17 @@
-//! Starts before.html. Its components are in the library.
+//! The module of before.html and its worker.
 
-use highwater_phrase::{Lang, pack};
 use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 
-/// Mounts the page, with what was entered or pressed while it was loading.
+/// What JavaScript calls.
+pub mod exports {
+    pub mod catalog;
+    pub mod check;
+}
+
+/// Mounts the page, with what was entered or pressed while it was loading. The catalog must be installed.
 #[wasm_bindgen]
-pub fn mount(tag: &str, catalog: String, text: String, wants_example: bool) -> Result<(), JsError> {
-    let lang =
-        Lang::by_tag(tag).ok_or_else(|| JsError::new(&format!("unknown language `{tag}`")))?;
-    pack::install(lang, catalog)?;
-    highwater_web::cluster::mount(lang, text, wants_example);
+pub fn mount(lang: &str, text: String, wants_example: bool) -> Result<(), JsError> {
+    highwater_web::cluster::mount(exports::catalog::language(lang)?, text, wants_example);
     Ok(())
 }
 

@@ -1,9 +1,9 @@
 //! What can be pasted, shown in place of an answer.
 
+use highwater_answers::{Answer, Block, html};
 use highwater_phrase::{Lang, cluster as text};
+use highwater_protocol::node_ids::NodeIds;
 use yew::prelude::*;
-
-use super::commands::Commands;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct GuideProps {
@@ -12,10 +12,15 @@ pub(super) struct GuideProps {
 
 #[component]
 pub(super) fn Guide(&GuideProps { lang }: &GuideProps) -> Html {
+    let command = Block::Code {
+        text: "kafka-topics.sh --bootstrap-server localhost:9092 --describe".to_owned(),
+        copy: Some(text::copy(lang)),
+    };
+    let command = Answer { blocks: vec![command], ..Answer::default() };
     html! {
         <section class="guide">
             <h2>{ text::guide_topics(lang) }</h2>
-            <Commands {lang} text="kafka-topics.sh --bootstrap-server localhost:9092 --describe" />
+            { Html::from_html_unchecked(html::render(&command, &NodeIds::default()).into()) }
             <p>{ text::guide_answers(lang) }</p>
             <p class="hint">{ text::guide_others(lang) }</p>
             <h2>{ text::guide_files(lang) }</h2>

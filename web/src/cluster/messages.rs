@@ -1,7 +1,6 @@
 //! The messages between before.html and its worker.
 
 use highwater_before::cluster::{Options, Progress, Report};
-use highwater_before::files::Explanation;
 use highwater_phrase::Lang;
 use highwater_wire::by_name;
 use js_sys::Uint8Array;
@@ -44,8 +43,8 @@ pub enum Request {
     WarmUp(#[serde(with = "by_name")] Lang),
     /// Analyzes an input.
     Check(Box<Check>),
-    /// Asks for more about a finding of the latest report.
-    Details(usize),
+    /// Shows the whole of a list in the latest answer.
+    Expand(String),
 }
 
 /// From the worker to the page.
@@ -57,26 +56,26 @@ pub enum Response {
     Progress(Progress),
     /// The check has ended.
     Checked(Box<Result<Answer, InputError>>),
-    /// More about a finding.
-    Details(usize, Details),
+    /// The latest answer, with a longer list.
+    Expanded(Documents),
 }
 
 /// The result of a check.
 #[derive(Serialize, Deserialize)]
 pub struct Answer {
-    /// The report, if the input has topics. The findings' partitions are left for [`Details`].
+    /// The report, if the input has topics, without the partitions of its findings.
     pub report: Option<Report>,
-    /// What its checkpoints, Compose files and consumer groups say.
-    pub explanation: Option<Explanation>,
+    /// Its text.
+    pub documents: Documents,
 }
 
-/// What is computed only for the findings on the screen.
-#[derive(PartialEq, Serialize, Deserialize)]
-pub struct Details {
-    /// The scenario that plays the finding.
-    pub scenario: Option<String>,
-    /// One line for each topic, unless the finding's sentence names every partition.
-    pub partitions: Option<String>,
+/// The text of an answer, as HTML.
+#[derive(Default, Serialize, Deserialize)]
+pub struct Documents {
+    /// The sections of the report.
+    pub report: Option<String>,
+    /// What checkpoints, Compose files and consumer groups say.
+    pub explanation: Option<String>,
 }
 
 /// An error in a field of the form.

@@ -1,25 +1,24 @@
 //! The root component: the form's values, the worker and the latest answer. Every edit starts a new check.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use gloo::file::ObjectUrl;
 use gloo::timers::callback::Timeout;
 use highwater_before::cluster::{Progress, Report};
-use highwater_before::files::Explanation;
+use highwater_before::medium::Button;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, cluster as text};
 use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;
 
-use super::attachments;
 use super::fields::{Change, Fields};
 use super::form::Form;
 use super::guide::Guide;
-use super::messages::{Details, InputError, Request, Response};
-use super::report::ReportView;
+use super::messages::{Documents, InputError, Request, Response};
+use super::picture::Picture;
+use super::{attachments, buttons};
 use crate::components::SiteHeader;
-use crate::explain::ExplanationView;
 use crate::worker::Worker;
 use crate::{fetch, page, prefs};
 
@@ -40,7 +39,7 @@ pub(super) enum Message {
     Cancel,
     /// Simulates that exactly these brokers are shut down.
     SetDown(Vec<u32>),
-    WantDetails(usize),
+    Press(Button),
     SwitchLanguage,
     Language(Lang),
     Response(Result<Response, String>),
@@ -82,8 +81,11 @@ pub(super) struct Page {
     status: Status,
     worker: Option<Worker<Request>>,
     report: Option<Rc<Report>>,
-    explanation: Option<Rc<Explanation>>,
-    details: BTreeMap<usize, Rc<Details>>,
+    /// The HTML of the report's sections.
+    sections: Option<AttrValue>,
+    /// The HTML of the explanation.
+    explanation: Option<AttrValue>,
+    download: Option<ObjectUrl>,
     moves_to_result: bool,
     send: Callback<Message>,
 }
@@ -104,8 +106,9 @@ impl Component for Page {
             status: Status::Empty,
             worker: None,
             report: None,
+            sections: None,
             explanation: None,
-            details: BTreeMap::new(),
+            download: None,
             moves_to_result: false,
             send: context.link().callback(|message| message),
         };
@@ -151,12 +154,7 @@ impl Component for Page {
                 self.down = down;
                 self.check();
             }
-            Message::WantDetails(index) => {
-                if matches!(self.status, Status::Done) {
-                    self.worker().send(&Request::Details(index));
-                }
-                return false;
-            }
+            Message::Press(button) => self.press(button),
             Message::SwitchLanguage => {
                 let other = self.lang.pick(Lang::En, Lang::Ko);
                 prefs::remember_language(other);
@@ -191,12 +189,13 @@ impl Component for Page {
             event.prevent_default();
             Some(Message::Attach(files))
         });
+        let onclick = send.filter_reform(move |it| buttons::pressed(&it, lang).map(Message::Press));
         html! {
             <>
                 <SiteHeader {lang} current={Text::NavCluster} on_language={send.reform(|_| Message::SwitchLanguage)} />
                 <main class="cluster" ondragover={|event: DragEvent| event.prevent_default()} ondrop={move |event| _ = ondrop.emit(event)}>
                     <Form {lang} fields={&self.fields} {invalid} {has_options} can_undo_example={self.replaced.is_some()} {send} />
-                    <div id="result">
+                    <div id="result" onclick={move |event| _ = onclick.emit(event)}>
                         { self.status_line() }
                         if self.report.is_some() || self.explanation.is_some() {
                             { self.answer() }
@@ -231,7 +230,7 @@ impl Page {
 
     fn worker(&mut self) -> &Worker<Request> {
         self.worker
-            .get_or_insert_with(|| Worker::start("foresee", self.send.reform(Message::Response)))
+            .get_or_insert_with(|| Worker::start("cluster", self.send.reform(Message::Response)))
     }
 
     /// A check that is under way is stopped, so that its answer can't be taken for that of a newer input.
@@ -245,7 +244,7 @@ impl Page {
     fn end(&mut self, status: Status) {
         self.enter(status);
         self.report = None;
-        self.explanation = None;
+        self.show(Documents::default());
         self.down.clear();
     }
 
@@ -302,16 +301,13 @@ impl Page {
         match response {
             Ok(Response::Ready) => {}
             Ok(Response::Progress(progress)) => self.status = Status::Working(Some(progress)),
-            Ok(Response::Details(index, details)) => {
-                drop(self.details.insert(index, Rc::new(details)))
-            }
+            Ok(Response::Expanded(documents)) => self.show(documents),
             Ok(Response::Checked(result)) => {
                 self.status = Status::Done;
-                self.details.clear();
                 match *result {
                     Ok(answer) => {
                         self.report = answer.report.map(Rc::new);
-                        self.explanation = answer.explanation.map(Rc::new);
+                        self.show(answer.documents);
                     }
                     Err(error) => self.end(Status::Invalid(error)),
                 }
@@ -323,20 +319,46 @@ impl Page {
         }
     }
 
-    fn answer(&self) -> Html {
-        let (lang, is_stale) = (self.lang, self.is_busy());
-        let open = move |scenario: String| {
-            // It follows a click, so browsers don't block it.
-            let _ = web_sys::window()
-                .map(|window| window.open_with_url(&super::playground_href(&scenario, lang)));
-        };
-        html! {
-            <div id="answer" aria-busy={is_stale.to_string()}>
-                if let Some(report) = &self.report {
-                    <ReportView {lang} {report} details={self.details.clone()} down={self.down.clone()} {is_stale} send={&self.send} />
+    fn show(&mut self, documents: Documents) {
+        self.sections = documents.report.map(AttrValue::from);
+        self.explanation = documents.explanation.map(AttrValue::from);
+    }
+
+    fn press(&mut self, button: Button) {
+        let plan = |index: usize| self.report.as_ref()?.recommendations.get(index)?.plan.clone();
+        match button {
+            Button::Expand(list) if matches!(self.status, Status::Done) => {
+                self.worker().send(&Request::Expand(list));
+            }
+            // The worker no longer has the answer that is on the screen.
+            Button::Expand(_) => {}
+            Button::DownloadPlan(index) => {
+                self.download = plan(index).and_then(|plan| buttons::download(&plan));
+            }
+            Button::CheckPlan(index) => {
+                if let Some(plan) = plan(index) {
+                    self.edit(|fields| (fields.change, fields.plan) = (Change::Plan, plan.json));
                 }
-                if let Some(explanation) = &self.explanation {
-                    <ExplanationView {lang} {explanation} {open} />
+            }
+        }
+    }
+
+    fn answer(&self) -> Html {
+        let lang = self.lang;
+        // `highwater_answers::html` has escaped every text.
+        let document = |html: &Option<AttrValue>| html.clone().map(Html::from_html_unchecked);
+        html! {
+            <div id="answer" aria-busy={self.is_busy().to_string()}>
+                if let Some(report) = &self.report {
+                    <p class={if report.input.missing.is_empty() { "hint" } else { "notice" }} data-testid="read">{ report.input.lines.join(" ") }</p>
+                    if !report.brokers.is_empty() {
+                        <Picture {lang} {report} down={self.down.clone()} set_down={self.send.reform(Message::SetDown)} />
+                    }
+                    <h2 class="headline" aria-live="polite">{ &report.headline }</h2>
+                    <div>{ for document(&self.sections) }</div>
+                }
+                if let Some(explanation) = document(&self.explanation) {
+                    <div class="explain" data-testid="explanation">{ explanation }</div>
                 }
             </div>
         }

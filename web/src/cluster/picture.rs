@@ -12,14 +12,14 @@ const MAX_CARDS: usize = 12;
 
 /// A colour, with a symbol and a name that say the same.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Mark {
+enum Mark {
     Risk(Risk),
     Down,
     TakenDown,
 }
 
 impl Mark {
-    pub(super) fn class(self) -> &'static str {
+    fn class(self) -> &'static str {
         match self {
             Mark::Risk(Risk::Safe) => "safe",
             Mark::Risk(Risk::Unknown) => "unknown",

@@ -151,14 +151,17 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
         );
         let broker = if let TargetKind::Menu(id) = target.kind { Some(id) } else { None };
         let mark = match target.kind {
-            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) | TargetKind::Detail(mark) => {
-                Some(mark.name(ids))
-            }
+            TargetKind::Record { mark, .. }
+            | TargetKind::HighWatermark(mark)
+            | TargetKind::Detail(mark) => Some(mark.name(ids)),
             TargetKind::Menu(id) => Some(Mark::Broker(id).name(ids)),
             TargetKind::Power { .. } | TargetKind::Link { .. } => None,
         };
         // The drawer lists all records and details, so Tab stops only at lost records.
-        let is_skipped = matches!(target.kind, TargetKind::Record { is_lost: false, .. } | TargetKind::Detail(_));
+        let is_skipped = matches!(
+            target.kind,
+            TargetKind::Record { is_lost: false, .. } | TargetKind::Detail(_)
+        );
         let class = classes!(
             "target",
             broker.filter(|id| store.inquiry.endangered().contains(id)).map(|_| "endangered")
@@ -176,9 +179,9 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
 fn intent(kind: &TargetKind, ids: &NodeIds) -> Intent {
     match *kind {
         TargetKind::Menu(id) => Intent::OpenMenu(id),
-        TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) | TargetKind::Detail(mark) => {
-            Intent::Ask(mark.name(ids))
-        }
+        TargetKind::Record { mark, .. }
+        | TargetKind::HighWatermark(mark)
+        | TargetKind::Detail(mark) => Intent::Ask(mark.name(ids)),
         TargetKind::Link { a, b, .. } => Intent::Act(Action::ToggleLink(a, b)),
         TargetKind::Power { node, .. } => Intent::Act(Action::CrashOrStart(node)),
     }

@@ -23,7 +23,8 @@ pub(super) fn figures(moment: Moment<'_>, columns: &[Column<'_>], names: &[Strin
     // One axis for all, so that offsets stand at the same place.
     let events = columns.iter().filter_map(Column::timeline).flat_map(Timeline::events);
     let course = course(moment.timeline.last().config(), events);
-    let scenes: Vec<Option<SceneSnapshot>> = columns.iter().map(|column| scene(column, &course)).collect();
+    let scenes: Vec<Option<SceneSnapshot>> =
+        columns.iter().map(|column| scene(column, &course)).collect();
     let first = scenes.first().and_then(Option::as_deref);
     let mut subject = Subject::default();
     for run in columns.iter().filter_map(Column::timeline) {

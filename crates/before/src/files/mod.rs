@@ -2,6 +2,7 @@
 
 mod checkpoint;
 mod compose;
+mod document;
 pub mod examples;
 mod group;
 mod problems;

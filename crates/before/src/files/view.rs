@@ -1,4 +1,4 @@
-//! The result, in the reader's language, and its form as plain text.
+//! The result, in the reader's language.
 
 use std::fmt;
 
@@ -173,15 +173,6 @@ impl fmt::Display for Error {
 
 impl std::error::Error for Error {}
 
-impl Explanation {
-    /// Plain text. Without `all`, a section lists at most [`Section::BARS_SHOWN`] logs.
-    #[must_use]
-    pub fn to_text(&self, lang: Lang, all: bool) -> String {
-        let sections = self.sections.iter().map(|section| section.to_text(lang, all));
-        self.skipped.iter().cloned().chain(sections).collect::<Vec<_>>().join("\n\n") + "\n"
-    }
-}
-
 impl Section {
     /// How many bars are shown until the reader asks for all.
     pub const BARS_SHOWN: usize = 12;
@@ -212,33 +203,6 @@ impl Section {
 
     pub(crate) fn warn(&mut self, text: String) {
         self.findings.push(Finding { text, warning: true });
-    }
-
-    fn to_text(&self, lang: Lang, all: bool) -> String {
-        let shown = if all { self.bars.len() } else { Section::BARS_SHOWN };
-        let bars = self.bars.iter().take(shown).map(|bar| (&bar.name, bar.description.clone()));
-        let rows = bars.chain(self.nodes.iter().map(|node| (&node.name, node.details.join(", "))));
-        let width = rows.clone().map(|(name, _)| name.chars().count()).max().unwrap_or(0).min(40);
-        let mut lines = vec![self.source.clone(), self.headline.clone(), String::new()];
-        lines.extend(rows.map(|(name, description)| format!("  {name:width$}  {description}")));
-        if self.bars.len() > shown {
-            lines.push(format!("  {} (--all)", text::and_more(lang, "…", self.bars.len() - shown)));
-        }
-        lines.extend(self.findings.first().map(|_| String::new()));
-        for Finding { text, warning } in &self.findings {
-            lines.push(format!("{} {text}", if *warning { '!' } else { '-' }));
-        }
-        let related =
-            self.related.iter().map(|it| format!("{} (highwater run {})", it.title, it.slug));
-        for (title, items) in [
-            (text::title_assumptions(lang), &self.assumptions),
-            (text::title_background(lang), &self.background),
-            (text::title_related(lang), &related.collect()),
-        ] {
-            lines.extend(items.first().map(|_| format!("\n{title}")));
-            lines.extend(items.iter().map(|item| format!("- {item}")));
-        }
-        lines.join("\n")
     }
 }
 

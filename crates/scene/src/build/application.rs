@@ -34,10 +34,7 @@ impl SceneSnapshot {
         let spans = || tail::spans(cluster, &scene.partitions, &scene.focus, scene.pan);
         let groups = cluster.groups().filter_map(|status| {
             let name = status.name().clone()?;
-            Some(AddedGroup {
-                name,
-                view: group::group(cluster, status, &spans()),
-            })
+            Some(AddedGroup { name, view: group::group(cluster, status, &spans()) })
         });
         let members = cluster.groups().flat_map(|group| {
             group.members().filter_map(move |it| Some((it.id.consumer, member_state(group, it)?)))

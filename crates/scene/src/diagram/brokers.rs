@@ -32,7 +32,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         } else {
             when(is_down, Style::Off)
         };
-        let differs = when(diagram.is_detailed && details::differs(diagram, broker), Style::Differs);
+        let differs =
+            when(diagram.is_detailed && details::differs(diagram, broker), Style::Differs);
         let mut shapes = vec![rect([Style::Card, state, differs], frame.card, 7)];
         if diagram.is_interactive {
             shapes.extend(canvas.power(node, !is_down, columns.power, top));
@@ -57,7 +58,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                 replica.extend(records::log(canvas, lane, column, top));
                 replica.extend(remark(diagram, broker, partition, lane, column));
                 if diagram.is_detailed {
-                    let notes = if is_beside { status_wordings(diagram, broker) } else { Vec::new() };
+                    let notes =
+                        if is_beside { status_wordings(diagram, broker) } else { Vec::new() };
                     replica.extend(details::role(canvas, broker, lane, &notes, column, top));
                     replica.extend(details::log(canvas, partition, lane, column, top));
                 }

@@ -164,7 +164,8 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     let guide = diagram.scene.partitions.iter().find_map(|partition| partition.guide);
     if let Some(guide) = guide.filter(|_| diagram.is_detailed)
-        && let Some(line) = Line::first(&[details::guide_label(guide).text(lang)], Style::Note, area.w)
+        && let Some(line) =
+            Line::first(&[details::guide_label(guide).text(lang)], Style::Note, area.w)
     {
         let width = line.width();
         shapes.extend([details::guide(x, y - 8, y + 8), line.tone(Style::Bad).at(x + 6, y)]);
@@ -177,7 +178,8 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         })
     });
     if shows_replaced
-        && let Some(line) = Line::first(&[Term::ReplacedLost.text(lang)], Style::Note, area.right() - x - 20)
+        && let Some(line) =
+            Line::first(&[Term::ReplacedLost.text(lang)], Style::Note, area.right() - x - 20)
     {
         let sample = Box4 { x, y: y - 3, w: 15, h: 11 };
         shapes.push(replaced(sample));

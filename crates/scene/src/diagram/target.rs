@@ -48,7 +48,9 @@ impl Target {
             TargetKind::Power { node, .. } => format!("power-{}", node.name(ids)),
             TargetKind::Menu(broker) => format!("menu-{broker}"),
             TargetKind::Link { a, b, .. } => format!("link-{}-{}", a.name(ids), b.name(ids)),
-            TargetKind::Record { mark, .. } | TargetKind::HighWatermark(mark) | TargetKind::Detail(mark) => mark.name(ids),
+            TargetKind::Record { mark, .. }
+            | TargetKind::HighWatermark(mark)
+            | TargetKind::Detail(mark) => mark.name(ids),
         }
     }
 }

@@ -55,7 +55,10 @@ impl Window {
         let widest = if fixed.is_some() { least.max(72) } else { least };
         let offsets = fixed.or_else(|| of_whole_run(diagram).find(fits)).unwrap_or_else(|| {
             let wanted = match diagram.scene.pan.filter(|_| diagram.is_detailed) {
-                Some(from) => from_chosen(from.min(diagram.scene.span.to.saturating_sub(1)), diagram.scene.span),
+                Some(from) => from_chosen(
+                    from.min(diagram.scene.span.to.saturating_sub(1)),
+                    diagram.scene.span,
+                ),
                 None => by_importance(diagram, partition, &lanes),
             };
             let mut offsets = BTreeSet::new();

@@ -41,8 +41,11 @@ pub(crate) fn overlap(a: Box4, b: Box4) -> bool {
 
 /// Labels or targets that overlap each other or leave the picture, and targets that are too small.
 pub(crate) fn defects(drawing: &Drawing) -> Vec<String> {
-    let targets: Vec<_> =
-        drawing.targets.iter().map(|target| (target.id(&NodeIds::default()), target.area)).collect();
+    let targets: Vec<_> = drawing
+        .targets
+        .iter()
+        .map(|target| (target.id(&NodeIds::default()), target.area))
+        .collect();
     let small = targets.iter().filter(|(_, area)| area.w.min(area.h) < 24);
     let mut found: Vec<_> = small.map(|(key, _)| format!("{key} is too small")).collect();
     let (width, height) = (drawing.picture.width, drawing.picture.height);

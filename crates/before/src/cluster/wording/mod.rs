@@ -1,9 +1,9 @@
 //! Puts an analysis into words. It decides nothing.
 
+mod document;
 mod findings;
 mod input;
 mod lists;
-mod print;
 mod recommendations;
 mod sections;
 

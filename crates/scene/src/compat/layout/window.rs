@@ -194,8 +194,9 @@ impl Room {
         };
         let lanes = scene.brokers.iter().map(|broker| broker.lanes.len() as i32).sum::<i32>();
         let names = scene.brokers.iter().flat_map(|broker| &broker.lanes);
-        let names =
-            names.flat_map(|lane| &lane.cells).map(|cell| crate::draw::measure::width(&cell.name, 13));
+        let names = names
+            .flat_map(|lane| &lane.cells)
+            .map(|cell| crate::draw::measure::width(&cell.name, 13));
         let named = (names.max().unwrap_or(0) + 8).clamp(least, most);
         Room { x, w, lanes: lanes.max(1), shapes, named: (named, most) }
     }

@@ -1,9 +1,8 @@
-//! The module of the npm package. `web/package/src/engine.ts` wraps it, and `types.ts` declares its results.
+//! The exports of the npm package. `web/package/src/engine.ts` wraps it, and `types.ts` declares its results.
 
 use std::rc::Rc;
 
 use highwater_figure::{Figure, Film, Palette, STYLE};
-use highwater_phrase::{Lang, pack};
 use highwater_playground::stress::{Incidents, Mix};
 use highwater_report::{self as report, applicable_failures};
 use highwater_scenario::Settings;
@@ -12,6 +11,8 @@ use highwater_scenario::settings::{READER_BROKERS_MAX, Setting};
 use highwater_scenario::{ScenarioError, Text, Timeline, encoding, failures};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
+
+use super::catalog::language;
 
 /// An error at a place in a scenario.
 #[derive(Serialize)]
@@ -89,10 +90,6 @@ fn invalid(what: &str, value: &str, expected: &str) -> JsError {
     JsError::new(&format!("invalid {what} `{value}`; expected {expected}"))
 }
 
-fn language(tag: &str) -> Result<Lang, JsError> {
-    Lang::by_tag(tag).ok_or_else(|| invalid("lang", tag, "en or ko"))
-}
-
 fn overrides(settings: &str) -> Result<Settings, JsError> {
     Settings::read(settings).map_err(|_| {
         let part = settings.split('&').find(|part| Settings::read(part).is_err());
@@ -108,12 +105,6 @@ fn side_count(figure: &Figure) -> usize {
 
 fn out_of_range(what: &str, number: usize, count: usize) -> JsError {
     JsError::new(&format!("there is no {what} {number}; there are 1 to {count}"))
-}
-
-/// Installs a language's catalog.
-#[wasm_bindgen(js_name = installCatalog)]
-pub fn install_catalog(lang: &str, catalog: String) -> Result<(), JsError> {
-    Ok(pack::install(language(lang)?, catalog)?)
 }
 
 /// The playground's scenarios, as pairs of name and text.
@@ -281,5 +272,3 @@ impl ParsedScenario {
         Ok(Figure::new(Rc::clone(&self.0), overrides(settings)?.without_defaults(&self.0)))
     }
 }
-
-fn main() {}

@@ -1,0 +1,202 @@
+//! A report as a document, for a terminal or the page.
+
+use highwater_answers::{Answer, Block, Item, Line, Piece, Severity, plain};
+use highwater_phrase::{Lang, before as text, cluster as page_text};
+
+use crate::cluster::{Analysis, Question, Recommendation, Report, Risk, Section};
+use crate::medium::{Button, Medium, Page};
+
+/// How many findings or recommendations of a section are shown at first.
+const SHOWN: usize = 3;
+
+/// How many lines of commands and plans a terminal shows at first.
+const COMMAND_LINES: usize = 8;
+
+struct Writer<'a> {
+    report: &'a Report,
+    /// Writes the findings' scenarios, for a page.
+    analysis: Option<&'a Analysis>,
+    medium: Medium<'a>,
+    lang: Lang,
+}
+
+impl Analysis {
+    /// What a page shows of this analysis's report, below the picture and the headline.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn document(&self, report: &Report, page: &Page<'_>, lang: Lang) -> Answer {
+        let writer = Writer { report, analysis: Some(self), medium: Medium::Page(page), lang };
+        Answer { blocks: writer.blocks(), ..Answer::default() }
+    }
+}
+
+impl Writer<'_> {
+    fn blocks(&self) -> Vec<Block> {
+        let (report, lang) = (self.report, self.lang);
+        let mut blocks: Vec<Block> = report.sections.iter().map(|it| self.section(it)).collect();
+        if !report.unknowns.is_empty() {
+            let (name, title) = ("Unknowns".to_owned(), text::title_unknowns(lang));
+            blocks.push(Block::Section { name, title, blocks: self.unknowns() });
+        }
+        let assumptions = format!("{} {}", text::assumptions(lang), report.assumptions.join(" "));
+        blocks.push(Block::Note(assumptions.into()));
+        blocks
+    }
+
+    fn section(&self, section: &Section) -> Block {
+        let (name, findings) = (format!("{:?}", section.question), &self.report.findings);
+        let indices: Vec<usize> = match section.question {
+            Question::Advice => (0..self.report.recommendations.len()).collect(),
+            question => {
+                (0..findings.len()).filter(|it| findings[*it].question == question).collect()
+            }
+        };
+        let (shown, hidden) = indices.split_at(self.medium.shown(&name, indices.len(), SHOWN));
+        let mut room = self.medium.shown(&name, usize::MAX, COMMAND_LINES);
+        let items: Vec<Item> = (shown.iter())
+            .map(|&index| match section.question {
+                Question::Advice => self.recommendation(index, &mut room),
+                _ => self.finding(index),
+            })
+            .collect();
+
+        let paragraph = |line: &String| Block::Text(line.as_str().into());
+        let mut blocks: Vec<Block> = section.notes.iter().map(paragraph).collect();
+        blocks.extend((!items.is_empty()).then_some(Block::Items(items)));
+        blocks.extend((!hidden.is_empty()).then(|| self.more(&name, hidden.len())));
+        blocks.extend(section.actions.iter().map(paragraph));
+        Block::Section { name, title: section.title.clone(), blocks }
+    }
+
+    /// What stands for the entries of a list that are not shown.
+    fn more(&self, list: &str, count: usize) -> Block {
+        Block::Text(match self.medium {
+            Medium::Terminal { .. } => format!("- {}", text::more_hidden(self.lang, count)).into(),
+            Medium::Page(_) => {
+                Button::Expand(list.to_owned()).line(page_text::show_more(self.lang, count))
+            }
+        })
+    }
+
+    fn finding(&self, index: usize) -> Item {
+        let (finding, lang) = (&self.report.findings[index], self.lang);
+        // An under-replicated partition stops nothing, but it must not look like good news.
+        let severity = match finding.effect.risk() {
+            Risk::Safe => Severity::None,
+            Risk::Unknown => Severity::Unknown,
+            Risk::StopsWrites => Severity::StopsWrites,
+            Risk::LosesData => Severity::LosesData,
+        };
+        let mut item = Item { line: finding.text.as_str().into(), severity, blocks: Vec::new() };
+        if let (Medium::Page(page), Some(analysis)) = (self.medium, self.analysis) {
+            let link = match analysis.scenario(index, lang) {
+                Some(scenario) => Piece::Link {
+                    text: page_text::open_finding(lang),
+                    href: (page.href)(&scenario, lang),
+                },
+                None => Piece::Text(page_text::no_scenario(lang)),
+            };
+            item.line.0.extend([Piece::Text(" ".to_owned()), link]);
+            item.blocks.extend(analysis.unnamed_partitions(index).map(|text| Block::Details {
+                summary: page_text::partitions(lang),
+                blocks: vec![Block::Code { text, copy: None }],
+            }));
+        }
+        item
+    }
+
+    /// `room` is the number of lines that a terminal has left for commands.
+    fn recommendation(&self, index: usize, room: &mut usize) -> Item {
+        let (recommendation, lang) = (&self.report.recommendations[index], self.lang);
+        let mut item = Item { line: recommendation.text.as_str().into(), ..Item::default() };
+        match self.medium {
+            _ if recommendation.commands.is_empty() => {}
+            Medium::Page(Page { is_hypothetical: true, .. }) => {}
+            Medium::Page(_) => {
+                let plan = recommendation.plan.iter().map(|plan| {
+                    let download = page_text::download(lang, &plan.name);
+                    Block::Choices(vec![
+                        (download, Button::DownloadPlan(index).to_string()),
+                        (page_text::check_plan(lang), Button::CheckPlan(index).to_string()),
+                    ])
+                });
+                let commands = self.commands(recommendation.commands.join("\n"));
+                let blocks = plan.chain([commands]).collect();
+                item.blocks.push(Block::Details { summary: page_text::commands(lang), blocks });
+            }
+            Medium::Terminal { .. } => {
+                let lines = recommendation.shell_lines();
+                // Some of the commands alone were not simulated, so it is all or none.
+                if lines.len() > *room {
+                    item.line.0.push(Piece::Text(format!(" {}", text::commands_hidden(lang))));
+                } else {
+                    *room -= lines.len();
+                    item.blocks.push(self.commands(lines.join("\n")));
+                }
+            }
+        }
+        item
+    }
+
+    fn commands(&self, text: String) -> Block {
+        Block::Code { text, copy: Some(page_text::copy(self.lang)) }
+    }
+
+    fn unknowns(&self) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        for (names, command) in self.report.open_questions() {
+            blocks.extend(match self.medium {
+                Medium::Terminal { .. } => vec![Block::Text(format!("{names}: {command}").into())],
+                Medium::Page(_) => {
+                    vec![Block::Text(names.into()), self.commands(command.to_owned())]
+                }
+            });
+        }
+        if let Medium::Page(_) = self.medium {
+            blocks.push(Block::Note(Line::text(page_text::add_output(self.lang))));
+        }
+        blocks
+    }
+}
+
+impl Report {
+    /// The report for a terminal. Without `all`, long lists are cut so that it fits a screen.
+    #[must_use]
+    pub fn to_text(&self, lang: Lang, all: bool) -> String {
+        let writer =
+            Writer { report: self, analysis: None, medium: Medium::Terminal { all }, lang };
+        let article = Block::Article {
+            source: self.input.lines.iter().map(|line| format!("{line}\n")).collect(),
+            title: self.headline.clone(),
+            blocks: writer.blocks(),
+        };
+        plain::write(&Answer { blocks: vec![article], ..Answer::default() })
+    }
+
+    /// What is unknown, and the command that settles it.
+    pub(crate) fn open_questions(&self) -> impl Iterator<Item = (String, &str)> {
+        self.unknowns.chunk_by(|a, b| a.command == b.command).map(|same| {
+            let names: Vec<&str> = same.iter().map(|unknown| unknown.text.as_str()).collect();
+            (names.join(", "), same[0].command.as_str())
+        })
+    }
+}
+
+impl Recommendation {
+    /// The commands, after one that writes the plan.
+    pub(crate) fn shell_lines(&self) -> Vec<String> {
+        let write = self.plan.as_ref().map(|plan| {
+            format!(
+                "printf '%s\\n' {} > {}",
+                super::lists::shell_quote(plan.json.trim_end()),
+                plan.name
+            )
+        });
+        write
+            .iter()
+            .flat_map(|command| command.lines())
+            .map(str::to_owned)
+            .chain(self.commands.iter().cloned())
+            .collect()
+    }
+}
