@@ -8,7 +8,6 @@ use highwater_explorer::kafka::{Forbidden, Guard};
 use highwater_explorer::lab;
 use highwater_explorer::map::Measure;
 use highwater_phrase::Locale;
-use highwater_phrase::schedule;
 use highwater_phrase::searching::Figures;
 use highwater_protocol::produce::Acks;
 use highwater_wire::explorer::{Finding, FoundStep, FromExplorer, Search};
@@ -121,44 +120,25 @@ impl Searching {
     }
 }
 
-/// A schedule that was found, as a scenario that tells its steps in a language.
+/// The caption of a step of a schedule. Faults are counted as the answer counts them.
 #[must_use]
-pub fn told(text: &str, steps: &[FoundStep], locale: &Locale, question: Forbidden) -> String {
-    let tag = locale.lang.tag();
-    let title = schedule::question(locale.lang, question.name());
-    let mut told = String::with_capacity(text.len() * 2);
-    let faults = steps.iter().filter(|step| step.is_fault).count();
-    let mut steps = steps.iter();
-    let mut fault = 0;
-    for line in text.lines() {
-        told.push_str(line);
-        told.push('\n');
-        if line.starts_with("scenario ") {
-            told.push_str(&format!("title {tag} \"{title}\"\n"));
-        }
-        // The explorer writes a step's number and word over what the step does.
-        if line.starts_with("# ")
-            && let Some(step) = steps.next()
-        {
-            let sentence = locale.search_step(&step.word, step.number);
-            // Faults are counted as the answer counts them.
-            let count = if step.is_fault {
-                fault += 1;
-                format!("{fault}/{faults} · ")
-            } else {
-                String::new()
-            };
-            told.push_str(&format!("say {tag} \"{count}{sentence}\"\n"));
-        }
+pub fn step_caption(steps: &[FoundStep], index: usize, locale: &Locale) -> String {
+    let faults = |steps: &[FoundStep]| steps.iter().filter(|step| step.is_fault).count();
+    let step = &steps[index];
+    let sentence = locale.search_step(&step.word, step.number);
+    if step.is_fault {
+        format!("{}/{} · {sentence}", faults(&steps[..=index]), faults(steps))
+    } else {
+        sentence
     }
-    told
 }
 
 #[cfg(test)]
 #[expect(missing_docs, reason = "the runner finds tests in public modules only")]
 pub mod tests {
+    use highwater_answers::found::with_captions;
     use highwater_explorer::map::{MapBounds, MapPlace};
-    use highwater_phrase::Lang;
+    use highwater_phrase::{Lang, schedule};
     use highwater_protocol::Generation;
     use highwater_protocol::control::UncleanElection;
     use highwater_scenario::model::Scenario;
@@ -195,7 +175,10 @@ pub mod tests {
         let text = scenario.expect("the engine can play it");
         Scenario::parse(&text).expect("it is a scenario");
         for lang in Lang::ALL {
-            let told = told(&text, &steps, &Locale::new(lang, &Default::default()), question);
+            let caption = |index, locale: &Locale| step_caption(&steps, index, locale);
+            let told =
+                with_captions(&text, question.name(), (&[lang], &Default::default()), caption);
+            let told = told.expect("it is a scenario");
             let scenario = Scenario::parse(&told).expect("it is a scenario");
             let title = lang.pick(scenario.title().ko.as_deref(), scenario.title().en.as_deref());
             assert_eq!(title, Some(schedule::question(lang, question.name())));

@@ -13,6 +13,8 @@ pub mod compare;
 mod compat;
 pub mod danger;
 mod document;
+#[doc(hidden)]
+pub mod found;
 mod guards;
 pub mod html;
 pub mod inspect;

@@ -136,25 +136,21 @@ fn a_schedule_is_written_in_the_scenario_language() {
                 set network.delay.ms=1\n";
     assert!(text.starts_with(head), "{text}");
     let end = "
-# 4. clean-stop 0
+say en \"4. clean-stop 0\"
 stop 0 clean
 until down 0
 wait 10ms
-
-# 5. power-cut 1
+say en \"5. power-cut 1\"
 stop 1 power-cut
 wait 10ms
-
-# 6. fence 1
+say en \"6. fence 1\"
 until fenced 1
 wait 10ms
-
-# 7. start 1
+say en \"7. start 1\"
 start 1
 until up 1
 until not fenced 1
 wait 10ms
-
 expect lost r1
 ";
     assert!(text.ends_with(end), "{text}");

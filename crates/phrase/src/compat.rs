@@ -3,6 +3,8 @@
 //! Each calls its counterpart that takes a [`Locale`], with the ids that are selected for the thread.
 #![expect(deprecated, reason = "adapters for released callers")]
 
+pub(crate) mod narrated;
+
 use highwater_engine::event::HeldBack;
 use highwater_engine::fact::Root;
 use highwater_engine::{Command, Node, Refusal};
@@ -84,13 +86,6 @@ adapters! {
         skipped(line: u32, command: &str, why: Option<&Refusal>) -> String = skipped_command;
         given_up(line: u32, condition: &str, instead: Option<&Clause>) -> String = abandoned_wait;
     }
-}
-
-/// The explorer's scenario with its title and a sentence for each step, in both languages.
-#[deprecated(note = "writes brokers with the ids that are selected for the thread")]
-#[must_use]
-pub fn narrated(scenario: &str) -> String {
-    crate::schedule::with_captions(scenario, &NodeIds::selected())
 }
 
 /// A set of brokers in braces.

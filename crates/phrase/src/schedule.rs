@@ -4,8 +4,7 @@
 //! sentences here. A word that is not known is shown as it is, so that nothing is ever hidden.
 
 #[expect(deprecated, reason = "released at this path")]
-pub use crate::compat::{narrated, schedule::step};
-use highwater_protocol::node_ids::NodeIds;
+pub use crate::compat::{narrated::narrated, schedule::step};
 
 use crate::Locale;
 use crate::compose::{said, template, text};
@@ -77,41 +76,6 @@ pub fn measure(lang: Lang, word: &str) -> &str {
     said(lang, key)
 }
 
-/// The scenario of a schedule with its title and a sentence for each step, in both languages. The
-/// explorer marks the steps by comments: `# 4. power-cut 0`.
-#[must_use]
-#[doc(hidden)]
-pub fn with_captions(scenario: &str, ids: &NodeIds) -> String {
-    let mut told = String::with_capacity(2 * scenario.len());
-    for line in scenario.lines() {
-        told.push_str(line);
-        told.push('\n');
-        if let Some(word) = line.strip_prefix("scenario found-") {
-            let say = |lang| question(lang, word);
-            put_both(&mut told, "title", say(Lang::Ko), say(Lang::En));
-        } else if let Some(words) = marked(line) {
-            let say = |lang| Locale::new(lang, ids).operator_step(words);
-            put_both(&mut told, "say", &say(Lang::Ko), &say(Lang::En));
-        }
-    }
-    told
-}
-
-/// The step that a comment marks.
-fn marked(line: &str) -> Option<&str> {
-    let (place, step) = line.strip_prefix("# ")?.split_once(". ")?;
-    place.parse::<u32>().ok().map(|_| step)
-}
-
-fn put_both(out: &mut String, statement: &str, ko: &str, en: &str) {
-    for (tag, words) in [(" ko \"", ko), (" en \"", en)] {
-        out.push_str(statement);
-        out.push_str(tag);
-        out.push_str(words);
-        out.push_str("\"\n");
-    }
-}
-
 impl Locale {
     /// A step of a schedule as a sentence: its word, and the broker or the value that belongs to it.
     #[must_use]
@@ -166,22 +130,5 @@ mod tests {
         assert_eq!(assumption(Lang::Ko, "that"), "that");
         assert_eq!(guard(Lang::Ko, "luck"), "luck");
         assert_eq!(measure(Lang::En, "weight"), "weight");
-    }
-
-    #[test]
-    fn a_scenario_is_told_where_its_comments_mark_steps() {
-        let plain =
-            "scenario found-diverged\n# by hand. x\n# 12. blackout\n# 13. start 2\nstart 2\n";
-        let told = "scenario found-diverged\n\
-                    title ko \"두 레플리카가 HW 아래에서 서로 다르다\"\n\
-                    title en \"two replicas differ below both HWs\"\n\
-                    # by hand. x\n# 12. blackout\n\
-                    say ko \"모든 브로커의 전원이 한꺼번에 나갑니다.\"\n\
-                    say en \"Every broker loses power at once.\"\n\
-                    # 13. start 2\n\
-                    say ko \"브로커 2가 다시 시작합니다.\"\n\
-                    say en \"Broker 2 starts again.\"\n\
-                    start 2\n";
-        assert_eq!(with_captions(plain, &NodeIds::default()), told);
     }
 }

@@ -24,15 +24,31 @@ pub fn first_partition_ids(scenario: &Scenario, overrides: &Settings) -> NodeIds
 /// `None` if the text is invalid, or would become so.
 #[must_use]
 pub fn renumber(text: &str, ids: &NodeIds) -> Option<String> {
-    let mut scenario = Scenario::parse(text).ok()?;
-    if scenario.brokers.iter().all(|id| ids.get(*id) == scenario.node_id(*id)) {
+    let scenario = Scenario::parse(text).ok()?;
+    if scenario.has_node_ids(ids) {
         return Some(text.to_owned());
     }
-    // A single number would be read as a count, so the cluster gets a broker without replicas.
-    if let [only] = scenario.brokers[..] {
-        scenario = crate::retold::with_settings(&scenario, &Settings::NONE);
-        scenario.brokers.push(BrokerId(only.0 + 1));
+    Some(scenario.with_node_ids(ids).to_string()).filter(|text| Scenario::parse(text).is_ok())
+}
+
+impl Scenario {
+    fn has_node_ids(&self, ids: &NodeIds) -> bool {
+        self.brokers.iter().all(|id| ids.get(*id) == self.node_id(*id))
     }
-    Rc::make_mut(&mut scenario.deployment).node_ids = ids.clone();
-    Some(scenario.to_string()).filter(|text| Scenario::parse(text).is_ok())
+
+    /// The same scenario with other broker ids.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_node_ids(mut self, ids: &NodeIds) -> Scenario {
+        if self.has_node_ids(ids) {
+            return self;
+        }
+        // A single number would be read as a count, so the cluster gets a broker without replicas.
+        if let [only] = self.brokers[..] {
+            self = crate::retold::with_settings(&self, &Settings::NONE);
+            self.brokers.push(BrokerId(only.0 + 1));
+        }
+        Rc::make_mut(&mut self.deployment).node_ids = ids.clone();
+        self
+    }
 }

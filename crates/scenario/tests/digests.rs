@@ -1,6 +1,5 @@
-//! Every scenario of the library under every generation ends in a pinned state (first number) after pinned events
-//! (second number). The page is held to
-//! the same list in the browser, so both targets agree.
+//! The digests of the last state and of the events of every run of the library, natively. The browser tests compare
+//! WebAssembly with this list. What the runs do is pinned in the readable traces of `highwater-answers`.
 //!
 //! `UPDATE_EXPECT=1 cargo test -p highwater-scenario --test digests` writes the list anew.
 
@@ -13,10 +12,10 @@ use highwater_scenario::Settings;
 use highwater_scenario::{Timeline, library};
 
 #[test]
-fn every_run_of_the_library_ends_in_the_pinned_state() {
+fn the_list_for_the_browser_is_current() {
     let mut list = String::new();
     // Reordering the library must not change the file. New scenarios go to its end.
-    let pinned = include_str!("../../../scenarios/digests.txt");
+    let pinned = include_str!("digests.txt");
     let mut slugs: Vec<&str> = library::slugs().collect();
     slugs.sort_by_key(|slug| {
         pinned.lines().take_while(|line| line.split(' ').next() != Some(slug)).count()
@@ -31,5 +30,5 @@ fn every_run_of_the_library_ends_in_the_pinned_state() {
             let _ = writeln!(list, "{slug} {generation} {state:016x} {events:016x}");
         }
     }
-    expect_file!["../../../scenarios/digests.txt"].assert_eq(&list);
+    expect_file!["digests.txt"].assert_eq(&list);
 }

@@ -2,19 +2,20 @@
 
 use std::rc::Rc;
 
+use highwater_answers::found::with_captions;
 use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
 use highwater_phrase::Locale;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
-use highwater_scenario::renumber::{first_partition_ids, renumber};
+use highwater_scenario::renumber::first_partition_ids;
 use highwater_scenario::settings::Setting;
 use highwater_wire::SearchButton;
 use highwater_wire::explorer::{Finding, Search};
 
 use super::Store;
 use crate::intent::{Panel, SearchWish};
-use crate::searching::{FAULTS_MAX, SearchStage, Searching, Under, told};
+use crate::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
 
 impl Store {
     pub(super) fn wish_of_search(&mut self, wish: SearchWish) {
@@ -112,8 +113,9 @@ impl Store {
             return;
         };
         let ids = self.searched_ids();
-        let text = told(text, steps, &Locale::new(self.lang, &ids), self.searching.asked());
-        if let Some(text) = renumber(&text, &ids) {
+        let caption = |index, locale: &Locale| step_caption(steps, index, locale);
+        let question = self.searching.asked().name();
+        if let Some(text) = with_captions(text, question, (&[self.lang], &ids), caption) {
             let searching = std::mem::take(&mut self.searching);
             self.show_text(Rc::from(text));
             self.searching = searching;

@@ -212,7 +212,7 @@ fn violation(
         faults: found.faults,
         deeds: found.deeds,
         steps: steps.collect(),
-        scenario: super::playable(found, ids),
+        scenario: super::playable(request, found, ids),
     })
 }
 

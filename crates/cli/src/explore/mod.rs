@@ -14,16 +14,16 @@ mod turns;
 use std::fmt::Write as _;
 use std::time::{Duration, Instant};
 
+use highwater_answers::found::with_captions;
 use highwater_explorer::session::{
     KafkaSearch, Report, SearchAnswer, SearchRequest, SearchRun, Stage, Violation,
 };
-use highwater_phrase::Locale;
+use highwater_phrase::{Lang, Locale};
 use highwater_scenario::Settings;
 
 pub(crate) use args::ExploreArgs;
-use highwater_phrase::schedule;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scenario::renumber::{first_partition_ids, renumber};
+use highwater_scenario::renumber::first_partition_ids;
 
 use crate::outcome::{CommandResult, Exit};
 use crate::report::pretty;
@@ -122,7 +122,7 @@ fn print(args: &ExploreArgs, explored: &Explored, ids: &NodeIds) -> CommandResul
     let fails = args.fail_on_violation && matches!(answer, SearchAnswer::Violated(_));
     let exit = if fails { Exit::Failed } else { Exit::Fine };
     if args.scenario {
-        return scenario(answer, ids, exit);
+        return scenario(explored, ids, exit);
     }
     let lang = args.lang.get();
     let text = if args.json {
@@ -134,16 +134,18 @@ fn print(args: &ExploreArgs, explored: &Explored, ids: &NodeIds) -> CommandResul
 }
 
 /// A counterexample as a scenario with captions.
-fn playable(found: &Violation, ids: &NodeIds) -> Option<String> {
-    renumber(&schedule::with_captions(found.scenario.as_ref()?, ids), ids)
+fn playable(request: &SearchRequest, found: &Violation, ids: &NodeIds) -> Option<String> {
+    let SearchRequest::Kafka(request) = request else { return None };
+    let caption = |index: usize, locale: &Locale| locale.operator_step(&found.steps[index].text);
+    with_captions(found.scenario.as_ref()?, request.question.name(), (&Lang::ALL, ids), caption)
 }
 
 /// The scenario alone; without one the exit code says that there is nothing to play.
-fn scenario(answer: &SearchAnswer, ids: &NodeIds, exit: Exit) -> CommandResult {
+fn scenario(explored: &Explored, ids: &NodeIds, exit: Exit) -> CommandResult {
     let mut errors = String::new();
-    let why = match answer {
+    let why = match &explored.answer {
         SearchAnswer::Violated(found) => {
-            if let Some(text) = playable(found, ids) {
+            if let Some(text) = playable(&explored.request, found, ids) {
                 return CommandResult { text, errors, exit };
             }
             "what was found can't be played: only Kafka's partition with all its guards and whole fetches can"

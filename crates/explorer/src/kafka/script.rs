@@ -1,13 +1,17 @@
-//! A schedule as a text in the scenario language: the plan, line by line, and at its end what is to be
-//! seen then.
+//! A schedule as a scenario: the plan, and at its end what is to be seen then.
 //!
-//! The text is all that is known of that language here; whoever reads it must come to the same
-//! verdict, and the tests of the command line see that it does. It has no sentences: a comment before
-//! each step, `# 4. power-cut 0`, says where one can be put.
+//! The engine must come to the same verdict, and the tests of the command line see that it does. Each step begins
+//! with a caption such as `4. power-cut 0`, which `highwater_answers::found` replaces with a sentence.
 
-use highwater_protocol::BrokerId;
-use highwater_protocol::control::UncleanElection;
+use highwater_engine::command::{Election, Produce};
+use highwater_engine::config::{Preload, Timings};
+use highwater_engine::{Command, Node, PartitionId, Stop};
+use highwater_protocol::epoch_cache::EpochEntry;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, LeaderEpoch, Offset};
+use highwater_scenario::condition::{Claim, Condition, ExpectedEpoch, Polarity, RecordRef};
+use highwater_scenario::model::{ClusterSetup, Scenario, Statement};
+use highwater_scenario::{Action, Text, TopicSetup};
 
 use crate::kafka::model::Kafka;
 use crate::kafka::plan::{Instruction, PLAN_TIMINGS, Party, PlanAction, ProcessEnd, Sign};
@@ -25,184 +29,159 @@ impl Kafka {
     pub fn scenario(&self, slug: &str, steps: &[Step]) -> Option<String> {
         let plan = self.plan(steps)?;
         let worlds = self.follow(steps)?;
-        let mut script = Script { kafka: self, text: String::new() };
-        script.set_up(slug);
-        let mut step = None;
-        for line in &plan {
-            if line.step != step
-                && let Some(number) = line.step
-            {
-                step = line.step;
-                script.line(&format!("\n# {}. {}", number + 1, steps[number]));
+        let partition = PartitionId(self.has_operator().into());
+        let mut script = Script { kafka: self, partition, actions: Vec::new() };
+        let mut lines = plan.iter().peekable();
+        for number in [None].into_iter().chain((0..steps.len()).map(Some)) {
+            script.actions.extend(number.map(|number| {
+                let name = format!("{}. {}", number + 1, steps[number]);
+                Action::Say(Text { ko: None, en: Some(name.into()) })
+            }));
+            while let Some(line) = lines.next_if(|line| line.step <= number) {
+                script.action(&line.action);
             }
-            script.action(&line.action);
         }
-        script.line("");
         script.ending(worlds.last()?);
-        Some(script.text)
+        let setup = script.setup(slug);
+        Some(setup.with_script(script.actions.into_iter().map(Statement::of).collect()).to_string())
     }
 }
 
 struct Script<'a> {
     kafka: &'a Kafka,
-    text: String,
+    /// The partition that is explored.
+    partition: PartitionId,
+    actions: Vec<Action>,
 }
 
 impl Script<'_> {
-    /// The partition that is explored.
-    fn partition(&self) -> &'static str {
-        if self.kafka.has_operator() { "t-1" } else { "t-0" }
-    }
-
-    /// A condition's word with the partition that it is about, where there are several.
-    fn of(&self, word: &str) -> String {
-        if self.kafka.has_operator() { format!("{word} t-1") } else { word.to_owned() }
-    }
-
-    fn line(&mut self, line: &str) {
-        self.text.push_str(line);
-        self.text.push('\n');
-    }
-
-    fn set_up(&mut self, slug: &str) {
+    fn setup(&self, slug: &str) -> Scenario {
         let settings = self.kafka.settings();
         let replicas = settings.replication_factor;
-        self.line(&format!("scenario {slug}"));
-        self.line(&format!("cluster brokers={replicas} generation={}", settings.generation));
-        let partitions = if self.kafka.has_operator() { " partitions=2" } else { "" };
-        self.line(&format!(
-            "topic t{partitions} rf={replicas} min.insync.replicas={} \
-             unclean.leader.election.enable={}",
-            settings.min_insync_replicas,
-            settings.unclean == UncleanElection::Enabled
-        ));
-        let partition = self.partition();
-        if self.kafka.has_operator() {
-            let everybody: Vec<String> = (0..replicas).map(|id| id.to_string()).collect();
-            self.line(&format!("assign {partition} = {}", everybody.join(",")));
+        let assignments = if self.kafka.has_operator() {
+            vec![None, Some((0..replicas).map(BrokerId).collect())]
+        } else {
+            vec![None]
+        };
+        let topic = TopicSetup {
+            partitions: assignments.len(),
+            replication_factor: replicas,
+            min_insync_replicas: settings.min_insync_replicas,
+            unclean: Some(settings.unclean),
+            assignments,
+            ..TopicSetup::named("t".into())
+        };
+        let plan = PLAN_TIMINGS;
+        let timings = Timings {
+            network_delay: plan.network_delay,
+            replica_lag_time_max: plan.replica_lag_time_max,
+            replica_fetch_wait_max: plan.replica_fetch_wait_max,
+            replica_fetch_backoff: plan.replica_fetch_backoff,
+            high_watermark_checkpoint_interval: plan.high_watermark_checkpoint_interval,
+            heartbeat_interval: plan.heartbeat_interval,
+            session_timeout: plan.session_timeout,
+            request_timeout: plan.request_timeout,
+            delivery_timeout: plan.request_timeout,
+            boot: plan.boot,
+            restart_pause: plan.restart_pause,
+            ..Timings::defaults_in(settings.generation)
+        };
+        let cluster = ClusterSetup::new((0..replicas.into()).collect(), settings.generation);
+        let scenario = Scenario::new(slug, cluster).with_topic(topic).with_timings(timings);
+        match settings.preloaded {
+            0 => scenario,
+            count => scenario.with_preload(Preload {
+                partition: self.partition,
+                name: "old".into(),
+                count: count.into(),
+                epoch: LeaderEpoch(0),
+            }),
         }
-        if 0 < settings.preloaded {
-            let records = settings.preloaded;
-            self.line(&format!("preload {partition} name=old records={records} epoch=0"));
-        }
-        let times = PLAN_TIMINGS;
-        for (name, time) in [
-            ("network.delay.ms", times.network_delay),
-            ("replica.lag.time.max.ms", times.replica_lag_time_max),
-            ("replica.fetch.wait.max.ms", times.replica_fetch_wait_max),
-            ("replica.fetch.backoff.ms", times.replica_fetch_backoff),
-            (
-                "replica.high.watermark.checkpoint.interval.ms",
-                times.high_watermark_checkpoint_interval,
-            ),
-            ("broker.heartbeat.interval.ms", times.heartbeat_interval),
-            ("broker.session.timeout.ms", times.session_timeout),
-            ("request.timeout.ms", times.request_timeout),
-            ("delivery.timeout.ms", times.request_timeout),
-            ("boot.ms", times.boot),
-            ("restart.pause.ms", times.restart_pause),
-        ] {
-            self.line(&format!("set {name}={time}"));
-        }
-        self.line("");
     }
 
     fn action(&mut self, action: &PlanAction) {
         match action {
             PlanAction::Wait(time) => self.wait(*time),
-            PlanAction::Do(deed) => self.deed(*deed),
+            PlanAction::Do(instruction) => self.command(*instruction),
             PlanAction::Until(sign) => self.until(sign),
         }
     }
 
     fn wait(&mut self, time: Millis) {
-        self.line(&format!("wait {time}ms"));
+        self.actions.push(Action::Wait(time));
     }
 
-    fn produce(&mut self, name: &str, how: &str) {
-        let acks = self.kafka.settings().acks.name();
-        let to = if self.kafka.has_operator() { " to t-1" } else { "" };
-        self.line(&format!("produce {name}{to} acks={acks} {how}"));
+    fn expect(&mut self, condition: Condition) {
+        self.actions.push(Action::Expect(condition));
     }
 
-    fn deed(&mut self, deed: Instruction) {
-        match deed {
-            Instruction::Produce(number, BrokerId(leader)) => {
-                self.produce(&format!("r{number}"), &format!("at {leader}"));
+    fn produce(&self, name: &str) -> Produce {
+        Produce { acks: self.kafka.settings().acks, ..Produce::new(name, self.partition) }
+    }
+
+    fn command(&mut self, instruction: Instruction) {
+        let partition = self.partition;
+        self.actions.push(Action::Command(match instruction {
+            Instruction::Produce(number, leader) => Command::Produce(Produce {
+                at: Some(leader),
+                ..self.produce(&format!("r{number}"))
+            }),
+            Instruction::Consume => Command::consume_from(partition, Offset::ZERO),
+            Instruction::Cut(a, b) => Command::CutLink(node(a), node(b)),
+            Instruction::Mend(a, b) => Command::HealLink(node(a), node(b)),
+            Instruction::Stop(broker, ProcessEnd::Clean) => Command::Stop(broker, Stop::Clean),
+            Instruction::Stop(broker, ProcessEnd::Crash) => Command::Stop(broker, Stop::Crash),
+            Instruction::Stop(broker, ProcessEnd::PowerCut) => {
+                Command::Stop(broker, Stop::PowerCut)
             }
-            Instruction::Consume => {
-                let topic = if self.kafka.has_operator() { "t-1" } else { "t" };
-                self.line(&format!("consume {topic} from 0"));
-            }
-            Instruction::Cut(a, b) => self.line(&format!("cut {} {}", party(a), party(b))),
-            Instruction::Mend(a, b) => self.line(&format!("heal {} {}", party(a), party(b))),
-            Instruction::Stop(BrokerId(broker), ending) => {
-                let ending = match ending {
-                    ProcessEnd::Clean => "clean",
-                    ProcessEnd::Crash => "crash",
-                    ProcessEnd::PowerCut => "power-cut",
-                };
-                self.line(&format!("stop {broker} {ending}"));
-            }
-            Instruction::Start(BrokerId(broker)) => self.line(&format!("start {broker}")),
-            Instruction::PreferredElection => {
-                self.line(&format!("elect preferred {}", self.partition()));
-            }
+            Instruction::Start(broker) => Command::Start(broker),
+            Instruction::PreferredElection => Command::Elect(partition, Election::Preferred),
+            // A topic is named by its first partition.
             Instruction::SetMinInsyncReplicas(value) => {
-                self.line(&format!("set t min.insync.replicas={value}"));
+                Command::SetMinInsyncReplicas(PartitionId(0), value)
             }
-            Instruction::Reassign(target) => {
-                self.line(&format!("reassign {} = {target}", self.partition()));
-            }
-            Instruction::CancelReassignment => {
-                self.line(&format!("cancel reassignment {}", self.partition()));
-            }
-        }
+            Instruction::Reassign(target) => Command::Reassign(partition, target.replicas()),
+            Instruction::CancelReassignment => Command::CancelReassignment(partition),
+        }));
     }
 
     fn until(&mut self, sign: &Sign) {
-        let condition = match sign {
-            Sign::LogEnd(BrokerId(broker), end) => format!("{} {broker} = {end}", self.of("leo")),
-            Sign::HighWatermark(BrokerId(broker), offset) => {
-                format!("{} {broker} = {offset}", self.of("hw"))
+        let partition = self.partition;
+        let condition = match *sign {
+            Sign::LogEnd(broker, end) => Condition::is(Claim::Leo(partition, broker, end)),
+            Sign::HighWatermark(broker, at) => Condition::is(Claim::Hw(partition, broker, at)),
+            Sign::Epochs(broker, ref entries) => {
+                let entry = |it: &EpochEntry| ExpectedEpoch { epoch: it.epoch, start: it.start };
+                Condition::is(Claim::Epochs(partition, broker, entries.iter().map(entry).collect()))
             }
-            Sign::Epochs(BrokerId(broker), entries) => {
-                let entries: Vec<String> = entries
-                    .iter()
-                    .map(|entry| format!("{}:{}", entry.epoch, entry.start))
-                    .collect();
-                let entries =
-                    if entries.is_empty() { "none".to_owned() } else { entries.join(" ") };
-                format!("{} {broker} = {entries}", self.of("epochs"))
+            Sign::Settled(broker) => Condition::is(Claim::Fetching(partition, broker)),
+            Sign::OutOfIsr(broker) => not(Claim::IsrHas(partition, broker)),
+            Sign::Fenced(broker) => Condition::is(Claim::Fenced(broker)),
+            Sign::InUse(broker) => {
+                self.actions.push(Action::Until(Condition::is(Claim::Up(broker))));
+                not(Claim::Fenced(broker))
             }
-            Sign::Settled(BrokerId(broker)) => format!("{} {broker}", self.of("fetching")),
-            Sign::OutOfIsr(BrokerId(broker)) => format!("not {} has {broker}", self.of("isr")),
-            Sign::Fenced(BrokerId(broker)) => format!("fenced {broker}"),
-            Sign::InUse(BrokerId(broker)) => {
-                self.line(&format!("until up {broker}"));
-                format!("not fenced {broker}")
-            }
-            Sign::Down(BrokerId(broker)) => format!("down {broker}"),
+            Sign::Down(broker) => Condition::is(Claim::Down(broker)),
         };
-        self.line(&format!("until {condition}"));
+        self.actions.push(Action::Until(condition));
     }
 
     /// What shows that the question's answer is yes.
     fn ending(&mut self, end: &World) {
         match self.kafka.question() {
             Forbidden::AckedRecordLost => self.lost_records(end),
-            Forbidden::ConsumedRecordLost => self.line("expect not verdicts = 0"),
+            Forbidden::ConsumedRecordLost => self.expect(not(Claim::Verdicts(0))),
             Forbidden::Diverged => {
-                // Copies are compared when a follower fetches.
-                self.mend_links(end);
+                // Replicas are compared when a follower fetches.
+                self.heal_links(end);
                 self.wait(2 * PLAN_TIMINGS.replica_fetch_wait_max);
-                self.line(&format!("expect {}", self.of("diverged")));
+                self.expect(Condition::is(Claim::Diverged(self.partition)));
             }
             Forbidden::HighWatermarkWentBack => {
                 if let Some(leader) = end.acting_leader() {
-                    let high_watermark = leader.log.high_watermark();
-                    let (hw, leader) = (self.of("hw"), leader.broker.0);
-                    self.line(&format!("expect {hw} {leader} = {high_watermark}"));
+                    let claim =
+                        Claim::Hw(self.partition, leader.broker, leader.log.high_watermark());
+                    self.expect(Condition::is(claim));
                 }
             }
             Forbidden::WriteBlocked => self.probe(end),
@@ -217,50 +196,59 @@ impl Script<'_> {
         let lost = end.acting_leader().map(|leader| self.kafka.lost_at(end, leader));
         let lost = lost.unwrap_or_default();
         for number in &lost {
-            self.line(&format!("expect lost r{number}"));
+            self.expect(Condition::is(Claim::Lost(record(&format!("r{number}")))));
         }
         if lost.is_empty() {
-            self.line("expect not verdicts = 0");
+            self.expect(not(Claim::Verdicts(0)));
         }
     }
 
-    fn mend_links(&mut self, end: &World) {
+    fn heal_links(&mut self, end: &World) {
         let brokers: Vec<BrokerId> = end.brokers().collect();
         for (number, broker) in brokers.iter().enumerate() {
             for other in &brokers[number + 1..] {
-                self.deed(Instruction::Mend(Party::Broker(*broker), Party::Broker(*other)));
+                self.command(Instruction::Mend(Party::Broker(*broker), Party::Broker(*other)));
             }
         }
     }
 
-    /// Mends the links to the controller and starts what is down when every session has run out.
+    /// Heals the links to the controller, and starts what is down when every session has expired.
     fn repair(&mut self, end: &World) {
         for broker in
             end.brokers().filter(|id| end.contact(*id) == Some(ControllerContact::Isolated))
         {
-            self.deed(Instruction::Mend(Party::Broker(broker), Party::Controller));
+            self.command(Instruction::Mend(Party::Broker(broker), Party::Controller));
         }
         self.wait(2 * PLAN_TIMINGS.session_timeout);
         for broker in end.brokers().filter(|id| !end.runs(*id)) {
-            self.deed(Instruction::Start(broker));
+            self.command(Instruction::Start(broker));
             self.until(&Sign::InUse(broker));
         }
     }
 
-    /// Lets everybody talk to everybody, waits until nothing changes any more, and writes.
+    /// Heals all links, waits until nothing changes any more, and writes.
     fn probe(&mut self, end: &World) {
-        self.mend_links(end);
+        self.heal_links(end);
         self.wait(CALM);
-        // The producer may have to find out first who leads.
-        self.produce("probe", "retries=9");
+        // The producer may have to find the leader first.
+        let probe = Produce { retries: 9, ..self.produce("probe") };
+        self.actions.push(Action::Command(Command::Produce(probe)));
         self.wait(CALM);
-        self.line("expect not acked probe");
+        self.expect(not(Claim::Acked(record("probe"))));
     }
 }
 
-fn party(party: Party) -> String {
+fn not(claim: Claim) -> Condition {
+    Condition { polarity: Polarity::IsNot, claim }
+}
+
+fn record(name: &str) -> RecordRef {
+    RecordRef { batch: name.into(), place: None }
+}
+
+fn node(party: Party) -> Node {
     match party {
-        Party::Broker(BrokerId(broker)) => broker.to_string(),
-        Party::Controller => "controller".to_owned(),
+        Party::Broker(broker) => Node::Broker(broker),
+        Party::Controller => Node::Controller,
     }
 }

@@ -20,7 +20,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("highwater-input", &[]),
     ("highwater-engine", &["highwater-protocol"]),
     ("highwater-phrase", &["highwater-engine", "highwater-protocol", "highwater-words"]),
-    ("highwater-explorer", &["highwater-protocol"]),
+    ("highwater-explorer", &["highwater-engine", "highwater-protocol", "highwater-scenario"]),
     ("highwater-scenario", &["highwater-engine", "highwater-input", "highwater-protocol"]),
     ("highwater-kafka-text", &["highwater-engine", "highwater-input", "highwater-protocol"]),
     ("highwater-scene", &["highwater-engine", "highwater-phrase", "highwater-protocol"]),
