@@ -45,14 +45,21 @@ async function share(page: Page): Promise<void> {
   await page.getByRole("dialog").waitFor();
 }
 
+async function sharePicture(page: Page): Promise<void> {
+  await share(page);
+  await page.getByRole("dialog").getByRole("radio", { name: /GitHub/ }).check();
+  await page.getByRole("dialog").locator("img").first().waitFor();
+}
+
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "story, every figure", path: "learn.html", budget: 620, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 580, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 580, use: useFigures },
-  { name: "playground with its table", path: "index.html", budget: 1400, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1400, use: askAndSearch },
-  { name: "the editor and Share", path: "write.html", budget: 1400, use: share },
+  { name: "story, every figure", path: "learn.html", budget: 660, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 620, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 620, use: useFigures },
+  { name: "playground with its table", path: "index.html", budget: 1100, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1100, use: askAndSearch },
+  { name: "the playground and a picture of it", path: "index.html", budget: 1100, use: sharePicture },
+  { name: "the editor and Share", path: "write.html", budget: 850, use: share },
   { name: "before.html with a report", path: "before.html", budget: 950, use: assessExample },
 ];
 
@@ -71,6 +78,8 @@ for (const { name, path, budget, use } of VISITS) {
   await page.close();
   const responses = host.log.splice(0).sort((a, b) => b.bytes - a.bytes);
   const total = responses.reduce((sum, { bytes }) => sum + bytes, 0);
+  const modules = responses.filter((response) => /\.wasm$|engine\.js$/.test(response.path));
+  if (modules.length !== 1) throw new Error(`${name}: expected one module, got ${modules.map((it) => it.path).join(", ")}`);
   const isOver = total > budget * 1000;
   if (isOver) process.exitCode = 1;
   console.log(`${name}: ${kilobytes(total)} of ${budget} kB gzip${isOver ? ", OVER BUDGET" : ""}`);

@@ -10,6 +10,8 @@ import { EMBEDDING_PAGE, Host, type Link } from "./host.ts";
 /** Selectors, matched in the document and in its first figure. */
 interface Target {
   path: string;
+  /** What is waited for, if a page has several rows. */
+  note?: string;
   /** The first picture: a poster, or else the live one. */
   picture: string;
   /** Pressed as soon as it exists. */
@@ -24,11 +26,14 @@ interface Timing {
 }
 
 const FIGURE = { picture: "highwater-figure img, .source img, .picture svg", button: "figure footer .go", effect: ".dots .was, .say .choices" };
+const PLAYGROUND = { path: "workbench.html", picture: ".poster svg, [data-testid=diagram]", button: "[data-testid=step]" };
 const TARGETS: Target[] = [
   { path: "en/index.html", ...FIGURE },
   { path: "ko/two-crashes.html", ...FIGURE },
   { path: EMBEDDING_PAGE, ...FIGURE },
-  { path: "workbench.html", picture: ".poster svg, [data-testid=stage], [data-testid=diagram]", button: "[data-testid=step]", effect: "[data-testid=scrubber]" },
+  { ...PLAYGROUND, effect: "[data-testid=scrubber]" },
+  { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff]" },
+  { path: "write.html", picture: ".cm-content", button: ".cm-content", effect: ".picture svg" },
   { path: "before.html", picture: "form", button: "#example", effect: "#answer h2" },
 ];
 const LINKS: Link[] = [{ megabits: 1.6, latencyMs: 150 }, { megabits: 20, latencyMs: 20 }];
@@ -89,7 +94,7 @@ for (const target of TARGETS) {
       const [before, after] = timings.map((samples) => median(samples.map((sample) => sample[key])));
       return `${before} → ${after} ms (${(after / before).toFixed(2)}×)`;
     });
-    console.log(`| ${target.path} | ${link.megabits} | ${cells.join(" | ")} |`);
+    console.log(`| ${target.path}${target.note ?? ""} | ${link.megabits} | ${cells.join(" | ")} |`);
   }
 }
 await browser.close();

@@ -129,12 +129,11 @@ fn a_schedule_is_written_in_the_scenario_language() {
     let (_, found) = answer("rf 2\nfaults 2", 10_000);
     let SearchAnswer::Violated(found) = found else { panic!("{found:?}") };
     let text = found.scenario.expect("it can be played");
-    let head = "scenario found-acked-record-lost\n\
-                cluster brokers=2 generation=strict\n\
-                topic t rf=2 min.insync.replicas=2 unclean.leader.election.enable=false\n\
-                preload t-0 name=old records=1 epoch=0\n\
-                set network.delay.ms=1\n";
+    let head = "scenario found-acked-record-lost\n\ncluster brokers=2 generation=strict\nset network.delay.ms=1\n";
     assert!(text.starts_with(head), "{text}");
+    let topic = "topic t partitions=1 rf=2 min.insync.replicas=2 unclean.leader.election.enable=false\n\
+                 preload t-0 name=old records=1 epoch=0\n";
+    assert!(text.contains(topic), "{text}");
     let end = "
 say en \"4. clean-stop 0\"
 stop 0 clean

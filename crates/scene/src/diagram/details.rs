@@ -205,7 +205,7 @@ fn epoch_cache(
         }
         let bar = Box4 { x: x + 3, y: log.y - 5, w: (end - x - 6).max(8), h: 3 };
         shapes.push(rect([Style::Epoch, hue(row.epoch, lane.first_epoch)], bar, 1));
-        let wordings = [entry(row), format!("{}: {}", row.epoch, row.span.from)];
+        let wordings = [entry(row), caption::epoch(lang, row.epoch), format!("e{}", row.epoch)];
         let line = Line::first(&wordings, Style::Note, next.unwrap_or(log.right()) - bar.x);
         shapes.extend(line.map(|line| line.at(bar.x, log.y - EPOCH_CACHE + 5)));
     }

@@ -123,7 +123,14 @@ pub(super) fn preferred_height(diagram: &Diagram<'_>) -> i32 {
     let strips = tall.size.height - frame.centre.h;
     let panels = diagram.panels().len() as i32 * PANEL;
     let row = if diagram.is_detailed { least_row(diagram, frame.card.w) } else { ROW_PREFERRED };
-    strips + panels + headings_height(diagram) + LINE + FOOTER + row_count(diagram) * row
+    let footer = if diagram.is_detailed && !needs_footer(diagram) { 0 } else { FOOTER };
+    strips + panels + headings_height(diagram) + LINE + footer + row_count(diagram) * row
+}
+
+/// Whether the last line has more than a legend.
+fn needs_footer(diagram: &Diagram<'_>) -> bool {
+    let has_guide = diagram.scene.partitions.iter().any(|partition| partition.guide.is_some());
+    diagram.subject.is_unreleased || (diagram.is_detailed && has_guide)
 }
 
 /// The size of a detailed diagram: the given one, enlarged until every replica has room.
@@ -266,9 +273,13 @@ impl Frame {
         room -= panels * PANEL;
         let has_axis = diagram.is_detailed || room - LINE >= rows * (least + 4);
         room -= if has_axis { LINE } else { 0 };
-        let has_footer = room - FOOTER >= rows * if diagram.subject.flush { 38 } else { 56 }
-            || diagram.is_detailed
-            || diagram.subject.is_unreleased
+        let comfortable = match (diagram.is_detailed, diagram.subject.flush) {
+            (true, _) => least,
+            (false, true) => 38,
+            (false, false) => 56,
+        };
+        let has_footer = room - FOOTER >= rows * comfortable
+            || needs_footer(diagram)
             || room < rows * least
             || self.partitions < scene.partitions.len();
         room -= if has_footer { FOOTER } else { 0 };
