@@ -57,3 +57,29 @@ impl FetchReply {
         }
     }
 }
+
+/// How many records a fetch gets that has room for `limit`: the whole batches that fit, or the first batch if
+/// none does. `splits_batch` says whether a response of so many records would end inside a batch.
+/// Source: `LogSegment.read` with `minOneMessage` (KIP-74), `UnifiedLog.trimInvalidBytes`.
+#[doc(hidden)]
+#[must_use]
+pub fn whole_batches(limit: u32, splits_batch: impl Fn(u32) -> bool) -> u32 {
+    if limit == 0 {
+        return 0;
+    }
+    let mut counts = (1..=limit).rev().chain(limit..u32::MAX);
+    counts.find(|count| !splits_batch(*count)).unwrap_or(limit)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::whole_batches;
+
+    #[test]
+    fn a_fetch_gets_whole_batches_and_at_least_one() {
+        // Batches of three and of two records.
+        let splits_batch = |count| [1, 2, 4].contains(&count);
+        let counts = [0, 1, 2, 3, 4, 5, 9].map(|limit| whole_batches(limit, splits_batch));
+        assert_eq!(counts, [0, 3, 3, 3, 3, 5, 9]);
+    }
+}

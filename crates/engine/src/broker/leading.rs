@@ -145,7 +145,7 @@ impl Broker {
         turn: &mut Turn<'_>,
     ) -> FetchReply {
         let (leader, follower) = (self.id, request.replica);
-        let (limit, generation) = (self.fetch_limit(partition, follower, turn), turn.generation());
+        let (limit, generation) = (self.fetch_limit(partition, request, turn), turn.generation());
         let standing = self.image.standing(follower);
         let Some(replica) = self.replica_mut(partition) else {
             return FetchReply::Error(ErrorCode::NotLeaderOrFollower);

@@ -1,6 +1,6 @@
-//! Applies a follower's replication quota to the responses that it gets.
+//! Limits the responses that a follower gets, by its replication quota and to whole batches.
 
-use highwater_protocol::fetch::FetchReply;
+use highwater_protocol::fetch::{FetchReply, FetchRequest, whole_batches};
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerId, PartitionId};
 
@@ -10,12 +10,23 @@ use crate::turn::Turn;
 
 impl Broker {
     /// The most records of a partition that a follower may fetch now.
+    ///
+    /// Only sequence numbers tie the records of a write together. Others count as batches of one record.
     pub(super) fn fetch_limit(
         &self,
         partition: PartitionId,
-        follower: BrokerId,
+        request: &FetchRequest,
         turn: &Turn<'_>,
     ) -> u32 {
+        let log = self.replica(partition).map(|replica| &replica.log);
+        whole_batches(self.room(partition, request.replica, turn), |count| {
+            let next = log.and_then(|log| log.entry(request.offset.plus(count)));
+            next.and_then(|entry| turn.ledger.batch_of(entry.record))
+                .is_some_and(|(id, place)| 0 < place && turn.ledger.batch(id).numbered.is_some())
+        })
+    }
+
+    fn room(&self, partition: PartitionId, follower: BrokerId, turn: &Turn<'_>) -> u32 {
         let most = turn.config.fetch_records_max;
         let Some(quota) = turn.hosts.quotas.get(&follower) else { return most };
         let leadership = self.replica(partition).and_then(Replica::leadership);

@@ -182,7 +182,7 @@ impl Broker {
     fn reread(&self, parked: &ParkedFetch, turn: &mut Turn<'_>) -> Vec<FetchAnswerPart> {
         let mut answers = turn.buffers.responses.take();
         for (id, request) in &parked.requests {
-            let limit = self.fetch_limit(*id, parked.follower, turn);
+            let limit = self.fetch_limit(*id, request, turn);
             let reply = match self.replica(*id) {
                 Some(replica) => replica.answer_fetch(request, limit, turn.generation()),
                 None => FetchReply::Error(ErrorCode::NotLeaderOrFollower),
