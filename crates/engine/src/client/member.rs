@@ -347,6 +347,10 @@ impl GroupConsumer {
 
     /// Does what a timer is for.
     pub(crate) fn fire(&mut self, timer: ClientTimer, turn: &mut Turn<'_>) {
+        // A process that has ended asks for no metadata: the next one would wait for that response.
+        if !self.has_process() {
+            return;
+        }
         match timer {
             ClientTimer::BrokerGone(broker) => self.metadata.disconnected(broker, &|_| 1, turn),
             ClientTimer::RefreshMetadata => self.metadata.ask(&|_| 1, turn),
