@@ -90,6 +90,12 @@ impl Cluster {
                 }
             }
             (Process::Running | Process::ShuttingDown, _) | (_, Message::RegisterAnswer(_)) => {
+                if process == Process::Starting
+                    && matches!(message, Message::RegisterAnswer(Ok(_)))
+                    && self.has_missed_metadata(to)
+                {
+                    self.effects.publish_to(to);
+                }
                 let (mut turn, mut nodes) = self.turn(Node::Broker(to));
                 if let Some(broker) = nodes.broker(to) {
                     broker.handle(from, message, &mut turn);
@@ -98,6 +104,21 @@ impl Cluster {
             }
             (Process::Starting | Process::Down(_), _) => self.refuse(from, to, &message),
         }
+    }
+
+    /// Whether the controller has written records since it answered a registration, and will not send them. Usually
+    /// they follow when it unfences the broker, but after a restart that it has not noticed the broker is not fenced.
+    fn has_missed_metadata(&self, id: BrokerId) -> bool {
+        let image = self.controller.controller.image();
+        let is_newest = |sent: &InFlight| match &sent.message {
+            Message::MetadataRecords(update) if sent.to == Node::Broker(id) => {
+                update.since + update.records.len() as u32 == image.offset
+            }
+            _ => false,
+        };
+        self.generation().uses_zookeeper()
+            && image.brokers.get(id).is_some_and(|known| !known.fenced)
+            && !self.network.undelivered().any(is_newest)
     }
 
     /// Whether a broker epoch was given to an earlier process, whose connection has closed since.
