@@ -373,6 +373,9 @@ impl Cluster {
             broker.parked_consumers.retain(|request| request.member.0.is_some());
         }
         self.network.lose_all_of(Node::Consumer);
+        for (_, waiting) in self.backlog.iter_mut() {
+            waiting.messages.retain(|it| it.from != Node::Consumer);
+        }
         let reaches = |broker: &&Broker| self.network.reaches(Node::Consumer, broker.id);
         let home = self.brokers.iter().find(reaches).map(|broker| &*broker.image);
         self.reader = ConsumerClient::start(partition, from, isolation, home);
