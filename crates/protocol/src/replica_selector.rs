@@ -4,7 +4,7 @@ use crate::control::{Brokers, RackId};
 use crate::ids::{BrokerId, Offset};
 use crate::replica::Replica;
 
-/// The follower that a leader sends a consumer to: the most caught-up ISR member in the consumer's rack that has reached
+/// The follower that a leader sends a consumer to: the most caught-up ISR member in the consumer's rack whose log spans
 /// its offset. `None` if there is none, or the leader is in that rack itself.
 ///
 /// Source: `ReplicaManager.findPreferredReadReplica`, `RackAwareReplicaSelector`.
@@ -20,7 +20,8 @@ pub fn preferred_read_replica(
     let candidates = leadership.remotes.iter().filter(|remote| {
         is_in_rack(remote.id)
             && leadership.isr.committed().contains(remote.id)
-            && remote.log_end.is_some_and(|end| (leader.log.start()..=end).contains(&offset))
+            && remote.log_start.is_some_and(|start| start <= offset)
+            && remote.log_end.is_some_and(|end| offset <= end)
     });
     candidates.max_by_key(|remote| remote.log_end).map(|remote| remote.id)
 }
