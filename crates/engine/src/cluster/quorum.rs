@@ -354,7 +354,7 @@ impl Cluster {
             if is_content {
                 node.due = None;
             } else if node.due.is_none() || node.waits_as != waits_as {
-                let due = self.now + voter.patience();
+                let due = self.now + voter.patience_on(2 * self.config.timings.network_delay);
                 (node.due, node.waits_as) = (Some(due), waits_as);
                 self.effects.timer(due, Timer::Voter(voter.id));
             }

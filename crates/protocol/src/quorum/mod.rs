@@ -26,6 +26,7 @@
 
 mod letters;
 mod role;
+mod timeouts;
 mod voters;
 
 pub use letters::{Ballot, Letter, Letters, Says};
@@ -108,24 +109,6 @@ impl Voter {
     #[must_use]
     pub fn is_active(&self) -> bool {
         matches!(self.role, VoterRole::Leader { start, .. } if start < self.log.high_watermark())
-    }
-
-    /// How long it waits until [`Voter::time_out`], if nothing that it hopes for happens before. Kafka draws most of these
-    /// times at random; here they are spread evenly, so that no two voters have the same.
-    #[must_use]
-    pub fn patience(&self) -> Millis {
-        let (count, epoch) = (self.voters.ids().len() as u32, self.epoch.0);
-        // Ids have gaps once a voter was removed, so a voter's rank counts.
-        let rank = self.voters.ids().iter().position(|id| id == self.id);
-        let number = rank.map_or(u32::from(self.id.0), |rank| rank as u32 + 1);
-        let place = (number + epoch) % count.max(1);
-        let spread = ELECTION_TIMEOUT * Millis::from(place) / Millis::from(count.max(1));
-        match self.role {
-            VoterRole::Leader { .. } => FETCH_TIMEOUT * 3 / 2,
-            // Its last fetch was answered up to half a second ago.
-            VoterRole::Follower { .. } => FETCH_TIMEOUT - spread / 2,
-            _ => ELECTION_TIMEOUT + spread,
-        }
     }
 
     /// It has waited long enough: for a leader, for votes, or as a leader for the others.
