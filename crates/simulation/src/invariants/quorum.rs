@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use highwater_engine::{Cluster, Event, Fact};
 use highwater_protocol::log::Entry;
 use highwater_protocol::quorum::{VoterRole, VoterSet, is_majority};
-use highwater_protocol::{BrokerId, LeaderEpoch};
+use highwater_protocol::{BrokerId, BrokerSet, LeaderEpoch};
 
 use crate::failure::{Checked, ensure};
 
@@ -13,6 +13,9 @@ use crate::failure::{Checked, ensure};
 pub(super) struct Quorum {
     /// The metadata records that any controller has seen committed.
     committed: Vec<Entry>,
+    /// The voters that committed the last of them. A change of voters counts as soon as it is in the leader's log.
+    /// Source: `LeaderState.updateLocalState`.
+    electorate: Option<BrokerSet>,
     /// Who led in each epoch, even if no other controller has heard of it.
     leaders: BTreeMap<LeaderEpoch, BrokerId>,
     has_replaced_disk: bool,
@@ -26,7 +29,12 @@ impl Quorum {
             let common = committed.len().min(self.committed.len());
             let agrees = committed[..common] == self.committed[..common];
             ensure!(agrees, QuorumAgreement, "c{} has committed other records", voter.id.0);
-            self.committed.extend_from_slice(&committed[common..]);
+            if common < committed.len() {
+                self.committed.extend_from_slice(&committed[common..]);
+                let mut newest_first = voter.log.entries().iter().rev();
+                let changed = newest_first.find_map(|it| VoterSet::named_by(it.record));
+                self.electorate = Some(changed.map_or(voter.founders, VoterSet::ids));
+            }
             if matches!(voter.role, VoterRole::Leader { .. }) {
                 let first = *self.leaders.entry(voter.epoch).or_insert(voter.id);
                 ensure!(first == voter.id, QuorumAgreement, "two leaders in epoch {}", voter.epoch);
@@ -35,11 +43,13 @@ impl Quorum {
         // The next leader needs the vote of a controller that has them. A replaced disk takes its copy away.
         self.has_replaced_disk |=
             events.iter().any(|event| matches!(event.fact, Fact::ControllerEmptied { .. }));
-        let founders = voters().next().map(|voter| voter.founders);
-        let Some(founders) = founders.filter(|_| !self.has_replaced_disk) else { return Ok(()) };
-        let changed = self.committed.iter().rev().find_map(|it| VoterSet::named_by(it.record));
-        let holders = voters().filter(|it| it.log.entries().starts_with(&self.committed));
-        let is_kept = is_majority(holders.count(), changed.map_or(founders, VoterSet::ids));
+        let Some(electorate) = self.electorate.filter(|_| !self.has_replaced_disk) else {
+            return Ok(());
+        };
+        let holders = voters().filter(|it| {
+            electorate.contains(it.id) && it.log.entries().starts_with(&self.committed)
+        });
+        let is_kept = is_majority(holders.count(), electorate);
         ensure!(is_kept, QuorumAgreement, "committed metadata is not on a majority");
         Ok(())
     }

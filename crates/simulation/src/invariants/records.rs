@@ -7,7 +7,7 @@ use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Event, Fact};
 use highwater_protocol::produce::Acks;
 use highwater_protocol::producer_state::NumberedBatch;
-use highwater_protocol::{Generation, Offset};
+use highwater_protocol::{Generation, LeaderEpoch, Offset};
 
 use super::Invariants;
 use crate::exceptions;
@@ -45,14 +45,16 @@ pub(super) fn check_verdict(run: &Invariants, cluster: &Cluster, event: &Event) 
 
 #[derive(Default)]
 pub(super) struct Records {
-    /// Where each idempotent batch was appended, and with which producer epoch and sequence numbers.
-    appends: BTreeMap<BatchId, Vec<(Offset, NumberedBatch)>>,
+    /// Where each idempotent batch was appended, in which leader epoch, and with which producer epoch and sequence numbers.
+    appends: BTreeMap<BatchId, Vec<(Offset, LeaderEpoch, NumberedBatch)>>,
 }
 
 impl Records {
     /// Fails when a leader appends an idempotent batch that its log already has.
     pub(super) fn check(&mut self, cluster: &Cluster, event: &Event) -> Checked {
-        let Fact::Appended { batch: id, broker, first, .. } = event.fact else { return Ok(()) };
+        let Fact::Appended { batch: id, broker, first, epoch, .. } = event.fact else {
+            return Ok(());
+        };
         let batch = cluster.ledger().batch(id);
         let (Some(numbers), Some(replica)) =
             (batch.numbered, cluster.replica(broker, batch.partition))
@@ -60,12 +62,15 @@ impl Records {
             return Ok(());
         };
         let appends = self.appends.entry(id).or_default();
-        let is_repeated = appends.iter().any(|(offset, earlier)| {
-            let is_in_log = replica.log.entry(*offset).is_some_and(|it| it.record == batch.first);
+        let is_repeated = appends.iter().any(|(offset, epoch, earlier)| {
+            let is_in_log = replica
+                .log
+                .entry(*offset)
+                .is_some_and(|it| (it.record, it.epoch) == (batch.first, *epoch));
             *offset < first && is_in_log && !exceptions::is_renumbered(*earlier, numbers)
         });
         ensure!(!is_repeated, NoDuplicate, "{} is appended again as {numbers:?}", batch.name);
-        appends.push((first, numbers));
+        appends.push((first, epoch, numbers));
         Ok(())
     }
 }
