@@ -26,13 +26,14 @@ pub struct EpochEnd {
 /// How a cache treats an entry that contradicts what it holds.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum AssignRule {
-    /// The new entry is ignored unless both fields grow (0.11 to 2.0.0).
+    /// The new entry is ignored unless its epoch grows and its offset does not fall (0.11 to 2.0.0).
     OnlyGrowing,
     /// Contradicting entries are removed, then the new one is put (KAFKA-7415, 2.0.1).
     ReplaceConflicting,
 }
 
-/// The cache: entries strictly increasing in epoch and in start offset.
+/// The cache: entries strictly increasing in epoch and in start offset. Under [`AssignRule::OnlyGrowing`], an epoch
+/// without records has the same start as the next.
 /// Source: `LeaderEpochFileCache`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct EpochCache {
@@ -64,8 +65,10 @@ impl EpochCache {
             if latest.epoch == epoch && latest.start <= start {
                 return;
             }
-            let grows = latest.epoch < epoch && latest.start < start;
-            if rule == AssignRule::OnlyGrowing && !grows {
+            if rule == AssignRule::OnlyGrowing {
+                if latest.epoch < epoch && latest.start <= start {
+                    self.entries.push(EpochEntry { epoch, start });
+                }
                 return;
             }
         }

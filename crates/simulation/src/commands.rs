@@ -6,7 +6,7 @@ use highwater_engine::application::{ApplicationCommand as App, RetentionLimit};
 use highwater_engine::command::{Election, Produce, ProducerCommand as Producer};
 use highwater_engine::host::HostAction as Host;
 use highwater_engine::idempotence::Idempotence;
-use highwater_engine::{Command as C, Stop};
+use highwater_engine::{Command as C, Node, Stop};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
@@ -37,8 +37,29 @@ pub(crate) struct Kind {
     pub(crate) family: Family,
     /// How often it is chosen, relative to the others.
     pub(crate) weight: usize,
-    pub(crate) choose: fn(&mut Arguments<'_>) -> C,
+    pub(crate) choose: Choose,
 }
+
+/// Chooses the arguments of a command.
+pub(crate) type Choose = fn(&mut Arguments<'_>) -> C;
+
+/// The commands of [`Faults::Failovers`](crate::Faults::Failovers), with their weights.
+pub(crate) const FAILOVERS: &[(usize, Choose)] = &[
+    (6, |a| C::Produce(Produce { count: 1, ..a.produce() })),
+    (4, |a| C::Reassign(a.partition(), a.all_brokers())),
+    (6, |a| C::Elect(a.partition(), Election::Preferred)),
+    (2, |a| C::CutLink(Node::Broker(a.broker()), Node::Broker(a.broker()))),
+    (1, |a| {
+        let (from, to) = a.link();
+        C::CutLink(from, to)
+    }),
+    (2, |a| {
+        let (from, to) = a.cut_link();
+        C::HealLink(from, to)
+    }),
+    (1, |a| C::Restart(a.broker(), a.stop())),
+    (2, |a| C::Start(a.broker())),
+];
 
 /// Makes the table, and a `match` without a wildcard: a new command does not compile until it has a row.
 macro_rules! kinds {

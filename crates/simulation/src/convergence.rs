@@ -1,19 +1,19 @@
 //! What a cluster has to reach once its faults are repaired.
 
-use highwater_engine::command::{Produce, RecordKey};
+use highwater_engine::command::{Election, Produce, RecordKey};
 use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::reconcile::Discrepancy;
 use highwater_engine::{Cluster, Command, PartitionId};
-use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
+use highwater_protocol::{BrokerId, RecordId};
 use highwater_scenario::outcome::user_partitions;
 
-use crate::exceptions;
 use crate::failure::{Checked, Failure, Property, ensure};
-use crate::invariants::is_at_least_once;
+use crate::invariants::{first_undone, is_at_least_once};
+use crate::preconditions;
 use crate::repair;
 use crate::run::Run;
 use crate::topics::{is_compacted, topic_of};
@@ -27,12 +27,13 @@ const LAST_WRITE: &str = "last";
 /// Waits for the replicas, then writes to every partition and waits for the clients.
 pub(crate) fn check(run: &mut Run) -> Checked {
     let recovered = eventually(run, replicas_have_recovered)?;
-    if exceptions::quorum_cannot_recover(&run.cluster)
-        || exceptions::has_leader_outside_replicas(&run.cluster)
-    {
+    if !preconditions::quorum_can_elect(&run.cluster) {
         return Ok(());
     }
     recovered?;
+    if run.invariants.is_durable() && !run.invariants.requires(Property::NoDivergence) {
+        elect_differing_replicas(run)?;
+    }
     if run.cluster.consumer().is_none() {
         let from = StartAt::Edge(LogEdge::Earliest);
         run.submit(&Command::Consume(PartitionId(0), from, Isolation::ReadUncommitted))?;
@@ -139,9 +140,7 @@ fn clients_have_recovered(run: &Run) -> Checked {
         };
         expect(consumer.position >= end, property, format!("consumed >= {end}"))?;
     }
-    for group in
-        cluster.groups().filter(|group| !exceptions::group_may_never_finish(cluster, *group))
-    {
+    for group in cluster.groups().filter(|group| preconditions::group_can_finish(cluster, *group)) {
         let prefix = group.name().as_ref().map(|name| format!("group {name} ")).unwrap_or_default();
         for id in group.partitions() {
             let name = cluster.config().partition_name(id);
@@ -149,12 +148,12 @@ fn clients_have_recovered(run: &Run) -> Checked {
             let has_read = progress.is_some_and(|it| it.position == it.end);
             expect(has_read, property, format!("{prefix}unread {name} = 0"))?;
             let has_processed = !is_at_least_once(&run.invariants, cluster, group)
-                || group.undone(id).next().is_none();
+                || first_undone(&run.invariants, group, id).is_none();
             expect(has_processed, Property::AtLeastOnce, format!("{prefix}undone {name} = none"))?;
         }
     }
     let may_be_busy =
-        cluster.groups().any(|group| exceptions::group_may_never_finish(cluster, group));
+        cluster.groups().any(|group| !preconditions::group_can_finish(cluster, group));
     expect(may_be_busy || cluster.is_quiet(), property, "quiet".to_owned())
 }
 
@@ -162,7 +161,6 @@ fn clients_have_recovered(run: &Run) -> Checked {
 fn nothing_is_missing(run: &Run) -> Checked {
     let (cluster, ledger) = (&run.cluster, run.cluster.ledger());
     for id in cluster.partitions() {
-        let Some(leader) = cluster.acting_leader(id) else { continue };
         let name = cluster.config().partition_name(id);
         if run.invariants.is_durable() {
             let needs_all = |record: &RecordId| {
@@ -176,13 +174,38 @@ fn nothing_is_missing(run: &Run) -> Checked {
             )?;
         }
         if run.invariants.requires(Property::NoDivergence) {
-            for replica in cluster.brokers().iter().filter_map(|broker| broker.replica(id)) {
-                let (from, to) = (leader.log.start().max(replica.log.start()), leader.log.end());
-                let mut pairs = leader.log.range(from, to).iter().zip(replica.log.range(from, to));
-                let agrees = pairs.all(|(ours, theirs)| ours.agrees_with(*theirs));
-                ensure!(agrees, NoDivergence, "{name} differs on {:?}", replica.broker);
-            }
+            let differing = differing_replica(cluster, id);
+            ensure!(differing.is_none(), NoDivergence, "{name} differs on {differing:?}");
         }
+    }
+    Ok(())
+}
+
+/// A replica that has another record than its leader at some offset.
+fn differing_replica(cluster: &Cluster, id: PartitionId) -> Option<BrokerId> {
+    let leader = cluster.acting_leader(id)?;
+    let mut replicas = cluster.brokers().iter().filter_map(|broker| broker.replica(id));
+    let differing = replicas.find(|replica| {
+        let (from, to) = (leader.log.start().max(replica.log.start()), leader.log.end());
+        let mut pairs = leader.log.range(from, to).iter().zip(replica.log.range(from, to));
+        !pairs.all(|(ours, theirs)| ours.agrees_with(*theirs))
+    });
+    differing.map(|replica| replica.broker)
+}
+
+/// Any in-sync replica may be the next leader, so one whose log differs has to lead without a loss too.
+fn elect_differing_replicas(run: &mut Run) -> Checked {
+    for id in run.cluster.partitions().collect::<Vec<_>>() {
+        let (Some(next), Some(partition)) =
+            (differing_replica(&run.cluster, id), run.cluster.registration(id))
+        else {
+            continue;
+        };
+        let mut replicas = partition.replicas.clone();
+        replicas.sort_by_key(|replica| *replica != next);
+        run.submit(&Command::Reassign(id, replicas))?;
+        run.submit(&Command::Elect(id, Election::Preferred))?;
+        run.wait(10_000)?;
     }
     Ok(())
 }

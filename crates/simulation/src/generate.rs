@@ -8,7 +8,7 @@ use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::model::Scenario;
 
-use crate::commands::{Arguments, Family, KINDS};
+use crate::commands::{Arguments, Choose, FAILOVERS, Family, KINDS};
 use crate::failure::catch_panic;
 use crate::random::Random;
 use crate::{run, setup};
@@ -30,6 +30,8 @@ pub enum Faults {
     Any,
     /// None that destroys data: no power cut, new disk or unclean election.
     Survivable,
+    /// Survivable ones that move the leadership of one partition, in quick succession.
+    Failovers,
 }
 
 /// The scenario of a seed, in this generation or in one that the seed chooses.
@@ -38,9 +40,14 @@ pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults
     let chosen =
         random.pick(&[&Generation::ALL[..], &Generation::ALL[3..], &[Generation::Elr]].concat());
     let generation = generation.unwrap_or(chosen);
-    let families = families(&mut random, generation, faults);
-    let mut text =
-        format!("scenario seed-{seed}{}", setup::lines(&mut random, generation, &families));
+    let (families, setup) = if faults == Faults::Failovers {
+        (Vec::new(), setup::one_partition(&mut random, generation))
+    } else {
+        let families = families(&mut random, generation, faults);
+        let setup = setup::lines(&mut random, generation, &families);
+        (families, setup)
+    };
+    let mut text = format!("scenario seed-{seed}{setup}");
     // A `grow` line makes room for the partitions that commands can add.
     let room = if families.contains(&Family::Admin) {
         format!("grow {} to=4", setup::TOPIC)
@@ -50,7 +57,12 @@ pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults
     // Whatever fails here fails again when the text is played, and is reported there.
     let _ = catch_panic(|| {
         let (scenario, cluster) = run::deploy(&format!("{text}{room}"))?;
-        add_commands(&mut text, &mut random, &families, &scenario, cluster);
+        let mix = if faults == Faults::Failovers {
+            Mix::failovers()
+        } else {
+            Mix::of(&mut random, &families)
+        };
+        add_commands(&mut text, &mut random, &mix, &scenario, cluster);
         Ok(())
     });
     text
@@ -79,25 +91,45 @@ fn families(random: &mut Random, generation: Generation, faults: Faults) -> Vec<
     families
 }
 
+/// How the commands of a run are chosen.
+struct Mix {
+    /// Each kind of command, as often as its weight says.
+    choices: Vec<Choose>,
+    pace: &'static [u32],
+    /// Whether most commands wait for the next transition.
+    is_reactive: bool,
+}
+
+impl Mix {
+    fn of(random: &mut Random, families: &[Family]) -> Mix {
+        let mut choices = Vec::new();
+        for family in families {
+            let emphasis = random.pick(&[1, 1, 1, 3]);
+            for kind in KINDS.iter().filter(|kind| kind.family == *family) {
+                choices.extend(std::iter::repeat_n(kind.choose, kind.weight * emphasis));
+            }
+        }
+        Mix { choices, pace: random.pick(&PACES), is_reactive: random.one_in(2) }
+    }
+
+    fn failovers() -> Mix {
+        let choices =
+            FAILOVERS.iter().flat_map(|(weight, choose)| std::iter::repeat_n(*choose, *weight));
+        Mix { choices: choices.collect(), pace: &[0, 30, 60, 400, 1_200], is_reactive: false }
+    }
+}
+
 /// Plays the commands as it chooses them, so that each fits the state that it meets.
 fn add_commands(
     text: &mut String,
     random: &mut Random,
-    families: &[Family],
+    mix: &Mix,
     scenario: &Scenario,
     mut cluster: Cluster,
 ) {
-    let mut kinds = Vec::new();
-    for family in families {
-        let emphasis = random.pick(&[1, 1, 1, 3]);
-        for kind in KINDS.iter().filter(|kind| kind.family == *family) {
-            kinds.extend(std::iter::repeat_n(kind, kind.weight * emphasis));
-        }
-    }
-    let (pace, is_reactive) = (random.pick(&PACES), random.one_in(2));
     let mut transactions: Vec<Rc<str>> = Vec::new();
     for number in 0..random.number(20..=100) {
-        let choose = random.pick(&kinds).choose;
+        let choose = random.pick(&mix.choices);
         let arguments =
             &mut Arguments { random, cluster: &cluster, number, transactions: &transactions };
         let command = choose(arguments);
@@ -114,7 +146,7 @@ fn add_commands(
             transactions.push(name);
         }
         let start = cluster.now();
-        let longest = random.pick(pace);
+        let longest = random.pick(mix.pace);
         if longest == 0 {
             let steps = random.number(0..=6);
             (0..steps).for_each(|_| _ = cluster.step(events));
@@ -124,7 +156,7 @@ fn add_commands(
             continue;
         }
         let mut until = start + Millis::from(random.number(1..=longest));
-        if is_reactive && !random.one_in(4) {
+        if mix.is_reactive && !random.one_in(4) {
             until = next_transition(&cluster).unwrap_or(until) + random.pick(&[0, 1, 10, 10, 20]);
         }
         *text += &format!("wait {}ms\n", until - start);

@@ -11,7 +11,7 @@ use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 
-pub(crate) use groups::is_at_least_once;
+pub(crate) use groups::{first_undone, is_at_least_once};
 
 use crate::commands::{Family, kind_of};
 use crate::failure::{Checked, Property, ensure};

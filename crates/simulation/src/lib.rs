@@ -11,6 +11,7 @@ mod exceptions;
 mod failure;
 mod generate;
 mod invariants;
+mod preconditions;
 mod presentation;
 mod random;
 mod repair;
@@ -31,6 +32,9 @@ use run::Run;
 /// Wording and drawing cost many times more than playing. They are checked for one seed in so many, and for
 /// every run with a new kind of event.
 const PRESENT_EVERY: u64 = 40;
+
+/// One seed in so many plays [`Faults::Failovers`]. Among all commands, several failovers in a row are rare.
+const FAILOVERS_EVERY: u64 = 10;
 
 /// Plays seeds, and keeps track of what they have reached.
 #[derive(Default)]
@@ -70,7 +74,8 @@ impl Simulation {
     /// # Errors
     /// The run, not yet shrunk, if it fails.
     pub fn run(&mut self, seed: u64) -> Result<(), Counterexample> {
-        let run = self.play(&generate::scenario(seed, None, Faults::Any))?;
+        let faults = if seed % FAILOVERS_EVERY == 1 { Faults::Failovers } else { Faults::Any };
+        let run = self.play(&generate::scenario(seed, None, faults))?;
         if seed.is_multiple_of(PRESENT_EVERY) || self.coverage.lacks_any(&run.events) {
             present(&run)?;
         }

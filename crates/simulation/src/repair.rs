@@ -7,8 +7,8 @@ use highwater_engine::{Cluster, Command, Fact, Stop};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::isr::BrokerStanding;
 
-use crate::exceptions;
 use crate::failure::Checked;
+use crate::preconditions;
 use crate::run::Run;
 use crate::topics::topic_of;
 
@@ -94,6 +94,11 @@ fn partition_repairs(run: &Run) -> Vec<Command> {
             if run.invariants.may_lose_records {
                 commands.push(Command::Elect(id, Election::Unclean));
             }
+        } else if let Some(leader) = partition.leader.filter(|it| !partition.replicas.contains(it))
+        {
+            // The last known leader is elected even if it is no longer a replica, and then ignores the partition.
+            // Source: `PartitionChangeBuilder.canElectLastKnownLeader`, `TopicDelta.localChanges`.
+            commands.push(Command::Reassign(id, [&partition.replicas[..], &[leader]].concat()));
         } else if partition.adding.iter().any(|added| partition.removing.contains(added)) {
             // A second reassignment has removed what the first one adds. Kafka never completes that.
             commands.push(Command::CancelReassignment(id));
@@ -106,9 +111,7 @@ fn partition_repairs(run: &Run) -> Vec<Command> {
 
 fn member_repairs(cluster: &Cluster) -> Vec<Command> {
     let mut commands = Vec::new();
-    for group in
-        cluster.groups().filter(|group| !exceptions::group_may_never_finish(cluster, *group))
-    {
+    for group in cluster.groups().filter(|group| preconditions::group_can_finish(cluster, *group)) {
         if !group.members().any(|member| member.is_up) {
             commands.extend(group.members().next().map(|it| Command::StartMember(it.id.consumer)));
         }

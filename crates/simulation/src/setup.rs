@@ -29,6 +29,21 @@ pub(crate) fn lines(random: &mut Random, generation: Generation, families: &[Fam
     setup.text + "\n"
 }
 
+/// The setup lines for one partition with a replica on every broker.
+pub(crate) fn one_partition(random: &mut Random, generation: Generation) -> String {
+    let mut setup = Setup { random, families: &[], text: String::new() };
+    let brokers = setup.random.pick(&[2, 3]);
+    setup.line(format_args!("cluster generation={generation} brokers={brokers}"));
+    setup.timings();
+    setup.line(format_args!("topic {TOPIC} rf={brokers} unclean.leader.election.enable=false"));
+    setup.set("min.insync.replicas", &[1, 2]);
+    setup.line(format_args!("preload {TOPIC}-0 name=old"));
+    if generation.has_transactions() && setup.random.one_in(2) {
+        setup.line("idempotence on");
+    }
+    setup.text + "\n"
+}
+
 struct Setup<'a> {
     random: &'a mut Random,
     families: &'a [Family],

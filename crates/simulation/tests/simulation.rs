@@ -34,7 +34,7 @@ fn outcomes(run: &Timeline) -> Vec<Held> {
 }
 
 /// Finds a bug, checks that the printed scenario is short and reproduces it, and that `kip320` does not have it.
-fn find(generation: Generation, property: Property, faults: Faults) -> Timeline {
+fn find(generation: Generation, property: Property, faults: Faults) -> String {
     let found =
         find_historical_bug(generation, property, faults, 0..5_000).expect("a seed finds it");
     let text = found.to_string();
@@ -44,35 +44,55 @@ fn find(generation: Generation, property: Property, faults: Faults) -> Timeline 
     if let Err(found) = Simulation::default().replay(&fixed) {
         panic!("{found}");
     }
-    let run = play(&text);
-    assert_eq!(outcomes(&run), [Held::No], "{text}");
-    run
+    assert_eq!(outcomes(&play(&text)), [Held::No], "{text}");
+    text
+}
+
+/// How records that were acknowledged with `acks=all` were lost.
+fn losses(run: &Timeline) -> Vec<LostBy> {
+    let verdicts = run.last().verdicts().iter();
+    let lost = verdicts.filter_map(|(_, verdict)| match verdict {
+        Verdict::AckedRecordLost(loss) if loss.acks == Acks::All => Some(loss.by),
+        _ => None,
+    });
+    lost.collect()
+}
+
+/// Plays the script of a run in another generation.
+fn play_in(generation: Generation, text: &str) -> Timeline {
+    let written = text.split_whitespace().find(|word| word.starts_with("generation=")).expect(text);
+    play(&text.replace(written, &format!("generation={generation}")))
 }
 
 #[test]
-fn kafka_0_10_truncates_an_acknowledged_record_although_no_disk_loses_data() {
-    let run = find(Generation::Hw, Property::NoLoss, Faults::Survivable);
-    assert!(run.last().verdicts().iter().any(|(_, verdict)| matches!(
-        verdict,
-        Verdict::AckedRecordLost(loss) if loss.acks == Acks::All && matches!(loss.by, LostBy::Removal(..))
-    )));
+fn kafka_0_10_truncates_an_acknowledged_record_that_kip_101_keeps() {
+    let text = find(Generation::Hw, Property::NoLoss, Faults::Survivable);
+    assert!(matches!(losses(&play(&text))[..], [LostBy::Removal(..), ..]), "{text}");
+    assert_eq!(losses(&play_in(Generation::Kip101, &text)), [], "{text}");
 }
 
 #[test]
 fn kafka_0_10_diverges_although_no_disk_loses_data() {
-    assert!(find(Generation::Hw, Property::NoDivergence, Faults::Survivable).outcome().diverged);
+    let text = find(Generation::Hw, Property::NoDivergence, Faults::Survivable);
+    assert!(play(&text).outcome().diverged, "{text}");
 }
 
+/// After two quick failovers a follower keeps another record than its leader. The leader acknowledges its own to an
+/// idempotent producer's retry, and then the follower is elected.
 #[test]
-fn kafka_0_11_diverges_although_no_disk_loses_data() {
-    assert!(
-        find(Generation::Kip101, Property::NoDivergence, Faults::Survivable).outcome().diverged
-    );
+fn kafka_0_11_diverges_and_loses_an_acknowledged_record_that_kip_279_keeps() {
+    let text = find(Generation::Kip101, Property::NoLoss, Faults::Failovers);
+    let (old, fixed) = (play(&text), play_in(Generation::Kip279, &text));
+    assert!(old.outcome().diverged, "{text}");
+    assert!(matches!(losses(&old)[..], [LostBy::NeverHad(_)]), "{text}");
+    assert!(!fixed.outcome().diverged, "{text}");
+    assert_eq!(losses(&fixed), [], "{text}");
 }
 
 #[test]
 fn kafka_2_0_still_diverges() {
-    assert!(find(Generation::Kip279, Property::NoDivergence, Faults::Any).outcome().diverged);
+    let text = find(Generation::Kip279, Property::NoDivergence, Faults::Failovers);
+    assert!(play(&text).outcome().diverged, "{text}");
 }
 
 #[test]

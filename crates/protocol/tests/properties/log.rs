@@ -97,17 +97,19 @@ fn apply(log: &mut ReplicaLog, op: &LogOp) {
 proptest! {
     #[test]
     fn an_epoch_cache_grows_in_epoch_and_offset(ops in prop::collection::vec(cache_op(), 0..30)) {
-        let mut cache = EpochCache::default();
+        let (mut cache, mut may_repeat_start) = (EpochCache::default(), false);
         for op in ops {
             match op {
                 CacheOp::Assign(epoch, start, rule) => {
+                    may_repeat_start |= rule == AssignRule::OnlyGrowing;
                     cache.assign(LeaderEpoch(epoch), Offset(start), rule);
                 }
                 CacheOp::CutEnd(end) => cache.truncate_from_end(Offset(end)),
                 CacheOp::CutStart(start) => cache.truncate_from_start(Offset(start)),
                 CacheOp::Clear => cache.clear(),
             }
-            prop_assert!(grows(&cache), "{cache:?}");
+            let never_falls = cache.entries().is_sorted_by(|a, b| a.epoch < b.epoch && a.start <= b.start);
+            prop_assert!(grows(&cache) || (may_repeat_start && never_falls), "{cache:?}");
         }
     }
 

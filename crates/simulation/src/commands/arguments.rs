@@ -116,9 +116,15 @@ impl Arguments<'_> {
         self.pick_or(self.cluster.cut_links(), any)
     }
 
-    pub(super) fn replicas(&mut self) -> BrokerList {
+    /// Every broker, in any order.
+    pub(super) fn all_brokers(&mut self) -> BrokerList {
         let mut brokers: BrokerList = self.cluster.brokers().iter().map(|it| it.id).collect();
         self.random.shuffle(&mut brokers);
+        brokers
+    }
+
+    pub(super) fn replicas(&mut self) -> BrokerList {
+        let mut brokers = self.all_brokers();
         brokers.truncate(self.pick(&[1, 2, 2, 3, 3]));
         brokers
     }

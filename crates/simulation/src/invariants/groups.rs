@@ -6,6 +6,7 @@ use highwater_engine::consumer::LogEdge;
 use highwater_engine::group::CommitTime;
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::{Cluster, Event, Fact, PartitionId, Weight};
+use highwater_protocol::Offset;
 
 use super::Invariants;
 use crate::failure::{Checked, ensure};
@@ -26,21 +27,49 @@ pub(crate) fn is_at_least_once(
         && config.reset == LogEdge::Earliest
 }
 
+/// The first committed record that a group has yet to process.
+///
+/// Records that a leader has deleted don't count. A follower learns the log start offset from its next fetch, so a
+/// new leader can still have them. Source: `Partition.deleteRecordsOnLeader`, `DelayedDeleteRecords`.
+pub(crate) fn first_undone(
+    run: &Invariants,
+    group: GroupStatus<'_>,
+    id: PartitionId,
+) -> Option<Offset> {
+    let start = run.groups.log_starts.get(&id).copied().unwrap_or_default();
+    group.undone(id).map(|(offset, _)| offset).find(|offset| start <= *offset)
+}
+
 #[derive(Default)]
 pub(super) struct Groups {
     /// How many batches there were before this step.
     batches: u32,
     /// How many there were when each member last began to read a partition.
     starts: BTreeMap<(u8, PartitionId), u32>,
+    /// The highest log start offset that a leader of each partition has had.
+    log_starts: BTreeMap<PartitionId, Offset>,
 }
 
 impl Groups {
     /// Notes the events of a step.
     pub(super) fn note(&mut self, cluster: &Cluster, events: &[Event]) {
         for event in events {
-            if let Fact::ReadsOn { member, partition, .. } = event.fact {
-                self.starts.insert((member, partition), self.batches);
-            }
+            let (partition, start) = match event.fact {
+                Fact::ReadsOn { member, partition, .. } => {
+                    self.starts.insert((member, partition), self.batches);
+                    continue;
+                }
+                Fact::RecordsDeleted { partition, to, .. } => (partition, to),
+                // It may have deleted records as a follower.
+                Fact::BecameLeader { partition, broker, .. }
+                    if let Some(replica) = cluster.replica(broker, partition) =>
+                {
+                    (partition, replica.log.start())
+                }
+                _ => continue,
+            };
+            let highest = self.log_starts.entry(partition).or_default();
+            *highest = start.max(*highest);
         }
         self.batches = cluster.ledger().batch_count();
     }
@@ -81,8 +110,7 @@ pub(super) fn check(run: &Invariants, cluster: &Cluster, events: &[Event]) -> Ch
             let was_read =
                 committed <= progress.position || run.groups.is_inherited(cluster, group, id);
             ensure!(was_read, AtLeastOnce, "committed before it was read: {progress:?}");
-            // A new leader's high watermark can be behind for a moment.
-            let was_processed = committed.min(progress.end) <= progress.effect;
+            let was_processed = first_undone(run, group, id).is_none_or(|at| committed <= at);
             ensure!(was_processed, AtLeastOnce, "committed before it was processed: {progress:?}");
         }
     }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use highwater_engine::broker::Process;
 use highwater_engine::{Cluster, PartitionId, Stop};
+use highwater_protocol::epoch_cache::AssignRule;
 use highwater_protocol::{BrokerId, Generation, LeaderEpoch, Offset};
 
 use crate::failure::{Checked, ensure};
@@ -34,7 +35,11 @@ impl Logs {
                 );
 
                 let epochs = log.epochs().entries();
-                let ascend = epochs.is_sorted_by(|a, b| a.epoch < b.epoch && a.start < b.start);
+                // Up to 2.0.0, an epoch whose records were all deleted stays beside the next one.
+                let keeps_empty = cluster.generation().assign_rule() == AssignRule::OnlyGrowing;
+                let ascend = epochs.is_sorted_by(|a, b| {
+                    a.epoch < b.epoch && (a.start < b.start || keeps_empty && a.start == b.start)
+                });
                 // The checkpoint outlives the records that a power cut takes, until the next start.
                 let fit = broker.process == Process::Down(Stop::PowerCut)
                     || epochs.last().is_none_or(|last| last.start <= log.end());
