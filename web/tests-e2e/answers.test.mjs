@@ -70,10 +70,7 @@ for (const touch of [false, true]) {
       ["isr-0-0", /broker 0.*ISR/],
       ["rec-0-1-1", "History of m2"],
     ]) {
-      // The middle of a group can lie beside its shapes.
-      const group = place(page, mark);
-      const drawn = mark.startsWith("isr") ? group.locator("text").first() : group;
-      await press(drawn);
+      await press(place(page, mark));
       await answered(page, heading);
       assert.equal(await page.getByTestId("menu").count(), 0, `${mark} opens no menu`);
       await press(page.getByTestId("answer-close"));
@@ -302,25 +299,20 @@ test("without workers the answer is made in the page", async (t) => {
   await ask(page, "ask-records", "History of all writes");
 });
 
-for (const [missing, pattern] of [
-  ["the program that answers, and the worker,", /(answers(_bg)?\.(js|wasm)|worker\.js)/],
-  ["the module of the program that answers", /answers_bg\.wasm/],
-]) {
-  test(`when ${missing} can't be had, the page says that there is no answer and lives on`, async (t) => {
-    const prepare = (page) => page.route(pattern, (route) => route.abort());
-    const { page } = await open(t, { lang: "en", hash: `${LOSS}&at=2`, expectProblems: true, prepare });
-    await page.getByTestId("why").click();
-    const status = page.getByTestId("answer").getByRole("status");
-    await status.filter({ hasText: /answer/i }).filter({ hasNotText: "…" }).waitFor();
-    assert.equal(await page.getByTestId("answer").locator("h2").count(), 0);
-    await assertAccessible(page, "no answer", "[data-testid=answer]");
-    const before = await position(page);
-    await page.getByTestId("step").click();
-    assert.ok((await position(page)) > before);
-    await page.getByTestId("answer-close").click();
-    await page.getByTestId("answer").waitFor({ state: "hidden" });
-  });
-}
+test("when no script of a service can be had, the page says that there is no answer and lives on", async (t) => {
+  const prepare = (page) => page.context().route(/(worker|services)\.js/, (route) => route.abort());
+  const { page } = await open(t, { lang: "en", hash: `${LOSS}&at=2`, expectProblems: true, prepare });
+  await page.getByTestId("why").click();
+  const status = page.getByTestId("answer").getByRole("status");
+  await status.filter({ hasText: /answer/i }).filter({ hasNotText: "…" }).waitFor();
+  assert.equal(await page.getByTestId("answer").locator("h2").count(), 0);
+  await assertAccessible(page, "no answer", "[data-testid=answer]");
+  const before = await position(page);
+  await page.getByTestId("step").click();
+  assert.ok((await position(page)) > before);
+  await page.getByTestId("answer-close").click();
+  await page.getByTestId("answer").waitFor({ state: "hidden" });
+});
 
 /** Every kind of answer, as what opens it. */
 const KINDS = {

@@ -107,13 +107,14 @@ test("a worker answers an invalid request with an error that names the cause", a
   for (const [service, request, cause] of [
     ["answers", { Check: { lang: "fr", scenario: "" } }, /unknown language `fr`/],
     ["explorer", { GoOn: 1 }, /no search/],
-    ["foresee", { Check: { lang: "en", text: "" } }, /missing field `attachments`/],
+    ["cluster", { Check: { lang: "en", text: "" } }, /missing field `attachments`/],
   ]) {
-    const response = await page.evaluate(([service, request]) => new Promise((resolve) => {
+    const response = await page.evaluate(async ([service, request]) => {
       const worker = new Worker(`worker.js?${service}`, { type: "module" });
-      worker.onmessage = ({ data }) => resolve(data);
+      worker.postMessage(await WebAssembly.compileStreaming(fetch(service === "cluster" ? "cluster_bg.wasm" : "web_bg.wasm")));
       worker.postMessage(request);
-    }), [service, request]);
+      return new Promise((resolve) => (worker.onmessage = ({ data }) => resolve(data)));
+    }, [service, request]);
     assert.match(response.Err, cause);
   }
 });

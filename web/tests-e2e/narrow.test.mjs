@@ -23,7 +23,7 @@ function sticking() {
     // What nobody sees, and what scrolls inside a frame of its own.
     if (box.width === 0 || element.closest(".out-of-sight, .skip, .scroll, .backdrop, defs, option, textarea")) continue;
     // A diagram with several partitions scrolls sideways in its frame.
-    if (element.closest(".cluster")) {
+    if (element.closest(".stage-frame > *")) {
       const outside = box.left < stage.left - 1 || stage.right + 1 < box.right || box.top < stage.top - 1;
       if (outside && element.tagName === "text") found.push(`outside the picture: ${say(element)}`);
     } else if (box.left < -1 || wide + 1 < box.right) {

@@ -118,11 +118,14 @@ impl Window {
 /// which something ends at any time.
 fn of_whole_run(diagram: &Diagram<'_>) -> impl Iterator<Item = BTreeSet<u32>> {
     let scene = diagram.scene;
-    let ends: BTreeSet<u32> = scene.focus.iter().flat_map(|span| span.from..span.to).collect();
+    let around = |skipped| -> BTreeSet<u32> {
+        scene.focus.iter().flat_map(|span| (span.from..span.to).skip(skipped)).collect()
+    };
+    let ends = around(0);
     let covers_now = scene.near.iter().all(|span| ends.contains(&(span.to - 1)));
     let all = (scene.span.from..=scene.span.to).take(TAIL as usize + 1).collect();
     let applies = diagram.is_detailed && scene.pan.is_none() && covers_now;
-    [all, ends].into_iter().filter(move |_| applies)
+    [all, ends, around(1)].into_iter().filter(move |_| applies)
 }
 
 /// The offsets from one that the user chose, and then those before it.
