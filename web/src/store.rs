@@ -5,6 +5,7 @@
 
 mod acting;
 mod asking;
+mod caption;
 mod failures;
 mod grid;
 mod live;
@@ -22,7 +23,7 @@ use std::rc::Rc;
 use highwater_answers::changed::Change;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
-use highwater_playground::caption::{self, Caption, Level};
+use highwater_playground::caption::Caption;
 use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::playback::{Motion, Playback};
@@ -184,11 +185,8 @@ pub struct Store {
     /// Its errors, as HTML.
     mistakes_told: Rc<str>,
 
-    caption: RefCell<Option<(CaptionKey, Rc<Caption>)>>,
+    caption: RefCell<Option<(caption::Key, Rc<Caption>)>>,
 }
-
-/// What the caption of a run depends on.
-type CaptionKey = (usize, Level, Lang);
 
 impl Store {
     /// A page as a link and the browser want it.
@@ -418,30 +416,6 @@ impl Store {
     #[must_use]
     pub fn motion(&self) -> Motion {
         self.motion
-    }
-
-    /// The sentence below the picture.
-    #[must_use]
-    pub fn now(&self) -> Rc<Caption> {
-        let (run, milestones) = (&self.timeline, &self.live.milestones);
-        let level = if run.is_live() && !self.options.detailed {
-            Level::Milestones
-        } else if self.mode == StepMode::Event && !self.is_playing {
-            Level::Events
-        } else {
-            Level::Changes
-        };
-        let position = if level == Level::Milestones || (self.stops_at_captions && self.is_playing)
-        {
-            caption::last_captioned(run, milestones, self.position)
-        } else {
-            self.position
-        };
-        let key = (position, level, self.lang);
-        let mut cached = self.caption.borrow_mut();
-        cached.take_if(|(known, _)| *known != key);
-        let choose = || (key, Rc::new(Caption::at(run, milestones, position, level, self.lang)));
-        Rc::clone(&cached.get_or_insert_with(choose).1)
     }
 
     /// The link to what is shown.

@@ -146,8 +146,10 @@ macro_rules! details_labels {
 
     // Signs of the picture.
     /// Legend: what is on disk.
+    #[deprecated(note = "the page no longer shows it")]
     DiskLegend;
     /// Legend: where an acknowledged record was lost before.
+    #[deprecated(note = "the page no longer shows it")]
     ScarLegend;
     /// Legend: the row with the epoch cache.
     EpochRowLegend;

@@ -133,6 +133,7 @@ macro_rules! playground_labels {
     /// Acknowledged.
     Acked;
     /// Refused.
+    #[deprecated(note = "the page no longer shows it")]
     Refused;
     /// Unknown outcome.
     Unknown;
@@ -160,6 +161,7 @@ macro_rules! playground_labels {
     /// Legend: HW.
     HwLegend;
     /// Legend: a long poll.
+    #[deprecated(note = "the page no longer shows it")]
     WaitingFetch;
     /// Legend: a message from or to the controller.
     ControlMessage;
@@ -239,6 +241,7 @@ macro_rules! playground_labels {
     /// Heading of actions.
     Act;
     /// Hint beside it.
+    #[deprecated(note = "the page no longer shows it")]
     ActHint;
 
     /// Menu: clean stop.

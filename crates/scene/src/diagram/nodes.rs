@@ -90,6 +90,9 @@ fn recent_writes(diagram: &Diagram<'_>) -> Status {
         ];
         (wordings, tone)
     };
+    if producer.batches.is_empty() {
+        return Status::new(vec![Label::NothingSent.text(lang).to_owned()], Style::None);
+    }
     let mut lines: Vec<_> = producer.batches.iter().map(line).collect();
     // Later writes never hide a loss.
     if producer.lost > 0 && producer.batches.first().is_none_or(|it| it.state != BatchState::Lost) {
@@ -111,6 +114,9 @@ fn result(state: BatchState, lang: Lang) -> (String, &'static str, Style) {
 
 fn consumer(diagram: &Diagram<'_>) -> Status {
     let (consumer, lang) = (&diagram.scene.consumer, diagram.locale.lang);
+    if diagram.is_detailed && consumer.position.is_none() {
+        return Status::new(vec![Label::NotReading.text(lang).to_owned()], Style::None);
+    }
     let shown = consumer.read.len().min(if diagram.is_detailed { 4 } else { 1 });
     let last = |count: usize| consumer.read[consumer.read.len() - count..].join(" ");
     let read: Vec<String> = (1..=shown).rev().map(|n| picture::read(lang, &last(n))).collect();
