@@ -9,7 +9,7 @@ mod records;
 
 use std::cmp::Reverse;
 
-use highwater_engine::{Cluster, Event, EventId, PartitionId, Weight};
+use highwater_engine::{Category, Cluster, Event, EventId, PartitionId, Weight};
 use highwater_phrase::Locale;
 use highwater_phrase::step::Clause;
 use highwater_phrase::{Lang, Sentence, tell};
@@ -120,7 +120,11 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
     // A fault that has no clause is not left out: it gets a sentence of its own.
     let other = others.last().map(|event| sentence(timeline, event, lang).what);
     let joined = (!clauses.is_empty()).then(|| locale.join_clauses(&clauses));
-    let sentences: Vec<String> = joined.into_iter().chain(other).collect();
+    let mut sentences: Vec<String> = joined.into_iter().chain(other).collect();
+    let last_fault = events.iter().rfind(|event| event.fact.category() == Category::Fault);
+    if others.last().map(|it| it.id) < last_fault.map(|it| it.id) {
+        sentences.reverse();
+    }
     if !sentences.is_empty() {
         return sentences.join(" ");
     }

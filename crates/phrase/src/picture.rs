@@ -168,11 +168,11 @@ impl Locale {
     }
 }
 
-/// The followers whose fetch requests wait at a leader, longest wording first.
+/// The label of a fetch request that the leader holds.
 #[doc(hidden)]
 #[must_use]
-pub fn waiting_fetches(lang: Lang, brokers: &str) -> [String; 2] {
-    [text!(lang, DiagramWaitingFetches { brokers }), format!("Fetch {brokers}")]
+pub fn fetch_waits(lang: Lang) -> String {
+    text!(lang, DiagramFetchWaits {})
 }
 
 /// A response with an error, in the legend.

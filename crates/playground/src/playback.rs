@@ -31,8 +31,8 @@ pub struct Playback {
     micros: u64,
     /// The page time that is left of a pause, in µs.
     pause: u64,
-    /// The page time until the next still picture, in µs.
-    still: u64,
+    /// The page time until the next still picture, in µs, once playback has started.
+    still: Option<u64>,
 }
 
 impl Playback {
@@ -65,7 +65,7 @@ impl Playback {
     /// Ends a pause early.
     #[doc(hidden)]
     pub fn skip_pause(&mut self) {
-        (self.pause, self.still) = (0, 0);
+        (self.pause, self.still) = (0, None);
     }
 
     /// Plays on from a position for so many µs of page time, and returns the new position.
@@ -81,11 +81,13 @@ impl Playback {
         if motion == Motion::Full {
             return self.move_on(run, position, pace, page_micros);
         }
-        self.still = self.still.saturating_sub(page_micros);
-        if self.still > 0 || position == run.len() {
+        // A live run starts to play right after an action, whose result has to be seen first.
+        let first = if let Pace::Milestones(_) = pace { STILL_MICROS } else { 0 };
+        let left = self.still.unwrap_or(first).saturating_sub(page_micros);
+        self.still = Some(if left > 0 { left } else { STILL_MICROS });
+        if left > 0 || position == run.len() {
             return position;
         }
-        self.still = STILL_MICROS;
         match pace {
             Pace::Milestones(_) => self.move_on(run, position, pace, STILL_MICROS),
             Pace::Changes | Pace::Captions => {

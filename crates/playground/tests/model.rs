@@ -230,3 +230,12 @@ fn playback_does_not_stop_for_each_lost_record() {
     milestones::extend(&mut stops, &run, 0);
     assert!(run.outcome().lost > 15 && stops.len() < 8, "{stops:?}");
 }
+
+#[test]
+fn with_reduced_motion_a_live_run_shows_its_first_picture_before_it_moves() {
+    let run = open("followers-lag");
+    let mut clock = Playback::at(0);
+    let mut play = |micros| clock.play(&run, 0, Pace::Milestones(&[]), Motion::Reduced, micros);
+    assert_eq!(play(1_000_000), 0);
+    assert!(play(200_000) > 0);
+}

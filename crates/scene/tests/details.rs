@@ -51,6 +51,12 @@ fn three_brokers_and_the_elr_fit_a_laptop() {
 }
 
 #[test]
+fn three_partitions_fit_the_width_of_a_laptop() {
+    let run = play("placement-3x3", Generation::Elr);
+    assert_eq!(draw(&run, run.len(), LAPTOP, None, Lang::En).picture.width, LAPTOP.width);
+}
+
+#[test]
 fn every_replica_has_all_its_details_at_every_width_and_nothing_overlaps() {
     let mut found = Vec::new();
     for (index, slug) in library::slugs().enumerate() {
@@ -92,7 +98,11 @@ fn every_request_in_flight_has_a_label_that_moves() {
             shapes.iter().map(|shape| svg::element(shape, state.node_ids())).collect()
         };
         let in_flight = SceneSnapshot::of(&state, &[]).messages.clone();
-        assert_eq!(at(state.now()).matches("<text").count(), in_flight.len(), "at {position}");
+        let text = at(state.now());
+        let waiting = text.matches("Fetch waits").count();
+        assert_eq!(text.matches("<text").count() - waiting, in_flight.len(), "at {position}");
+        let parked: usize = state.brokers().iter().map(|broker| broker.parked.len()).sum();
+        assert_eq!(waiting, parked, "at {position}");
         if in_flight.iter().any(|it| it.due > state.now() && it.from == Node::Producer) {
             assert_ne!(at(state.now()), at(state.now() + 1_000));
             count += 1;
@@ -102,11 +112,11 @@ fn every_request_in_flight_has_a_label_that_moves() {
 }
 
 #[test]
-fn epochs_and_waiting_fetches_are_written_out() {
+fn epochs_and_acks_are_written_out() {
     let run = play("clean-failover", Generation::Elr);
     let drawings = (0..=run.len()).map(|position| draw(&run, position, LAPTOP, None, Lang::En));
     let all: BTreeSet<String> = drawings.flat_map(|it| labels(&it)).map(|(text, _)| text).collect();
-    for part in ["follower · epoch", "epoch 5 from 0", "fetch waiting: {", "acks=all"] {
+    for part in ["follower · epoch", "epoch 5 from 0", "acks=all"] {
         assert!(all.iter().any(|text| text.contains(part)), "{part}: {all:?}");
     }
 }
@@ -133,4 +143,17 @@ fn long_logs_and_many_brokers_need_few_shapes() {
             }
         }
     }
+}
+
+#[test]
+fn a_long_log_shows_the_records_at_its_high_watermark_on_a_phone() {
+    let run = play("hw-round-trip", Generation::Elr);
+    let is_behind = |at: &usize| {
+        let state = run.state_at(*at);
+        let log = &state.acting_leader(highwater_engine::PartitionId(0)).unwrap().log;
+        log.high_watermark() < log.end()
+    };
+    let phone = PictureSize { width: 360, height: 320 };
+    let drawing = draw(&run, (0..run.len()).find(is_behind).unwrap(), phone, None, Lang::En);
+    assert!(has_label(&drawing, "99") && has_label(&drawing, "199"), "{:?}", labels(&drawing));
 }

@@ -72,12 +72,12 @@ pub(super) fn detailed_height(diagram: &Diagram<'_>, card_width: i32) -> i32 {
     if has_header(diagram, card_width) { 2 * TARGET + 6 + log } else { log.max(20 + 2 * TARGET) }
 }
 
-impl Columns {
-    /// Whether cards of this width have room for the details of every replica.
-    pub(super) fn have_room(diagram: &Diagram<'_>, card_width: i32) -> bool {
-        card_width - 8 >= diagram.scene.partitions.len() as i32 * DETAILED_COLUMN
-    }
+/// The least width of a card in a detailed diagram.
+pub(super) fn detailed_width(diagram: &Diagram<'_>) -> i32 {
+    diagram.scene.partitions.len() as i32 * DETAILED_COLUMN + 8
+}
 
+impl Columns {
     pub(super) fn new(diagram: &Diagram<'_>, frame: &Frame) -> Columns {
         let (card, several) = (frame.card, diagram.has_several_partitions());
         let count = frame.partitions.max(1) as i32;

@@ -1,6 +1,6 @@
-//! The details of a replica: its role and leader epoch, its epoch cache, its offsets and the fetches that wait at it.
+//! The details of a replica: its role and leader epoch, its epoch cache and its offsets.
 
-use highwater_phrase::{Label, caption, picture};
+use highwater_phrase::{Label, caption};
 
 use super::Diagram;
 use super::canvas::{Canvas, class, rect, when};
@@ -99,7 +99,10 @@ pub(super) fn log(
     if let Some(rows) = &lane.epochs {
         shapes.extend(epoch_cache(canvas, lane, rows, column, top));
     }
-    shapes.extend(partition.guide.map(|it| guide(window.edge(it.offset), log.y - 4, log.bottom())));
+    if let Some(x) = partition.guide.map(|guide| window.edge(guide.offset)) {
+        let beside_hw = if x == window.edge(lane.hw) { 4 } else { 0 };
+        shapes.push(guide(x + beside_hw, log.y - 6, log.bottom() + 3));
+    }
     for (before, now) in [(lane.leo_before, lane.leo), (lane.hw_before, lane.hw)] {
         let (from, to) = (window.edge(before.unwrap_or(now)), window.edge(now));
         shapes.extend((from != to).then(|| trail(from, to, log.bottom() + 2)));
@@ -109,7 +112,7 @@ pub(super) fn log(
 
 /// The line at which logs diverge, or from which records are lost.
 pub(super) fn guide(x: i32, top: i32, bottom: i32) -> Shape {
-    Shape::line(class([Style::Link, Style::Bad]), (x, top), (x, bottom))
+    Shape::line(class([Style::Guide]), (x, top), (x, bottom))
 }
 
 pub(super) fn guide_label(guide: Guide) -> Label {
@@ -129,7 +132,7 @@ pub(super) fn leo_sign((x, y): (i32, i32)) -> Shape {
     Shape::path(class([Style::Pointer, Style::Off]), trace("M# #l4 8h-8z", &[x, y]))
 }
 
-/// The high watermark left of its line, the log end offset right of its sign, and the fetches that wait.
+/// The high watermark left of its line, and the log end offset right of its sign.
 fn offsets(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32) -> Vec<Shape> {
     let (diagram, broker, partition) = (canvas.diagram, lane.broker, lane.partition);
     let (area, window, y) = (column.log, &column.window, column.log.bottom());
@@ -165,17 +168,6 @@ fn offsets(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32) 
         let text = Vec::from_iter(line.map(|line| line.centred((w / 2, y + 3 + LINE / 2))));
         let styles = [Style::FlagHw, Style::Slide, when(is_changed, Style::Changed)];
         shapes.push(Shape::group(key, styles, (x, 0), text));
-    }
-
-    if !lane.parked.is_empty() {
-        let followers: Vec<u8> = lane.parked.iter().map(|(id, _)| *id).collect();
-        let ids = diagram.locale.broker_set(&followers);
-        let wordings = picture::waiting_fetches(diagram.locale.lang, &ids);
-        let (right, y) = (leo_x + leo_width + 6, y + 3 + LINE / 2);
-        let after = Line::first(&wordings, Style::Note, area.right() - right);
-        let before = Line::first(&wordings, Style::Note, hw_x - area.x - 4);
-        let placed = after.map(|it| it.at(right, y)).or(before.map(|it| it.at(area.x, y)));
-        shapes.extend(placed);
     }
     shapes
 }

@@ -3,12 +3,11 @@
 use highwater_engine::Node;
 use highwater_protocol::BrokerId;
 
-use super::columns::{self, Columns};
 use super::links::{Side, Tracks};
 use super::panels::PANEL;
 use super::target::TARGET;
 use super::text::LINE;
-use super::{Diagram, PictureSize};
+use super::{Diagram, PictureSize, columns};
 use crate::layout::Box4;
 use crate::model::{BrokerView, MembershipView};
 
@@ -30,9 +29,9 @@ const ROW_MIN: i32 = 18;
 const DETAILED_GAP: i32 = 6;
 /// The width of the clients of a detailed diagram.
 const DETAILED_NODE_WIDTH: i32 = 160;
-/// The width in which requests move: between clients and cards, or right of the cards in a narrow picture.
-const REQUESTS_WIDTH: i32 = 116;
-const REQUESTS_WIDTH_NARROW: i32 = 72;
+/// The width in which requests move, on either side of the cards.
+const REQUESTS_WIDTH: i32 = 108;
+const REQUESTS_WIDTH_NARROW: i32 = 84;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Frame {
@@ -55,8 +54,10 @@ pub(super) struct Frame {
     pub(super) partitions: usize,
     pub(super) hidden_brokers: usize,
     pub(super) tracks: Tracks,
-    /// Where the requests of a detailed diagram move.
-    pub(super) requests: Box4,
+    /// Where the requests of a detailed diagram move. Those of clients and controllers are on the left, unless
+    /// the picture is narrow. All others are on the right.
+    pub(super) requests_left: Box4,
+    pub(super) requests_right: Box4,
 }
 
 /// The nodes other than brokers.
@@ -106,7 +107,9 @@ impl Peers {
             (width(&self.producer).max(width(&self.controllers)), width(&self.consumers))
         };
         let needed = match diagram.size.height {
-            _ if diagram.is_detailed => REQUESTS_WIDTH + 420,
+            _ if diagram.is_detailed => {
+                2 * REQUESTS_WIDTH + columns::detailed_width(diagram).max(390)
+            }
             _ if diagram.is_interactive => 480,
             // A low picture has no height to spare for nodes above and below.
             ..220 => 270,
@@ -136,7 +139,7 @@ fn needs_footer(diagram: &Diagram<'_>) -> bool {
 /// The size of a detailed diagram: the given one, enlarged until every replica has room.
 pub(super) fn required_size(diagram: &Diagram<'_>) -> PictureSize {
     let mut enlarged = diagram.clone();
-    while !Columns::have_room(&enlarged, Frame::new(&enlarged).card.w) {
+    while Frame::new(&enlarged).card.w < columns::detailed_width(diagram) {
         enlarged.size.width += 32;
     }
     let height = diagram.size.height.max(preferred_height(&enlarged));
@@ -178,9 +181,10 @@ impl Frame {
         let (left, right) = sides.unwrap_or_default();
         let gutter =
             |column: i32, side| column + tracks.width(side) + if column > 0 { 6 } else { 0 };
-        let (mut before, after) = (gutter(left, Side::Left), gutter(right, Side::Right));
+        let (mut before, mut after) = (gutter(left, Side::Left), gutter(right, Side::Right));
         if diagram.is_detailed && !is_narrow {
             before = before.max(left + REQUESTS_WIDTH);
+            after = after.max(right + REQUESTS_WIDTH);
         }
         let centre = Box4 { x: all.x + before, w: all.w - before - after, ..all };
         let mut frame = Frame { is_narrow, centre, tracks, ..Frame::default() };
@@ -188,8 +192,6 @@ impl Frame {
             frame.place_strips(diagram, &peers);
             if diagram.is_detailed {
                 frame.centre.w -= (REQUESTS_WIDTH_NARROW - after).max(0);
-                let x = frame.centre.right();
-                frame.requests = Box4 { x, w: all.right() - x, ..all };
             }
         } else {
             let (on_left, on_right) = peers.split_consumers(diagram);
@@ -197,8 +199,10 @@ impl Frame {
             let height = if diagram.is_detailed { 76 } else { 64 };
             frame.place_column(&nodes, Box4 { w: left, ..all }, height);
             frame.place_column(on_right, Box4 { x: all.right() - right, w: right, ..all }, 64);
-            frame.requests = Box4 { x: all.x + left, w: before - left, ..all };
+            frame.requests_left = Box4 { x: all.x + left, w: before - left, ..all };
         }
+        let x = frame.centre.right();
+        frame.requests_right = Box4 { x, w: all.right() - right - x, ..all };
         frame.place_cards(diagram);
         frame
     }

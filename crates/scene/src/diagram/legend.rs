@@ -8,7 +8,6 @@ use highwater_protocol::Generation;
 
 use super::canvas::{class, crown, rect};
 use super::details::{guide, leo_sign, trail};
-use super::flights::Route;
 use super::records::{replaced, tile};
 use super::requests::{arrow, outline};
 use super::text::Line;
@@ -27,7 +26,7 @@ fn entries(generation: Generation, lang: Lang) -> Vec<(Vec<Shape>, String)> {
         let area = Box4 { x: SIGN.x + 6 * epoch as i32, w: 4, ..SIGN };
         rect([Style::Tile, Style::Committed, hue(epoch, 0)], area, 1)
     });
-    let line = |y, shape| arrow(Route { from: (SIGN.x, y), to: (SIGN.right(), y) }, shape);
+    let line = |y, shape| arrow(&[(SIGN.x, y), (SIGN.right(), y)], shape);
     let (x, bar) = (SIGN.centre().0, Box4 { y: -3, h: 6, ..SIGN });
     let mut entries = vec![
         (vec![crown(SIGN.x + 4, 0, [Style::None; 2])], label(Label::Leader).to_lowercase()),

@@ -85,7 +85,8 @@ fn recent_writes(diagram: &Diagram<'_>) -> Status {
         };
         let wordings = vec![
             format!("{name} · {acks} · {word}"),
-            format!("{name} · {acks} {sign}"),
+            format!("{name} {acks} {word}"),
+            format!("{name} {word}"),
             format!("{name} {sign}"),
         ];
         (wordings, tone)

@@ -1,16 +1,21 @@
 //! The requests and responses in flight, beside the cards of a detailed diagram.
 
+use std::collections::BTreeSet;
+
 use highwater_engine::Node;
+use highwater_phrase::picture;
+use highwater_protocol::BrokerId;
 
 use super::canvas::{class, rect, when};
 use super::flights::Route;
 use super::frame::Frame;
+use super::target::TargetKind;
 use super::text::{Line, text_width};
 use super::{Diagram, Drawing};
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, hue};
 use crate::layout::Box4;
-use crate::model::{MessageShape, MessageView};
+use crate::model::{BrokerView, MessageShape, MessageView};
 
 /// The height of a request's label.
 const HEIGHT: i32 = 20;
@@ -22,57 +27,99 @@ const MARGIN: u64 = 150;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Request {
     id: u32,
-    route: Route,
-    /// When it was sent and when it arrives, in µs.
-    times: (u64, u64),
+    line: RequestLine,
+    /// When it was sent and when it arrives, in µs. `None` for a fetch that waits at the leader.
+    times: Option<(u64, u64)>,
     text: String,
     shape: MessageShape,
     /// The hue of its records' epoch.
     hue: Style,
 }
 
+#[derive(Clone, PartialEq, Eq, Debug)]
+struct RequestLine {
+    /// Its corners, from the sender to the receiver.
+    points: Vec<(i32, i32)>,
+    /// The part along which the label moves.
+    route: Route,
+    /// The room for the label.
+    area: Box4,
+}
+
 pub(super) fn in_flight(diagram: &Diagram<'_>, frame: &Frame) -> Vec<Request> {
+    if !diagram.is_detailed {
+        return Vec::new();
+    }
     let scene = diagram.scene;
     let first_epoch = scene.partitions.first().map_or(0, |partition| partition.first_epoch);
     let request = |message: &MessageView| {
         Some(Request {
             id: message.id,
-            route: route(frame, message.from, message.to)?,
-            times: (message.sent * 1_000, message.due * 1_000),
+            line: line(frame, message.from, message.to)?,
+            times: Some((message.sent * 1_000, message.due * 1_000)),
             text: message.word.short_text(&diagram.locale),
             shape: message.shape,
             hue: message.epoch.map_or(Style::None, |epoch| hue(epoch, first_epoch)),
         })
     };
-    scene.messages.iter().filter(|_| diagram.is_detailed).filter_map(|it| request(it)).collect()
+    let waiting = scene.brokers.iter().flat_map(|leader| waiting_at(diagram, frame, leader));
+    scene.messages.iter().filter_map(|it| request(it)).chain(waiting).collect()
 }
 
-fn route(frame: &Frame, from: Node, to: Node) -> Option<Route> {
-    let (area, ends) = (frame.requests, [frame.node(from)?, frame.node(to)?]);
-    let is_broker = |node| matches!(node, Node::Broker(_));
-    let is_vertical = frame.is_narrow || (is_broker(from) && is_broker(to));
-    // Longer routes are further from the cards, so that no line covers another.
-    let rows = (ends[0].y - ends[1].y).abs() / frame.card.h.max(1);
-    let away = (8 + rows % 4 * PITCH) * if frame.is_narrow { 1 } else { -1 };
-    let x = area.centre().0 + away - away.signum() * 2 * PITCH;
-    let point = |node, own: Box4| match (is_vertical, is_broker(node)) {
-        (true, _) => (x, own.centre().1),
-        (false, true) => (area.right(), own.centre().1),
-        (false, false) => (area.x, own.centre().1),
+/// The fetch requests that a leader holds until it has something to return, one for each follower.
+fn waiting_at(diagram: &Diagram<'_>, frame: &Frame, leader: &BrokerView) -> Vec<Request> {
+    let parked = leader.lanes.iter().flat_map(|lane| &lane.parked);
+    let followers: BTreeSet<u8> = parked.map(|(follower, _)| *follower).collect();
+    let request = |follower: u8| {
+        let [from, to] = [follower, leader.id].map(|id| Node::Broker(BrokerId(id)));
+        Some(Request {
+            // The ids of messages count from 0.
+            id: u32::MAX - u32::from(u16::from_be_bytes([leader.id, follower])),
+            line: line(frame, from, to)?,
+            times: None,
+            text: picture::fetch_waits(diagram.locale.lang),
+            shape: MessageShape::Request,
+            hue: Style::None,
+        })
     };
-    Some(Route { from: point(from, ends[0]), to: point(to, ends[1]) })
+    followers.into_iter().filter_map(request).collect()
+}
+
+fn line(frame: &Frame, from: Node, to: Node) -> Option<RequestLine> {
+    let (sender, receiver) = (frame.node(from)?, frame.node(to)?);
+    let is_broker = |node| matches!(node, Node::Broker(_));
+    if !(frame.is_narrow || (is_broker(from) && is_broker(to))) {
+        let area = frame.requests_left;
+        let end =
+            |node, own: Box4| (if is_broker(node) { area.right() } else { area.x }, own.centre().1);
+        let route = Route { from: end(from, sender), to: end(to, receiver) };
+        return Some(RequestLine { points: vec![route.from, route.to], route, area });
+    }
+    // Longer lines are further from the cards, so that none covers another.
+    let area = frame.requests_right;
+    let rows = (sender.y - receiver.y).abs() / frame.card.h.max(1) % 3;
+    let x = area.right() - 4 * PITCH + rows * PITCH;
+    // A line meets a card above or below its link, on the side of the other end.
+    let y = |own: Box4, other: Box4| own.centre().1 + (other.y - own.y).signum() * own.h / 3;
+    let route = Route { from: (x, y(sender, receiver)), to: (x, y(receiver, sender)) };
+    let at_card = |node, (_, y)| is_broker(node).then_some((frame.card.right(), y));
+    let points =
+        [at_card(from, route.from), Some(route.from), Some(route.to), at_card(to, route.to)];
+    Some(RequestLine { points: points.into_iter().flatten().collect(), route, area })
 }
 
 /// The line of a request, which is dashed, or of a response.
-pub(super) fn arrow(Route { from, to }: Route, shape: MessageShape) -> [Shape; 2] {
+pub(super) fn arrow(points: &[(i32, i32)], shape: MessageShape) -> Vec<Shape> {
+    let [.., from, to] = points else { return Vec::new() };
     let (dx, dy) = (to.0 - from.0, to.1 - from.1);
     let length = (dx * dx + dy * dy).isqrt().max(1);
     let (back_x, back_y) = (to.0 - 7 * dx / length, to.1 - 7 * dy / length);
     let (side_x, side_y) = (4 * dy / length, -4 * dx / length);
     let head = [back_x + side_x, back_y + side_y, to.0, to.1, back_x - side_x, back_y - side_y];
+    let corners: Vec<String> = points.iter().map(|(x, y)| format!("{x} {y}")).collect();
     let dashed = when(shape == MessageShape::Request, Style::Ask);
-    [
-        Shape::line(class([Style::TrackLine, dashed]), from, to),
+    vec![
+        Shape::path(class([Style::TrackLine, dashed]), format!("M{}", corners.join("L"))),
         Shape::path(class([Style::TrackLine]), trace("M# #L# #L# #", &head)),
     ]
 }
@@ -88,23 +135,37 @@ pub(super) fn outline(area: Box4, shape: MessageShape, hue: Style) -> Shape {
     rect([Style::Pill, style, hue], area, radius)
 }
 
+impl Request {
+    fn font(&self) -> Style {
+        if self.times.is_some() { Style::Strong } else { Style::Note }
+    }
+}
+
 impl Drawing {
     /// The requests and responses of a detailed diagram, at a simulated time in µs.
     #[doc(hidden)]
     #[must_use]
     pub fn requests(&self, micros: u64) -> Vec<Shape> {
-        let (mut lines, mut labels, mut taken) = (Vec::new(), Vec::new(), Vec::new());
+        let links = self.targets.iter().filter(|it| matches!(it.kind, TargetKind::Link { .. }));
+        let mut taken: Vec<Box4> = links.map(|link| link.area.grown(-3)).collect();
+        let (mut lines, mut labels) = (Vec::new(), Vec::new());
         for request in &self.requests {
             let area = self.free_place(request, micros, &taken);
             taken.push(area);
-            let arrow = arrow(request.route, request.shape).into();
-            lines.push(Shape::group(request.id, class([]), (0, 0), arrow));
+            let state = when(request.times.is_none(), Style::Waiting);
+            let arrow = arrow(&request.line.points, request.shape);
+            lines.push(Shape::group(request.id, class([state]), (0, 0), arrow));
             let tone = when(request.shape == MessageShape::Refusal, Style::Bad);
-            let text = Line::first(&[&request.text], Style::Strong, area.w);
+            let text = Line::first(&[&request.text], request.font(), area.w);
             let mut shapes =
                 vec![outline(Box4::around((0, 0), area.w, area.h), request.shape, request.hue)];
             shapes.extend(text.map(|line| line.tone(tone).centred((0, 0))));
-            labels.push(Shape::group(request.id, class([Style::Msg]), area.centre(), shapes));
+            labels.push(Shape::group(
+                request.id,
+                class([Style::Msg, state]),
+                area.centre(),
+                shapes,
+            ));
         }
         vec![
             Shape::group(0, class([Style::Diagram]), (0, 0), lines),
@@ -119,13 +180,14 @@ impl Drawing {
         self.columns.partitions.iter().any(|column| !column.window.folds.is_empty())
     }
 
-    /// Where a label is on its route, moved up or down until it covers no other.
+    /// Where a label is on its route, moved up or down until it covers no other label and no button.
     fn free_place(&self, request: &Request, micros: u64, taken: &[Box4]) -> Box4 {
-        let (sent, due) = request.times;
-        let elapsed = micros.clamp(sent, due) - sent;
-        let progress = MARGIN + elapsed * (1_000 - 2 * MARGIN) / (due - sent).max(1);
-        let (x, y) = request.route.at(progress as i32);
-        let (room, w) = (self.frame.requests, text_width(&request.text, Style::Strong) + 10);
+        let progress = request.times.map_or(MARGIN, |(sent, due)| {
+            let elapsed = micros.clamp(sent, due) - sent;
+            MARGIN + elapsed * (1_000 - 2 * MARGIN) / (due - sent).max(1)
+        });
+        let (x, y) = request.line.route.at(progress as i32);
+        let (room, w) = (request.line.area, text_width(&request.text, request.font()) + 10);
         let x = (x - w / 2).max(room.x).min(room.right() - w);
         let area = Box4 { x, y: y - HEIGHT / 2, w, h: HEIGHT };
         let shifts = (0..=taken.len() as i32).flat_map(|by| [by, -by]);

@@ -171,6 +171,9 @@ fn by_importance(
 
     let mut wanted = vec![last];
     wanted.extend(lost.first());
+    if diagram.is_detailed {
+        wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
+    }
     if is_following {
         wanted.extend([last.saturating_sub(1), last.saturating_sub(2)]);
     }
