@@ -6,6 +6,7 @@ use std::rc::Rc;
 use highwater_protocol::BrokerId;
 use highwater_protocol::control::RackId;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
+use highwater_protocol::control::election::AUTO_LEADER_REBALANCE;
 use highwater_protocol::node_ids::NodeIds;
 
 use crate::config::ClusterConfig;
@@ -31,6 +32,9 @@ pub struct Deployment {
     pub min_insync_replicas: u8,
     /// The topics that are created without a `min.insync.replicas` of their own.
     pub inheriting_topics: BTreeSet<Rc<str>>,
+    /// `auto.leader.rebalance.enable`.
+    #[doc(hidden)]
+    pub auto_leader_rebalance: bool,
 }
 
 impl Default for Deployment {
@@ -43,6 +47,7 @@ impl Default for Deployment {
             log_dirs: 1,
             min_insync_replicas: DEFAULT_MIN_ISR as u8,
             inheriting_topics: BTreeSet::new(),
+            auto_leader_rebalance: AUTO_LEADER_REBALANCE,
         }
     }
 }

@@ -4,7 +4,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use highwater_protocol::control::election::{PREFERRED_TASK_PERIOD, UNCLEAN_TASK_PERIOD};
+use highwater_protocol::control::election::{UNCLEAN_TASK_PERIOD, preferred_task_period};
 use highwater_protocol::control::{BrokerRegistration, ControllerRules, PartitionRegistration};
 use highwater_protocol::controller::{Controller, MetadataImage, MetadataRecord, TopicImage};
 use highwater_protocol::lag::{FetchTimes, Membership};
@@ -195,12 +195,9 @@ impl Cluster {
                 broker.start_timers(&mut turn);
             }
         }
-        let tasks = [
-            (UNCLEAN_TASK_PERIOD, ControllerTimer::UncleanTask),
-            (PREFERRED_TASK_PERIOD, ControllerTimer::PreferredTask),
-        ];
-        for (when, task) in tasks {
-            self.effects.timer(when, Timer::Controller(task));
+        self.effects.timer(UNCLEAN_TASK_PERIOD, Timer::Controller(ControllerTimer::UncleanTask));
+        if let Some(period) = preferred_task_period(self.deployment().auto_leader_rebalance) {
+            self.effects.timer(period, Timer::Controller(ControllerTimer::PreferredTask));
         }
         self.settle(&mut Handling::of(None, &mut unseen));
         self.agenda.forget_the_past();

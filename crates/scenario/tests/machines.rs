@@ -27,6 +27,23 @@ fn holds(cluster: &str, lines: &str) -> Timeline {
 }
 
 #[test]
+fn leadership_returns_by_itself_only_with_auto_leader_rebalance() {
+    for cluster in ["generation=hw", "generation=elr", "generation=elr controllers=3"] {
+        for (setting, leader) in [
+            ("", 0),
+            ("auto.leader.rebalance.enable=true", 0),
+            ("auto.leader.rebalance.enable=false", 1),
+        ] {
+            let script = format!(
+                "topic t rf=3; restart 0 clean; until leader = 1; wait 11min; expect leader = {leader}
+                 elect preferred; wait 1s; expect leader = 0"
+            );
+            holds(&format!("brokers=3 {cluster} {setting}"), &script);
+        }
+    }
+}
+
+#[test]
 fn a_quorum_of_any_size_needs_a_majority() {
     for (voters, tolerated) in [(1, 0), (2, 0), (3, 1), (4, 1), (5, 2)] {
         let stops: String = (1..=tolerated).map(|id| format!("stop c{id} crash;")).collect();

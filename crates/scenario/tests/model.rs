@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::Generation;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{Kind, Scope, Setting};
 use highwater_scenario::{Settings, Timeline};
@@ -14,6 +15,10 @@ fn the_last_value_of_each_setting_survives_formatting() {
         let value = match row.kind {
             _ if row.is_required() => continue,
             Kind::Number(_, most) => most.to_string(),
+            // The formatter leaves out a default.
+            Kind::Boolean if row.default_in(Generation::Elr).as_deref() == Some("true") => {
+                "false".to_owned()
+            }
             Kind::Duration => "7s".to_owned(),
             Kind::List(example) => example.to_owned(),
             kind => kind.words().last().unwrap().to_string(),

@@ -14,6 +14,19 @@ use crate::lag::Millis;
 /// the controller became active. There is no percentage threshold in KRaft.
 pub const PREFERRED_TASK_PERIOD: Millis = 300_000;
 
+/// Default of `auto.leader.rebalance.enable`.
+#[doc(hidden)]
+pub const AUTO_LEADER_REBALANCE: bool = true;
+
+/// How often the controller elects preferred replicas by itself. Without `auto.leader.rebalance.enable` it never
+/// does, although an operator can still request it.
+/// Source: `ControllerServer.startup` (`leaderImbalanceCheckIntervalNs`), `KafkaController.onControllerFailover`.
+#[doc(hidden)]
+#[must_use]
+pub fn preferred_task_period(auto_leader_rebalance: bool) -> Option<Millis> {
+    auto_leader_rebalance.then_some(PREFERRED_TASK_PERIOD)
+}
+
 /// Default of `unclean.leader.election.interval.ms`.
 pub const UNCLEAN_TASK_PERIOD: Millis = 300_000;
 

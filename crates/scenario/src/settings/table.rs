@@ -84,6 +84,7 @@ settings! {
     Racks: cluster("broker.rack", List("a,b,c"), Field::Other);
     LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Deployment.log_dirs));
     ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Deployment.min_insync_replicas));
+    AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Deployment.auto_leader_rebalance));
     Placement: cluster("placement", Number(0, 1_000_000), Field::Other);
 
     Partitions: topic("partitions", Number(1, MOST_PARTITIONS), field!(Topic.partitions));
