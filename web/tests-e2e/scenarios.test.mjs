@@ -11,7 +11,7 @@ import * as reader from "./reader.mjs";
 const { open } = useBrowser(DETAILED);
 
 /** The pinned digests, as `[slug, generation, state, events]`; a native test holds the engine to them. */
-const PINNED = (await readFile(new URL("../../crates/scenario/tests/digests.txt", import.meta.url), "utf8"))
+const PINNED = (await readFile(new URL("../../scenarios/digests.txt", import.meta.url), "utf8"))
   .trim()
   .split("\n")
   .map((line) => line.split(" "));

@@ -13,7 +13,7 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 /// What a native test holds the engine to: on each line a name, a generation, and the digests of the
 /// last state and of all events.
-const PINNED: &str = include_str!("../../crates/scenario/tests/digests.txt");
+const PINNED: &str = include_str!("../../scenarios/digests.txt");
 
 #[wasm_bindgen_test]
 fn every_scenario_ends_as_it_does_natively() {
