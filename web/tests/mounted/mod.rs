@@ -49,6 +49,12 @@ impl Drop for Mounted {
 
 /// Mounts a page and waits until it is drawn.
 pub(crate) async fn mount(link: &str, lang: Lang) -> Mounted {
+    // The page's style sheet is not loaded. Without these rules, the frame would grow with its picture.
+    let style = document().create_element("style").expect("an element");
+    style.set_text_content(Some(
+        ".stage-frame { height: 340px; overflow: auto } .ruler { width: 4rem }",
+    ));
+    document().body().expect("a body").append_child(&style).expect("it takes children");
     let root = document().create_element("div").expect("an element");
     document().body().expect("a body").append_child(&root).expect("room in the body");
     let props = AppProps { beginning: beginning(link, lang) };
