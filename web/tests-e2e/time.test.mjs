@@ -199,7 +199,7 @@ async function movements(page) {
       };
       return [...document.querySelectorAll(`[data-testid=stage] ${selector}`)].map(box).join("\n");
     }, selector);
-  const look = async () => ({ at: await position(page), all: await places("*"), flags: await places(".flag") });
+  const look = async () => ({ at: await position(page), all: await places("*"), flags: await places(".flag-hw") });
   const moved = [];
   let jumps = 0;
   let before = await look();

@@ -20,7 +20,7 @@
 //! Each family hands its rows on to the next one, and the last hands them all to `facts!` below, which makes
 //! one enum of them. Names in a row are therefore those that this file knows. A digest covers the place of a
 //! fact among all, so a new row changes every recorded one:
-//! `UPDATE_EXPECT=1 cargo test -p highwater-scenario --test digests` writes them anew.
+//! `cargo run -p highwater-scenario --example digests` writes them anew.
 
 #[macro_use]
 mod clients;

@@ -157,3 +157,12 @@ fn a_long_log_shows_the_records_at_its_high_watermark_on_a_phone() {
     let drawing = draw(&run, (0..run.len()).find(is_behind).unwrap(), phone, None, Lang::En);
     assert!(has_label(&drawing, "99") && has_label(&drawing, "199"), "{:?}", labels(&drawing));
 }
+
+#[test]
+fn both_ends_of_a_long_run_are_on_the_axis_in_a_small_window() {
+    let run = play("hw-round-trip", Generation::Elr);
+    for width in [720, 774, 866] {
+        let drawing = draw(&run, 0, PictureSize { width, ..LAPTOP }, None, Lang::En);
+        assert!(has_label(&drawing, "100") && has_label(&drawing, "200"), "{width}");
+    }
+}

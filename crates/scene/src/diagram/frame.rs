@@ -108,7 +108,7 @@ impl Peers {
         };
         let needed = match diagram.size.height {
             _ if diagram.is_detailed => {
-                2 * REQUESTS_WIDTH + columns::detailed_width(diagram).max(390)
+                2 * REQUESTS_WIDTH + columns::detailed_width(diagram).max(470)
             }
             _ if diagram.is_interactive => 480,
             // A low picture has no height to spare for nodes above and below.
