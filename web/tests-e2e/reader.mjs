@@ -9,9 +9,27 @@ export const position = async (page) => Number(await page.getByTestId("scrubber"
 export const length = async (page) => Number(await page.getByTestId("scrubber").getAttribute("max"));
 
 /** What the picture shows, and the news under it; without what only follows pointer and focus. */
-export const shown = (page) =>
-  page.evaluate(() => {
-    const picture = document.querySelector("[data-testid=stage]").cloneNode(true);
+export async function shown(page) {
+  let last = await look(page);
+  // The picture is fitted to its frame a moment after the caption has changed that frame's height.
+  for (let tries = 0; tries < 5; tries += 1) {
+    await page.waitForTimeout(30);
+    const [before, now] = [last, await look(page)];
+    last = now;
+    if (before[0] === now[0]) break;
+  }
+  return last;
+}
+
+/** The same after the next rendering step, which a held clock does not delay. */
+const look = (page) =>
+  page.evaluate(async () => {
+    const stage = document.querySelector("[data-testid=stage]");
+    await new Promise((resolve) => {
+      const observer = new ResizeObserver(() => resolve(observer.disconnect()));
+      observer.observe(stage);
+    });
+    const picture = stage.cloneNode(true);
     for (const element of picture.querySelectorAll("[data-mark]")) {
       element.classList.remove("lit");
       if (!element.classList.length) element.removeAttribute("class");
