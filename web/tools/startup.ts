@@ -1,6 +1,8 @@
 // Compares the start-up of two built sites in one run: gzip host, empty cache, CPU throttled 4×, medians.
 //
-//   npm --prefix web run startup -- OLD_DIST NEW_DIST [RUNS]
+//   npm --prefix web run startup -- OLD_DIST NEW_DIST [RUNS [PATTERN]]
+//
+// PATTERN is a regular expression for the rows to measure. With `-` as OLD_DIST, only the new site is measured.
 
 import { resolve } from "node:path";
 
@@ -33,7 +35,8 @@ const TARGETS: Target[] = [
   { path: EMBEDDING_PAGE, ...FIGURE },
   { ...PLAYGROUND, effect: "[data-testid=scrubber]" },
   { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff]" },
-  { path: "write.html", picture: ".cm-content", button: ".cm-content", effect: ".picture svg" },
+  // The editor has no main button. It works once its preview is drawn.
+  { path: "write.html", picture: ".picture svg", button: "body", effect: ".picture svg" },
   { path: "before.html", picture: "form", button: "#example", effect: "#answer h2" },
 ];
 const LINKS: Link[] = [{ megabits: 1.6, latencyMs: 150 }, { megabits: 20, latencyMs: 20 }];
@@ -76,25 +79,27 @@ async function measure(host: Host, target: Target, link?: Link): Promise<Timing>
 
 const median = (values: number[]) => Math.round(values.sort((a, b) => a - b)[Math.floor(values.length / 2)]);
 
-const [oldDist, newDist, runs = "5"] = process.argv.slice(2);
-if (!newDist || !/^[1-9]\d*$/.test(runs)) throw new Error("usage: startup.ts OLD_DIST NEW_DIST [RUNS]");
-const hosts = await Promise.all([oldDist, newDist].map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
+const [oldDist, newDist, runs = "5", pattern = ""] = process.argv.slice(2);
+if (!newDist || !/^[1-9]\d*$/.test(runs)) throw new Error("usage: startup.ts OLD_DIST NEW_DIST [RUNS [PATTERN]]");
+const hosts = await Promise.all([oldDist, newDist].filter((dist) => dist !== "-").map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
 const browser = await launch();
 
-console.log("| page | Mbit/s | first picture, old → new | first working press, old → new |\n|---|--:|--:|--:|");
+console.log("| page | Mbit/s | first picture | first working press |\n|---|--:|--:|--:|");
 for (const target of TARGETS) {
+  const name = target.path + (target.note ?? "");
+  if (!new RegExp(pattern).test(name)) continue;
   // Fills the hosts' caches of compressed files.
   for (const host of hosts) await measure(host, target);
   for (const link of LINKS) {
-    const timings: Timing[][] = [[], []];
+    const timings: Timing[][] = hosts.map(() => []);
     for (let run = 0; run < Number(runs); run += 1) {
       for (const [index, host] of hosts.entries()) timings[index].push(await measure(host, target, link));
     }
     const cells = (["picture", "press"] as const).map((key) => {
       const [before, after] = timings.map((samples) => median(samples.map((sample) => sample[key])));
-      return `${before} → ${after} ms (${(after / before).toFixed(2)}×)`;
+      return hosts.length === 1 ? `${before} ms` : `${before} → ${after} ms (${(after / before).toFixed(2)}×)`;
     });
-    console.log(`| ${target.path}${target.note ?? ""} | ${link.megabits} | ${cells.join(" | ")} |`);
+    console.log(`| ${name} | ${link.megabits} | ${cells.join(" | ")} |`);
   }
 }
 await browser.close();
