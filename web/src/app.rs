@@ -180,7 +180,7 @@ impl Component for App {
             }
             RootMessage::Intent(Intent::Brought(link, file)) => {
                 // A reader who has asked for something else since then no longer wants this.
-                if self.wanted.take_if(|wanted| *wanted == link).is_some() {
+                if self.wanted.take_if(|wanted| *wanted == *link).is_some() {
                     self.store.borrow_mut().apply(Intent::Brought(link, file));
                 }
             }
@@ -320,7 +320,7 @@ impl App {
         let on = self.on.clone();
         spawn_local(async move {
             let file = fetch::scenario(wanted(&link)).text().await;
-            on.emit(Intent::Brought(link, file));
+            on.emit(Intent::Brought(link.into(), file));
         });
     }
 

@@ -14,6 +14,7 @@ mod diagram;
 mod failures;
 mod grid;
 mod header;
+mod kafka;
 mod menu;
 mod notices;
 mod now;

@@ -3,6 +3,7 @@
 use highwater_phrase::Lang;
 use highwater_playground::actions::Action;
 use highwater_playground::stress::Fault;
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::link::Link;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
@@ -79,7 +80,7 @@ pub enum Intent {
     /// A scenario of the library.
     OpenLibrary(String),
     /// The text that a link needs has arrived, or has not.
-    Brought(Link, Option<String>),
+    Brought(Box<Link>, Option<String>),
     /// A file that was asked for did not arrive.
     NotFetched,
     /// A cluster without a script.
@@ -106,6 +107,8 @@ pub enum Intent {
     Visible(bool),
     /// Another value of a setting, or the scenario's own.
     Set(Setting, Option<u32>),
+    /// Replays the history with another version of Kafka.
+    SetKafka(KafkaVersion),
     /// The scenario's own settings.
     ResetSettings,
     /// Play or pause.

@@ -248,7 +248,7 @@ impl Store {
             mistakes_told: Rc::from(""),
             caption: RefCell::new(None),
         };
-        store.compare_with(Some(Settings::NONE));
+        store.compare_with(Some(store.usual_settings()));
         store.new_run();
         store.look_over(&link);
         store.start_at(opened.at);
@@ -268,6 +268,7 @@ impl Store {
             Intent::NotFetched => self.notice = Some(Notice::NotFetched),
             Intent::Brought(..) | Intent::OpenFreePlay => self.open(intent),
             Intent::Set(setting, value) => self.set(setting, value),
+            Intent::SetKafka(kafka) => self.set_kafka(kafka),
             Intent::ResetSettings => self.reset_settings(),
             Intent::TogglePlay
             | Intent::ToStart

@@ -26,7 +26,7 @@ test("the table equals `highwater failures`", async (t) => {
   const { page } = await open(t);
   await page.getByTestId("rf").fill("2");
   await click(page, "acks-1");
-  const { failures, summary } = await command("failures --rf 2 --acks 1");
+  const { failures, summary } = await command("failures --kafka 4.4 --rf 2 --acks 1");
   await shows(page, "tradeoff", summary);
   for (const { scenario, outcome, baseline } of failures) {
     for (const [column, { acknowledged, lost }] of [["yours", outcome], ["reference", baseline.outcome]]) {
@@ -101,7 +101,7 @@ test("the stress test equals `highwater stress`, and its incidents open", { time
   await page.getByTestId("max-faults").fill("3");
   await page.getByTestId("weight-lost-disk").fill("6");
   await shows(page, "mix", /up to 3 of 5 brokers.*lost disk 40%/);
-  const { positions } = await command("stress --max-faults 3 --mix lost-disk=6");
+  const { positions } = await command("stress --kafka 4.4 --max-faults 3 --mix lost-disk=6");
   await finished(page, "stress");
   for (const { rf, minIsr, incidentsWithLoss, lossPercentInterval } of positions.filter((it) => !it.unclean)) {
     const cell = await text(page, `stress-${rf}-${minIsr}`);

@@ -6,9 +6,9 @@ mod picture;
 
 pub use columns::Columns;
 
-use highwater_phrase::{Label, generation};
-use highwater_protocol::Generation;
+use highwater_phrase::{Label, Lang, generation, releases};
 use highwater_protocol::control::UncleanElection;
+use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::Settings;
 
 #[expect(deprecated, reason = "released at this path")]
@@ -21,39 +21,77 @@ use columns::Column;
 const SUGGESTIONS: [&str; 3] = ["hw,elr", "hw,kip101,kip279,kip320", "kip320,strict,elr"];
 
 /// Two to four columns, each at the moment's time (at their ends, if that is the run's end), with what
-/// differs and the verdict so far. No settings at all stand for the run beside the generation that is
+/// differs and the verdict so far. No settings at all stand for the run beside the version that is
 /// furthest from it. `kept` holds the runs of the columns for the next question.
 #[must_use]
 #[doc(hidden)]
 pub fn side_by_side(moment: Moment<'_>, settings: &[Settings], kept: &mut Columns) -> Answer {
     let lang = moment.lang;
-    let furthest = [Settings::default(), Settings::of_generation(furthest(moment))];
+    let furthest = [Settings::default(), Settings::NONE.with_kafka(furthest(moment))];
     let settings = if settings.is_empty() { &furthest } else { settings };
     let columns = kept.of(moment, settings);
     let mut blocks = Vec::new();
     let names: Vec<String> = columns.iter().map(|column| name(moment, column)).collect();
     blocks.push(differences(moment, &columns, &names));
     blocks.push(Block::Columns(picture::figures(moment, &columns, &names)));
+    if moment.cluster().kafka().release().is_some() {
+        blocks.splice(..0, upgrade_choices(moment));
+        blocks.push(release_choices(moment));
+    } else {
+        blocks.push(generation_choices(lang));
+    }
+    Answer { title: Label::Compare.text(lang).to_owned(), blocks, endangered: Vec::new() }
+}
+
+/// This run beside each common release.
+fn release_choices(moment: Moment<'_>) -> Block {
+    let own = moment.cluster().kafka();
+    let others = KafkaVersion::common().filter(|other| *other != own);
+    Block::Choices(
+        others.map(|it| (it.label(), format!("compare {},{}", own.name(), it.name()))).collect(),
+    )
+}
+
+/// All failures under this release and a common one.
+fn upgrade_choices(moment: Moment<'_>) -> [Block; 2] {
+    let own = moment.cluster().kafka();
+    let upgrades = KafkaVersion::common().filter(|other| *other != own).map(|other| {
+        let is_older = (other.release(), other.mode()) < (own.release(), own.mode());
+        let (old, new) = if is_older { (other, own) } else { (own, other) };
+        (format!("{old} → {new}"), format!("upgrade {} {}", old.name(), new.name()))
+    });
+    [Block::Heading(releases::question(moment.lang)), Block::Choices(upgrades.collect())]
+}
+
+fn generation_choices(lang: Lang) -> Block {
     let choices = SUGGESTIONS.iter().map(|names| {
         let words = names.split(',').filter_map(Generation::by_name);
         let words: Vec<&str> = words.map(|known| generation::short(lang, known)).collect();
         (words.join(" · "), format!("compare {names}"))
     });
-    blocks.push(Block::Choices(choices.collect()));
-    Answer { title: Label::Compare.text(lang).to_owned(), blocks, endangered: Vec::new() }
+    Block::Choices(choices.collect())
 }
 
-/// The oldest rules, or the newest for a run under the oldest.
-fn furthest(moment: Moment<'_>) -> Generation {
+/// The oldest generation or common release, or the newest for a run under that or an older one.
+fn furthest(moment: Moment<'_>) -> KafkaVersion {
+    let own = moment.cluster().kafka();
+    if own.release().is_some() {
+        let oldest =
+            KafkaVersion::common().last().filter(|oldest| oldest.release() < own.release());
+        return oldest.unwrap_or(KafkaVersion::latest());
+    }
     let [oldest, .., newest] = Generation::ALL;
-    if moment.cluster().generation() == oldest { newest } else { oldest }
+    if own.generation() == oldest { newest } else { oldest }.into()
 }
 
-/// The settings that a column stands for: its generation, and what else is not the scenario's own.
+/// The settings that a column stands for: its version, and what else is not the scenario's own.
 fn name(moment: Moment<'_>, column: &Column<'_>) -> String {
     let settings = &column.settings;
-    let generation = settings.generation().unwrap_or(moment.timeline.model().generation());
-    let mut parts = vec![generation::short(moment.lang, generation).to_owned()];
+    let kafka = settings.kafka(moment.timeline.model());
+    let mut parts = vec![match kafka.release() {
+        Some(_) => kafka.label(),
+        None => generation::short(moment.lang, kafka.generation()).to_owned(),
+    }];
     let mut add = |name: &str, value: Option<String>| {
         parts.extend(value.map(|value| format!("{name}={value}")));
     };
@@ -63,6 +101,7 @@ fn name(moment: Moment<'_>, column: &Column<'_>) -> String {
     let unclean =
         settings.unclean().map(|choice| format!("{}", choice == UncleanElection::Enabled));
     add("unclean.leader.election.enable", unclean);
+    add("client", settings.client().map(|client| client.name().to_owned()));
     add("acks", settings.acks().map(|acks| acks.name().to_owned()));
     add("replica.lag.time.max.ms", settings.replica_lag_time_max().map(|ms| ms.to_string()));
     parts.join(" · ")

@@ -32,6 +32,8 @@ pub mod record;
 pub mod session;
 mod table;
 mod unmet;
+#[doc(hidden)]
+pub mod upgrade;
 pub mod why;
 
 pub use document::{Answer, Block, ChainStep, Line, Piece, Row};

@@ -3,7 +3,7 @@
 use highwater_engine::Cluster;
 use highwater_phrase::Locale;
 use highwater_phrase::step::{Clause, Records};
-use highwater_phrase::{Label, Lang, outcome};
+use highwater_phrase::{Label, Lang, outcome, releases};
 use highwater_scenario::condition::{Claim, Condition, Polarity};
 use highwater_scenario::roles::Role;
 use highwater_scenario::{Deviation, DeviationKind, Fit, Held, ScriptEnd, Timeline};
@@ -44,7 +44,16 @@ pub fn errors_by_line(timeline: &Timeline, lang: Lang) -> Vec<(u32, String)> {
         );
         (expectation.line, text)
     });
-    ended.into_iter().chain(failed).collect()
+    let mut errors: Vec<_> = ended.into_iter().chain(failed).collect();
+    errors.extend(errors.first().map(|(line, _)| *line).zip(restoring_hint(timeline, lang)));
+    errors
+}
+
+/// How to make a text pass that was written for a default that has been corrected since.
+#[doc(hidden)]
+#[must_use]
+pub fn restoring_hint(timeline: &Timeline, lang: Lang) -> Option<String> {
+    timeline.restoring_line().map(|line| releases::restores_session(lang, line))
 }
 
 /// Each thing that went differently, once, with the position at which it first did.
@@ -67,7 +76,7 @@ pub fn min_above_rf(timeline: &Timeline, lang: Lang) -> Option<String> {
     let settings = scenario.effective_settings(&timeline.settings().in_force(scenario));
     outcome::min_above_rf(
         lang,
-        settings.generation()?,
+        timeline.last().kafka(),
         settings.min_insync_replicas()?,
         settings.replication_factor()?,
     )

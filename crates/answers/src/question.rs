@@ -1,7 +1,7 @@
 //! What can be asked, and how it is written.
 //!
 //! `why event 12`, `why hw-1-0`, `record m2`, `records`, `inspect broker-1`, `danger`, `windows`,
-//! `compare hw,elr`, `compare gen=hw|gen=elr&min=2`. A mark of the picture by itself is a question, too: what somebody
+//! `compare hw,elr`, `compare gen=hw|gen=elr&min=2`, `upgrade 3.6-zookeeper 4.4`. A mark of the picture by itself is a question, too: what somebody
 //! wants to know who presses there.
 #![expect(deprecated, reason = "`Question::Compare` was released with its type")]
 
@@ -9,7 +9,7 @@ use std::fmt;
 use std::ops::RangeInclusive;
 
 use highwater_explorer::map::Measure;
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scene::mark::Mark;
@@ -43,7 +43,10 @@ pub enum Question {
     /// The same script under other settings, laid over the run's own; one for each column, or none
     /// for what is worth a comparison.
     CompareSettings(Vec<Settings>),
-    /// The same with the released type of settings.
+    /// The playground's failures under two releases, with the run's topic and producer settings.
+    #[doc(hidden)]
+    Upgrade(KafkaVersion, KafkaVersion),
+    /// [`Question::CompareSettings`] with the released type of settings.
     #[deprecated(note = "use `CompareSettings`")]
     Compare(Vec<highwater_scenario::Overrides>),
 }
@@ -101,6 +104,12 @@ impl Question {
             (!rest.is_empty()).then(|| question(rest.to_owned()))
         };
         match verb {
+            "upgrade" => {
+                let release =
+                    |name| KafkaVersion::by_name(name).filter(|kafka| kafka.release().is_some());
+                let (from, to) = rest.split_once(' ')?;
+                Some(Question::Upgrade(release(from)?, release(to)?))
+            }
             "why" => named(Question::Why),
             "record" => named(Question::Record),
             "inspect" => named(Question::Inspect),
@@ -125,7 +134,7 @@ impl Question {
     }
 }
 
-/// Columns, or nothing at all: names of generations with commas, or whole settings with `|` between them. An empty
+/// Columns, or nothing at all: names of versions with commas, or whole settings with `|` between them. An empty
 /// column between `|` is the run as it is.
 fn columns(text: &str) -> Result<Vec<Settings>, QuestionError> {
     if text.is_empty() {
@@ -138,7 +147,7 @@ fn columns(text: &str) -> Result<Vec<Settings>, QuestionError> {
     if COLUMNS.contains(&count) { Ok(columns) } else { Err(QuestionError::Columns(count)) }
 }
 
-/// One column: settings as in a link, or a generation by its name alone.
+/// One column: settings as in a link, or a version by its name alone.
 fn settings(text: &str, between: char) -> Result<Settings, QuestionError> {
     let mut overrides = Settings::default();
     if text.is_empty() && between == ',' {
@@ -147,8 +156,7 @@ fn settings(text: &str, between: char) -> Result<Settings, QuestionError> {
     for pair in text.split('&').filter(|pair| !pair.is_empty()) {
         let wrong = || QuestionError::Setting(pair.to_owned());
         let Some((key, value)) = pair.split_once('=') else {
-            overrides =
-                overrides.with_generation(Some(Generation::by_name(pair).ok_or_else(wrong)?));
+            overrides = overrides.with_kafka(KafkaVersion::by_name(pair).ok_or_else(wrong)?);
             continue;
         };
         if !overrides.take(key, value) {
@@ -160,6 +168,8 @@ fn settings(text: &str, between: char) -> Result<Settings, QuestionError> {
 
 #[cfg(test)]
 mod tests {
+    use highwater_protocol::Generation;
+
     use super::*;
 
     #[test]

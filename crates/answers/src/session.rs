@@ -156,6 +156,11 @@ pub fn answer(moment: Moment<'_>, question: &Question) -> Option<Answer> {
         Question::CompareSettings(settings) => {
             Some(compare::side_by_side(moment, settings, &mut Columns::default()))
         }
+        Question::Upgrade(from, to) => {
+            let settings = moment.timeline.model().effective_settings(moment.timeline.settings());
+            let settings = settings.filter(|setting, _| !setting.is_of_group());
+            Some(crate::upgrade::upgrade(*from, *to, &settings, moment.lang))
+        }
         #[expect(deprecated, reason = "released callers ask with it")]
         Question::Compare(settings) => {
             Some(compare::compare(moment, settings, &mut Columns::default()))

@@ -26,6 +26,7 @@ fn is_traced(event: &Event, run: &Timeline) -> bool {
         | Category::HighWatermark
         | Category::Read
         | Category::Poll
+        | Category::Flush
         | Category::Processing => false,
         Category::Response => {
             event.fact.batch().is_some_and(|id| !run.last().ledger().batch(id).is_traffic())

@@ -1,11 +1,13 @@
-//! Writes the reference page and the TypeScript types from the table of settings.
+//! Writes the reference pages and the TypeScript types from the tables of settings and of rules.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::version::{MetadataMode, Release, Rule};
+use highwater_scenario::Generations;
 use highwater_scenario::settings::{Kind, Row, Scope, Setting};
 
 const COMMAND: &str = "cargo run -p highwater-args --example settings";
@@ -14,9 +16,13 @@ fn main() -> io::Result<()> {
     files().into_iter().try_for_each(|(path, text)| fs::write(path, text))
 }
 
-fn files() -> [(PathBuf, String); 2] {
+fn files() -> [(PathBuf, String); 3] {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    [(root.join("docs/settings.md"), page()), (root.join("web/package/src/settings.ts"), types())]
+    [
+        (root.join("docs/settings.md"), page()),
+        (root.join("docs/rules.md"), rules()),
+        (root.join("web/package/src/settings.ts"), types()),
+    ]
 }
 
 fn rows() -> impl Iterator<Item = &'static Row> {
@@ -39,22 +45,33 @@ fn values(kind: Kind) -> String {
         Kind::Number(_, u32::MAX) => "a number".to_owned(),
         Kind::Number(least, most) => format!("{least} to {most}"),
         Kind::Duration => "a time, such as `500ms`".to_owned(),
+        Kind::Release => format!("`{}` to `{}`", Release::ALL[0], Release::LATEST),
         Kind::List(example) => format!("such as `{example}`"),
         kind => kind.words().into_iter().map(code).collect::<Vec<_>>().join(", "),
     }
 }
 
-/// The default in the latest generation, and the one before it changed.
+/// The default in the latest release, and the earlier ones.
 fn default(row: &Row) -> String {
-    let latest = row.default_in(Generation::Elr);
-    let older =
-        Generation::ALL.into_iter().rfind(|generation| row.default_in(*generation) != latest);
-    let text = |value: Option<String>| value.map_or("none".to_owned(), |value| code(&value));
-    match older {
-        _ if row.is_required() => "required".to_owned(),
-        Some(older) => format!("{}; {} up to `{older}`", text(latest), text(row.default_in(older))),
-        None => text(latest),
+    if row.is_required() {
+        return "required".to_owned();
     }
+    let text = |kafka| row.default_in(kafka).map_or("none".to_owned(), |value| code(&value));
+    let mut defaults = vec![text(KafkaVersion::latest())];
+    let with_zookeeper: Vec<_> =
+        KafkaVersion::all_releases().filter(|it| it.uses_zookeeper()).collect();
+    let mut later = defaults[0].clone();
+    for (age, kafka) in with_zookeeper.into_iter().rev().enumerate() {
+        if text(kafka) != later {
+            later = text(kafka);
+            let release = kafka.release().filter(|_| age > 0);
+            defaults.push(
+                release
+                    .map_or(format!("{later} with ZooKeeper"), |it| format!("{later} up to {it}")),
+            );
+        }
+    }
+    defaults.join("; ")
 }
 
 fn page() -> String {
@@ -77,10 +94,11 @@ fn page() -> String {
             "\n## `{statement}`\n\n| Setting | Values | Default | Meaning |\n|---|---|---|---|\n"
         );
         for row in rows().filter(|row| row.scope == scope) {
+            let names: Vec<_> = [row.text].into_iter().chain(row.other_name).map(code).collect();
             let _ = writeln!(
                 page,
-                "| `{}` | {} | {} | {} |",
-                row.text,
+                "| {} | {} | {} | {} |",
+                names.join(", "),
                 values(row.kind),
                 default(row),
                 help(row)
@@ -106,6 +124,33 @@ fn page() -> String {
             page,
             "| `{}` | `{link}` | {values} | {flag} | {option} | {contrast} | {control} |",
             row.name
+        );
+    }
+    page
+}
+
+fn rules() -> String {
+    let mut page = format!(
+        "# Rules by release\n\n<!-- Written by `{COMMAND}`. -->\n\n\
+         The rules and defaults that depend on [the version of Kafka](releases.md). The last column has the generations \
+         that assume each.\n\n| Rule | ZooKeeper | KRaft | Source | Generations |\n|---|---|---|---|---|\n"
+    );
+    for rule in Rule::ALL {
+        let [zookeeper, kraft] = MetadataMode::ALL.map(|mode| match rule.releases(mode) {
+            Some((first, last)) if first == last => first.to_string(),
+            Some((first, last)) => format!("{first} to {last}"),
+            None => "no".to_owned(),
+        });
+        let assuming = highwater_protocol::Generation::ALL
+            .into_iter()
+            .filter(|it| KafkaVersion::from(*it).has(*rule));
+        let generations =
+            assuming.fold(Generations::NONE, |all, it| all.union(Generations::only(it)));
+        let text = highwater_phrase::releases::rule(highwater_phrase::Lang::En, *rule);
+        let _ = writeln!(
+            page,
+            "| {text} | {zookeeper} | {kraft} | {} | `{generations}` |",
+            rule.source()
         );
     }
     page

@@ -10,7 +10,9 @@ pub use clap_complete::Shell;
 #[expect(deprecated, reason = "released at this path")]
 pub use compat::{AcksArgs, BrokersArgs, SettingsArgs, TopicArgs};
 #[doc(hidden)]
-pub use settings::{ClusterFlags, ProducerFlags, SettingFlags, TopicFlags};
+pub use settings::{
+    ClusterFlags, FlagsWithoutVersion, ProducerFlags, SettingFlags, TopicFlags, VersionFlags,
+};
 pub use values::{Generations, NameParser, generation, generations};
 
 /// Parses a command line without the program's name.

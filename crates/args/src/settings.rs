@@ -20,13 +20,29 @@ pub type ProducerFlags = Flags<{ bit(Scope::Produce) }>;
 /// The flags of the cluster.
 pub type ClusterFlags = Flags<{ bit(Scope::Cluster) }>;
 
+/// The flags of the release, its metadata mode and ELR.
+pub type VersionFlags = Flags<VERSION>;
+/// All but those.
+pub type FlagsWithoutVersion = Flags<{ !VERSION }>;
+
+/// The version is set by the `cluster` statement, but has a bit of its own.
+const VERSION: u8 = 1 << 7;
+
 const fn bit(scope: Scope) -> u8 {
     1 << scope as u8
 }
 
 impl<const SCOPES: u8> Flags<SCOPES> {
     fn all() -> Vec<(&'static str, Setting)> {
-        Setting::by(|row| row.flag.filter(|_| SCOPES & bit(row.scope) != 0))
+        let bit = |setting: Setting| match setting {
+            _ if setting.is_of_version() => VERSION,
+            Setting::Client => bit(Scope::Produce),
+            _ => bit(setting.row().scope),
+        };
+        Setting::by(|row| row.flag)
+            .into_iter()
+            .filter(|(_, setting)| SCOPES & bit(*setting) != 0)
+            .collect()
     }
 
     /// The settings that were given.
@@ -82,6 +98,16 @@ fn argument(flag: &'static str, row: &'static Row) -> Arg {
         Kind::Number(least, most) => argument.value_name("N").value_parser(move |text: &str| {
             row.read_in_link(text)
                 .ok_or_else(|| format!("expected a number from {least} to {most}"))
+        }),
+        Kind::Release => argument.value_name("RELEASE").value_parser(move |text: &str| {
+            let releases = row.kind.words();
+            row.read_word(text).ok_or_else(|| {
+                format!(
+                    "expected a release from {} to {}",
+                    releases[0],
+                    releases[releases.len() - 1]
+                )
+            })
         }),
         Kind::Boolean => argument.value_name("BOOL").value_parser(words(row)),
         _ => argument.value_name("VALUE").allow_negative_numbers(true).value_parser(words(row)),

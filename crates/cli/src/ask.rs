@@ -57,7 +57,7 @@ pub(crate) struct InspectArgs {
 pub(crate) struct CompareArgs {
     #[command(flatten)]
     moment: MomentArgs,
-    /// Generations (`hw,elr`) or settings (`gen=hw|gen=elr&min=2`)
+    /// Versions (`3.6-zookeeper,4.4`, `hw,elr`) or settings (`kafka=3.6|kafka=4.4&min=2`)
     columns: Option<String>,
 }
 

@@ -45,8 +45,10 @@ fn check_one(
     outcome: &mut CommandResult,
 ) -> Result<(), CommandResult> {
     let scenario = source::load(name)?;
-    for generation in generations.unwrap_or(Generations::One(scenario.generation())).to_vec() {
-        let timeline = source::play(&scenario, settings.with_generation(Some(generation)))?;
+    let generations =
+        generations.map_or(vec![None], |all| all.to_vec().into_iter().map(Some).collect());
+    for generation in generations {
+        let timeline = source::play(&scenario, settings.with_generation(generation))?;
         if note(name, &scenario, &timeline, &mut outcome.text) == Exit::Failed {
             outcome.exit = outcome.exit.max(Exit::Failed);
         }
@@ -55,7 +57,7 @@ fn check_one(
 }
 
 fn note(name: &str, scenario: &Rc<Scenario>, timeline: &Timeline, text: &mut String) -> Exit {
-    let generation = timeline.last().generation();
+    let kafka = timeline.last().kafka();
     let failures = failures(timeline);
     for deviation in timeline.deviations() {
         let note = notices::deviation(timeline, deviation, Lang::En);
@@ -63,11 +65,14 @@ fn note(name: &str, scenario: &Rc<Scenario>, timeline: &Timeline, text: &mut Str
     }
     for (line, failure) in &failures {
         // Writing to a string can't fail.
-        let _ = writeln!(text, "{name}:{line}: {failure} ({generation})");
+        let _ = writeln!(text, "{name}:{line}: {failure} ({kafka})");
+    }
+    if let Some(hint) = notices::restoring_hint(timeline, Lang::En) {
+        let _ = writeln!(text, "{name}: note: {hint}");
     }
     if failures.is_empty() {
         let held = timeline.expectations().iter().filter(|e| e.held == Held::Yes).count();
-        let _ = writeln!(text, "{name}: {} under {generation}: {held} held", scenario.slug());
+        let _ = writeln!(text, "{name}: {} under {kafka}: {held} held", scenario.slug());
         return Exit::Fine;
     }
     Exit::Failed

@@ -65,11 +65,11 @@ fn print(timeline: &Timeline, position: usize, show: Option<Show>) -> String {
     let cluster = &*timeline.state_at(position);
     let filtered = |filter| topics::describe_filtered(cluster, &[filter]);
     let absent = || match cluster.voters() {
-        [_, ..] if !cluster.generation().uses_zookeeper() => {
+        [_, ..] if !cluster.kafka().uses_zookeeper() => {
             "no controller is active: Kafka's tool waits for an answer until it gives up\n"
                 .to_owned()
         }
-        _ => format!("{} has no quorum: that came with KRaft\n", cluster.generation()),
+        _ => format!("{} has no quorum: that came with KRaft\n", cluster.kafka()),
     };
     let Some(show) = show else { return everything(cluster) };
     match show {

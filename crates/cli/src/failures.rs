@@ -8,6 +8,7 @@ use highwater_playground::label::CellLabel;
 use highwater_protocol::Generation;
 use highwater_report::comparison;
 use highwater_scenario::Settings;
+use highwater_scenario::failures::Failure;
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
@@ -31,6 +32,7 @@ pub(crate) struct FailuresArgs {
 pub(crate) fn failures(args: &FailuresArgs) -> Result<CommandResult, CommandResult> {
     let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
     let settings = settings.with_generation(args.generation);
+    crate::source::kafka(&Failure::NONE.scenario(), &settings)?;
     let text =
         if args.json { comparison::json(&settings) } else { text(&settings, args.lang.get()) };
     text.map(CommandResult::fine).map_err(CommandResult::bad_input)

@@ -20,6 +20,7 @@ mod svg;
 mod sweep;
 mod table;
 mod trace;
+mod upgrade;
 
 use std::process::ExitCode;
 
@@ -58,8 +59,10 @@ enum Command {
     Danger(ask::MomentArgs),
     /// Show when in a run a single fault would have lost records
     Windows(ask::QueryArgs),
-    /// Compare runs under two to four generations or settings
+    /// Compare runs under two to four versions or settings
     Compare(ask::CompareArgs),
+    /// Play every failure under two releases, and list the rules that make a difference
+    Upgrade(upgrade::UpgradeArgs),
     /// Draw a scenario as SVG, PNG or animated GIF
     Svg(svg::SvgArgs),
     /// Check a real topic, or a planned change to it, against single faults
@@ -101,6 +104,7 @@ fn execute(command: &Command) -> Result<CommandResult, CommandResult> {
         Command::Danger(args) => ask::danger(args),
         Command::Windows(args) => ask::windows(args),
         Command::Compare(args) => ask::compare(args),
+        Command::Upgrade(args) => upgrade::upgrade(args),
         Command::Svg(args) => svg::svg(args),
         Command::Before(args) => before::before(args),
         Command::Explore(args) => explore::explore(args),

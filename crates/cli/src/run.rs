@@ -6,7 +6,6 @@ use highwater_answers::changed::Change;
 use highwater_answers::{notices, outcome};
 use highwater_engine::Cluster;
 use highwater_phrase::{Label, Lang, caption, cli};
-use highwater_scenario::Settings;
 use highwater_scenario::{Fit, Held, Timeline};
 
 use crate::args::{LangArgs, ScenarioArgs};
@@ -39,12 +38,16 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     let lang = args.lang.get();
     let scenario = timeline.model();
     let cluster = timeline.last();
-    let generation = cluster.generation();
+    let kafka = cluster.kafka();
+    let version = match kafka.release() {
+        Some(_) => format!("Kafka {kafka}"),
+        None => cli::generation(lang, kafka.generation(), kafka.generation().releases()),
+    };
     let mut text = format!(
         "{}: {}\n{}\n\n{}\n",
         scenario.slug(),
         trace::in_language(scenario.title(), lang),
-        cli::generation(lang, generation, generation.releases()),
+        version,
         trace::tell(timeline, args.trace, lang),
     );
     // Writing to a string can't fail.
@@ -54,11 +57,14 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     for (line, failure) in failed {
         let _ = writeln!(text, "{}", cli::failed(lang, &args.scenario.source, line, failure));
     }
+    if let Some(hint) = notices::restoring_hint(timeline, lang) {
+        let _ = writeln!(text, "{hint}");
+    }
     let result = timeline.outcome();
     let figures = outcome::all_figures(&result, lang).into_iter();
     let figures: Vec<String> = figures.map(|(name, value)| format!("{name} {value}")).collect();
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
-    let own = Settings::NONE.with_generation(args.scenario.generation);
+    let own = timeline.settings().of_version();
     if *timeline.settings() != own
         && let Ok(before) = source::play(scenario, own)
     {

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::rc::Rc;
 
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, conformance, failures, library};
@@ -40,8 +41,17 @@ fn unreadable(source: &str, error: &std::io::Error) -> CommandResult {
     })
 }
 
-/// Plays a scenario. Another generation alone leaves the script as strict as under its own.
+/// The version that settings choose for a scenario.
+pub(crate) fn kafka(
+    scenario: &Scenario,
+    settings: &Settings,
+) -> Result<KafkaVersion, CommandResult> {
+    settings.checked_kafka(scenario).map_err(|error| CommandResult::bad_input(error.to_string()))
+}
+
+/// Plays a scenario. Another version alone leaves the script as strict as under its own.
 pub(crate) fn play(scenario: &Rc<Scenario>, settings: Settings) -> Result<Timeline, CommandResult> {
+    kafka(scenario, &settings)?;
     highwater_report::run(scenario, settings)
         .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug())))
 }

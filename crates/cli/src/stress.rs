@@ -1,11 +1,10 @@
 //! `highwater stress`: the same random incidents at every position of the three main settings.
 
-use highwater_args::{ProducerFlags, generation};
+use highwater_args::{ProducerFlags, VersionFlags, generation};
 use highwater_phrase::{Label, Lang, tradeoffs as words};
 use highwater_playground::stress::{INCIDENTS_MAX, Incidents, Mix};
 use highwater_protocol::Generation;
 use highwater_report::stress::{self, StressReport};
-use highwater_scenario::Settings;
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
@@ -33,6 +32,8 @@ pub(crate) struct StressArgs {
     /// Replication rules; by default the latest
     #[arg(long, value_parser = generation())]
     generation: Option<Generation>,
+    #[command(flatten)]
+    version: VersionFlags,
     #[command(flatten)]
     producer: ProducerFlags,
     #[command(flatten)]
@@ -65,7 +66,8 @@ pub(crate) fn stress(args: &StressArgs) -> Result<CommandResult, CommandResult> 
     if let Some(number) = args.print_incident {
         return Ok(CommandResult::fine(incidents.scenario(number).to_string()));
     }
-    let base = Settings::NONE.with_generation(args.generation).with_acks(args.producer.0.acks());
+    let base = args.version.0.over(&args.producer.0).with_generation(args.generation);
+    crate::source::kafka(&incidents.scenario(1), &base)?;
     let (lang, mut progress) = (args.lang.get(), ProgressLine::default());
     let on_progress = |done| progress.show(&words::stress_progress(lang, done, args.incidents));
     let report = stress::run(&incidents, args.incidents, &base, on_progress)

@@ -114,7 +114,9 @@ fn figure(args: &SvgArgs) -> Result<Figure, CommandResult> {
         Some(Generations::All) | None => None,
     };
     let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
-    let settings = settings.with_generation(generation).without_defaults(&scenario);
+    let settings = settings.with_generation(generation);
+    source::kafka(&scenario, &settings)?;
+    let settings = settings.without_defaults(&scenario);
     Ok(Figure::new(scenario, settings))
 }
 

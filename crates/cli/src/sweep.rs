@@ -1,12 +1,11 @@
 //! `highwater sweep`: the outcome of one scenario at every position of the three main settings.
 
 use highwater_answers::outcome::{all_figures, remarks};
-use highwater_args::{ClusterFlags, ProducerFlags, generation};
+use highwater_args::{ClusterFlags, ProducerFlags, VersionFlags, generation};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_report::SweepRow;
 use highwater_scenario::Completion;
-use highwater_scenario::Settings;
 use highwater_scenario::sweep::Position;
 
 use crate::args::LangArgs;
@@ -23,6 +22,8 @@ pub(crate) struct SweepArgs {
     #[arg(long, value_parser = generation())]
     generation: Option<Generation>,
     #[command(flatten)]
+    version: VersionFlags,
+    #[command(flatten)]
     producer: ProducerFlags,
     #[command(flatten)]
     cluster: ClusterFlags,
@@ -34,15 +35,17 @@ pub(crate) struct SweepArgs {
 }
 
 pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
-    let base = &Settings::NONE
-        .with_generation(args.generation)
-        .with_acks(args.producer.0.acks())
-        .with_brokers(args.cluster.0.brokers());
+    let base = &args
+        .version
+        .0
+        .over(&args.producer.0)
+        .over(&args.cluster.0)
+        .with_generation(args.generation);
     let scenario = source::load(&args.source)?;
+    let kafka = source::kafka(&scenario, base)?;
     let sweep = report::sweep_positions(&scenario, base)
         .map_err(|error| CommandResult::bad_input(format!("{}: {error}", scenario.slug())))?;
     let positions = &sweep.positions;
-    let generation = base.generation().unwrap_or(scenario.generation());
     let ended_early = positions.iter().any(|row| row.outcome.completion == Completion::EndedEarly);
     let text = if args.json {
         report::pretty(&sweep)
@@ -50,7 +53,7 @@ pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
         format!(
             "{} (Kafka {})\n\n{}",
             scenario.slug(),
-            generation.releases(),
+            kafka.label(),
             table(positions, args.lang.get())
         )
     };

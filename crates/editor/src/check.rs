@@ -75,6 +75,8 @@ impl Document<'_> {
         let fix = error.suggestion.clone().filter(|_| is_whole_token);
         let is_rewritten = error.problem == Problem::UnknownStatement
             && fix.as_ref().is_some_and(|fix| fix.contains(' '));
+        // Any other suggestion of several words is a whole statement too, but its error is not at the start.
+        let fix = fix.filter(|fix| is_rewritten || !fix.contains(' '));
         let last = if is_rewritten { statement.last() } else { token };
         let to = last.map_or_else(|| self.offset(error.line, error.column + 1), |token| token.to);
         if error.accepted.len() > MAX_LISTED {

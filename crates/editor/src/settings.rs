@@ -15,8 +15,7 @@ use highwater_scenario::{Action, Fit, Held, ScriptEnd, Timeline};
 pub fn apply_settings(text: &str, settings: &str) -> Option<String> {
     let scenario = Rc::new(Scenario::parse(text).ok()?);
     let settings = Settings::read(settings).ok()?.without_defaults(&scenario);
-    let settings =
-        settings.with_generation(settings.generation().filter(|it| *it != scenario.generation()));
+    let settings = settings.with_shortest_kafka(&scenario);
     if settings == Settings::NONE {
         return Some(text.to_owned());
     }

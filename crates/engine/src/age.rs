@@ -25,11 +25,10 @@ impl Cluster {
                 work.filter(|task| task.partition == partition).map(|task| task.since.0).min()
             }
             Unfinished::Writes => {
-                let limit = self.config.timings.delivery_timeout;
-                let writes = self.producer.pending.iter();
+                let writes = self.producer.pending.iter().map(|(batch, _)| batch);
                 let writes =
-                    writes.filter(|(batch, _)| self.ledger.batch(**batch).partition == partition);
-                writes.map(|(_, batch)| batch.deadline.saturating_sub(limit)).min()
+                    writes.filter(|batch| self.ledger.batch(**batch).partition == partition);
+                writes.filter_map(|batch| Some(self.ledger.send_times.0.get(batch)?.0)).min()
             }
         };
         began.map(|began| self.now - began)

@@ -72,13 +72,24 @@ impl Agenda {
 
     fn take_timer(&mut self, queue: usize) -> Option<(Millis, Task)> {
         let ((at, _), (timer, cause)) = self.timers[queue].pop_first()?;
+        self.find_next_timer();
+        Some((at, Task::Timer(timer, cause)))
+    }
+
+    #[inline]
+    fn find_next_timer(&mut self) {
         self.next_timer = None;
         for queue in 0..self.timers.len() {
             if let Some(&key) = self.timers[queue].first_key() {
                 self.note_timer(key, queue);
             }
         }
-        Some((at, Task::Timer(timer, cause)))
+    }
+
+    #[cold]
+    pub(crate) fn cancel(&mut self, timer: Timer) {
+        self.timers[queue_of(timer)].retain(|(other, _)| *other != timer);
+        self.find_next_timer();
     }
 
     /// Makes a timer the next one if it is earlier.

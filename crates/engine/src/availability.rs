@@ -89,7 +89,7 @@ impl Cluster {
     pub fn is_under_min_isr(&self, partition: PartitionId) -> bool {
         self.registration(partition).is_some_and(|state| {
             let configured = self.min_insync_replicas(partition).into();
-            let min_isr = effective_min_isr(configured, state.replicas.len(), self.generation());
+            let min_isr = effective_min_isr(configured, state.replicas.len(), self.kafka());
             state.leader.is_none() || admit(Acks::All, state.isr.len(), min_isr).is_err()
         })
     }
@@ -97,7 +97,7 @@ impl Cluster {
     /// Whether a leader would append a write.
     pub(crate) fn admits(&self, leader: &Broker, partition: PartitionId, acks: Acks) -> bool {
         leader.replica(partition).is_some_and(|replica| {
-            replica.admit_write(acks, leader.min_insync(partition), self.generation()).is_ok()
+            replica.admit_write(acks, leader.min_insync(partition), self.kafka()).is_ok()
         })
     }
 }

@@ -4,6 +4,7 @@
 
 mod cleaning;
 mod fetching;
+mod flushing;
 mod isr;
 mod leading;
 mod log_dirs;
@@ -44,7 +45,23 @@ impl Broker {
                 self.on_fetch_answer(from, answers, turn);
             }
             (Node::Broker(from), Message::EpochEnds(questions)) => {
-                self.on_epoch_ends(from, questions, turn);
+                let answers = questions
+                    .into_iter()
+                    .map(|it| self.answer_epoch_end(from, it, None, turn))
+                    .collect();
+                turn.send(Node::Broker(from), Message::EpochEndsAnswer(answers));
+            }
+            (Node::Broker(from), Message::FencedEpochEnds(questions)) => {
+                let answer = |(it, epoch)| (self.answer_epoch_end(from, it, epoch, turn), epoch);
+                let answers = questions.into_iter().map(answer).collect();
+                turn.send(Node::Broker(from), Message::FencedEpochEndsAnswer(answers));
+            }
+            (Node::Broker(from), Message::FencedEpochEndsAnswer(answers)) => {
+                let answers = answers
+                    .into_iter()
+                    .filter(|((it, _), epoch)| self.leader_epoch(it.partition) == *epoch);
+                let answers = answers.map(|(answer, _)| answer).collect();
+                self.on_epoch_ends_answer(from, answers, turn);
             }
             (Node::Broker(from), Message::EpochEndsAnswer(answers)) => {
                 self.on_epoch_ends_answer(from, answers, turn);
@@ -81,14 +98,17 @@ impl Broker {
             }
             BrokerTimer::Retention => self.delete_old_records(turn),
             BrokerTimer::Cleaner => self.clean_logs(turn),
+            BrokerTimer::Flush => self.flush_by_time(turn),
             BrokerTimer::ParkedExpiry(follower) => self.expire_parked(follower, turn),
             BrokerTimer::ProduceExpiry => self.expire_produce(turn),
             BrokerTimer::FetchAgain => self.pump_all(turn),
             BrokerTimer::IsrRequestsAgain => self.send_isr_requests(turn),
             BrokerTimer::Register => self.register(turn),
             BrokerTimer::StartAgain => self.begin_process(turn),
-            // The controller answers it without a message; see the cluster's timers.
-            BrokerTimer::HeartbeatAgain | BrokerTimer::ShutdownRetry { .. } => {}
+            // These concern other nodes as well; see the cluster's timers.
+            BrokerTimer::HeartbeatAgain
+            | BrokerTimer::ShutdownRetry { .. }
+            | BrokerTimer::GiveUp(_) => {}
         }
     }
 }

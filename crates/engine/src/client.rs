@@ -10,6 +10,7 @@ pub(crate) mod reader;
 mod responses;
 mod sender;
 mod silence;
+mod timeouts;
 mod traffic;
 
 pub use metadata::ClientMetadata;

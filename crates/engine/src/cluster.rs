@@ -8,12 +8,15 @@ mod application;
 mod causes;
 mod combined;
 mod commands;
+mod connections;
 mod disks;
 mod dispatch;
 mod faults;
 mod freeze;
 mod group;
+mod group_admission;
 mod hosts;
+mod offsets_expiry;
 mod producer;
 mod publisher;
 mod quorum;
@@ -22,14 +25,16 @@ mod settle;
 mod shares;
 mod shutdown;
 mod step_kind;
+mod timeouts;
+mod transaction_log;
 mod transactions;
 mod view;
 mod written;
 
 use std::rc::Rc;
 
-use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, KafkaVersion};
 
 use crate::agenda::{Agenda, Task};
 use crate::broker::{self, Broker};
@@ -44,7 +49,7 @@ use crate::effects::Effects;
 use crate::event::Event;
 use crate::host::Hosts;
 use crate::ledger::Ledger;
-use crate::network::Network;
+use crate::network::{InFlight, Network};
 use crate::pool::FetchBuffers;
 use crate::quorum::ControllerQuorum;
 use crate::table::Rare;
@@ -62,6 +67,7 @@ pub use step_kind::StepKind;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Cluster {
     pub(crate) config: Rc<ClusterConfig>,
+    pub(crate) kafka: KafkaVersion,
     pub(crate) now: Millis,
     pub(crate) brokers: Vec<Broker>,
     /// The controller; of several, what they have committed.
@@ -74,6 +80,8 @@ pub struct Cluster {
     pub(crate) agenda: Agenda,
     pub(crate) hosts: Hosts,
     pub(crate) backlog: freeze::Backlog,
+    /// Produce requests that have reached their broker, and wait for an earlier one of their connection.
+    pub(crate) unread: Vec<InFlight>,
     pub(crate) recoveries: recovery::Recoveries,
     pub(crate) ledger: Ledger,
     pub(crate) checks: Checks,
@@ -125,6 +133,9 @@ impl Cluster {
                 self.fire(timer, &mut Handling::of(cause, out));
             }
         }
+        if !self.unread.is_empty() {
+            self.read_requests(out);
+        }
         if !self.checks.unappended.0.is_empty() {
             self.check_unappended(out);
         }
@@ -145,6 +156,7 @@ impl Cluster {
             node,
             now: self.now,
             config: &self.config,
+            kafka: &self.kafka,
             network: &self.network,
             ledger: &mut self.ledger,
             hosts: &mut self.hosts,

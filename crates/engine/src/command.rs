@@ -15,7 +15,8 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::read::Isolation;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
-use highwater_protocol::{BrokerId, BrokerList, Offset};
+use highwater_protocol::version::Rule;
+use highwater_protocol::{BrokerId, BrokerList, KafkaVersion, Offset};
 
 use crate::application::{ApplicationCommand, ApplicationRefusal};
 use crate::config::PartitionId;
@@ -202,6 +203,8 @@ pub enum Command {
     ConsumeInRack(PartitionId, StartAt, Isolation, RackId),
     /// Set a topic's `unclean.recovery.strategy`, which no release has.
     SetRecoveryStrategy(PartitionId, RecoveryStrategy),
+    /// As [`Command::StartTraffic`], with a limit on the retries of each batch.
+    StartTrafficWithRetries(Traffic, u32),
 }
 
 impl Command {
@@ -209,6 +212,32 @@ impl Command {
     #[must_use]
     pub fn consume_from(partition: PartitionId, offset: Offset) -> Command {
         Command::Consume(partition, StartAt::Offset(offset), Isolation::ReadUncommitted)
+    }
+
+    /// The traffic that it starts.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn traffic(&self) -> Option<Traffic> {
+        match self {
+            Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _) => {
+                Some(*traffic)
+            }
+            _ => None,
+        }
+    }
+
+    /// What a release needs to have for it.
+    pub(crate) fn required_rule(&self) -> Option<Rule> {
+        match self {
+            Command::Elect(_, Election::Unclean) => Some(Rule::UncleanRequest),
+            Command::Reassign(..) => Some(Rule::Reassignment),
+            Command::CancelReassignment(_) => Some(Rule::CancelReassignment),
+            Command::ConsumeInRack(..) => Some(Rule::FetchFromFollowers),
+            Command::Produce(Produce { transaction: Some(_), .. })
+            | Command::SetIdempotence(Idempotence::On)
+            | Command::Consume(_, _, Isolation::ReadCommitted) => Some(Rule::Transactions),
+            _ => None,
+        }
     }
 }
 
@@ -283,6 +312,9 @@ pub enum Refusal {
     NeedsElr,
     /// Emptying this controller could lose committed metadata, which is not modelled.
     MetadataAtRisk,
+    /// This release does not support the command.
+    #[doc(hidden)]
+    Unsupported(KafkaVersion),
 }
 
 impl Node {
@@ -347,6 +379,7 @@ impl Refusal {
             Refusal::MetadataAtRisk => {
                 "that could lose committed metadata, which is not modelled".to_owned()
             }
+            Refusal::Unsupported(kafka) => format!("Kafka {kafka} does not support that"),
             Refusal::Full => "this run is full".to_owned(),
             Refusal::NoSuchController(id) => format!("there is no controller c{}", id.0),
             Refusal::ControllerUnchanged(id) => {

@@ -7,7 +7,7 @@ use highwater_protocol::compaction::CompactionLag;
 use highwater_protocol::control::{UncleanElection, session};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::retention::Retention;
-use highwater_protocol::{BrokerId, BrokerList, BrokerSet, Generation, LeaderEpoch};
+use highwater_protocol::{BrokerId, BrokerList, BrokerSet, Generation, KafkaVersion, LeaderEpoch};
 
 use crate::group::GroupConfig;
 use crate::table::Rare;
@@ -83,17 +83,18 @@ impl Timings {
         Timings::defaults_in(Generation::Elr)
     }
 
-    /// The same with the broker defaults of a generation.
+    /// The same with the broker defaults of a generation or a release.
     #[must_use]
-    pub fn defaults_in(generation: Generation) -> Timings {
+    pub fn defaults_in(kafka: impl Into<KafkaVersion>) -> Timings {
+        let kafka: KafkaVersion = kafka.into();
         Timings {
             network_delay: 10,
-            replica_lag_time_max: generation.default_replica_lag_time(),
+            replica_lag_time_max: kafka.default_replica_lag_time(),
             replica_fetch_wait_max: 500,
             replica_fetch_backoff: 1_000,
             high_watermark_checkpoint_interval: 5_000,
             heartbeat_interval: session::HEARTBEAT_INTERVAL,
-            session_timeout: generation.default_broker_session_timeout(),
+            session_timeout: kafka.default_broker_session_timeout(),
             request_timeout: 30_000,
             retry_backoff: 100,
             delivery_timeout: 120_000,

@@ -3,7 +3,7 @@
 use highwater_protocol::epoch_cache::EpochEnd;
 use highwater_protocol::log::Entry;
 use highwater_protocol::read::Isolation;
-use highwater_protocol::{BrokerId, Generation, LeaderEpoch, Offset, PartitionId};
+use highwater_protocol::{BrokerId, KafkaVersion, LeaderEpoch, Offset, PartitionId};
 
 use crate::ids::TransactionId;
 use crate::table::Rare;
@@ -146,9 +146,9 @@ impl Validation {
         self,
         wanted: Asks,
         leader: Option<LeaderEpoch>,
-        generation: Generation,
+        kafka: KafkaVersion,
     ) -> Asks {
-        match (wanted, self.epoch.filter(|_| generation.validates_positions())) {
+        match (wanted, self.epoch.filter(|_| kafka.validates_positions())) {
             (Asks::Records(_), Some(epoch)) if self.has_failed => Asks::EpochEnd(epoch),
             (Asks::Records(from), Some(epoch)) if Some(epoch) < leader => {
                 Asks::RecordsIfValid(from, epoch)

@@ -21,7 +21,7 @@ use highwater_protocol::controller::{
 };
 use highwater_protocol::isr::IsrAnswer;
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{BrokerEpoch, BrokerId, ErrorCode, Generation, PartitionId};
+use highwater_protocol::{BrokerEpoch, BrokerId, ErrorCode, KafkaVersion, PartitionId};
 
 use self::changes::tell_change;
 use crate::command::{Election, Node};
@@ -171,12 +171,12 @@ impl ControllerNode {
     pub(crate) fn on_register(
         &mut self,
         request: &RegisterBroker,
-        generation: Generation,
+        kafka: KafkaVersion,
         (now, timeout): (Millis, Millis),
         effects: &mut Effects,
     ) {
         let broker = request.id;
-        let session = if generation.fencing_ends_session() && self.is_fenced(broker) {
+        let session = if kafka.fencing_ends_session() && self.is_fenced(broker) {
             session::SessionState::Expired
         } else {
             self.controller.session(broker, now, timeout)
@@ -279,6 +279,12 @@ impl ControllerNode {
             TaskPause::Short(pause) => pause,
         };
         effects.timer(now + pause, Timer::Controller(timer));
+    }
+
+    /// Elects for the partitions without a leader that allow an unclean election.
+    pub(crate) fn elect_unclean_leaders(&mut self, effects: &mut Effects) {
+        let records = self.controller.elect_unclean_leaders().records;
+        let _ = self.settle(ControllerResult { response: Ok(()), records }, effects);
     }
 
     fn scan_sessions(&mut self, (now, timeout): (Millis, Millis), effects: &mut Effects) {

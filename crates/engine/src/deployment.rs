@@ -1,14 +1,24 @@
-//! How a cluster is deployed: node ids, racks, process roles, log directories and topic defaults.
+//! How a cluster is deployed: its release, node ids, racks, process roles, log directories and broker settings. It also
+//! has the settings of topics and clients that the released [`ClusterConfig`] has no field for.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use highwater_protocol::BrokerId;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::RackId;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::control::election::AUTO_LEADER_REBALANCE;
+use highwater_protocol::flush::FlushPolicy;
+use highwater_protocol::group::POLL_RECORDS_MAX;
+use highwater_protocol::internal_topics::{
+    InternalTopic, OFFSETS_RETENTION_CHECK_INTERVAL, Shortage,
+};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::lifecycle::{LOG_DIR_FAILURE_TIMEOUT, REGISTRATION_TIMEOUT};
 use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::{BrokerId, KafkaVersion};
 
+use crate::application::GroupName;
 use crate::config::ClusterConfig;
 
 /// The most log directories of a broker.
@@ -35,6 +45,67 @@ pub struct Deployment {
     /// `auto.leader.rebalance.enable`.
     #[doc(hidden)]
     pub auto_leader_rebalance: bool,
+    /// Its release, in place of [`ClusterConfig::generation`].
+    #[doc(hidden)]
+    pub kafka: Option<KafkaVersion>,
+    /// The brokers' other settings.
+    #[doc(hidden)]
+    pub brokers: BrokerSettings,
+    /// The topics that make their brokers flush.
+    #[doc(hidden)]
+    pub flush_policies: BTreeMap<Rc<str>, FlushPolicy>,
+    /// The groups that set `max.poll.records`.
+    #[doc(hidden)]
+    pub max_poll_records: BTreeMap<GroupName, u32>,
+    /// The library whose defaults the producer starts with.
+    #[doc(hidden)]
+    pub client: Option<ClientLibrary>,
+    /// The producer's timeouts that are set, and so take the place of a library's defaults.
+    #[doc(hidden)]
+    pub producer_timeouts: ProducerTimeouts,
+}
+
+/// Broker settings. `None` is the default of the version.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct BrokerSettings {
+    /// `offsets.topic.replication.factor`; `None` if the topic exists already.
+    pub offsets_replication_factor: Option<u8>,
+    /// `offsets.retention.minutes`. No run is as long as the default.
+    pub offsets_retention_minutes: Option<u32>,
+    /// `offsets.retention.check.interval.ms`
+    pub offsets_retention_check_interval: Millis,
+    /// `transaction.state.log.replication.factor`
+    pub transaction_replication_factor: Option<u8>,
+    /// `transaction.state.log.min.isr`
+    pub transaction_min_isr: Option<u8>,
+    /// `group.min.session.timeout.ms`
+    pub min_session_timeout: Option<Millis>,
+    /// `group.max.session.timeout.ms`
+    pub max_session_timeout: Option<Millis>,
+    /// `group.consumer.session.timeout.ms`
+    pub consumer_session_timeout: Option<Millis>,
+    /// Whether the operating system writes the page cache back, in a version that assumes so.
+    pub has_writeback: bool,
+    /// `log.flush.scheduler.interval.ms`
+    pub flush_scheduler_interval: Option<Millis>,
+    /// `initial.broker.registration.timeout.ms`
+    pub registration_timeout: Millis,
+    /// `log.dir.failure.timeout.ms`
+    pub log_dir_failure_timeout: Millis,
+}
+
+/// Timeouts of the producer, each where it is set.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct ProducerTimeouts {
+    /// `request.timeout.ms`
+    pub request: Option<Millis>,
+    /// `delivery.timeout.ms`
+    pub delivery: Option<Millis>,
+    /// `retry.backoff.ms`
+    pub backoff: Option<Millis>,
 }
 
 impl Default for Deployment {
@@ -48,6 +119,25 @@ impl Default for Deployment {
             min_insync_replicas: DEFAULT_MIN_ISR as u8,
             inheriting_topics: BTreeSet::new(),
             auto_leader_rebalance: AUTO_LEADER_REBALANCE,
+            kafka: None,
+            brokers: BrokerSettings {
+                offsets_replication_factor: None,
+                offsets_retention_minutes: None,
+                offsets_retention_check_interval: OFFSETS_RETENTION_CHECK_INTERVAL,
+                transaction_replication_factor: None,
+                transaction_min_isr: None,
+                min_session_timeout: None,
+                max_session_timeout: None,
+                consumer_session_timeout: None,
+                has_writeback: true,
+                flush_scheduler_interval: None,
+                registration_timeout: REGISTRATION_TIMEOUT,
+                log_dir_failure_timeout: LOG_DIR_FAILURE_TIMEOUT,
+            },
+            flush_policies: BTreeMap::new(),
+            max_poll_records: BTreeMap::new(),
+            client: None,
+            producer_timeouts: ProducerTimeouts::default(),
         }
     }
 }
@@ -57,6 +147,26 @@ impl Deployment {
     #[must_use]
     pub fn inherits_min_isr(&self, topic: &str, min_insync_replicas: u8) -> bool {
         min_insync_replicas == self.min_insync_replicas && self.inheriting_topics.contains(topic)
+    }
+
+    /// `max.poll.records` of a group.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn poll_limit(&self, group: &GroupName) -> u32 {
+        self.max_poll_records.get(group).copied().unwrap_or(POLL_RECORDS_MAX)
+    }
+
+    /// Why `__consumer_offsets` can't be created on so many brokers.
+    pub(crate) fn offsets_topic_shortage(
+        &self,
+        kafka: KafkaVersion,
+        brokers: usize,
+    ) -> Option<Shortage> {
+        let required = self
+            .brokers
+            .offsets_replication_factor
+            .filter(|_| kafka.offsets_topic_needs_replicas())?;
+        Shortage::of_brokers(InternalTopic::Offsets, brokers, required)
     }
 
     /// Each rack once, in alphabetical order.

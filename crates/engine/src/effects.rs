@@ -6,6 +6,7 @@ use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
 
 use highwater_protocol::lag::Millis;
+use highwater_protocol::lifecycle::BrokerTimeout;
 use highwater_protocol::log::Entry;
 use highwater_protocol::{BrokerId, Offset, PartitionId};
 
@@ -25,6 +26,8 @@ pub(crate) enum Effect {
     Send { from: Node, to: Node, message: Message },
     /// Something is to be done at a time.
     Timer(Millis, Timer),
+    /// A timer is not needed any more. It does not become a step, whose number links depend on.
+    Cancel(Timer),
     /// The controller's records go to every broker that lacks some, or to this one in any case.
     Publish(Option<BrokerId>),
 }
@@ -61,6 +64,10 @@ pub(crate) enum Timer {
     FetchTimeout(BrokerId, Millis),
     /// The controller has the responses for an unclean recovery.
     UncleanRecovery(PartitionId),
+    /// The operating system writes a log back to disk, whether or not the broker's process runs.
+    Writeback(BrokerId, PartitionId),
+    /// The group coordinator looks for expired offsets.
+    OffsetsRetention,
 }
 
 /// What a broker does at a time.
@@ -90,6 +97,10 @@ pub(crate) enum BrokerTimer {
     Retention,
     /// It looks for logs to compact.
     Cleaner,
+    /// It looks for logs that `flush.ms` applies to.
+    Flush,
+    /// It gives up waiting for the controller.
+    GiveUp(BrokerTimeout),
 }
 
 /// What a client does at a time.
@@ -163,6 +174,10 @@ impl Effects {
     #[inline]
     pub(crate) fn timer(&mut self, at: Millis, timer: Timer) {
         self.0.push_back(Effect::Timer(at, timer));
+    }
+
+    pub(crate) fn cancel(&mut self, timer: Timer) {
+        self.0.push_back(Effect::Cancel(timer));
     }
 
     /// Everybody who lacks records of the metadata log gets them.

@@ -18,9 +18,8 @@
 //! `Field`, beside the row or in `value.rs`.
 //!
 //! Each family hands its rows on to the next one, and the last hands them all to `facts!` below, which makes
-//! one enum of them. Names in a row are therefore those that this file knows. A digest covers the place of a
-//! fact among all, so a new row changes every recorded one:
-//! `cargo run -p highwater-scenario --example digests` writes them anew.
+//! one enum of them. Names in a row are therefore those that this file knows. The digests of released runs cover
+//! the place of a fact among all, so a new row goes after the last one.
 
 #[macro_use]
 mod clients;
@@ -44,6 +43,8 @@ mod producer;
 mod hosts;
 #[macro_use]
 mod applications;
+#[macro_use]
+mod limits;
 mod category;
 mod history;
 mod rule;
@@ -51,12 +52,15 @@ mod value;
 
 use std::rc::Rc;
 
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::{LeaderRecoveryState, PreviousShutdown, UncleanElection};
 use highwater_protocol::epoch_cache::EpochEnd;
 use highwater_protocol::follower::CutRule;
 use highwater_protocol::generation::IsrChange;
 use highwater_protocol::group::MemberGone;
+use highwater_protocol::internal_topics::Shortage;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::lifecycle::BrokerTimeout;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
 use highwater_protocol::{BrokerEpoch, BrokerId, BrokerList, ErrorCode, LeaderEpoch, Offset};
@@ -203,7 +207,7 @@ macro_rules! facts {
     };
 }
 
-clients!(replication control brokers promises quorum group voters producer hosts applications facts;);
+clients!(replication control brokers promises quorum group voters producer hosts applications limits facts;);
 
 impl Fact {
     /// Whether its ids are those of controllers, which the brokers' `node.id` don't apply to.

@@ -6,7 +6,7 @@
 use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::group::{GroupProtocol, GroupTimes};
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{Generation, LeaderEpoch, Offset, PartitionId, RecordId};
+use highwater_protocol::{KafkaVersion, LeaderEpoch, Offset, PartitionId, RecordId};
 
 use crate::consumer::LogEdge;
 use crate::ids::BatchId;
@@ -102,23 +102,24 @@ impl GroupConfig {
 
     /// These settings without the features that a release lacks.
     #[must_use]
-    pub fn in_release(self, generation: Generation) -> GroupConfig {
+    pub fn in_release(self, kafka: impl Into<KafkaVersion>) -> GroupConfig {
+        let kafka: KafkaVersion = kafka.into();
         GroupConfig {
-            is_static: self.is_static && generation.has_static_members(),
-            assignor: generation.assignor(self.assignor),
+            is_static: self.is_static && kafka.has_static_members(),
+            assignor: kafka.assignor(self.assignor),
             ..self
         }
     }
 
     /// Whether it has the newer protocol: it asks for it, and the brokers know it.
-    pub(crate) fn has_shares(&self, generation: Generation) -> bool {
-        self.protocol.0 == GroupProtocol::Consumer && generation.has_group_shares()
+    pub(crate) fn has_shares(&self, kafka: KafkaVersion) -> bool {
+        self.protocol.0 == GroupProtocol::Consumer && kafka.has_group_shares()
     }
 
     /// Whether its consumers say so when they go. Static ones only do with the newer protocol, and keep their partitions for a
     /// while.
-    pub(crate) fn says_goodbye(&self, generation: Generation) -> bool {
-        !self.is_static || self.has_shares(generation)
+    pub(crate) fn says_goodbye(&self, kafka: KafkaVersion) -> bool {
+        !self.is_static || self.has_shares(kafka)
     }
 
     pub(crate) fn times(&self) -> GroupTimes {

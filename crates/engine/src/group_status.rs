@@ -12,6 +12,7 @@ use crate::application::{ApplicationSettings, GroupName};
 use crate::client::member::GroupConsumer;
 use crate::cluster::Cluster;
 use crate::group::GroupConfig;
+use crate::ids::BatchId;
 use crate::processing::{Processing, RATE_WINDOW};
 
 /// One consumer group of a cluster.
@@ -150,13 +151,22 @@ impl<'a> GroupStatus<'a> {
         self,
         partition: PartitionId,
     ) -> Option<(Offset, Option<LeaderEpoch>)> {
+        let (batch, offset) = self.commit_record(partition)?;
+        Some((offset, self.cluster.ledger.outside.0.commit_epochs.get(&batch).copied()))
+    }
+
+    /// Its last commit in `__consumer_offsets`, unless that has expired.
+    pub(crate) fn commit_record(self, partition: PartitionId) -> Option<(BatchId, Offset)> {
         let log = &self.cluster.acting_leader(self.config().offsets)?.log;
         let outside = &self.cluster.ledger.outside.0;
-        log.range(log.start(), log.high_watermark()).iter().rev().find_map(|entry| {
+        let last = log.range(log.start(), log.high_watermark()).iter().rev().find_map(|entry| {
             let (batch, _) = self.cluster.ledger.batch_of(entry.record)?;
             let commit = outside.commits.get(&batch)?;
             (commit.partition == partition && outside.group_of(commit.by) == self.index)
-                .then(|| (commit.offset, outside.commit_epochs.get(&batch).copied()))
+                .then_some((batch, commit.offset))
+        });
+        last.filter(|(batch, _)| {
+            !self.cluster.group.0.groups[self.index].has_expired(partition, *batch)
         })
     }
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_protocol::control::RackId;
+use highwater_protocol::lag::Millis;
 use highwater_protocol::log_dirs::{self, Dir};
 use highwater_protocol::throttle::Quota;
 use highwater_protocol::{BrokerId, PartitionId};
@@ -57,7 +58,7 @@ pub enum DiskFault {
     Failed,
 }
 
-/// The machines of a cluster. All tables are empty while nothing is wrong and brokers have one log directory.
+/// The machines of a cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Hosts {
     pub(crate) deployment: Rc<Deployment>,
@@ -66,6 +67,10 @@ pub struct Hosts {
     pub(crate) offline: SmallSet<(BrokerId, Dir)>,
     pub(crate) dirs: SmallMap<(BrokerId, PartitionId), Dir>,
     pub(crate) quotas: SmallMap<BrokerId, Quota>,
+    /// The logs that wait for the operating system's writeback.
+    pub(crate) dirty: SmallSet<(BrokerId, PartitionId)>,
+    /// When a broker last flushed a log by itself.
+    pub(crate) flushed_at: SmallMap<(BrokerId, PartitionId), Millis>,
     /// The `client.rack` in the fetches of the consumer without a group.
     pub(crate) client_rack: Option<RackId>,
 }

@@ -75,7 +75,7 @@ impl Cluster {
         let state = "kafka.controller:type=KafkaController,name=";
         let stats = "kafka.controller:type=ControllerStats,name=";
         let counters = self.controller.counters;
-        let has_quorum = !self.generation().uses_zookeeper();
+        let has_quorum = !self.kafka().uses_zookeeper();
         let mut metrics: Vec<Metric> = [
             (state, "ActiveControllerCount", 1),
             (state, "ActiveBrokerCount", registered().count() - fenced),
@@ -92,9 +92,7 @@ impl Cluster {
         ]
         .into_iter()
         .filter(|(_, name, _)| has_quorum || !OF_QUORUM.contains(name))
-        .filter(|(_, name, _)| {
-            self.generation().has_elr() || !name.starts_with("ElectionFromEligible")
-        })
+        .filter(|(_, name, _)| self.kafka().has_elr() || !name.starts_with("ElectionFromEligible"))
         .map(|(bean, name, value)| Metric {
             source: MetricSource::Controller,
             name: format!("{bean}{name}"),
@@ -121,8 +119,8 @@ impl Cluster {
         let count = |test: &dyn Fn(PartitionId, &Leadership) -> bool| {
             led.iter().filter(|(id, leadership)| test(*id, leadership)).count() as i64
         };
-        let generation = self.generation();
-        let is = |id, l: &Leadership| l.min_isr_state(broker.min_insync(id), generation);
+        let kafka = self.kafka();
+        let is = |id, l: &Leadership| l.min_isr_state(broker.min_insync(id), kafka);
         let under_replicated = count(&|id, l| 0 < l.missing_replicas(adding(broker, id)));
         let under = count(&|id, l| is(id, l) == MinIsrState::Under);
         let at = count(&|id, l| is(id, l) == MinIsrState::At);
@@ -196,7 +194,7 @@ impl Cluster {
         }
         let leadership = replica.leadership();
         let isr = leadership.map_or(0, |l| l.isr.members().len());
-        let state = leadership.map(|l| l.min_isr_state(home.min_insync(id), self.generation()));
+        let state = leadership.map(|l| l.min_isr_state(home.min_insync(id), self.kafka()));
         let missing = leadership.map_or(0, |l| l.missing_replicas(adding(home, id)));
         let replicas = leadership.map_or(0, |l| l.assigned().saturating_sub(adding(home, id)));
         let flag = |test: bool| i64::from(test);

@@ -160,6 +160,12 @@ pub enum Message {
     Letter(Letter),
     /// A broker tells the controller which of its replicas are in failed log directories.
     OfflineReplicas(Vec<PartitionId>),
+    /// As [`Message::EpochEnds`], with the follower's current leader epochs (KIP-320).
+    #[doc(hidden)]
+    FencedEpochEnds(Vec<(EpochQuestion, Option<LeaderEpoch>)>),
+    /// The leader's answers, with those epochs. The follower ignores one for an epoch that has ended.
+    #[doc(hidden)]
+    FencedEpochEndsAnswer(Vec<(EpochAnswer, Option<LeaderEpoch>)>),
 }
 
 /// Brokers that find no active controller, whatever their own link to it. It follows from the quorum's state, so a digest

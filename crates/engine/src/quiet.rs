@@ -53,6 +53,8 @@ impl Cluster {
                 | BrokerTimer::Checkpoint
                 | BrokerTimer::Retention
                 | BrokerTimer::Cleaner
+                | BrokerTimer::Flush
+                | BrokerTimer::GiveUp(_)
                 | BrokerTimer::ParkedExpiry(_)
                 | BrokerTimer::ProduceExpiry
                 | BrokerTimer::ShutdownRetry { .. }
@@ -62,7 +64,9 @@ impl Cluster {
                 ClientTimer::BrokerGone(_) => false,
                 // What a member of the group has to do, it knows itself.
                 ClientTimer::Again => *client != Node::Producer,
-                ClientTimer::TransactionTimeout(id) => !self.ledger.is_open(*id),
+                ClientTimer::TransactionTimeout(id) => {
+                    !self.ledger.is_open(*id) || self.transaction_log_shortage().is_some()
+                }
                 ClientTimer::RequestTimeout { .. }
                 | ClientTimer::Disconnected { .. }
                 | ClientTimer::DeliveryTimeout(_)
@@ -80,7 +84,9 @@ impl Cluster {
                 true
             }
             Timer::Voter(id) => !self.awaits_change(*id),
-            Timer::Group | Timer::Transactions => true,
+            Timer::Group | Timer::Transactions | Timer::Writeback(..) | Timer::OffsetsRetention => {
+                true
+            }
             Timer::FetchTimeout(id, since) => !self.is_frozen_since(*id, *since),
             Timer::UncleanRecovery(_) => false,
         }
@@ -169,8 +175,7 @@ impl Cluster {
             && ours.log.high_watermark() == theirs.log.high_watermark();
         let may_join = matches!(home.image.standing(follower.id), BrokerStanding::Active(_));
         // A leader refuses those who follow it in an older epoch, until they hear of the new one.
-        let is_refused =
-            self.generation().fences_fetch() && theirs.leader_epoch != ours.leader_epoch;
+        let is_refused = self.kafka().fences_fetch() && theirs.leader_epoch != ours.leader_epoch;
         let follows = !is_refused && theirs.following().is_some_and(|f| f.leader == Some(home.id));
         let controller_away = self.is_cut(home.node(), Node::Controller);
         if !follows {

@@ -2,7 +2,6 @@
 //!
 //! Scripts wait for these. They compare the controller's view with what is true of processes and links.
 
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::{BrokerId, PartitionId};
 
@@ -20,7 +19,7 @@ impl Cluster {
             None if self.unclean_recovery(partition).is_some() => false,
             None => {
                 // With unclean election enabled, the controller's periodic task is still going to elect an active replica.
-                let waits = self.unclean_election(partition) == Some(UncleanElection::Disabled)
+                let waits = !(self.elects_uncleanly(partition) && self.kafka.has_unclean_task())
                     || self.recovery_strategy(partition).is_some();
                 state
                     .replicas

@@ -4,8 +4,9 @@
 use std::fmt;
 use std::rc::Rc;
 
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::election::{UNCLEAN_TASK_PERIOD, preferred_task_period};
-use highwater_protocol::control::{BrokerRegistration, ControllerRules, PartitionRegistration};
+use highwater_protocol::control::{BrokerRegistration, PartitionRegistration, UncleanElection};
 use highwater_protocol::controller::{Controller, MetadataImage, MetadataRecord, TopicImage};
 use highwater_protocol::lag::{FetchTimes, Membership};
 use highwater_protocol::log::Entry;
@@ -81,14 +82,16 @@ impl Cluster {
         deployment: Rc<Deployment>,
     ) -> Result<Cluster, ConfigError> {
         validate(&config)?;
-        let controller = first_controller(&config, &deployment);
+        let kafka = deployment.kafka.unwrap_or(config.generation.into());
+        let controller = first_controller(&config, &deployment, kafka);
         let image = Rc::clone(controller.image());
         let brokers = config.brokers.iter().map(|id| first_broker(*id, &image)).collect();
         let controller = ControllerNode::new(controller, config.placement_seed);
-        let producer = Producer::new(ClientMetadata::of(&image));
+        let producer = Producer::new(ClientMetadata::of(&image), deployment.client);
         let everybody = config.brokers.iter().copied().collect();
         let mut cluster = Cluster {
             config: Rc::new(config),
+            kafka,
             now: 0,
             brokers,
             controller,
@@ -100,6 +103,7 @@ impl Cluster {
             agenda: Agenda::new(),
             hosts: Hosts { deployment, ..Hosts::default() },
             backlog: Default::default(),
+            unread: Vec::new(),
             recoveries: Default::default(),
             ledger: Ledger::default(),
             checks: Checks::default(),
@@ -118,7 +122,7 @@ impl Cluster {
 
     fn fill_logs(&mut self) {
         let config = Rc::clone(&self.config);
-        let rule = config.generation.assign_rule();
+        let rule = self.kafka.assign_rule();
         for preload in &config.preloads {
             let id = preload.partition;
             let batch = self.ledger.open(preload.name.clone(), preload.count, id, Acks::All);
@@ -155,7 +159,7 @@ impl Cluster {
     }
 
     fn take_roles(&mut self, image: &MetadataImage) {
-        let (now, generation) = (self.wall_clock(), self.generation());
+        let (now, kafka) = (self.wall_clock(), self.kafka());
         let times = FetchTimes::for_new_leader(Membership::InSync, now);
         for (id, registration) in image.existing() {
             let metadata = PartitionMetadata::of(registration);
@@ -163,7 +167,7 @@ impl Cluster {
                 self.hosts.place(*broker, id);
                 let Some(home) = self.broker_mut(*broker) else { continue };
                 if let Some(replica) = home.replica_mut(id) {
-                    replica.apply(metadata, generation);
+                    replica.apply(metadata, kafka);
                 }
                 if registration.leader == Some(*broker) {
                     for other in registration.replicas.iter().filter(|other| *other != broker) {
@@ -195,8 +199,12 @@ impl Cluster {
                 broker.start_timers(&mut turn);
             }
         }
-        self.effects.timer(UNCLEAN_TASK_PERIOD, Timer::Controller(ControllerTimer::UncleanTask));
-        if let Some(period) = preferred_task_period(self.deployment().auto_leader_rebalance) {
+        if self.kafka.has_unclean_task() {
+            self.effects
+                .timer(UNCLEAN_TASK_PERIOD, Timer::Controller(ControllerTimer::UncleanTask));
+        }
+        let rebalances = self.deployment().auto_leader_rebalance && self.kafka.has_preferred_task();
+        if let Some(period) = preferred_task_period(rebalances) {
             self.effects.timer(period, Timer::Controller(ControllerTimer::PreferredTask));
         }
         self.settle(&mut Handling::of(None, &mut unseen));
@@ -251,12 +259,20 @@ fn validate(config: &ClusterConfig) -> Result<(), ConfigError> {
 }
 
 /// A controller with everybody registered and every partition created, as many records long.
-fn first_controller(config: &ClusterConfig, deployment: &Deployment) -> Controller {
+fn first_controller(
+    config: &ClusterConfig,
+    deployment: &Deployment,
+    kafka: KafkaVersion,
+) -> Controller {
     let topic = |topic: &TopicConfig| TopicImage {
         slots: topic.assignments.len() as u16,
         min_insync_replicas: Some(topic.min_insync_replicas)
             .filter(|min| !deployment.inherits_min_isr(&topic.name, *min)),
-        unclean: config.unclean(topic),
+        unclean: topic.unclean.unwrap_or(if kafka.unclean_election_default() {
+            UncleanElection::Enabled
+        } else {
+            UncleanElection::Disabled
+        }),
     };
     let nothing = Rc::new(PartitionRegistration::new(BrokerList::new(), BrokerList::new()));
     let image = MetadataImage {
@@ -265,8 +281,7 @@ fn first_controller(config: &ClusterConfig, deployment: &Deployment) -> Controll
         cluster_min_insync_replicas: Some(deployment.min_insync_replicas),
         ..MetadataImage::default()
     };
-    let mut controller =
-        Controller::with_image(ControllerRules::of(config.generation), Rc::new(image));
+    let mut controller = Controller::of_version(kafka, Rc::new(image));
     for (index, id) in config.brokers.iter().enumerate() {
         let epoch = BrokerEpoch(index as u32 + 1);
         let rack = deployment.rack_of_broker(&config.brokers, *id);
@@ -274,7 +289,12 @@ fn first_controller(config: &ClusterConfig, deployment: &Deployment) -> Controll
         controller.apply(&MetadataRecord::RegisterBroker(registration));
     }
     let assignments = config.topics.iter().flat_map(|topic| &topic.assignments);
+    let lacks_offsets_topic =
+        deployment.offsets_topic_shortage(kafka, config.brokers.len()).is_some();
     for (partition, replicas) in (0..).map(PartitionId).zip(assignments) {
+        if lacks_offsets_topic && config.is_internal(partition) {
+            continue;
+        }
         let mut registration = PartitionRegistration::new(replicas.clone(), replicas.clone());
         let preloads = config.preloads.iter().filter(|preload| preload.partition == partition);
         registration.leader_epoch = preloads.map(|p| p.epoch).max().unwrap_or_default();

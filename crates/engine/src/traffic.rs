@@ -1,6 +1,7 @@
 //! Steady traffic: an application that writes records at a fixed rate. State only; `client/traffic.rs` sends.
 
 use highwater_protocol::PartitionId;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 
@@ -57,6 +58,8 @@ impl TrafficState {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Stream {
     pub(crate) settings: Traffic,
+    pub(crate) client: Option<ClientLibrary>,
+    pub(crate) retries: Option<u32>,
     pub(crate) is_running: bool,
     pub(crate) started_at: Millis,
     /// Records written since then.
@@ -72,6 +75,8 @@ impl Stream {
     pub(crate) fn new(settings: Traffic) -> Stream {
         Stream {
             settings,
+            client: None,
+            retries: None,
             is_running: false,
             started_at: 0,
             written: 0,

@@ -70,6 +70,8 @@ pub(crate) struct TransactionCoordinator {
     /// Commits and aborts that wait for the producer's incomplete batches.
     pub(crate) ending: Vec<(TransactionId, TransactionEnd)>,
     pub(crate) markers: Vec<PendingMarker>,
+    /// Whether an event has said that it can't write to `__transaction_state`.
+    pub(crate) has_reported_shortage: bool,
 }
 
 impl TransactionCoordinator {

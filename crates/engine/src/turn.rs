@@ -4,7 +4,7 @@
 //! waited for before 2.7.
 
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{BrokerId, Generation};
+use highwater_protocol::{BrokerId, KafkaVersion};
 
 use crate::command::Node;
 use crate::config::ClusterConfig;
@@ -22,6 +22,7 @@ pub(crate) struct Turn<'a> {
     pub(crate) node: Node,
     pub(crate) now: Millis,
     pub(crate) config: &'a ClusterConfig,
+    pub(crate) kafka: &'a KafkaVersion,
     pub(crate) network: &'a Network,
     /// What is in a batch. Only clients write into it.
     pub(crate) ledger: &'a mut Ledger,
@@ -40,8 +41,8 @@ pub(crate) fn wall_clock(now: Millis) -> Millis {
 }
 
 impl Turn<'_> {
-    pub(crate) fn generation(&self) -> Generation {
-        self.config.generation
+    pub(crate) fn kafka(&self) -> KafkaVersion {
+        *self.kafka
     }
 
     #[inline]

@@ -73,7 +73,7 @@ fn seen(event: &Event, after: &Cluster) -> Option<(BeatKind, Option<Travel>)> {
         Category::Response if fact.batch().is_some_and(is_marker) => return None,
         Category::Response => BeatKind::Heard,
         Category::Append => BeatKind::Written,
-        Category::Replication => BeatKind::Copied,
+        Category::Replication | Category::Flush => BeatKind::Copied,
         Category::HighWatermark => BeatKind::Commit,
         Category::Divergence => BeatKind::Asked,
         Category::Poll => BeatKind::Polled,

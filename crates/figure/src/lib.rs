@@ -26,9 +26,11 @@ pub use take::{Shot, Take};
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
+use highwater_protocol::version::MetadataMode;
 use highwater_scenario::ScenarioError;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::Setting;
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::PictureSize;
@@ -190,6 +192,13 @@ fn side_name(side: &Settings) -> String {
     let pairs = side.pairs();
     let (key, value) = pairs.first().map_or(("", ""), |(key, value)| (*key, &**value));
     match key {
+        "kafka" => format!("Kafka {value}"),
+        "metadata" => side
+            .get(Setting::Metadata)
+            .map_or(String::new(), |mode| MetadataMode::ALL[mode as usize].to_string()),
+        "elr" => format!("ELR {value}"),
+        "client" => value.to_owned(),
+        "max.poll.records" => format!("{key}={value}"),
         "min" => format!("min ISR {value}"),
         "rf" => format!("RF {value}"),
         "unclean" => format!("unclean {value}"),

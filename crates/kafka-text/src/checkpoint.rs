@@ -224,7 +224,7 @@ pub fn leader_epochs(
     broker: BrokerId,
     partition: PartitionId,
 ) -> Option<String> {
-    if !cluster.generation().has_epoch_cache() {
+    if !cluster.kafka().has_epoch_cache() {
         return None;
     }
     let replica = cluster.replica(broker, partition)?;
@@ -237,7 +237,7 @@ pub fn leader_epochs(
 /// `partition.metadata` of a replica; `None` before there were topic ids (2.8).
 #[must_use]
 pub fn partition_metadata(cluster: &Cluster, partition: PartitionId) -> Option<String> {
-    if !topics::has_topic_ids(cluster.generation()) {
+    if !topics::has_topic_ids(cluster.kafka()) {
         return None;
     }
     let (topic, _) = cluster.config().partition(partition)?;

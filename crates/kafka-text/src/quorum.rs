@@ -11,7 +11,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::quorum::{
     NO_OP_INTERVAL, OBSERVER_SESSION_TIMEOUT, VoterRole, is_majority,
 };
-use highwater_protocol::{BrokerId, BrokerSet, Generation};
+use highwater_protocol::{BrokerId, BrokerSet, KafkaVersion};
 
 use crate::topics::topic_id;
 
@@ -40,13 +40,13 @@ struct QuorumNode {
 }
 
 /// Whether the generation has a quorum: before KRaft there is none to describe.
-fn has_quorum(generation: Generation) -> bool {
-    Generation::Kip320 <= generation
+fn has_quorum(kafka: KafkaVersion) -> bool {
+    !kafka.uses_zookeeper()
 }
 
 /// From 3.9 on voters and observers are printed with directories and endpoints.
-fn names_directories(generation: Generation) -> bool {
-    Generation::Strict <= generation
+fn names_directories(kafka: KafkaVersion) -> bool {
+    kafka.changes_voters()
 }
 
 fn directory(node: &QuorumNode) -> String {
@@ -66,7 +66,7 @@ struct QuorumView {
 impl QuorumView {
     /// `None` where there is no quorum, or nobody leads it: the tool waits for an answer then, until it gives up.
     fn of(cluster: &Cluster) -> Option<QuorumView> {
-        if !has_quorum(cluster.generation()) {
+        if !has_quorum(cluster.kafka()) {
             return None;
         }
         let now = cluster.now() as i64;
@@ -172,7 +172,7 @@ fn observers(cluster: &Cluster, end: i64) -> impl Iterator<Item = QuorumNode> {
 #[must_use]
 pub fn status(cluster: &Cluster) -> Option<String> {
     let quorum = QuorumView::of(cluster)?;
-    let are_named = names_directories(cluster.generation());
+    let are_named = names_directories(cluster.kafka());
     let list = |is_observer: bool| {
         let meant = |node: &&QuorumNode| (node.status == "Observer") == is_observer;
         let mut nodes: Vec<&QuorumNode> = quorum.nodes.iter().filter(meant).collect();
@@ -239,7 +239,7 @@ pub fn replication(cluster: &Cluster) -> Option<String> {
     let mut rows = vec![header.map(str::to_owned)];
     rows.extend(quorum.nodes.into_iter().map(row));
     let mut rows: Vec<Vec<String>> = rows.into_iter().map(Vec::from).collect();
-    if !names_directories(cluster.generation()) {
+    if !names_directories(cluster.kafka()) {
         for row in &mut rows {
             row.remove(1);
         }

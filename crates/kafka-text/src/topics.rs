@@ -5,9 +5,11 @@ use std::hash::{Hash, Hasher};
 use highwater_engine::config::TopicConfig;
 use highwater_engine::digest::StableHasher;
 use highwater_engine::{Cluster, PartitionId};
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::{PartitionRegistration, UncleanElection};
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::retention::CleanupPolicy;
+use highwater_protocol::version::Release;
 use highwater_protocol::{BrokerId, Generation};
 
 /// An option of `--describe` that prints only some partitions, without headers.
@@ -81,8 +83,10 @@ pub fn topic_id(name: &str) -> String {
 }
 
 /// Whether topics have ids: from 2.8 on.
-pub(crate) fn has_topic_ids(generation: Generation) -> bool {
-    Generation::Kip320 <= generation
+pub(crate) fn has_topic_ids(kafka: KafkaVersion) -> bool {
+    kafka
+        .release()
+        .map_or(Generation::Kip320 <= kafka.generation(), |it| Release::FIRST_WITH_TOPIC_IDS <= it)
 }
 
 fn topics(cluster: &Cluster) -> Vec<(&TopicConfig, PartitionId)> {
@@ -111,7 +115,7 @@ fn configs(cluster: &Cluster, topic: &TopicConfig, first: PartitionId) -> String
     let mut entries = Vec::new();
     let min_insync = min_insync(cluster, first);
     // With ELR the cluster has a value of its own, so that the entry is never a default.
-    if min_insync != 1 || cluster.generation().has_elr() {
+    if min_insync != 1 || cluster.kafka().has_elr() {
         entries.push(format!("min.insync.replicas={min_insync}"));
     }
     match topic.retention.0.policy {
@@ -134,7 +138,7 @@ fn configs(cluster: &Cluster, topic: &TopicConfig, first: PartitionId) -> String
 
 fn header(cluster: &Cluster, topic: &TopicConfig, first: PartitionId) -> String {
     let replicas = cluster.registration(first).map_or(0, replication_factor);
-    let id = if has_topic_ids(cluster.generation()) {
+    let id = if has_topic_ids(cluster.kafka()) {
         format!("\tTopicId: {}", topic_id(&topic.name))
     } else {
         String::new()
@@ -192,8 +196,10 @@ fn partition(cluster: &Cluster, topic: &TopicConfig, number: usize, id: Partitio
             list_of(cluster, &partition.removing)
         ));
     }
-    // The two columns came with 3.8.
-    if Generation::Strict <= cluster.generation() {
+    let kafka = cluster.kafka();
+    if kafka.release().map_or(Generation::Strict <= kafka.generation(), |it| {
+        Release::FIRST_WITH_ELR_COLUMNS <= it
+    }) {
         let last_known = partition.last_known_elr.text(cluster.node_ids());
         line.push_str(&format!(
             "\tElr: {}\tLastKnownElr: {last_known}",

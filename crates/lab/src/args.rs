@@ -3,7 +3,8 @@
 use std::path::PathBuf;
 
 use clap::{Args, Parser, value_parser};
-use highwater_args::{Generations, SettingFlags, Shell, generations};
+use highwater_args::{FlagsWithoutVersion, Generations, Shell, generations};
+use highwater_protocol::version::MetadataMode;
 
 const AFTER_HELP: &str = "\
 Requires Linux, root, JDK 17, Maven and iproute2. A cluster stops when the command exits.
@@ -69,9 +70,12 @@ pub(crate) struct PlayArgs {
     /// Replication rules; by default the scenario's
     #[arg(long, value_parser = generations())]
     pub(crate) generation: Option<Generations>,
-    /// Kafka release; by default the one that represents the generation
+    /// Kafka release; by default the scenario's, or the one that represents its generation
     #[arg(long, value_name = "VERSION", value_parser = version)]
     pub(crate) kafka: Option<String>,
+    /// Metadata mode. With it, the engine takes the rules of the release instead of a generation's
+    #[arg(long, value_name = "MODE", value_parser = MetadataMode::NAMES, conflicts_with = "generation")]
+    pub(crate) metadata: Option<String>,
     /// Use the second of the two settings that the scenario contrasts
     #[arg(long)]
     pub(crate) second: bool,
@@ -85,7 +89,7 @@ pub(crate) struct PlayArgs {
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = value_parser!(u8).range(1..=8))]
     pub(crate) jobs: u8,
     #[command(flatten)]
-    pub(crate) settings: SettingFlags,
+    pub(crate) settings: FlagsWithoutVersion,
 }
 
 /// Parses the arguments after `lab`.

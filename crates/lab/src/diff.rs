@@ -75,7 +75,7 @@ fn read(file: &Path) -> LabResult<Case> {
     let text = source::read(file)?;
     let scenario = Scenario::parse(&text)
         .map_err(|errors| LabFailure::new(format!("{name}:{}", errors[0])))?;
-    if Release::of(scenario.generation()) != Release::of(Generation::Elr) {
+    if Release::of(scenario.kafka()) != Release::of(Generation::Elr) {
         return Err(LabFailure::new(format!("{name}: `diff` needs generation strict or elr")));
     }
     let case = Case::read(&text);

@@ -7,7 +7,7 @@ use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
 use highwater_protocol::control::PartitionRegistration;
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{Generation, PartitionId, RecordId};
+use highwater_protocol::{KafkaVersion, PartitionId, RecordId};
 use highwater_scenario::Settings;
 use highwater_scenario::model::{Scenario, Statement};
 use highwater_scenario::retold::with_settings;
@@ -29,11 +29,11 @@ pub(crate) const SETTLE_MS: Millis = 3_000;
 #[doc(hidden)]
 pub fn run(
     scenario: &Rc<Scenario>,
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
     settings: Settings,
     is_second: bool,
 ) -> Result<Timeline, String> {
-    let mut settings = settings.with_generation(Some(generation));
+    let mut settings = settings.with_kafka(kafka.into());
     if is_second {
         let [_, second] = scenario.contrast().ok_or("it doesn't compare two settings")?;
         settings = settings.over(&second);
@@ -54,8 +54,9 @@ pub(crate) fn script_end(run: &Timeline) -> usize {
 /// # Errors
 /// Why the scenario can't be played.
 #[doc(hidden)]
-pub fn record(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witness, String> {
-    let overrides = Settings::of_generation(generation);
+pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result<Witness, String> {
+    let kafka = kafka.into();
+    let overrides = Settings::of_kafka(kafka);
     let timeline = Timeline::run_strict(Rc::new(settled(scenario)), overrides)
         .map_err(|error| error.to_string())?;
     let last = timeline.last();
@@ -64,7 +65,7 @@ pub fn record(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witness
     let mut witness = Witness {
         played: Occasion {
             scenario: scenario.slug().to_string(),
-            generation: generation.name().to_owned(),
+            generation: kafka.name(),
             ..Occasion::default()
         },
         states: partitions.iter().map(|(_, name)| (name.clone(), Vec::new())).collect(),
@@ -92,7 +93,7 @@ pub fn record(scenario: &Rc<Scenario>, generation: Generation) -> Result<Witness
         let committed = read.map(|(id, name)| (name.as_str(), offset(*id)));
         witness.group = witness::group(committed, done(last));
     }
-    witness.describe = if last.generation().uses_zookeeper() {
+    witness.describe = if last.kafka().uses_zookeeper() {
         Vec::new()
     } else {
         let text = highwater_kafka_text::describe(last);
@@ -134,7 +135,7 @@ fn logs(cluster: &Cluster, partition: PartitionId, name: &str) -> Vec<(String, S
     for broker in cluster.brokers() {
         let Some(replica) = broker.replica(partition) else { continue };
         let id = cluster.node_ids().get(broker.id);
-        let has_epochs = cluster.generation().has_epoch_cache();
+        let has_epochs = cluster.kafka().has_epoch_cache();
         let entries = replica.log.entries().iter();
         // Compaction leaves gaps.
         let records = entries

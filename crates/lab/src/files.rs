@@ -209,7 +209,7 @@ pub(crate) fn format(plan: &ClusterPlan, clients: &mut Clients) -> LabResult<()>
     let mut words = vec!["format", "-t", CLUSTER_ID, "-c", &properties];
     if plan.release.has_features() {
         words.extend(["--feature", &feature]);
-        if elr == 0 {
+        if elr == 0 && plan.deployment.kafka.is_none() {
             // `strict` also stands for 3.7 to 3.9, whose producers add partitions to a transaction themselves.
             words.extend(["--feature", "transaction.version=1"]);
         }

@@ -10,7 +10,7 @@ use std::{fs, io};
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::group::{CONSUMERS_MAX, CommitTime, GroupConfig};
 use highwater_engine::processing::Handover;
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::lag::Millis;
@@ -33,7 +33,9 @@ pub(crate) struct MembersPlan {
     /// The topic that they read.
     pub(crate) topic: String,
     /// The rules that the scenario is played under.
-    pub(crate) generation: Generation,
+    pub(crate) kafka: KafkaVersion,
+    /// `max.poll.records`
+    pub(crate) max_poll_records: u32,
 }
 
 /// The `group.id` of a group that the script adds.
@@ -44,7 +46,7 @@ pub(crate) fn group_id(name: &str) -> String {
 impl MembersPlan {
     /// What `Member` is told: its topic, Kafka's configurations, and how it works.
     pub(crate) fn words(&self, id: u8, start: u32, servers: &str) -> Vec<String> {
-        let MembersPlan { name, group, topic, generation } = self;
+        let MembersPlan { name, group, topic, kafka, max_poll_records } = self;
         let mut words = vec![topic.clone()];
         let mut set =
             |name: &str, value: &dyn std::fmt::Display| words.push(format!("{name}={value}"));
@@ -55,13 +57,16 @@ impl MembersPlan {
         set("group.id", name);
         set("enable.auto.commit", &(group.commit == CommitTime::Auto));
         set("max.poll.interval.ms", &group.max_poll_interval);
+        set("max.poll.records", max_poll_records);
         let reset = match group.reset {
             _ if group.never_resets.0 => "none",
             LogEdge::Earliest => "earliest",
             LogEdge::Latest => "latest",
         };
         set("auto.offset.reset", &reset);
-        if group.protocol.0 == GroupProtocol::Consumer && generation.has_elr() {
+        if group.protocol.0 == GroupProtocol::Consumer
+            && (kafka.has_elr() || kafka.release().is_some())
+        {
             set("group.protocol", &"consumer");
         } else {
             set("session.timeout.ms", &group.session_timeout);

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use highwater_engine::Cluster;
-use highwater_protocol::{Generation, LeaderEpoch, PartitionId};
+use highwater_protocol::{KafkaVersion, LeaderEpoch, PartitionId};
 use highwater_scenario::Action;
 use highwater_scenario::Settings;
 use highwater_scenario::condition::RecordRef;
@@ -24,11 +24,7 @@ pub(crate) struct ClusterNames {
 
 impl ClusterNames {
     /// `played` is the engine at the end of the script: where a record with a key goes is its producer's choice.
-    pub(crate) fn of(
-        scenario: &Scenario,
-        generation: Generation,
-        played: &Cluster,
-    ) -> ClusterNames {
+    pub(crate) fn of(scenario: &Scenario, kafka: KafkaVersion, played: &Cluster) -> ClusterNames {
         let batches = played.ledger().batches();
         let homes: BTreeMap<&str, PartitionId> =
             batches.map(|(_, batch)| (&*batch.name, batch.partition)).collect();
@@ -39,7 +35,8 @@ impl ClusterNames {
         let preloaded =
             preloads.map(|known| (known.name.to_string(), (known.partition, known.count)));
         let settings = scenario.effective_settings(&Settings::default());
-        let script = scenario.script().iter().filter(|one| one.is_for(generation, &settings));
+        let script =
+            scenario.script().iter().filter(|one| one.is_for(kafka.generation(), &settings));
         let produced = script.filter_map(|statement| match &statement.action {
             Action::Command(highwater_engine::Command::Produce(produce)) => {
                 let home = homes.get(&*produce.name).copied().unwrap_or(produce.partition);

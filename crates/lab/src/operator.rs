@@ -42,14 +42,14 @@ pub(crate) struct Operator<'a> {
     names: &'a ClusterNames,
     /// How long a restart leaves a process down.
     restart_pause: Duration,
-    pub(crate) idempotence: Idempotence,
+    pub(crate) idempotence: Option<Idempotence>,
 }
 
 impl<'a> Operator<'a> {
     pub(crate) fn of(
         scenario: &'a Scenario,
         names: &'a ClusterNames,
-        idempotence: Idempotence,
+        idempotence: Option<Idempotence>,
     ) -> Operator<'a> {
         let restart_pause = Duration::from_millis(scenario.timings().restart_pause);
         Operator { scenario, names, restart_pause, idempotence }
@@ -77,7 +77,9 @@ impl<'a> Operator<'a> {
                 cluster.begin_shutdown(*broker)?
             }
             Command::Stop(broker, how) => cluster.stop_broker(*broker, *how)?,
-            Command::StartTraffic(settings) => traffic::start(*settings, self.scenario, clients)?,
+            Command::StartTraffic(settings) => {
+                traffic::start(*settings, self.idempotence, self.scenario, clients)?
+            }
             Command::StopTraffic => drop(clients.demand(&["traffic-off"])?),
             Command::Start(broker) => self.start(*broker, cluster, clients)?,
             Command::Restart(broker, how) => {
@@ -148,7 +150,7 @@ impl<'a> Operator<'a> {
             Command::Flush(broker) => {
                 cluster.disk(*broker).into_iter().for_each(|disk| disk.flush())
             }
-            Command::SetIdempotence(idempotence) => self.idempotence = *idempotence,
+            Command::SetIdempotence(idempotence) => self.idempotence = Some(*idempotence),
             _ => return self.administer(command, cluster, clients),
         }
         Ok(Deal::Done)
@@ -224,7 +226,8 @@ impl<'a> Operator<'a> {
             Acks::All => "all",
         };
         let is_numbered = produce.transaction.is_some()
-            || (self.idempotence == Idempotence::On && produce.acks == Acks::All);
+            || (self.idempotence.unwrap_or_default() == Idempotence::On
+                && produce.acks == Acks::All);
         // Kafka refuses to number batches that are never tried again.
         let retries = if is_numbered { produce.retries.max(1) } else { produce.retries };
         let mut settings = format!(

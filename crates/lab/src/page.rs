@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use std::rc::Rc;
 
 use highwater_phrase::{Lang, site};
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::link::Link;
 use highwater_scenario::{conformance, library};
 
@@ -35,10 +35,10 @@ pub fn replay(real: &Witness) -> Result<Witness, String> {
     let link = Link::read(&played.scenario);
     let scenario = library::scenario(&link.slug).or_else(|| conformance::scenario(&link.slug));
     let scenario = scenario.ok_or_else(|| format!("no valid scenario `{}`", link.slug))?;
-    let generation = Generation::by_name(&played.generation)
+    let kafka = KafkaVersion::by_name(&played.generation)
         .ok_or_else(|| format!("unknown generation `{}`", played.generation))?;
-    let run = engine::run(&Rc::new(scenario), generation, link.settings, played.is_second)?;
-    engine::record(&Rc::new(without_roles(&run)), generation)
+    let run = engine::run(&Rc::new(scenario), kafka, link.settings, played.is_second)?;
+    engine::record(&Rc::new(without_roles(&run)), kafka)
 }
 
 /// The page of a recording; `others` are releases on which all came out alike.

@@ -5,13 +5,15 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use highwater_engine::Command;
-use highwater_engine::application::ApplicationCommand;
+use highwater_engine::application::{ApplicationCommand, GroupName};
 use highwater_engine::command::Node;
+use highwater_engine::deployment::Deployment;
 use highwater_engine::group::{CONSUMERS_MAX, GroupConfig};
 use highwater_engine::host::HostAction;
-use highwater_protocol::Generation;
+use highwater_engine::{Command, Stop};
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::group::GroupProtocol;
+use highwater_protocol::internal_topics::{REPLICATION_FACTOR, TRANSACTION_MIN_ISR};
 use highwater_protocol::retention::{CleanupPolicy, FIRST_CHECK, Retention};
 use highwater_scenario::Settings;
 use highwater_scenario::TopicSetup;
@@ -32,12 +34,15 @@ pub(crate) const RECORD_BYTES: u64 = 92;
 
 /// The cluster that a scenario needs.
 pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
+    if let Some(reason) = unsupported(wish) {
+        return Err(LabFailure::new(reason));
+    }
     let keeper = if wish.release.uses_zookeeper() {
         Keeper::ZooKeeper
     } else {
-        Keeper::Controller { elr: u8::from(wish.generation.has_elr()) }
+        Keeper::Controller { elr: u8::from(wish.kafka.has_elr()) }
     };
-    let timings = wish.scenario.timings_in(wish.generation);
+    let timings = wish.scenario.timings_in(wish.kafka);
     let mut settings: BTreeMap<String, String> =
         ALWAYS.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned())).collect();
     let mut set = |name: &str, value: u64| settings.insert(name.to_owned(), value.to_string());
@@ -47,13 +52,14 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     if min_isr != 1 {
         set("min.insync.replicas", min_isr.into());
     }
-    // The engine assumes that the transaction coordinator is available.
-    set("transaction.state.log.replication.factor", wish.scenario.brokers().len() as u64);
-    let members = members(&wish.scenario, wish.generation);
+    for (name, value) in broker_settings(wish) {
+        set(name, value);
+    }
+    let members = members(&wish.scenario, wish.kafka);
     if let Some(group) = members
         .values()
         .map(|member| member.group)
-        .find(|it| it.protocol.0 == GroupProtocol::Consumer)
+        .find(|it| it.protocol.0 == GroupProtocol::Consumer && wish.kafka.release().is_none())
     {
         for bound in ["", "min.", "max."] {
             set(&format!("group.consumer.{bound}session.timeout.ms"), group.session_timeout);
@@ -123,8 +129,10 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
             _ => false,
         };
         is_change
-            && statement
-                .is_for(wish.generation, &wish.scenario.effective_settings(&Settings::default()))
+            && statement.is_for(
+                wish.kafka.generation(),
+                &wish.scenario.effective_settings(&Settings::default()),
+            )
     });
     Ok(ClusterPlan {
         release,
@@ -141,6 +149,73 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         brokers,
         settings,
     })
+}
+
+/// What the lab can't do as the engine assumes it.
+fn unsupported(wish: &PlayPlan) -> Option<&'static str> {
+    let deployment = wish.scenario.deployment();
+    let cuts_power = commands(&wish.scenario).any(|it| {
+        matches!(it, Command::Stop(_, Stop::PowerCut) | Command::Restart(_, Stop::PowerCut))
+    });
+    let reaches_disk = wish.kafka.has_writeback() && deployment.brokers.has_writeback
+        || !deployment.flush_policies.is_empty();
+    if cuts_power && reaches_disk {
+        Some(
+            "the lab's power cut takes everything since the last `flush`, so it needs `writeback=false` and no `flush.*` setting",
+        )
+    } else if deployment.client.is_some() {
+        Some("the lab has only the Java client")
+    } else if !wish.kafka.uses_zookeeper()
+        && wish.kafka.release().is_some_and(|it| it.default_mode() != wish.kafka.mode())
+    {
+        Some("the lab runs KRaft from 3.3 on")
+    } else {
+        None
+    }
+}
+
+/// The brokers' settings that the scenario has. A generation assumes that the transaction coordinator is available.
+fn broker_settings(wish: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)> {
+    let (brokers, defaults) = (&wish.scenario.deployment().brokers, Deployment::default().brokers);
+    let (replicas, min_isr) = match wish.kafka.has_transaction_log_defaults() {
+        true => (REPLICATION_FACTOR, TRANSACTION_MIN_ISR),
+        false => (wish.scenario.brokers().len() as u8, 1),
+    };
+    let changed = |value, default| Some(value).filter(|value| *value != default);
+    [
+        (
+            "transaction.state.log.replication.factor",
+            Some(brokers.transaction_replication_factor.unwrap_or(replicas).into()),
+        ),
+        (
+            "transaction.state.log.min.isr",
+            Some(brokers.transaction_min_isr.unwrap_or(min_isr).into()),
+        ),
+        ("offsets.topic.replication.factor", brokers.offsets_replication_factor.map(u64::from)),
+        ("offsets.retention.minutes", brokers.offsets_retention_minutes.map(u64::from)),
+        (
+            "offsets.retention.check.interval.ms",
+            changed(
+                brokers.offsets_retention_check_interval,
+                defaults.offsets_retention_check_interval,
+            ),
+        ),
+        ("group.min.session.timeout.ms", brokers.min_session_timeout),
+        ("group.max.session.timeout.ms", brokers.max_session_timeout),
+        ("group.consumer.session.timeout.ms", brokers.consumer_session_timeout),
+        ("group.consumer.min.session.timeout.ms", brokers.consumer_session_timeout),
+        ("group.consumer.max.session.timeout.ms", brokers.consumer_session_timeout),
+        (
+            "initial.broker.registration.timeout.ms",
+            changed(brokers.registration_timeout, defaults.registration_timeout),
+        ),
+        (
+            "log.dir.failure.timeout.ms",
+            changed(brokers.log_dir_failure_timeout, defaults.log_dir_failure_timeout),
+        ),
+    ]
+    .into_iter()
+    .filter_map(|(name, value)| Some((name, value?)))
 }
 
 /// The commands of a script.
@@ -196,21 +271,23 @@ pub(crate) fn kept(topic: &TopicSetup) -> Vec<String> {
 }
 
 /// The group of each consumer: the one that the script adds it to, or else the first.
-fn members(scenario: &Scenario, generation: Generation) -> BTreeMap<u8, MembersPlan> {
-    let plan = |name: String, group: GroupConfig| {
+fn members(scenario: &Scenario, kafka: KafkaVersion) -> BTreeMap<u8, MembersPlan> {
+    let plan = |name: GroupName, group: GroupConfig| {
+        let max_poll_records = scenario.deployment().poll_limit(&name);
+        let name = name.map_or(GROUP.to_owned(), |name| group_id(&name));
         let topic = scenario.partition(group.topic)?.0.name.to_string();
-        Some(MembersPlan { name, group: group.in_release(generation), topic, generation })
+        Some(MembersPlan { name, group: group.in_release(kafka), topic, kafka, max_poll_records })
     };
     let of_member = |id| {
         let added = commands(scenario).find_map(|command| match command {
             Command::Application(ApplicationCommand::AddGroup(name, ids, group))
                 if ids.contains(&id) =>
             {
-                plan(group_id(name), **group)
+                plan(Some(name.clone()), **group)
             }
             _ => None,
         });
-        Some((id, added.or_else(|| plan(GROUP.to_owned(), scenario.group()?))?))
+        Some((id, added.or_else(|| plan(None, scenario.group()?))?))
     };
     (1..=CONSUMERS_MAX).filter_map(of_member).collect()
 }
@@ -226,6 +303,5 @@ const ALWAYS: &[(&str, &str)] = &[
     ("metadata.max.idle.interval.ms", "0"),
     ("offsets.topic.num.partitions", "1"),
     ("offsets.topic.replication.factor", "1"),
-    ("transaction.state.log.min.isr", "1"),
     ("transaction.state.log.num.partitions", "1"),
 ];

@@ -11,7 +11,7 @@ use std::thread;
 use std::time::Duration;
 
 use highwater_engine::idempotence::Idempotence;
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::condition::{Claim, Condition};
 use highwater_scenario::model::{Scenario, Statement};
@@ -59,7 +59,7 @@ pub(crate) struct PlayPlan {
     /// The settings that were given on the command line.
     pub(crate) settings: Settings,
     /// The rules that its expectations are for.
-    pub(crate) generation: Generation,
+    pub(crate) kafka: KafkaVersion,
     /// The Kafka that plays it.
     pub(crate) release: Release,
 }
@@ -111,19 +111,19 @@ pub(crate) fn play(
     say: &mut dyn FnMut(&str),
 ) -> LabResult<Performance> {
     let scenario = &*wish.scenario;
-    let engine = engine(&wish.scenario, wish.generation)?;
+    let engine = engine(&wish.scenario, wish.kafka)?;
     // Clusters start one at a time: a burst of starting JVMs makes the running ones miss their timeouts.
     let start_lock = File::open(cache)
         .and_then(|folder| folder.lock().map(|()| folder))
         .map_err(LabFailure::while_to("wait for other clusters to start"))?;
     let (cluster, clients) = RealCluster::start(plans::plan(wish, cache)?)?;
     drop(start_lock);
-    let names = ClusterNames::of(scenario, wish.generation, engine.last());
+    let names = ClusterNames::of(scenario, wish.kafka, engine.last());
     let mut stage = RealPlayer {
         wish,
         played: Performance { cluster, clients, names, lines: Vec::new() },
         lost: BTreeSet::new(),
-        idempotence: Idempotence::default(),
+        idempotence: None,
         late: None,
         stops: Stops::default(),
         say,
@@ -131,7 +131,7 @@ pub(crate) fn play(
     stage.set_up(&engine)?;
     let settings = scenario.effective_settings(&Settings::default());
     for (place, statement) in scenario.script().iter().enumerate() {
-        if !statement.is_for(wish.generation, &settings) {
+        if !statement.is_for(wish.kafka.generation(), &settings) {
             continue;
         }
         let members = stage.played.cluster.running_members();
@@ -163,8 +163,8 @@ pub(crate) fn play(
 }
 
 /// The same scenario in the engine.
-fn engine(scenario: &Rc<Scenario>, generation: Generation) -> LabResult<Timeline> {
-    Timeline::run_strict(Rc::clone(scenario), Settings::of_generation(generation))
+fn engine(scenario: &Rc<Scenario>, kafka: KafkaVersion) -> LabResult<Timeline> {
+    Timeline::run_strict(Rc::clone(scenario), Settings::of_kafka(kafka))
         .map_err(LabFailure::while_to("play the scenario in the engine"))
 }
 
@@ -172,7 +172,7 @@ struct RealPlayer<'a> {
     wish: &'a PlayPlan,
     played: Performance,
     lost: BTreeSet<String>,
-    idempotence: Idempotence,
+    idempotence: Option<Idempotence>,
     /// What keeps an answer or a copy that is to be lost, and up to which statement.
     late: Option<HeldBack>,
     stops: Stops,
@@ -364,20 +364,20 @@ impl RealPlayer<'_> {
     }
 
     fn is_fleeting(&self, line: u32, condition: &Condition) -> LabResult<bool> {
-        let PlayPlan { scenario, generation, settles, .. } = self.wish;
-        Ok(!settles && holds_briefly(scenario, *generation, line, condition)?)
+        let PlayPlan { scenario, kafka, settles, .. } = self.wish;
+        Ok(!settles && holds_briefly(scenario, *kafka, line, condition)?)
     }
 }
 
 /// Whether a condition holds in the engine at a line, and is over a second later if nothing more is done.
 fn holds_briefly(
     scenario: &Scenario,
-    generation: Generation,
+    kafka: KafkaVersion,
     line: u32,
     condition: &Condition,
 ) -> LabResult<bool> {
     let holds = |scenario: &Scenario| {
-        let run = engine(&Rc::new(scenario.clone()), generation);
+        let run = engine(&Rc::new(scenario.clone()), kafka);
         run.map(|run| judge::holds(&run.state_at(script_end(&run)), condition))
     };
     let mut scenario = scenario.clone();
@@ -404,7 +404,7 @@ mod tests {
                 panic!()
             };
             assert_eq!(
-                holds_briefly(&scenario, Generation::Elr, 5, condition),
+                holds_briefly(&scenario, scenario.kafka(), 5, condition),
                 Ok(is_brief),
                 "{claim}"
             );

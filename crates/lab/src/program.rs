@@ -10,10 +10,11 @@ use std::rc::Rc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use highwater_args::{Generations, completions};
-use highwater_protocol::Generation;
+use highwater_args::completions;
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::Setting;
 use highwater_scenario::{conformance, library};
 
 use crate::args::{self, HuntArgs, LabCommand, PlayArgs};
@@ -64,7 +65,7 @@ fn complain(failure: LabFailure) -> u8 {
 #[derive(Clone)]
 struct PlayTurn {
     source: String,
-    generation: Generation,
+    kafka: KafkaVersion,
     release: Release,
     is_second: bool,
     settings: Settings,
@@ -75,7 +76,7 @@ impl PlayTurn {
         let source = Path::new(&self.source).file_stem().unwrap_or_default();
         let second = if self.is_second { ".second" } else { "" };
         let source = file_name(&with_settings(&source.to_string_lossy(), &self.settings));
-        format!("{source}.{}{second}.{}", self.generation, self.release.version)
+        format!("{source}.{}{second}.{}", self.kafka.name(), self.release.version)
     }
 }
 
@@ -156,7 +157,7 @@ fn hunt(args: HuntArgs) -> LabResult<u8> {
 fn enter(turn: &PlayTurn, args: &PlayArgs) -> LabResult<Child> {
     let words = [
         turn.source.clone(),
-        turn.generation.name().to_owned(),
+        turn.kafka.name(),
         turn.release.version.clone(),
         if turn.is_second { "second" } else { "first" }.to_owned(),
         turn.settings.write(),
@@ -182,21 +183,42 @@ fn turns(args: &PlayArgs) -> LabResult<Vec<PlayTurn>> {
     let mut turns = Vec::new();
     for source in sources {
         let scenario = load(&source)?;
-        let generations =
-            args.generation.unwrap_or(Generations::One(scenario.generation())).to_vec();
-        turns.extend(generations.into_iter().map(|generation| {
-            let release = args.kafka.as_deref().map(Release::numbered);
-            let release = release.unwrap_or_else(|| Release::of(generation));
-            PlayTurn {
-                source: source.clone(),
-                generation,
-                release,
-                is_second: args.second,
-                settings,
-            }
+        turns.extend(versions(args, &scenario)?.into_iter().map(|kafka| {
+            let release = args
+                .kafka
+                .as_deref()
+                .filter(|version| kafka.release().is_none() || version.matches('.').count() > 1);
+            let release = release.map_or_else(
+                || Release::of(kafka),
+                |version| Release::numbered_for(version, kafka),
+            );
+            PlayTurn { source: source.clone(), kafka, release, is_second: args.second, settings }
         }));
     }
     Ok(turns)
+}
+
+/// The rules that a scenario is compared with. For a text with a generation, `--kafka` alone chooses only the jars.
+fn versions(args: &PlayArgs, scenario: &Scenario) -> LabResult<Vec<KafkaVersion>> {
+    if let Some(generations) = args.generation {
+        return Ok(generations.to_vec().into_iter().map(KafkaVersion::from).collect());
+    }
+    if scenario.kafka().release().is_none() && args.metadata.is_none() {
+        return Ok(vec![scenario.kafka()]);
+    }
+    let mut settings = Settings::NONE;
+    for (setting, text) in [(Setting::Kafka, &args.kafka), (Setting::Metadata, &args.metadata)] {
+        let Some(text) = text else { continue };
+        let value = setting
+            .row()
+            .read_in_link(text)
+            .ok_or_else(|| LabFailure::new(format!("Kafka {text} is not modelled")))?;
+        settings = settings.with(setting, Some(value));
+    }
+    settings
+        .checked_kafka(scenario)
+        .map(|kafka| vec![kafka])
+        .map_err(|error| LabFailure::new(error.to_string()))
 }
 
 /// Inside of a room: plays one scenario.
@@ -206,25 +228,19 @@ fn inside(words: &[String]) -> LabResult<u8> {
     {
         return trial::run_inside(Path::new(folder), &cache()).map(|()| 0);
     }
-    let [source, generation, version, side, settings, detail, record, stay] = words else {
+    let [source, rules, version, side, settings, detail, record, stay] = words else {
         return Err(LabFailure::new("only the lab itself may ask for that"));
     };
     room::furnish()?;
-    let generation = Generation::by_name(generation)
-        .ok_or_else(|| LabFailure::new(format!("`{generation}` is no generation")))?;
-    let release = Release::numbered(version);
+    let kafka = KafkaVersion::by_name(rules)
+        .ok_or_else(|| LabFailure::new(format!("`{rules}` is no version")))?;
+    let release = Release::numbered_for(version, kafka);
     let is_second = side == "second";
     let settings = Settings::read(settings)
         .map_err(|_| LabFailure::new(format!("`{settings}` are no settings")))?;
-    let turn = PlayTurn {
-        settings,
-        source: source.clone(),
-        generation,
-        release: release.clone(),
-        is_second,
-    };
-    let run =
-        engine::run(&load(source)?, generation, settings, is_second).map_err(LabFailure::new)?;
+    let turn =
+        PlayTurn { settings, source: source.clone(), kafka, release: release.clone(), is_second };
+    let run = engine::run(&load(source)?, kafka, settings, is_second).map_err(LabFailure::new)?;
     if record == "record" && run.last().traffic().records > 0 {
         return Err(LabFailure::new("a run with traffic differs each time, and can't be recorded"));
     }
@@ -233,7 +249,7 @@ fn inside(words: &[String]) -> LabResult<u8> {
         is_second,
         settles: false,
         settings,
-        generation,
+        kafka,
         release,
     };
     let mut told = String::new();

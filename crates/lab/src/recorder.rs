@@ -26,7 +26,7 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
         played: Occasion {
             scenario: witness::with_settings(plan.scenario.slug(), &plan.settings),
             is_second: plan.is_second,
-            generation: plan.generation.name().to_owned(),
+            generation: plan.kafka.name(),
             kafka: plan.release.version.clone(),
             date: today()?,
         },
@@ -58,7 +58,7 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
                 .map(|record| (record.value, record.epoch.map(|real| epoch(LeaderEpoch(real)).0)));
             let records: Vec<_> = records.collect();
             witness.logs.push((format!("{name} at {}", ids.get(broker)), log(&records)));
-            if plan.generation.has_epoch_cache() {
+            if plan.kafka.has_epoch_cache() {
                 let lines = disk.epochs(&name).into_iter();
                 let lines = lines.map(|line| format!("{}:{}", epoch(line.epoch), line.start));
                 let lines: Vec<String> = lines.collect();

@@ -1,6 +1,6 @@
-//! Which Kafka is played for which generation: the one place where versions stand.
+//! Which Kafka is played for which generation or minor release: the one place where versions stand.
 
-use highwater_protocol::Generation;
+use highwater_protocol::{Generation, KafkaVersion};
 
 /// A release of Kafka with what it needs to run on a present Java.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -9,6 +9,7 @@ pub(crate) struct Release {
     pub(crate) version: String,
     /// Maven's names of all that belongs on its class path.
     pub(crate) artifacts: Vec<String>,
+    uses_zookeeper: bool,
 }
 
 /// The newest 3.x: its clients speak to every release with ZooKeeper.
@@ -30,10 +31,32 @@ const KRAFT: [u32; 2] = [3, 3];
 /// From here on a format names the levels of features.
 const FEATURES: [u32; 2] = [4, 0];
 
+/// The patch release that is played for each minor release.
+const PATCH_RELEASES: &[&str] = &[
+    "0.10.2.2", "0.11.0.3", "1.0.2", "1.1.1", "2.0.1", "2.1.1", "2.2.2", "2.3.1", "2.4.1", "2.5.1",
+    "2.6.3", "2.7.2", "2.8.2", "3.0.2", "3.1.2", "3.2.3", "3.3.2", "3.4.1", "3.5.2", "3.6.2",
+    "3.7.2", "3.8.1", "3.9.1", "4.0.1", "4.1.1", "4.2.0", "4.3.1", "4.4.0",
+];
+
 impl Release {
-    /// The release that stands for a generation.
-    pub(crate) fn of(generation: Generation) -> Release {
-        Release::numbered(match generation {
+    /// The release that stands for a version.
+    pub(crate) fn of(kafka: impl Into<KafkaVersion>) -> Release {
+        let kafka = kafka.into();
+        let minor = kafka.release().map(|release| [release.0, release.1]);
+        let patch = PATCH_RELEASES.iter().find(|version| Some(number(version)) == minor);
+        Release::numbered_for(patch.unwrap_or(&Release::version_of(kafka.generation())), kafka)
+    }
+
+    /// A release by its version, in the metadata mode of `kafka`. For a generation it is in its own default mode.
+    pub(crate) fn numbered_for(version: &str, kafka: KafkaVersion) -> Release {
+        let release = Release::numbered(version);
+        let uses_zookeeper =
+            kafka.release().map_or(release.uses_zookeeper, |_| kafka.uses_zookeeper());
+        Release { uses_zookeeper, ..release }
+    }
+
+    fn version_of(generation: Generation) -> &'static str {
+        match generation {
             Generation::Hw => "0.10.2.2",
             Generation::Kip101 => "0.11.0.3",
             // 2.0.1 has a rule of 2.1 already: a new leader notes its epoch before it has written anything (KAFKA-7415).
@@ -41,7 +64,7 @@ impl Release {
             // KRaft instead of ZooKeeper, as in the engine. 3.5 and 3.6 have rules that the engine counts from 3.7 on.
             Generation::Kip320 => "3.4.1",
             Generation::Strict | Generation::Elr => "4.4.0",
-        })
+        }
     }
 
     /// A release by its version.
@@ -65,7 +88,7 @@ impl Release {
             artifacts.push("org.apache.zookeeper:zookeeper:3.4.10".to_owned());
             artifacts.push("log4j:log4j:1.2.17".to_owned());
         }
-        Release { version: version.to_owned(), artifacts }
+        Release { version: version.to_owned(), artifacts, uses_zookeeper: number < KRAFT }
     }
 
     /// The clients that are used with it.
@@ -80,12 +103,13 @@ impl Release {
                 CLIENTS_FOR_ZOOKEEPER.to_owned(),
                 "org.slf4j:slf4j-nop:1.7.36".to_owned(),
             ],
+            uses_zookeeper: true,
         }
     }
 
     /// Whether its cluster is played with ZooKeeper.
     pub(crate) fn uses_zookeeper(&self) -> bool {
-        number(&self.version) < KRAFT
+        self.uses_zookeeper
     }
 
     /// Whether ELR can be switched on and off.
@@ -128,6 +152,17 @@ mod tests {
         assert_eq!(versions, ["0.10.2.2", "0.11.0.3", "2.0.0", "3.4.1", "4.4.0", "4.4.0"]);
         let zookeeper = Generation::ALL.map(|generation| Release::of(generation).uses_zookeeper());
         assert_eq!(zookeeper, Generation::ALL.map(Generation::uses_zookeeper));
+    }
+
+    #[test]
+    fn every_release_is_played_by_its_own_jars_in_its_mode() {
+        for kafka in KafkaVersion::all_releases() {
+            let (release, minor) = (Release::of(kafka), kafka.release().unwrap());
+            assert_eq!(
+                (number(&release.version), release.uses_zookeeper()),
+                ([minor.0, minor.1], kafka.uses_zookeeper())
+            );
+        }
     }
 
     #[test]

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use highwater_engine::Cluster;
 use highwater_engine::config::Timings;
+use highwater_engine::idempotence::Idempotence;
 use highwater_engine::traffic::Traffic;
 use highwater_protocol::sender::is_idempotent_by_default;
 use highwater_scenario::RunOutcome;
@@ -17,14 +18,20 @@ use crate::failure::LabResult;
 use crate::play::Performance;
 use crate::room::wait_for;
 
-pub(crate) fn start(traffic: Traffic, scenario: &Scenario, clients: &mut Clients) -> LabResult<()> {
+pub(crate) fn start(
+    traffic: Traffic,
+    idempotence: Option<Idempotence>,
+    scenario: &Scenario,
+    clients: &mut Clients,
+) -> LabResult<()> {
     let name = scenario.partition_name(traffic.partition);
     let (topic, number) = name.rsplit_once('-').unwrap_or((&name, "0"));
     let Timings { request_timeout, delivery_timeout, retry_backoff, .. } = *scenario.timings();
     let settings = format!(
         "acks={},enable.idempotence={},request.timeout.ms={request_timeout},delivery.timeout.ms={},retry.backoff.ms={retry_backoff}",
         traffic.acks.name(),
-        is_idempotent_by_default(traffic.acks, scenario.generation()),
+        idempotence != Some(Idempotence::Off)
+            && is_idempotent_by_default(traffic.acks, scenario.kafka()),
         delivery_timeout.max(request_timeout + 100),
     );
     clients.demand(&["traffic", topic, number, &traffic.rate.to_string(), &settings]).map(drop)

@@ -37,7 +37,7 @@ pub struct Occasion {
     pub scenario: String,
     /// Whether it was played under the second of the settings that it compares.
     pub is_second: bool,
-    /// The generation whose expectations were looked at.
+    /// The generation or release whose rules it was compared with.
     pub generation: String,
     /// Kafka's version.
     pub kafka: String,

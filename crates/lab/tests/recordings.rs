@@ -55,9 +55,8 @@ fn the_engine_agrees_with_the_recorded_cases() {
     for script in &scripts {
         let name = script.file_name().unwrap().to_string_lossy();
         let scenario = Rc::new(Scenario::parse(&fs::read_to_string(script).unwrap()).expect(&name));
-        let run = engine::run(&scenario, scenario.generation(), Settings::NONE, false).unwrap();
-        let predicted =
-            engine::record(&Rc::new(without_roles(&run)), scenario.generation()).unwrap();
+        let run = engine::run(&scenario, scenario.kafka(), Settings::NONE, false).unwrap();
+        let predicted = engine::record(&Rc::new(without_roles(&run)), scenario.kafka()).unwrap();
         let mut found = compare::differences(&read(&script.with_extension("txt")), &predicted);
         let failed = run.expectations().iter().filter(|it| it.held == Held::No);
         found.extend(failed.map(|it| format!("line {} does not hold", it.line)));
@@ -99,7 +98,7 @@ fn a_resolved_script_plays_the_same_run() {
         let scenario = Rc::new(library::scenario(slug).expect(slug));
         for settings in ["", "rf=1&min=1", "rf=2&unclean=on", "rf=5&min=3&acks=1"] {
             let overrides = Settings::read(settings).expect(settings);
-            let run = engine::run(&scenario, scenario.generation(), overrides, false).expect(slug);
+            let run = engine::run(&scenario, scenario.kafka(), overrides, false).expect(slug);
             let again = Timeline::run(Rc::new(without_roles(&run)), Settings::NONE).expect(slug);
             assert_eq!(
                 again.last().verdicts().len(),

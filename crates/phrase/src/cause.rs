@@ -51,7 +51,7 @@ fn wish(locale: &Locale, by: Key, command: &Command) -> String {
             let records = TextValue::Records(&produce.name, produce.count);
             text!(locale, RootProduce { by, records, acks: acks(produce.acks) })
         }
-        Command::StartTraffic(traffic) => {
+        Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _) => {
             text!(locale, RootStartTraffic { by, rate: traffic.rate })
         }
         Command::StopTraffic => text!(locale, RootStopTraffic { by }),
@@ -81,6 +81,9 @@ fn wish(locale: &Locale, by: Key, command: &Command) -> String {
         Command::CancelReassignment(_) => text!(locale, RootCancelReassignment { by }),
         Command::Producer(ProducerCommand::SetMaxInFlight(value)) => {
             text!(locale, RootSet { by, name: "max.in.flight.requests.per.connection", value })
+        }
+        Command::Producer(ProducerCommand::SetClient(client)) => {
+            text!(locale, RootSet { by, name: "client", value: client.name() })
         }
         Command::Producer(ProducerCommand::Crash) => text!(locale, RootCrashProducer { by }),
         Command::Producer(ProducerCommand::Start) => text!(locale, RootStartProducer { by }),

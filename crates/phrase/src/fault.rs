@@ -1,5 +1,8 @@
 //! What is wrong with a scenario's text, said beside the text.
 
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::version::VersionError;
+
 use crate::compose::{template, text};
 use crate::lang::Lang;
 
@@ -70,6 +73,20 @@ pub enum MistakeWord<'a> {
     TooManyConditions(u32),
     /// More lines than a scenario may have.
     TooLong(u32),
+    /// Kafka has no such version.
+    #[doc(hidden)]
+    NoSuchVersion(VersionError),
+    /// The scenario's version does not support this.
+    #[doc(hidden)]
+    NotInVersion(KafkaVersion),
+    /// Highwater does not support this setting.
+    UnsupportedSetting,
+    /// It can't be combined with this.
+    ConflictsWith(&'a str),
+    /// It has no effect without this setting.
+    NeedsSetting(&'a str),
+    /// `restart` is only for brokers.
+    OnlyBrokersRestart,
 }
 
 /// Something that would be accepted.
@@ -149,6 +166,21 @@ impl MistakeWord<'_> {
             MistakeWord::UnmatchedLoop => text!(lang, FaultUnmatchedLoop),
             MistakeWord::TooManyConditions(most) => text!(lang, FaultTooManyConditions { most }),
             MistakeWord::NoSuchLink => text!(lang, FaultNoSuchLink),
+            MistakeWord::NoSuchVersion(error) => {
+                let (release, what) = match error {
+                    VersionError::UnknownRelease(_) => return text!(lang, FaultOutOfRange),
+                    VersionError::UnsupportedMode(release, mode) => (release, mode.to_string()),
+                    VersionError::NoElr(release) => (release, "ELR".to_owned()),
+                };
+                text!(lang, FaultReleaseLacks { release: &release.to_string(), what: &what })
+            }
+            MistakeWord::NotInVersion(kafka) => {
+                text!(lang, FaultNotInVersion { kafka: &kafka.label() })
+            }
+            MistakeWord::UnsupportedSetting => text!(lang, FaultUnsupportedSetting),
+            MistakeWord::ConflictsWith(other) => text!(lang, FaultConflictsWith { other }),
+            MistakeWord::NeedsSetting(setting) => text!(lang, FaultNeedsSetting { setting }),
+            MistakeWord::OnlyBrokersRestart => text!(lang, FaultOnlyBrokersRestart),
             MistakeWord::TooLong(lines) => text!(lang, FaultTooLong { lines }),
         }
     }

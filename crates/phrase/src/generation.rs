@@ -1,6 +1,6 @@
 //! Protocol generations as a reader is told of them.
 
-use highwater_protocol::Generation;
+use highwater_protocol::{Generation, KafkaVersion};
 
 use crate::compose::said;
 use crate::keys::Key;
@@ -36,6 +36,6 @@ pub fn rule(lang: Lang, generation: Generation) -> &'static str {
 
 /// What the controller calls a broker that it doesn't count on: fencing came with KRaft.
 #[must_use]
-pub fn fenced(generation: Generation) -> Label {
-    if generation.uses_zookeeper() { Label::NoSession } else { Label::Fenced }
+pub fn fenced(kafka: impl Into<KafkaVersion>) -> Label {
+    if kafka.into().uses_zookeeper() { Label::NoSession } else { Label::Fenced }
 }

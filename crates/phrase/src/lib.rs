@@ -57,6 +57,8 @@ pub mod particle;
 pub mod picture;
 pub mod playground;
 pub mod refusal;
+#[doc(hidden)]
+pub mod releases;
 pub mod schedule;
 pub mod searching;
 pub mod site;

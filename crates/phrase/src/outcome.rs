@@ -1,7 +1,7 @@
 //! What a change of settings did to the outcome of a run, and to the lines of its script.
 
 use highwater_engine::Refusal;
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::lag::Millis;
 
 use crate::Locale;
@@ -126,9 +126,14 @@ pub fn comparison(
 
 /// What a minimum above the replication factor does in a version; `None` if it is not above.
 #[must_use]
-pub fn min_above_rf(lang: Lang, generation: Generation, min_isr: u8, rf: u8) -> Option<String> {
+pub fn min_above_rf(
+    lang: Lang,
+    kafka: impl Into<KafkaVersion>,
+    min_isr: u8,
+    rf: u8,
+) -> Option<String> {
     (min_isr > rf).then(|| {
-        if generation.caps_min_isr() {
+        if kafka.into().caps_min_isr() {
             text!(lang, MinAboveRfCapped { min_isr, rf })
         } else {
             text!(lang, MinAboveRfRejects { min_isr, rf })

@@ -27,6 +27,9 @@ impl Locale {
             Refusal::NoSuchLink(a, b) => text!(self, WishNoSuchLink { a, b }),
             Refusal::LinkUnchanged(a, b) => text!(self, WishLinkUnchanged { a, b }),
             Refusal::NoTransactions => text!(self, WishNoTransactions),
+            Refusal::Unsupported(kafka) => {
+                text!(self, CommandNotInVersion { kafka: &kafka.label() })
+            }
             Refusal::TransactionNeedsAcksAll => text!(self, WishTransactionNeedsAcksAll),
             Refusal::NoOpenTransaction(name) => text!(self, WishNoOpenTransaction { name }),
             Refusal::NotAllAcked(name) => text!(self, WishNotAllAcked { name }),

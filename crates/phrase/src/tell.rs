@@ -7,6 +7,7 @@
 mod clients;
 mod control;
 mod group;
+mod limits;
 mod replication;
 mod verdict;
 
@@ -129,16 +130,16 @@ impl Teller<'_> {
 
     /// An error by the name that it has in these releases.
     fn error(&self, error: ErrorCode) -> &'static str {
-        self.cluster.generation().error_name(error)
+        self.cluster.kafka().error_name(error)
     }
 
     /// Whether brokers are known by their sessions with ZooKeeper: fencing came with KRaft.
     fn has_zookeeper(&self) -> bool {
-        self.cluster.generation().uses_zookeeper()
+        self.cluster.kafka().uses_zookeeper()
     }
 
     fn isr_change(&self) -> IsrChange {
-        self.cluster.generation().isr_change()
+        self.cluster.kafka().isr_change()
     }
 
     fn fact(&self, fact: &Fact) -> Sentence {
@@ -268,11 +269,15 @@ impl Teller<'_> {
             }
 
             Fact::IsrChangeProposed { leader, isr, .. } => match self.isr_change() {
-                IsrChange::AlterPartition => sentence!(locale, IsrProposed { leader, isr }),
+                IsrChange::AlterPartition | IsrChange::ZooKeeperController => {
+                    sentence!(locale, IsrProposed { leader, isr })
+                }
                 IsrChange::ZooKeeperWrite => sentence!(locale, IsrWritten { leader, isr }),
             },
             Fact::IsrChangeRefused { leader, error, .. } => match self.isr_change() {
-                IsrChange::AlterPartition => sentence!(locale, IsrRefused { leader, error }),
+                IsrChange::AlterPartition | IsrChange::ZooKeeperController => {
+                    sentence!(locale, IsrRefused { leader, error })
+                }
                 IsrChange::ZooKeeperWrite => sentence!(locale, IsrConflict { leader }),
             },
             Fact::IsrChanged { from, to, elr, by, .. } => Sentence::new(
@@ -360,6 +365,9 @@ impl Teller<'_> {
                 sentence!(locale, MinIsrSet { topic, value })
             }
             Fact::UncleanElectionSet { topic, value } => match value {
+                UncleanElection::Enabled if !self.cluster.kafka().supports_unclean_setting() => {
+                    sentence!(locale, UncleanOnIgnored { topic })
+                }
                 UncleanElection::Enabled => sentence!(locale, UncleanOn { topic }),
                 UncleanElection::Disabled => sentence!(locale, UncleanOff { topic }),
             },
@@ -369,7 +377,7 @@ impl Teller<'_> {
             },
             Fact::Flushed { broker } => sentence!(locale, Flushed { broker }),
             Fact::HostChanged { broker, action } => crate::hosts::event(locale, *broker, *action),
-            Fact::LogDirOffline { broker, dir } => sentence!(locale, LogDirOffline { broker, dir }),
+            Fact::LogDirOffline { broker, dir } => self.log_dir_offline(*broker, *dir),
             Fact::HaltedByLogDir { broker, dir } => {
                 sentence!(locale, HaltedByLogDir { broker, dir })
             }
@@ -425,6 +433,15 @@ impl Teller<'_> {
                 sentence!(locale, OffsetCommitRefused { member, offset, error: self.error(*error) })
             }
 
+            Fact::WrittenBack { broker, from, to, .. } => self.written_back(*broker, *from, *to),
+            Fact::LogFlushed { broker, from, to, .. } => self.log_flushed(*broker, *from, *to),
+            Fact::BrokerTimedOut { broker, timeout } => self.timed_out(*broker, *timeout),
+            Fact::CoordinatorUnavailable { shortage } => self.shortage(*shortage),
+            Fact::SessionTimeoutRejected { member, session_timeout, limit } => {
+                self.session_rejected(*member, *session_timeout, *limit)
+            }
+            Fact::OffsetExpired { offset, .. } => sentence!(locale, OffsetExpired { offset }),
+            Fact::ClientSet { value } => self.client(*value),
             Fact::Broken(verdict) => self.verdict(verdict),
         }
     }

@@ -35,6 +35,7 @@ messages! {
     min_some(count, down) = TradeMinSome;
     unclean_off() = TradeUncleanOff;
     unclean_on() = TradeUncleanOn;
+    unclean_ignored() = TradeUncleanIgnored;
     acks_none() = TradeAcksNone;
     acks_leader(time) = TradeAcksLeader;
     acks_all(time) = TradeAcksAll;

@@ -7,6 +7,7 @@ use std::{fs, io};
 
 use highwater_phrase::{Label, Lang};
 use highwater_playground::playback::OPENING_MS;
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, failures};
@@ -22,7 +23,7 @@ fn main() -> io::Result<()> {
 fn posters() -> Vec<(PathBuf, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/posters");
     let scenario = Scenario::parse(failures::text(failures::HEALTHY).unwrap()).unwrap();
-    let run = Timeline::run(Rc::new(scenario), Settings::NONE).unwrap();
+    let run = Timeline::run(Rc::new(scenario), Settings::of_kafka(KafkaVersion::latest())).unwrap();
     let scene = Scene::tail(&run.state_at(run.position_at(OPENING_MS)), &[]);
     let subject = Subject::of(run.last(), run.events());
     let mut posters = Vec::new();

@@ -86,7 +86,7 @@ fn distance(scenario: &Scenario, from: &Settings, to: &Settings) -> (usize, bool
         a.min_isr.abs_diff(b.min_isr),
         u8::from(a.unclean != b.unclean),
         u8::from(from.acks() != to.acks()),
-        u8::from(from.generation() != to.generation()),
+        u8::from(from.of_version() != to.of_version()),
     ];
     let weakens = b.rf < a.rf || b.min_isr < a.min_isr || b.unclean && !a.unclean;
     (steps.iter().filter(|step| **step > 0).count(), weakens, steps.iter().sum())

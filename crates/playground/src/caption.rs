@@ -170,6 +170,7 @@ fn is_explained(category: Category) -> bool {
         | Category::Read
         | Category::Poll
         | Category::Processing
-        | Category::Cleanup => false,
+        | Category::Cleanup
+        | Category::Flush => false,
     }
 }

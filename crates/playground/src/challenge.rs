@@ -122,7 +122,7 @@ fn elected_from_elr(run: &Timeline, position: usize) -> bool {
 
 fn lost_with_recommended_settings(run: &Timeline, position: usize) -> bool {
     let settings = grid::slider_position(run.model(), run.settings());
-    run.last().generation().has_elr()
+    run.last().kafka().has_elr()
         && settings.rf >= 3
         && settings.min_isr >= 2
         && !settings.unclean

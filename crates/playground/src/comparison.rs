@@ -42,10 +42,12 @@ impl FailureScenario {
     /// These settings without those that the scenario has anyway, so that equal runs have equal settings.
     #[must_use]
     pub fn settings(&self, settings: &Settings) -> Settings {
-        settings
-            .without_defaults(&self.scenario)
-            .with_generation(settings.generation().filter(|it| *it != self.scenario.generation()))
-            .with_acks(settings.acks().filter(|it| *it != Acks::All))
+        settings.without_defaults(&self.scenario).with_shortest_kafka(&self.scenario).with_acks(
+            settings.acks().filter(|it| {
+                *it != Acks::All
+                    || settings.client().or(self.scenario.deployment().client).is_some()
+            }),
+        )
     }
 
     /// Plays it for its result.

@@ -27,16 +27,16 @@ impl Costs {
     #[must_use]
     pub fn of(healthy: &FailureScenario, settings: &Settings, lang: Lang) -> Costs {
         let at = slider_position(&healthy.scenario, settings);
-        let acks = settings.acks().unwrap_or(Acks::All);
-        let generation = settings.generation().unwrap_or(healthy.scenario.generation());
+        let acks = healthy.scenario.effective_settings(settings).acks().unwrap_or(Acks::All);
+        let kafka = settings.kafka(&healthy.scenario);
         let (rf, min) =
-            (usize::from(at.rf), effective_min_isr(at.min_isr.into(), at.rf.into(), generation));
+            (usize::from(at.rf), effective_min_isr(at.min_isr.into(), at.rf.into(), kafka));
         let latency = healthy.play(settings).and_then(|cell| cell.outcome.ack_latency_p50);
         let latency = latency.map_or("–".to_owned(), |ms| ack_latency(lang, ms));
         Costs {
             rf: if rf == 1 { words::rf_one(lang) } else { words::rf_many(lang, rf) },
             min_isr: match min {
-                2.. if acks != Acks::All && generation.gates_high_watermark() => {
+                2.. if acks != Acks::All && kafka.gates_high_watermark() => {
                     words::min_uncommitted(lang, acks.name())
                 }
                 _ if acks != Acks::All => words::min_ignored(lang, acks.name()),
@@ -45,7 +45,11 @@ impl Costs {
                 _ if min == rf => words::min_all(lang, min),
                 _ => words::min_some(lang, min, rf - min + 1),
             },
-            unclean: if at.unclean { words::unclean_on(lang) } else { words::unclean_off(lang) },
+            unclean: match (at.unclean, kafka.supports_unclean_setting()) {
+                (true, true) => words::unclean_on(lang),
+                (true, false) => words::unclean_ignored(lang),
+                (false, _) => words::unclean_off(lang),
+            },
             acks: match acks {
                 Acks::None => words::acks_none(lang),
                 Acks::Leader => words::acks_leader(lang, latency),

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use highwater_answers::outcome::reservation;
 use highwater_engine::start::ConfigError;
-use highwater_protocol::Generation;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
@@ -84,11 +84,11 @@ pub fn settings_to_play(scenario: &Scenario, current: &Settings) -> Vec<Settings
     let unclean = slider_position(scenario, current).unclean;
     let mut positions: Vec<Position> = Position::all().collect();
     positions.sort_by_key(|position| position.unclean != unclean);
-    let others = [
-        *current,
-        current.with_acks(Some(Acks::All)),
-        current.with_generation(Some(Generation::Elr)),
-    ];
+    let newest = match current.kafka(scenario).release() {
+        Some(_) => current.with_kafka(KafkaVersion::latest()).with_shortest_kafka(scenario),
+        None => current.with_generation(Some(Generation::Elr)),
+    };
+    let others = [*current, current.with_acks(Some(Acks::All)), newest];
     positions.into_iter().map(|position| position.apply(scenario, current)).chain(others).collect()
 }
 

@@ -79,7 +79,8 @@ pub(crate) fn wait_for(event: &Event, end: &Cluster) -> Option<Text> {
         | Category::Read
         | Category::Poll
         | Category::Processing
-        | Category::Cleanup => None,
+        | Category::Cleanup
+        | Category::Flush => None,
     }
 }
 

@@ -4,10 +4,10 @@
 //! matter of time and belongs to whoever has a clock.
 
 use crate::error::ErrorCode;
-use crate::generation::Generation;
 use crate::ids::{BrokerId, LeaderEpoch};
 use crate::isr::BrokerStanding;
 use crate::lag::Millis;
+use crate::version::KafkaVersion;
 
 /// Default of `reconnect.backoff.ms`: for so long after a connection broke no new one to the same
 /// broker is made.
@@ -26,9 +26,9 @@ pub fn reconnects_at(lost: Millis) -> Millis {
 pub fn takes_leader_news(
     known: Option<LeaderEpoch>,
     news: LeaderEpoch,
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
 ) -> bool {
-    !generation.fences_fetch() || known.is_none_or(|known| known <= news)
+    !kafka.into().fences_fetch() || known.is_none_or(|known| known <= news)
 }
 
 /// The leader that a broker's metadata response names: one that is fenced has no address to give, so
@@ -54,10 +54,10 @@ pub enum TimedOut {
 /// here). Source: `NetworkClient.poll`, `NetworkClient.handleTimedOutRequests`,
 /// `Sender.handleProduceResponse`.
 #[must_use]
-pub fn timed_out(broker_answers: bool, generation: Generation) -> TimedOut {
+pub fn timed_out(broker_answers: bool, kafka: impl Into<KafkaVersion>) -> TimedOut {
     if broker_answers {
         TimedOut::Alone
-    } else if generation.tells_timeouts_apart() {
+    } else if kafka.into().tells_timeouts_apart() {
         TimedOut::WithConnection(ErrorCode::RequestTimedOut)
     } else {
         TimedOut::WithConnection(ErrorCode::NetworkException)
@@ -66,13 +66,14 @@ pub fn timed_out(broker_answers: bool, generation: Generation) -> TimedOut {
 
 /// Whether an error response to a write names the current leader along with it (KIP-951, 3.7).
 #[must_use]
-pub fn names_leader(error: ErrorCode, generation: Generation) -> bool {
-    error == ErrorCode::NotLeaderOrFollower && generation.names_leader_in_errors()
+pub fn names_leader(error: ErrorCode, kafka: impl Into<KafkaVersion>) -> bool {
+    error == ErrorCode::NotLeaderOrFollower && kafka.into().names_leader_in_errors()
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Generation;
 
     #[test]
     fn news_of_an_older_epoch_are_left_where_metadata_is_fenced() {

@@ -5,8 +5,13 @@
 
 use std::cell::RefCell;
 
+use crate::control::ElrFeature;
+use crate::control::configs::MetadataVersion;
+use crate::error::ErrorCode;
+use crate::generation::Generation;
 use crate::ids::BrokerId;
 use crate::node_ids::NodeIds;
+use crate::version::KafkaVersion;
 
 thread_local! {
     static SELECTED: RefCell<NodeIds> = RefCell::default();
@@ -88,5 +93,47 @@ mod display {
         fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             f.write_str(&SELECTED.with_borrow(|ids| self.text(ids)))
         }
+    }
+}
+
+#[expect(deprecated, reason = "released together")]
+impl MetadataVersion {
+    /// 3.6-IV2, the last one of 3.6.
+    #[deprecated(note = "use `KafkaVersion`")]
+    pub const IV2_3_6: MetadataVersion = MetadataVersion(14);
+    /// 3.9-IV0.
+    #[deprecated(note = "use `KafkaVersion`")]
+    pub const IV0_3_9: MetadataVersion = MetadataVersion(21);
+    /// 4.0-IV1: records can carry ELR fields.
+    #[deprecated(note = "use `KafkaVersion`")]
+    pub const IV1_4_0: MetadataVersion = MetadataVersion(23);
+    /// 4.1-IV0: clusters formatted from here on have ELR on.
+    #[deprecated(note = "use `KafkaVersion`")]
+    pub const IV0_4_1: MetadataVersion = MetadataVersion(26);
+
+    /// Whether a cluster that is formatted at this version has ELR.
+    #[must_use]
+    #[deprecated(note = "use `KafkaVersion`")]
+    pub fn elr_of_new_cluster(self) -> ElrFeature {
+        if self < MetadataVersion::IV0_4_1 { ElrFeature::Off } else { ElrFeature::On }
+    }
+}
+
+/// Whether `eligible.leader.replicas.version` may be set to 1.
+///
+/// # Errors
+/// `INVALID_UPDATE_VERSION` below metadata.version 4.0-IV1.
+#[expect(deprecated, reason = "released together")]
+#[deprecated(note = "use `KafkaVersion`")]
+pub fn check_enable_elr(version: MetadataVersion) -> Result<(), ErrorCode> {
+    if version < MetadataVersion::IV1_4_0 { Err(ErrorCode::InvalidUpdateVersion) } else { Ok(()) }
+}
+
+impl Generation {
+    /// Whether timeouts have the defaults from before 2.5.
+    #[must_use]
+    #[deprecated(note = "use `KafkaVersion`")]
+    pub fn has_early_timeouts(self) -> bool {
+        !KafkaVersion::from(self).has_long_replica_lag_time()
     }
 }

@@ -6,9 +6,10 @@
 use crate::control::UncleanElection;
 use crate::epoch_cache::EpochEnd;
 use crate::error::ErrorCode;
-use crate::generation::{Generation, Truncation};
+use crate::generation::Truncation;
 use crate::ids::{BrokerId, LeaderEpoch, Offset};
 use crate::log::{Entries, ReplicaLog};
+use crate::version::KafkaVersion;
 
 /// Where a follower stands in its work.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -99,9 +100,12 @@ pub fn truncation_target(log: &ReplicaLog, answer: EpochEnd) -> TruncationTarget
 
 /// How a follower starts: what it cuts at once and in which phase it then is.
 /// Source: `ReplicaManager.makeFollowers`, by version.
-pub fn start_following(log: &mut ReplicaLog, generation: Generation) -> (FollowPhase, Option<Cut>) {
+pub fn start_following(
+    log: &mut ReplicaLog,
+    kafka: impl Into<KafkaVersion>,
+) -> (FollowPhase, Option<Cut>) {
     let high_watermark = log.high_watermark();
-    match (generation.truncation(), log.epochs().latest()) {
+    match (kafka.into().truncation(), log.epochs().latest()) {
         (Truncation::ToHighWatermark, _) => {
             let cut = cut(log, high_watermark, CutRule::OwnHighWatermark);
             (FollowPhase::Fetching, Some(cut))
@@ -122,14 +126,14 @@ pub fn start_following(log: &mut ReplicaLog, generation: Generation) -> (FollowP
 pub fn accept_epoch_end(
     log: &mut ReplicaLog,
     answer: Option<EpochEnd>,
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
 ) -> (FollowPhase, Cut) {
     let Some(answer) = answer else {
         let high_watermark = log.high_watermark();
         let cut = cut(log, high_watermark, CutRule::HighWatermarkForLackOfEpoch);
         return (FollowPhase::Fetching, cut);
     };
-    if generation.truncation() == Truncation::ByEpochEndOffset {
+    if kafka.into().truncation() == Truncation::ByEpochEndOffset {
         let cut = cut(log, answer.end, CutRule::EpochEndOffset);
         return (FollowPhase::Fetching, cut);
     }
@@ -168,8 +172,9 @@ pub fn accept_batch(
     log: &mut ReplicaLog,
     first: Offset,
     entries: &[crate::log::Entry],
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
 ) -> Result<(), UnexpectedOffset> {
+    let kafka: KafkaVersion = kafka.into();
     let end = log.end();
     let past_batch = first.plus(entries.len() as u32);
     if first < end && log.start() == end && end < past_batch {
@@ -177,7 +182,7 @@ pub fn accept_batch(
     } else if first != end {
         return Err(UnexpectedOffset);
     }
-    entries.iter().for_each(|entry| log.append(*entry, generation.assign_rule()));
+    entries.iter().for_each(|entry| log.append(*entry, kafka.assign_rule()));
     Ok(())
 }
 
@@ -203,16 +208,17 @@ pub fn accept_records(
     high_watermark: Offset,
     log_start: Offset,
     leader_epoch: Option<LeaderEpoch>,
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
 ) -> Accepted {
+    let kafka: KafkaVersion = kafka.into();
     let known = |entry: &&crate::log::Entry| match leader_epoch {
-        Some(own) if generation.fences_fetch() => entry.epoch <= own,
+        Some(own) if kafka.fences_fetch() => entry.epoch <= own,
         _ => true,
     };
     let taken = entries.iter().take_while(known).count();
     let end = log.end();
     // They go on from the log, so none is unexpected.
-    let _ = accept_batch(log, end, &entries[..taken], generation);
+    let _ = accept_batch(log, end, &entries[..taken], kafka);
     let appended = taken as u32;
     let before = log.high_watermark();
     log.set_high_watermark(high_watermark);
@@ -267,9 +273,9 @@ pub fn may_reset(
     log: &ReplicaLog,
     leader_end: Offset,
     unclean: UncleanElection,
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
 ) -> bool {
-    let is_allowed = unclean == UncleanElection::Enabled || generation.cuts_to_shorter_leader();
+    let is_allowed = unclean == UncleanElection::Enabled || kafka.into().cuts_to_shorter_leader();
     is_allowed || log.end() <= leader_end
 }
 

@@ -2,8 +2,8 @@
 //!
 //! A partition without a leader shows up in none of them.
 
-use crate::generation::Generation;
 use crate::leader::{Leadership, effective_min_isr};
+use crate::version::KafkaVersion;
 
 /// How the ISR stands to its minimum.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -20,8 +20,8 @@ impl Leadership {
     /// How the committed ISR stands to the effective minimum. Source: `Partition.isUnderMinIsr`,
     /// `Partition.isAtMinIsr`.
     #[must_use]
-    pub fn min_isr_state(&self, min_insync: usize, generation: Generation) -> MinIsrState {
-        let min_isr = effective_min_isr(min_insync, self.assigned(), generation);
+    pub fn min_isr_state(&self, min_insync: usize, kafka: impl Into<KafkaVersion>) -> MinIsrState {
+        let min_isr = effective_min_isr(min_insync, self.assigned(), kafka);
         match self.isr.members().len().cmp(&min_isr) {
             std::cmp::Ordering::Less => MinIsrState::Under,
             std::cmp::Ordering::Equal => MinIsrState::At,

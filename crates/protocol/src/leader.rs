@@ -6,10 +6,11 @@
 use crate::epoch_cache::EpochEnd;
 use crate::error::ErrorCode;
 use crate::fetch::{FetchReply, FetchRequest};
-use crate::generation::{Generation, Truncation};
+use crate::generation::Truncation;
 use crate::ids::{BrokerEpoch, BrokerId, BrokerSet, LeaderEpoch, Offset};
 use crate::isr::{BrokerStanding, Isr};
 use crate::log::ReplicaLog;
+use crate::version::KafkaVersion;
 
 /// What a leader knows of one follower, times aside (those are in [`crate::lag`]).
 /// Source: `ReplicaState`.
@@ -90,8 +91,12 @@ impl NotedFetch {
 /// From 3.7 on `min.insync.replicas` is capped by the number of assigned replicas, those being
 /// added included. Source: `Partition.effectiveMinIsr`.
 #[must_use]
-pub fn effective_min_isr(min_insync: usize, assigned: usize, generation: Generation) -> usize {
-    if generation.caps_min_isr() { min_insync.min(assigned) } else { min_insync }
+pub fn effective_min_isr(
+    min_insync: usize,
+    assigned: usize,
+    kafka: impl Into<KafkaVersion>,
+) -> usize {
+    if kafka.into().caps_min_isr() { min_insync.min(assigned) } else { min_insync }
 }
 
 impl Leadership {
@@ -165,11 +170,12 @@ impl Leadership {
         log_end: Offset,
         min_insync: usize,
         outsiders: BrokerSet,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> HighWatermarkRule {
-        let min_isr = effective_min_isr(min_insync, self.assigned(), generation);
+        let kafka: KafkaVersion = kafka.into();
+        let min_isr = effective_min_isr(min_insync, self.assigned(), kafka);
         let isr = self.isr.members().len();
-        if generation.gates_high_watermark() && isr < min_isr {
+        if kafka.gates_high_watermark() && isr < min_isr {
             return HighWatermarkRule::BelowMinIsr { isr, min_isr };
         }
         let mut offset = log_end;
@@ -232,9 +238,9 @@ pub fn read_for_follower(
     log: &ReplicaLog,
     request: &FetchRequest,
     limit: u32,
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
 ) -> FetchReply {
-    if generation.truncation() == Truncation::OnFetch
+    if kafka.into().truncation() == Truncation::OnFetch
         && let Some(asked) = request.last_fetched_epoch
     {
         let Some(at) = log.epochs().end_of(asked, log.end()) else {

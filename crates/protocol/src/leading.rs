@@ -19,6 +19,7 @@ use crate::lag::{FetchTimes, Membership, Millis};
 use crate::leader::{self, NotedFetch, RemoteReplica, effective_min_isr};
 use crate::produce::{self, Acks};
 use crate::replica::{Replica, RoleChange};
+use crate::version::KafkaVersion;
 
 /// What a leader can look up about its followers at one moment.
 #[derive(Clone, Copy)]
@@ -71,10 +72,10 @@ impl Replica {
         request: &FetchRequest,
         limit: u32,
         standing: BrokerStanding,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> TakenFetch {
         let log_end = self.log.end();
-        let reply = self.answer_fetch(request, limit, generation);
+        let reply = self.answer_fetch(request, limit, kafka);
         if !matches!(reply, FetchReply::Records { .. }) {
             return TakenFetch { reply, noted: None, log_end };
         }
@@ -148,11 +149,11 @@ impl Replica {
     pub fn isr_request(
         &self,
         own: Option<BrokerEpoch>,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> Option<AlterPartitionRequest> {
         let isr = &self.leadership()?.isr;
         isr.pending()?;
-        let names_epochs = generation.checks_broker_epoch();
+        let names_epochs = kafka.into().checks_broker_epoch();
         let member = |broker: &BrokerId| ProposedMember {
             broker: *broker,
             epoch: self.known_broker_epoch(*broker, own).filter(|_| names_epochs),
@@ -212,10 +213,10 @@ impl Replica {
         &self,
         acks: Acks,
         min_insync: usize,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> Result<(), ErrorCode> {
         let leadership = self.leadership().ok_or(ErrorCode::NotLeaderOrFollower)?;
-        let min_isr = effective_min_isr(min_insync, leadership.assigned(), generation);
+        let min_isr = effective_min_isr(min_insync, leadership.assigned(), kafka);
         produce::admit(acks, leadership.isr.members().len(), min_isr)
     }
 
@@ -227,12 +228,12 @@ impl Replica {
         &self,
         required: Offset,
         min_insync: usize,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> Option<Result<(), ErrorCode>> {
         let Some(leadership) = self.leadership() else {
             return Some(Err(ErrorCode::NotLeaderOrFollower));
         };
-        let min_isr = effective_min_isr(min_insync, leadership.assigned(), generation);
+        let min_isr = effective_min_isr(min_insync, leadership.assigned(), kafka);
         let maximal = leadership.isr.maximal().len();
         produce::completion(self.log.high_watermark(), required, maximal, min_isr)
     }

@@ -40,6 +40,8 @@
 //! ```
 
 pub mod client;
+#[doc(hidden)]
+pub mod client_library;
 pub mod compaction;
 mod compat;
 pub mod control;
@@ -48,15 +50,21 @@ pub mod epoch_cache;
 pub mod error;
 pub mod fetch;
 pub mod few;
+#[doc(hidden)]
+pub mod flush;
 pub mod follower;
 pub mod generation;
 pub mod group;
 pub mod health;
 pub mod ids;
+#[doc(hidden)]
+pub mod internal_topics;
 pub mod isr;
 pub mod lag;
 pub mod leader;
 pub mod leading;
+#[doc(hidden)]
+pub mod lifecycle;
 pub mod list_offsets;
 pub mod log;
 pub mod log_dirs;
@@ -74,6 +82,8 @@ pub mod sender;
 pub mod throttle;
 pub mod transactions;
 pub mod unclean_recovery;
+#[doc(hidden)]
+pub mod version;
 
 pub use error::ErrorCode;
 pub use generation::{Generation, IsrChange, QuickRestart, Truncation};
@@ -81,3 +91,5 @@ pub use ids::{
     BrokerEpoch, BrokerId, BrokerList, BrokerSet, LeaderEpoch, Offset, PartitionEpoch, PartitionId,
     ProducerId, RecordId,
 };
+#[doc(hidden)]
+pub use version::KafkaVersion;

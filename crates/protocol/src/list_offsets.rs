@@ -3,10 +3,10 @@
 //! Records here have no timestamps: what a search by time found in the log is an argument.
 
 use crate::error::ErrorCode;
-use crate::generation::Generation;
 use crate::ids::{LeaderEpoch, Offset};
 use crate::read::{self, ReaderKind};
 use crate::replica::Replica;
+use crate::version::KafkaVersion;
 
 /// What is asked for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -56,13 +56,13 @@ impl Replica {
         &self,
         asked: &ListOffset,
         last_stable: Offset,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> Result<Option<Offset>, ErrorCode> {
         let epoch_start = self.check_leads(asked.leader_epoch)?.epoch_start;
         let end = read::bound(&self.log, last_stable, asked.reader);
         let is_withheld = self.log.high_watermark() < epoch_start
             && asked.reader != ReaderKind::Replica
-            && generation.guards_latest_offset();
+            && kafka.into().guards_latest_offset();
         let not_available = match asked.version {
             RequestVersion::BeforeFive => ErrorCode::LeaderNotAvailable,
             RequestVersion::FiveOn => ErrorCode::OffsetNotAvailable,

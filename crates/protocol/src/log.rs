@@ -35,6 +35,8 @@ pub struct ReplicaLog {
     entries: Entries,
     high_watermark: Offset,
     recovery_point: Offset,
+    /// How far the operating system has written it back, which Kafka does not know.
+    written_back: Offset,
     epochs: EpochCache,
 }
 
@@ -53,7 +55,14 @@ impl ReplicaLog {
         recovery_point: Offset,
         epochs: EpochCache,
     ) -> ReplicaLog {
-        let mut log = ReplicaLog { start, entries, high_watermark, recovery_point, epochs };
+        let mut log = ReplicaLog {
+            start,
+            entries,
+            high_watermark,
+            recovery_point,
+            written_back: Offset::ZERO,
+            epochs,
+        };
         let end = log.end();
         log.high_watermark = high_watermark.clamp(start, end);
         log.recovery_point = recovery_point.min(end);
@@ -83,6 +92,13 @@ impl ReplicaLog {
     #[must_use]
     pub fn recovery_point(&self) -> Offset {
         self.recovery_point
+    }
+
+    /// Offsets below it survive a power loss: Kafka has flushed them, or the operating system has written them back.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn on_disk(&self) -> Offset {
+        self.recovery_point.max(self.written_back)
     }
 
     /// The leader epoch cache.
@@ -195,6 +211,7 @@ impl ReplicaLog {
         let cut = self.entries.drain(keep..).collect();
         self.start = self.start.min(end);
         self.recovery_point = self.recovery_point.min(end);
+        self.written_back = self.written_back.min(end);
         self.epochs.truncate_from_end(end);
         self.high_watermark = self.high_watermark.min(end);
         cut
@@ -206,6 +223,7 @@ impl ReplicaLog {
         self.start = offset;
         self.high_watermark = offset;
         self.recovery_point = self.recovery_point.min(offset);
+        self.written_back = self.written_back.min(offset);
         self.epochs.clear();
         cut
     }
@@ -213,6 +231,18 @@ impl ReplicaLog {
     /// Writes everything to disk: the recovery point becomes the log end.
     pub fn flush(&mut self) {
         self.recovery_point = self.end();
+    }
+
+    /// Flushes the offsets below `end`, as when a segment rolls.
+    #[doc(hidden)]
+    pub fn flush_to(&mut self, end: Offset) {
+        self.recovery_point = self.recovery_point.max(end.min(self.end()));
+    }
+
+    /// The operating system writes everything to disk. The recovery point stays.
+    #[doc(hidden)]
+    pub fn write_back(&mut self) {
+        self.written_back = self.end();
     }
 
     /// Loads the log after its process ended: only disk and page cache are left, and the high watermark is the
@@ -250,7 +280,7 @@ impl ReplicaLog {
     /// where `survived` is how far the system happened to write back. Returns the lost records.
     pub fn lose_page_cache(&mut self, survived: Offset) -> Entries {
         // The recovery point can be below the log start; the start itself is never lost.
-        let end = self.recovery_point.max(survived).max(self.start);
+        let end = self.on_disk().max(survived).max(self.start);
         if self.end() <= end { Entries::new() } else { self.truncate_to(end) }
     }
 }

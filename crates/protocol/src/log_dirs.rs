@@ -1,6 +1,6 @@
 //! A broker's log directories: where a replica is created, and what an I/O error does.
 
-use crate::generation::Generation;
+use crate::version::KafkaVersion;
 
 /// A position in `log.dirs`, from 1.
 pub type Dir = u8;
@@ -17,7 +17,8 @@ pub fn place(online: impl Iterator<Item = Dir>, replicas: impl Fn(Dir) -> usize)
 ///
 /// Source: `LogManager.handleLogDirFailure`, `ReplicaManager.handleLogDirFailure`.
 #[must_use]
-pub fn halts(dir: Dir, online: usize, generation: Generation) -> bool {
-    let has_metadata_log = !generation.uses_zookeeper() && dir == METADATA_DIR;
-    online == 0 || has_metadata_log || !generation.survives_log_dir_failure()
+pub fn halts(dir: Dir, online: usize, kafka: impl Into<KafkaVersion>) -> bool {
+    let kafka: KafkaVersion = kafka.into();
+    let has_metadata_log = !kafka.uses_zookeeper() && dir == METADATA_DIR;
+    online == 0 || has_metadata_log || !kafka.survives_log_dir_failure()
 }

@@ -3,9 +3,9 @@
 //! There is no counting of acknowledgements: `acks=all` means that the high watermark passed.
 
 use crate::error::ErrorCode;
-use crate::generation::Generation;
 use crate::ids::Offset;
 use crate::lag::Millis;
+use crate::version::KafkaVersion;
 
 /// What a producer wants to wait for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -132,8 +132,8 @@ pub const RETRY_BACKOFF_MAX: Millis = 1_000;
 /// [`RETRY_BACKOFF_MAX`]. Kafka adds up to a fifth at random, which is left out.
 /// Source: `ExponentialBackoff`.
 #[must_use]
-pub fn client_backoff(retry_backoff: Millis, tries: u32, generation: Generation) -> Millis {
-    if !generation.grows_client_backoff() {
+pub fn client_backoff(retry_backoff: Millis, tries: u32, kafka: impl Into<KafkaVersion>) -> Millis {
+    if !kafka.into().grows_client_backoff() {
         return retry_backoff;
     }
     let doubled = retry_backoff.saturating_mul(1 << tries.min(16));
@@ -143,6 +143,7 @@ pub fn client_backoff(retry_backoff: Millis, tries: u32, generation: Generation)
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::Generation;
 
     #[test]
     fn errors_that_hint_at_another_broker_make_a_producer_ask_for_metadata() {

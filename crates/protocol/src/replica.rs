@@ -3,18 +3,19 @@
 //! Everything a replica does on metadata, fetches and answers is a method here that calls the
 //! rules of its neighbours in Kafka's order. It never talks to anyone.
 
+mod fetching;
+
 use crate::control::PartitionRegistration;
-use crate::epoch_cache::EpochEnd;
 use crate::error::ErrorCode;
-use crate::fetch::{FetchReply, FetchRequest};
 pub use crate::follower::FetchOutcome;
-use crate::follower::{self, Cut, FetchErrorReaction, FollowPhase, Following};
-use crate::generation::{Generation, Truncation};
-use crate::ids::{BrokerEpoch, BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch, RecordId};
+use crate::follower::{self, Cut, FollowPhase, Following};
+use crate::generation::Truncation;
+use crate::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionEpoch, RecordId};
 pub use crate::isr::{AlteredPartition as IsrAfterChange, IsrAnswer, IsrOutcome};
-use crate::leader::{self, HighWatermarkRule, Leadership};
+use crate::leader::{HighWatermarkRule, Leadership};
 use crate::log::{Entry, ReplicaLog};
 use crate::recovery::Shutdown;
+use crate::version::KafkaVersion;
 
 /// What a replica is at the moment.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -167,29 +168,34 @@ impl Replica {
     /// Whether a follower that has just begun has a log that ends where its leader wants it to end. From 2.7 on only the
     /// leader's first answer tells.
     #[must_use]
-    pub fn begins_settled(&self, generation: Generation) -> bool {
+    pub fn begins_settled(&self, kafka: impl Into<KafkaVersion>) -> bool {
         let fetches = self.following().is_some_and(|f| f.phase == FollowPhase::Fetching);
-        fetches && generation.truncation() != Truncation::OnFetch
+        fetches && kafka.into().truncation() != Truncation::OnFetch
     }
 
     /// Applies metadata. Source: `Partition.makeLeader`, `Partition.makeFollower`.
-    pub fn apply(&mut self, metadata: PartitionMetadata<'_>, generation: Generation) -> RoleChange {
+    pub fn apply(
+        &mut self,
+        metadata: PartitionMetadata<'_>,
+        kafka: impl Into<KafkaVersion>,
+    ) -> RoleChange {
+        let kafka: KafkaVersion = kafka.into();
         if self.partition_epoch.is_some_and(|known| metadata.partition_epoch < known) {
             return RoleChange::Stale;
         }
         self.partition_epoch = Some(metadata.partition_epoch);
         if metadata.leader == Some(self.broker) {
-            self.lead(metadata, generation)
+            self.lead(metadata, kafka)
         } else {
-            self.follow(metadata, generation)
+            self.follow(metadata, kafka)
         }
     }
 
-    fn lead(&mut self, metadata: PartitionMetadata<'_>, generation: Generation) -> RoleChange {
+    fn lead(&mut self, metadata: PartitionMetadata<'_>, kafka: KafkaVersion) -> RoleChange {
         let new_epoch = self.leader_epoch.is_none_or(|known| known < metadata.leader_epoch);
         let led_before = self.leadership().is_some();
-        if new_epoch && generation.writes_epoch_at_election() {
-            self.log.start_epoch(metadata.leader_epoch, generation.assign_rule());
+        if new_epoch && kafka.writes_epoch_at_election() {
+            self.log.start_epoch(metadata.leader_epoch, kafka.assign_rule());
         }
         self.leader_epoch = Some(metadata.leader_epoch);
         let epoch_start = self.log.end();
@@ -217,12 +223,12 @@ impl Replica {
         }
     }
 
-    fn follow(&mut self, metadata: PartitionMetadata<'_>, generation: Generation) -> RoleChange {
+    fn follow(&mut self, metadata: PartitionMetadata<'_>, kafka: KafkaVersion) -> RoleChange {
         let before = self.following();
         let same_leader = before.is_some_and(|following| following.leader == metadata.leader);
         let same_epoch = self.leader_epoch == Some(metadata.leader_epoch);
         self.leader_epoch = Some(metadata.leader_epoch);
-        let undisturbed = same_leader && (same_epoch || !generation.restarts_fetcher_on_epoch());
+        let undisturbed = same_leader && (same_epoch || !kafka.restarts_fetcher_on_epoch());
         if undisturbed {
             return RoleChange::FollowerContinues;
         }
@@ -230,7 +236,7 @@ impl Replica {
             self.role = Role::Follower(Following { leader: None, phase: FollowPhase::NoLeader });
             return RoleChange::FollowerStarts { cut: None };
         };
-        let (phase, cut) = follower::start_following(&mut self.log, generation);
+        let (phase, cut) = follower::start_following(&mut self.log, kafka);
         self.role = Role::Follower(Following { leader: Some(leader), phase });
         RoleChange::FollowerStarts { cut }
     }
@@ -243,13 +249,13 @@ impl Replica {
     pub fn append(
         &mut self,
         record: RecordId,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> Result<Offset, ErrorCode> {
         let (Some(_), Some(epoch)) = (self.leadership(), self.leader_epoch) else {
             return Err(ErrorCode::NotLeaderOrFollower);
         };
         let offset = self.log.end();
-        self.log.append(Entry { epoch, record }, generation.assign_rule());
+        self.log.append(Entry { epoch, record }, kafka.into().assign_rule());
         Ok(offset)
     }
 
@@ -258,15 +264,11 @@ impl Replica {
         &mut self,
         min_insync: usize,
         outsiders: BrokerSet,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> Option<HighWatermarkStep> {
         let from = self.log.high_watermark();
-        let rule = self.leadership()?.high_watermark_rule(
-            self.log.end(),
-            min_insync,
-            outsiders,
-            generation,
-        );
+        let rule =
+            self.leadership()?.high_watermark_rule(self.log.end(), min_insync, outsiders, kafka);
         if let HighWatermarkRule::At { offset, .. } = rule {
             // The minimum includes the leader's own end, so the log can't refuse it.
             let _ = self.log.raise_high_watermark(offset);
@@ -301,149 +303,17 @@ impl Replica {
         }
     }
 
-    /// The fetch this follower would send now.
-    #[must_use]
-    pub fn fetch_request(
-        &self,
-        broker_epoch: BrokerEpoch,
-        generation: Generation,
-    ) -> Option<FetchRequest> {
-        if self.following()?.phase != FollowPhase::Fetching {
-            return None;
-        }
-        let on_fetch = generation.truncation() == crate::generation::Truncation::OnFetch;
-        let latest = self.log.epochs().latest().map(|entry| entry.epoch);
-        Some(FetchRequest {
-            replica: self.broker,
-            offset: self.log.end(),
-            leader_epoch: self.leader_epoch.filter(|_| generation.fences_fetch()),
-            last_fetched_epoch: latest.filter(|_| on_fetch),
-            log_start: self.log.start(),
-            broker_epoch: Some(broker_epoch).filter(|_| generation.checks_broker_epoch()),
-        })
-    }
-
-    /// Whether this replica, as a leader, may answer a request that carries `carried`.
-    ///
-    /// # Errors
-    /// The epoch errors first, then `NOT_LEADER_OR_FOLLOWER`. Source: `Partition.getLocalLog`.
-    pub fn check_leads(&self, carried: Option<LeaderEpoch>) -> Result<&Leadership, ErrorCode> {
-        leader::check_leader_epoch(carried, self.leader_epoch)?;
-        self.leadership().ok_or(ErrorCode::NotLeaderOrFollower)
-    }
-
-    /// What this replica answers to a follower's fetch, without noting it.
-    #[must_use]
-    pub fn answer_fetch(
-        &self,
-        request: &FetchRequest,
-        limit: u32,
-        generation: Generation,
-    ) -> FetchReply {
-        let leadership = match self.check_leads(request.leader_epoch) {
-            Ok(leadership) => leadership,
-            Err(error) => return FetchReply::Error(error),
-        };
-        if leadership.remote(request.replica).is_none() {
-            let error = match request.leader_epoch {
-                Some(_) => ErrorCode::UnknownLeaderEpoch,
-                None => ErrorCode::NotLeaderOrFollower,
-            };
-            return FetchReply::Error(error);
-        }
-        leader::read_for_follower(&self.log, request, limit, generation)
-    }
-
-    /// What this replica answers to "where does this epoch end?". With KIP-101 alone it can't tell the end of an epoch
-    /// that is older than all it knows: 0.11.0.3 answers that it is undefined, 2.0.1 names the end.
-    ///
-    /// # Errors
-    /// As [`Replica::check_leads`].
-    pub fn answer_epoch_end(
-        &self,
-        asked: LeaderEpoch,
-        carried: Option<LeaderEpoch>,
-        generation: Generation,
-    ) -> Result<Option<EpochEnd>, ErrorCode> {
-        self.check_leads(carried)?;
-        let oldest = self.log.epochs().entries().first();
-        let is_told = generation.truncation() != Truncation::ByEpochEndOffset
-            || oldest.is_some_and(|oldest| oldest.epoch <= asked);
-        Ok(leader::epoch_end(&self.log, asked).filter(|_| is_told))
-    }
-
-    /// Takes the answer to "where does this epoch end?"; `None` if the replica isn't waiting for it.
-    pub fn accept_epoch_end(
-        &mut self,
-        asked: LeaderEpoch,
-        answer: Option<EpochEnd>,
-        generation: Generation,
-    ) -> Option<Cut> {
-        let following = self.following()?;
-        if following.phase != (FollowPhase::Truncating { asked }) {
-            return None;
-        }
-        let (phase, cut) = follower::accept_epoch_end(&mut self.log, answer, generation);
-        self.role = Role::Follower(Following { phase, ..following });
-        Some(cut)
-    }
-
-    /// Whether a response to `request` still fits: same offset and, from 3.9.1 on (here: wherever
-    /// fetches carry it), the same leader epoch (KAFKA-18991).
-    #[must_use]
-    pub fn awaits(&self, request: &FetchRequest, generation: Generation) -> bool {
-        let fetching = self.following().is_some_and(|f| f.phase == FollowPhase::Fetching);
-        let same_epoch = !generation.fences_fetch() || request.leader_epoch == self.leader_epoch;
-        fetching && same_epoch && request.offset == self.log.end()
-    }
-
-    /// Takes the answer to a fetch. Source: `AbstractFetcherThread.processFetchRequest`.
-    pub fn accept_fetch(
-        &mut self,
-        request: &FetchRequest,
-        reply: &FetchReply,
-        generation: Generation,
-    ) -> FetchOutcome {
-        if !self.awaits(request, generation) {
-            return FetchOutcome::Ignored;
-        }
-        match reply {
-            FetchReply::Error(error) => {
-                let reaction = follower::on_fetch_error(*error);
-                if reaction == FetchErrorReaction::Fail
-                    && let Role::Follower(following) = &mut self.role
-                {
-                    following.phase = FollowPhase::Failed;
-                }
-                FetchOutcome::Refused(*error, reaction)
-            }
-            FetchReply::Diverging { at } => {
-                FetchOutcome::Cut(follower::accept_divergence(&mut self.log, *at))
-            }
-            FetchReply::Records { entries, high_watermark, log_start } => {
-                FetchOutcome::Accepted(follower::accept_records(
-                    &mut self.log,
-                    entries,
-                    *high_watermark,
-                    *log_start,
-                    self.leader_epoch,
-                    generation,
-                ))
-            }
-        }
-    }
-
     /// Forgets what only the process knew: role and epochs go, the log is loaded again with the
     /// checkpointed high watermark.
     pub fn reload(
         &mut self,
         checkpointed_high_watermark: Offset,
         ended: Shutdown,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) {
         self.role = Role::Idle;
         self.leader_epoch = None;
         self.partition_epoch = None;
-        self.log.reload(checkpointed_high_watermark, ended, generation.assign_rule());
+        self.log.reload(checkpointed_high_watermark, ended, kafka.into().assign_rule());
     }
 }

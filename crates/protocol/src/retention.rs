@@ -105,6 +105,14 @@ impl Retention {
         segments
     }
 
+    /// Where the last segment of a log begins, if segments have a size.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn active_segment(&self, start: Offset, end: Offset) -> Option<Offset> {
+        let (size, last) = (self.segment?.max(1), end.0.checked_sub(start.0 + 1)?);
+        Some(start.plus(last - last % size))
+    }
+
     /// Where a log begins after its old segments are deleted; `end` is the log end. The last segment may go, too, and then
     /// the log is empty. What is not known to be committed stays, with all that lies behind it.
     #[must_use]

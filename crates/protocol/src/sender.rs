@@ -4,9 +4,9 @@ mod sequences;
 
 pub use sequences::{BatchFailure, OutOfOrder, PartitionSequences};
 
-use crate::generation::Generation;
 use crate::ids::LeaderEpoch;
 use crate::produce::Acks;
+use crate::version::KafkaVersion;
 
 /// Default of `max.in.flight.requests.per.connection`, and its maximum with idempotence.
 pub const MAX_IN_FLIGHT: usize = 5;
@@ -14,8 +14,8 @@ pub const MAX_IN_FLIGHT: usize = 5;
 /// Whether a producer that leaves `enable.idempotence` unset is idempotent. It needs `acks=all`, and brokers
 /// of 0.11 or later (KIP-98). Source: `ProducerConfig.postProcessAndValidateIdempotenceConfigs`.
 #[must_use]
-pub fn is_idempotent_by_default(acks: Acks, generation: Generation) -> bool {
-    acks == Acks::All && generation.has_transactions()
+pub fn is_idempotent_by_default(acks: Acks, kafka: impl Into<KafkaVersion>) -> bool {
+    acks == Acks::All && kafka.into().has_transactions()
 }
 
 /// Whether a connection takes another request. Source: `InFlightRequests.canSendMore`.
@@ -41,8 +41,12 @@ pub fn retry_position(is_idempotent: bool, older: usize) -> usize {
 /// Whether a retry skips its backoff, because the leader epoch has grown since the attempt (KIP-951).
 /// Source: `RecordAccumulator.shouldBackoff`, `ProducerBatch.maybeUpdateLeaderEpoch`.
 #[must_use]
-pub fn skips_backoff(attempted: LeaderEpoch, known: LeaderEpoch, generation: Generation) -> bool {
-    generation.names_leader_in_errors() && attempted < known
+pub fn skips_backoff(
+    attempted: LeaderEpoch,
+    known: LeaderEpoch,
+    kafka: impl Into<KafkaVersion>,
+) -> bool {
+    kafka.into().names_leader_in_errors() && attempted < known
 }
 
 /// Whether a stalled leader leaves a request unanswered for `request.timeout.ms`. A broker reads one request of a

@@ -6,9 +6,9 @@
 //! with is left out.
 
 use crate::error::ErrorCode;
-use crate::generation::Generation;
 use crate::ids::{Offset, ProducerId};
 use crate::lag::Millis;
+use crate::version::KafkaVersion;
 
 /// A transaction without a marker yet.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -49,8 +49,8 @@ pub fn timed_out_at(began: Millis, timeout: Millis) -> Millis {
 /// [`timed_out_at`] for a generation. Before 2.5 the coordinator checks once a minute.
 /// Source: `TransactionStateManager.DefaultAbortTimedOutTransactionsIntervalMs`.
 #[must_use]
-pub fn aborted_at(began: Millis, timeout: Millis, generation: Generation) -> Millis {
-    if generation.has_early_timeouts() {
+pub fn aborted_at(began: Millis, timeout: Millis, kafka: impl Into<KafkaVersion>) -> Millis {
+    if !kafka.into().checks_transactions_often() {
         (began + timeout).next_multiple_of(60_000)
     } else {
         timed_out_at(began, timeout)
@@ -60,8 +60,8 @@ pub fn aborted_at(began: Millis, timeout: Millis, generation: Generation) -> Mil
 /// Whether a delayed `EndTxn` request ends the producer's ongoing transaction. The request names only the producer id
 /// and epoch, so it does unless the epoch has changed. Source: `TransactionCoordinator.endTransaction`.
 #[must_use]
-pub fn accepts_delayed_end(generation: Generation) -> bool {
-    !generation.bumps_epoch_per_transaction()
+pub fn accepts_delayed_end(kafka: impl Into<KafkaVersion>) -> bool {
+    !kafka.into().bumps_epoch_per_transaction()
 }
 
 /// A leader's check of a transactional batch with the coordinator. Without the check, a batch after the marker opens
@@ -73,9 +73,9 @@ pub fn accepts_delayed_end(generation: Generation) -> bool {
 pub fn verify_partition(
     is_fenced: bool,
     is_in_transaction: bool,
-    generation: Generation,
+    kafka: impl Into<KafkaVersion>,
 ) -> Result<(), ErrorCode> {
-    if is_in_transaction || !generation.verifies_transactions() {
+    if is_in_transaction || !kafka.into().verifies_transactions() {
         Ok(())
     } else if is_fenced {
         Err(ErrorCode::InvalidProducerEpoch)

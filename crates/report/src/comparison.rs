@@ -9,10 +9,13 @@ use highwater_scenario::Settings;
 use highwater_scenario::sweep::Position;
 use serde::Serialize;
 
+use crate::version::Version;
+
 /// The structure of `failures --json`. Field names are a public interface.
 #[derive(Serialize)]
 struct Report<'a> {
-    generation: &'static str,
+    #[serde(flatten)]
+    version: Version,
     #[serde(flatten)]
     at: Position,
     acks: &'static str,
@@ -69,9 +72,9 @@ pub fn json(settings: &Settings) -> Result<String, String> {
     });
     let cluster = &scenarios[0].scenario;
     Ok(crate::pretty(&Report {
-        generation: settings.generation().unwrap_or(cluster.generation()).name(),
+        version: settings.kafka(cluster).into(),
         at: slider_position(cluster, settings),
-        acks: settings.acks().unwrap_or(Acks::All).name(),
+        acks: cluster.effective_settings(settings).acks().unwrap_or(Acks::All).name(),
         summary: comparison.sentence(Lang::En),
         failures: failures.collect(),
     }))

@@ -27,6 +27,6 @@ pub fn sweep<'a>(
     base: &Overrides,
 ) -> Result<SweepReport<'a>, ConfigError> {
     let model = Rc::new((&**scenario).into());
-    let SweepReport { generation, positions, .. } = sweep_positions(&model, &(*base).into())?;
-    Ok(SweepReport { scenario: &scenario.slug, generation, positions })
+    let SweepReport { version, positions, .. } = sweep_positions(&model, &(*base).into())?;
+    Ok(SweepReport { scenario: &scenario.slug, version, positions })
 }

@@ -10,6 +10,7 @@ mod json;
 #[doc(hidden)]
 pub mod stress;
 mod sweep;
+mod version;
 
 use std::rc::Rc;
 
@@ -25,7 +26,7 @@ pub use compat::{play, sweep};
 pub use json::pretty;
 pub use sweep::{SweepReport, SweepRow, sweep_positions};
 
-/// Runs a scenario. Changing only the generation leaves the script as strict as under its own.
+/// Runs a scenario. Changing only the version leaves the script as strict as under its own.
 ///
 /// # Errors
 /// If the scenario and settings describe no valid cluster.

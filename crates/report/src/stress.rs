@@ -9,13 +9,16 @@ use highwater_scenario::Settings;
 use highwater_scenario::sweep::Position;
 use serde::Serialize;
 
+use crate::version::Version;
+
 /// The structure of `stress --json`. Field names are a public interface.
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StressReport {
     seed: u64,
     incidents: u32,
-    generation: &'static str,
+    #[serde(flatten)]
+    version: Version,
     acks: &'static str,
     mix: BTreeMap<&'static str, u8>,
     max_faults: u8,
@@ -82,8 +85,12 @@ pub fn run(
     Ok(StressReport {
         seed: incidents.seed,
         incidents: count,
-        generation: base.generation().unwrap_or(incidents.scenario(1).generation()).name(),
-        acks: base.acks().unwrap_or(Acks::All).name(),
+        version: base.kafka(&incidents.scenario(1)).into(),
+        acks: base
+            .acks()
+            .or(base.client().map(|it| it.defaults().acks))
+            .unwrap_or(Acks::All)
+            .name(),
         mix: Fault::ALL.map(|fault| (fault.name(), incidents.mix.weight(fault))).into(),
         max_faults: incidents.mix.max_faults(),
         positions: positions.iter().enumerate().filter_map(row).collect(),

@@ -9,13 +9,15 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use serde::Serialize;
 
+use crate::version::Version;
 use crate::{json, summarize};
 
 /// The structure of `sweep --json`. Field names are a public interface.
 #[derive(Serialize)]
 pub struct SweepReport<'a> {
     pub(crate) scenario: &'a str,
-    pub(crate) generation: &'static str,
+    #[serde(flatten)]
+    pub(crate) version: Version,
     /// In the order of [`Position::all`].
     pub positions: Vec<SweepRow>,
 }
@@ -53,6 +55,5 @@ pub fn sweep_positions<'a>(
         let script = json::script(&run.script_end, scenario);
         positions.push(SweepRow { at, script, outcome: run.outcome, deviations });
     }
-    let generation = base.generation().unwrap_or(scenario.generation()).name();
-    Ok(SweepReport { scenario: scenario.slug(), generation, positions })
+    Ok(SweepReport { scenario: scenario.slug(), version: base.kafka(scenario).into(), positions })
 }

@@ -5,6 +5,9 @@
 
 use std::fmt;
 
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::version::VersionError;
+
 use crate::near::{nearest, synonym};
 
 /// One mistake in a scenario's text, behind one pointer: almost every step of the parser may return
@@ -132,6 +135,26 @@ pub enum Problem {
         /// How many it may.
         most: u32,
     },
+    /// Kafka has no such version.
+    #[doc(hidden)]
+    NoSuchVersion(VersionError),
+    /// The scenario's version does not support this.
+    #[doc(hidden)]
+    NotInVersion(KafkaVersion),
+    /// Highwater does not support this setting.
+    UnsupportedSetting,
+    /// It can't be combined with something else.
+    ConflictsWith {
+        /// That setting or statement.
+        other: &'static str,
+    },
+    /// Kafka would ignore it without another setting.
+    NeedsSetting {
+        /// That setting.
+        setting: &'static str,
+    },
+    /// Only brokers can be restarted by one statement.
+    OnlyBrokersRestart,
 }
 
 /// Something that would be accepted.
@@ -219,6 +242,21 @@ impl ScenarioError {
         }
         self.accepted = accepted;
         self
+    }
+}
+
+impl ScenarioError {
+    /// The same for the name of a setting. One that looks like Kafka's, and like no typo, is called unsupported.
+    pub(crate) fn of_setting_name(self) -> ScenarioError {
+        let is_kafkas = self
+            .found
+            .as_ref()
+            .is_some_and(|name| name.contains('.') && name.starts_with(char::is_alphabetic));
+        if is_kafkas && self.suggestion.is_none() {
+            self.with_problem(Problem::UnsupportedSetting)
+        } else {
+            self
+        }
     }
 }
 
@@ -333,6 +371,20 @@ impl fmt::Display for Problem {
             Problem::UnmatchedLoop => "each `for` needs its `end`, and loops cannot be nested",
             Problem::TooManyConditions { most } => {
                 return write!(f, "a line has at most {most} conditions");
+            }
+            Problem::NoSuchVersion(error) => return error.fmt(f),
+            Problem::NotInVersion(kafka) => {
+                return write!(f, "Kafka {} does not support this", kafka.label());
+            }
+            Problem::UnsupportedSetting => "this setting is not supported",
+            Problem::ConflictsWith { other } => {
+                return write!(f, "this can't be combined with `{other}`");
+            }
+            Problem::NeedsSetting { setting } => {
+                return write!(f, "this has no effect without `{setting}`");
+            }
+            Problem::OnlyBrokersRestart => {
+                "`restart` is for brokers, so use `stop` and then `start`"
             }
             Problem::NoSuchLink => "there is no link between these two",
             Problem::TooLong { lines } => {

@@ -29,13 +29,10 @@ impl Scenario {
     #[must_use]
     #[doc(hidden)]
     pub fn fit(&self, overrides: &Settings) -> Fit {
-        let generation = overrides.generation();
+        let in_version = |side: Settings| overrides.of_version().over(&side.without_version());
         if self.authored().any(|side| self.plays_alike(&side, overrides)) {
             Fit::Authored
-        } else if self
-            .authored()
-            .any(|side| self.plays_alike(&side.with_generation(generation), overrides))
-        {
+        } else if self.authored().any(|side| self.plays_alike(&in_version(side), overrides)) {
             Fit::OtherGeneration
         } else {
             Fit::Changed
@@ -71,7 +68,7 @@ impl Settings {
     #[must_use]
     #[doc(hidden)]
     pub fn without_defaults(&self, scenario: &Scenario) -> Settings {
-        let own = Settings::NONE.with_generation(self.generation()).config(scenario);
+        let own = self.of_version().config(scenario);
         let topics = || own.topics.iter().filter(|topic| *topic.name != *OFFSETS_TOPIC);
         let min_insync_replicas = self
             .min_insync_replicas()
@@ -85,9 +82,13 @@ impl Settings {
         let brokers = replication_factor.unwrap_or(0).max(own.brokers.len() as u8);
         let differs = |setting: Setting, value| match setting.row().field {
             Field::Deployment(get, _) => value != get(scenario.deployment()),
+            _ if setting == Setting::Client => self.client() != scenario.deployment().client,
             _ => true,
         };
-        self.filter(differs)
+        let settings =
+            if self.generation().is_some() { *self } else { self.with_shortest_kafka(scenario) };
+        settings
+            .filter(differs)
             .with_brokers(self.brokers().filter(|count| *count != brokers))
             .with_replication_factor(replication_factor)
             .with_min_insync_replicas(min_insync_replicas)

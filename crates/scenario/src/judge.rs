@@ -212,7 +212,7 @@ fn measured_of_replica(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
             };
             // Before 0.11 there is no such file.
             let entries = log.epochs().entries().iter();
-            let entries = entries.filter(|_| cluster.generation().has_epoch_cache());
+            let entries = entries.filter(|_| cluster.kafka().has_epoch_cache());
             let lines = entries.map(line).collect();
             Claim::Epochs(*partition, *broker, lines)
         }

@@ -7,11 +7,12 @@ mod build;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use highwater_engine::command::{Command, ProducerCommand};
 use highwater_engine::config::{Controllers, PartitionId, Preload, Timings};
 use highwater_engine::deployment::Deployment;
 use highwater_engine::group::GroupConfig;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_protocol::{BrokerId, Generation};
+use highwater_protocol::{BrokerId, Generation, KafkaVersion};
 
 pub use build::ClusterSetup;
 
@@ -73,7 +74,7 @@ pub struct Scenario {
     pub(crate) placement: Option<u32>,
     pub(crate) deployment: Rc<Deployment>,
     pub(crate) timings: Timings,
-    /// The timings that the text sets to an old release's default. They keep that value under newer releases.
+    /// The timings that the text sets to their default. They keep that value under other versions and clients.
     pub(crate) kept_timings: BTreeSet<Setting>,
     pub(crate) topics: Vec<TopicSetup>,
     pub(crate) group: Option<GroupConfig>,
@@ -101,7 +102,7 @@ impl Scenario {
         title: &Text = &it.title;
         /// What it is about, in a few sentences.
         about: &Text = &it.about;
-        /// The generation that it was written for.
+        /// The generation that it was written for, or that spans its release.
         generation: Generation = it.generation;
         /// What it compares: two values of one setting.
         contrast: Option<[Settings; 2]> = it.contrast;
@@ -127,6 +128,8 @@ impl Scenario {
 #[doc(hidden)]
 impl Scenario {
     getters! { it;
+        /// The version that it was written for.
+        kafka: KafkaVersion = it.deployment.kafka.unwrap_or(it.generation.into());
         /// The settings that a figure shows controls for.
         controls: &[Setting] = &it.controls;
         /// Whether the playground plays its failures on this cluster.
@@ -151,6 +154,14 @@ impl Scenario {
         script: &[Statement] = &it.script;
         /// Whether there is no script.
         is_free_play: bool = it.script.is_empty();
+    }
+
+    /// Whether a producer takes the defaults of a library at some point.
+    pub(crate) fn names_client(&self) -> bool {
+        let sets_client = |it: &Statement| {
+            matches!(it.action.command(), Some(Command::Producer(ProducerCommand::SetClient(_))))
+        };
+        self.deployment.client.is_some() || self.script.iter().any(sets_client)
     }
 
     pub(crate) fn mark_user_actions_after(&mut self, line: u32) {

@@ -140,7 +140,7 @@ impl ScriptPlayer<'_> {
             action if let Some(subject) = story::subject_of(action) => {
                 self.predict(statement, subject)?
             }
-            Action::Template(template) => self.template(line, template)?,
+            Action::Template(template) => self.template(statement, template)?,
             action => self.act(line, action.clone())?,
         }
         Ok(true)

@@ -3,17 +3,21 @@
 //! A setting given here holds from the start to the end, unless the script changes it with `set … always`.
 
 mod apply;
+mod kafka;
 mod row;
 mod table;
 mod value;
 
 use std::fmt;
 
+use highwater_protocol::client_library::{ClientLibrary, ProducerDefaults};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Generation};
 
+#[doc(hidden)]
+pub use kafka::ChoiceError;
 pub(crate) use row::Field;
 #[doc(hidden)]
 pub use row::{Kind, Row, Scope};
@@ -30,6 +34,14 @@ pub(crate) const MOST_PARTITIONS: u32 = 64;
 pub(crate) const MOST_MS: u32 = 3_600_000;
 /// The longest queue of a worker.
 pub(crate) const MOST_QUEUED: u32 = 20_000;
+/// The most times that a producer tries a write again.
+pub(crate) const MOST_RETRIES: u32 = 1_000;
+
+/// The `retries` of a `produce` statement with a library's defaults.
+pub(crate) fn default_retries(client: ProducerDefaults) -> u32 {
+    client.retries.unwrap_or(MOST_RETRIES)
+}
+
 /// The most brokers that a link or a flag may ask for, so that no link makes a page slow.
 #[doc(hidden)]
 pub const READER_BROKERS_MAX: u32 = 9;
@@ -49,6 +61,16 @@ impl Setting {
     /// The settings of a statement, by their names in a scenario.
     pub(crate) fn of(scope: Scope) -> Vec<(&'static str, Setting)> {
         Setting::by(|row| (row.scope == scope).then_some(row.text))
+    }
+
+    /// Every name that a statement accepts.
+    pub(crate) fn accepted_by(scope: Scope) -> Vec<(&'static str, Setting)> {
+        let is_accepted = |row: &Row| {
+            row.scope == scope || scope == Scope::Cluster && matches!(row.field, Field::Broker(..))
+        };
+        let mut names = Setting::by(|row| is_accepted(row).then_some(row.text));
+        names.extend(Setting::by(|row| row.other_name.filter(|_| is_accepted(row))));
+        names
     }
 
     /// The names that `controls` accepts: those of links, and those of a `topic` statement.
@@ -146,6 +168,13 @@ impl Settings {
         replica_lag_time_max, with_replica_lag_time_max: ReplicaLagTimeMax as Millis;
     }
 
+    /// The client library whose defaults the producer has.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn client(&self) -> Option<ClientLibrary> {
+        self.get(Setting::Client).map(Encoded::decode)
+    }
+
     /// Nothing but another generation.
     #[must_use]
     pub fn of_generation(generation: Generation) -> Settings {
@@ -192,6 +221,7 @@ impl Settings {
     /// These settings, and `below` where these give none.
     #[must_use]
     pub fn over(&self, below: &Settings) -> Settings {
+        let below = below.below(self);
         Settings(std::array::from_fn(|slot| self.0[slot].or(below.0[slot])))
     }
 }

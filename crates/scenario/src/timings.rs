@@ -1,11 +1,15 @@
 //! The timings of a scenario, whose defaults depend on the release.
 
+use std::rc::Rc;
+
 use highwater_engine::config::Timings;
-use highwater_protocol::Generation;
+use highwater_engine::deployment::ProducerTimeouts;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::lag::Millis;
 
 use crate::model::Scenario;
 use crate::settings::{Field, Setting};
+use crate::{Fit, Held, ScriptEnd, Timeline};
 
 /// A row of the table that is a timing.
 #[derive(Clone, Copy)]
@@ -24,13 +28,17 @@ pub(crate) fn all() -> impl Iterator<Item = Timing> {
 }
 
 impl Scenario {
-    /// Its timings under a generation. The defaults of an old release do not carry over to a newer one. A text for a
-    /// newer release keeps its timings under an older one, since the positions in its links depend on them.
+    /// Its timings under a version: what the text sets, and that version's defaults. A text for a generation keeps its
+    /// timings under an older one, since the positions in its links depend on them.
     #[doc(hidden)]
     #[must_use]
-    pub fn timings_in(&self, generation: Generation) -> Timings {
+    pub fn timings_in(&self, kafka: impl Into<KafkaVersion>) -> Timings {
+        let kafka: KafkaVersion = kafka.into();
+        let defaults = match kafka.release().or(self.kafka().release()) {
+            Some(_) => Timings::defaults_in(kafka),
+            None => Timings::defaults_in(kafka.generation().max(self.generation)),
+        };
         let mut timings = self.timings;
-        let defaults = Timings::defaults_in(generation.max(self.generation));
         for timing in all().filter(|timing| !self.sets_timing(timing)) {
             (timing.set)(&mut timings, (timing.get)(&defaults));
         }
@@ -39,20 +47,60 @@ impl Scenario {
 
     /// Whether its text needs a `set` line for a timing.
     pub(crate) fn sets_timing(&self, timing: &Timing) -> bool {
-        (timing.get)(&self.timings) != (timing.get)(&Timings::defaults_in(self.generation))
+        (timing.get)(&self.timings) != (timing.get)(&Timings::defaults_in(self.kafka()))
             || self.kept_timings.contains(&timing.setting)
     }
 
-    /// Gives it the timings of a text's `set` lines, and the defaults of its generation for the others.
+    /// The producer's timeouts that its text sets.
+    pub(crate) fn producer_timeouts(&self) -> ProducerTimeouts {
+        let value = |setting| {
+            let timing =
+                all().find(|timing| timing.setting == setting && self.sets_timing(timing))?;
+            Some((timing.get)(&self.timings))
+        };
+        ProducerTimeouts {
+            request: value(Setting::RequestTimeout),
+            delivery: value(Setting::DeliveryTimeout),
+            backoff: value(Setting::RetryBackoff),
+        }
+    }
+
+    /// Gives it the timings of a text's `set` lines, and the defaults of its version for the others.
     pub(crate) fn set_timings(&mut self, given: impl Fn(Setting) -> Option<Millis>) {
-        let (defaults, latest) = (Timings::defaults_in(self.generation), Timings::defaults());
+        let defaults = Timings::defaults_in(self.kafka());
         self.timings = defaults;
         for timing in all() {
             let Some(ms) = given(timing.setting) else { continue };
             (timing.set)(&mut self.timings, ms);
-            if ms == (timing.get)(&defaults) && ms != (timing.get)(&latest) {
+            if ms == (timing.get)(&defaults) {
                 self.kept_timings.insert(timing.setting);
             }
         }
+    }
+}
+
+/// The session timeout that Highwater `fdaeafd` assumed in every generation.
+const FORMER_SESSION_TIMEOUT: Millis = 9_000;
+
+impl Timeline {
+    /// A `set` line with which a failing text passes, if it fails because a default has been corrected since it was written.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn restoring_line(&self) -> Option<String> {
+        let passes = |run: &Timeline| {
+            *run.script_end() == ScriptEnd::Finished
+                && run.expectations().iter().all(|it| it.held != Held::No)
+        };
+        let (scenario, setting) = (self.model(), Setting::BrokerSessionTimeout);
+        let is_set = all().any(|timing| timing.setting == setting && scenario.sets_timing(&timing));
+        let was_corrected =
+            scenario.kafka().release().is_none() && scenario.kafka().uses_zookeeper();
+        if passes(self) || is_set || !was_corrected || self.fit() == Fit::Changed {
+            return None;
+        }
+        let mut former = Scenario::clone(scenario);
+        former.timings.session_timeout = FORMER_SESSION_TIMEOUT;
+        let run = Timeline::run_strict(Rc::new(former), *self.settings()).ok()?;
+        passes(&run).then(|| format!("set {}={FORMER_SESSION_TIMEOUT}", setting.row().name))
     }
 }

@@ -32,7 +32,6 @@ fn a_guessed_word_gets_the_one_of_the_language() {
         ("sleep 5s", "wait"),
         ("stop 0 gracefully", "clean"),
         ("stop 0 unclean", "crash"),
-        ("produce m acks=-1", "all"),
         ("topic t replication.factor=3", "rf"),
     ] {
         let errors = Scenario::parse(&format!("{SETUP}{line}")).unwrap_err();
@@ -71,4 +70,25 @@ fn formatting_keeps_a_translation_with_its_caption() {
         captions(&Scenario::parse(&scenario.to_string()).unwrap()),
         [("a", "a"), ("나", "b")]
     );
+}
+
+#[test]
+fn acks_may_be_written_as_minus_one() {
+    let parse =
+        |acks| Scenario::parse(&format!("{SETUP}produce m acks={acks}")).unwrap().to_string();
+    assert_eq!(parse("-1"), parse("all"));
+}
+
+#[test]
+fn an_error_leads_to_what_was_meant() {
+    for (line, expected) in [
+        ("restart g1 clean", "accepted: stop g1 clean, start g1"),
+        ("stop controller crash", "did you mean `c1`?"),
+        ("set eligible.leader.replicas.version=1", "not supported"),
+        ("expect lost > 0", "did you mean `expect not missing = none`?"),
+    ] {
+        let errors = Scenario::parse(&format!("{SETUP}group orders consumers=1\nwait 1s\n{line}"))
+            .unwrap_err();
+        assert!(errors[0].to_string().contains(expected), "{}", errors[0]);
+    }
 }

@@ -326,7 +326,7 @@ fn the_setup_fits_together() {
         "set network.delay.ms=5\nset network.delay.ms=6\nset network.dely.ms=1\n",
         expect![[r#"
             5:5: already specified on line 4: found `network.delay.ms`
-            6:5: unexpected input: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, transaction.timeout.ms, boot.ms, restart.pause.ms; did you mean `network.delay.ms`?
+            6:5: unexpected input: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, transaction.timeout.ms, boot.ms, restart.pause.ms, initial.broker.registration.timeout.ms, log.dir.failure.timeout.ms, writeback, log.flush.scheduler.interval.ms, offsets.topic.replication.factor, offsets.retention.minutes, offsets.retention.check.interval.ms, transaction.state.log.replication.factor, transaction.state.log.min.isr, group.min.session.timeout.ms, group.max.session.timeout.ms, group.consumer.session.timeout.ms, zookeeper.session.timeout.ms; did you mean `network.delay.ms`?
         "#]],
     );
     check(

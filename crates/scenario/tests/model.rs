@@ -11,7 +11,8 @@ const CLUSTER: &str = "cluster brokers=3 generation=elr\n";
 
 #[test]
 fn the_last_value_of_each_setting_survives_formatting() {
-    for row in Setting::ALL.iter().map(|setting| setting.row()) {
+    for setting in Setting::ALL {
+        let row = setting.row();
         let value = match row.kind {
             _ if row.is_required() => continue,
             Kind::Number(_, most) => most.to_string(),
@@ -25,6 +26,20 @@ fn the_last_value_of_each_setting_survives_formatting() {
         };
         let pair = format!("{}={value}", row.text);
         let setup = match row.scope {
+            Scope::Cluster if setting.is_of_version() => {
+                let release = match setting {
+                    Setting::Metadata => "kafka=3.0",
+                    Setting::Elr => "kafka=4.0",
+                    _ => "",
+                };
+                format!("cluster brokers=3 {release} {pair}\ntopic t rf=3")
+            }
+            Scope::Set if *setting == Setting::Writeback => {
+                format!("cluster brokers=3 kafka=4.4 {pair}\ntopic t rf=3")
+            }
+            Scope::Topic if *setting == Setting::FlushMs => {
+                format!("{CLUSTER}set log.flush.scheduler.interval.ms=100\ntopic t rf=3 {pair}")
+            }
             Scope::Cluster => format!("{} {pair}\ntopic t rf=3", CLUSTER.trim_end()),
             Scope::Topic => format!("{CLUSTER}topic t rf=3 {pair}"),
             Scope::SetTopic => format!("{CLUSTER}topic t rf=3\nset t {pair}"),

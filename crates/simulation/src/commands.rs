@@ -7,6 +7,7 @@ use highwater_engine::command::{Election, Produce, ProducerCommand as Producer};
 use highwater_engine::host::HostAction as Host;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Command as C, Node, Stop};
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::quorum::VoterChange;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
@@ -27,6 +28,8 @@ pub(crate) enum Family {
     Groups,
     Applications,
     Retention,
+    /// The defaults of client libraries.
+    Libraries,
     /// Faults after which Kafka may lose acknowledged records.
     Destructive,
 }
@@ -111,6 +114,9 @@ kinds! { a;
 
     C::StartTraffic(_) => Traffic, 3, C::StartTraffic(a.traffic());
     C::StopTraffic => Traffic, 2, C::StopTraffic;
+
+    C::Producer(Producer::SetClient(_)) => Libraries, 2, C::Producer(Producer::SetClient(a.pick(&ClientLibrary::ALL)));
+    C::StartTrafficWithRetries(..) => Libraries, 1, C::StartTrafficWithRetries(a.traffic(), a.pick(&[0, 3]));
 
     C::Produce(Produce { transaction: Some(_), .. }) => Transactions, 10, C::Produce(a.produce_in_transaction());
     C::EndTransaction(..) => Transactions, 4, C::EndTransaction(a.transaction(), a.transaction_end());

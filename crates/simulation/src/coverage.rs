@@ -42,14 +42,15 @@ facts! {
         RecordsDeleted, PositionReset, OffsetCommitRefused, LogCompacted, PositionUnknown,
         VotersChanged, VotersRefused, DelayedEndApplied, DelayedEndIgnored, LogDirOffline,
         HaltedByLogDir, ReadReplicaChosen, RecoveryStrategySet, UncleanRecovery, GroupAdded,
-        PartitionRevoked, PartitionLost;
+        PartitionRevoked, PartitionLost, WrittenBack, LogFlushed, BrokerTimedOut,
+        CoordinatorUnavailable, SessionTimeoutRejected, OffsetExpired;
     without_rule:
         Stopped, LinkCut, LinkHealed, Slowed, Flushed, Broken, ControllerStopped, ControllerStarted,
         MemberStarted, MemberStopped, MemberSlowed, WorkDone, WorkFailed, PutAside,
         ControllerEmptied, MaxInFlightSet, ProducerCrashed, ProducerStarted, TransactionBegun,
         HostChanged, ApplicationConfigured, RetentionSet, DuplicateSkipped, ResultDiscarded,
         MemberPaused, MemberResumed, PositionSet, SnapshotTaken, SnapshotLoaded, GateClosed,
-        GateOpened, WriteHeld, EventRelayed;
+        GateOpened, WriteHeld, EventRelayed, ClientSet;
 }
 
 /// What has been reached. Every kind of event that it counts has also been worded and drawn.

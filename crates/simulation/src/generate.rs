@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use highwater_engine::command::{Produce, ProducerCommand};
 use highwater_engine::{Cluster, Command, Event, Fact};
-use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::model::Scenario;
 
 use crate::commands::{Arguments, Choose, FAILOVERS, Family, KINDS};
@@ -23,6 +23,9 @@ const PACES: [&[u32]; 3] = [
 /// Longer than a broker's session usually lasts, in ms.
 const TRANSITION_WAIT_MAX: Millis = 12_000;
 
+/// One seed in so many plays a release instead of a generation.
+const RELEASE_EVERY: u64 = 3;
+
 /// Which faults a seed may choose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Faults {
@@ -34,17 +37,20 @@ pub enum Faults {
     Failovers,
 }
 
-/// The scenario of a seed, in this generation or in one that the seed chooses.
+/// The scenario of a seed, in this generation or in a version that the seed chooses.
 pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults) -> String {
     let mut random = Random::new(seed);
     let chosen =
         random.pick(&[&Generation::ALL[..], &Generation::ALL[3..], &[Generation::Elr]].concat());
-    let generation = generation.unwrap_or(chosen);
+    let kafka = match generation {
+        None if seed % RELEASE_EVERY == 2 => release(&mut random),
+        _ => generation.unwrap_or(chosen).into(),
+    };
     let (families, setup) = if faults == Faults::Failovers {
-        (Vec::new(), setup::one_partition(&mut random, generation))
+        (Vec::new(), setup::one_partition(&mut random, kafka))
     } else {
-        let families = families(&mut random, generation, faults);
-        let setup = setup::lines(&mut random, generation, &families);
+        let families = families(&mut random, kafka, faults);
+        let setup = setup::lines(&mut random, kafka, &families);
         (families, setup)
     };
     let mut text = format!("scenario seed-{seed}{setup}");
@@ -68,15 +74,23 @@ pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults
     text
 }
 
-fn families(random: &mut Random, generation: Generation, faults: Faults) -> Vec<Family> {
+/// Any release, with a preference for the common ones.
+fn release(random: &mut Random) -> KafkaVersion {
+    let common: Vec<_> = KafkaVersion::common().collect();
+    let all: Vec<_> = KafkaVersion::all_releases().collect();
+    let choices = random.pick(&[common, all]);
+    random.pick(&choices)
+}
+
+fn families(random: &mut Random, kafka: KafkaVersion, faults: Faults) -> Vec<Family> {
     let mut families = vec![Family::Clients, Family::Brokers];
     for (family, one_in, is_possible) in [
         (Family::Network, 1, !random.one_in(4)),
         (Family::Machines, 3, true),
         (Family::Admin, 3, true),
         (Family::Traffic, 6, true),
-        (Family::Transactions, 3, generation.has_transactions()),
-        (Family::Quorum, 3, !generation.uses_zookeeper()),
+        (Family::Transactions, 3, kafka.has_transactions()),
+        (Family::Quorum, 3, !kafka.uses_zookeeper()),
         (Family::Groups, 3, true),
         (Family::Retention, 5, true),
         (Family::Destructive, 3, faults == Faults::Any),
@@ -87,6 +101,9 @@ fn families(random: &mut Random, generation: Generation, faults: Faults) -> Vec<
     }
     if families.contains(&Family::Groups) && random.one_in(2) {
         families.push(Family::Applications);
+    }
+    if kafka.release().is_some() && random.one_in(4) {
+        families.push(Family::Libraries);
     }
     families
 }

@@ -7,7 +7,7 @@ mod records;
 
 use highwater_engine::application::ApplicationCommand;
 use highwater_engine::{Cluster, Command, Event, Stop};
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 
@@ -18,7 +18,7 @@ use crate::failure::{Checked, Property, ensure};
 
 /// What the checks remember of a run.
 pub(crate) struct Invariants {
-    generation: Generation,
+    kafka: KafkaVersion,
     /// A property that is required even of a generation that lacks it.
     also_required: Option<Property>,
     /// Whether something was done after which Kafka may lose committed records.
@@ -37,7 +37,7 @@ impl Invariants {
     pub(crate) fn new(cluster: &Cluster, also_required: Option<Property>) -> Invariants {
         let is_unclean = |id| cluster.unclean_election(id) == Some(UncleanElection::Enabled);
         Invariants {
-            generation: cluster.generation(),
+            kafka: cluster.kafka(),
             also_required,
             may_lose_records: cluster.partitions().any(is_unclean),
             has_sought: false,
@@ -54,9 +54,7 @@ impl Invariants {
     pub(crate) fn note_command(&mut self, command: &Command, cluster: &Cluster) {
         self.may_lose_records |= match command {
             // Hazards 1 to 4 of docs/hazards.md.
-            Command::Reassign(..) | Command::SetMinInsyncReplicas(..) => {
-                cluster.generation().has_elr()
-            }
+            Command::Reassign(..) | Command::SetMinInsyncReplicas(..) => self.kafka.has_elr(),
             // On a combined node these also hit the broker.
             Command::StopController(_, Stop::PowerCut) | Command::ReplaceControllerDisk(_) => {
                 cluster.deployment().is_combined
@@ -73,7 +71,7 @@ impl Invariants {
 
     /// Whether the run must have one of the properties that took KIP-101, KIP-279 and KIP-320 to reach.
     pub(crate) fn requires(&self, property: Property) -> bool {
-        self.generation >= Generation::Kip320 || self.also_required == Some(property)
+        self.kafka.fences_fetch() || self.also_required == Some(property)
     }
 
     /// Whether every record that was acknowledged with `acks=all` has to survive.

@@ -94,6 +94,10 @@ impl Simulation {
     /// Removes lines and settings for as long as the same check fails.
     #[must_use]
     pub fn shrink(&self, found: Counterexample) -> Counterexample {
+        // Without its `cluster` line, any text would fail this check.
+        if found.failure.property == Property::ValidText {
+            return found;
+        }
         let (check, in_presentation) = (found.failure.check, self.play(&found.text).is_ok());
         shrink::shrink(found, |text| {
             let result =

@@ -41,8 +41,8 @@ fn has_unfinished_removal(voters: &[&Voter]) -> bool {
     })
 }
 
-/// Whether a group's settings let it finish. They may not if its consumers exit whenever they are started, or if
-/// one poll takes longer than `max.poll.interval.ms` and is repeated for ever.
+/// Whether a group's settings let it finish. They may not if its consumers can't join or exit whenever they are
+/// started, or if one poll takes longer than `max.poll.interval.ms` and is repeated for ever.
 pub(crate) fn group_can_finish(cluster: &Cluster, group: GroupStatus<'_>) -> bool {
     let (config, poison) = (group.config(), group.config().poison.0);
     let ends = group.partitions().filter_map(|id| Some(cluster.acting_leader(id)?.log.end().0));
@@ -50,5 +50,5 @@ pub(crate) fn group_can_finish(cluster: &Cluster, group: GroupStatus<'_>) -> boo
     let is_too_slow = config.queue.is_none()
         && Millis::from(attempts + 1) * config.each >= config.max_poll_interval;
     let exits = config.never_resets.0 || (poison.at.is_some() && !poison.is_put_aside);
-    !is_too_slow && !exits
+    !is_too_slow && !exits && group.can_be_joined()
 }

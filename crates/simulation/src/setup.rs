@@ -2,7 +2,7 @@
 
 use std::fmt::{Display, Write};
 
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 
 use crate::commands::Family;
 use crate::random::Random;
@@ -11,10 +11,13 @@ use crate::random::Random;
 pub(crate) const TOPIC: &str = "t";
 
 /// The setup lines for a run with these families of commands.
-pub(crate) fn lines(random: &mut Random, generation: Generation, families: &[Family]) -> String {
-    let mut setup = Setup { random, families, text: String::new() };
+pub(crate) fn lines(random: &mut Random, kafka: KafkaVersion, families: &[Family]) -> String {
+    let mut setup = Setup { random, kafka, families, text: String::new() };
     let brokers = setup.random.pick(&[1, 2, 2, 3, 3, 3, 3, 3, 4, 5]);
-    setup.cluster(generation, brokers);
+    setup.cluster(brokers);
+    if kafka.release().is_some() {
+        setup.broker_settings(brokers);
+    }
     setup.timings();
     setup.topic(TOPIC, brokers);
     if setup.random.one_in(4) {
@@ -30,15 +33,16 @@ pub(crate) fn lines(random: &mut Random, generation: Generation, families: &[Fam
 }
 
 /// The setup lines for one partition with a replica on every broker.
-pub(crate) fn one_partition(random: &mut Random, generation: Generation) -> String {
-    let mut setup = Setup { random, families: &[], text: String::new() };
+pub(crate) fn one_partition(random: &mut Random, kafka: KafkaVersion) -> String {
+    let mut setup = Setup { random, kafka, families: &[], text: String::new() };
     let brokers = setup.random.pick(&[2, 3]);
-    setup.line(format_args!("cluster generation={generation} brokers={brokers}"));
+    setup.version();
+    setup.add("brokers", brokers);
     setup.timings();
     setup.line(format_args!("topic {TOPIC} rf={brokers} unclean.leader.election.enable=false"));
     setup.set("min.insync.replicas", &[1, 2]);
     setup.line(format_args!("preload {TOPIC}-0 name=old"));
-    if generation.has_transactions() && setup.random.one_in(2) {
+    if kafka.has_transactions() && setup.random.one_in(2) {
         setup.line("idempotence on");
     }
     setup.text + "\n"
@@ -46,6 +50,7 @@ pub(crate) fn one_partition(random: &mut Random, generation: Generation) -> Stri
 
 struct Setup<'a> {
     random: &'a mut Random,
+    kafka: KafkaVersion,
     families: &'a [Family],
     text: String,
 }
@@ -56,8 +61,14 @@ impl Setup<'_> {
     }
 
     /// Adds a setting to the current line.
+    fn add(&mut self, name: &str, value: impl Display) {
+        let _ = write!(self.text, " {name}={value}");
+    }
+
+    /// Adds a setting with one of these values.
     fn set<T: Display + Clone>(&mut self, name: &str, values: &[T]) {
-        let _ = write!(self.text, " {name}={}", self.random.pick(values));
+        let value = self.random.pick(values);
+        self.add(name, value);
     }
 
     /// Adds a setting once in `count` times, and says whether it did.
@@ -69,8 +80,20 @@ impl Setup<'_> {
         is_set
     }
 
-    fn cluster(&mut self, generation: Generation, brokers: u32) {
-        self.line(format_args!("cluster generation={generation}"));
+    /// Begins the `cluster` line.
+    fn version(&mut self) {
+        self.line("cluster");
+        let kafka = self.kafka;
+        let Some(release) = kafka.release() else { return self.add("generation", kafka) };
+        self.add("kafka", release);
+        self.add("metadata", kafka.mode().name());
+        if release.supports_elr() {
+            self.add("elr", if kafka.has_elr() { "on" } else { "off" });
+        }
+    }
+
+    fn cluster(&mut self, brokers: u32) {
+        self.version();
         let ids: Vec<String> = (1..=brokers).map(|id| (100 + id).to_string()).collect();
         if !self.sometimes(5, "brokers", &[ids.join(",")]) {
             self.set("brokers", &[brokers]);
@@ -114,6 +137,27 @@ impl Setup<'_> {
         }
     }
 
+    /// Sizes the internal topics for the cluster, mostly, and shortens the brokers' timeouts.
+    fn broker_settings(&mut self, brokers: u32) {
+        self.add("log.flush.scheduler.interval.ms", 1_000);
+        if !self.random.one_in(8) {
+            self.set("offsets.topic.replication.factor", &[brokers.min(2), brokers.min(3)]);
+        }
+        if self.kafka.has_transactions() {
+            self.add("transaction.state.log.replication.factor", brokers.min(3));
+            self.set("transaction.state.log.min.isr", &[1, brokers.min(2)]);
+        }
+        if !self.kafka.uses_zookeeper() {
+            self.sometimes(3, "initial.broker.registration.timeout.ms", &[20_000]);
+        }
+        if self.families.contains(&Family::Groups) {
+            self.sometimes(8, "group.min.session.timeout.ms", &[8_000]);
+            if self.sometimes(4, "offsets.retention.minutes", &[1]) {
+                self.add("offsets.retention.check.interval.ms", 10_000);
+            }
+        }
+    }
+
     fn topic(&mut self, name: &str, brokers: u32) {
         self.line(format_args!("topic {name}"));
         let replicas = self.random.pick(&[1, 2, 2, 3, 3, 3, 3, 4]).min(brokers);
@@ -122,6 +166,10 @@ impl Setup<'_> {
         self.set("min.insync.replicas", &[1, 1, replicas.min(2), replicas.min(2), replicas]);
         let is_unclean = self.families.contains(&Family::Destructive) && self.random.one_in(2);
         self.set("unclean.leader.election.enable", &[is_unclean]);
+        if self.kafka.release().is_some() {
+            self.sometimes(6, "flush.messages", &[1, 3]);
+            self.sometimes(6, "flush.ms", &[500, 5_000]);
+        }
         if self.families.contains(&Family::Retention) {
             self.set("segment.records", &[1, 2, 5]);
             if self.sometimes(2, "cleanup.policy", &["compact", "compact,delete"]) {
@@ -134,6 +182,21 @@ impl Setup<'_> {
         }
     }
 
+    /// A release refuses the settings that it lacks, or that don't go together.
+    fn membership_of_release(&mut self) {
+        self.sometimes(4, "max.poll.records", &[1, 2]);
+        if self.kafka.has_static_members() {
+            self.sometimes(3, "static", &[true]);
+        }
+        if self.kafka.has_group_shares() && self.sometimes(2, "group.protocol", &["consumer"]) {
+            return;
+        }
+        if self.kafka.has_cooperative_assignor() {
+            self.sometimes(2, "partition.assignment.strategy", &["sticky", "cooperative-sticky"]);
+        }
+        self.sometimes(2, "session.timeout.ms", &[6_000, 10_000]);
+    }
+
     fn group(&mut self) {
         self.line(format_args!("group {TOPIC}"));
         self.set("consumers", &[1, 2, 2, 3]);
@@ -142,10 +205,14 @@ impl Setup<'_> {
         self.sometimes(3, "commit", &["before", "auto"]);
         self.sometimes(3, "queue", &[1, 2, 4]);
         self.sometimes(4, "workers", &[2, 3]);
-        self.sometimes(3, "static", &[true]);
-        self.sometimes(2, "partition.assignment.strategy", &["sticky", "cooperative-sticky"]);
-        self.sometimes(2, "group.protocol", &["consumer"]);
-        self.sometimes(2, "session.timeout.ms", &[6_000, 10_000]);
+        if self.kafka.release().is_some() {
+            self.membership_of_release();
+        } else {
+            self.sometimes(3, "static", &[true]);
+            self.sometimes(2, "partition.assignment.strategy", &["sticky", "cooperative-sticky"]);
+            self.sometimes(2, "group.protocol", &["consumer"]);
+            self.sometimes(2, "session.timeout.ms", &[6_000, 10_000]);
+        }
         self.sometimes(2, "max.poll.interval.ms", &[30_000]);
         if self.sometimes(6, "fails", &[0, 2, 4]) {
             self.sometimes(2, "retries", &[2]);

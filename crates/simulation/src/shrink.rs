@@ -4,7 +4,8 @@ use crate::Counterexample;
 use crate::run::without_repairs;
 
 /// Settings whose absence would change the run more than it helps a reader.
-const KEPT_SETTINGS: [&str; 2] = ["generation=", "unclean.leader.election.enable=false"];
+const KEPT_SETTINGS: [&str; 4] =
+    ["generation=", "kafka=", "metadata=", "unclean.leader.election.enable=false"];
 
 /// Tries smaller texts until none of them fails. `fails` plays a text, and returns it if it fails alike.
 pub(crate) fn shrink(

@@ -80,10 +80,10 @@ export function failures(settings?: Settings | string): FailuresReport {
 }
 
 export function stress(options: StressOptions = {}): StressReport {
-  checkNames(options, ["seed", "incidents", "mix", "maxFaults", "generation", "acks"]);
-  const { seed = 1, incidents = 100, mix = {}, maxFaults, generation, acks } = options;
+  checkNames(options, ["seed", "incidents", "mix", "maxFaults", "generation", "kafka", "metadata", "elr", "client", "acks"]);
+  const { seed = 1, incidents = 100, mix = {}, maxFaults, ...settings } = options;
   checkNames(mix, ["crash", "power-cut", "lost-disk", "isolation", "lag", "maintenance"]);
-  return JSON.parse(runStress(toQuery({ generation, acks }), {
+  return JSON.parse(runStress(toQuery(settings), {
     seed: wholeNumber("seed", seed, 0, Number.MAX_SAFE_INTEGER),
     incidents: wholeNumber("incidents", incidents, 1, 10_000),
     mix: Object.entries(mix).map(([fault, weight]) => [fault, wholeNumber(`weight of ${fault}`, weight, 0, 10)]),

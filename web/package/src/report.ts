@@ -2,10 +2,19 @@
 
 import type { Fault, Generation } from "./types.ts";
 
-/** What `highwater run --json` prints. Times are simulated milliseconds. */
-export interface RunReport {
-  scenario: string;
+/** The version of Kafka that was played. */
+interface Version {
+  /** For a release, the generation that spans it. */
   generation: Generation;
+  /** The release, such as `3.6`; `null` for a generation. */
+  kafka: string | null;
+  metadata: "zookeeper" | "kraft";
+  elr: boolean;
+}
+
+/** What `highwater run --json` prints. Times are simulated milliseconds. */
+export interface RunReport extends Version {
+  scenario: string;
   /** A hash of all events. */
   digest: string;
   stateDigest: string;
@@ -28,15 +37,13 @@ export interface RunReport {
 }
 
 /** What `highwater sweep --json` prints. */
-export interface SweepReport {
+export interface SweepReport extends Version {
   scenario: string;
-  generation: Generation;
   positions: { rf: number; minIsr: number; unclean: boolean; script: ScriptEnd; outcome: Outcome; deviations: Deviation[] }[];
 }
 
 /** What `highwater failures --json` prints. */
-export interface FailuresReport {
-  generation: Generation;
+export interface FailuresReport extends Version {
   rf: number;
   minIsr: number;
   unclean: boolean;
@@ -56,10 +63,9 @@ export interface FailureRun {
 }
 
 /** What `highwater stress --json` prints. */
-export interface StressReport {
+export interface StressReport extends Version {
   seed: number;
   incidents: number;
-  generation: Generation;
   acks: "0" | "1" | "all";
   mix: Record<Fault, number>;
   maxFaults: number;

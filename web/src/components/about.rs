@@ -41,7 +41,7 @@ pub(crate) fn About(ui: &Ui) -> Html {
             </div>
             <dl class="fate">
                 <dt>{ Label::Scenario.text(lang) }</dt>
-                <dd>{ format!("{} · {}", store.scenario().slug(), store.config().generation.name()) }</dd>
+                <dd>{ format!("{} · {}", store.scenario().slug(), store.kafka()) }</dd>
                 <dt>{ Label::Digest.text(lang) }</dt>
                 <dd><code data-testid="digest">{ hex(store.timeline().last().events_digest()) }</code></dd>
             </dl>

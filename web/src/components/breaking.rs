@@ -2,6 +2,7 @@
 
 use highwater_explorer::kafka::Forbidden;
 use highwater_phrase::Locale;
+use highwater_phrase::releases;
 use highwater_phrase::{Label, schedule, searching};
 use highwater_wire::explorer::Finding;
 use yew::prelude::*;
@@ -32,6 +33,7 @@ pub(crate) fn Explorer(ui: &Ui) -> Html {
     html! {
         <section class="card breaking" data-testid="breaking" aria-label={Label::BreakIt.text(lang)}>
             <p class="hint">{ Label::BreakItHint.text(lang) }</p>
+            { differences(ui) }
             <div class="row">
                 <Select id="search-question" label={Label::WhatBreaks.text(lang)} options={questions} value={asked.to_string()}
                     onchange={filtered(&on, |value: String| value.parse().ok().map(SearchWish::Question))} />
@@ -45,6 +47,22 @@ pub(crate) fn Explorer(ui: &Ui) -> Html {
             <div class="answer" role="status" data-testid="search-answer">{ finding(ui, search) }</div>
         </section>
     }
+}
+
+/// The search knows generations only. Says which one it takes for a release, and what that gets wrong.
+fn differences(ui: &Ui) -> Option<Html> {
+    let (kafka, lang) = (ui.store().kafka(), ui.lang);
+    let generation = kafka.release().and(Some(kafka.generation()))?;
+    Some(html! {
+        <details data-testid="search-differences">
+            <summary>{ releases::explored(lang, generation.releases(), kafka) }</summary>
+            <ul>
+                for rule in kafka.differences(generation.into()) {
+                    <li>{ releases::change(lang, rule, kafka.has(rule)) }</li>
+                }
+            </ul>
+        </details>
+    })
 }
 
 fn finding(ui: &Ui, search: &Searching) -> Html {

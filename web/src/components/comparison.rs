@@ -5,6 +5,7 @@ use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::grid::Cell;
 use highwater_playground::label::CellLabel;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
@@ -87,10 +88,13 @@ fn short_name(settings: &Settings, other: &Settings, lang: Lang) -> String {
         settings.min_insync_replicas().map(|count| count.to_string()),
         Some(settings.acks().unwrap_or(Acks::All).name().to_owned()),
         (settings.unclean() == Some(UncleanElection::Enabled)).then(|| words::unclean(lang)),
+        settings.client().filter(|it| Some(*it) != other.client()).map(|it| it.name().to_owned()),
         settings
-            .generation()
-            .filter(|it| Some(*it) != other.generation())
-            .map(|it| it.releases().to_owned()),
+            .chosen_kafka()
+            .ok()
+            .flatten()
+            .filter(|_| settings.of_version() != other.of_version())
+            .map(KafkaVersion::label),
     ];
     parts.into_iter().flatten().collect::<Vec<_>>().join(" / ")
 }

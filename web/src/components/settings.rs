@@ -4,15 +4,13 @@ use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, caption};
 use highwater_playground::costs::Costs;
 use highwater_playground::grid;
-use highwater_protocol::Generation;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Settings;
 use highwater_scenario::settings::{READER_BROKERS_MAX, Setting};
 use highwater_scenario::sweep::RF_MAX;
 use yew::prelude::*;
 
-use super::controls::{Range, Select};
-use super::{Ui, filtered};
+use super::controls::Range;
+use super::{Ui, filtered, kafka};
 use crate::intent::Intent;
 
 /// The stops of the slider for `replica.lag.time.max.ms`.
@@ -29,9 +27,6 @@ pub(crate) fn Dials(ui: &Ui) -> Html {
         let name = acks.name();
         ui.toggle(&format!("acks-{name}"), name, acks == chosen, choose(Setting::Acks, name))
     });
-    let options =
-        Generation::ALL.map(|it| (it.name().to_owned(), it.releases().to_owned())).to_vec();
-    let onchange = ui.on.reform(|name: String| choose(Setting::Generation, &name));
     let costs = Costs::of(&store.compared_failures()[0], &store.dial_settings(), lang);
     let costs = [
         (Setting::ReplicationFactor, costs.rf),
@@ -63,7 +58,7 @@ pub(crate) fn Dials(ui: &Ui) -> Html {
             </div>
             <div class="dial">
                 <span>{ "Kafka" }</span>
-                <Select id="generation" label="Kafka" {options} value={config.generation.name()} {onchange} />
+                { kafka::common(ui) }
             </div>
             if !store.options.embed { <>{ for costs }</> }
         </section>
@@ -104,6 +99,7 @@ pub(crate) fn MoreSettings(ui: &Ui) -> Html {
     let scripted = format!("acks: {}", Label::AsScripted.text(lang));
     html! {
         <div class="settings">
+            { kafka::all(ui) }
             { count(ui, Setting::Brokers, Some(Label::Brokers.text(lang)), (config.brokers.len() as u8, READER_BROKERS_MAX as u8)) }
             <label class="slider">
                 <span>{ label }</span><b>{ caption::millis(lag) }</b>
@@ -111,7 +107,7 @@ pub(crate) fn MoreSettings(ui: &Ui) -> Html {
             </label>
             <div class="row">
                 { ui.toggle("acks-script", &scripted, store.overrides().acks().is_none(), Intent::Set(Setting::Acks, None)) }
-                <button type="button" data-testid="reset-settings" disabled={*store.overrides() == Settings::NONE}
+                <button type="button" data-testid="reset-settings" disabled={*store.overrides() == store.usual_settings()}
                     onclick={ui.send(Intent::ResetSettings)}>{ Label::ResetSettings.text(lang) }</button>
             </div>
         </div>

@@ -70,5 +70,6 @@ fn remark(card: &Card) -> Html {
 fn recording(store: &Store) -> Option<String> {
     let Source::Library(slug) = &store.source else { return None };
     let others = store.overrides().with_generation(None);
-    (others == Settings::NONE).then(|| format!("played/{slug}.{}.html", store.config().generation))
+    (others == Settings::NONE && store.kafka().release().is_none())
+        .then(|| format!("played/{slug}.{}.html", store.config().generation))
 }

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Link, Note, OWN_TEXT};
@@ -54,7 +55,8 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
         && *slug != asked.slug
     {
         // Whatever else was asked for belongs to that run, and to no other.
-        link = Link { notes: link.notes, ..Link::default() };
+        let settings = Settings::of_kafka(KafkaVersion::latest());
+        link = Link { notes: link.notes, settings, ..Link::default() };
         if *asked != Link::default() && asked.slug != WRITE {
             link.notes.push(instead(asked, slug));
         }
@@ -76,6 +78,13 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
         }
     });
     opened
+}
+
+impl Source {
+    /// Whether it is the running cluster or one of its failures.
+    pub(crate) fn is_of_playground(&self) -> bool {
+        matches!(self, Source::Library(slug) if failures::text(slug).is_some())
+    }
 }
 
 /// Says that another scenario is shown than the one that was asked for.
@@ -100,18 +109,18 @@ impl Store {
     fn show(&mut self, link: &Link, file: Option<&str>) {
         let opened = open(link, file);
         self.failures = on_cluster_of(opened.timeline.model());
-        self.start(opened, link, Some(Settings::NONE));
+        self.start(opened, link, true);
     }
 
     /// Shows a failure or an incident. The failures stay on the cluster that they are on.
     pub(super) fn show_on_same_cluster(&mut self, link: &Link) {
-        self.start(open(link, None), link, None);
+        self.start(open(link, None), link, false);
     }
 
-    fn start(&mut self, opened: Opened, link: &Link, compared_with: Option<Settings>) {
+    fn start(&mut self, opened: Opened, link: &Link, shows_change: bool) {
         let at = opened.at;
         self.take(opened);
-        self.compare_with(compared_with);
+        self.compare_with(shows_change.then(|| self.usual_settings()));
         self.look_over(link);
         self.start_at(at);
     }

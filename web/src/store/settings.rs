@@ -5,6 +5,7 @@ use std::rc::Rc;
 use highwater_answers::changed::Change;
 use highwater_engine::config::ClusterConfig;
 use highwater_explorer::map;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
@@ -18,6 +19,18 @@ impl Store {
     #[must_use]
     pub fn config(&self) -> ClusterConfig {
         self.overrides.config(&self.scenario)
+    }
+
+    /// The version that the run is played with.
+    #[must_use]
+    pub fn kafka(&self) -> KafkaVersion {
+        self.overrides.kafka(&self.scenario)
+    }
+
+    /// The settings that count as unchanged. The playground's scripts fit every release, so a chosen one is among them.
+    pub(crate) fn usual_settings(&self) -> Settings {
+        let has_release = self.source.is_of_playground() && self.overrides.generation().is_none();
+        if has_release { self.overrides.of_version() } else { Settings::NONE }
     }
 
     /// What the last change of a setting did.
@@ -63,25 +76,40 @@ impl Store {
         // The run shows the script's own `acks` only while the user has chosen none.
         let scripted = self.overrides.acks().is_none().then(|| self.timeline.acks());
         shown
-            .with_acks(settings.acks().or(scripted).filter(|acks| *acks != Acks::All))
+            .with_acks(
+                settings
+                    .acks()
+                    .or(scripted)
+                    .filter(|acks| *acks != Acks::All || shown.client().is_some()),
+            )
             .filter(|setting, _| !setting.is_of_group())
     }
 
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
-        let mut overrides = with(self.overrides, setting, value);
-        // The default of unclean election depends on the version, and a choice outlasts a change of version.
-        if setting != Setting::Generation {
-            overrides = overrides.without_defaults(&self.scenario);
+        let overrides = with(self.overrides, setting, value).without_defaults(&self.scenario);
+        if overrides != self.overrides {
+            self.rerun(overrides, setting);
         }
-        if overrides == self.overrides {
-            return;
+    }
+
+    /// The other settings stay as they are. The default of unclean election depends on the version, and a choice
+    /// outlasts a change of version.
+    pub(super) fn set_kafka(&mut self, kafka: KafkaVersion) {
+        let overrides = self.overrides.with_kafka(kafka);
+        let overrides = if kafka.release().is_some() {
+            overrides.with_shortest_kafka(&self.scenario)
+        } else {
+            overrides
+        };
+        if overrides != self.overrides {
+            self.rerun(overrides, Setting::Kafka);
         }
-        self.rerun(overrides, setting);
     }
 
     pub(super) fn reset_settings(&mut self) {
-        if self.overrides != Settings::default() {
-            self.rerun(Settings::default(), Setting::Generation);
+        let usual = self.usual_settings();
+        if self.overrides != usual {
+            self.rerun(usual, Setting::Generation);
         }
         self.last_set = None;
         self.compare_with(None);

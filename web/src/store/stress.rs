@@ -114,11 +114,10 @@ impl Store {
         let title = Some(words::incident(self.lang, number).into());
         let scenario = scenario.with_texts(Text { ko: title.clone(), en: title }, Text::default());
         let settings = at.apply(&scenario, &base_settings(&self.dial_settings()));
-        let generation = settings.generation().filter(|it| *it != scenario.generation());
         self.show_on_same_cluster(&Link {
             slug: OWN_TEXT.to_owned(),
             text: Some(scenario.to_string().into()),
-            settings: settings.with_generation(generation),
+            settings: settings.with_shortest_kafka(&scenario),
             ..Link::default()
         });
         self.play_from_first_fault();

@@ -1,10 +1,10 @@
 //! The headline of a comparison: what was lost, and what it cost.
 
 use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
-use highwater_phrase::{Label, Lang, step, tradeoffs as words};
+use highwater_phrase::{Label, Lang, releases, step, tradeoffs as words};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::settings::Setting;
 use highwater_scenario::{Completion, RunOutcome, Settings};
 
 use crate::outcome::ack_latency;
@@ -43,6 +43,13 @@ pub(crate) fn headline(
     let settings = differing_settings(scenario, old_settings, new_settings, lang);
     let mut sentences = vec![comparison(lang, &settings, relation, loss, &others)];
     if now.completion != Completion::EndedEarly {
+        let has_weaker_acks =
+            new_settings.acks().is_some_and(|acks| acks < old_settings.acks().unwrap_or(Acks::All));
+        let has_failed_over =
+            now.without_leader >= NOTICEABLE_MS && now.storage_factor > 1 && !now.went_offline;
+        if has_weaker_acks && has_failed_over && loss == Finding::NothingLost {
+            sentences.push(releases::weak_acks_were_lucky(lang));
+        }
         sentences.extend(costs);
     }
     if now.completion == Completion::Deviated {
@@ -131,13 +138,14 @@ pub fn differing_settings(
             .with_replica_lag_time_max(Some(lag))
     };
     let (before, now) = (named(before), named(now));
-    let changed = now.iter().filter(|(setting, value)| before.get(*setting) != Some(*value));
-    let changed: Vec<String> = changed
-        .map(|(setting, value)| match (setting, now.generation()) {
-            (Setting::Generation, Some(generation)) => format!("Kafka {}", generation.releases()),
-            _ => format!("{}={}", setting.row().name, setting.row().write(value)),
-        })
-        .collect();
+    let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario));
+    let others = now.iter().filter(|(setting, value)| {
+        !setting.is_of_version() && before.get(*setting) != Some(*value)
+    });
+    let others = others
+        .map(|(setting, value)| format!("{}={}", setting.row().name, setting.row().write(value)));
+    let changed: Vec<String> =
+        kafka.map(|it| format!("Kafka {}", it.label())).into_iter().chain(others).collect();
     if changed.is_empty() {
         Label::TheseSettings.text(lang).to_owned()
     } else {

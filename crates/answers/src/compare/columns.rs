@@ -101,10 +101,9 @@ impl Column<'_> {
     }
 }
 
-/// Settings with the generation that they come to, to be compared.
+/// Settings in a form that is the same for the same run.
 fn plain(settings: &Settings, timeline: &Timeline) -> Settings {
-    let generation = settings.generation().or(Some(timeline.model().generation()));
-    settings.with_generation(generation)
+    settings.with_shortest_kafka(timeline.model())
 }
 
 /// What all deeds of one column may cost together, in the units of [`highwater_scenario::budget`].

@@ -49,7 +49,7 @@ impl Writes {
         let min_insync = usize::from(cluster.min_insync_replicas(partition));
         match cluster.acting_leader(partition) {
             None => Writes::Offline,
-            Some(leader) => match leader.admit_write(Acks::All, min_insync, cluster.generation()) {
+            Some(leader) => match leader.admit_write(Acks::All, min_insync, cluster.kafka()) {
                 Ok(()) => Writes::Taken,
                 Err(_) => Writes::Refused,
             },

@@ -158,7 +158,7 @@ fn process(looked: &InspectedMoment<'_>, broker: &Broker) -> Block {
             stands_out: false,
         },
     ];
-    if looked.cluster.generation().uses_zookeeper() {
+    if looked.cluster.kafka().uses_zookeeper() {
         // Epochs of brokers, numbered metadata and heartbeats came later.
         rows.truncate(1);
     }
@@ -187,7 +187,7 @@ pub(super) fn state(looked: &InspectedMoment<'_>, broker: &Broker) -> String {
 pub(super) fn label(looked: &InspectedMoment<'_>, standing: BrokerStanding) -> Label {
     match standing {
         BrokerStanding::Active(_) => Label::Active,
-        BrokerStanding::Fenced => generation::fenced(looked.cluster.generation()),
+        BrokerStanding::Fenced => generation::fenced(looked.cluster.kafka()),
         BrokerStanding::ShuttingDown => Label::ShuttingDown,
     }
 }

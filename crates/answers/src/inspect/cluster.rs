@@ -67,7 +67,7 @@ fn signs(looked: &InspectedMoment<'_>) -> Block {
 
 fn of_brokers(looked: &InspectedMoment<'_>) -> Block {
     // Epochs of brokers and numbered metadata came after ZooKeeper.
-    let columns = if looked.cluster.generation().uses_zookeeper() { 3 } else { 5 };
+    let columns = if looked.cluster.kafka().uses_zookeeper() { 3 } else { 5 };
     let rows = looked.cluster.brokers().iter().map(|broker| {
         let number = |number: u32| Line::text(number.to_string());
         let offset = looked.cluster.metadata_offset();
@@ -93,7 +93,7 @@ fn of_brokers(looked: &InspectedMoment<'_>) -> Block {
 
 /// Partitions as the controller has them; one that takes no writes stands out.
 fn of_partitions(looked: &InspectedMoment<'_>, partitions: &[PartitionId]) -> Block {
-    let has_elr = looked.cluster.generation().has_elr();
+    let has_elr = looked.cluster.kafka().has_elr();
     let rows = partitions.iter().filter_map(|id| {
         let known = looked.cluster.registration(*id)?;
         let mut cells = vec![

@@ -57,7 +57,7 @@ impl Copy<'_> {
             ),
             beside("ISR".to_owned(), self.isr(), Line::text(self.looked.set(&self.known.isr))),
         ];
-        if looked.cluster.generation().has_elr() {
+        if looked.cluster.kafka().has_elr() {
             let image = self.home.image.partitions.get(usize::from(partition));
             let own = image.map_or(nothing(), |image| Line::text(self.looked.set(&image.elr)));
             rows.push(beside("ELR".to_owned(), own, Line::text(self.looked.set(&self.known.elr))));

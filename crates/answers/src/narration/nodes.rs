@@ -43,6 +43,7 @@ impl<'a> Step<'a> {
                 Category::Protocol
                 | Category::Divergence
                 | Category::Cleanup
+                | Category::Flush
                 | Category::SessionTimeout => {}
             }
         }

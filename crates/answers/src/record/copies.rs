@@ -92,7 +92,7 @@ fn state(
     if held.is_empty() {
         return Line::text(gone(subject, removal).say(lang));
     }
-    let on_disk = replica.log.recovery_point();
+    let on_disk = replica.log.on_disk();
     let is_down = subject.state.broker(broker).is_some_and(|known| !known.has_process());
     let is_whole = held.len() == subject.offsets(Offset(0)).len();
     let (disk, cache): (Vec<u32>, Vec<u32>) = held.iter().partition(|at| Offset(**at) < on_disk);

@@ -22,7 +22,7 @@ pub(super) fn of(
 ) -> Option<String> {
     match &event.fact {
         Fact::LeaderElected { partition, from, .. } => {
-            let with_elr = *from != ElectedFrom::AnyReplica || state.generation().has_elr();
+            let with_elr = *from != ElectedFrom::AnyReplica || state.kafka().has_elr();
             candidates(past, event, *partition, with_elr, locale)
         }
         Fact::WentOffline { partition, .. } => candidates(past, event, *partition, true, locale),
@@ -40,7 +40,7 @@ pub(super) fn of(
         Fact::Unknown { batch, .. } | Fact::WillRetry { batch, .. }
             if let Some(broker) = silent(past, event, *batch) =>
         {
-            let millis = state.config().timings.request_timeout;
+            let millis = past.before(event.id).request_timeout_of(*batch)?;
             Some(Detail::Silent { broker: broker.0, millis }.localize(locale))
         }
         Fact::Unknown { batch, error: ErrorCode::RequestTimedOut } => {
@@ -83,7 +83,7 @@ fn candidates(
     let is_alive = |id: &&BrokerId| matches!(after.standing(**id), BrokerStanding::Active(_));
     let alive: Vec<u8> = known.replicas.iter().filter(is_alive).map(|id| id.0).collect();
     let elr = ids(&known.elr);
-    let elr = (with_elr && before.generation().has_elr()).then_some(elr.as_slice());
+    let elr = (with_elr && before.kafka().has_elr()).then_some(elr.as_slice());
     let (replicas, isr) = (ids(&known.replicas), ids(&known.isr));
     Some(Detail::Candidates { replicas: &replicas, isr: &isr, elr, alive: &alive }.localize(locale))
 }
@@ -94,7 +94,7 @@ fn session(past: Past<'_>, event: &Event, state: &Cluster, locale: &Locale) -> O
     if matches!(cause, Some(Fact::ShutdownAccepted { .. })) {
         return None;
     }
-    let setting = if state.generation().uses_zookeeper() {
+    let setting = if state.kafka().uses_zookeeper() {
         "zookeeper.session.timeout.ms"
     } else {
         "broker.session.timeout.ms"

@@ -24,6 +24,7 @@ fn is_a_deed(fact: &Fact) -> bool {
             | Fact::ProducerCrashed
             | Fact::ProducerStarted
             | Fact::MaxInFlightSet { .. }
+            | Fact::ClientSet { .. }
             | Fact::TransactionBegun { .. }
             | Fact::LinkCut { .. }
             | Fact::LinkHealed { .. }

@@ -35,7 +35,10 @@ fn kafka(args: &ExploreArgs, scenario: Option<&Scenario>) -> Result<KafkaRequest
     set(&mut settings.replication_factor, args.topic.0.replication_factor());
     set(&mut settings.min_insync_replicas, args.topic.0.min_insync_replicas());
     set(&mut settings.unclean, args.topic.0.unclean());
-    set(&mut settings.acks, args.producer.0.acks());
+    set(
+        &mut settings.acks,
+        args.producer.0.acks().or(args.producer.0.client().map(|it| it.defaults().acks)),
+    );
     set(&mut settings.records, args.records);
     set(&mut settings.preloaded, args.preloaded);
     set(&mut settings.fetch_records, args.fetch_records);
@@ -84,7 +87,7 @@ fn copy_settings(scenario: &Scenario, settings: &mut Settings) {
     }
     let acks = scenario.script().iter().find_map(|statement| match &statement.action {
         Action::Command(Command::Produce(produce)) => Some(produce.acks),
-        Action::Command(Command::StartTraffic(traffic)) => Some(traffic.acks),
+        Action::Command(command) => command.traffic().map(|traffic| traffic.acks),
         _ => None,
     });
     set(&mut settings.acks, acks);

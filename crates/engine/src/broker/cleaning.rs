@@ -145,7 +145,7 @@ pub(super) fn check_batch_key(
     let ledger: &Ledger = turn.ledger;
     let is_marker = matches!(ledger.batch(batch).part, TransactionPart::Marker(..));
     check_key(policy, is_marker || ledger.key_of(ledger.batch(batch).first).is_some())
-        .map_err(|_| turn.generation().invalid_record_error())
+        .map_err(|_| turn.kafka().invalid_record_error())
 }
 
 /// A record as the cleaner sees it; `None` for gaps and for what belongs to transactions, which stays.

@@ -43,7 +43,7 @@ impl Broker {
             if let FollowPhase::Truncating { asked } = following.phase {
                 questions.push(EpochQuestion { partition, asked });
             } else if let Some(request) =
-                replica.fetch_request(self.epoch.unwrap_or_default(), turn.generation())
+                replica.fetch_request(self.epoch.unwrap_or_default(), turn.kafka())
             {
                 fetches.push((partition, request));
             }
@@ -62,7 +62,12 @@ impl Broker {
                 let EpochQuestion { partition, asked } = *question;
                 turn.fact(Fact::EpochAsked { partition, follower, leader, epoch: asked });
             }
-            Message::EpochEnds(questions)
+            if turn.kafka().fences_fetch() {
+                let with_epoch = |it: EpochQuestion| (it, self.leader_epoch(it.partition));
+                Message::FencedEpochEnds(questions.into_iter().map(with_epoch).collect())
+            } else {
+                Message::EpochEnds(questions)
+            }
         };
         turn.send(Node::Broker(leader), message);
         self.fetchers.insert(leader, Fetcher::Waiting);
@@ -108,12 +113,12 @@ impl Broker {
         (request, reply): (&FetchRequest, &FetchReply),
         turn: &mut Turn<'_>,
     ) {
-        let (broker, generation) = (self.id, turn.generation());
+        let (broker, kafka) = (self.id, turn.kafka());
         let Some(replica) = self.replica_mut(partition) else { return };
         if replica.following().is_none_or(|following| following.leader != Some(leader)) {
             return;
         }
-        match replica.accept_fetch(request, reply, generation) {
+        match replica.accept_fetch(request, reply, kafka) {
             FetchOutcome::Ignored => {}
             FetchOutcome::Cut(cut) => self.note_cut(partition, cut, turn),
             FetchOutcome::Refused(_, reaction) => {
@@ -126,6 +131,7 @@ impl Broker {
                 self.settle(partition, turn);
                 if from < to {
                     self.note_numbers(partition, (from, to), turn.ledger);
+                    self.flush_after_append(partition, turn);
                     turn.fact(Fact::Replicated { partition, broker, from, to });
                 }
                 let (from, to) = (accepted.high_watermark_before, accepted.high_watermark_after);
@@ -184,7 +190,7 @@ impl Broker {
     pub(super) fn note_cut(&mut self, partition: PartitionId, cut: Cut, turn: &mut Turn<'_>) {
         let (by, entries) = (RemovedBy::Cut(cut.rule), cut.entries.to_vec());
         self.remove(partition, by, (cut.from, cut.to, entries), turn);
-        self.rebuild_numbers(partition, None, turn.ledger);
+        self.rebuild_numbers(partition, false, turn.ledger);
     }
 
     pub(super) fn remove(
@@ -212,7 +218,7 @@ impl Broker {
                 continue;
             };
             let Some(replica) = self.replica_mut(partition) else { continue };
-            let cut = replica.accept_epoch_end(asked, answer, turn.generation());
+            let cut = replica.accept_epoch_end(asked, answer, turn.kafka());
             let settled = replica.following().is_some_and(|f| f.phase == FollowPhase::Fetching);
             if let Some(cut) = cut {
                 self.note_cut(partition, cut, turn);
@@ -240,7 +246,7 @@ impl Broker {
             match result {
                 Ok((start, end)) => {
                     let unclean = turn.zookeeper.controller.context(partition).unclean;
-                    if !follower::may_reset(&copy.log, end, unclean, turn.generation()) {
+                    if !follower::may_reset(&copy.log, end, unclean, turn.kafka()) {
                         let log_end = copy.log.end();
                         turn.fact(Fact::CutRefused { partition, broker, log_end, leader_end: end });
                         return self.end_process(Stop::Crash, turn);

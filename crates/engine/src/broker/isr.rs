@@ -26,7 +26,7 @@ impl Broker {
         follower: BrokerId,
         turn: &mut Turn<'_>,
     ) {
-        let at = (turn.now, turn.config);
+        let at = (turn.now, turn.config, turn.kafka());
         let joins = self.judge(partition, at, |copy, outlook| copy.may_join(follower, outlook));
         if joins == Some(true) {
             self.propose(partition, PendingIsr::Expand(follower), turn);
@@ -36,7 +36,8 @@ impl Broker {
     /// Proposes to remove the followers that are too far behind; a leader does so on a timer.
     pub(super) fn shrink_check(&mut self, turn: &mut Turn<'_>) {
         let behind = |id: &PartitionId| {
-            let behind = self.judge(*id, (turn.now, turn.config), Replica::out_of_sync)?;
+            let behind =
+                self.judge(*id, (turn.now, turn.config, turn.kafka()), Replica::out_of_sync)?;
             (!behind.is_empty()).then_some((*id, behind))
         };
         let led: Vec<(PartitionId, BrokerSet)> = self.replicas.keys().filter_map(behind).collect();
@@ -85,8 +86,8 @@ impl Broker {
             return;
         }
         requests.failed = None;
-        match turn.generation().isr_change() {
-            IsrChange::AlterPartition => {
+        match turn.kafka().isr_change() {
+            IsrChange::AlterPartition | IsrChange::ZooKeeperController => {
                 requests.sent = requests.waiting.len();
                 let epoch = self.epoch.unwrap_or_default();
                 let message = Message::AlterPartition(epoch, requests.waiting.clone());
@@ -132,7 +133,7 @@ impl Broker {
     }
 
     fn isr_request(&self, partition: PartitionId, turn: &Turn<'_>) -> Option<IsrRequest> {
-        let request = self.replica(partition)?.isr_request(self.epoch, turn.generation())?;
+        let request = self.replica(partition)?.isr_request(self.epoch, turn.kafka())?;
         Some(IsrRequest { partition, request })
     }
 

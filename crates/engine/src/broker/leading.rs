@@ -15,7 +15,7 @@ use crate::effects::BrokerTimer;
 use crate::event::Fact;
 use crate::ids::BatchId;
 use crate::ledger::Append;
-use crate::network::{EpochQuestion, FetchPart, Message};
+use crate::network::{EpochAnswer, EpochQuestion, FetchPart, Message};
 use crate::turn::{Turn, wall_clock};
 
 impl Broker {
@@ -70,7 +70,7 @@ impl Broker {
 
     fn admit(&self, partition: PartitionId, acks: Acks, turn: &Turn<'_>) -> Result<(), ErrorCode> {
         let replica = self.online_replica(partition, turn)?;
-        replica.admit_write(acks, self.min_insync(partition), turn.generation())
+        replica.admit_write(acks, self.min_insync(partition), turn.kafka())
     }
 
     fn recognized(
@@ -94,7 +94,7 @@ impl Broker {
         (record, count): (RecordId, u32),
         turn: &mut Turn<'_>,
     ) -> Append {
-        let (broker, generation) = (self.id, turn.generation());
+        let (broker, kafka) = (self.id, turn.kafka());
         let (first, epoch) = (Offset::ZERO, LeaderEpoch::default());
         let mut append = Append { broker, first, epoch, at: turn.now };
         let Some(replica) = self.replica_mut(partition) else { return append };
@@ -102,12 +102,13 @@ impl Broker {
         append.epoch = replica.leader_epoch.unwrap_or_default();
         for place in 0..count {
             // That the replica leads was checked by the admission.
-            let _ = replica.append(RecordId(record.0 + place), generation);
+            let _ = replica.append(RecordId(record.0 + place), kafka);
         }
         let end = replica.log.end();
         let Append { first, epoch, .. } = append;
         turn.fact(Fact::Appended { batch, partition, broker, first, end, epoch });
         self.note_numbers(partition, (first, end), turn.ledger);
+        self.flush_after_append(partition, turn);
         self.advance_high_watermark(partition, turn);
         append
     }
@@ -145,13 +146,13 @@ impl Broker {
         turn: &mut Turn<'_>,
     ) -> FetchReply {
         let (leader, follower) = (self.id, request.replica);
-        let (limit, generation) = (self.fetch_limit(partition, request, turn), turn.generation());
+        let (limit, kafka) = (self.fetch_limit(partition, request, turn), turn.kafka());
         let standing = self.image.standing(follower);
         let Some(replica) = self.replica_mut(partition) else {
             return FetchReply::Error(ErrorCode::NotLeaderOrFollower);
         };
         let TakenFetch { reply, noted, log_end } =
-            replica.take_fetch(request, limit, standing, generation);
+            replica.take_fetch(request, limit, standing, kafka);
         let Some(noted) = noted else {
             match reply {
                 FetchReply::Error(error) => {
@@ -177,27 +178,23 @@ impl Broker {
         reply
     }
 
-    /// A follower asks where epochs end (0.11 to 2.6).
-    pub(super) fn on_epoch_ends(
+    /// A follower asks where an epoch ends (0.11 to 2.7). From 2.1 on it sends its current leader epoch.
+    pub(super) fn answer_epoch_end(
         &self,
         follower: BrokerId,
-        questions: Vec<EpochQuestion>,
+        question: EpochQuestion,
+        current: Option<LeaderEpoch>,
         turn: &mut Turn<'_>,
-    ) {
-        let leader = self.id;
-        let mut answers = Vec::with_capacity(questions.len());
-        for question in questions {
-            let EpochQuestion { partition, asked } = question;
-            let result = match self.replica(partition) {
-                Some(replica) => replica.answer_epoch_end(asked, None, turn.generation()),
-                None => Err(ErrorCode::NotLeaderOrFollower),
-            };
-            if let Ok(answer) = result {
-                turn.fact(Fact::EpochAnswered { partition, follower, leader, asked, answer });
-            }
-            answers.push((question, result));
+    ) -> EpochAnswer {
+        let (leader, EpochQuestion { partition, asked }) = (self.id, question);
+        let result = match self.replica(partition) {
+            Some(replica) => replica.answer_epoch_end(asked, current, turn.kafka()),
+            None => Err(ErrorCode::NotLeaderOrFollower),
+        };
+        if let Ok(answer) = result {
+            turn.fact(Fact::EpochAnswered { partition, follower, leader, asked, answer });
         }
-        turn.send(Node::Broker(follower), Message::EpochEndsAnswer(answers));
+        (question, result)
     }
 
     /// A follower whose fetch was out of range asks for the bounds of the log.

@@ -1,11 +1,13 @@
 //! A broker that goes on without a failed log directory.
 
+use highwater_protocol::lifecycle::BrokerTimeout;
 use highwater_protocol::recovery::LogDir;
 use highwater_protocol::replica::{Replica, Role};
 use highwater_protocol::{ErrorCode, PartitionId};
 
 use super::state::Broker;
 use crate::command::Node;
+use crate::effects::BrokerTimer;
 use crate::network::Message;
 use crate::turn::Turn;
 
@@ -31,12 +33,19 @@ impl Broker {
             self.settled.remove(&partition);
             self.stop_leading(partition, turn);
         }
+        if turn.kafka().has_log_dir_report_timeout() {
+            let at = turn.now + turn.hosts.deployment.brokers.log_dir_failure_timeout;
+            self.remind(at, BrokerTimer::GiveUp(BrokerTimeout::LogDirReport), turn);
+        }
         self.report_offline_replicas(turn);
     }
 
     /// Kafka repeats this in every heartbeat. Here it is sent whenever the controller may not know.
     pub(super) fn report_offline_replicas(&self, turn: &mut Turn<'_>) {
-        if turn.hosts.deployment.log_dirs > 1 && self.is_up() {
+        if turn.hosts.deployment.log_dirs > 1
+            && self.is_up()
+            && turn.kafka().reports_log_dir_failure()
+        {
             turn.send(Node::Controller, Message::OfflineReplicas(self.offline_replicas(turn)));
         }
     }

@@ -8,7 +8,6 @@ use highwater_protocol::transactions::verify_partition;
 use highwater_protocol::{ErrorCode, Offset, PartitionId};
 
 use super::state::Broker;
-use crate::command::Stop;
 use crate::ids::BatchId;
 use crate::ledger::Ledger;
 use crate::transactions::TransactionPart;
@@ -20,7 +19,7 @@ pub(super) fn verify_transaction(batch: BatchId, turn: &Turn<'_>) -> Result<(), 
     let TransactionPart::Of(id) = batch.part else { return Ok(()) };
     let entry = turn.ledger.transactions().get(id);
     let is_added = entry.is_ongoing() && entry.transaction.partitions.contains(&batch.partition);
-    verify_partition(entry.is_fenced(), is_added, turn.generation())
+    verify_partition(entry.is_fenced(), is_added, turn.kafka())
 }
 
 impl Broker {
@@ -31,7 +30,7 @@ impl Broker {
         let batch = ledger.batch(batch);
         let TransactionPart::Of(id) = batch.part else { return false };
         // With `transaction.version=2` it responds with the retriable `CONCURRENT_TRANSACTIONS` until its markers are written.
-        if turn.generation().bumps_epoch_per_transaction()
+        if turn.kafka().bumps_epoch_per_transaction()
             && ledger.transactions().get(id).unacked_markers > 0
         {
             return false;
@@ -90,16 +89,16 @@ impl Broker {
         }
     }
 
-    /// Rebuilds what a copy remembers from its log, after a cut or when its process ended. In order, the memory is what
-    /// the snapshot of the shutdown keeps.
+    /// Rebuilds what a copy remembers from its log, after a cut or when its process ended. With the snapshot of a clean
+    /// shutdown, it is what that keeps.
     pub(super) fn rebuild_numbers(
         &mut self,
         partition: PartitionId,
-        ended: Option<Stop>,
+        has_snapshot: bool,
         ledger: &Ledger,
     ) {
         let Some(before) = self.producers.remove(&partition) else { return };
-        if ended == Some(Stop::Clean) {
+        if has_snapshot {
             self.producers.insert(partition, before.snapshot());
             return;
         }

@@ -6,8 +6,11 @@ use std::rc::Rc;
 
 use highwater_protocol::control::heartbeat::{HeartbeatWish, MetadataOffset};
 use highwater_protocol::control::{IncarnationId, RegisterBroker};
-use highwater_protocol::controller::BrokerHeartbeat;
+use highwater_protocol::controller::{BrokerHeartbeat, SHUTDOWN_RETRY_BACKOFF};
 use highwater_protocol::lag::{Millis, shrink_check_period};
+use highwater_protocol::lifecycle::{
+    BrokerTimeout, CONTROLLED_SHUTDOWN_TIMEOUT, registration_timeout,
+};
 use highwater_protocol::recovery::{
     self, DirClosed, DirLoading, LogDir, Shutdown, dir_after_shutdown,
 };
@@ -15,7 +18,7 @@ use highwater_protocol::{BrokerEpoch, ErrorCode, Offset, PartitionId};
 
 use super::state::{Broker, Process};
 use crate::command::{Node, Stop};
-use crate::effects::{BrokerTimer, Timer};
+use crate::effects::{BrokerTimer, Effects, Timer};
 use crate::event::{Fact, RemovedBy};
 use crate::network::Message;
 use crate::turn::Turn;
@@ -27,11 +30,35 @@ impl Broker {
         turn.effects.timer(at, Timer::Broker { id, incarnation, timer });
     }
 
+    fn give_up_at(&self, at: Millis, timeout: BrokerTimeout, turn: &mut Turn<'_>) {
+        self.remind(at, BrokerTimer::GiveUp(timeout), turn);
+    }
+
+    /// It does not wait for something any more.
+    pub(crate) fn cancel_timeout(&self, timeout: BrokerTimeout, effects: &mut Effects) {
+        let (id, incarnation) = (self.id, self.incarnation);
+        effects.cancel(Timer::Broker { id, incarnation, timer: BrokerTimer::GiveUp(timeout) });
+    }
+
     /// It is asked to stop in order: it asks the controller first.
     pub(crate) fn begin_shutdown(&mut self, turn: &mut Turn<'_>) {
         self.process = Process::ShuttingDown;
         turn.fact(Fact::ShutdownStarted { broker: self.id });
-        turn.send(Node::Controller, Message::Heartbeat(self.heartbeat()));
+        let is_sent = turn.send(Node::Controller, Message::Heartbeat(self.heartbeat()));
+        if turn.kafka().has_lifecycle_timeouts() {
+            self.give_up_at(
+                turn.now + CONTROLLED_SHUTDOWN_TIMEOUT,
+                BrokerTimeout::ControlledShutdown,
+                turn,
+            );
+            if !is_sent && turn.kafka().uses_zookeeper() {
+                self.remind(
+                    turn.now + SHUTDOWN_RETRY_BACKOFF,
+                    BrokerTimer::ShutdownRetry { attempts: 1 },
+                    turn,
+                );
+            }
+        }
     }
 
     /// What this broker has to say to the controller.
@@ -58,6 +85,16 @@ impl Broker {
             self.disk.log_dir = dir_after_shutdown(DirClosed::All, DirLoading::Finished, epoch);
         }
         self.close_log_dirs(turn);
+        if how != Stop::Crash {
+            self.forget_dirty_logs(turn);
+        }
+        for timeout in [
+            BrokerTimeout::Registration,
+            BrokerTimeout::ControlledShutdown,
+            BrokerTimeout::LogDirReport,
+        ] {
+            self.cancel_timeout(timeout, turn.effects);
+        }
         self.process = Process::Down(how);
         self.incarnation += 1;
         self.fetch_times.clear();
@@ -88,9 +125,11 @@ impl Broker {
             Stop::Clean => (Default::default(), Shutdown::Clean),
         };
         let to = replica.log.end();
-        replica.reload(checkpoint, ended, turn.generation());
+        replica.reload(checkpoint, ended, turn.kafka());
         replica.log.restore_epoch_checkpoint(epochs);
-        self.rebuild_numbers(partition, Some(how), turn.ledger);
+        // A snapshot keeps one batch of each producer. That is enough only if a broker appends one request at a time.
+        let has_snapshot = how == Stop::Clean && turn.kafka().reads_one_request_at_a_time();
+        self.rebuild_numbers(partition, has_snapshot, turn.ledger);
         if from != to {
             self.remove(partition, RemovedBy::PowerCut, (from, to, lost), turn);
         }
@@ -105,13 +144,23 @@ impl Broker {
         };
         for replica in self.replicas.values_mut() {
             let log = &mut Rc::make_mut(replica).log;
-            log.reload(log.high_watermark(), ended, turn.generation().assign_rule());
+            log.reload(log.high_watermark(), ended, turn.kafka().assign_rule());
         }
         self.process = Process::Starting;
         self.incarnation += 1;
         self.starts_again = false;
         turn.fact(Fact::Started { broker: self.id });
         self.remind(turn.now + turn.config.timings.boot, BrokerTimer::Register, turn);
+        let configured = turn.hosts.deployment.brokers.registration_timeout;
+        if let Some(timeout) =
+            registration_timeout(turn.kafka(), configured, turn.config.timings.session_timeout)
+        {
+            self.give_up_at(
+                turn.now + turn.config.timings.boot + timeout,
+                BrokerTimeout::Registration,
+                turn,
+            );
+        }
     }
 
     /// A new process asks to be registered.
@@ -143,6 +192,7 @@ impl Broker {
         match result {
             Ok(epoch) => {
                 self.process = Process::Running;
+                self.cancel_timeout(BrokerTimeout::Registration, turn.effects);
                 self.epoch = Some(epoch);
                 self.starts_fresh = true;
                 self.disk.log_dir = LogDir::Unmarked;
@@ -150,7 +200,7 @@ impl Broker {
                 self.report_offline_replicas(turn);
             }
             // The old session's registration stands in ZooKeeper.
-            Err(_) if turn.generation().uses_zookeeper() => self.end_process(Stop::Crash, turn),
+            Err(_) if turn.kafka().uses_zookeeper() => self.end_process(Stop::Crash, turn),
             Err(_) => self.register_again(turn),
         }
     }
@@ -161,6 +211,7 @@ impl Broker {
         let interval = turn.config.timings.high_watermark_checkpoint_interval;
         self.remind(turn.now + interval, BrokerTimer::Checkpoint, turn);
         self.remind_of_old_records(turn);
+        self.schedule_flush(turn);
     }
 
     pub(super) fn remind_of_shrink_check(&self, turn: &mut Turn<'_>) {

@@ -45,7 +45,7 @@ impl Broker {
         metadata: PartitionMetadata<'_>,
         turn: &mut Turn<'_>,
     ) {
-        let (id, generation) = (self.id, turn.generation());
+        let (id, kafka) = (self.id, turn.kafka());
         let is_stopping = self.process == Process::ShuttingDown;
         self.replicas.get_or_insert_with(partition, || Rc::new(Replica::new(id)));
         turn.hosts.place(id, partition);
@@ -64,7 +64,7 @@ impl Broker {
             }
             return;
         }
-        match replica.apply(metadata, generation) {
+        match replica.apply(metadata, kafka) {
             RoleChange::Stale | RoleChange::FollowerContinues => {}
             change @ RoleChange::LeaderOfNewEpoch { .. } => {
                 self.start_leading(partition, &change, turn);
@@ -83,7 +83,7 @@ impl Broker {
                 if let Some(cut) = cut {
                     self.note_cut(partition, cut, turn);
                 }
-                if self.replica(partition).is_some_and(|copy| copy.begins_settled(generation)) {
+                if self.replica(partition).is_some_and(|copy| copy.begins_settled(kafka)) {
                     self.settle(partition, turn);
                 }
             }

@@ -9,7 +9,7 @@ use highwater_protocol::lag::{FetchTimes, Millis};
 use highwater_protocol::producer_state::ProducerStates;
 use highwater_protocol::recovery::LogDir;
 use highwater_protocol::replica::Replica;
-use highwater_protocol::{BrokerEpoch, BrokerId, Offset, PartitionId};
+use highwater_protocol::{BrokerEpoch, BrokerId, LeaderEpoch, Offset, PartitionId};
 
 use crate::command::{Node, Stop};
 use crate::consumer::ConsumerRequest;
@@ -197,6 +197,11 @@ impl Broker {
     #[must_use]
     pub fn acting_leader(&self, partition: PartitionId) -> Option<&Replica> {
         self.replica(partition).filter(|copy| self.is_up() && copy.leadership().is_some())
+    }
+
+    /// The leader epoch that its copy of a partition knows.
+    pub(crate) fn leader_epoch(&self, partition: PartitionId) -> Option<LeaderEpoch> {
+        self.replica(partition)?.leader_epoch
     }
 
     /// Whether its copy of a partition leads.

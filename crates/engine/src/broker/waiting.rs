@@ -25,10 +25,10 @@ use crate::turn::Turn;
 impl Broker {
     /// Answers the waiting writes of a partition that are done.
     pub(super) fn complete_produce(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
-        let (min_insync, generation) = (self.min_insync(partition), turn.generation());
+        let (min_insync, kafka) = (self.min_insync(partition), turn.kafka());
         self.answer_delayed(turn, |broker, write| {
             let replica = broker.replica(partition).filter(|_| write.partition == partition)?;
-            replica.completion_of(write.required, min_insync, generation)
+            replica.completion_of(write.required, min_insync, kafka)
         });
     }
 
@@ -63,7 +63,7 @@ impl Broker {
         append: Option<Append>,
         turn: &mut Turn<'_>,
     ) {
-        let names = result.is_err_and(|error| client::names_leader(error, turn.generation()));
+        let names = result.is_err_and(|error| client::names_leader(error, turn.kafka()));
         let partition = turn.ledger.batch(batch).partition;
         let leader = self.image.partition(partition).filter(|_| names).and_then(|known| {
             let epoch = known.leader_epoch;
@@ -105,8 +105,7 @@ impl Broker {
         let reader = ReaderKind::Consumer(request.isolation);
         let ledger: &Ledger = turn.ledger;
         let last_stable = stable::last_stable(ledger, &replica.log);
-        let end_of =
-            |epoch| replica.answer_epoch_end(epoch, request.leader_epoch, turn.generation());
+        let end_of = |epoch| replica.answer_epoch_end(epoch, request.leader_epoch, turn.kafka());
         match request.asks {
             Asks::EpochEnd(epoch) => end_of(epoch).map(ConsumerAnswer::EpochEnd),
             Asks::RecordsIfValid(position, epoch)
@@ -135,7 +134,7 @@ impl Broker {
                 let version = RequestVersion::FiveOn;
                 let leader_epoch = request.leader_epoch;
                 let asked = ListOffset { reader, spot, leader_epoch, version };
-                let offset = replica.list_offset(&asked, last_stable, turn.generation())?;
+                let offset = replica.list_offset(&asked, last_stable, turn.kafka())?;
                 Ok(ConsumerAnswer::Offset(offset.unwrap_or_default()))
             }
         }
@@ -184,7 +183,7 @@ impl Broker {
         for (id, request) in &parked.requests {
             let limit = self.fetch_limit(*id, request, turn);
             let reply = match self.replica(*id) {
-                Some(replica) => replica.answer_fetch(request, limit, turn.generation()),
+                Some(replica) => replica.answer_fetch(request, limit, turn.kafka()),
                 None => FetchReply::Error(ErrorCode::NotLeaderOrFollower),
             };
             answers.push((*id, *request, reply));

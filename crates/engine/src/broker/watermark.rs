@@ -7,6 +7,7 @@ use highwater_protocol::leader::HighWatermarkRule;
 use highwater_protocol::leading::Outlook;
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerSet, Offset, PartitionId};
+use highwater_protocol::{Generation, KafkaVersion};
 
 use super::state::Broker;
 use crate::config::ClusterConfig;
@@ -21,19 +22,20 @@ impl Broker {
         partition: PartitionId,
         now: Millis,
         config: &ClusterConfig,
+        kafka: KafkaVersion,
     ) -> Option<HighWatermarkRule> {
-        let outsiders = self.judge(partition, (now, config), Replica::outsiders)?;
+        let outsiders = self.judge(partition, (now, config, kafka), Replica::outsiders)?;
         let replica = self.replica(partition)?;
         let (log_end, min_insync) = (replica.log.end(), self.min_insync(partition));
         let leadership = replica.leadership()?;
-        Some(leadership.high_watermark_rule(log_end, min_insync, outsiders, config.generation))
+        Some(leadership.high_watermark_rule(log_end, min_insync, outsiders, kafka))
     }
 
     /// Asks what a leader concludes about the followers of one partition at this moment.
     pub(super) fn judge<T>(
         &self,
         partition: PartitionId,
-        (now, config): (Millis, &ClusterConfig),
+        (now, config, kafka): (Millis, &ClusterConfig, KafkaVersion),
         ask: impl FnOnce(&Replica, &Outlook<'_>) -> T,
     ) -> Option<T> {
         let known = |follower| self.fetch_times.get(&(partition, follower)).copied();
@@ -42,19 +44,24 @@ impl Broker {
             times: &|follower| known(follower).unwrap_or_default(),
             now: wall_clock(now),
             lag_max: config.timings.replica_lag_time_max,
-            generation: config.generation,
+            // The released type takes a generation, which it asks for this one rule.
+            generation: if kafka.equal_end_is_caught_up() {
+                Generation::Kip320
+            } else {
+                Generation::Kip279
+            },
         };
         Some(ask(self.replica(partition)?, &outlook))
     }
 
     /// Looks at a high watermark and does what follows from a move.
     pub(super) fn advance_high_watermark(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
-        let generation = turn.generation();
-        let outsiders = self.judge(partition, (turn.now, turn.config), Replica::outsiders);
+        let kafka = turn.kafka();
+        let outsiders = self.judge(partition, (turn.now, turn.config, kafka), Replica::outsiders);
         let min_insync = self.min_insync(partition);
         let Some(replica) = self.replica_mut(partition) else { return };
         let Some(step) =
-            replica.advance_high_watermark(min_insync, outsiders.unwrap_or_default(), generation)
+            replica.advance_high_watermark(min_insync, outsiders.unwrap_or_default(), kafka)
         else {
             return;
         };

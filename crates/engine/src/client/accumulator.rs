@@ -2,6 +2,7 @@
 
 use std::collections::VecDeque;
 
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::producer_state::NumberedBatch;
@@ -18,6 +19,7 @@ pub(super) struct ProducerInstance {
     pub(super) acks: Acks,
     pub(super) is_idempotent: bool,
     pub(super) is_traffic: bool,
+    pub(super) client: Option<ClientLibrary>,
     pub(super) transaction: Option<TransactionId>,
     /// The broker that it assumes to be the leader, if the write names one.
     pub(super) at: Option<BrokerId>,

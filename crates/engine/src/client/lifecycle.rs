@@ -1,6 +1,7 @@
 //! What the application does to its producer besides writing: it starts, configures, aborts and crashes.
 
 use highwater_protocol::ErrorCode;
+use highwater_protocol::client_library::ClientLibrary;
 
 use super::metadata::ClientMetadata;
 use super::producer::Producer;
@@ -11,8 +12,8 @@ use crate::transactions::TransactionPart;
 use crate::turn::Turn;
 
 impl Producer {
-    pub(crate) fn new(metadata: ClientMetadata) -> Producer {
-        Producer { metadata, ..Producer::default() }
+    pub(crate) fn new(metadata: ClientMetadata, client: Option<ClientLibrary>) -> Producer {
+        Producer { metadata, client, ..Producer::default() }
     }
 
     /// Whether its process is running.

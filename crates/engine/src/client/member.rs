@@ -117,6 +117,8 @@ pub struct GroupConsumer {
     last_assignment: (Vec<PartitionId>, u32),
     /// The index of its group.
     pub(crate) group: usize,
+    /// `max.poll.records`
+    pub(crate) poll_limit: u32,
     config: GroupConfig,
     pub(crate) application: ApplicationSettings,
     /// Whether it has paused because its queue was full.
@@ -156,6 +158,7 @@ impl GroupConsumer {
             last_assignment: (Vec::new(), 0),
             config,
             group: 0,
+            poll_limit: POLL_RECORDS_MAX,
             application: ApplicationSettings::default(),
             is_backlogged: false,
             drain_deadline: None,
@@ -181,6 +184,11 @@ impl GroupConsumer {
             self.reading
                 .insert(*id, ReadPartition { position, committed, ..ReadPartition::default() });
         }
+    }
+
+    /// Begins as a running consumer that its group has not admitted.
+    pub(crate) fn seat_without_group(&mut self) {
+        (self.is_up, self.must_join) = (true, true);
     }
 
     /// Each record takes so much longer from now on, the one in hand as well.
@@ -211,7 +219,7 @@ impl GroupConsumer {
             // Its heartbeats end; a static member of the classic protocol says nothing.
             self.generation = None;
             self.must_join = true;
-            let leaves = group.says_goodbye(turn.generation());
+            let leaves = group.says_goodbye(turn.kafka());
             self.wish = leaves.then_some(GroupWish::Leave(MemberGone::PolledTooLate));
         }
         self.set_alarm(turn);
@@ -285,10 +293,14 @@ impl GroupConsumer {
     /// Hands over what has arrived, as much as there is room for.
     fn take_records(&mut self, group: &GroupConfig, turn: &mut Turn<'_>) -> bool {
         let member = self.id.consumer;
-        let most = group.queue.map_or(POLL_RECORDS_MAX, |most| most.min(POLL_RECORDS_MAX));
+        let most = group.queue.map_or(self.poll_limit, |most| most.min(POLL_RECORDS_MAX));
+        let mut left = self.poll_limit as usize;
         let mut got = false;
         for (id, reading) in self.reading.iter_mut().filter(|(_, reading)| !reading.is_paused) {
-            let room = (most as usize).saturating_sub(self.work.len()).min(reading.buffered.len());
+            let room = (most as usize)
+                .saturating_sub(self.work.len())
+                .min(reading.buffered.len())
+                .min(left);
             let Some(from) = reading.position.filter(|_| 0 < room) else { continue };
             for (place, Entry { record, epoch }) in (0..).zip(reading.buffered.drain(..room)) {
                 reading.validation.epoch = Some(epoch);
@@ -310,7 +322,7 @@ impl GroupConsumer {
             }
             let to = from.plus(room as u32);
             reading.position = Some(to);
-            got = true;
+            (got, left) = (true, left - room);
             turn.fact(Fact::Polled { member, partition: *id, from, to });
         }
         got

@@ -6,7 +6,7 @@
 
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::client_backoff;
-use highwater_protocol::{BrokerId, BrokerSet, Generation, PartitionId, client};
+use highwater_protocol::{BrokerId, BrokerSet, KafkaVersion, PartitionId, client};
 
 use crate::command::Node;
 use crate::effects::ClientTimer;
@@ -57,14 +57,9 @@ impl ClientMetadata {
     }
 
     /// Takes news of a partition, unless they are older than what is known. Says whether the leader changed.
-    pub(super) fn take(
-        &mut self,
-        id: PartitionId,
-        news: KnownLeader,
-        generation: Generation,
-    ) -> bool {
+    pub(super) fn take(&mut self, id: PartitionId, news: KnownLeader, kafka: KafkaVersion) -> bool {
         let known = self.leader(id);
-        if !client::takes_leader_news(known.map(|known| known.epoch), news.epoch, generation) {
+        if !client::takes_leader_news(known.map(|known| known.epoch), news.epoch, kafka) {
             return false;
         }
         self.leaders.insert(id, news);
@@ -113,7 +108,7 @@ impl ClientMetadata {
         }
         self.refresh = Refresh::Due;
         let retry_backoff = turn.config.timings.retry_backoff;
-        let pause = client_backoff(retry_backoff, self.fruitless, turn.generation());
+        let pause = client_backoff(retry_backoff, self.fruitless, turn.kafka());
         let when = self.ended.map_or(turn.now, |ended| ended + pause).max(turn.now);
         if when == turn.now {
             self.ask(waits, turn);
@@ -174,9 +169,9 @@ impl ClientMetadata {
     ) -> Vec<(PartitionId, KnownLeader)> {
         self.refresh = Refresh::Idle;
         self.ended = Some(turn.now);
-        let generation = turn.generation();
+        let kafka = turn.kafka();
         let news: Vec<_> =
-            leaders(image).filter(|(id, leader)| self.take(*id, *leader, generation)).collect();
+            leaders(image).filter(|(id, leader)| self.take(*id, *leader, kafka)).collect();
         self.fruitless = if news.is_empty() { self.fruitless + 1 } else { 0 };
         news
     }

@@ -9,6 +9,8 @@ use crate::idempotence::Idempotence;
 pub struct Numbering {
     /// Whether it gives any.
     pub idempotence: Idempotence,
+    /// Whether that was set. Otherwise traffic and client libraries have their own defaults.
+    is_set: bool,
     allocated: u32,
 }
 
@@ -16,6 +18,15 @@ pub struct Numbering {
 const FIRST_ID: u32 = 100_000;
 
 impl Numbering {
+    pub(crate) fn set(&mut self, idempotence: Idempotence) {
+        (self.idempotence, self.is_set) = (idempotence, true);
+    }
+
+    /// `enable.idempotence`, if it was set.
+    pub(super) fn setting(&self) -> Option<bool> {
+        self.is_set.then_some(self.idempotence == Idempotence::On)
+    }
+
     /// An id that no broker has seen.
     pub(super) fn allocate_id(&mut self) -> ProducerId {
         self.allocated += 1;

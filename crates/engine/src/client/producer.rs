@@ -2,11 +2,12 @@
 //!
 //! What it was told goes to the ledger; whether it was true is not asked here.
 
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::partitioner::partition_of_key;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::transactions::aborted_at;
-use highwater_protocol::{BrokerId, ErrorCode, PartitionId};
+use highwater_protocol::{BrokerId, ErrorCode, PartitionId, sender};
 
 use super::accumulator::{Accumulator, ProducerInstance};
 use super::metadata::ClientMetadata;
@@ -14,7 +15,6 @@ use super::numbering::Numbering;
 use crate::command::{Node, Produce};
 use crate::effects::ClientTimer;
 use crate::event::Fact;
-use crate::idempotence::Idempotence;
 use crate::ids::{BatchId, TransactionId};
 use crate::image::{KnownLeader, MetadataImage};
 use crate::network::Message;
@@ -49,7 +49,7 @@ impl PendingProduce {
         retries_left: u32,
         at: Option<BrokerId>,
         now: Millis,
-        deadline: Millis,
+        deadline: Option<Millis>,
     ) -> Self {
         PendingProduce {
             attempt: 0,
@@ -58,7 +58,7 @@ impl PendingProduce {
             to: None,
             not_before: now,
             hindered_by: None,
-            deadline,
+            deadline: deadline.unwrap_or(Millis::MAX),
             may_exist: false,
         }
     }
@@ -85,6 +85,8 @@ pub struct Producer {
     pub(crate) traffic: Rare<TrafficState>,
     pub(super) accumulator: Accumulator,
     pub(super) is_down: bool,
+    /// The library whose defaults apply.
+    pub(crate) client: Option<ClientLibrary>,
 }
 
 /// How many batches wait for a broker, or at all.
@@ -105,21 +107,25 @@ impl Producer {
         if let Some(key) = key {
             turn.ledger.keys.0.insert(id, key.clone());
         }
-        let deadline = turn.now + turn.config.timings.delivery_timeout;
         let transaction =
             wish.transaction.as_ref().map(|name| turn.ledger.transactions.find_or_begin(name));
+        let by_default = self.client.is_some_and(|client| client.defaults().is_idempotent)
+            && wish.retries > 0
+            && sender::is_idempotent_by_default(wish.acks, turn.kafka());
         let is_idempotent = transaction.is_some()
-            || self.numbering.idempotence == Idempotence::On && wish.acks == Acks::All;
+            || self.numbering.setting().unwrap_or(by_default) && wish.acks == Acks::All;
         let instance = ProducerInstance {
             acks: wish.acks,
             is_idempotent,
             is_traffic: false,
+            client: self.client,
             transaction,
             // A transaction has one producer id, so its batches share one run of sequence numbers.
             at: wish.at.filter(|_| transaction.is_none()),
         };
         let queue = self.accumulator.queue_for(instance, partition, &mut self.numbering);
         self.accumulator.queues[queue].queued.push_back(id);
+        let deadline = instance.delivery_timeout(turn).map(|timeout| turn.now + timeout);
         self.pending.insert(id, PendingProduce::new(wish.retries, wish.at, turn.now, deadline));
         if let Some(transaction) = transaction
             && let Err(error) = join_transaction(id, transaction, turn)
@@ -130,7 +136,25 @@ impl Producer {
         if self.accumulator.queues[queue].is_blocked {
             self.drain_queue(queue, turn);
         }
-        turn.remind(deadline, ClientTimer::DeliveryTimeout(id));
+        if let Some(deadline) = deadline {
+            turn.remind(deadline, ClientTimer::DeliveryTimeout(id));
+        }
+    }
+
+    /// Whether it waits for the response to an attempt of a batch.
+    pub(crate) fn awaits(&self, (batch, attempt): (BatchId, u32)) -> bool {
+        self.pending.get(&batch).is_some_and(|it| it.attempt == attempt && it.to.is_some())
+    }
+
+    /// Whether two attempts are in flight on one connection, in different requests. The broker got `first` first.
+    pub(crate) fn precedes(&self, first: (BatchId, u32), second: (BatchId, u32)) -> bool {
+        let sent = |attempt: (BatchId, u32)| {
+            let queue = &self.accumulator.queues[self.accumulator.queue_of(attempt.0)?];
+            Some((queue.instance, queue.sent(attempt.0)?.request)).filter(|_| self.awaits(attempt))
+        };
+        sent(first).zip(sent(second)).is_some_and(|((one, first), (other, second))| {
+            one == other && first.to == second.to && first != second
+        })
     }
 
     /// Where a key's records go, of the topic's partitions that the producer has heard of.
@@ -244,9 +268,9 @@ fn join_transaction(
 ) -> Result<(), ErrorCode> {
     turn.ledger.batch_mut(batch).part = TransactionPart::Of(id);
     let partition = turn.ledger.batch(batch).partition;
-    let generation = turn.generation();
-    if turn.ledger.transactions.add_partition(id, partition, generation)? {
-        let when = aborted_at(turn.now, turn.config.timings.transaction_timeout, generation);
+    let kafka = turn.kafka();
+    if turn.ledger.transactions.add_partition(id, partition, kafka)? {
+        let when = aborted_at(turn.now, turn.config.timings.transaction_timeout, kafka);
         turn.remind(when, ClientTimer::TransactionTimeout(id));
     }
     Ok(())

@@ -82,7 +82,7 @@ impl ConsumerClient {
             None => self.validation.0.request(
                 consumer.asks(),
                 known.map(|known| known.epoch),
-                turn.generation(),
+                turn.kafka(),
             ),
         };
         let leader =
@@ -99,9 +99,7 @@ impl ConsumerClient {
         let request = ConsumerRequest {
             partition: consumer.partition,
             isolation: consumer.isolation,
-            leader_epoch: known
-                .map(|known| known.epoch)
-                .filter(|_| turn.generation().fences_fetch()),
+            leader_epoch: known.map(|known| known.epoch).filter(|_| turn.kafka().fences_fetch()),
             asks,
             member: Default::default(),
         };

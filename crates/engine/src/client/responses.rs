@@ -1,7 +1,7 @@
 //! How an attempt ends: the batch is acknowledged, returns to its queue, or fails permanently.
 
 use highwater_protocol::ErrorCode;
-use highwater_protocol::produce::{self, Acks, Reaction, client_backoff};
+use highwater_protocol::produce::{self, Acks, Reaction};
 use highwater_protocol::sender::{self, BatchFailure, OutOfOrder};
 
 use super::producer::{LeftOpen, Producer};
@@ -35,14 +35,14 @@ impl Producer {
         let Err(error) = result else { return self.complete(queue, batch, append, turn) };
         let partition = turn.ledger.batch(batch).partition;
         if let Some(named @ KnownLeader { leader, epoch }) = named
-            && self.metadata.take(partition, named, turn.generation())
+            && self.metadata.take(partition, named, turn.kafka())
         {
             turn.fact(Fact::LeaderLearned { client: Node::Producer, partition, leader, epoch });
         }
         let trace = if append.is_some() { LeftOpen::Possible } else { LeftOpen::None };
         self.attempt_failed(batch, error, trace, turn);
         if named.is_some_and(|named| {
-            sender::skips_backoff(sent.leader_epoch, named.epoch, turn.generation())
+            sender::skips_backoff(sent.leader_epoch, named.epoch, turn.kafka())
         }) && let Some(pending) = self.pending.get_mut(&batch)
         {
             pending.not_before = turn.now;
@@ -103,10 +103,8 @@ impl Producer {
             queue.bump_epoch(turn.ledger);
         }
         queue.reenqueue(batch);
-        let backoff = turn.config.timings.retry_backoff;
         pending.retries_left -= 1;
-        pending.not_before =
-            turn.now + client_backoff(backoff, pending.attempt - 1, turn.generation());
+        pending.not_before = turn.now + queue.instance.backoff(pending.attempt - 1, turn);
         turn.fact(Fact::WillRetry { batch, error });
         turn.remind(pending.not_before, ClientTimer::Again);
     }

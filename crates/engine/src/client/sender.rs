@@ -4,7 +4,7 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::accumulator::SentBatch;
-use super::producer::Producer;
+use super::producer::{LeftOpen, Producer};
 use crate::command::Node;
 use crate::effects::ClientTimer;
 use crate::event::Fact;
@@ -58,13 +58,13 @@ impl Producer {
         self.accumulator.queues[queue].is_blocked = false;
     }
 
-    /// Sends a queued batch if it can, and returns whether it did. Waiting does not count as an attempt.
+    /// Sends a queued batch if it can, and returns whether it did. Only some libraries count waiting as an attempt.
     pub(super) fn try_send(&mut self, queue: usize, batch: BatchId, turn: &mut Turn<'_>) -> bool {
         let known = self.metadata.leader(self.accumulator.queues[queue].partition);
         let to = match self.destination(batch, known.and_then(|known| known.leader), turn) {
             Ok(to) => to,
             Err(error) => {
-                self.hindered(batch, error, turn);
+                self.hindered(queue, batch, error, turn);
                 return false;
             }
         };
@@ -92,7 +92,8 @@ impl Producer {
             // No response will come, so a sent record counts as written.
             self.complete(queue, batch, None, turn);
         } else {
-            let when = turn.now + turn.config.timings.request_timeout;
+            let when = turn.now
+                + state.instance.request_timeout(&turn.config.timings, &turn.hosts.deployment);
             turn.remind(when, ClientTimer::RequestTimeout { batch, attempt });
         }
         true
@@ -122,9 +123,13 @@ impl Producer {
     }
 
     /// A batch can't even be sent. It waits for other metadata.
-    fn hindered(&mut self, batch: BatchId, error: ErrorCode, turn: &mut Turn<'_>) {
+    fn hindered(&mut self, queue: usize, batch: BatchId, error: ErrorCode, turn: &mut Turn<'_>) {
         let Some(pending) = self.pending.get_mut(&batch) else { return };
         pending.at = None;
+        if self.accumulator.queues[queue].instance.counts_failed_connections() {
+            pending.attempt += 1;
+            return self.attempt_failed(batch, error, LeftOpen::None, turn);
+        }
         if pending.hindered_by.replace(error) != Some(error) {
             turn.fact(Fact::WillRetry { batch, error });
         }

@@ -23,7 +23,7 @@ impl Producer {
             _ => queue.in_flight.len(),
         };
         let responds = turn.reaches(to) && !sender::stall_closes_connection(depth);
-        let TimedOut::WithConnection(error) = client::timed_out(responds, turn.generation()) else {
+        let TimedOut::WithConnection(error) = client::timed_out(responds, turn.kafka()) else {
             // The answer of a broker that works: it says nothing of who leads, and nothing is asked.
             return self.attempt_failed(
                 batch,

@@ -1,6 +1,7 @@
 //! Writes steady traffic. Records collect in a batch while nothing can be sent, and batches are retried until
-//! `delivery.timeout.ms`.
+//! `delivery.timeout.ms` or their limit of retries.
 
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::group::METADATA_MAX_AGE;
 use highwater_protocol::{PartitionId, sender};
 
@@ -13,10 +14,15 @@ use crate::turn::Turn;
 
 impl Producer {
     /// Starts the traffic to a partition, or changes its rate.
-    pub(crate) fn start_traffic(&mut self, settings: Traffic, turn: &mut Turn<'_>) {
+    pub(crate) fn start_traffic(
+        &mut self,
+        settings: Traffic,
+        retries: Option<u32>,
+        turn: &mut Turn<'_>,
+    ) {
         let streams = &mut self.traffic.0.streams;
         let stream = streams.get_or_insert_with(settings.partition, || Stream::new(settings));
-        stream.settings = settings;
+        (stream.settings, stream.client, stream.retries) = (settings, self.client, retries);
         (stream.is_running, stream.started_at, stream.written) = (true, turn.now, 0);
         self.write_next(settings.partition, turn);
         self.drain(turn);
@@ -68,16 +74,31 @@ impl Producer {
         let name = format!("{NAME_PREFIX}{}{more}", traffic.records + 1);
         let batch = turn.ledger.open(name.into(), count, partition, acks);
         turn.ledger.send_times.0.insert(batch, (stream.buffered_since, stream.written_at));
-        let is_idempotent = sender::is_idempotent_by_default(acks, turn.generation());
-        let instance =
-            ProducerInstance { acks, is_idempotent, is_traffic: true, transaction: None, at: None };
+        let (client, defaults) =
+            (stream.client, stream.client.unwrap_or(ClientLibrary::Java).defaults());
+        let retries = stream.retries.or(defaults.retries).unwrap_or(u32::MAX);
+        let is_idempotent =
+            self.numbering.setting().unwrap_or(defaults.is_idempotent && retries > 0)
+                && sender::is_idempotent_by_default(acks, turn.kafka());
+        let instance = ProducerInstance {
+            acks,
+            is_idempotent,
+            is_traffic: true,
+            client,
+            transaction: None,
+            at: None,
+        };
         let queue = self.accumulator.queue_for(instance, partition, &mut self.numbering);
         traffic.batches += 1;
         traffic.records += count;
         self.accumulator.queues[queue].queued.push_back(batch);
-        let deadline = turn.now.max(stream.buffered_since + turn.config.timings.delivery_timeout);
-        self.pending.insert(batch, PendingProduce::new(u32::MAX, None, turn.now, deadline));
-        turn.remind(deadline, ClientTimer::DeliveryTimeout(batch));
+        let deadline = instance
+            .delivery_timeout(turn)
+            .map(|timeout| turn.now.max(stream.buffered_since + timeout));
+        self.pending.insert(batch, PendingProduce::new(retries, None, turn.now, deadline));
+        if let Some(deadline) = deadline {
+            turn.remind(deadline, ClientTimer::DeliveryTimeout(batch));
+        }
         Some(queue)
     }
 

@@ -148,13 +148,14 @@ impl Cluster {
 
     fn start_group(&mut self, name: &Rc<str>, members: &[u8], config: GroupConfig) {
         let offsets = self.group_at(0).config().offsets;
-        let config = GroupConfig { offsets, ..config.in_release(self.generation()) };
+        let config = GroupConfig { offsets, ..self.supported(config) };
         let which = self.add_group(Some(Rc::clone(name)), config);
         self.effects.fact(Fact::GroupAdded { group: Rc::clone(name) });
         for id in members {
             let member = &mut self.group.0.members[usize::from(id - 1)];
             *member = GroupConsumer::new(*id, config, self.controller.controller.image());
             member.group = which;
+            member.poll_limit = self.hosts.deployment.poll_limit(&Some(Rc::clone(name)));
             self.ledger.outside.0.memberships.insert(*id, which);
             self.at_member(*id, GroupConsumer::start);
         }

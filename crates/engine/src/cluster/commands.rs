@@ -32,6 +32,7 @@ impl Cluster {
         let handling = &mut Handling::of(None, out);
         self.carry_out(command, handling);
         self.settle(handling);
+        self.read_requests(out);
         self.check_unappended(out);
         Ok(())
     }
@@ -43,6 +44,12 @@ impl Cluster {
     pub fn check(&self, command: &Command) -> Result<(), Refusal> {
         if let Some(command) = self.for_combined_node(command) {
             return self.check(&command);
+        }
+        // A generation falls back on what it has instead.
+        if self.kafka.release().is_some()
+            && command.required_rule().is_some_and(|rule| !self.kafka.has(rule))
+        {
+            return Err(Refusal::Unsupported(self.kafka));
         }
         match command {
             Command::SetMinInsyncReplicas(..)
@@ -58,7 +65,10 @@ impl Cluster {
             {
                 Err(Refusal::NoActiveController)
             }
-            Command::Produce(_) | Command::StartTraffic(_) | Command::EndTransaction(..)
+            Command::Produce(_)
+            | Command::StartTraffic(_)
+            | Command::StartTrafficWithRetries(..)
+            | Command::EndTransaction(..)
                 if !self.producer.is_up() =>
             {
                 Err(Refusal::Producer(ProducerRefusal::NotRunning))
@@ -66,9 +76,7 @@ impl Cluster {
             Command::Producer(command) => self.check_producer_command(command),
             Command::Produce(wish) => self.check_produce(wish),
             Command::Host(id, action) => self.check_host(*id, *action),
-            Command::SetRecoveryStrategy(..) if !self.generation().has_elr() => {
-                Err(Refusal::NeedsElr)
-            }
+            Command::SetRecoveryStrategy(..) if !self.kafka().has_elr() => Err(Refusal::NeedsElr),
             Command::Consume(partition, _, _)
             | Command::ConsumeInRack(partition, ..)
             | Command::SetRecoveryStrategy(partition, _)
@@ -101,10 +109,14 @@ impl Cluster {
                 self.controller_of(*id).map_or(Ok(()), |id| self.check_empty_voter(id))
             }
             Command::SetIdempotence(_) | Command::StopTraffic => Ok(()),
-            Command::StartTraffic(traffic) if !(1..=RATE_MAX).contains(&traffic.rate) => {
+            Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _)
+                if !(1..=RATE_MAX).contains(&traffic.rate) =>
+            {
                 Err(Refusal::BadRate(RATE_MAX))
             }
-            Command::StartTraffic(traffic) => self.check_partition(traffic.partition),
+            Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _) => {
+                self.check_partition(traffic.partition)
+            }
             Command::StopController(id, _) => self.check_voter(*id, true),
             Command::StartController(id) => self.check_voter(*id, false),
             Command::ChangeVoters(id, _) => self.check_voter(*id, None),
@@ -147,7 +159,7 @@ impl Cluster {
 
     fn check_unregister(&self, id: BrokerId) -> Result<(), Refusal> {
         let broker = self.broker(id).ok_or(Refusal::NoSuchBroker(id))?;
-        if self.generation().uses_zookeeper() {
+        if self.kafka().uses_zookeeper() {
             Err(Refusal::NoUnregistering)
         } else if broker.has_process() {
             Err(Refusal::StillRunning(id))
@@ -229,6 +241,9 @@ impl Cluster {
         match command {
             Command::Produce(wish) if self.is_gated(wish) => self.hold(wish),
             Command::Produce(wish) => {
+                if wish.transaction.is_some() {
+                    self.check_transaction_log();
+                }
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.produce(wish, &mut turn);
             }
@@ -239,8 +254,7 @@ impl Cluster {
             Command::EndTransaction(name, end) => self.request_end(name, *end),
             Command::Producer(command) => self.run_producer_command(command),
             Command::ConsumeInRack(partition, from, isolation, rack) => {
-                self.hosts.client_rack =
-                    self.generation().fetches_from_followers().then_some(*rack);
+                self.hosts.client_rack = self.kafka().fetches_from_followers().then_some(*rack);
                 self.consume(*partition, *from, *isolation);
             }
             Command::Host(id, action) => self.act_on_host(*id, *action, handling),
@@ -249,11 +263,15 @@ impl Cluster {
             }
             Command::StartTraffic(traffic) => {
                 let (mut turn, nodes) = self.turn(Node::Producer);
-                nodes.producer.start_traffic(*traffic, &mut turn);
+                nodes.producer.start_traffic(*traffic, None, &mut turn);
+            }
+            Command::StartTrafficWithRetries(traffic, retries) => {
+                let (mut turn, nodes) = self.turn(Node::Producer);
+                nodes.producer.start_traffic(*traffic, Some(*retries), &mut turn);
             }
             Command::StopTraffic => self.producer.stop_traffic(),
             Command::SetIdempotence(value) => {
-                self.producer.numbering.idempotence = *value;
+                self.producer.numbering.set(*value);
                 self.effects.fact(Fact::IdempotenceSet { value: *value });
             }
             Command::Stop(id, how) => self.stop(*id, *how, Afterwards::StayDown, handling),
@@ -329,6 +347,7 @@ impl Cluster {
     fn administer(&mut self, command: &Command) {
         let config = &*Rc::clone(&self.config);
         let refresh = (self.now / METADATA_MAX_AGE + 1) * METADATA_MAX_AGE;
+        let elects_at_once = self.kafka.elects_when_unclean_is_enabled();
         let (controller, effects) = self.control();
         let topic = |id| config.partition(id).map(|(topic, _)| topic.name.clone());
         match command {
@@ -343,6 +362,9 @@ impl Cluster {
                 let set = |topic| Fact::UncleanElectionSet { topic, value };
                 topic(*id).into_iter().for_each(|topic| effects.fact(set(topic)));
                 controller.configure(*id, TopicConfigValue::UncleanElection(value), effects);
+                if elects_at_once {
+                    controller.elect_unclean_leaders(effects);
+                }
             }
             Command::Elect(id, wish) => controller.elect(config, *id, *wish, effects),
             Command::Reassign(id, target) => {

@@ -49,7 +49,7 @@ impl Cluster {
             return;
         }
         self.hosts.offline.insert((broker, dir));
-        if log_dirs::halts(dir, self.hosts.online_dirs(broker).count(), self.generation()) {
+        if log_dirs::halts(dir, self.hosts.online_dirs(broker).count(), self.kafka()) {
             self.effects.fact(Fact::HaltedByLogDir { broker, dir });
             self.end_process(broker, Stop::Crash, handling);
         } else {

@@ -20,9 +20,20 @@ impl Cluster {
             if let Some(waiting) = self.backlog.get_mut(&id) {
                 return waiting.messages.push(under_way);
             }
-            if !self.hosts.faults.is_empty() {
-                self.write_records(id, &under_way.message, handling);
+            if self.must_wait(&under_way) {
+                return self.unread.push(under_way);
             }
+        }
+        self.hand_over(under_way, handling);
+    }
+
+    /// The receiver handles a message.
+    #[inline]
+    pub(super) fn hand_over(&mut self, under_way: InFlight, handling: &mut Handling<'_>) {
+        if let Node::Broker(id) = under_way.to
+            && !self.hosts.faults.is_empty()
+        {
+            self.write_records(id, &under_way.message, handling);
         }
         let InFlight { from, to, message, .. } = under_way;
         match (from, to) {
@@ -116,7 +127,7 @@ impl Cluster {
             }
             _ => false,
         };
-        self.generation().uses_zookeeper()
+        self.kafka().uses_zookeeper()
             && image.brokers.get(id).is_some_and(|known| !known.fenced)
             && !self.network.undelivered().any(is_newest)
     }
@@ -126,7 +137,7 @@ impl Cluster {
         let process = self.broker(id).map(|broker| IncarnationId(broker.incarnation));
         let registration = self.controller.controller.image().brokers.get(id);
         // A restart that ZooKeeper's controller does not notice leaves the registration as it was.
-        !self.generation().uses_zookeeper()
+        !self.kafka().uses_zookeeper()
             && registration.is_some_and(|it| it.epoch != epoch || Some(it.incarnation) != process)
     }
 
@@ -149,7 +160,7 @@ impl Cluster {
     fn deliver_to_controller(&mut self, from: BrokerId, message: Message) {
         self.hear_everybody();
         let session = self.session_clock();
-        let (beats, generation) = (self.beats(from), self.generation());
+        let (beats, kafka) = (self.beats(from), self.kafka());
         let (controller, effects) = self.control();
         match message {
             Message::AlterPartition(epoch, requests) => {
@@ -159,10 +170,9 @@ impl Cluster {
                 let records = controller.controller.report_offline_replicas(from, &partitions);
                 controller.write(records, IsrChangedBy::Controller, effects);
                 effects.publish();
+                self.acknowledge_log_dir_report(from);
             }
-            Message::Register(request) => {
-                controller.on_register(&request, generation, session, effects)
-            }
+            Message::Register(request) => controller.on_register(&request, kafka, session, effects),
             // One whose process has ended meanwhile has no connection any more.
             Message::Heartbeat(request) if beats => self.take_heartbeat(request, 1),
             _ => {}
@@ -202,6 +212,13 @@ impl Cluster {
                     self.time_out_fetches(id);
                 }
             }
+            Timer::Writeback(id, partition) => {
+                let (mut turn, mut nodes) = self.turn(Node::Broker(id));
+                if let Some(broker) = nodes.broker(id) {
+                    broker.write_back(partition, &mut turn);
+                }
+            }
+            Timer::OffsetsRetention => self.expire_offsets(),
             Timer::UncleanRecovery(partition) => self.finish_recovery(partition),
             Timer::Broker { id, incarnation, timer } => {
                 if matches!(timer, BrokerTimer::Checkpoint | BrokerTimer::Register) {
@@ -213,6 +230,7 @@ impl Cluster {
                         BrokerTimer::ShutdownRetry { attempts } => {
                             self.retry_shutdown(id, attempts, handling)
                         }
+                        BrokerTimer::GiveUp(timeout) => self.give_up(id, timeout, handling),
                         _ => self.fire_at_broker(id, timer),
                     }
                 }

@@ -9,10 +9,12 @@ use highwater_protocol::group::shares::Shares;
 use highwater_protocol::group::{
     ConsumerGroup, GroupState, HEARTBEAT_INTERVAL, METADATA_MAX_AGE, MemberId,
 };
+use highwater_protocol::internal_topics::Shortage;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, ErrorCode, Offset, PartitionId};
 
+use super::offsets_expiry::OffsetsExpiry;
 use super::{Cluster, Handling};
 use crate::application::GroupName;
 use crate::client::member::{AssignedPartition, GroupConsumer, GroupWish};
@@ -45,13 +47,24 @@ pub(crate) struct CoordinatedGroup {
     pub(super) shares: Shares,
     /// When the coordinator looks at the time next.
     alarm: Option<Millis>,
+    /// Why it can't rebalance, once that has been reported.
+    pub(super) shortage: Option<Shortage>,
+    pub(super) expiry: OffsetsExpiry,
 }
 
 impl Cluster {
     /// Adds a group without members, and returns its index.
     pub(super) fn add_group(&mut self, name: GroupName, config: GroupConfig) -> usize {
-        let (group, shares, alarm) = Default::default();
-        self.group.0.groups.push(CoordinatedGroup { name, config, group, shares, alarm });
+        let (group, shares, alarm, shortage, expiry) = Default::default();
+        self.group.0.groups.push(CoordinatedGroup {
+            name,
+            config,
+            group,
+            shares,
+            alarm,
+            shortage,
+            expiry,
+        });
         self.ledger.outside.0.groups.push(Processing::default());
         self.group.0.groups.len() - 1
     }
@@ -59,13 +72,21 @@ impl Cluster {
     /// The group as it is once it has run for a while: its first consumers have their partitions.
     pub(crate) fn seat_group(&mut self) {
         let Some(config) = self.config.group.0 else { return };
-        let config = config.in_release(self.generation());
+        let config = self.supported(config);
         let which = self.add_group(None, config);
         let image = self.controller.controller.image();
         let mut members: Vec<GroupConsumer> =
             (1..=CONSUMERS_MAX).map(|id| GroupConsumer::new(id, config, image)).collect();
-        let first: Vec<MemberId> =
-            members.iter().take(config.consumers.into()).map(|member| member.id).collect();
+        members
+            .iter_mut()
+            .for_each(|member| member.poll_limit = self.deployment().poll_limit(&None));
+        let running = &mut members[..config.consumers.into()];
+        let mut first = Vec::new();
+        if self.offsets_shortage().is_some() || self.violated_session_limit(&config).is_some() {
+            running.iter_mut().for_each(GroupConsumer::seat_without_group);
+        } else {
+            first.extend(running.iter().map(|member| member.id));
+        }
         let (group, shares) = if self.has_shares(&config) {
             let partitions: Vec<PartitionId> = self.topic_partitions(config.topic).collect();
             ConsumerGroup::settled(&first, &partitions)
@@ -94,6 +115,7 @@ impl Cluster {
         for index in 0..config.consumers {
             self.at_member(index + 1, GroupConsumer::go_on);
         }
+        self.schedule_offsets_expiry();
         self.settle(&mut Handling::of(None, &mut Vec::new()));
     }
 
@@ -146,7 +168,9 @@ impl Cluster {
     fn coordinate(&mut self, offsets: PartitionId) {
         let home = self.acting_leader(offsets).map(|leader| leader.broker);
         let is_new = std::mem::replace(&mut self.group.0.coordinator, home) != home;
-        let Some(home) = home else { return };
+        let Some(home) = home else {
+            return (0..self.group.0.groups.len()).for_each(|which| self.report_shortage(which));
+        };
         for index in 0..self.members().len() {
             let member = &mut self.group.0.members[index];
             let id = member.id.consumer;
@@ -168,9 +192,11 @@ impl Cluster {
             }
             if self.has_shares(&config) {
                 self.tend_shares(which, &config, home);
-            } else {
+            } else if self.reject_invalid_sessions(which, home) {
                 self.coordinate_classic(which, &config, home);
             }
+            self.report_shortage(which);
+            self.note_emptiness(which);
         }
     }
 
@@ -183,7 +209,10 @@ impl Cluster {
         for (id, why) in self.group.0.groups[which].group.expire(self.now, config.times()) {
             self.effects.fact(Fact::MemberGone { member: id.consumer, why });
         }
-        while self.group.0.groups[which].group.state == GroupState::CompletingRebalance {
+        // The assignment is a record in `__consumer_offsets`.
+        while self.group.0.groups[which].group.state == GroupState::CompletingRebalance
+            && self.offsets_shortage().is_none()
+        {
             self.begin_generation(which, config);
             while self.take_wishes(which, config, home) {}
         }
@@ -372,6 +401,9 @@ impl Cluster {
 
     /// Whether the groups will stay as they are.
     pub(crate) fn group_is_quiet(&self) -> bool {
-        self.group.0.coordinator.is_none() || self.groups().all(|group| group.is_quiet())
+        self.group.0.coordinator.is_none()
+            || self.groups().all(|group| {
+                group.is_quiet() || self.group.0.groups[group.index].shortage.is_some()
+            })
     }
 }

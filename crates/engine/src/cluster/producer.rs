@@ -27,7 +27,9 @@ impl Cluster {
             ProducerCommand::Start if self.producer.is_up() => {
                 refuse(ProducerRefusal::AlreadyRunning)
             }
-            ProducerCommand::SetMaxInFlight(_) | ProducerCommand::Start => Ok(()),
+            ProducerCommand::SetMaxInFlight(_)
+            | ProducerCommand::SetClient(_)
+            | ProducerCommand::Start => Ok(()),
             ProducerCommand::Deliver(name) => match log.find(name).map(|id| log.get(id)) {
                 Some(entry) if entry.has_delayed_request && entry.ended_by.is_some() => Ok(()),
                 _ => refuse(ProducerRefusal::NoDelayedRequest(name.clone())),
@@ -59,7 +61,7 @@ impl Cluster {
 
     /// Whether a batch may be written in a transaction. A producer does not know that its transaction has timed out.
     pub(super) fn check_transaction(&self, name: &Rc<str>, acks: Acks) -> Result<(), Refusal> {
-        if !self.generation().has_transactions() {
+        if !self.kafka().has_transactions() {
             return Err(Refusal::NoTransactions);
         }
         if acks != Acks::All {
@@ -108,6 +110,10 @@ impl Cluster {
             ProducerCommand::SetMaxInFlight(value) => {
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.set_max_in_flight(*value, &mut turn);
+            }
+            ProducerCommand::SetClient(client) => {
+                self.producer.client = Some(*client);
+                self.effects.fact(Fact::ClientSet { value: *client });
             }
             ProducerCommand::Crash => {
                 self.transaction_coordinator.0.ending.clear();

@@ -68,7 +68,7 @@ impl Cluster {
     /// Whether nothing that needs a controller will happen by itself.
     pub(crate) fn is_frozen(&self) -> bool {
         let voters = &self.quorum.voters;
-        let leader_stays = !voters.is_empty() && !self.generation().checks_quorum();
+        let leader_stays = !voters.is_empty() && !self.kafka().checks_quorum();
         (self.is_headless() || leader_stays)
             && !voters.iter().any(|node| self.reaches_majority(node.voter.id))
     }
@@ -84,7 +84,7 @@ impl Cluster {
             let letters = if is_elected {
                 first.append(LEADER_CHANGE, records)
             } else {
-                first.time_out(self.config.generation)
+                first.time_out(self.kafka)
             };
             let mut said = vec![(id, letters)];
             while let Some((from, letters)) = said.pop() {
@@ -124,14 +124,14 @@ impl Cluster {
 
     /// A voter has waited long enough, if it still waits.
     pub(crate) fn voter_timed_out(&mut self, id: BrokerId) {
-        let (now, generation) = (self.now, self.config.generation);
+        let (now, kafka) = (self.now, self.kafka);
         let mut nodes = self.quorum.voters.iter_mut();
         if let Some(node) = nodes.find(|node| node.voter.id == id && node.due == Some(now)) {
-            if matches!(node.voter.role, VoterRole::Leader { .. }) && !generation.checks_quorum() {
+            if matches!(node.voter.role, VoterRole::Leader { .. }) && !kafka.checks_quorum() {
                 return;
             }
             node.due = None;
-            let letters = node.voter.time_out(generation);
+            let letters = node.voter.time_out(kafka);
             self.send_letters(id, Some(letters));
         }
     }
@@ -165,10 +165,10 @@ impl Cluster {
                 .effects
                 .fact(Fact::VotersRefused { controller, error: STATIC_QUORUM_ERROR });
         }
-        let generation = self.config.generation;
+        let kafka = self.kafka;
         let Some(active) = self.quorum.active.as_ref().map(|active| active.id) else { return };
         let leader = self.voter_mut(active);
-        match leader.map(|leader| leader.change_voters(controller, change, generation)) {
+        match leader.map(|leader| leader.change_voters(controller, change, kafka)) {
             Some(Err(error)) => self.effects.fact(Fact::VotersRefused { controller, error }),
             answer => self.send_letters(active, answer.and_then(Result::ok)),
         }
@@ -177,11 +177,7 @@ impl Cluster {
     /// Committed metadata is never lost here. An emptied voter of a static quorum could elect one that lacks some.
     pub(super) fn check_empty_voter(&self, id: BrokerId) -> Result<(), Refusal> {
         if !self.deployment().has_static_quorum {
-            return if self.generation().changes_voters() {
-                Ok(())
-            } else {
-                Err(Refusal::FixedVoters)
-            };
+            return if self.kafka().changes_voters() { Ok(()) } else { Err(Refusal::FixedVoters) };
         }
         let own = self.quorum.node(id).map_or(&[][..], |node| node.voter.log.entries());
         let voters = &self.quorum.voters;

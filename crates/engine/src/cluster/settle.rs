@@ -47,6 +47,7 @@ impl Cluster {
                 Effect::Removal(removal) => self.remove(removal, handling),
                 Effect::Send { from, to, message } => self.post((from, to), message, handling),
                 Effect::Timer(at, timer) => self.set_timer(at, timer, handling),
+                Effect::Cancel(timer) => self.agenda.cancel(timer),
                 Effect::Publish(to) => self.publish(to, handling),
             }
         }
@@ -181,7 +182,9 @@ impl Cluster {
             }
             Message::AlterPartition(_, requests) => requests.last().map(|only| only.partition),
             Message::EpochEnds(questions) => questions.last().map(|only| only.partition),
+            Message::FencedEpochEnds(questions) => questions.last().map(|(only, _)| only.partition),
             Message::Fetch(_)
+            | Message::FencedEpochEndsAnswer(_)
             | Message::FetchAnswer(_)
             | Message::EpochEndsAnswer(_)
             | Message::AlterPartitionAnswer(_)
@@ -280,12 +283,13 @@ fn is_periodic(timer: Timer) -> bool {
                     | BrokerTimer::Checkpoint
                     | BrokerTimer::Retention
                     | BrokerTimer::Cleaner
+                    | BrokerTimer::Flush
             )
         }
         Timer::Controller(timer) => {
             matches!(timer, ControllerTimer::UncleanTask | ControllerTimer::PreferredTask)
         }
-        Timer::Group => true,
+        Timer::Group | Timer::Writeback(..) | Timer::OffsetsRetention => true,
         Timer::Client(..)
         | Timer::Transactions
         | Timer::Voter(_)

@@ -17,7 +17,7 @@ use crate::group::GroupConfig;
 impl Cluster {
     /// Whether the group has the newer protocol: it asks for it, and the brokers know it.
     pub(super) fn has_shares(&self, config: &GroupConfig) -> bool {
-        config.has_shares(self.generation())
+        config.has_shares(self.kafka())
     }
 
     /// After a turn: whoever has something to say, or whose heartbeat is due, hears what is new for it.
@@ -46,6 +46,11 @@ impl Cluster {
         home: BrokerId,
         partitions: &[PartitionId],
     ) -> bool {
+        // A new member is a record in `__consumer_offsets`.
+        if self.members()[index].wish == Some(GroupWish::Join) && self.offsets_shortage().is_some()
+        {
+            return false;
+        }
         let GroupNode { members, groups, .. } = &mut self.group.0;
         let CoordinatedGroup { group, shares, .. } = &mut groups[which];
         let member = &mut members[index];

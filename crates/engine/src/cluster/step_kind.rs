@@ -42,7 +42,7 @@ impl Cluster {
     /// `settle` has controllers, coordinators or an outbox to poll.
     fn kind_of_replication(&self) -> StepKind {
         let is_plain = self.hosts.faults.is_empty()
-            && self.generation().isr_change() == IsrChange::AlterPartition
+            && self.kafka().isr_change() != IsrChange::ZooKeeperWrite
             && self.quorum.voters.is_empty()
             && self.group.0.groups.is_empty()
             && self.group.0.publisher.outbox.is_empty()

@@ -7,12 +7,12 @@ use std::rc::Rc;
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::{Acks, client_backoff};
-use highwater_protocol::transactions::accepts_delayed_end;
+use highwater_protocol::transactions::{aborted_at, accepts_delayed_end};
 use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::Cluster;
 use crate::command::Node;
-use crate::effects::Timer;
+use crate::effects::{ClientTimer, Timer};
 use crate::event::Fact;
 use crate::ids::{BatchId, TransactionId};
 use crate::ledger::Append;
@@ -51,6 +51,10 @@ impl Cluster {
     }
 
     pub(super) fn transaction_timed_out(&mut self, id: TransactionId) {
+        if self.ledger.is_open(id) && !self.ledger.transactions.is_writable() {
+            let timer = Timer::Client(Node::Producer, ClientTimer::TransactionTimeout(id));
+            return self.effects.timer(aborted_at(self.now, 1, self.kafka), timer);
+        }
         self.end_transaction(id, TransactionEnd::Abort, EndedBy::Timeout);
     }
 
@@ -72,7 +76,7 @@ impl Cluster {
         let current = log.get(latest).clone();
         let is_ongoing =
             current.is_ongoing() && current.requested.is_none() && log.may_write(latest);
-        let is_fenced = log.get(id).is_superseded || !accepts_delayed_end(self.config.generation);
+        let is_fenced = log.get(id).is_superseded || !accepts_delayed_end(self.kafka);
         let transaction = name.clone();
         if is_fenced || !is_ongoing {
             return self.effects.fact(Fact::DelayedEndIgnored { transaction, end });
@@ -94,10 +98,12 @@ impl Cluster {
         if !self.ledger.has_transactions() {
             return;
         }
+        self.check_transaction_log();
         for (id, end) in std::mem::take(&mut self.transaction_coordinator.0.ending) {
             let is_part =
                 |batch: &BatchId| self.ledger.batch(*batch).part == TransactionPart::Of(id);
-            if self.producer.pending.keys().any(is_part) {
+            if self.producer.pending.keys().any(is_part) || !self.ledger.transactions.is_writable()
+            {
                 self.transaction_coordinator.0.ending.push((id, end));
             } else {
                 self.end_transaction(id, end, EndedBy::Producer);
@@ -152,11 +158,8 @@ impl Cluster {
     /// Kafka retries at once and without limit. The backoff keeps the number of steps down.
     fn retry_marker(&mut self, marker: &mut PendingMarker, error: ErrorCode) {
         self.effects.fact(Fact::WillRetry { batch: marker.batch, error });
-        let backoff = client_backoff(
-            self.config.timings.retry_backoff,
-            marker.attempt - 1,
-            self.generation(),
-        );
+        let backoff =
+            client_backoff(self.config.timings.retry_backoff, marker.attempt - 1, self.kafka());
         marker.state = MarkerState::Backoff(self.poll_after(backoff));
     }
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::{PartitionRegistration, UncleanElection};
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::lag::Millis;
@@ -45,10 +46,17 @@ impl Cluster {
         &self.config
     }
 
-    /// The rules in force.
+    /// Its generation, or the one that spans its release. The rules of a release can differ from that one's.
     #[must_use]
     pub fn generation(&self) -> Generation {
         self.config.generation
+    }
+
+    /// The version whose rules are in force.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn kafka(&self) -> KafkaVersion {
+        self.kafka
     }
 
     /// The brokers, ascending.
@@ -103,6 +111,14 @@ impl Cluster {
         self.controller.controller.image().topic_of(partition).map(|(_, topic)| topic.unclean)
     }
 
+    /// Whether the controller would elect a replica outside the ISR by itself.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn elects_uncleanly(&self, partition: PartitionId) -> bool {
+        self.kafka.supports_unclean_setting()
+            && self.unclean_election(partition) == Some(UncleanElection::Enabled)
+    }
+
     /// The minimum ISR of a partition as the controller applies it.
     #[must_use]
     pub fn controller_min_isr(&self, partition: PartitionId) -> usize {
@@ -116,7 +132,7 @@ impl Cluster {
         leader: BrokerId,
         partition: PartitionId,
     ) -> Option<HighWatermarkRule> {
-        self.broker(leader)?.high_watermark_rule(partition, self.now, &self.config)
+        self.broker(leader)?.high_watermark_rule(partition, self.now, &self.config, self.kafka)
     }
 
     /// LSO of a broker's copy: the first offset that a `read_committed` consumer may not read.
@@ -232,6 +248,10 @@ impl Cluster {
 }
 
 impl Snapshot for Cluster {
+    fn kafka(&self) -> KafkaVersion {
+        self.kafka
+    }
+
     fn config(&self) -> &ClusterConfig {
         Cluster::config(self)
     }

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::rc::Rc;
 
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::sender::MAX_IN_FLIGHT;
 
 use crate::transactions::TransactionEnd;
@@ -27,6 +28,9 @@ pub enum ProducerCommand {
     EndDelayed(Rc<str>, TransactionEnd),
     /// Let that request arrive.
     Deliver(Rc<str>),
+    /// Use a library's defaults for later writes, and for traffic that starts later.
+    #[doc(hidden)]
+    SetClient(ClientLibrary),
 }
 
 /// Why the producer can't do something.

@@ -50,7 +50,7 @@ macro_rules! brokers {
         name: "registered",
         category: Category::Protocol,
         weight: Meaningful,
-        rule: Rule::of_registration(past.generation(), *previous),
+        rule: Rule::of_registration(past.kafka(), *previous),
         because: past.caused(),
     }
     /// The controller took a broker out of the cluster.

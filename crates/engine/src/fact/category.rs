@@ -25,6 +25,8 @@ pub enum Category {
     Processing,
     /// Retention, compaction or a reassignment deleted data.
     Cleanup,
+    /// Records reached a disk.
+    Flush,
     /// A setting was changed, or a client was set up.
     Configuration,
     /// A request of an operator or an application was carried out, or refused.

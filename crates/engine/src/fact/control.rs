@@ -40,8 +40,8 @@ macro_rules! control {
         name: "isr-change-proposed",
         category: Category::Protocol,
         weight: Detail,
-        rule: match past.generation().isr_change() {
-            IsrChange::AlterPartition => Rule::AlterPartition,
+        rule: match past.kafka().isr_change() {
+            IsrChange::AlterPartition | IsrChange::ZooKeeperController => Rule::AlterPartition,
             IsrChange::ZooKeeperWrite if past.isr_before(*partition).len() < isr.len() => Rule::IsrGrow,
             IsrChange::ZooKeeperWrite => Rule::IsrShrink,
         },
@@ -52,8 +52,8 @@ macro_rules! control {
         name: "isr-change-refused",
         category: Category::Protocol,
         weight: Meaningful,
-        rule: match past.generation().isr_change() {
-            IsrChange::AlterPartition => Rule::AlterPartition,
+        rule: match past.kafka().isr_change() {
+            IsrChange::AlterPartition | IsrChange::ZooKeeperController => Rule::AlterPartition,
             IsrChange::ZooKeeperWrite => Rule::IsrConflictZk,
         },
         because: past.missed(*partition),
@@ -69,7 +69,7 @@ macro_rules! control {
         name: "isr-changed",
         category: Category::Membership,
         weight: Meaningful,
-        rule: Rule::of_changed_isr(past.generation(), from, to, *by),
+        rule: Rule::of_changed_isr(past.kafka(), from, to, *by),
         because: match by {
             IsrChangedBy::Leader => past.by_leader(*partition, from, to),
             IsrChangedBy::Reassignment => past.found(past.moved(*partition)),
@@ -97,7 +97,7 @@ macro_rules! control {
         category: Category::Election,
         weight: Landmark,
         rule: match from {
-            ElectedFrom::Isr => Rule::of_election(past.generation()),
+            ElectedFrom::Isr => Rule::of_election(past.kafka()),
             ElectedFrom::Elr | ElectedFrom::LastKnownLeader => Rule::Elr,
             ElectedFrom::AnyReplica => Rule::Unclean,
         },
@@ -112,7 +112,7 @@ macro_rules! control {
         name: "went-offline",
         category: Category::Election,
         weight: Landmark,
-        rule: if past.allows_unclean(*partition) || past.generation().unclean_election_default() {
+        rule: if past.allows_unclean(*partition) || past.kafka().unclean_election_default() {
             Rule::Unclean
         } else {
             Rule::CleanByDefault
@@ -178,7 +178,7 @@ macro_rules! control {
         name: "became-leader",
         category: Category::Election,
         weight: Meaningful,
-        rule: Rule::of_new_leader(past.generation()),
+        rule: Rule::of_new_leader(past.kafka()),
         because: past.began_to_lead(*partition, *broker),
     }
     /// A broker learned whom to follow.
@@ -272,7 +272,7 @@ impl Before<'_> {
         let state = self.history.state_after(self.event.id);
         let config = state.config();
         let topic = config.partition(id).map(|(topic, _)| config.unclean(topic));
-        topic == Some(UncleanElection::Enabled)
+        topic == Some(UncleanElection::Enabled) && self.kafka().supports_unclean_setting()
     }
 
     pub(super) fn isr_changed(&self, id: PartitionId) -> Option<EventId> {

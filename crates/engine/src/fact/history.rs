@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 use highwater_protocol::control::PartitionRegistration;
 use highwater_protocol::replica::Replica;
-use highwater_protocol::{BrokerId, Generation};
+use highwater_protocol::{BrokerId, KafkaVersion};
 
 use super::Fact;
 use crate::command::{Command, Node};
@@ -22,6 +22,11 @@ pub trait Snapshot {
     /// What it was started with, and settings changed since.
     fn config(&self) -> &ClusterConfig;
 
+    /// The version whose rules are in force.
+    #[doc(hidden)]
+    fn kafka(&self) -> KafkaVersion {
+        self.config().generation.into()
+    }
     /// What producers were told.
     fn ledger(&self) -> &Ledger;
 
@@ -147,13 +152,13 @@ impl<'a> Before<'a> {
         self.history.command_of(self.event.id).map(|(_, command)| command)
     }
 
-    pub(super) fn generation(&self) -> Generation {
-        self.history.latest().config().generation
+    pub(super) fn kafka(&self) -> KafkaVersion {
+        self.history.latest().kafka()
     }
 
     /// Whether ZooKeeper is where brokers and controller meet.
     pub(super) fn zk(&self) -> bool {
-        self.generation().uses_zookeeper()
+        self.kafka().uses_zookeeper()
     }
 
     /// The engine's cause, where that says enough.
@@ -170,7 +175,14 @@ impl<'a> Before<'a> {
     pub(super) fn ended(&self) -> Explanation {
         let before = self.event.id.0.checked_sub(1).map(EventId);
         let refusal = before.filter(|id| {
-            matches!(self.fact(*id), Some(Fact::CutRefused { .. } | Fact::HaltedByLogDir { .. }))
+            matches!(
+                self.fact(*id),
+                Some(
+                    Fact::CutRefused { .. }
+                        | Fact::HaltedByLogDir { .. }
+                        | Fact::BrokerTimedOut { .. }
+                )
+            )
         });
         refusal.map_or_else(|| self.asked(), |id| Explanation::new(Ground::Event(id)))
     }

@@ -125,7 +125,7 @@ macro_rules! replication {
         name: "epoch-asked",
         category: Category::Protocol,
         weight: Detail,
-        rule: Rule::of_epoch_end(past.generation()),
+        rule: Rule::of_epoch_end(past.kafka()),
         because: past.found(past.follows(*partition, *follower)),
     }
     /// The leader answered.
@@ -139,7 +139,7 @@ macro_rules! replication {
         name: "epoch-answered",
         category: Category::Divergence,
         weight: Meaningful,
-        rule: Rule::of_epoch_end(past.generation()),
+        rule: Rule::of_epoch_end(past.kafka()),
         because: past.found(past.follows(*partition, *follower)),
     }
     /// A follower appended what it fetched.

@@ -5,7 +5,7 @@
 
 use highwater_protocol::control::PreviousShutdown;
 use highwater_protocol::follower::CutRule;
-use highwater_protocol::{BrokerId, ErrorCode, Generation};
+use highwater_protocol::{BrokerId, ErrorCode, KafkaVersion};
 
 use super::{IsrChangedBy, RemovedBy};
 
@@ -111,6 +111,16 @@ rules! {
     Retention = "retention.ms, DeleteRecords (KIP-107) · Kafka 0.8, 0.11";
     Compaction = "cleanup.policy=compact, LogCleaner · Kafka 0.8.1";
     OffsetCommit = "OffsetCommit, __consumer_offsets · Kafka 0.9";
+    OffsetsRetention = "offsets.retention.minutes, KIP-211 · Kafka 2.1";
+    SessionLimits = "group.min.session.timeout.ms, group.max.session.timeout.ms · Kafka 0.9";
+    InternalTopics = "COORDINATOR_NOT_AVAILABLE, KIP-115 · Kafka 0.11";
+
+    // Disks and timeouts.
+    Writeback = "vm.dirty_expire_centisecs, vm.dirty_writeback_centisecs · Linux";
+    ScheduledFlush = "flush.ms, log.flush.scheduler.interval.ms";
+    RegistrationTimeout = "initial.broker.registration.timeout.ms · KRaft";
+    ConnectionTimeoutZk = "zookeeper.connection.timeout.ms · ZooKeeper";
+    LogDirReportTimeout = "log.dir.failure.timeout.ms · Kafka 3.8";
 }
 
 /// Rules that depend on more than which fact it is.
@@ -134,8 +144,8 @@ impl Rule {
     }
 
     /// Of questions where an epoch ends.
-    pub(super) fn of_epoch_end(generation: Generation) -> Rule {
-        if generation.restarts_fetcher_on_epoch() { Rule::EpochAndEnd } else { Rule::EpochEnd }
+    pub(super) fn of_epoch_end(kafka: KafkaVersion) -> Rule {
+        if kafka.names_epoch_of_end_offset() { Rule::EpochAndEnd } else { Rule::EpochEnd }
     }
 
     /// By which records disappeared.
@@ -154,16 +164,16 @@ impl Rule {
 
     /// Of an ISR that was changed.
     pub(super) fn of_changed_isr(
-        generation: Generation,
+        kafka: KafkaVersion,
         from: &[BrokerId],
         to: &[BrokerId],
         by: IsrChangedBy,
     ) -> Rule {
-        let (zk, grows) = (generation.uses_zookeeper(), from.len() < to.len());
+        let (zk, grows) = (kafka.uses_zookeeper(), from.len() < to.len());
         let has_outsider = to.iter().any(|id| !from.contains(id));
         match by {
             // Who is elected from outside begins a new ISR.
-            IsrChangedBy::Controller if has_outsider => Rule::of_election(generation),
+            IsrChangedBy::Controller if has_outsider => Rule::of_election(kafka),
             IsrChangedBy::Reassignment => Rule::Reassignment,
             IsrChangedBy::Controller if zk => Rule::IsrBrokerGoneZk,
             IsrChangedBy::Controller => Rule::IsrBrokerGone,
@@ -177,15 +187,15 @@ impl Rule {
     }
 
     /// Of a leader that came from the ISR.
-    pub(super) fn of_election(generation: Generation) -> Rule {
-        if generation.uses_zookeeper() { Rule::ElectZk } else { Rule::Elect }
+    pub(super) fn of_election(kafka: KafkaVersion) -> Rule {
+        if kafka.uses_zookeeper() { Rule::ElectZk } else { Rule::Elect }
     }
 
     /// Of what a broker does that begins to lead.
-    pub(super) fn of_new_leader(generation: Generation) -> Rule {
-        if generation.writes_epoch_at_election() {
+    pub(super) fn of_new_leader(kafka: KafkaVersion) -> Rule {
+        if kafka.writes_epoch_at_election() {
             Rule::EpochAtElection
-        } else if generation.has_epoch_cache() {
+        } else if kafka.has_epoch_cache() {
             Rule::EpochCache
         } else {
             Rule::MakeLeader
@@ -193,10 +203,10 @@ impl Rule {
     }
 
     /// Of a broker that is registered: with ELR, one that can't prove a clean shutdown leaves it.
-    pub(super) fn of_registration(generation: Generation, previous: PreviousShutdown) -> Rule {
-        if generation.has_elr() && previous == PreviousShutdown::Unclean {
+    pub(super) fn of_registration(kafka: KafkaVersion, previous: PreviousShutdown) -> Rule {
+        if kafka.has_elr() && previous == PreviousShutdown::Unclean {
             Rule::Elr
-        } else if generation.uses_zookeeper() {
+        } else if kafka.uses_zookeeper() {
             Rule::RegisterZk
         } else {
             Rule::Register

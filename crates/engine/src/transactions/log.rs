@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_protocol::{BrokerId, ErrorCode, Generation, PartitionId, ProducerId};
+use highwater_protocol::{BrokerId, ErrorCode, KafkaVersion, PartitionId, ProducerId};
 
 use super::{Transaction, TransactionEnd};
 use crate::ids::{BatchId, TransactionId};
@@ -41,6 +41,8 @@ pub(crate) struct TransactionEntry {
     /// Whether a batch has failed, so that the producer can only abort. Source: `maybeTransitionToErrorState`.
     pub(crate) has_abortable_error: bool,
     pub(crate) unacked_markers: usize,
+    /// Whether a partition was added that the coordinator could not record yet.
+    awaits_log: bool,
 }
 
 impl TransactionEntry {
@@ -59,6 +61,8 @@ impl TransactionEntry {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TransactionLog {
     entries: Vec<TransactionEntry>,
+    /// Whether `__transaction_state` rejects writes.
+    is_unwritable: bool,
     /// The coordinator that last sent each marker.
     pub(crate) marker_senders: SmallMap<BatchId, BrokerId>,
 }
@@ -131,6 +135,7 @@ impl TransactionLog {
             is_superseded: false,
             has_abortable_error: false,
             unacked_markers: 0,
+            awaits_log: false,
         });
         id
     }
@@ -140,8 +145,9 @@ impl TransactionLog {
         &mut self,
         id: TransactionId,
         partition: PartitionId,
-        generation: Generation,
+        kafka: KafkaVersion,
     ) -> Result<bool, ErrorCode> {
+        let is_unwritable = self.is_unwritable;
         let entry = self.get_mut(id);
         if entry.has_abortable_error {
             return Err(ErrorCode::OperationNotAttempted);
@@ -151,24 +157,39 @@ impl TransactionLog {
         }
         if entry.is_fenced() {
             // With `transaction.version=2` the leader adds the partition, so it is the leader that rejects the batch.
-            return if generation.bumps_epoch_per_transaction() {
+            return if kafka.bumps_epoch_per_transaction() {
                 Ok(false)
             } else {
                 Err(ErrorCode::ProducerFenced)
             };
         }
         let starts = !entry.is_ongoing();
+        entry.awaits_log |= is_unwritable;
         entry.added.insert(partition);
         entry.transaction.partitions.insert(partition);
         Ok(starts)
     }
 
-    /// Whether the producer's earlier transactions have all their markers. Until then the coordinator responds with
-    /// `CONCURRENT_TRANSACTIONS`.
+    pub(crate) fn is_writable(&self) -> bool {
+        !self.is_unwritable
+    }
+
+    pub(crate) fn set_writable(&mut self, is_writable: bool) {
+        self.is_unwritable = !is_writable;
+        self.entries.iter_mut().for_each(|entry| entry.awaits_log &= !is_writable);
+    }
+
+    pub(crate) fn has_waiting_writes(&self) -> bool {
+        self.entries.iter().any(|entry| entry.awaits_log)
+    }
+
+    /// Whether the coordinator has recorded its partitions, and the producer's earlier transactions have all their
+    /// markers. Until the latter, the coordinator responds with `CONCURRENT_TRANSACTIONS`.
     pub(crate) fn may_write(&self, id: TransactionId) -> bool {
         let earlier = std::iter::successors(self.get(id).previous, |id| self.get(*id).previous);
-        earlier
-            .map(|id| self.get(id))
-            .all(|entry| entry.ended_by.is_some() && entry.unacked_markers == 0)
+        !self.get(id).awaits_log
+            && earlier
+                .map(|id| self.get(id))
+                .all(|entry| entry.ended_by.is_some() && entry.unacked_markers == 0)
     }
 }

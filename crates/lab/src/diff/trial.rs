@@ -70,16 +70,15 @@ fn compare(folder: &Path, cache: &Path, report: &mut dyn FnMut(&str)) -> LabResu
         fs::read_to_string(folder.join(SCRIPT)).map_err(LabFailure::while_to("read the script"))?;
     let scenario =
         Scenario::parse(&script).map_err(|errors| LabFailure::new(errors[0].to_string()))?;
-    let (generation, settings) = (scenario.generation(), Settings::NONE);
-    let run =
-        engine::run(&Rc::new(scenario), generation, settings, false).map_err(LabFailure::new)?;
+    let (kafka, settings) = (scenario.kafka(), Settings::NONE);
+    let run = engine::run(&Rc::new(scenario), kafka, settings, false).map_err(LabFailure::new)?;
     let plan = PlayPlan {
         scenario: Rc::new(without_roles(&run)),
         is_second: false,
         settles: true,
         settings,
-        generation,
-        release: Release::of(generation),
+        kafka,
+        release: Release::of(kafka),
     };
     let mut played = play::play(&plan, cache, report)?;
     let verdict = verdict_of(&script, &played.lines);
@@ -93,7 +92,7 @@ fn compare(folder: &Path, cache: &Path, report: &mut dyn FnMut(&str)) -> LabResu
         return Ok(verdict);
     }
     let real = real?;
-    let predicted = engine::record(&plan.scenario, generation).map_err(LabFailure::new)?;
+    let predicted = engine::record(&plan.scenario, kafka).map_err(LabFailure::new)?;
     let differences = compare::differences(&real, &predicted);
     Ok(differences.into_iter().next().map_or(Verdict::Agreed, |description| {
         let step = Case::step_of(&script, u32::MAX);

@@ -95,6 +95,9 @@ impl Operator<'_> {
                 ProducerCommand::SetMaxInFlight(count) => {
                     vec!["max-in-flight".into(), count.to_string()]
                 }
+                ProducerCommand::SetClient(_) => {
+                    return Ok(Deal::Impossible("the lab has only the Java client"));
+                }
                 ProducerCommand::Crash
                     if self.commands().any(|it| matches!(it, Command::StartTraffic(_))) =>
                 {

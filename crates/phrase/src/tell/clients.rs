@@ -107,7 +107,7 @@ impl Teller<'_> {
         let least = effective_min_isr(
             usize::from(topic.min_insync_replicas),
             registration.replicas.len(),
-            self.cluster.generation(),
+            self.cluster.kafka(),
         );
         Some((registration.isr.len() as u32, least as u32))
     }

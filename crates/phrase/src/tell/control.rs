@@ -68,11 +68,14 @@ impl Teller<'_> {
         let (locale, config) = (self.locale, self.cluster.config());
         let unclean = config.partition(id).map(|(topic, _)| config.unclean(topic));
         if unclean == Some(UncleanElection::Enabled) {
+            if !self.cluster.kafka().supports_unclean_setting() {
+                return sentence!(locale, OfflineUncleanIgnored);
+            }
             return sentence!(locale, OfflineForAll);
         }
         let isr = self.cluster.registration(id).map(|known| known.isr.as_slice());
         let isr = isr.unwrap_or_default();
-        if self.cluster.generation().has_elr() {
+        if self.cluster.kafka().has_elr() {
             return sentence!(locale, OfflineWithElr { isr });
         }
         sentence!(locale, Offline { isr })

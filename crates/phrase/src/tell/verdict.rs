@@ -50,7 +50,7 @@ impl Teller<'_> {
                 why.push_str(&match ids(loss.last_copies).as_slice() {
                     [] => text!(locale, NoCopyLeft),
                     // It drops it or ends its process, as its high watermark has it.
-                    holders if !self.cluster.generation().cuts_to_shorter_leader() => {
+                    holders if !self.cluster.kafka().cuts_to_shorter_leader() => {
                         text!(locale, LastCopyOn { brokers: List(holders) })
                     }
                     holders => text!(locale, LastCopyDropped { brokers: List(holders) }),

@@ -10,6 +10,7 @@ use highwater_engine::traffic::Traffic;
 use highwater_engine::transactions::TransactionEnd;
 use highwater_phrase::cause::{self, Actor, Detail as D, StandingWord as S, Title as T};
 use highwater_protocol::PartitionId;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::RackId;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
@@ -62,6 +63,7 @@ fn roots(page: &mut Page) {
     let (a, b) = (Node::Broker(two), Node::Controller);
     samples! { by_script; C;
         C::StartTraffic(_) => [C::StartTraffic(Traffic { partition: PartitionId(0), rate: 5, acks: Acks::All })],
+        C::StartTrafficWithRetries(..) => [C::StartTrafficWithRetries(Traffic { partition: P, rate: 5, acks: Acks::All }, 3)],
         C::StopTraffic => [C::StopTraffic],
         C::Stop(..) => STOPS.map(|how| C::Stop(one, how)),
         C::Restart(..) => STOPS.map(|how| C::Restart(two, how)),
@@ -80,6 +82,7 @@ fn roots(page: &mut Page) {
         C::Producer(_) => [
             ProducerCommand::SetMaxInFlight(1), ProducerCommand::Crash, ProducerCommand::Start,
             ProducerCommand::Begin { name: "t2".into(), after: "t1".into() }, ProducerCommand::Deliver("t1".into()),
+            ProducerCommand::SetClient(ClientLibrary::Sarama),
         ].map(C::Producer),
         C::EndTransaction(..) => [TransactionEnd::Commit, TransactionEnd::Abort].map(|end| C::EndTransaction("t1".into(), end)),
         C::Grow(..) => [C::Grow(P, 6)],

@@ -10,9 +10,12 @@ use highwater_engine::ledger::BatchId;
 use highwater_engine::transactions::TransactionEnd;
 use highwater_engine::{Fact as F, PartitionId};
 use highwater_phrase::caption;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::{LeaderRecoveryState, PreviousShutdown, UncleanElection};
 use highwater_protocol::epoch_cache::EpochEnd;
 use highwater_protocol::group::MemberGone;
+use highwater_protocol::internal_topics::{InternalTopic, Shortage};
+use highwater_protocol::lifecycle::BrokerTimeout;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
 use highwater_protocol::{
     BrokerEpoch, BrokerId, BrokerList, BrokerSet, ErrorCode, LeaderEpoch, Offset,
@@ -218,9 +221,21 @@ fn facts(page: &mut Page) {
         F::PositionReset { .. } => rounds(|i| F::PositionReset { member: broker(i), partition: P, from: o(i), to: o(i + 1) }),
         F::OffsetCommitted { .. } => rounds(|i| F::OffsetCommitted { member: broker(i), partition: P, offset: o(i) }),
         F::OffsetCommitRefused { .. } => rounds(|i| F::OffsetCommitRefused { member: broker(i), partition: P, offset: o(i), error: ErrorCode::UnknownMemberId }),
+        F::WrittenBack { .. } => rounds(|i| F::WrittenBack { partition: P, broker: b(i), from: o(i), to: o(i).plus([1, 3, 40][i]) }),
+        F::LogFlushed { .. } => rounds(|i| F::LogFlushed { partition: P, broker: b(i), from: o(i), to: o(i).plus([1, 3, 40][i]) }),
+        F::BrokerTimedOut { .. } => rounds(|i| F::BrokerTimedOut { broker: b(i), timeout: TIMEOUTS[i] }),
+        F::CoordinatorUnavailable { .. } => [InternalTopic::Offsets, InternalTopic::Transactions].map(|topic| {
+            [false, true].map(|exists| F::CoordinatorUnavailable { shortage: Shortage { topic, exists, available: 1, required: 3 } })
+        }).concat(),
+        F::SessionTimeoutRejected { .. } => [6_000, 3_000].map(|limit| F::SessionTimeoutRejected { member: 1, session_timeout: 4_000, limit }),
+        F::OffsetExpired { .. } => rounds(|i| F::OffsetExpired { partition: P, offset: o(i) }),
+        F::ClientSet { .. } => ClientLibrary::ALL.map(|value| F::ClientSet { value }),
         F::Broken(_) => [F::Broken(crate::outcome::diverged(0))],
     }
 }
+
+const TIMEOUTS: [BrokerTimeout; 3] =
+    [BrokerTimeout::Registration, BrokerTimeout::ControlledShutdown, BrokerTimeout::LogDirReport];
 
 const GONE: [MemberGone; 5] = [
     MemberGone::Left,

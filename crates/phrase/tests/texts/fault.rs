@@ -1,6 +1,8 @@
 //! Mistakes in a scenario's text.
 
 use highwater_phrase::fault::{self, AcceptedWord as A, MistakeWord as F};
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::version::{MetadataMode, Release, VersionError};
 
 use crate::page::{Page, broker, number, rounds};
 
@@ -8,6 +10,12 @@ pub(crate) fn put(page: &mut Page) {
     page.heading("faults");
     samples! { |word: F<'_>| page.text(word, |lang| word.say(lang)); F<'_>;
         F::UnknownStatement => [F::UnknownStatement],
+        F::NoSuchVersion(_) => [VersionError::UnsupportedMode(Release(4, 0), MetadataMode::ZooKeeper), VersionError::NoElr(Release(3, 6))].map(F::NoSuchVersion),
+        F::NotInVersion(_) => [F::NotInVersion(KafkaVersion::latest())],
+        F::UnsupportedSetting => [F::UnsupportedSetting],
+        F::ConflictsWith(_) => [F::ConflictsWith("generation")],
+        F::NeedsSetting(_) => [F::NeedsSetting("log.flush.scheduler.interval.ms")],
+        F::OnlyBrokersRestart => [F::OnlyBrokersRestart],
         F::Unexpected => [F::Unexpected],
         F::Leftover => [F::Leftover],
         F::UnclosedQuote => [F::UnclosedQuote],

@@ -165,6 +165,7 @@ fn refusals(page: &mut Page) {
         R::HostUnchanged(_) => [R::HostUnchanged(BrokerId(2))],
         R::NoSuchLogDir(_) => [R::NoSuchLogDir(2)],
         R::NeedsElr => [R::NeedsElr],
+        R::Unsupported(_) => [R::Unsupported(highwater_protocol::KafkaVersion::by_name("2.3").expect("a release"))],
         R::MetadataAtRisk => [R::MetadataAtRisk],
         R::FixedVoters => [R::FixedVoters],
         R::Application(_) => [

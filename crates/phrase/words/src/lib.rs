@@ -45,6 +45,7 @@ catalogues!(
     "picture/",
     "playground/",
     "producer/",
+    "releases/",
     "site/",
     "tradeoffs/"
 );

@@ -5,6 +5,8 @@
 //! file: the layers are arguments. Source: `ConfigurationControlManager`, `KafkaConfigSchema`,
 //! `ReplicationControlManager.replay(ClearElrRecord)`, KIP-966.
 
+#[expect(deprecated, reason = "released at this path")]
+pub use crate::compat::check_enable_elr;
 use crate::control::api_error::ApiError;
 use crate::control::registration::{LastKnownElr, PartitionRegistration};
 use crate::control::rules::ElrFeature;
@@ -129,31 +131,6 @@ pub fn clear_elr(partition: &PartitionRegistration) -> Option<PartitionRegistrat
 /// A `metadata.version`, as its level.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct MetadataVersion(pub u16);
-
-impl MetadataVersion {
-    /// 3.6-IV2, the last one of 3.6.
-    pub const IV2_3_6: MetadataVersion = MetadataVersion(14);
-    /// 3.9-IV0.
-    pub const IV0_3_9: MetadataVersion = MetadataVersion(21);
-    /// 4.0-IV1: records can carry ELR fields.
-    pub const IV1_4_0: MetadataVersion = MetadataVersion(23);
-    /// 4.1-IV0: clusters formatted from here on have ELR on.
-    pub const IV0_4_1: MetadataVersion = MetadataVersion(26);
-
-    /// Whether a cluster that is formatted at this version has ELR.
-    #[must_use]
-    pub fn elr_of_new_cluster(self) -> ElrFeature {
-        if self < MetadataVersion::IV0_4_1 { ElrFeature::Off } else { ElrFeature::On }
-    }
-}
-
-/// Whether `eligible.leader.replicas.version` may be set to 1.
-///
-/// # Errors
-/// `INVALID_UPDATE_VERSION` below metadata.version 4.0-IV1.
-pub fn check_enable_elr(version: MetadataVersion) -> Result<(), ErrorCode> {
-    if version < MetadataVersion::IV1_4_0 { Err(ErrorCode::InvalidUpdateVersion) } else { Ok(()) }
-}
 
 /// The config records that go with turning ELR on, so that the minimum is one for the cluster.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -57,6 +57,7 @@ pub fn completed(
             all_in_isr(moving.adding) && (!shrinks || all_in_isr(&replicas))
         }
         ReassignmentCompletion::AllInSync => all_in_isr(&replicas),
+        ReassignmentCompletion::AnyTargetInSync => all_in_isr(moving.adding),
     };
     done.then_some(Completed { replicas, isr })
 }

@@ -1,9 +1,10 @@
 //! The switches of the controller's rules, and what it knows when it decides about a partition.
 //!
-//! Only [`ControllerRules::of`] asks the generation; every rule beside it asks a switch.
+//! Only [`ControllerRules::of`] asks the version; every rule beside it asks a switch.
 
-use crate::generation::{Generation, IsrChange, QuickRestart};
+use crate::generation::{IsrChange, QuickRestart};
 use crate::ids::BrokerSet;
+use crate::version::KafkaVersion;
 
 /// Whether the controller keeps eligible leader replicas (`eligible.leader.replicas.version`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -29,8 +30,10 @@ pub enum ReassignmentCompletion {
     /// As soon as the added replicas are in the ISR; the surviving ones too only where the
     /// replication factor shrinks (4.3, KAFKA-19975).
     AddedInSync,
-    /// Only when every replica of the new list is in the ISR (3.8 to 4.2).
+    /// Only when every replica of the new list is in the ISR (with ZooKeeper, and 3.8 to 4.2).
     AllInSync,
+    /// As soon as the added replicas, and at least one target replica, are in the ISR (KRaft up to 3.7).
+    AnyTargetInSync,
 }
 
 /// `unclean.leader.election.enable`, as it holds for the topic.
@@ -68,19 +71,26 @@ pub struct ControllerRules {
 }
 
 impl ControllerRules {
-    /// The rules of a generation; reassignments complete as they do since 4.3.
+    /// The rules of a generation or a release.
     #[must_use]
-    pub fn of(generation: Generation) -> ControllerRules {
+    pub fn of(kafka: impl Into<KafkaVersion>) -> ControllerRules {
+        let kafka: KafkaVersion = kafka.into();
         ControllerRules {
-            elr: if generation.has_elr() { ElrFeature::On } else { ElrFeature::Off },
-            shrink_epoch: if generation.keeps_epoch_on_shrink() {
+            elr: if kafka.has_elr() { ElrFeature::On } else { ElrFeature::Off },
+            shrink_epoch: if kafka.keeps_epoch_on_shrink() {
                 ShrinkEpoch::Keeps
             } else {
                 ShrinkEpoch::Bumps
             },
-            completion: ReassignmentCompletion::AddedInSync,
-            isr_change: generation.isr_change(),
-            quick_restart: generation.quick_restart(),
+            completion: if kafka.completes_with_all_targets() {
+                ReassignmentCompletion::AllInSync
+            } else if kafka.shrinks_with_all_targets() {
+                ReassignmentCompletion::AddedInSync
+            } else {
+                ReassignmentCompletion::AnyTargetInSync
+            },
+            isr_change: kafka.isr_change(),
+            quick_restart: kafka.quick_restart(),
         }
     }
 
@@ -88,8 +98,10 @@ impl ControllerRules {
     #[must_use]
     pub fn shutdown_grant(&self) -> ShutdownGrant {
         match self.isr_change {
-            IsrChange::ZooKeeperWrite => ShutdownGrant::LeadershipsMoved,
-            _ => ShutdownGrant::AllHaveHeard,
+            IsrChange::ZooKeeperWrite | IsrChange::ZooKeeperController => {
+                ShutdownGrant::LeadershipsMoved
+            }
+            IsrChange::AlterPartition => ShutdownGrant::AllHaveHeard,
         }
     }
 
@@ -98,7 +110,7 @@ impl ControllerRules {
     /// leaves costs one more epoch there, which is not modelled.
     #[must_use]
     pub fn moves_raise_epoch(&self) -> bool {
-        self.isr_change == IsrChange::ZooKeeperWrite
+        self.isr_change != IsrChange::AlterPartition
     }
 }
 

@@ -49,6 +49,7 @@ use crate::control::session::Sessions;
 use crate::control::{ControllerRules, ElrFeature, PartitionContext, PartitionRegistration};
 use crate::ids::PartitionId;
 use crate::lag::Millis;
+use crate::version::KafkaVersion;
 
 /// The active controller.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -59,6 +60,8 @@ pub struct Controller {
     /// What no record tells. It is apart and shared between copies, since a search copies controllers that hear nobody.
     heard: Rc<Heard>,
     eligibility: eligibility::Eligibilities,
+    /// Whether it treats `unclean.leader.election.enable` as false.
+    ignores_unclean_setting: bool,
 }
 
 /// What a controller knows of brokers by their heartbeats.
@@ -95,7 +98,24 @@ impl Controller {
     /// A controller that has just become active with this metadata: it has heard nobody yet.
     #[must_use]
     pub fn with_image(rules: ControllerRules, image: Rc<MetadataImage>) -> Controller {
-        Controller { rules, image, heard: Rc::default(), eligibility: None }
+        Controller {
+            rules,
+            image,
+            heard: Rc::default(),
+            eligibility: None,
+            ignores_unclean_setting: false,
+        }
+    }
+
+    /// The same for a version of Kafka.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_version(kafka: KafkaVersion, image: Rc<MetadataImage>) -> Controller {
+        let ignores_unclean_setting = !kafka.supports_unclean_setting();
+        Controller {
+            ignores_unclean_setting,
+            ..Controller::with_image(ControllerRules::of(kafka), image)
+        }
     }
 
     /// The same controller with other metadata.
@@ -154,7 +174,7 @@ impl Controller {
             unclean: self
                 .image
                 .topic_of(id)
-                .filter(|_| self.recovery_strategy(id).is_none())
+                .filter(|_| !self.ignores_unclean_setting && self.recovery_strategy(id).is_none())
                 .map_or(Disabled, |(_, topic)| topic.unclean),
         }
     }

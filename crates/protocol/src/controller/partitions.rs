@@ -92,6 +92,10 @@ impl Controller {
             IsrChange::AlterPartition => {
                 check_broker_epoch(&self.image.brokers, request.sender, sender_epoch)?;
             }
+            IsrChange::ZooKeeperController => {
+                check_broker_epoch(&self.image.brokers, request.sender, sender_epoch)?;
+                context.rules.shrink_epoch = ShrinkEpoch::Keeps;
+            }
             IsrChange::ZooKeeperWrite => context.rules.shrink_epoch = ShrinkEpoch::Keeps,
         }
         if let Some(leader) = self.remaining_leader(id) {

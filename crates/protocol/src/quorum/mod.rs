@@ -40,6 +40,7 @@ use crate::ids::{BrokerId, BrokerSet, LeaderEpoch, Offset, RecordId};
 use crate::lag::Millis;
 use crate::leader::read_for_follower;
 use crate::log::{Entry, ReplicaLog};
+use crate::version::KafkaVersion;
 
 /// Default of `controller.quorum.election.timeout.ms`. A voter waits up to twice as long.
 pub const ELECTION_TIMEOUT: Millis = 1_000;
@@ -112,7 +113,7 @@ impl Voter {
     }
 
     /// It has waited long enough: for a leader, for votes, or as a leader for the others.
-    pub fn time_out(&mut self, generation: Generation) -> Letters {
+    pub fn time_out(&mut self, kafka: impl Into<KafkaVersion>) -> Letters {
         match self.role {
             VoterRole::Leader { .. } => {
                 self.role = VoterRole::Resigned;
@@ -126,7 +127,7 @@ impl Voter {
             VoterRole::Resigned => self.enter(self.epoch.next()),
             _ => {}
         }
-        self.campaign(if generation.has_pre_vote() { Ballot::Pre } else { Ballot::Binding })
+        self.campaign(if kafka.into().has_pre_vote() { Ballot::Pre } else { Ballot::Binding })
     }
 
     /// Its process begins again. What was not on disk is forgotten.

@@ -9,8 +9,8 @@
 
 use super::{Letters, Voter, VoterRole, is_majority};
 use crate::error::ErrorCode;
-use crate::generation::Generation;
 use crate::ids::{BrokerId, BrokerSet, RecordId};
+use crate::version::KafkaVersion;
 
 /// Who votes, and with which of its disks: four bits for each controller, of which there are at most seven.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
@@ -109,12 +109,12 @@ impl Voter {
         &mut self,
         id: BrokerId,
         change: VoterChange,
-        generation: Generation,
+        kafka: impl Into<KafkaVersion>,
     ) -> Result<Letters, ErrorCode> {
         let VoterRole::Leader { others, .. } = &self.role else {
             return Err(ErrorCode::NotLeaderOrFollower);
         };
-        if !generation.changes_voters() {
+        if !kafka.into().changes_voters() {
             return Err(ErrorCode::UnsupportedVersion);
         }
         let mut uncommitted = self.log.range(self.log.high_watermark(), self.log.end()).iter();

@@ -39,7 +39,7 @@ pub(crate) fn of(timeline: &Timeline) -> RunReport {
     let cluster = timeline.last();
     RunReport {
         scenario: timeline.model().slug().to_string(),
-        generation: cluster.generation().name(),
+        version: cluster.kafka().into(),
         digest: format!("{:016x}", cluster.events_digest()),
         state_digest: format!("{:016x}", cluster.digest()),
         time: cluster.now(),
@@ -156,7 +156,7 @@ fn replica(cluster: &Cluster, broker: &Broker, id: PartitionId) -> Option<Replic
     let replica = broker.replica(id)?;
     let log = &replica.log;
     // A replica before 0.11 has no such file, whatever its log says of the records' epochs.
-    let cached = cluster.generation().has_epoch_cache();
+    let cached = cluster.kafka().has_epoch_cache();
     let epochs = log.epochs().entries().iter().filter(|_| cached);
     let epochs = epochs.map(|entry| EpochEntry { epoch: entry.epoch.0, start: entry.start.0 });
     let records = log.entries().iter().zip(log.start().0..);

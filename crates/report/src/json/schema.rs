@@ -8,12 +8,14 @@ use super::fact::Field;
 use super::metric::MetricChange;
 use super::outcome::{CaptionEntry, DeviationEntry};
 use super::verdict::VerdictEntry;
+use crate::version::Version;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(crate) struct RunReport {
     pub(super) scenario: String,
-    pub(super) generation: &'static str,
+    #[serde(flatten)]
+    pub(super) version: Version,
     pub(super) digest: String,
     pub(super) state_digest: String,
     pub(super) time: Millis,

@@ -26,7 +26,7 @@ pub(super) fn write_command(
             let members: Vec<_> = members.iter().map(|id| format!("g{id}")).collect();
             let topic = topic_name(scenario, config.topic);
             write!(out, "add-group {name} {topic} members={}", members.join(","))?;
-            write_settings(out, config)
+            write_settings(out, scenario, &Some(name.clone()), config)
         }
         C::SetSafeguard(group, which, is_on) => {
             write!(out, "app {}={is_on}{}", which.name(), of(group))

@@ -89,9 +89,13 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
             write!(out, "traffic {}/s", traffic.rate)?;
             write_partition(out, scenario, " to ", traffic.partition)?;
             match traffic.acks {
-                Acks::All => Ok(()),
+                Acks::All if !scenario.names_client() => Ok(()),
                 acks => write!(out, " acks={}", acks.name()),
             }
+        }
+        Command::StartTrafficWithRetries(traffic, retries) => {
+            write(out, scenario, &Command::StartTraffic(*traffic))?;
+            write!(out, " retries={retries}")
         }
         Command::StopTraffic => out.write_str("traffic off"),
         Command::Start(broker) => write!(out, "start {}", ids.get(*broker)),
@@ -165,6 +169,7 @@ fn write_producer(out: &mut String, command: &ProducerCommand) -> fmt::Result {
         ProducerCommand::SetMaxInFlight(value) => {
             write!(out, "producer max.in.flight.requests.per.connection={value}")
         }
+        ProducerCommand::SetClient(client) => write!(out, "producer client={}", client.name()),
         ProducerCommand::Crash => out.write_str("stop producer crash"),
         ProducerCommand::Start => out.write_str("start producer"),
         ProducerCommand::Begin { name, after } => write!(out, "begin {name} after {after}"),
@@ -187,10 +192,11 @@ fn write_produce(out: &mut String, scenario: &Scenario, produce: &Produce) -> fm
     if produce.key.as_ref().is_some_and(|key| key.is_tombstone) {
         out.write_str(" value=null")?;
     }
-    if produce.acks != Acks::All {
+    // A library has other defaults.
+    if produce.acks != Acks::All || scenario.names_client() {
         write!(out, " acks={}", produce.acks.name())?;
     }
-    if produce.retries != 0 {
+    if produce.retries != 0 || scenario.names_client() {
         write!(out, " retries={}", produce.retries)?;
     }
     if let Some(at) = produce.at {

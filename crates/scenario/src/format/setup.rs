@@ -4,12 +4,13 @@ use std::fmt::{self, Write};
 
 use highwater_engine::config::{Controllers, Preload};
 use highwater_engine::deployment::Deployment;
+use highwater_protocol::internal_topics::REPLICATION_FACTOR;
 use highwater_protocol::retention::CleanupPolicy;
 
 use super::claim;
 use crate::model::Scenario;
-use crate::script::TopicSetup;
-use crate::settings::{Field, Scope, Setting};
+use crate::script::{OFFSETS_TOPIC, TopicSetup};
+use crate::settings::{Field, Scope, Setting, Settings};
 use crate::timings;
 
 /// Writes ` name=value` for each setting of a statement that has a value.
@@ -35,16 +36,22 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
         claim::write_brokers(out, scenario, scenario.brokers.iter().copied())?;
     }
     let (deployment, defaults) = (scenario.deployment(), Deployment::default());
+    let version = Settings::of_kafka(scenario.kafka());
+    // A quorum of one that is not stated is implied by the script or the roles.
+    let can_be_dynamic = scenario.kafka().release().is_none() || scenario.kafka().changes_voters();
     write_settings(out, Scope::Cluster, |setting| match (setting, setting.row().field) {
         (_, Field::Deployment(get, _)) => {
             (get(deployment) != get(&defaults)).then(|| setting.row().write(get(deployment)))
         }
-        (Setting::Generation, _) => Some(scenario.generation.to_string()),
+        _ if setting.is_of_version() => {
+            version.get(setting).map(|value| setting.row().write(value))
+        }
+        (Setting::Client, _) => deployment.client.map(|client| client.name().to_owned()),
         (Setting::Controllers, _) if scenario.controllers != Controllers::One => {
             Some(scenario.controllers.voters().len().to_string())
         }
         (Setting::Quorum, _) if deployment.has_static_quorum => Some("static".to_owned()),
-        (Setting::Quorum, _) if scenario.controllers == Controllers::Single => {
+        (Setting::Quorum, _) if scenario.controllers == Controllers::Single && can_be_dynamic => {
             Some("dynamic".to_owned())
         }
         (Setting::ProcessRoles, _) if deployment.is_combined => {
@@ -59,13 +66,33 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
 
 pub(super) fn write_timings(out: &mut String, scenario: &Scenario) -> fmt::Result {
     for timing in timings::all().filter(|timing| scenario.sets_timing(timing)) {
-        writeln!(out, "set {}={}", timing.setting.row().text, (timing.get)(&scenario.timings))?;
+        let row = timing.setting.row();
+        let has_zookeeper = scenario.deployment().kafka.is_some_and(|kafka| kafka.uses_zookeeper());
+        let name = row.other_name.filter(|_| has_zookeeper).unwrap_or(row.text);
+        writeln!(out, "set {name}={}", (timing.get)(&scenario.timings))?;
+    }
+    let mut implied = Deployment::default().brokers;
+    if scenario.kafka().release().is_some() && scenario.group.is_some() {
+        implied.offsets_replication_factor = Some(REPLICATION_FACTOR);
+    }
+    for row in Setting::ALL.iter().map(|setting| setting.row()) {
+        if let Field::Broker(get, _) = row.field
+            && let Some(value) =
+                get(&scenario.deployment().brokers).filter(|it| Some(*it) != get(&implied))
+            && (row.is_in)(scenario.kafka())
+        {
+            writeln!(out, "set {}={}", row.text, row.write(value))?;
+        }
     }
     Ok(())
 }
 
 pub(super) fn write_topics(out: &mut String, scenario: &Scenario) -> fmt::Result {
-    for topic in &scenario.topics {
+    let is_created_by_kafka = |topic: &TopicSetup| {
+        *topic.name == *OFFSETS_TOPIC
+            && scenario.deployment().brokers.offsets_replication_factor.is_some()
+    };
+    for topic in scenario.topics.iter().filter(|topic| !is_created_by_kafka(topic)) {
         write_topic(out, scenario, topic)?;
     }
     for topic in &scenario.topics {
@@ -80,6 +107,8 @@ fn write_topic(out: &mut String, scenario: &Scenario, topic: &TopicSetup) -> fmt
     write_settings(out, Scope::Topic, |setting| match (setting, setting.row().field) {
         (Setting::MinInsyncReplicas, _) if inherits => None,
         (_, Field::Topic(get, _)) => get(topic).map(|value| setting.row().write(value)),
+        (_, Field::Flush(get, _)) => get(scenario.deployment().flush_policies.get(&topic.name)?)
+            .map(|value| value.to_string()),
         (Setting::CleanupPolicy, _) => match topic.retention.policy {
             CleanupPolicy::Delete => None,
             CleanupPolicy::Compact => Some("compact".to_owned()),

@@ -14,17 +14,17 @@ impl Settings {
     }
 
     /// Adds a setting from a key and a value. False, and nothing has changed, for what is no setting, for a
-    /// value that it can't have, and for a setting that was given before.
+    /// value that it can't have or that does not go with the version, and for a setting that was given before.
     #[doc(hidden)]
     pub fn take(&mut self, key: &str, value: &str) -> bool {
         let setting =
             Setting::ALL.iter().find(|it| it.row().link == Some(key) && self.get(**it).is_none());
         let given =
             setting.and_then(|setting| Some((*setting, setting.row().read_in_link(value)?)));
-        if let Some((setting, value)) = given {
-            *self = self.with(setting, Some(value));
-        }
-        given.is_some()
+        let taken = given.map(|(setting, value)| self.with(setting, Some(value)));
+        let taken = taken.filter(|settings| settings.chosen_kafka().is_ok());
+        *self = taken.unwrap_or(*self);
+        taken.is_some()
     }
 
     /// The settings as one text, `gen=elr&rf=3`.

@@ -6,10 +6,11 @@ use std::rc::Rc;
 use highwater_engine::config::{Controllers, Preload, Timings};
 use highwater_engine::deployment::Deployment;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_protocol::{BrokerId, Generation};
+use highwater_protocol::{BrokerId, Generation, KafkaVersion};
 
 use super::{Scenario, Statement};
 use crate::script::{Text, TopicSetup, round_robin};
+use crate::timings;
 
 /// What a `cluster` statement says.
 #[doc(hidden)]
@@ -18,7 +19,7 @@ use crate::script::{Text, TopicSetup, round_robin};
 pub struct ClusterSetup {
     /// The brokers, ascending.
     pub brokers: Vec<BrokerId>,
-    /// The rules.
+    /// The generation, or the one that spans the release of the deployment.
     pub generation: Generation,
     /// The number of controllers, if it is stated.
     pub voters: Option<usize>,
@@ -41,12 +42,14 @@ const QUORUMS: [Controllers; 5] = [
 impl ClusterSetup {
     /// Brokers with these distinct ids, at most 32.
     #[must_use]
-    pub fn new(node_ids: Vec<u32>, generation: Generation) -> ClusterSetup {
+    pub fn new(node_ids: Vec<u32>, kafka: impl Into<KafkaVersion>) -> ClusterSetup {
+        let kafka: KafkaVersion = kafka.into();
         let (brokers, mut deployment) = (NodeIds::assign(node_ids), Deployment::default());
         deployment.node_ids = brokers.1;
+        deployment.kafka = kafka.release().map(|_| kafka);
         ClusterSetup {
             brokers: brokers.0,
-            generation,
+            generation: kafka.generation(),
             voters: None,
             is_static: None,
             placement: None,
@@ -90,7 +93,9 @@ impl Scenario {
             controllers: cluster.controllers(),
             placement: cluster.placement,
             deployment: cluster.deployment(),
-            timings: Timings::defaults_in(cluster.generation),
+            timings: Timings::defaults_in(
+                cluster.deployment.kafka.unwrap_or(cluster.generation.into()),
+            ),
             kept_timings: BTreeSet::new(),
             brokers: cluster.brokers,
             topics: Vec::new(),
@@ -135,6 +140,17 @@ impl Scenario {
     #[must_use]
     pub fn with_script(self, script: Vec<Statement>) -> Scenario {
         Scenario { script, ..self }
+    }
+
+    /// The same for another version, with that one's defaults where the text sets none.
+    #[must_use]
+    pub fn with_kafka(mut self, kafka: KafkaVersion) -> Scenario {
+        let set =
+            timings::all().filter(|timing| self.sets_timing(timing)).map(|timing| timing.setting);
+        (self.kept_timings, self.timings) = (set.collect(), self.timings_in(kafka));
+        self.generation = kafka.generation();
+        Rc::make_mut(&mut self.deployment).kafka = kafka.release().map(|_| kafka);
+        self
     }
 
     /// The same with other timings.

@@ -27,8 +27,7 @@ use crate::error::{Alternative, Problem};
 use crate::generations::Generations;
 use crate::roles::TemplateKind;
 use crate::script::Action;
-use crate::settings::Setting;
-use crate::settings::Settings;
+use crate::settings::{Setting, Settings};
 
 /// The largest offset to consume from.
 pub(super) const MOST_OFFSET: u32 = 1_000_000;
@@ -51,6 +50,8 @@ pub(super) fn restriction_and_end(
     let mut ahead = cursor.clone();
     if ahead.takes_word("in")
         && let Ok(setting) = ahead.compared_setting()
+        // `in elr` is about the generation.
+        && (setting != Setting::Elr || ahead.clone().equals().is_ok())
     {
         *cursor = ahead;
         cursor.equals()?;

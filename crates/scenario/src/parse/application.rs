@@ -117,7 +117,8 @@ fn add_group(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<ApplicationCo
         members
             .push(Some(names.member(cursor)?).filter(|id| !members.contains(id)).ok_or(repeated)?);
     }
-    let config = read_added(cursor, GroupConfig::new(topic, names.offsets_partition()))?;
+    let config =
+        read_added(cursor, spot.text, GroupConfig::new(topic, names.offsets_partition()), names)?;
     Ok(ApplicationCommand::AddGroup(spot.text.into(), members, Box::new(config)))
 }
 

@@ -3,27 +3,32 @@
 use std::rc::Rc;
 
 use highwater_engine::deployment::Deployment;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::version::VersionError;
 
 use super::cursor::{Cursor, Parsed};
 use super::settings::Pairs;
 use super::setup::{missing, wrong};
 use crate::error::{Alternative, Kind, Problem};
 use crate::model::ClusterSetup;
-use crate::settings::{Field, MOST_BROKERS, Scope, Setting};
+use crate::settings::{ChoiceError, Field, MOST_BROKERS, Scope, Setting, Settings};
 
 /// The longest name of a rack, in characters.
 const RACK_NAME_MAX: usize = 40;
 
 pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
-    let (mut ids, mut generation, mut placement) = (None, None, None);
+    let (mut ids, mut version, mut placement) = (None, Settings::NONE, None);
     let (mut voters, mut is_static) = (None, None);
     let mut deployment = Deployment::default();
-    let mut settings = Pairs::new(Setting::of(Scope::Cluster));
+    let mut settings = Pairs::new(Setting::accepted_by(Scope::Cluster));
     while let Some(setting) = settings.next(cursor)? {
         match setting {
             Setting::Brokers => ids = Some(node_ids(cursor)?),
-            Setting::Generation => generation = Some(cursor.value_as(setting)?),
+            _ if setting.is_of_version() => {
+                version = version.with(setting, Some(cursor.value(setting)?))
+            }
+            Setting::Client => deployment.client = Some(cursor.value_as(setting)?),
             Setting::Controllers => voters = Some(cursor.value_as::<usize>(setting)?),
             Setting::Placement => placement = Some(cursor.value(setting)?),
             Setting::Racks => deployment.racks = racks(cursor)?,
@@ -33,15 +38,53 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
             }
             _ => {}
         }
-        if let Field::Deployment(_, set) = setting.row().field {
-            set(&mut deployment, cursor.value(setting)?);
+        match setting.row().field {
+            Field::Deployment(_, set) => set(&mut deployment, cursor.value(setting)?),
+            Field::Broker(_, set) => set(&mut deployment.brokers, cursor.value(setting)?),
+            _ => {}
         }
     }
     let ids = ids.ok_or_else(|| missing(cursor, Setting::Brokers.row().text))?;
-    let generation = generation.ok_or_else(|| missing(cursor, Setting::Generation.row().text))?;
-    let cluster = ClusterSetup::new(ids, generation);
-    deployment.node_ids = cluster.deployment.node_ids;
+    let kafka =
+        kafka(&version, &settings)?.ok_or_else(|| missing(cursor, Setting::Kafka.row().text))?;
+    let is_release = kafka.release().is_some();
+    for setting in Setting::ALL {
+        let is_supported = match setting {
+            Setting::ProcessRoles if is_release => !kafka.uses_zookeeper(),
+            Setting::Quorum if is_release => {
+                !kafka.uses_zookeeper() && (is_static != Some(false) || kafka.changes_voters())
+            }
+            _ => (setting.row().is_in)(kafka),
+        };
+        if !is_supported {
+            settings.reject(*setting, Problem::NotInVersion(kafka))?;
+        }
+    }
+    let cluster = ClusterSetup::new(ids, kafka);
+    (deployment.node_ids, deployment.kafka) =
+        (cluster.deployment.node_ids, cluster.deployment.kafka);
     Ok(ClusterSetup { voters, is_static, placement, deployment, ..cluster })
+}
+
+/// The version that the line chooses.
+fn kafka(version: &Settings, settings: &Pairs<Setting>) -> Parsed<Option<KafkaVersion>> {
+    let (culprits, problem): (&[Setting], _) = match version.chosen_kafka() {
+        Ok(kafka) => return Ok(kafka),
+        Err(ChoiceError::NoSuchVersion(error @ VersionError::NoElr(_))) => {
+            (&[Setting::Elr], Problem::NoSuchVersion(error))
+        }
+        Err(ChoiceError::NoSuchVersion(error)) => {
+            (&[Setting::Metadata], Problem::NoSuchVersion(error))
+        }
+        Err(ChoiceError::WithGeneration | ChoiceError::WithoutRelease) => (
+            &[Setting::Kafka, Setting::Metadata, Setting::Elr],
+            Problem::ConflictsWith { other: "generation" },
+        ),
+    };
+    culprits
+        .iter()
+        .try_for_each(|setting| settings.reject(*setting, problem.clone()))
+        .map(|()| None)
 }
 
 /// `3`, which means 0 to 2; or ids: `101,102,103`, and `1001` for a single broker.

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use highwater_engine::config::{PartitionId, Preload};
 use highwater_engine::group::GroupConfig;
 use highwater_engine::ledger::RECORDS_MAX;
+use highwater_protocol::flush::FlushPolicy;
 use highwater_protocol::{BrokerList, LeaderEpoch};
 
 use super::MOST_RECORDS;
@@ -18,7 +19,8 @@ use super::setup::{Draft, SetupHead, missing};
 use super::topic::TopicDraft;
 use crate::budget::REPLICAS_MAX;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
-use crate::script::TopicSetup;
+use crate::script::{OFFSETS_TOPIC, TopicSetup};
+use crate::settings::Setting;
 
 /// The largest leader epoch of a preload.
 pub(super) const MOST_EPOCH: u32 = 1_000_000;
@@ -67,6 +69,24 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
         )
         .found(Some(&rf))
         .accepting(vec![Alternative::Kind(Kind::Number { least: 1, most })]));
+    }
+    let settings = &names.deployment.brokers;
+    if let Some(error) =
+        topic.unscheduled_flush.clone().filter(|_| settings.flush_scheduler_interval.is_none())
+    {
+        return Err(error);
+    }
+    if *setup.name == *OFFSETS_TOPIC && settings.offsets_replication_factor.is_some() {
+        let problem =
+            Problem::ConflictsWith { other: Setting::OffsetsReplicationFactor.row().text };
+        return Err(
+            ScenarioError::new(topic.line, topic.name_column, problem).found(Some(&setup.name))
+        );
+    }
+    if topic.flush != FlushPolicy::default() {
+        Rc::make_mut(&mut names.deployment)
+            .flush_policies
+            .insert(Rc::clone(&setup.name), topic.flush);
     }
     let mut setup = setup.clone();
     if topic.inherits_min_isr {

@@ -1,54 +1,104 @@
 //! `group`: the consumers that read a topic together, and how their application works.
 
+use std::rc::Rc;
+
+use highwater_engine::application::GroupName;
 use highwater_engine::group::GroupConfig;
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::group::GroupProtocol;
+use highwater_protocol::internal_topics::REPLICATION_FACTOR;
 
 use super::cursor::{Cursor, Parsed};
 use super::names::Names;
 use super::settings::Pairs;
+use crate::error::Problem;
 use crate::script::{OFFSETS_TOPIC, TopicSetup};
 use crate::settings::{Field, Scope, Setting};
 
-/// Kafka makes this topic by itself when the first group needs it.
+/// Kafka makes this topic by itself when the first group needs it. A generation assumes that it fits the cluster.
 pub(super) fn add_offsets_topic(names: &mut Names) {
     if names.topics.iter().any(|topic| &*topic.name == OFFSETS_TOPIC) {
         return;
     }
     let min_insync_replicas = super::finish::inherit_min_isr(OFFSETS_TOPIC, names);
+    let deployment = Rc::make_mut(&mut names.deployment);
+    let wanted = &mut deployment.brokers.offsets_replication_factor;
+    *wanted = wanted.or(deployment.kafka.map(|_| REPLICATION_FACTOR));
     names.topics.push(TopicSetup {
-        replication_factor: (names.brokers.len() as u8).clamp(1, 3),
+        replication_factor: (names.brokers.len() as u8)
+            .clamp(1, wanted.unwrap_or(REPLICATION_FACTOR)),
         min_insync_replicas,
         ..TopicSetup::named(OFFSETS_TOPIC.into())
     });
 }
 
 /// `group orders consumers=2 each=1s commit=after`
-pub(super) fn read(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<GroupConfig> {
+pub(super) fn read(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<GroupConfig> {
     let known = Setting::of(Scope::Group);
     let is_setting = |text: &str| known.iter().any(|(name, _)| *name == text);
     let topic = match cursor.peek_word() {
         Some(spot) if !is_setting(spot.text) => names.topic(cursor)?,
         _ => names.only_partition(cursor)?,
     };
-    settings(cursor, GroupConfig::new(topic, names.offsets_partition()), known)
+    settings(cursor, (None, GroupConfig::new(topic, names.offsets_partition())), known, names)
 }
 
 /// The settings of an added group. Its members are listed, so it has no `consumers`.
-pub(super) fn read_added(cursor: &mut Cursor<'_>, group: GroupConfig) -> Parsed<GroupConfig> {
+pub(super) fn read_added(
+    cursor: &mut Cursor<'_>,
+    name: &str,
+    group: GroupConfig,
+    names: &mut Names,
+) -> Parsed<GroupConfig> {
     let mut known = Setting::of(Scope::Group);
     known.retain(|(_, setting)| *setting != Setting::Consumers);
-    cursor.up_to(|word, _| word == "in", |cursor| settings(cursor, group, known))
+    cursor.up_to(
+        |word, _| word == "in",
+        |cursor| settings(cursor, (Some(name.into()), group), known, names),
+    )
 }
 
 fn settings(
     cursor: &mut Cursor<'_>,
-    mut group: GroupConfig,
+    (name, mut group): (GroupName, GroupConfig),
     known: Vec<(&'static str, Setting)>,
+    names: &mut Names,
 ) -> Parsed<GroupConfig> {
     let mut settings = Pairs::new(known);
     while let Some(setting) = settings.next(cursor)? {
+        let value = cursor.value(setting)?;
         if let Field::Group(_, set) = setting.row().field {
-            set(&mut group, cursor.value(setting)?);
+            set(&mut group, value);
+        } else if setting == Setting::MaxPollRecords {
+            Rc::make_mut(&mut names.deployment).max_poll_records.insert(name.clone(), value);
         }
     }
+    names.deployment.kafka.map_or(Ok(()), |kafka| check_support(&group, &settings, kafka))?;
     Ok(group)
+}
+
+/// Refuses what a release, or its consumer, would refuse.
+fn check_support(
+    group: &GroupConfig,
+    settings: &Pairs<Setting>,
+    kafka: KafkaVersion,
+) -> Parsed<()> {
+    let (supported, is_classic) =
+        (group.in_release(kafka), group.protocol.0 == GroupProtocol::Classic);
+    for (setting, is_supported) in [
+        (Setting::StaticMembership, supported.is_static == group.is_static),
+        (Setting::Assignor, supported.assignor == group.assignor),
+        (Setting::GroupProtocol, is_classic || kafka.has_group_shares()),
+    ] {
+        if !is_supported {
+            settings.reject(setting, Problem::NotInVersion(kafka))?;
+        }
+    }
+    // Source: `ConsumerConfig.checkUnsupportedConfigsPostProcess`.
+    let classic_only =
+        [Setting::SessionTimeout, Setting::Assignor].into_iter().filter(|_| !is_classic);
+    for setting in classic_only {
+        settings.reject(setting, Problem::ConflictsWith { other: "group.protocol=consumer" })?;
+    }
+    Ok(())
 }

@@ -1,7 +1,9 @@
-//! Suggests a whole statement for a verb that the language spells as a command and a mode.
+//! Suggestions for statements that people write, and that the language spells otherwise.
 
+use super::actions::ScriptHead;
 use super::cursor::Cursor;
-use crate::error::Kind;
+use super::names::Names;
+use crate::error::{Alternative, Kind, Problem, ScenarioError};
 
 /// The verbs, and what stands before and after their brokers.
 const VERBS: &[(&[&str], &str, &str)] = &[
@@ -22,4 +24,41 @@ pub(super) fn statement(mut cursor: Cursor<'_>) -> Option<String> {
     cursor.skip_rest();
     let brokers = if brokers.is_empty() { "leader" } else { &brokers };
     Some([*head, brokers, mode, &cursor.source_from(end)].join(" ").trim_end().to_owned())
+}
+
+/// Makes the error of a script's line lead the right way. The cursor is behind the line's first word.
+pub(super) fn explain(
+    head: ScriptHead,
+    mut cursor: Cursor<'_>,
+    names: &Names,
+    mut error: ScenarioError,
+) -> ScenarioError {
+    let first = cursor.peek_word().map_or("", |spot| spot.text);
+    match head {
+        ScriptHead::Restart
+            if names.member(&mut cursor.clone()).is_ok()
+                || names.controller(&mut cursor.clone()).is_ok() =>
+        {
+            error.accepted = [format!("stop {first} clean"), format!("start {first}")]
+                .map(Alternative::Name)
+                .to_vec();
+            (error.problem, error.suggestion) = (Problem::OnlyBrokersRestart, None);
+        }
+        ScriptHead::Stop | ScriptHead::Start if first == "controller" => {
+            error.suggestion = Some("c1".to_owned())
+        }
+        ScriptHead::Expect | ScriptHead::Until if first == "lost" => {
+            let start = cursor.position();
+            cursor.skip_rest();
+            let condition = match &*cursor.source_from(start).replace(' ', "") {
+                "lost>0" | "lost>=1" => "not missing = none",
+                "lost=0" => "missing = none",
+                _ => return error,
+            };
+            let head = if head == ScriptHead::Expect { "expect" } else { "until" };
+            error.suggestion = Some(format!("{head} {condition}"));
+        }
+        _ => {}
+    }
+    error
 }

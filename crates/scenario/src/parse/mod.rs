@@ -34,7 +34,9 @@ mod topic;
 pub use lexer::is_control;
 pub(crate) use notes::without_trailing_notes;
 
-use highwater_engine::Command;
+use std::rc::Rc;
+
+use highwater_engine::command::{Command, ProducerCommand};
 use highwater_engine::config::{Controllers, Preload};
 use highwater_engine::group::GroupConfig;
 
@@ -44,6 +46,7 @@ use crate::error::{Alternative, Problem, ScenarioError};
 use crate::model::{Scenario, Statement};
 use crate::notes::ScenarioNotes;
 use crate::script::Action;
+use crate::settings::{Scope, Setting};
 use actions::{ALWAYS, SCRIPT_HEADS, ScriptHead};
 use cursor::{Cursor, Parsed, words};
 use lexer::Tokens;
@@ -241,7 +244,12 @@ impl ScenarioReader<'_> {
             return Err(mistake);
         };
         if head == ScriptHead::Set && !is_topic_setting(cursor) {
-            return if script.is_empty() { Ok(StatementHead::Timing) } else { Err(here) };
+            let is_known = cursor.clone().choice(&Setting::accepted_by(Scope::Set)).is_ok();
+            return if script.is_empty() || !is_known {
+                Ok(StatementHead::Timing)
+            } else {
+                Err(here)
+            };
         }
         Ok(StatementHead::Script(head))
     }
@@ -276,6 +284,9 @@ impl ScenarioReader<'_> {
             Some(cluster) => {
                 self.names.brokers = cluster.value.brokers.clone();
                 self.names.deployment = cluster.value.deployment();
+                self.names.client = self.names.deployment.client;
+                let kafka = self.names.deployment.kafka.unwrap_or(cluster.value.generation.into());
+                draft.configure(Rc::make_mut(&mut self.names.deployment), kafka, self.errors);
                 // The default controller can't fail. A script that stops it gets a quorum of one.
                 let stops_c1 = script.iter().any(|(head, cursor)| {
                     *head == ScriptHead::Stop
@@ -330,8 +341,13 @@ impl ScenarioReader<'_> {
     fn statement(&mut self, head: ScriptHead, cursor: Cursor<'_>) {
         let line = cursor.line;
         let declared = templates::declared_name(head, cursor.clone());
-        match actions::read(head, cursor, &mut self.names) {
+        match actions::read(head, cursor.clone(), &mut self.names) {
             Ok((action, (generations, under))) => {
+                if let Some(Command::Producer(ProducerCommand::SetClient(client))) =
+                    action.command()
+                {
+                    self.names.client = Some(*client);
+                }
                 let is_translation = self.script.last_mut().is_some_and(|last| {
                     (last.generations, last.under) == (generations, under)
                         && templates::merge_translation(&mut last.action, &action)
@@ -344,7 +360,7 @@ impl ScenarioReader<'_> {
                     });
                 }
             }
-            Err(error) => self.errors.push(error),
+            Err(error) => self.errors.push(guess::explain(head, cursor, &self.names, error)),
         }
         let aliases = &mut self.names.aliases;
         aliases.extend(declared.filter(|name| !aliases.contains(name)));

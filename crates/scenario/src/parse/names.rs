@@ -8,6 +8,7 @@ use std::rc::Rc;
 use highwater_engine::config::{Controllers, PartitionId};
 use highwater_engine::deployment::Deployment;
 use highwater_engine::group::CONSUMERS_MAX;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::{BrokerId, BrokerList};
 
 use super::cursor::{Cursor, Parsed, Spot, whole_number};
@@ -36,6 +37,8 @@ pub(crate) struct Names {
     pub(crate) brokers_known: Known,
     pub(crate) controllers: Controllers,
     pub(crate) deployment: Rc<Deployment>,
+    /// The library whose defaults the writes have from here on.
+    pub(crate) client: Option<ClientLibrary>,
     /// Whether there is a consumer group.
     pub(crate) has_group: bool,
     /// The groups that were added, with their lines.
@@ -56,6 +59,7 @@ impl Names {
             brokers_known: Known::All,
             controllers: Controllers::One,
             deployment: Rc::default(),
+            client: None,
             has_group: false,
             groups: Vec::new(),
             topics: Vec::new(),

@@ -10,10 +10,7 @@ use super::cursor::{Cursor, Parsed, whole_number};
 use super::finish::record_name;
 use super::names::{Known, Names};
 use crate::error::{Alternative, Kind, Problem};
-use crate::settings::Setting;
-
-/// The most times that a producer tries again.
-const MOST_RETRIES: u32 = 1_000;
+use crate::settings::{MOST_RETRIES, Setting, default_retries};
 
 pub(super) const PRODUCE_OPTIONS: &[Alternative] = &[
     Alternative::Kind(Kind::Count),
@@ -88,12 +85,15 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Comm
     let count = count.unwrap_or(1);
     let name = names.add_batch(cursor, spot, count)?;
     names.batches_known = known;
+    let client = names.client.map(|client| client.defaults());
     let produce = Produce {
         name,
         count,
         partition,
-        acks: acks.unwrap_or(Acks::All),
-        retries: retries.unwrap_or(0),
+        acks: acks
+            .or(client.map(|it| it.acks).filter(|_| transaction.is_none()))
+            .unwrap_or(Acks::All),
+        retries: retries.or(client.map(default_retries)).unwrap_or(0),
         at,
         transaction: transaction.map(|spot| names.begun_transaction(spot)),
         key: key.map(|spot| RecordKey { name: spot.text.into(), is_tombstone }),
@@ -101,7 +101,7 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Comm
     Ok(Command::Produce(produce))
 }
 
-/// `traffic 5/s [to orders-0] [acks=all|1|0]`, options in any order, or `traffic off`.
+/// `traffic 5/s [to orders-0] [acks=all|1|0] [retries=N]`, options in any order, or `traffic off`.
 pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
     if cursor.takes_word("off") {
         return Ok(Command::StopTraffic);
@@ -114,7 +114,7 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
         Some(Ok(_)) => return Err(wrong.with_problem(Problem::OutOfRange)),
         _ => return Err(wrong),
     };
-    let (mut partition, mut acks) = (None, None);
+    let (mut partition, mut acks, mut retries) = (None, None, None);
     loop {
         if partition.is_none() && cursor.takes_word("to") {
             let spot = cursor.word(Kind::Partition)?;
@@ -122,12 +122,18 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
         } else if acks.is_none() && cursor.takes_word("acks") {
             cursor.equals()?;
             acks = Some(cursor.value_as(Setting::Acks)?);
+        } else if retries.is_none() && cursor.takes_word("retries") {
+            cursor.equals()?;
+            retries = Some(cursor.number(0, MOST_RETRIES)?);
         } else {
             break;
         }
     }
     let partition = partition.map_or_else(|| names.only_partition(cursor), Ok)?;
-    Ok(Command::StartTraffic(Traffic { partition, rate, acks: acks.unwrap_or(Acks::All) }))
+    let acks = acks.or(names.client.map(|client| client.defaults().acks)).unwrap_or(Acks::All);
+    let traffic = Traffic { partition, rate, acks };
+    Ok(retries
+        .map_or(Command::StartTraffic(traffic), |it| Command::StartTrafficWithRetries(traffic, it)))
 }
 
 fn is_count(text: &str) -> bool {

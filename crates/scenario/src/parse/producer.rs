@@ -7,12 +7,20 @@ use highwater_protocol::sender::MAX_IN_FLIGHT;
 use super::cursor::{Cursor, Parsed, Spot};
 use super::finish::record_name;
 use super::names::Names;
-use crate::error::Kind;
+use crate::error::{Kind, ScenarioError};
+use crate::settings::Setting;
 
-/// `producer max.in.flight.requests.per.connection=1`
+/// `producer max.in.flight.requests.per.connection=1`, or `producer client=sarama`
 pub(super) fn setting(cursor: &mut Cursor<'_>) -> Parsed<Command> {
-    cursor.choice(&[("max.in.flight.requests.per.connection", ())])?;
+    let names =
+        [("max.in.flight.requests.per.connection", false), (Setting::Client.row().text, true)];
+    let is_client = cursor.choice(&names).map_err(ScenarioError::of_setting_name)?;
     cursor.equals()?;
+    if is_client {
+        return Ok(Command::Producer(ProducerCommand::SetClient(
+            cursor.value_as(Setting::Client)?,
+        )));
+    }
     let value = cursor.number(1, MAX_IN_FLIGHT as u32)?;
     Ok(Command::Producer(ProducerCommand::SetMaxInFlight(value as u8)))
 }

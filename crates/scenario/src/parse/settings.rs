@@ -1,7 +1,7 @@
 //! Settings as `name=value`. Their names, types and ranges come from the table.
 
 use super::cursor::{Cursor, Parsed};
-use crate::error::Problem;
+use crate::error::{Problem, ScenarioError};
 use crate::settings::{Encoded, Kind, Setting, Settings};
 
 impl Cursor<'_> {
@@ -11,7 +11,14 @@ impl Cursor<'_> {
             Kind::Number(least, most) => self.number(least, most),
             Kind::Duration => self.duration().map(Encoded::encode),
             Kind::Generation => self.generation().map(Encoded::encode),
-            kind @ (Kind::Boolean | Kind::Words(_) | Kind::List(_)) => {
+            kind @ (Kind::Boolean | Kind::Words(_) | Kind::Release | Kind::List(_)) => {
+                let spelled = self.peek_word().filter(|spot| !kind.words().contains(&spot.text));
+                if let Some(spot) = spelled
+                    && let Some(value) = setting.row().read_word(spot.text)
+                {
+                    self.takes_word(spot.text);
+                    return Ok(value);
+                }
                 self.choice(&kind.words().into_iter().zip(0..).collect::<Vec<_>>())
             }
         }
@@ -36,7 +43,8 @@ impl Cursor<'_> {
 /// `name=value` pairs up to the end of a line, each name at most once.
 pub(super) struct Pairs<T> {
     known: Vec<(&'static str, T)>,
-    given: Vec<T>,
+    /// Each with a mistake at its name, for what turns out to be wrong with it later.
+    given: Vec<(T, ScenarioError)>,
 }
 
 impl<T: Copy + PartialEq> Pairs<T> {
@@ -50,17 +58,25 @@ impl<T: Copy + PartialEq> Pairs<T> {
             return Ok(None);
         }
         let here = cursor.fail(Problem::Repeated { before: cursor.line });
-        let setting = cursor.choice(&self.known)?;
+        let setting = cursor.choice(&self.known).map_err(ScenarioError::of_setting_name)?;
         if self.has(setting) {
             return Err(here);
         }
-        self.given.push(setting);
+        self.given.push((setting, here));
         cursor.equals()?;
         Ok(Some(setting))
     }
 
     /// Whether the line has named it so far.
     pub(super) fn has(&self, setting: T) -> bool {
-        self.given.contains(&setting)
+        self.given.iter().any(|(given, _)| *given == setting)
+    }
+
+    /// Fails at the name of a setting, if the line has it.
+    pub(super) fn reject(&self, setting: T, problem: Problem) -> Parsed<()> {
+        match self.given.iter().find(|(given, _)| *given == setting) {
+            Some((_, here)) => Err(here.clone().with_problem(problem)),
+            None => Ok(()),
+        }
     }
 }

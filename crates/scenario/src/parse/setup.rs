@@ -6,6 +6,8 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use highwater_engine::deployment::Deployment;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::lag::Millis;
 
 use super::OWN_CLUSTER;
@@ -16,7 +18,7 @@ use super::topic::{self, TopicDraft};
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::model::ClusterSetup;
 use crate::script::Text;
-use crate::settings::{Scope, Setting, Settings};
+use crate::settings::{Encoded, Field, Scope, Setting, Settings};
 
 /// A statement that sets the cluster up.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -183,12 +185,40 @@ impl<'t> Draft<'t> {
         Ok(())
     }
 
+    /// Puts the broker settings of the `set` lines into a deployment, and reports those that its version lacks.
+    pub(crate) fn configure(
+        &self,
+        deployment: &mut Deployment,
+        kafka: KafkaVersion,
+        errors: &mut Vec<ScenarioError>,
+    ) {
+        for (setting, given) in &self.timings {
+            let row = setting.row();
+            let Field::Broker(get, set) = row.field else { continue };
+            let problem = match &self.cluster {
+                Some(cluster)
+                    if get(&deployment.brokers) != get(&Deployment::default().brokers) =>
+                {
+                    Some(Problem::Repeated { before: cluster.line })
+                }
+                _ => (!(row.is_in)(kafka)).then_some(Problem::NotInVersion(kafka)),
+            };
+            errors.extend(
+                problem.map(|it| ScenarioError::new(given.line, 1, it).found(Some(row.text))),
+            );
+            set(&mut deployment.brokers, given.value.encode());
+        }
+    }
+
     /// `set replica.lag.time.max.ms=30000`, behind the `set`.
     pub(crate) fn timing(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
         let spot = cursor.word(Kind::TopicName)?;
-        let known = Setting::of(Scope::Set);
+        let known = Setting::accepted_by(Scope::Set);
         let Some(&(_, setting)) = known.iter().find(|(name, _)| *name == spot.text) else {
-            return Err(cursor.fail_at(spot, Problem::Unexpected).accepting(words(&known)));
+            return Err(cursor
+                .fail_at(spot, Problem::Unexpected)
+                .accepting(words(&known))
+                .of_setting_name());
         };
         if let Some(before) = self.timings.get(&setting) {
             return Err(cursor.fail_at(spot, Problem::Repeated { before: before.line }));

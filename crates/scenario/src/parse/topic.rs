@@ -1,17 +1,21 @@
 //! The `topic` statement.
 
+use highwater_protocol::flush::FlushPolicy;
 use highwater_protocol::retention::CleanupPolicy;
 
 use super::cursor::{Cursor, Parsed};
 use super::settings::Pairs;
 use super::setup::{missing, wrong};
-use crate::error::Kind;
+use crate::error::{Kind, Problem, ScenarioError};
 use crate::script::TopicSetup;
 use crate::settings::{Field, Scope, Setting};
 
 /// A topic before it is known whether it fits the cluster.
 pub(crate) struct TopicDraft {
     pub(crate) setup: TopicSetup,
+    pub(crate) flush: FlushPolicy,
+    /// The mistake that `flush.ms` is on brokers that never look at it.
+    pub(crate) unscheduled_flush: Option<ScenarioError>,
     pub(crate) inherits_min_isr: bool,
     pub(crate) line: u32,
     /// Where the name stands, the number of partitions and the replication factor.
@@ -29,6 +33,7 @@ pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
     }
     let mut setup = TopicSetup::named(spot.text.into());
     let (mut partitions_column, mut rf_column) = (spot.column, spot.column);
+    let mut flush = FlushPolicy::default();
     let mut settings = Pairs::new(Setting::of(Scope::Topic));
     while let Some(setting) = settings.next(&mut cursor)? {
         let column = cursor.peek_word().map_or(1, |spot| spot.column);
@@ -38,16 +43,22 @@ pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
             Setting::CleanupPolicy => setup.retention.policy = cleanup_policy(&mut cursor)?,
             _ => {}
         }
-        if let Field::Topic(_, set) = setting.row().field {
-            set(&mut setup, cursor.value(setting)?);
+        match setting.row().field {
+            Field::Topic(_, set) => set(&mut setup, cursor.value(setting)?),
+            Field::Flush(_, set) => set(&mut flush, cursor.value(setting)?),
+            _ => {}
         }
     }
     if !settings.has(Setting::ReplicationFactor) {
         return Err(missing(&cursor, Setting::ReplicationFactor.row().text));
     }
     setup.assignments = vec![None; setup.partitions];
+    let needs_scheduler =
+        Problem::NeedsSetting { setting: Setting::FlushSchedulerInterval.row().text };
     Ok(TopicDraft {
         setup,
+        flush,
+        unscheduled_flush: settings.reject(Setting::FlushMs, needs_scheduler).err(),
         inherits_min_isr: !settings.has(Setting::MinInsyncReplicas),
         line: cursor.line,
         name_column: spot.column,

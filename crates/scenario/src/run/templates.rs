@@ -1,15 +1,23 @@
 //! Plays the statements with roles: each becomes plain actions when its line runs.
 
 use highwater_engine::Command;
+use highwater_protocol::BrokerId;
 
 use super::{Held, ScriptEnd, ScriptPlayer};
-use crate::condition::Claim;
+use crate::condition::{Claim, Condition};
 use crate::deviation::DeviationKind;
+use crate::judge;
+use crate::model::Statement;
 use crate::roles::{Binder, Role, Template, TemplateKind};
 use crate::script::Action;
 
 impl ScriptPlayer<'_> {
-    pub(super) fn template(&mut self, line: u32, template: &Template) -> Result<(), ScriptEnd> {
+    pub(super) fn template(
+        &mut self,
+        statement: &Statement,
+        template: &Template,
+    ) -> Result<(), ScriptEnd> {
+        let line = statement.line;
         let mut binder = Binder::new(self.recording.head(), &self.names, &template.selectors);
         let actions = bind(template, &mut binder);
         let Binder { selected, unfilled, .. } = binder;
@@ -32,7 +40,28 @@ impl ScriptPlayer<'_> {
                 return Ok(());
             }
         }
-        actions.into_iter().try_for_each(|action| self.act(line, action))
+        let has_roles = template.selectors.iter().any(|selector| selector.ids().is_none());
+        actions.into_iter().try_for_each(|action| {
+            if let Action::Command(Command::Start(broker)) = action
+                && has_roles
+                && !statement.is_user_action
+            {
+                self.wait_for_zookeeper_session(line, broker)?;
+            }
+            self.act(line, action)
+        })
+    }
+
+    /// A process that starts within its predecessor's ZooKeeper session exits. A script with roles is meant for every
+    /// release, and can't know how long that session lasts.
+    fn wait_for_zookeeper_session(&mut self, line: u32, broker: BrokerId) -> Result<(), ScriptEnd> {
+        let (head, expired) = (self.recording.head(), Condition::is(Claim::Fenced(broker)));
+        let is_needed = head.kafka().release().is_some() && head.kafka().uses_zookeeper();
+        if is_needed && !judge::holds(head, &expired) {
+            self.until_or_give_up(line, &expired)
+        } else {
+            Ok(())
+        }
     }
 }
 

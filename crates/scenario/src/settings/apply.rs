@@ -4,13 +4,14 @@ use std::rc::Rc;
 
 use highwater_engine::Cluster;
 use highwater_engine::application::{ApplicationCommand, Safeguard};
-use highwater_engine::command::Command;
+use highwater_engine::command::{Command, ProducerCommand};
 use highwater_engine::config::{ClusterConfig, TopicConfig};
 use highwater_engine::deployment::Deployment;
 use highwater_engine::group::GroupConfig;
 use highwater_engine::start::ConfigError;
 use highwater_engine::table::Rare;
 use highwater_engine::traffic::Traffic;
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::BrokerRegistration;
 use highwater_protocol::control::random::MockRandom;
 use highwater_protocol::control::topics::{CreatableTopic, TopicSurroundings, create_topic};
@@ -18,10 +19,10 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerEpoch, BrokerId, BrokerList, BrokerSet};
 
-use super::{Encoded, Field, MOST_MS, Setting, Settings};
+use super::{Encoded, Field, MOST_MS, Setting, Settings, default_retries};
 use crate::budget::REPLICAS_MAX;
 use crate::model::Scenario;
-use crate::script::{Action, TopicSetup, round_robin};
+use crate::script::{Action, OFFSETS_TOPIC, TopicSetup, round_robin};
 
 /// The most records that one fetch brings for one partition.
 const FETCH_RECORDS_MAX: u32 = 1_000;
@@ -36,19 +37,26 @@ impl Scenario {
             Field::Deployment(get, _) => Some(get(&deployment)),
             Field::Group(get, _) => get(config.group.0.as_ref()?),
             Field::Safeguard(which) => Some(self.first_value_of(which).encode()),
-            Field::Timing(..) | Field::Topic(..) | Field::Other => None,
+            Field::Other if setting == Setting::Client => deployment.client.map(Encoded::encode),
+            Field::Other if setting == Setting::MaxPollRecords => {
+                config.group.0.map(|_| deployment.poll_limit(&None))
+            }
+            Field::Broker(..)
+            | Field::Flush(..)
+            | Field::Timing(..)
+            | Field::Topic(..)
+            | Field::Other => None,
         };
         let compared = Setting::ALL.iter().filter(|setting| setting.row().is_compared);
         let topic = config.topics.first();
         let count = |topic: &TopicConfig| topic.assignments.first().map(|ids| ids.len() as u8);
         let own = compared
             .fold(Settings::NONE, |all, setting| all.with(*setting, own(*setting)))
-            .with_generation(Some(config.generation))
             .with_replication_factor(topic.and_then(count))
             .with_min_insync_replicas(topic.map(|topic| topic.min_insync_replicas))
             .with_unclean(topic.map(|topic| config.unclean(topic)))
-            .with_acks(Some(Acks::All));
-        settings.over(&own)
+            .with_acks(Some(deployment.client.map_or(Acks::All, |client| client.defaults().acks)));
+        settings.over(&own).with_kafka(settings.kafka(self))
     }
 
     /// The first value that the script gives a safeguard.
@@ -96,6 +104,18 @@ impl Settings {
                 set(Rc::make_mut(&mut deployment), value);
             }
         }
+        let kafka = self.kafka(scenario);
+        if kafka != scenario.kafka() && kafka.release().or(scenario.kafka().release()).is_some() {
+            Rc::make_mut(&mut deployment).kafka = kafka.release().map(|_| kafka);
+        }
+        if let Some(records) = self.get(Setting::MaxPollRecords) {
+            Rc::make_mut(&mut deployment).max_poll_records.insert(None, records);
+        }
+        if self.client().is_some() || scenario.names_client() {
+            let deployment = Rc::make_mut(&mut deployment);
+            deployment.client = self.client().or(deployment.client);
+            deployment.producer_timeouts = scenario.producer_timeouts();
+        }
         deployment
     }
 
@@ -129,7 +149,8 @@ impl Settings {
                 }
             }
         };
-        let mut timings = scenario.timings_in(self.generation().unwrap_or(scenario.generation));
+        let kafka = self.kafka(scenario);
+        let mut timings = scenario.timings_in(kafka);
         for (setting, value) in self.iter() {
             if let Field::Timing(_, set) = setting.row().field {
                 set(&mut timings, value.into());
@@ -151,18 +172,20 @@ impl Settings {
         let most = (REPLICAS_MAX / partitions.max(1)).min(usize::from(u8::MAX)) as u8;
         let factor = self.replication_factor().map(|wanted| wanted.min(most));
         ClusterConfig {
-            generation: self.generation().unwrap_or(scenario.generation),
+            generation: kafka.generation(),
             topics: scenario
                 .topics
                 .iter()
                 .map(|topic| {
-                    self.topic(
-                        topic,
-                        factor,
-                        &brokers,
-                        deployment,
-                        placement.then_some(&mut random),
-                    )
+                    let random = placement.then_some(&mut random);
+                    let offsets_factor = deployment.brokers.offsets_replication_factor;
+                    // A generation assumes that the reader's topic settings hold for the offsets topic as well.
+                    let is_apart = scenario.kafka().release().is_some() || offsets_factor.is_some();
+                    if is_apart && *topic.name == *OFFSETS_TOPIC {
+                        Settings::NONE.topic(topic, offsets_factor, &brokers, deployment, random)
+                    } else {
+                        self.topic(topic, factor, &brokers, deployment, random)
+                    }
                 })
                 .collect(),
             brokers,
@@ -233,19 +256,27 @@ impl Settings {
     /// What a command of the script becomes; `None` where a setting here has taken its place.
     #[must_use]
     pub fn command(&self, command: &Command) -> Option<Command> {
+        let client = self.client().map(ClientLibrary::defaults);
+        let acks = self.acks().or(client.map(|client| client.acks));
         match command {
+            Command::Producer(ProducerCommand::SetClient(_)) if client.is_some() => None,
             Command::SetMinInsyncReplicas(..) if self.min_insync_replicas().is_some() => None,
             Command::SetUncleanElection(..) if self.unclean().is_some() => None,
             Command::Produce(produce) => {
                 let mut produce = produce.clone();
                 // A transaction is always written with acks=all.
-                let acks = self.acks().filter(|_| produce.transaction.is_none());
-                produce.acks = acks.unwrap_or(produce.acks);
+                produce.acks =
+                    acks.filter(|_| produce.transaction.is_none()).unwrap_or(produce.acks);
+                produce.retries = client.map_or(produce.retries, default_retries);
                 Some(Command::Produce(produce))
             }
-            Command::StartTraffic(traffic) => {
-                let acks = self.acks().unwrap_or(traffic.acks);
-                Some(Command::StartTraffic(Traffic { acks, ..*traffic }))
+            Command::StartTraffic(traffic) => Some(Command::StartTraffic(Traffic {
+                acks: acks.unwrap_or(traffic.acks),
+                ..*traffic
+            })),
+            Command::StartTrafficWithRetries(traffic, retries) => {
+                let traffic = Traffic { acks: acks.unwrap_or(traffic.acks), ..*traffic };
+                Some(Command::StartTrafficWithRetries(traffic, *retries))
             }
             Command::Application(command) => {
                 let mut command = command.clone();

@@ -2,10 +2,12 @@
 
 use highwater_engine::application::Safeguard;
 use highwater_engine::config::Timings;
-use highwater_engine::deployment::Deployment;
+use highwater_engine::deployment::{BrokerSettings, Deployment};
 use highwater_engine::group::GroupConfig;
-use highwater_protocol::Generation;
+use highwater_protocol::flush::FlushPolicy;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::version::Release;
+use highwater_protocol::{Generation, KafkaVersion};
 
 use crate::script::TopicSetup;
 
@@ -21,6 +23,8 @@ pub struct Row {
     pub name: &'static str,
     /// Its name in a scenario.
     pub text: &'static str,
+    /// Another name that a scenario accepts.
+    pub other_name: Option<&'static str>,
     /// Its type and range.
     pub kind: Kind,
     /// Its key in a link, if a reader can override it.
@@ -41,6 +45,8 @@ pub struct Row {
     pub(crate) reader_range: Option<(u32, u32)>,
     pub(crate) field: Field,
     pub(crate) fallback: Fallback,
+    /// Whether a version has the setting. A text for another one is refused.
+    pub(crate) is_in: fn(KafkaVersion) -> bool,
 }
 
 /// The statement that sets a setting.
@@ -70,6 +76,8 @@ pub enum Kind {
     Words(&'static [&'static str]),
     /// The name of a generation.
     Generation,
+    /// A minor release of Kafka. A patch release stands for it.
+    Release,
     /// A list, with an example. Its statement has code for it.
     List(&'static str),
 }
@@ -78,6 +86,9 @@ pub enum Kind {
 #[derive(Clone, Copy)]
 pub(crate) enum Field {
     Deployment(fn(&Deployment) -> u32, fn(&mut Deployment, u32)),
+    /// Both `cluster` and `set` accept it.
+    Broker(fn(&BrokerSettings) -> Option<u32>, fn(&mut BrokerSettings, u32)),
+    Flush(fn(&FlushPolicy) -> Option<u32>, fn(&mut FlushPolicy, u32)),
     Timing(fn(&Timings) -> Millis, fn(&mut Timings, Millis)),
     Topic(fn(&TopicSetup) -> Option<u32>, fn(&mut TopicSetup, u32)),
     Group(fn(&GroupConfig) -> Option<u32>, fn(&mut GroupConfig, u32)),
@@ -96,7 +107,7 @@ pub(crate) enum Fallback {
     /// This value, as a text writes it.
     Value(&'static str),
     /// The default of the release.
-    Release(fn(Generation) -> u32),
+    Release(fn(KafkaVersion) -> u32),
 }
 
 impl Scope {
@@ -122,6 +133,7 @@ impl Kind {
             Kind::Boolean => vec!["false", "true"],
             Kind::Words(words) => words.to_vec(),
             Kind::Generation => Generation::ALL.map(Generation::name).to_vec(),
+            Kind::Release => Release::NAMES.to_vec(),
             Kind::Number(..) | Kind::Duration | Kind::List(_) => Vec::new(),
         }
     }
@@ -134,6 +146,7 @@ impl Row {
             scope,
             name,
             text: name,
+            other_name: None,
             kind,
             link: None,
             flag: None,
@@ -145,6 +158,7 @@ impl Row {
             reader_range: None,
             field,
             fallback: Fallback::Engine,
+            is_in: |_| true,
         }
     }
 
@@ -156,6 +170,14 @@ impl Row {
     /// Its older name in a scenario.
     pub(super) const fn in_text(self, text: &'static str) -> Row {
         Row { text, ..self }
+    }
+
+    pub(super) const fn other_name(self, name: &'static str) -> Row {
+        Row { other_name: Some(name), ..self }
+    }
+
+    pub(super) const fn only_in(self, is_in: fn(KafkaVersion) -> bool) -> Row {
+        Row { is_in, ..self }
     }
 
     pub(super) const fn in_link(self, key: &'static str) -> Row {

@@ -6,6 +6,14 @@ use highwater_engine::application::Safeguard;
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::deployment::LOG_DIRS_MAX;
 use highwater_engine::ledger::RECORDS_MAX;
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::client_library::ClientLibrary;
+use highwater_protocol::group::POLL_RECORDS_MAX;
+use highwater_protocol::internal_topics::{
+    CONSUMER_SESSION_TIMEOUT, MIN_SESSION_TIMEOUT, REPLICATION_FACTOR, TRANSACTION_MIN_ISR,
+    max_session_timeout,
+};
+use highwater_protocol::version::MetadataMode;
 
 use super::row::Fallback::{Release, Required, Value};
 use super::row::Kind::{Boolean, Duration, Generation, List, Number, Words};
@@ -61,6 +69,10 @@ const fn cluster(name: &'static str, kind: Kind, field: Field) -> Row {
     Row::new(Scope::Cluster, name, kind, field)
 }
 
+const fn broker(name: &'static str, kind: Kind, field: Field) -> Row {
+    Row::new(Scope::Set, name, kind, field)
+}
+
 const fn topic(name: &'static str, kind: Kind, field: Field) -> Row {
     Row::new(Scope::Topic, name, kind, field)
 }
@@ -74,8 +86,12 @@ const fn safeguard(which: Safeguard) -> Row {
 }
 
 settings! {
-    Generation: cluster("generation", Generation, Field::Other).default(Required)
-        .compared().in_link("gen").option("generation");
+    Generation: cluster("generation", Generation, Field::Other).compared().in_link("gen").option("generation");
+    Kafka: cluster("kafka", Kind::Release, Field::Other).compared().flag("kafka").option("kafka");
+    Metadata: cluster("metadata", Words(&MetadataMode::NAMES), Field::Other)
+        .compared().flag("metadata").option("metadata").other_words(&[("zk", "zookeeper"), ("ZooKeeper", "zookeeper"), ("KRaft", "kraft")]);
+    Elr: cluster("elr", Words(&["off", "on"]), Field::Other)
+        .compared().flag("elr").option("elr").other_words(&[("false", "off"), ("true", "on")]);
     Brokers: cluster("brokers", List("3"), Field::Other).default(Required)
         .in_link("brokers").flag("brokers").option("brokers").reader_range(1, READER_BROKERS_MAX);
     Controllers: cluster("controllers", Number(1, 5), Field::Other).default(Value("1"));
@@ -85,6 +101,7 @@ settings! {
     LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Deployment.log_dirs));
     ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Deployment.min_insync_replicas));
     AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Deployment.auto_leader_rebalance));
+    Client: cluster("client", Words(&ClientLibrary::NAMES), Field::Other).compared().flag("client").option("client");
     Placement: cluster("placement", Number(0, 1_000_000), Field::Other);
 
     Partitions: topic("partitions", Number(1, MOST_PARTITIONS), field!(Topic.partitions));
@@ -95,7 +112,7 @@ settings! {
         .compared().in_link("min").flag("min-isr").option("minIsr").reader_range(1, READER_BROKERS_MAX)
         .control("min.insync.replicas");
     UncleanElection: topic("unclean.leader.election.enable", Boolean, field!(Topic.unclean?))
-        .default(Release(|generation| generation.unclean_election_default().into()))
+        .default(Release(|kafka| kafka.unclean_election_default().into()))
         .compared().in_link("unclean").on_off_in_link().flag("unclean").option("unclean")
         .control("unclean election");
     CleanupPolicy: topic("cleanup.policy", List("compact,delete"), Field::Other).default(Value("delete"));
@@ -106,6 +123,8 @@ settings! {
     RetentionRecords: topic("retention.records", Number(0, RECORDS_MAX), field!(Topic.retention.size?));
     SegmentRecords: topic("segment.records", Number(1, RECORDS_MAX), field!(Topic.retention.segment?));
 
+    FlushMessages: topic("flush.messages", Number(1, RECORDS_MAX), field!(Flush.messages?));
+    FlushMs: topic("flush.ms", Number(0, MOST_MS), field!(Flush.interval?));
     RecoveryStrategy: Row::new(Scope::SetTopic, "unclean.recovery.strategy", Words(&["Aggressive", "Balanced", "None"]), Field::Other);
 
     Acks: Row::new(Scope::Produce, "acks", Words(&["all", "1", "0"]), Field::Other).default(Value("all"))
@@ -118,13 +137,33 @@ settings! {
     ReplicaFetchBackoff: timing!("replica.fetch.backoff.ms", replica_fetch_backoff);
     CheckpointInterval: timing!("replica.high.watermark.checkpoint.interval.ms", high_watermark_checkpoint_interval);
     BrokerHeartbeatInterval: timing!("broker.heartbeat.interval.ms", heartbeat_interval);
-    BrokerSessionTimeout: timing!("broker.session.timeout.ms", session_timeout);
+    BrokerSessionTimeout: timing!("broker.session.timeout.ms", session_timeout).other_name("zookeeper.session.timeout.ms");
     RequestTimeout: timing!("request.timeout.ms", request_timeout);
     RetryBackoff: timing!("retry.backoff.ms", retry_backoff);
     DeliveryTimeout: timing!("delivery.timeout.ms", delivery_timeout);
     TransactionTimeout: timing!("transaction.timeout.ms", transaction_timeout);
     Boot: timing!("boot.ms", boot);
     RestartPause: timing!("restart.pause.ms", restart_pause);
+    RegistrationTimeout: broker("initial.broker.registration.timeout.ms", MS, field!(Broker.registration_timeout))
+        .only_in(|kafka| !kafka.uses_zookeeper());
+    LogDirFailureTimeout: broker("log.dir.failure.timeout.ms", MS, field!(Broker.log_dir_failure_timeout))
+        .only_in(KafkaVersion::has_log_dir_report_timeout);
+    Writeback: broker("writeback", Boolean, field!(Broker.has_writeback)).only_in(KafkaVersion::has_writeback);
+    FlushSchedulerInterval: broker("log.flush.scheduler.interval.ms", Number(10, MOST_MS), field!(Broker.flush_scheduler_interval?));
+    OffsetsReplicationFactor: broker("offsets.topic.replication.factor", COUNT, field!(Broker.offsets_replication_factor?))
+        .default(Release(|_| REPLICATION_FACTOR.into()));
+    OffsetsRetention: broker("offsets.retention.minutes", Number(1, 525_600), field!(Broker.offsets_retention_minutes?));
+    OffsetsRetentionCheckInterval: broker("offsets.retention.check.interval.ms", Number(1_000, MOST_MS), field!(Broker.offsets_retention_check_interval));
+    TransactionReplicationFactor: broker("transaction.state.log.replication.factor", COUNT, field!(Broker.transaction_replication_factor?))
+        .default(Release(|_| REPLICATION_FACTOR.into())).only_in(KafkaVersion::has_transactions);
+    TransactionMinIsr: broker("transaction.state.log.min.isr", COUNT, field!(Broker.transaction_min_isr?))
+        .default(Release(|_| TRANSACTION_MIN_ISR.into())).only_in(KafkaVersion::has_transactions);
+    MinSessionTimeout: broker("group.min.session.timeout.ms", MS, field!(Broker.min_session_timeout?))
+        .default(Release(|_| MIN_SESSION_TIMEOUT.encode()));
+    MaxSessionTimeout: broker("group.max.session.timeout.ms", MS, field!(Broker.max_session_timeout?))
+        .default(Release(|kafka| max_session_timeout(kafka).encode()));
+    ConsumerSessionTimeout: broker("group.consumer.session.timeout.ms", MS, field!(Broker.consumer_session_timeout?))
+        .default(Release(|_| CONSUMER_SESSION_TIMEOUT.encode())).only_in(KafkaVersion::has_group_shares);
 
     Consumers: group("consumers", Words(&["0", "1", "2", "3", "4", "5", "6", "7", "8"]), field!(Group.consumers))
         .compared();
@@ -149,6 +188,8 @@ settings! {
     ProcessingRetries: group("retries", Number(0, 1_000), field!(Group.poison.0.retries));
     SessionTimeout: group("session.timeout.ms", MS, field!(Group.session_timeout));
     MaxPollInterval: group("max.poll.interval.ms", MS, field!(Group.max_poll_interval));
+    MaxPollRecords: group("max.poll.records", Number(1, RECORDS_MAX), Field::Other)
+        .default(Release(|_| POLL_RECORDS_MAX)).compared();
 
     Inbox: safeguard(Safeguard::Inbox);
     DiscardLate: safeguard(Safeguard::DiscardLate);

@@ -4,12 +4,14 @@ use highwater_engine::PartitionId;
 use highwater_engine::config::Timings;
 use highwater_engine::deployment::Deployment;
 use highwater_engine::group::{CommitTime, GroupConfig};
+use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
-use highwater_protocol::{Generation, Offset};
+use highwater_protocol::version::{MetadataMode, Release};
+use highwater_protocol::{Generation, KafkaVersion, Offset};
 
 use super::row::{Fallback, Field, Kind, Row};
 use crate::format::duration;
@@ -57,6 +59,9 @@ macro_rules! choices {
 choices! {
     bool: [false, true];
     Generation: Generation::ALL;
+    Release: Release::ALL;
+    MetadataMode: MetadataMode::ALL;
+    ClientLibrary: ClientLibrary::ALL;
     UncleanElection: [UncleanElection::Disabled, UncleanElection::Enabled];
     Acks: [Acks::All, Acks::Leader, Acks::None];
     CommitTime: [CommitTime::After, CommitTime::Before, CommitTime::Auto];
@@ -103,6 +108,7 @@ impl Row {
                 return text.parse().ok().filter(|number| (least..=most).contains(number));
             }
             Kind::Boolean => self.link_booleans.to_vec(),
+            Kind::Release => return self.read_word(text),
             kind => kind.words(),
         };
         words.iter().position(|word| *word == text).map(|index| index as u32)
@@ -111,21 +117,27 @@ impl Row {
     /// The value of one of its words, in any spelling.
     #[must_use]
     pub fn read_word(&self, text: &str) -> Option<u32> {
+        if self.kind == Kind::Release {
+            return Release::parse(text).map(Encoded::encode);
+        }
         let text = self.other_words.iter().find(|it| it.0 == text).map_or(text, |it| it.1);
         self.kind.words().iter().position(|word| *word == text).map(|index| index as u32)
     }
 
-    /// Its default in a generation, as a scenario writes it; `None` if it has none.
+    /// Its default in a version, as a scenario writes it; `None` if it has none.
     #[must_use]
-    pub fn default_in(&self, generation: Generation) -> Option<String> {
+    pub fn default_in(&self, kafka: impl Into<KafkaVersion>) -> Option<String> {
+        let kafka: KafkaVersion = kafka.into();
         let value = match (self.fallback, self.field) {
             (Fallback::Value(text), _) => return Some(text.to_owned()),
             (Fallback::Required, _) | (Fallback::Engine, Field::Other) => None,
-            (Fallback::Release(default), _) => Some(default(generation)),
+            (Fallback::Release(default), _) => Some(default(kafka)),
             (Fallback::Engine, Field::Deployment(get, _)) => Some(get(&Deployment::default())),
             (Fallback::Engine, Field::Timing(get, _)) => {
-                Some(get(&Timings::defaults_in(generation)).encode())
+                Some(get(&Timings::defaults_in(kafka)).encode())
             }
+            (Fallback::Engine, Field::Broker(get, _)) => get(&Deployment::default().brokers),
+            (Fallback::Engine, Field::Flush(..)) => None,
             (Fallback::Engine, Field::Topic(get, _)) => get(&TopicSetup::named("".into())),
             (Fallback::Engine, Field::Group(get, _)) => {
                 get(&GroupConfig::new(PartitionId(0), PartitionId(0)))

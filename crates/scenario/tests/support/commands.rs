@@ -61,7 +61,8 @@ pub(crate) fn any_command() -> impl Strategy<Value = Command> {
         prop::sample::select(vec![
             ProducerCommand::Crash,
             ProducerCommand::Start,
-            ProducerCommand::SetMaxInFlight(1)
+            ProducerCommand::SetMaxInFlight(1),
+            ProducerCommand::SetClient(highwater_protocol::client_library::ClientLibrary::Sarama),
         ])
         .prop_map(Command::Producer),
         Just(Command::CancelReassignment(partition)),

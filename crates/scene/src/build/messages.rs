@@ -5,9 +5,12 @@ use std::rc::Rc;
 use highwater_engine::Cluster;
 use highwater_engine::command::Node;
 use highwater_engine::consumer::{Asks, ConsumerAnswer, ConsumerRequest};
+use highwater_engine::network::EpochQuestion;
 use highwater_engine::network::{InFlight, Message, MessageId, MetadataUpdate};
 use highwater_phrase::caption::MessageWord;
+use highwater_protocol::ErrorCode;
 use highwater_protocol::control::heartbeat::HeartbeatWish;
+use highwater_protocol::epoch_cache::EpochEnd;
 use highwater_protocol::fetch::FetchReply;
 
 use crate::model::{MessageShape, MessageView};
@@ -69,16 +72,10 @@ fn said(cluster: &Cluster, to: Node, message: &Message) -> Said {
                 count: many.iter().map(|(_, _, reply)| record_count(reply)).sum(),
             }),
         },
-        Message::EpochEnds(questions) => Said::request(MessageWord::EpochEnd {
-            epoch: questions.first().map_or(0, |question| question.asked.0),
-        }),
-        Message::EpochEndsAnswer(answers) => match answers.first() {
-            Some((_, Err(error))) => Said::refusal(error.name()),
-            Some((_, Ok(answer))) => Said::answer(MessageWord::EpochEndAnswer {
-                answer: answer.map(|at| (at.epoch.0, at.end.0)),
-            }),
-            None => Said::answer(MessageWord::EpochEndAnswer { answer: None }),
-        },
+        Message::EpochEnds(questions) => epoch_request(questions.first()),
+        Message::FencedEpochEnds(questions) => epoch_request(questions.first().map(|it| &it.0)),
+        Message::EpochEndsAnswer(answers) => epoch_response(answers.first().map(|it| it.1)),
+        Message::FencedEpochEndsAnswer(answers) => epoch_response(answers.first().map(|it| it.0.1)),
         Message::LogBounds(_) => Said::request(MessageWord::LogBounds),
         Message::LogBoundsAnswer(_, Ok((start, end))) => {
             Said::answer(MessageWord::LogBoundsAnswer { bounds: Some((start.0, end.0)) })
@@ -121,6 +118,19 @@ fn consumer(request: &ConsumerRequest, message: &Message) -> Said {
         (Asks::Records(from) | Asks::RecordsIfValid(from, _), _) => {
             Said::request(MessageWord::Read { offset: from.0 })
         }
+    }
+}
+
+fn epoch_request(question: Option<&EpochQuestion>) -> Said {
+    Said::request(MessageWord::EpochEnd { epoch: question.map_or(0, |question| question.asked.0) })
+}
+
+fn epoch_response(result: Option<Result<Option<EpochEnd>, ErrorCode>>) -> Said {
+    match result.unwrap_or(Ok(None)) {
+        Ok(end) => Said::answer(MessageWord::EpochEndAnswer {
+            answer: end.map(|at| (at.epoch.0, at.end.0)),
+        }),
+        Err(error) => Said::refusal(error.name()),
     }
 }
 

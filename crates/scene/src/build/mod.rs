@@ -212,7 +212,7 @@ fn broker(
             Process::Down(Stop::PowerCut) => ProcessView::NoPower,
         },
         fenced: (cluster.standing(home.id) == BrokerStanding::Fenced)
-            .then(|| generation::fenced(cluster.generation())),
+            .then(|| generation::fenced(cluster.kafka())),
         slow: home.slow,
         lanes: lanes.collect(),
     }

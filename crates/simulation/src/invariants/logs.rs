@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use highwater_engine::broker::Process;
 use highwater_engine::{Cluster, PartitionId, Stop};
 use highwater_protocol::epoch_cache::AssignRule;
-use highwater_protocol::{BrokerId, Generation, LeaderEpoch, Offset};
+use highwater_protocol::generation::QuickRestart;
+use highwater_protocol::{BrokerId, LeaderEpoch, Offset};
 
 use crate::failure::{Checked, ensure};
 
@@ -36,7 +37,7 @@ impl Logs {
 
                 let epochs = log.epochs().entries();
                 // Up to 2.0.0, an epoch whose records were all deleted stays beside the next one.
-                let keeps_empty = cluster.generation().assign_rule() == AssignRule::OnlyGrowing;
+                let keeps_empty = cluster.kafka().assign_rule() == AssignRule::OnlyGrowing;
                 let ascend = epochs.is_sorted_by(|a, b| {
                     a.epoch < b.epoch && (a.start < b.start || keeps_empty && a.start == b.start)
                 });
@@ -55,7 +56,8 @@ impl Logs {
                 let before = self.high_watermarks.insert((*partition, id, epoch), now);
                 // Before that, a leader that restarts quickly keeps its epoch and reads its checkpoint.
                 ensure!(
-                    cluster.generation() < Generation::Kip320 || before <= Some(now),
+                    cluster.kafka().quick_restart() == QuickRestart::Unnoticed
+                        || before <= Some(now),
                     MonotonicHighWatermark,
                     "{}: the HW fell from {before:?} to {now}",
                     place()

@@ -7,7 +7,7 @@ use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Event, Fact};
 use highwater_protocol::produce::Acks;
 use highwater_protocol::producer_state::NumberedBatch;
-use highwater_protocol::{Generation, LeaderEpoch, Offset};
+use highwater_protocol::{LeaderEpoch, Offset};
 
 use super::Invariants;
 use crate::exceptions;
@@ -29,7 +29,7 @@ pub(super) fn check_verdict(run: &Invariants, cluster: &Cluster, event: &Event) 
             Err(Failure::new(Property::NoDivergence, message)
                 .expecting(format!("not diverged {name}")))
         }
-        Verdict::TransactionEndedEarly { .. } if cluster.generation() >= Generation::Elr => {
+        Verdict::TransactionEndedEarly { .. } if cluster.kafka().bumps_epoch_per_transaction() => {
             Err(Failure::new(Property::TransactionIsolation, message)
                 .expecting("verdicts = 0".to_owned()))
         }
@@ -67,7 +67,8 @@ impl Records {
                 .log
                 .entry(*offset)
                 .is_some_and(|it| (it.record, it.epoch) == (batch.first, *epoch));
-            *offset < first && is_in_log && !exceptions::is_renumbered(*earlier, numbers)
+            let is_excused = exceptions::is_renumbered(cluster.kafka(), *earlier, numbers);
+            *offset < first && is_in_log && !is_excused
         });
         ensure!(!is_repeated, NoDuplicate, "{} is appended again as {numbers:?}", batch.name);
         appends.push((first, epoch, numbers));

@@ -92,6 +92,11 @@ fn invalid(what: &str, value: &str, expected: &str) -> JsError {
 
 fn overrides(settings: &str) -> Result<Settings, JsError> {
     Settings::read(settings).map_err(|_| {
+        let parts = settings.split('&').filter_map(|part| Settings::read(part).ok());
+        let given = parts.flat_map(|part| part.iter().collect::<Vec<_>>());
+        if let Err(error) = given.fold(Settings::NONE, |all, (it, value)| all.with(it, Some(value))).chosen_kafka() {
+            return JsError::from(error);
+        }
         let part = settings.split('&').find(|part| Settings::read(part).is_err());
         let max = READER_BROKERS_MAX;
         let expected = format!("settings such as `gen=elr&rf=3&min=2&unclean=off&acks=all`, each once, with counts from 1 to {max}");
@@ -197,14 +202,20 @@ impl ParsedScenario {
         })
     }
 
+    fn checked(&self, settings: &str) -> Result<Settings, JsError> {
+        let settings = overrides(settings)?;
+        settings.checked_kafka(&self.0)?;
+        Ok(settings)
+    }
+
     /// The output of `highwater run --json`.
     pub fn run(&self, settings: &str) -> Result<String, JsError> {
-        Ok(report::run_json(&report::run(&self.0, overrides(settings)?)?))
+        Ok(report::run_json(&report::run(&self.0, self.checked(settings)?)?))
     }
 
     /// The output of `highwater sweep --json`.
     pub fn sweep(&self, settings: &str) -> Result<String, JsError> {
-        Ok(report::pretty(&report::sweep_positions(&self.0, &overrides(settings)?)?))
+        Ok(report::pretty(&report::sweep_positions(&self.0, &self.checked(settings)?)?))
     }
 
     /// The `Problem`s under its own settings, on both sides of its contrast, and in a figure with `settings`.
@@ -220,7 +231,7 @@ impl ParsedScenario {
                 }
             }
         };
-        add(&report::run(&self.0, Settings::NONE)?, self.0.generation().name());
+        add(&report::run(&self.0, Settings::NONE)?, &self.0.kafka().to_string());
         for side in self.sides() {
             add(&report::run(&self.0, side)?, &side.write());
         }

@@ -33,12 +33,8 @@ impl GroupConsumer {
             let request = ConsumerRequest {
                 partition: *id,
                 isolation: Isolation::ReadUncommitted,
-                leader_epoch: epoch.filter(|_| turn.generation().fences_fetch()),
-                asks: reading.validation.request(
-                    asks(reading, &self.config),
-                    epoch,
-                    turn.generation(),
-                ),
+                leader_epoch: epoch.filter(|_| turn.kafka().fences_fetch()),
+                asks: reading.validation.request(asks(reading, &self.config), epoch, turn.kafka()),
                 member: Rare(Some(self.id.consumer)),
             };
             reading.waits_for = Some(leader);

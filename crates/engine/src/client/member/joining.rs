@@ -70,6 +70,12 @@ impl GroupConsumer {
         self.abort(turn);
     }
 
+    /// The coordinator rejects its configuration. Polling throws, and the application closes its consumer.
+    pub(crate) fn on_rejected(&mut self, turn: &mut Turn<'_>) {
+        (self.wish, self.is_joining) = (None, false);
+        self.abort(turn);
+    }
+
     /// The group has a new generation, with these partitions for this member and where to begin in each. Says whether it has
     /// to join once more, because it has let go of something that somebody else waits for (KIP-429).
     pub(crate) fn on_assigned(

@@ -105,7 +105,7 @@ impl GroupConsumer {
     /// One that was closed leaves its group, unless it is a static member of the classic protocol.
     fn exit(&mut self, how: Stop, turn: &mut Turn<'_>) {
         let leaves = how == Stop::Clean
-            && self.config.says_goodbye(turn.generation())
+            && self.config.says_goodbye(turn.kafka())
             && (self.generation.is_some() || self.is_joining);
         if how == Stop::Clean {
             self.release(|_| false, turn);
@@ -115,6 +115,7 @@ impl GroupConsumer {
             id: self.id,
             slow: self.slow,
             group: self.group,
+            poll_limit: self.poll_limit,
             application: self.application,
             metadata: std::mem::take(&mut self.metadata),
             wish: leaves.then_some(GroupWish::Leave(MemberGone::Left)),

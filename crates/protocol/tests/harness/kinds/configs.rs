@@ -1,6 +1,8 @@
 //! The kinds about configuration: `effective-min-isr`, `min-isr-change`, `elr-feature`,
 //! `config-layers`.
 
+#![expect(deprecated, reason = "the vectors also cover released rules")]
+
 use highwater_protocol::control::configs::{
     ConfigLayers, ElrClearing, MetadataVersion, MinIsrChange, MinIsrScope, change_min_isr,
     check_enable_elr,

@@ -1,0 +1,34 @@
+//! `highwater upgrade`: what changes between two releases.
+
+use highwater_answers::{plain, upgrade};
+use highwater_args::FlagsWithoutVersion;
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::version::Release;
+
+use crate::args::LangArgs;
+use crate::outcome::CommandResult;
+
+#[derive(clap::Args)]
+pub(crate) struct UpgradeArgs {
+    /// The release that you run, such as 3.6, 3.6-zookeeper or 4.1-no-elr
+    #[arg(value_parser = release)]
+    from: KafkaVersion,
+    /// The release to move to
+    #[arg(value_parser = release, default_value = Release::NAMES[Release::NAMES.len() - 1])]
+    to: KafkaVersion,
+    #[command(flatten)]
+    settings: FlagsWithoutVersion,
+    #[command(flatten)]
+    lang: LangArgs,
+}
+
+fn release(text: &str) -> Result<KafkaVersion, &'static str> {
+    let kafka = KafkaVersion::by_name(text).filter(|kafka| kafka.release().is_some());
+    kafka.ok_or("expected a release and a mode that it has, such as 2.8, 3.6-zookeeper, 3.2-kraft or 4.1-no-elr")
+}
+
+pub(crate) fn upgrade(args: &UpgradeArgs) -> Result<CommandResult, CommandResult> {
+    let settings = args.settings.checked().map_err(CommandResult::bad_input)?;
+    let answer = upgrade::upgrade(args.from, args.to, &settings, args.lang.get());
+    Ok(CommandResult::fine(plain::write(&answer)))
+}

@@ -1,0 +1,49 @@
+//! The timeouts and backoff of a producer instance: its library's defaults, unless they are set.
+
+use highwater_protocol::client_library::ProducerDefaults;
+use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::client_backoff;
+
+use super::accumulator::ProducerInstance;
+use crate::cluster::Cluster;
+use crate::config::Timings;
+use crate::deployment::Deployment;
+use crate::ids::BatchId;
+use crate::turn::Turn;
+
+impl ProducerInstance {
+    pub(super) fn request_timeout(&self, timings: &Timings, deployment: &Deployment) -> Millis {
+        let Some(client) = self.client else { return timings.request_timeout };
+        deployment.producer_timeouts.request.unwrap_or(client.defaults().request_timeout)
+    }
+
+    /// `None` if only the number of retries is limited.
+    pub(super) fn delivery_timeout(&self, turn: &Turn<'_>) -> Option<Millis> {
+        let Some(client) = self.client else { return Some(turn.config.timings.delivery_timeout) };
+        turn.hosts.deployment.producer_timeouts.delivery.or(client.defaults().delivery_timeout)
+    }
+
+    pub(super) fn backoff(&self, failures: u32, turn: &Turn<'_>) -> Millis {
+        let Some(defaults) = self.client.map(|client| client.defaults()) else {
+            return client_backoff(turn.config.timings.retry_backoff, failures, turn.kafka());
+        };
+        let backoff = turn.hosts.deployment.producer_timeouts.backoff.unwrap_or(defaults.backoff);
+        ProducerDefaults { backoff, ..defaults }.backoff_after(failures)
+    }
+
+    /// Whether a failure to reach the leader uses up a retry.
+    pub(super) fn counts_failed_connections(&self) -> bool {
+        self.client.is_some_and(|client| client.defaults().retries.is_some())
+    }
+}
+
+impl Cluster {
+    /// The request timeout of a batch that is in flight.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn request_timeout_of(&self, batch: BatchId) -> Option<Millis> {
+        let queue =
+            self.producer.accumulator.queues.iter().find(|queue| queue.sent(batch).is_some())?;
+        Some(queue.instance.request_timeout(&self.config.timings, self.deployment()))
+    }
+}

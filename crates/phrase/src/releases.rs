@@ -1,0 +1,106 @@
+//! Kafka's releases: choosing one, and the rules that change between two.
+
+use highwater_protocol::version::Rule;
+
+use crate::compose::{messages, said};
+use crate::keys::Key;
+use crate::lang::Lang;
+
+messages! {
+    question() = UpgradeQuestion;
+    title(from, to) = UpgradeTitle;
+    summary(count, all) = UpgradeSummary;
+    with_cause(result, cause) = UpgradeCause;
+    several_changes() = UpgradeSeveral;
+    decisive_rules() = UpgradeDecisive;
+    other_rules() = UpgradeOthers;
+    no_longer(rule) = UpgradeNoLonger;
+    uses_kraft() = UpgradeKRaft;
+    weak_acks_were_lucky() = WeakAcksWereLucky;
+    scope() = UpgradeScope;
+    other_versions() = OtherVersions;
+    version_heading() = VersionHeading;
+    releases_heading() = ReleasesHeading;
+    generations_heading() = GenerationsHeading;
+    client_heading() = ClientHeading;
+    client_as_scripted() = ClientAsScripted;
+    explored(releases, kafka) = ExploredGeneration;
+    unclean_ignored(kafka) = UncleanIgnored;
+    restores_session(line) = RestoresSession;
+}
+
+/// A rule that a version has, or no longer has.
+#[must_use]
+pub fn change(lang: Lang, which: Rule, has_it: bool) -> String {
+    match which {
+        _ if has_it => rule(lang, which).to_owned(),
+        Rule::ZooKeeper => uses_kraft(lang),
+        _ => no_longer(lang, rule(lang, which)),
+    }
+}
+
+/// A rule in one sentence.
+#[must_use]
+pub fn rule(lang: Lang, rule: Rule) -> &'static str {
+    let key = match rule {
+        Rule::ZooKeeper => Key::VersionZooKeeper,
+        Rule::EligibleLeaderReplicas => Key::VersionEligibleLeaderReplicas,
+        Rule::UncleanByDefault => Key::VersionUncleanByDefault,
+        Rule::UncleanSetting => Key::VersionUncleanSetting,
+        Rule::UncleanWhenEnabled => Key::VersionUncleanWhenEnabled,
+        Rule::UncleanTask => Key::VersionUncleanTask,
+        Rule::UncleanRequest => Key::VersionUncleanRequest,
+        Rule::PreferredTask => Key::VersionPreferredTask,
+        Rule::BrokerEpochs => Key::VersionBrokerEpochs,
+        Rule::FencingEndsSession => Key::VersionFencingEndsSession,
+        Rule::LongZooKeeperSession => Key::VersionLongZooKeeperSession,
+        Rule::CheckQuorum => Key::VersionCheckQuorum,
+        Rule::PreVote => Key::VersionPreVote,
+        Rule::DynamicQuorum => Key::VersionDynamicQuorum,
+        Rule::LeaderEpochs => Key::VersionLeaderEpochs,
+        Rule::EpochInResponse => Key::VersionEpochInResponse,
+        Rule::TruncateOnNewEpoch => Key::VersionTruncateOnNewEpoch,
+        Rule::EpochAtElection => Key::VersionEpochAtElection,
+        Rule::TruncateToShorterLeader => Key::VersionTruncateToShorterLeader,
+        Rule::FetchFencing => Key::VersionFetchFencing,
+        Rule::TruncateOnFetch => Key::VersionTruncateOnFetch,
+        Rule::EqualEndIsInSync => Key::VersionEqualEndIsInSync,
+        Rule::LongReplicaLagTime => Key::VersionLongReplicaLagTime,
+        Rule::AlterPartition => Key::VersionAlterPartition,
+        Rule::BrokerEpochInFetch => Key::VersionBrokerEpochInFetch,
+        Rule::EpochStaysOnShrink => Key::VersionEpochStaysOnShrink,
+        Rule::StrictMinIsr => Key::VersionStrictMinIsr,
+        Rule::CappedMinIsr => Key::VersionCappedMinIsr,
+        Rule::Reassignment => Key::VersionReassignment,
+        Rule::CancelReassignment => Key::VersionCancelReassignment,
+        Rule::CompleteWithAllTargets => Key::VersionCompleteWithAllTargets,
+        Rule::ShrinkWithAllTargets => Key::VersionShrinkWithAllTargets,
+        Rule::Writeback => Key::VersionWriteback,
+        Rule::SurviveLogDirFailure => Key::VersionSurviveLogDirFailure,
+        Rule::ReportLogDirFailure => Key::VersionReportLogDirFailure,
+        Rule::LogDirReportTimeout => Key::VersionLogDirReportTimeout,
+        Rule::LifecycleTimeouts => Key::VersionLifecycleTimeouts,
+        Rule::OneRequestAtATime => Key::VersionOneRequestAtATime,
+        Rule::Transactions => Key::VersionTransactions,
+        Rule::TransactionLogDefaults => Key::VersionTransactionLogDefaults,
+        Rule::FrequentTransactionCheck => Key::VersionFrequentTransactionCheck,
+        Rule::VerifyTransactions => Key::VersionVerifyTransactions,
+        Rule::EpochPerTransaction => Key::VersionEpochPerTransaction,
+        Rule::OffsetsTopicNeedsReplicas => Key::VersionOffsetsTopicNeedsReplicas,
+        Rule::OffsetsExpireWithGroup => Key::VersionOffsetsExpireWithGroup,
+        Rule::SessionTimeoutLimits => Key::VersionSessionTimeoutLimits,
+        Rule::StickyAssignor => Key::VersionStickyAssignor,
+        Rule::StaticMembers => Key::VersionStaticMembers,
+        Rule::CooperativeAssignor => Key::VersionCooperativeAssignor,
+        Rule::ConsumerProtocol => Key::VersionConsumerProtocol,
+        Rule::MonotonicOffsets => Key::VersionMonotonicOffsets,
+        Rule::ValidatePositions => Key::VersionValidatePositions,
+        Rule::FetchFromFollowers => Key::VersionFetchFromFollowers,
+        Rule::InvalidRecordError => Key::VersionInvalidRecordError,
+        Rule::NotLeaderOrFollowerError => Key::VersionNotLeaderOrFollowerError,
+        Rule::TimeoutError => Key::VersionTimeoutError,
+        Rule::ExponentialBackoff => Key::VersionExponentialBackoff,
+        Rule::LeaderInErrors => Key::VersionLeaderInErrors,
+    };
+    said(lang, key)
+}

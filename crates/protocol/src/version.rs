@@ -1,0 +1,333 @@
+//! The version of Kafka that a cluster runs. A rule elsewhere asks it for a row of [`Rule`], never for its number.
+
+mod release;
+mod rules;
+
+use std::fmt;
+
+pub use release::{MetadataMode, Release};
+pub use rules::Rule;
+
+use crate::control::session::SESSION_TIMEOUT;
+use crate::epoch_cache::AssignRule;
+use crate::error::ErrorCode;
+use crate::generation::{Generation, IsrChange, QuickRestart, Truncation};
+use crate::group::assign::Assignor;
+use crate::lag::Millis;
+
+/// A release with its metadata mode and features, or a [`Generation`].
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct KafkaVersion {
+    /// For a release, the nearest one.
+    generation: Generation,
+    /// An index of [`Release::ALL`].
+    release: Option<u8>,
+    /// One bit for each [`Rule`].
+    rules: u64,
+}
+
+/// Why there is no such version.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum VersionError {
+    /// The release is not modelled.
+    UnknownRelease(Release),
+    /// The release can't run in this mode.
+    UnsupportedMode(Release, MetadataMode),
+    /// The release has no ELR.
+    NoElr(Release),
+}
+
+impl Rule {
+    const fn bit(self) -> u64 {
+        const { assert!(Rule::ALL.len() <= u64::BITS as usize) };
+        1 << self as u32
+    }
+}
+
+/// The explorer converts a generation at every step, so these are computed once.
+const GENERATIONS: [KafkaVersion; Generation::ALL.len()] = {
+    let mut all = [KafkaVersion { rules: 0, generation: Generation::Hw, release: None }; _];
+    let mut index = 0;
+    while index < all.len() * Rule::ALL.len() {
+        let (generation, rule) = (Generation::ALL[index % all.len()], Rule::ALL[index / all.len()]);
+        all[generation as usize].generation = generation;
+        if rule.is_assumed_by(generation) {
+            all[generation as usize].rules |= rule.bit();
+        }
+        index += 1;
+    }
+    all
+};
+
+impl From<Generation> for KafkaVersion {
+    #[inline]
+    fn from(generation: Generation) -> KafkaVersion {
+        GENERATIONS[generation as usize]
+    }
+}
+
+impl KafkaVersion {
+    /// A release. Its mode and ELR default to those of a new cluster.
+    ///
+    /// # Errors
+    /// If the release lacks the mode or ELR.
+    pub fn new(
+        release: Release,
+        mode: Option<MetadataMode>,
+        has_elr: Option<bool>,
+    ) -> Result<KafkaVersion, VersionError> {
+        let index = Release::ALL.iter().position(|known| *known == release);
+        let index = index.ok_or(VersionError::UnknownRelease(release))?;
+        let mode = mode.unwrap_or(release.default_mode());
+        if !release.supports(mode) {
+            return Err(VersionError::UnsupportedMode(release, mode));
+        }
+        let has_elr = has_elr.unwrap_or(Rule::EligibleLeaderReplicas.applies_to(release, mode));
+        if has_elr && !release.supports_elr() {
+            return Err(VersionError::NoElr(release));
+        }
+        let rules = Rule::ALL.iter().filter(|rule| rule.applies_to(release, mode));
+        let rules = rules.fold(0, |rules, rule| rules | rule.bit());
+        let generation = Generation::of_release(release.0, release.1)[usize::from(has_elr)];
+        let version = KafkaVersion { rules, generation, release: Some(index as u8) };
+        Ok(version.with_rule(Rule::EligibleLeaderReplicas, has_elr))
+    }
+
+    /// A new cluster of the newest release.
+    #[must_use]
+    pub fn latest() -> KafkaVersion {
+        KafkaVersion::new(Release::LATEST, None, None).expect("a release supports its defaults")
+    }
+
+    /// A few versions that many clusters run, newest first.
+    pub fn common() -> impl Iterator<Item = KafkaVersion> {
+        let older = ["3.9", "3.9-zookeeper", "3.6", "3.6-zookeeper", "2.8"].into_iter();
+        [KafkaVersion::latest()].into_iter().chain(older.filter_map(KafkaVersion::by_name))
+    }
+
+    /// Every release in every mode, with and without ELR, oldest first.
+    pub fn all_releases() -> impl Iterator<Item = KafkaVersion> {
+        Release::ALL.iter().flat_map(|release| {
+            let pairs =
+                MetadataMode::ALL.into_iter().flat_map(|mode| [(mode, false), (mode, true)]);
+            pairs.filter_map(|(mode, elr)| KafkaVersion::new(*release, Some(mode), Some(elr)).ok())
+        })
+    }
+
+    /// Whether it has a rule.
+    #[inline]
+    #[must_use]
+    pub fn has(self, rule: Rule) -> bool {
+        self.rules & rule.bit() != 0
+    }
+
+    /// The same with one rule changed, to find out what that rule does. No release may behave like the result.
+    #[must_use]
+    pub fn with_rule(self, rule: Rule, has_it: bool) -> KafkaVersion {
+        let rules = if has_it { self.rules | rule.bit() } else { self.rules & !rule.bit() };
+        KafkaVersion { rules, ..self }
+    }
+
+    /// The rules that only one of two versions has.
+    pub fn differences(self, other: KafkaVersion) -> impl Iterator<Item = Rule> {
+        Rule::ALL.iter().copied().filter(move |rule| self.has(*rule) != other.has(*rule))
+    }
+
+    /// Its release; `None` for a generation.
+    #[must_use]
+    pub fn release(self) -> Option<Release> {
+        self.release.map(|index| Release::ALL[usize::from(index)])
+    }
+
+    /// Its metadata mode.
+    #[must_use]
+    pub fn mode(self) -> MetadataMode {
+        if self.uses_zookeeper() { MetadataMode::ZooKeeper } else { MetadataMode::KRaft }
+    }
+
+    /// The generation that it is, or that spans its release. The rules of the two can differ.
+    #[must_use]
+    pub fn generation(self) -> Generation {
+        self.generation
+    }
+
+    /// Its name as one word: `3.6`, `3.6-zookeeper`, `4.0-elr`, `4.4-no-elr`, or that of a generation.
+    #[must_use]
+    pub fn name(self) -> String {
+        let Some(release) = self.release() else { return self.generation.name().to_owned() };
+        match self.unusual_elr() {
+            Some(true) => format!("{release}-elr"),
+            Some(false) => format!("{release}-no-elr"),
+            None if self.mode() == release.default_mode() => release.to_string(),
+            None => format!("{release}-{}", self.mode().name()),
+        }
+    }
+
+    /// Reads a [`name`](Self::name). It may also state a default, or have a patch version.
+    #[must_use]
+    pub fn by_name(name: &str) -> Option<KafkaVersion> {
+        let (release, option) = name.split_once('-').unwrap_or((name, ""));
+        let Some(release) = Release::parse(release) else {
+            return Generation::by_name(name).map(KafkaVersion::from);
+        };
+        let (mode, has_elr) = match option {
+            "" => (None, None),
+            "elr" => (None, Some(true)),
+            "no-elr" => (None, Some(false)),
+            _ => (Some(MetadataMode::ALL.into_iter().find(|mode| mode.name() == option)?), None),
+        };
+        KafkaVersion::new(release, mode, has_elr).ok()
+    }
+
+    /// Whether it has ELR, unless that is as in a new cluster of its release.
+    fn unusual_elr(self) -> Option<bool> {
+        let by_default = Rule::EligibleLeaderReplicas.applies_to(self.release()?, self.mode());
+        Some(self.has_elr()).filter(|has_elr| *has_elr != by_default)
+    }
+
+    /// Its name for a reader: `3.6 ZooKeeper`, or the releases of a generation.
+    #[must_use]
+    pub fn label(self) -> String {
+        if self.release.is_some() {
+            self.to_string()
+        } else {
+            self.generation.releases().to_owned()
+        }
+    }
+
+    /// How followers find the offset to truncate to.
+    #[inline]
+    #[must_use]
+    pub fn truncation(self) -> Truncation {
+        if !self.has_epoch_cache() {
+            Truncation::ToHighWatermark
+        } else if self.truncates_on_fetch() {
+            Truncation::OnFetch
+        } else if self.names_epoch_of_end_offset() {
+            Truncation::ByEpochAndEndOffset
+        } else {
+            Truncation::ByEpochEndOffset
+        }
+    }
+
+    /// How the epoch cache treats entries that contradict it.
+    #[inline]
+    #[must_use]
+    pub fn assign_rule(self) -> AssignRule {
+        if self.writes_epoch_at_election() {
+            AssignRule::ReplaceConflicting
+        } else {
+            AssignRule::OnlyGrowing
+        }
+    }
+
+    /// How a leader changes the ISR.
+    #[inline]
+    #[must_use]
+    pub fn isr_change(self) -> IsrChange {
+        match (self.uses_zookeeper(), self.has_alter_partition()) {
+            (true, false) => IsrChange::ZooKeeperWrite,
+            (true, true) => IsrChange::ZooKeeperController,
+            (false, _) => IsrChange::AlterPartition,
+        }
+    }
+
+    /// What a restart looks like to a controller that comes to it late.
+    #[must_use]
+    pub fn quick_restart(self) -> QuickRestart {
+        if self.has_broker_epochs() { QuickRestart::Noticed } else { QuickRestart::Unnoticed }
+    }
+
+    /// Kafka's name for an error.
+    #[must_use]
+    pub fn error_name(self, error: ErrorCode) -> &'static str {
+        match error {
+            ErrorCode::NotLeaderOrFollower if !self.has_not_leader_or_follower_error() => {
+                "NOT_LEADER_FOR_PARTITION"
+            }
+            _ => error.name(),
+        }
+    }
+
+    /// The error for a record that fails validation.
+    #[must_use]
+    pub fn invalid_record_error(self) -> ErrorCode {
+        if self.has_invalid_record_error() {
+            ErrorCode::InvalidRecord
+        } else {
+            ErrorCode::CorruptMessage
+        }
+    }
+
+    /// The closest assignor that exists.
+    #[must_use]
+    pub fn assignor(self, wanted: Assignor) -> Assignor {
+        match wanted {
+            _ if !self.has_sticky_assignor() => Assignor::Range,
+            Assignor::CooperativeSticky if !self.has_cooperative_assignor() => Assignor::Sticky,
+            _ => wanted,
+        }
+    }
+
+    /// Default of `replica.lag.time.max.ms`.
+    #[must_use]
+    pub fn default_replica_lag_time(self) -> Millis {
+        if self.has_long_replica_lag_time() { 30_000 } else { 10_000 }
+    }
+
+    /// Default of `zookeeper.session.timeout.ms`, or of `broker.session.timeout.ms` with KRaft.
+    #[must_use]
+    pub fn default_broker_session_timeout(self) -> Millis {
+        match (self.uses_zookeeper(), self.has_long_zookeeper_session()) {
+            (true, false) => 6_000,
+            (true, true) => 18_000,
+            (false, _) => SESSION_TIMEOUT,
+        }
+    }
+}
+
+/// `3.6 ZooKeeper`, `4.4 KRaft, no ELR`, or the name of a generation. ELR is named where it is not the default.
+impl fmt::Display for KafkaVersion {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Some(release) = self.release() else { return self.generation.fmt(f) };
+        let elr = match self.unusual_elr() {
+            Some(true) => ", ELR",
+            Some(false) => ", no ELR",
+            None => "",
+        };
+        write!(f, "{release} {}{elr}", self.mode())
+    }
+}
+
+impl fmt::Debug for KafkaVersion {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
+impl fmt::Display for VersionError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            VersionError::UnknownRelease(release) => write!(f, "Kafka {release} is not modelled"),
+            VersionError::UnsupportedMode(release, MetadataMode::KRaft) => {
+                write!(
+                    f,
+                    "Kafka {release} has no KRaft mode, which came with {}",
+                    Release::FIRST_WITH_KRAFT
+                )
+            }
+            VersionError::UnsupportedMode(release, MetadataMode::ZooKeeper) => {
+                write!(
+                    f,
+                    "Kafka {release} has no ZooKeeper mode, which ended with {}",
+                    Release::LAST_WITH_ZOOKEEPER
+                )
+            }
+            VersionError::NoElr(release) => {
+                write!(f, "Kafka {release} has no ELR, which came with {}", Release::FIRST_WITH_ELR)
+            }
+        }
+    }
+}
+
+impl std::error::Error for VersionError {}

@@ -1,0 +1,161 @@
+//! The four settings that choose a version of Kafka: a generation, or a release with its mode and ELR.
+
+use std::fmt;
+
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::version::{MetadataMode, Release, VersionError};
+
+use super::{Encoded, Setting, Settings};
+use crate::model::Scenario;
+
+/// Why settings choose no version.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ChoiceError {
+    /// Kafka has no such version.
+    NoSuchVersion(VersionError),
+    /// A generation has its own mode and ELR.
+    WithGeneration,
+    /// A mode or ELR is given for a scenario that names a generation.
+    WithoutRelease,
+}
+
+impl Setting {
+    /// Whether it is one of those that choose the version.
+    #[must_use]
+    pub fn is_of_version(self) -> bool {
+        matches!(self, Setting::Generation | Setting::Kafka | Setting::Metadata | Setting::Elr)
+    }
+}
+
+/// For Highwater's own crates.
+#[doc(hidden)]
+impl Settings {
+    /// The version that a scenario is played with. A mode or ELR that the release lacks is left out.
+    #[must_use]
+    pub fn kafka(&self, scenario: &Scenario) -> KafkaVersion {
+        let without_mode = self.with(Setting::Metadata, None);
+        let choices = [*self, without_mode, without_mode.with(Setting::Elr, None)];
+        let chosen = choices.iter().find_map(|settings| settings.checked_kafka(scenario).ok());
+        chosen.or(self.generation().map(KafkaVersion::from)).unwrap_or(scenario.kafka())
+    }
+
+    /// The same, if these settings can all hold. The scenario's mode and ELR carry over to another release that
+    /// supports them, unless they are its own release's defaults.
+    ///
+    /// # Errors
+    /// What does not go together.
+    pub fn checked_kafka(&self, scenario: &Scenario) -> Result<KafkaVersion, ChoiceError> {
+        let own = scenario.kafka();
+        if self.of_version() == Settings::NONE {
+            return Ok(own);
+        }
+        let mut settings = *self;
+        if let (Some(own_release), None) = (own.release(), self.generation()) {
+            let release = self.release().unwrap_or(own_release);
+            let carried = Settings::of_kafka(own).filter(|setting, _| match setting {
+                Setting::Metadata => release.supports(own.mode()),
+                Setting::Elr => release.supports_elr(),
+                _ => true,
+            });
+            settings = self.over(&carried);
+        }
+        settings.chosen_kafka()?.ok_or(ChoiceError::WithoutRelease)
+    }
+
+    /// The version that these settings choose by themselves, if they name a generation or a release.
+    ///
+    /// # Errors
+    /// What does not go together.
+    pub fn chosen_kafka(&self) -> Result<Option<KafkaVersion>, ChoiceError> {
+        let mode = self.get(Setting::Metadata).map(MetadataMode::decode);
+        let has_elr = self.get(Setting::Elr).map(bool::decode);
+        match (self.generation(), self.release()) {
+            (Some(generation), None) if mode.is_none() && has_elr.is_none() => {
+                Ok(Some(generation.into()))
+            }
+            (Some(_), _) => Err(ChoiceError::WithGeneration),
+            (None, Some(release)) => KafkaVersion::new(release, mode, has_elr)
+                .map(Some)
+                .map_err(ChoiceError::NoSuchVersion),
+            (None, None) => Ok(None),
+        }
+    }
+
+    fn release(&self) -> Option<Release> {
+        self.get(Setting::Kafka).map(Release::decode)
+    }
+
+    /// The fewest settings that choose a version by themselves.
+    #[must_use]
+    pub fn of_kafka(kafka: KafkaVersion) -> Settings {
+        Settings::NONE
+            .with_kafka(kafka)
+            .without_redundant(|settings| settings.chosen_kafka() == Ok(Some(kafka)))
+    }
+
+    /// The same with another version, whose mode and ELR are stated.
+    #[must_use]
+    pub fn with_kafka(self, kafka: KafkaVersion) -> Settings {
+        let rest = self.without_version();
+        let Some(release) = kafka.release() else {
+            return rest.with_generation(Some(kafka.generation()));
+        };
+        rest.with(Setting::Kafka, Some(release.encode()))
+            .with(Setting::Metadata, Some(kafka.mode().encode()))
+            .with(Setting::Elr, Some(kafka.has_elr().encode()))
+    }
+
+    /// Only the settings of the version.
+    #[must_use]
+    pub fn of_version(&self) -> Settings {
+        self.filter(|setting, _| setting.is_of_version())
+    }
+
+    /// All but those.
+    #[must_use]
+    pub fn without_version(&self) -> Settings {
+        self.filter(|setting, _| !setting.is_of_version())
+    }
+
+    /// The same with the fewest settings that choose their version for a scenario: none for its own.
+    #[must_use]
+    pub fn with_shortest_kafka(&self, scenario: &Scenario) -> Settings {
+        let kafka = self.kafka(scenario);
+        if kafka == scenario.kafka() {
+            return self.without_version();
+        }
+        self.with_kafka(kafka)
+            .without_redundant(|settings| settings.checked_kafka(scenario) == Ok(kafka))
+    }
+
+    fn without_redundant(self, is_same: impl Fn(&Settings) -> bool) -> Settings {
+        [Setting::Elr, Setting::Metadata].into_iter().fold(self, |settings, setting| {
+            Some(settings.with(setting, None)).filter(&is_same).unwrap_or(settings)
+        })
+    }
+
+    /// These settings without the choice of a version that `upper` replaces by a generation or a release.
+    pub(super) fn below(&self, upper: &Settings) -> Settings {
+        match (upper.generation(), upper.release()) {
+            (Some(_), _) => self.without_version(),
+            (None, Some(_)) => self.with_generation(None),
+            (None, None) => *self,
+        }
+    }
+}
+
+impl fmt::Display for ChoiceError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            ChoiceError::NoSuchVersion(error) => error.fmt(f),
+            ChoiceError::WithGeneration => {
+                f.write_str("`generation` can't be combined with `kafka`, `metadata` or `elr`")
+            }
+            ChoiceError::WithoutRelease => {
+                f.write_str("`metadata` and `elr` need a release, such as `kafka` 3.9")
+            }
+        }
+    }
+}
+
+impl std::error::Error for ChoiceError {}

@@ -1,0 +1,64 @@
+// Choosing a release of Kafka, its metadata mode and a client library.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768 } });
+
+const version = (page) => page.getByTestId("generation").inputValue();
+const hasHash = async (page, pattern) => assert.ok(await reader.comes(page, () => pattern.test(page.url())), page.url());
+const lostAtEnd = async (page) => {
+  await reader.toEnd(page);
+  return Number(await page.getByTestId("score-lost").innerText());
+};
+
+test("the front page runs the newest release, and its failures keep the chosen one", async (t) => {
+  const { page } = await open(t);
+  assert.equal(await version(page), "4.4");
+  assert.ok((await page.getByTestId("generation").locator("option").count()) <= 7);
+  await reader.under(page, "3.6-zookeeper");
+  await reader.fail(page, "disk-dies");
+  await hasHash(page, /disk-dies\?kafka=3\.6&metadata=zookeeper/);
+  assert.equal(await version(page), "3.6-zookeeper");
+});
+
+test("unclean election loses records with ZooKeeper, and is ignored by KRaft 3.6", async (t) => {
+  const { page } = await open(t, { hash: "stale-replica-returns?kafka=3.6&metadata=zookeeper&unclean=on" });
+  assert.ok((await lostAtEnd(page)) > 0);
+  await reader.under(page, "3.6");
+  assert.equal(await lostAtEnd(page), 0);
+  await page.getByText("Ignored by KRaft before 3.9").waitFor();
+});
+
+test("every other release is one press further", async (t) => {
+  const { page } = await open(t);
+  await reader.under(page, "");
+  assert.ok(await reader.comes(page, async () => (await reader.focused(page)) === "release"));
+  await page.getByTestId("release").selectOption("3.4");
+  await page.getByTestId("metadata-zookeeper").click();
+  assert.equal(await version(page), "3.4-zookeeper");
+  await page.getByTestId("release").selectOption("4.0");
+  await page.getByTestId("elr").click();
+  assert.equal(await version(page), "4.0-elr");
+  assert.equal(await page.getByTestId("metadata-zookeeper").count(), 0);
+});
+
+test("a client library brings its acks", async (t) => {
+  const { page } = await open(t, { hash: "crash-mid-write?kafka=4.4" });
+  assert.equal(await lostAtEnd(page), 0);
+  await reader.show(page, "settings");
+  await page.getByTestId("client").selectOption("sarama");
+  assert.equal(await page.getByTestId("acks-1").getAttribute("aria-pressed"), "true");
+  assert.equal(await lostAtEnd(page), 1);
+});
+
+test("Compare plays the failures under two releases, and names the rules that matter", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=3.6&metadata=zookeeper" });
+  await reader.show(page, "comparing");
+  await page.getByRole("button", { name: "3.6 ZooKeeper → 4.4 KRaft" }).click();
+  const answer = await reader.answered(page, "From Kafka 3.6 ZooKeeper to 4.4 KRaft");
+  assert.match(await answer.innerText(), /KRaft replaces ZooKeeper/);
+});
