@@ -2,6 +2,8 @@
 
 mod setup;
 
+pub(crate) use setup::deployment;
+
 use highwater_answers::danger::{FaultInjector, Writes};
 use highwater_engine::command::{Election, Node, Produce};
 use highwater_engine::verdict::Verdict;

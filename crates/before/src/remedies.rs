@@ -2,7 +2,7 @@
 //! better. What makes no difference there is not advised.
 
 use highwater_answers::danger::Writes;
-use highwater_protocol::{BrokerId, BrokerSet, Generation};
+use highwater_protocol::{BrokerId, BrokerSet, KafkaVersion};
 
 use crate::event_kind::EventKind;
 use crate::play::{Event, Play};
@@ -52,7 +52,7 @@ const REPLICAS: u8 = 3;
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) struct Setup {
-    pub(crate) generation: Generation,
+    pub(crate) kafka: KafkaVersion,
     pub(crate) replicas: u8,
     pub(crate) minimum: u8,
     pub(crate) unclean: bool,
@@ -91,9 +91,9 @@ impl Setup {
 
     /// Whether this can happen to a partition with which all was well.
     fn suffers(self, mishap: Mishap) -> bool {
-        let Setup { generation, replicas, minimum, unclean } = self;
+        let Setup { kafka, replicas, minimum, unclean } = self;
         let rules = Possibility {
-            generation,
+            kafka,
             min_isr: minimum,
             unclean,
             lost_power: false,

@@ -2,7 +2,7 @@
 
 use highwater_kafka_text::DescribedPartition;
 use highwater_protocol::control::LastKnownElr;
-use highwater_protocol::{BrokerId, BrokerList, BrokerSet, Generation};
+use highwater_protocol::{BrokerId, BrokerList, BrokerSet, KafkaVersion};
 
 /// What the input says about a partition, and what is about to be done to it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -54,7 +54,7 @@ impl Setting {
 /// One value for everything that the input may leave open.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Possibility {
-    pub(crate) generation: Generation,
+    pub(crate) kafka: KafkaVersion,
     pub(crate) min_isr: u8,
     pub(crate) unclean: bool,
     /// The last leader of an offline partition lost its unflushed records.
@@ -188,6 +188,13 @@ impl Layout {
         self.isr != self.replicas || !self.down.union(self.stopped).is_empty()
     }
 
+    /// Whether the plan, or a reassignment in progress, lowers the replication factor.
+    pub(crate) fn shrinks(&self) -> bool {
+        let now = self.replicas.minus(self.adding).len();
+        self.target.as_ref().map_or(self.replicas.minus(self.removing).len(), |target| target.len())
+            < now
+    }
+
     pub(crate) fn has_copies_to_make(&self) -> bool {
         !self.new_replicas().union(self.adding).is_empty()
     }
@@ -197,7 +204,7 @@ impl Shape {
     /// Fills in what the input hides, and drops what these rules ignore.
     pub(crate) fn new(layout: &Layout, rules: Possibility) -> Shape {
         let mut layout = layout.clone();
-        let has_elr = rules.generation.has_elr();
+        let has_elr = rules.kafka.has_elr();
         // Up to 2.3, brokers report an empty ISR for every offline partition (`MetadataCache`, KAFKA-8442).
         if layout.leader.is_none() && layout.isr.is_empty() && (layout.is_elr_hidden || !has_elr) {
             let down = intersection(layout.complete(), layout.down);

@@ -64,7 +64,7 @@ impl<'a> Adviser<'a> {
             .map(|partition| partition.replicas.len().saturating_sub(partition.removing.len()));
         let replicas = sizes.min().unwrap_or_default().max(1) as u8;
         let setup = Setup {
-            generation: self.simulator.generations[0],
+            kafka: self.simulator.versions[0],
             replicas,
             minimum: topic.settings.min_isr[0],
             unclean: topic.settings.unclean[0],

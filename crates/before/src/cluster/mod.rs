@@ -26,6 +26,7 @@ mod report;
 mod script;
 mod simulator;
 mod verdicts;
+mod versions;
 mod wording;
 
 use highwater_kafka_text::paste::{self, Paste};
@@ -95,7 +96,7 @@ impl Analysis {
             let excluded = EventKind::by_name(name).ok_or_else(|| Error::Option(name.clone()))?;
             faults.retain(|kind| *kind != excluded);
         }
-        let generations = possibilities::generations(&paste, options, change.is_some())?;
+        let versions = versions::allowed(&paste, options, change.is_some())?;
         let mut model = Model::new(paste, broker_settings, options)?;
         model.set_racks(&options.racks)?;
         model.take_down(&options.down);
@@ -106,7 +107,7 @@ impl Analysis {
         }
         Ok(Analysis::run(
             model,
-            Simulator::new(generations, faults),
+            Simulator::new(versions, faults),
             change.as_ref(),
             options,
             progress,
@@ -121,14 +122,12 @@ impl Analysis {
         generation: Option<Generation>,
     ) -> Result<Analysis, Objection> {
         let paste = paste::read(text).map_err(Objection::Description)?;
-        let generations = generation.map_or_else(
-            || possibilities::generations_in(&paste, change.is_some()),
-            |one| vec![one],
-        );
+        let versions = generation
+            .map_or_else(|| versions::in_text(&paste, change.is_some()), |one| vec![one.into()]);
         let options = Options::default();
         Analysis::run(
             Model::new(paste, &[], &options)?,
-            Simulator::new(generations, faults.to_vec()),
+            Simulator::new(versions, faults.to_vec()),
             change,
             &options,
             &mut |_| {},
@@ -181,7 +180,7 @@ impl Analysis {
         if let Some(change) = &mut change {
             change.collect(&model, &mut simulator, &mut collector)?;
         }
-        let quorum = Quorum::new(&model, options.controllers.as_deref(), &simulator.generations);
+        let quorum = Quorum::new(&model, options.controllers.as_deref(), &simulator.versions);
         let mut groups = collector.finish();
         groups.extend(quorum.findings(&model));
         groups.sort_by(|a, b| {

@@ -8,8 +8,10 @@ use serde::{Deserialize, Serialize};
 #[serde(default, rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Options {
-    /// The brokers' version, such as `3.6` or `4.1.0`.
+    /// The brokers' version, such as `3.6` or `4.1.0`. The metadata mode may follow it: `3.6 ZooKeeper`.
     pub kafka: Option<String>,
+    /// `zookeeper` or `kraft`.
+    pub metadata: Option<String>,
     /// Whether eligible leader replicas are enabled.
     pub elr: Option<bool>,
     /// The replication rules, whatever the text and the other options say.

@@ -24,8 +24,8 @@ impl Analysis {
     #[must_use]
     pub fn generation(&self) -> Generation {
         let shows_elr = self.simulator.cases.first().is_some_and(|case| !case.layout.is_elr_hidden);
-        let all = &self.simulator.generations;
-        all.iter().copied().rfind(|generation| shows_elr || !generation.has_elr()).unwrap_or(all[0])
+        let all = &self.simulator.versions;
+        all.iter().rfind(|kafka| shows_elr || !kafka.has_elr()).unwrap_or(&all[0]).generation()
     }
 
     /// Each partition in its current state, with the fewest broker failures that can lose one of its records.
@@ -89,7 +89,7 @@ impl Analysis {
     pub(super) fn tolerance(&self, Shape { layout, rules }: &Shape) -> Option<Fewest> {
         let replication_factor = layout.replicas.len() as u8;
         let place = MapPlace {
-            generation: rules.generation,
+            generation: rules.kafka.generation(),
             unclean: if rules.unclean {
                 UncleanElection::Enabled
             } else {

@@ -2,86 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_text::paste::{Hint, Paste, PastedTopic};
-use highwater_protocol::Generation::{self, Elr, Hw, Kip101, Kip279, Kip320, Strict};
+use highwater_kafka_text::paste::{Paste, PastedTopic};
+use highwater_protocol::{Generation, KafkaVersion};
 
 use super::inherited::Inherited;
-use super::{Error, Options, Unknown};
+use super::{Options, Unknown};
 use crate::Objection;
 use crate::shape::{Layout, Possibility};
-
-/// The generations that the text allows, oldest first.
-pub(super) fn generations_in(paste: &Paste, has_change: bool) -> Vec<Generation> {
-    let partitions = || paste.topics.iter().flat_map(|topic| &topic.described.partitions);
-    let has = |hint| paste.hints.contains(&hint);
-    let by_format: &[Generation] = if partitions().any(|partition| partition.elr.is_some()) {
-        &[Strict, Elr]
-    } else if has(Hint::ElrUnsupported) {
-        &[Kip320, Strict]
-    } else if has(Hint::TopicId) {
-        &[Kip320, Strict, Elr]
-    } else {
-        // An old tool may have described a new cluster, whose hazards arise only in a change.
-        match (has(Hint::EarlyTool), has_change) {
-            (true, true) => &Generation::ALL,
-            (true, false) => &[Hw, Kip101, Kip279, Kip320],
-            (false, false) if has(Hint::NoTopicId) => &[Kip320],
-            (false, _) => &[Kip320, Strict, Elr],
-        }
-    };
-    let all = paste.version.as_deref().and_then(of_version).unwrap_or(by_format);
-    // With ELR the last member leaves the ISR of an offline partition; without, it stays.
-    let keeps_isr =
-        partitions().any(|partition| partition.leader.is_none() && !partition.isr.is_empty());
-    match elr_in(paste) {
-        Some(true) => vec![Elr],
-        None if !keeps_isr => all.to_vec(),
-        _ => all.iter().copied().filter(|generation| !generation.has_elr()).collect(),
-    }
-}
-
-fn elr_in(paste: &Paste) -> Option<bool> {
-    let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
-    let is_used = partitions.any(|partition| {
-        let elr = partition.elr.as_ref();
-        partition.last_known_elr.is_some()
-            || elr.is_some_and(|elr| !elr.is_empty() || partition.isr.is_empty())
-    });
-    is_used.then_some(true).or(paste.elr)
-}
-
-/// The generations that the text and the options allow.
-pub(super) fn generations(
-    paste: &Paste,
-    options: &Options,
-    has_change: bool,
-) -> Result<Vec<Generation>, Error> {
-    if let Some(generation) = options.generation {
-        return Ok(vec![generation]);
-    }
-    let mut all = match &options.kafka {
-        Some(version) => {
-            of_version(version).ok_or_else(|| Error::Version(version.clone()))?.to_vec()
-        }
-        None if options.elr == Some(true) => vec![Elr],
-        None => generations_in(paste, has_change),
-    };
-    for elr in [options.elr, elr_in(paste)].into_iter().flatten() {
-        all.retain(|generation| generation.has_elr() == elr);
-    }
-    if all.is_empty() { Err(Error::Contradiction) } else { Ok(all) }
-}
-
-/// `3.6`, `3.6.1` or `3.6-IV2`. Confluent Platform's 5 to 8 must not pass for future releases.
-fn of_version(version: &str) -> Option<&'static [Generation]> {
-    let mut parts = version.trim().trim_start_matches('v').split(['.', '-']);
-    let major = parts.next()?.parse().ok().filter(|major| *major <= 4)?;
-    let minor = match parts.next() {
-        None | Some("x") if major == 4 => 0,
-        minor => minor?.parse().ok()?,
-    };
-    Some(Generation::of_release(major, minor))
-}
 
 /// The values that a topic's settings can have, ascending.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -125,7 +52,7 @@ impl Settings {
     pub(super) fn possibilities(
         &self,
         layout: &Layout,
-        generations: &[Generation],
+        versions: &[KafkaVersion],
         power_can_fail: bool,
     ) -> Vec<Possibility> {
         // An unclean election loses records only if a stale replica runs while the whole ISR is gone.
@@ -135,14 +62,14 @@ impl Settings {
         let unclean = if can_elect_stale { &self.unclean[..] } else { &self.unclean[..1] };
         let flag = |is_open: bool| [false, true].into_iter().take(1 + usize::from(is_open));
         let mut all = Vec::new();
-        for &generation in generations.iter().rev() {
+        for &kafka in versions.iter().rev() {
             for &min_isr in &self.min_isr {
                 for &unclean in unclean {
                     for lost_power in flag(power_can_fail && layout.leader.is_none()) {
                         for unclean_shutdown in flag(layout.has_stopped_elr_member()) {
                             let stale = flag(layout.is_elr_hidden && layout.has_copies_to_make());
                             all.extend(stale.map(|stale_elr| Possibility {
-                                generation,
+                                kafka,
                                 min_isr,
                                 unclean,
                                 lost_power,
@@ -162,7 +89,7 @@ impl Settings {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) struct Condition {
     pub(super) unknowns: BTreeSet<Unknown>,
-    pub(super) generations: Vec<Generation>,
+    pub(super) versions: Vec<KafkaVersion>,
     pub(super) min_isr: Vec<u8>,
     pub(super) unclean: Vec<bool>,
     pub(super) lost_power: Vec<bool>,
@@ -195,7 +122,7 @@ impl Condition {
             unknowns,
             or_unclean: false,
             lagging_voters: false,
-            generations: narrowed(holding, all, |one| one.generation),
+            versions: narrowed(holding, all, |one| one.kafka),
             min_isr: narrowed(holding, all, |one| one.min_isr),
             unclean: narrowed(holding, all, |one| one.unclean),
             lost_power: narrowed(holding, all, |one| one.lost_power),
@@ -219,13 +146,16 @@ fn narrowed<T: Ord>(
 }
 
 fn only_difference(a: Possibility, b: Possibility) -> Option<Unknown> {
-    let generation = match (a.generation.min(b.generation), a.generation.max(b.generation)) {
-        (Strict, Elr) => Some(Unknown::Elr),
-        (_, Elr) => None,
-        _ => Some(Unknown::Version),
+    let version = match (
+        a.kafka.generation().min(b.kafka.generation()),
+        a.kafka.has_elr() != b.kafka.has_elr(),
+    ) {
+        (Generation::Strict, true) => Some(Unknown::Elr),
+        (_, true) => None,
+        (_, false) => Some(Unknown::Version),
     };
     let neighbours = [
-        (Possibility { generation: b.generation, ..a }, generation),
+        (Possibility { kafka: b.kafka, ..a }, version),
         (Possibility { min_isr: b.min_isr, ..a }, Some(Unknown::MinIsr)),
         (Possibility { unclean: b.unclean, ..a }, Some(Unknown::Unclean)),
         (Possibility { lost_power: b.lost_power, ..a }, Some(Unknown::Unflushed)),

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use highwater_kafka_text::paste::Hint;
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::quorum::is_majority;
 
 use super::effects::Stage;
@@ -28,7 +28,7 @@ pub(super) struct Quorum {
 }
 
 impl Quorum {
-    pub(super) fn new(model: &Model, typed: Option<&[u32]>, generations: &[Generation]) -> Quorum {
+    pub(super) fn new(model: &Model, typed: Option<&[u32]>, versions: &[KafkaVersion]) -> Quorum {
         let paste = &model.paste;
         let voters: BTreeSet<u32> =
             typed.map_or_else(|| voters_in(model), |ids| ids.iter().copied().collect());
@@ -40,7 +40,7 @@ impl Quorum {
             .chain(paste.unreachable.intersection(&voters).copied())
             .collect();
         let has_zookeeper = paste.hints.contains(&Hint::EarlyTool)
-            || generations.iter().all(|generation| generation.uses_zookeeper());
+            || versions.iter().all(|kafka| kafka.uses_zookeeper());
         let is_in_doubt =
             !is_known && !has_zookeeper && (!down.is_empty() || model.racks().len() == 2);
         let mut quorum = Quorum { voters, down, is_known, is_in_doubt };

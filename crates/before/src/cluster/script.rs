@@ -7,7 +7,7 @@ use highwater_engine::{Command, PartitionId, Stop};
 use highwater_phrase::{Lang, before as text};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::{BrokerId, Generation, LeaderEpoch};
+use highwater_protocol::{BrokerId, Generation, KafkaVersion, LeaderEpoch};
 use highwater_scenario::condition::{Claim, Condition, Polarity, RecordRef};
 use highwater_scenario::model::{ClusterSetup, Scenario, Statement};
 use highwater_scenario::{Action, Generations, Text, TopicSetup};
@@ -67,7 +67,7 @@ impl Analysis {
         &self,
         mut ids: Vec<u32>,
         count: usize,
-        (generation, has_racks): (Generation, bool),
+        (kafka, has_racks): (KafkaVersion, bool),
         lang: Lang,
     ) -> Option<(ClusterSetup, Script)> {
         // A single id would be read as a number of brokers.
@@ -78,7 +78,8 @@ impl Analysis {
                 ids.push(id);
             }
         }
-        let mut cluster = ClusterSetup::new(ids.clone(), generation);
+        let mut cluster = ClusterSetup::new(ids.clone(), kafka);
+        cluster.deployment.brokers = crate::play::deployment(kafka).brokers;
         let node_ids = &cluster.deployment.node_ids;
         let brokers = ids.iter().map(|id| node_ids.find(*id)).collect::<Option<_>>()?;
         let racks =
@@ -106,7 +107,7 @@ impl Analysis {
     ) -> Option<(Scenario, Script)> {
         let config = shape.config();
         let (cluster, script) =
-            self.cluster(ids.clone(), config.brokers.len(), (config.generation, has_racks), lang)?;
+            self.cluster(ids.clone(), config.brokers.len(), (shape.rules.kafka, has_racks), lang)?;
         let assignments = &config.topics[0].assignments;
         let topic = TopicSetup {
             partitions: assignments.len(),
@@ -141,9 +142,8 @@ impl Analysis {
         if let [only] = ids[..] {
             ids.push(only.checked_add(1)?);
         }
-        let generation =
-            self.simulator.generations.last().filter(|generation| !generation.uses_zookeeper())?;
-        let (mut cluster, mut script) = self.cluster(ids, 0, (*generation, true), lang)?;
+        let kafka = self.simulator.versions.last().filter(|kafka| !kafka.uses_zookeeper())?;
+        let (mut cluster, mut script) = self.cluster(ids, 0, (*kafka, true), lang)?;
         (cluster.voters, cluster.deployment.is_combined) = (Some(voters.len()), true);
         let struck =
             group.brokers.iter().filter(|id| voters.contains(id) && !self.quorum.down.contains(id));

@@ -5,12 +5,12 @@ use std::rc::Rc;
 
 use foldhash::HashMap;
 use highwater_kafka_text::DescribedPartition;
-use highwater_protocol::{BrokerSet, Generation};
+use highwater_protocol::{BrokerSet, KafkaVersion};
 
 use super::effects::{self, Effects, Stage, State};
 use super::model::{Model, too_large};
 use super::possibilities::{Condition, Settings};
-use super::{Effect, Risk};
+use super::{Effect, Risk, versions};
 use crate::Objection;
 use crate::event_kind::EventKind;
 use crate::play::Event;
@@ -56,7 +56,7 @@ pub(super) struct Impact {
 
 #[derive(Default)]
 pub(super) struct Simulator {
-    pub(super) generations: Vec<Generation>,
+    pub(super) versions: Vec<KafkaVersion>,
     pub(super) faults: Vec<EventKind>,
     pub(super) cases: Vec<Case>,
     case_indices: HashMap<(Layout, Rc<Settings>), usize>,
@@ -73,8 +73,8 @@ impl Case {
 }
 
 impl Simulator {
-    pub(super) fn new(generations: Vec<Generation>, faults: Vec<EventKind>) -> Simulator {
-        Simulator { generations, faults, ..Simulator::default() }
+    pub(super) fn new(versions: Vec<KafkaVersion>, faults: Vec<EventKind>) -> Simulator {
+        Simulator { versions, faults, ..Simulator::default() }
     }
 
     /// The partitions of a topic that a change can affect; all of them without a change.
@@ -125,7 +125,8 @@ impl Simulator {
         }
         let layout = key.0.clone();
         let power_can_fail = self.faults.contains(&EventKind::PowerFails);
-        let possibilities = settings.possibilities(&layout, &self.generations, power_can_fail);
+        let versions = versions::for_layout(&self.versions, &layout);
+        let possibilities = settings.possibilities(&layout, &versions, power_can_fail);
         self.work =
             self.work.saturating_add(possibilities.len() * usize::from(layout.brokers).pow(2));
         if self.work > MAX_WORK {

@@ -164,9 +164,8 @@ impl Analysis {
         let cases: BTreeSet<usize> = self.instances.iter().map(|instance| instance.case).collect();
         let fewest = |has_elr: bool| {
             let shapes = cases.iter().flat_map(|case| self.simulator.cases[*case].shapes());
-            let shapes = shapes.filter(|shape| {
-                shape.rules.generation.has_elr() == has_elr && !shape.rules.unclean
-            });
+            let shapes = shapes
+                .filter(|shape| shape.rules.kafka.has_elr() == has_elr && !shape.rules.unclean);
             shapes.filter_map(|shape| self.tolerance(&shape)).map(lower_bound).min()
         };
         fewest(false).zip(fewest(true)).filter(|(without, with)| without < with)

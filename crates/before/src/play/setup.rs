@@ -2,9 +2,10 @@
 
 use highwater_answers::danger::FaultInjector;
 use highwater_engine::config::{ClusterConfig, Preload, Timings, TopicConfig};
+use highwater_engine::deployment::Deployment;
 use highwater_engine::{Cluster, Command, PartitionId, Stop};
 use highwater_protocol::control::{LeaderField, PartitionChange, UncleanElection};
-use highwater_protocol::{BrokerId, BrokerList, BrokerSet, LeaderEpoch};
+use highwater_protocol::{BrokerId, BrokerList, BrokerSet, KafkaVersion, LeaderEpoch};
 
 use super::{FLUSHED, Play, Step, UNFLUSHED};
 use crate::shape::{Shape, intersection, slots};
@@ -14,6 +15,15 @@ const MAX_STEPS: u32 = 50_000;
 
 fn list(brokers: BrokerSet) -> BrokerList {
     brokers.iter().collect()
+}
+
+/// The input does not say how old a record is, so the newest ones are taken to be in the page cache only.
+pub(crate) fn deployment(kafka: KafkaVersion) -> Deployment {
+    let mut deployment = Deployment::default();
+    if kafka.release().is_some() {
+        (deployment.kafka, deployment.brokers.has_writeback) = (Some(kafka), false);
+    }
+    deployment
 }
 
 impl Shape {
@@ -35,7 +45,7 @@ impl Shape {
         let in_sync = layout.complete().union(self.former_replicas()).len();
         let brokers = layout.first.map_or(0, |first| first.replicas + first.added);
         ClusterConfig {
-            generation: rules.generation,
+            generation: rules.kafka.generation(),
             brokers: list(slots(0..brokers.max(layout.brokers.into()))),
             topics: vec![TopicConfig {
                 name: "topic".into(),
@@ -96,7 +106,7 @@ impl<'s> Play<'s> {
         {
             return None;
         }
-        let cluster = Cluster::start(shape.config()).ok()?;
+        let cluster = Cluster::deploy(shape.config(), deployment(shape.rules.kafka).into()).ok()?;
         let injector: FaultInjector = FaultInjector::new(cluster, MAX_STEPS, Cluster::is_quiet);
         let mut play = Play { shape, injector, steps };
         let (complete, former) = (layout.complete(), shape.former_replicas());
@@ -138,8 +148,7 @@ impl<'s> Play<'s> {
         if crashed && !layout.elr.is_empty() && !rules.unclean {
             self.start(BrokerSet::of(last));
             self.shut_down(intersection(BrokerSet::of(last), layout.down));
-        } else if !crashed && rules.generation.has_elr() && layout.elr.union(layout.isr).is_empty()
-        {
+        } else if !crashed && rules.kafka.has_elr() && layout.elr.union(layout.isr).is_empty() {
             self.empty_elr();
         }
     }

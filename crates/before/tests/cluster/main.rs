@@ -10,6 +10,7 @@ mod properties;
 mod real_cluster;
 mod restarts;
 mod scenarios;
+mod versions;
 
 use std::rc::Rc;
 

@@ -28,19 +28,19 @@ fn assert_setup(text: &str, part: &str) {
 fn a_file_becomes_its_cluster() {
     assert_setup(
         COMPOSE,
-        "brokers=1,2,3 generation=elr controllers=3 quorum=static process.roles=broker,controller broker.rack=east,east,west\nown-cluster\ntopic orders partitions=1 rf=3 min.insync.replicas=2 ",
+        "brokers=1,2,3 kafka=4.1 controllers=3 quorum=static process.roles=broker,controller broker.rack=east,east,west\nown-cluster\ntopic orders partitions=1 rf=3 min.insync.replicas=2 ",
     );
     assert_setup(
         SEPARATE,
-        "brokers=101,205 generation=strict controllers=1 quorum=static\nown-cluster\ntopic orders partitions=1 rf=1 min.insync.replicas=1 ",
+        "brokers=101,205 kafka=3.9 controllers=1 quorum=static\nown-cluster\ntopic orders partitions=1 rf=1 min.insync.replicas=1 ",
     );
     assert_setup(
         ZOOKEEPER,
-        "brokers=1001,1002,1003 generation=hw controllers=3\nown-cluster\ntopic clicks partitions=1 rf=2 min.insync.replicas=1 unclean.leader.election.enable=true",
+        "brokers=1001,1002,1003 kafka=0.10 controllers=3\nown-cluster\ntopic clicks partitions=1 rf=2 min.insync.replicas=1 unclean.leader.election.enable=true",
     );
     assert_setup(
         HEREDOC,
-        "brokers=1,2 generation=elr controllers=1 quorum=dynamic process.roles=broker,controller\nown-cluster\ntopic lab partitions=1 rf=2 min.insync.replicas=2 ",
+        "brokers=1,2 kafka=4.4 controllers=1 quorum=dynamic process.roles=broker,controller\nown-cluster\ntopic lab partitions=1 rf=2 min.insync.replicas=2 ",
     );
 }
 
@@ -74,20 +74,20 @@ fn with_elr_the_controllers_minimum_applies() {
 
 #[test]
 fn the_tag_gives_the_version() {
-    for (image, release, generation) in [
-        ("apache/kafka-native:4.0.0", "4.0", "strict"),
-        ("registry:5000/apache/kafka:4.1.1@sha256:00", "4.1", "elr"),
-        ("confluentinc/cp-kafka:3.3.1", "0.11", "kip101"),
-        ("confluentinc/cp-kafka:5.0.0", "2.0", "kip279"),
-        ("confluentinc/cp-server:6.2.1", "2.8", "kip320"),
-        ("confluentinc/cp-kafka:7.7.0.arm64", "3.7", "strict"),
-        ("bitnami/kafka:2-debian-10", "2.8", "kip320"),
-        ("wurstmeister/kafka:0.10.1.0-2", "0.10", "hw"),
-        ("quay.io/strimzi/kafka:0.40.0-kafka-3.6.1", "3.6", "kip320"),
+    for (image, release) in [
+        ("apache/kafka-native:4.0.0", "4.0"),
+        ("registry:5000/apache/kafka:4.1.1@sha256:00", "4.1"),
+        ("confluentinc/cp-kafka:3.3.1", "0.11"),
+        ("confluentinc/cp-kafka:5.0.0", "2.0"),
+        ("confluentinc/cp-server:6.2.1", "2.8"),
+        ("confluentinc/cp-kafka:7.7.0.arm64", "3.7"),
+        ("bitnami/kafka:2-debian-10", "2.8"),
+        ("wurstmeister/kafka:0.10.1.0-2", "0.10"),
+        ("quay.io/strimzi/kafka:0.40.0-kafka-3.6.1", "3.6"),
     ] {
         let text = SINGLE.replace("apache/kafka", image);
         assert_says(&text, &[&format!("Kafka {release} cluster")]);
-        assert_setup(&text, &format!("generation={generation}"));
+        assert_setup(&text, &format!("kafka={release}"));
     }
 }
 

@@ -18,6 +18,7 @@ use highwater_before::standing::EventKind;
 use highwater_input::{MAX_BYTES, decode_lossy};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
+use highwater_protocol::version::MetadataMode;
 
 use crate::args::LangArgs;
 use crate::outcome::{CommandResult, Exit};
@@ -48,11 +49,14 @@ pub(crate) struct BeforeArgs {
     /// The brokers' version, such as 3.6
     #[arg(long, value_name = "VERSION")]
     kafka: Option<String>,
+    /// Where the metadata is; by default both, where the release has both
+    #[arg(long, value_name = "MODE", value_parser = MetadataMode::NAMES)]
+    metadata: Option<String>,
     /// Whether eligible leader replicas are enabled
     #[arg(long, value_name = "on|off", value_parser = BoolishValueParser::new(), hide_possible_values = true)]
     elr: Option<bool>,
     /// Replication rules; by default all that the input allows
-    #[arg(long, value_parser = generation(), conflicts_with_all = ["kafka", "elr"])]
+    #[arg(long, value_parser = generation(), conflicts_with_all = ["kafka", "metadata", "elr"])]
     generation: Option<Generation>,
     /// min.insync.replicas of the topics for which the input has none
     #[arg(long, value_name = "N")]
@@ -150,6 +154,7 @@ fn options(args: &BeforeArgs) -> Result<Options, CommandResult> {
     }
     let mut options = Options::default();
     options.kafka.clone_from(&args.kafka);
+    options.metadata.clone_from(&args.metadata);
     options.elr = args.elr;
     options.generation = args.generation;
     options.min_isr = args.min_isr;

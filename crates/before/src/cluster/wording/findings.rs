@@ -1,7 +1,7 @@
 //! The sentence of a finding.
 
 use highwater_phrase::{Lang, before as text};
-use highwater_protocol::Generation;
+use highwater_protocol::{Generation, KafkaVersion};
 
 use super::lists::{alternatives, ranges};
 use crate::cluster::effects::Stage;
@@ -122,7 +122,7 @@ fn impact(lang: Lang, effect: Effect, partitions: &str) -> String {
 fn condition(lang: Lang, condition: &Condition) -> Option<String> {
     let Condition {
         unknowns,
-        generations,
+        versions,
         min_isr,
         unclean,
         lost_power,
@@ -132,18 +132,16 @@ fn condition(lang: Lang, condition: &Condition) -> Option<String> {
         or_unclean,
     } = condition;
     let mut parts = Vec::new();
-    match generations[..] {
+    match versions[..] {
         [] => {}
-        [Generation::Elr] => parts.push(text::if_elr(lang)),
+        [only] if only.has_elr() => parts.push(text::if_elr(lang)),
         _ if !unknowns.contains(&Unknown::Version) => parts.push(text::if_no_elr(lang)),
         _ => {
-            let is_implied =
-                |one: &&Generation| one.has_elr() && generations.contains(&Generation::Strict);
-            let releases: Vec<String> = generations
-                .iter()
-                .filter(|one| !is_implied(one))
-                .map(|one| one.releases().to_owned())
-                .collect();
+            let is_implied = |one: &&KafkaVersion| {
+                one.has_elr() && versions.contains(&Generation::Strict.into())
+            };
+            let releases: Vec<String> =
+                versions.iter().filter(|one| !is_implied(one)).map(|one| one.label()).collect();
             parts.push(text::if_version(lang, alternatives(lang, &releases)));
         }
     }

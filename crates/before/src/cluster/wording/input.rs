@@ -73,8 +73,8 @@ impl Analysis {
     }
 
     pub(super) fn assumptions(&self, lang: Lang) -> Vec<String> {
-        let releases: Vec<&str> =
-            self.simulator.generations.iter().map(|generation| generation.releases()).collect();
+        let releases: Vec<String> =
+            self.simulator.versions.iter().map(|kafka| kafka.label()).collect();
         let mut lines = vec![text::assume_basics(lang, releases.join(", "))];
         lines.extend((!self.quorum.is_known).then(|| text::assume_quorum(lang)));
         lines.extend(self.other_topics(lang));

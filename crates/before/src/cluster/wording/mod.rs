@@ -25,7 +25,12 @@ impl Analysis {
             input: self.input_summary(lang),
             headline: self.headline(&brokers, lang),
             passes: self.passes(&brokers),
-            generations: self.simulator.generations.iter().map(ToString::to_string).collect(),
+            generations: self
+                .simulator
+                .versions
+                .chunk_by(|a, b| a.generation() == b.generation())
+                .map(|same| same[0].generation().to_string())
+                .collect(),
             unknowns: self
                 .unknowns()
                 .into_iter()

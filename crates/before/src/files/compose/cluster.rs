@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use highwater_kafka_text::paste::VOTERS;
 use highwater_kafka_text::paste::blocks::compose::{Service, Vendor};
 use highwater_phrase::{Lang, files as text};
-use highwater_protocol::Generation;
-use highwater_protocol::generation::Release;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::version::{MetadataMode, Release};
 
 use super::values::{expected, number};
 use crate::files::view::{Error, Parsed, Section, list};
@@ -32,7 +32,7 @@ pub(super) struct Cluster<'a> {
     /// The size of the controller quorum or the ZooKeeper ensemble.
     pub(super) voters: usize,
     pub(super) release: Option<Release>,
-    pub(super) generation: Generation,
+    pub(super) kafka: KafkaVersion,
 }
 
 /// Servers form one cluster if they name a common controller or ZooKeeper server, or none at all.
@@ -97,13 +97,15 @@ impl<'a> Cluster<'a> {
         let has_zookeeper = services.iter().any(|it| it.reference.text.contains("zookeeper"));
         let uses_zookeeper = release.is_some_and(|it| !it.supports_kraft())
             || !any_has("process.roles") && (any_has(ZOOKEEPER) || has_zookeeper);
-        let generation = match release {
-            Some(release) => release.generation(),
-            None if uses_zookeeper => Release::LAST_WITH_ZOOKEEPER.generation(),
-            None => Generation::Elr,
+        let (mode, newest) = match uses_zookeeper {
+            true => (MetadataMode::ZooKeeper, Release::LAST_WITH_ZOOKEEPER),
+            false => (MetadataMode::KRaft, Release::LATEST),
         };
+        // An image that can't run in this mode gets a warning below.
+        let kafka = KafkaVersion::new(release.unwrap_or(newest).nearest(), Some(mode), None)
+            .unwrap_or(KafkaVersion::latest());
         if release.is_none() {
-            section.assumptions.push(text::assumed_version(lang, generation.releases()));
+            section.assumptions.push(text::assumed_version(lang, kafka));
         } else if servers.iter().any(|server| server.image.release != release) {
             section.assumptions.push(text::mixed_versions(lang));
         }
@@ -124,7 +126,7 @@ impl<'a> Cluster<'a> {
         } else if !uses_zookeeper && voters > 1 && !any_has(VOTERS) {
             section.assumptions.push(text::assumed_voters(lang));
         }
-        let cluster = Cluster { nodes, uses_zookeeper, voters, release, generation };
+        let cluster = Cluster { nodes, uses_zookeeper, voters, release, kafka };
         match cluster.brokers().count() as u32 {
             0 => Err(Error::new(servers[0].line, text::no_broker(lang))),
             1..=MAX_BROKERS => Ok(cluster),

@@ -122,13 +122,16 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
     let brokers = cluster.brokers().count() as u32;
     section.note(text::topic(lang, &topic.name, topic.rf, topic.min_isr, topic.unclean));
     let rf = topic.rf as usize;
-    match effective_min_isr(topic.min_isr as usize, rf, cluster.generation) {
+    match effective_min_isr(topic.min_isr as usize, rf, cluster.kafka) {
         _ if topic.rf > brokers => section.warn(text::rf_above_brokers(lang, rf, brokers)),
         min if min > rf => section.warn(text::min_above_rf(lang)),
         _ if rf == 1 => section.warn(text::one_replica(lang)),
         min if min == rf => section.warn(text::min_equals_rf(lang)),
         1 => section.warn(text::min_one(lang)),
         _ => {}
+    }
+    if topic.unclean && !cluster.kafka.supports_unclean_setting() {
+        section.warn(highwater_phrase::releases::unclean_ignored(lang, cluster.kafka));
     }
     if cluster.voters < 3 && brokers > 1 {
         section.warn(text::small_quorum(lang, cluster.voters));

@@ -37,7 +37,7 @@ pub(super) fn write(
         return None;
     }
     let voters = cluster.voters.min(MAX_VOTERS);
-    let mut setup = ClusterSetup::new(ids, cluster.generation);
+    let mut setup = ClusterSetup::new(ids, cluster.kafka);
     setup.voters = Some(voters);
 
     // In a scenario the combined nodes are the first brokers.
@@ -48,10 +48,8 @@ pub(super) fn write(
         notes.extend((!is_exact).then(|| text::combined_first(lang, voters.min(brokers.len()))));
     }
     notes.extend((voters < cluster.voters).then(|| text::fewer_voters(lang, voters)));
-    if cluster.uses_zookeeper {
-        notes
-            .extend((!cluster.generation.uses_zookeeper()).then(|| text::zookeeper_as_kraft(lang)));
-    } else if brokers.iter().any(|it| it.service.settings.contains_key(VOTERS)) {
+    if !cluster.uses_zookeeper && brokers.iter().any(|it| it.service.settings.contains_key(VOTERS))
+    {
         setup.is_static = Some(true);
     }
 

@@ -65,12 +65,12 @@ impl Topic {
             Ok(least_durable.copied().unwrap_or(default))
         };
         // Source: `ControllerServer`. With ELR, the controller's minimum becomes a cluster-wide setting.
-        let generation = cluster.generation;
+        let kafka = cluster.kafka;
         let topic = Topic {
             name: name.into(),
             rf: setting(RF, 1, true)?,
-            min_isr: setting(MIN_ISR, 1, generation.has_elr())?,
-            unclean: setting(UNCLEAN, generation.unclean_election_default().into(), true)? == 1,
+            min_isr: setting(MIN_ISR, 1, kafka.has_elr())?,
+            unclean: setting(UNCLEAN, kafka.unclean_election_default().into(), true)? == 1,
         };
         section
             .assumptions

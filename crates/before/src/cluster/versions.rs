@@ -1,0 +1,128 @@
+//! The versions of Kafka that the input allows.
+
+use highwater_kafka_text::paste::{Hint, Paste};
+use highwater_protocol::Generation::{self, Elr, Hw, Kip101, Kip279, Kip320, Strict};
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::version::{MetadataMode, Release};
+
+use super::{Error, Options};
+use crate::shape::Layout;
+
+/// The versions that the text and the options allow, oldest first, and ZooKeeper before KRaft.
+pub(super) fn allowed(
+    paste: &Paste,
+    options: &Options,
+    has_change: bool,
+) -> Result<Vec<KafkaVersion>, Error> {
+    if let Some(generation) = options.generation {
+        return Ok(vec![generation.into()]);
+    }
+    let mut mode = options
+        .metadata
+        .as_deref()
+        .map(|name| mode_named(name).ok_or_else(|| Error::Option(name.to_owned())))
+        .transpose()?;
+    let mut all = match &options.kafka {
+        Some(version) => {
+            mode = mode.or(version.rsplit([' ', '-']).next().and_then(mode_named));
+            of_version(version).ok_or_else(|| Error::Version(version.clone()))?
+        }
+        None if options.elr == Some(true) => vec![Elr.into()],
+        None => in_text(paste, has_change),
+    };
+    for elr in [options.elr, elr_in(paste)].into_iter().flatten() {
+        all.retain(|kafka| kafka.has_elr() == elr);
+    }
+    let all = match mode {
+        Some(mode) => all.into_iter().filter_map(|kafka| in_mode(kafka, mode)).collect(),
+        None => in_mode_of_text(all, paste),
+    };
+    if all.is_empty() { Err(Error::Contradiction) } else { Ok(all) }
+}
+
+/// The versions that the text allows. Generations stand for releases that it does not name.
+pub(super) fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
+    let named = paste.version.as_deref().and_then(of_version);
+    let mut all = named
+        .unwrap_or_else(|| by_format(paste, has_change).iter().map(|it| (*it).into()).collect());
+    // With ELR the last member leaves the ISR of an offline partition; without, it stays.
+    let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
+    let keeps_isr =
+        partitions.any(|partition| partition.leader.is_none() && !partition.isr.is_empty());
+    if let Some(has_elr) = elr_in(paste).or(keeps_isr.then_some(false)) {
+        all.retain(|kafka| kafka.has_elr() == has_elr);
+    }
+    if all.is_empty() { vec![Elr.into()] } else { all }
+}
+
+/// The versions to evaluate for a partition. No generation has the rule by which KRaft up to 3.7 completes a
+/// reassignment, which is the least safe where the replication factor shrinks.
+pub(super) fn for_layout(all: &[KafkaVersion], layout: &Layout) -> Vec<KafkaVersion> {
+    let is_open = [Kip320, Strict].iter().all(|generation| all.contains(&(*generation).into()));
+    let early_kraft =
+        in_mode(Kip320.into(), MetadataMode::KRaft).filter(|_| is_open && layout.shrinks());
+    early_kraft.into_iter().chain(all.iter().copied()).collect()
+}
+
+fn by_format(paste: &Paste, has_change: bool) -> &'static [Generation] {
+    let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
+    let has = |hint| paste.hints.contains(&hint);
+    if partitions.any(|partition| partition.elr.is_some()) {
+        &[Strict, Elr]
+    } else if has(Hint::ElrUnsupported) {
+        &[Kip320, Strict]
+    } else if has(Hint::TopicId) {
+        &[Kip320, Strict, Elr]
+    } else {
+        // An old tool may have described a new cluster, whose hazards arise only in a change.
+        match (has(Hint::EarlyTool), has_change) {
+            (true, true) => &Generation::ALL,
+            (true, false) => &[Hw, Kip101, Kip279, Kip320],
+            (false, false) if has(Hint::NoTopicId) => &[Kip320],
+            (false, _) => &[Kip320, Strict, Elr],
+        }
+    }
+}
+
+fn elr_in(paste: &Paste) -> Option<bool> {
+    let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
+    let is_used = partitions.any(|partition| {
+        let elr = partition.elr.as_ref();
+        partition.last_known_elr.is_some()
+            || elr.is_some_and(|elr| !elr.is_empty() || partition.isr.is_empty())
+    });
+    is_used.then_some(true).or(paste.elr)
+}
+
+fn mode_named(name: &str) -> Option<MetadataMode> {
+    MetadataMode::ALL.into_iter().find(|mode| mode.name().eq_ignore_ascii_case(name))
+}
+
+/// A version, if it can have this mode. A generation that spans both modes is replaced by its last release with both.
+fn in_mode(kafka: KafkaVersion, mode: MetadataMode) -> Option<KafkaVersion> {
+    let release = match (kafka.release(), kafka.generation(), mode) {
+        (None, Kip320, _) => Release(3, 6),
+        (None, Strict, MetadataMode::ZooKeeper) => Release::LAST_WITH_ZOOKEEPER,
+        _ => return Some(kafka).filter(|kafka| kafka.mode() == mode),
+    };
+    KafkaVersion::new(release, Some(mode), None).ok()
+}
+
+/// Only KRaft has voters. A cluster that is being migrated has both, so a release without KRaft stays.
+fn in_mode_of_text(mut all: Vec<KafkaVersion>, paste: &Paste) -> Vec<KafkaVersion> {
+    if paste.has_current_voters && all.iter().any(|kafka| !kafka.uses_zookeeper()) {
+        all.retain(|kafka| kafka.release().is_none() || !kafka.uses_zookeeper());
+    }
+    all
+}
+
+/// `3.6`, `3.6.1` or `3.6-IV2`. Confluent Platform's 5 to 8 must not pass for future releases.
+fn of_version(version: &str) -> Option<Vec<KafkaVersion>> {
+    let mut parts = version.trim().trim_start_matches('v').split(['.', '-', ' ']);
+    let major = parts.next()?.parse().ok().filter(|major| *major <= 4)?;
+    let release = match parts.next() {
+        None | Some("x") if major == 4 => return Some(vec![Strict.into(), Elr.into()]),
+        minor => Release(major, minor?.parse().ok()?).nearest(),
+    };
+    Some(KafkaVersion::all_releases().filter(|kafka| kafka.release() == Some(release)).collect())
+}
