@@ -15,7 +15,7 @@ Exit codes: 0 the clusters behaved as expected, 1 something differs, 2 a scenari
 #[command(name = "highwater-lab", bin_name = "cargo xtask lab", version, args_override_self = true, after_help = AFTER_HELP)]
 pub(crate) enum LabCommand {
     /// Run scenarios and compare each cluster with the expectations
-    Play(PlayArgs),
+    Play(Box<PlayArgs>),
     /// Search for failures of the newest Kafka, and replay each on a cluster
     Hunt(HuntArgs),
     /// Run random scenarios in the engine and on the newest Kafka, and shrink those that differ
