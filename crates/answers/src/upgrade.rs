@@ -43,7 +43,11 @@ pub fn upgrade(from: KafkaVersion, to: KafkaVersion, settings: &Settings, lang: 
             .map(|step| words::change(lang, step.rule, to.has(step.rule)))
             .collect::<Vec<_>>();
         let title = lang.pick(scenario.title().korean(), scenario.title().english());
-        let result = headline(&scenario, (&old, &before), (&new, &after), lang);
+        let mut result = headline(&scenario, (&old, &before), (&new, &after), lang);
+        // The headline has only the new loss, which would read as the upgrade's doing.
+        if before.lost > 0 {
+            result = words::with_old_loss(lang, result, from.label(), before.lost);
+        }
         let cause = if cause.is_empty() { words::several_changes(lang) } else { cause.join(" ") };
         rows.push((title.to_owned(), Line::text(words::with_cause(lang, result, cause))));
         decisive.extend(causes);

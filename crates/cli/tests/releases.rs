@@ -50,3 +50,10 @@ fn a_released_text_that_fails_gets_the_line_that_restores_it() {
     );
     assert!(output(&format!("check {path}"), 1).contains("set broker.session.timeout.ms=9000"));
 }
+
+#[test]
+fn a_loss_under_both_releases_is_not_blamed_on_the_upgrade() {
+    let text = output("upgrade 3.6-zookeeper 4.4 --lang en", 0);
+    let row = text.lines().find(|line| line.starts_with("Power cut everywhere")).expect(&text);
+    assert!(row.contains("Kafka 3.6 ZooKeeper loses 3."), "{row}");
+}

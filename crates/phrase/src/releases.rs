@@ -10,6 +10,7 @@ messages! {
     question() = UpgradeQuestion;
     title(from, to) = UpgradeTitle;
     summary(count, all) = UpgradeSummary;
+    with_old_loss(result, kafka, count) = UpgradeOldLoss;
     with_cause(result, cause) = UpgradeCause;
     several_changes() = UpgradeSeveral;
     decisive_rules() = UpgradeDecisive;
