@@ -49,16 +49,17 @@ pub fn upgrade(from: KafkaVersion, to: KafkaVersion, settings: &Settings, lang: 
             result = words::with_old_loss(lang, result, from.label(), before.lost);
         }
         let cause = if cause.is_empty() { words::several_changes(lang) } else { cause.join(" ") };
-        rows.push((title.to_owned(), Line::text(words::with_cause(lang, result, cause))));
+        rows.push(Block::Text(Line::text(format!(
+            "{title}: {}",
+            words::with_cause(lang, result, cause)
+        ))));
         decisive.extend(causes);
     }
     let (decisive, others): (Vec<Step>, Vec<Step>) =
         steps.iter().partition(|step| decisive.contains(step));
     let mut blocks =
         vec![Block::Text(Line::text(words::summary(lang, rows.len(), failures().count())))];
-    if !rows.is_empty() {
-        blocks.push(Block::Terms(rows));
-    }
+    blocks.extend(rows);
     for (name, steps) in
         [(words::decisive_rules(lang), decisive), (words::other_rules(lang), others)]
     {

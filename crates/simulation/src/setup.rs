@@ -148,7 +148,8 @@ impl Setup<'_> {
             self.set("transaction.state.log.min.isr", &[1, brokers.min(2)]);
         }
         if !self.kafka.uses_zookeeper() {
-            self.sometimes(3, "initial.broker.registration.timeout.ms", &[20_000]);
+            // Combined nodes would exit for ever if it were shorter than an election and a session.
+            self.sometimes(3, "initial.broker.registration.timeout.ms", &[40_000]);
         }
         if self.families.contains(&Family::Groups) {
             self.sometimes(8, "group.min.session.timeout.ms", &[8_000]);
