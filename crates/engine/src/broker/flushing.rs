@@ -1,7 +1,8 @@
 //! How a broker's logs reach the disk. The rules are in `highwater_protocol::flush`.
 
-use highwater_protocol::PartitionId;
 use highwater_protocol::flush::{FlushPolicy, writeback_at};
+use highwater_protocol::log::ReplicaLog;
+use highwater_protocol::{Offset, PartitionId};
 
 use super::state::Broker;
 use crate::effects::{BrokerTimer, Timer};
@@ -12,6 +13,13 @@ fn flush_policy(partition: PartitionId, turn: &Turn<'_>) -> FlushPolicy {
     let policies = &turn.hosts.deployment.flush_policies;
     let topic = turn.config.partition(partition).filter(|_| !policies.is_empty());
     topic.and_then(|(topic, _)| policies.get(&topic.name)).copied().unwrap_or_default()
+}
+
+/// Kafka rolls before a batch, never within one. As in a fetch, only sequence numbers tie the records of a write together.
+fn batch_start(log: &ReplicaLog, offset: Offset, turn: &Turn<'_>) -> Offset {
+    let batch = log.entry(offset).and_then(|entry| turn.ledger.batch_of(entry.record));
+    let numbered = batch.filter(|(id, _)| turn.ledger.batch(*id).numbered.is_some());
+    Offset(offset.0.saturating_sub(numbered.map_or(0, |(_, place)| place)))
 }
 
 impl Broker {
@@ -25,7 +33,10 @@ impl Broker {
             let topic = turn.config.partition(partition);
             let active = topic
                 .and_then(|(topic, _)| topic.retention.0.active_segment(log.start(), log.end()));
-            active.filter(|base| log.recovery_point() < *base)
+            let rolled = active.filter(|base| log.recovery_point() < *base);
+            rolled
+                .map(|base| batch_start(log, base, turn))
+                .filter(|start| log.recovery_point() < *start)
         };
         if let Some(end) = flush_to
             && let Some(replica) = self.replica_mut(partition)
