@@ -19,7 +19,7 @@ use crate::changed::headline;
 use crate::document::{Answer, Block, Line};
 use path::Step;
 
-/// Times that differ by less are taken as the same: a backoff or a heartbeat can account for that.
+/// Times that differ by less count as the same: a backoff or a heartbeat can account for that.
 const NOTICEABLE_MS: Millis = 2_000;
 
 /// The playground's failures under two releases, and the rules that differ. Both versions are releases.

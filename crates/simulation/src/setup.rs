@@ -148,7 +148,7 @@ impl Setup<'_> {
             self.set("transaction.state.log.min.isr", &[1, brokers.min(2)]);
         }
         if !self.kafka.uses_zookeeper() {
-            // Combined nodes would exit for ever if it were shorter than an election and a session.
+            // Combined nodes would keep exiting if it were shorter than an election and a session.
             self.sometimes(3, "initial.broker.registration.timeout.ms", &[40_000]);
         }
         if self.families.contains(&Family::Groups) {

@@ -17,7 +17,7 @@ fn list(brokers: BrokerSet) -> BrokerList {
     brokers.iter().collect()
 }
 
-/// The input does not say how old a record is, so the newest ones are taken to be in the page cache only.
+/// The input does not say how old a record is, so the newest ones are assumed to be in the page cache only.
 pub(crate) fn deployment(kafka: KafkaVersion) -> Deployment {
     let mut deployment = Deployment::default();
     if kafka.release().is_some() {
