@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -67,7 +68,7 @@ public final class Clients {
             try {
                 reply = "ok " + clients.answer(line.split(" "));
             } catch (Throwable thrown) {
-                Throwable cause = Errors.maybeUnwrapException(thrown);
+                Throwable cause = thrown instanceof ExecutionException ? thrown.getCause() : thrown;
                 reply = "error " + Errors.forException(cause).name() + " " + cause;
             }
             out.println(reply.replace("\\", "\\\\").replace("\n", "\\n"));

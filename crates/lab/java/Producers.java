@@ -18,6 +18,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 
@@ -91,12 +92,19 @@ final class Producers {
 
     /** send TOPIC PARTITION|- KEY|-|KEY! TRANSACTION|- NAME=VALUE,… RECORD…: behind a key, `!` stands for no value. What is heard of each record is kept by its name. */
     String send(String[] words) {
-        KafkaProducer<String, String> producer = producer(words[4], words[5]);
         List<String> names = Arrays.asList(words).subList(6, words.length);
+        names.forEach(name -> heard.put(name, "pending"));
+        KafkaProducer<String, String> producer;
+        try {
+            producer = producer(words[4], words[5]);
+        } catch (TimeoutException noCoordinator) {
+            // The transaction can't begin, so its records stay pending.
+            System.err.println(Instant.now() + " " + words[4] + ": " + noCoordinator);
+            return "";
+        }
         boolean isTombstone = words[3].endsWith("!");
         Integer partition = words[2].equals("-") ? null : Integer.valueOf(words[2]);
         String key = words[3].equals("-") ? null : words[3].replace("!", "");
-        names.forEach(name -> heard.put(name, "pending"));
         senders.submit(() -> {
             for (String name : names) {
                 ProducerRecord<String, String> record =

@@ -4,18 +4,22 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::failure::{LabFailure, LabResult};
 use crate::files::FOLDER;
 use crate::network::Machine;
+use crate::releases::Release;
 use crate::room::run;
 
-const ARCHIVE: &str = "classes.jsa";
+/// The two metadata modes of a release load different classes.
+fn archive(jars: &Path, release: &Release) -> PathBuf {
+    jars.join(if release.uses_zookeeper() { "zookeeper.jsa" } else { "kraft.jsa" })
+}
 
 /// The JVM option that uses the archive, or prepares it. A JVM ignores an archive from another JDK.
-pub(crate) fn option(jars: &Path, machine: Machine) -> String {
-    let archive = jars.join(ARCHIVE);
+pub(crate) fn option(jars: &Path, release: &Release, machine: Machine) -> String {
+    let archive = archive(jars, release);
     if archive.exists() {
         format!("-XX:SharedArchiveFile={}", archive.display())
     } else {
@@ -24,9 +28,9 @@ pub(crate) fn option(jars: &Path, machine: Machine) -> String {
 }
 
 /// Builds the archive, unless it exists or another cluster is building it.
-pub(crate) fn build(jars: &Path) -> LabResult<()> {
+pub(crate) fn build(jars: &Path, release: &Release) -> LabResult<()> {
     let lock = File::open(jars).map_err(LabFailure::while_to("open the folder of jars"))?;
-    if lock.try_lock().is_err() || jars.join(ARCHIVE).exists() {
+    if lock.try_lock().is_err() || archive(jars, release).exists() {
         return Ok(());
     }
     let files = fs::read_dir(FOLDER).into_iter().flatten().flatten().map(|entry| entry.path());
@@ -47,7 +51,8 @@ pub(crate) fn build(jars: &Path) -> LabResult<()> {
             &format!("{}/*", jars.display()),
         ],
     )?;
-    fs::rename(draft, jars.join(ARCHIVE)).map_err(LabFailure::while_to("save the class archive"))
+    fs::rename(draft, archive(jars, release))
+        .map_err(LabFailure::while_to("save the class archive"))
 }
 
 /// Each complete line once, without the ids that are valid in one list only.

@@ -31,13 +31,16 @@ const START_LIMIT: Duration = Duration::from_secs(120);
 /// What a process may need to end in order.
 const STOP_LIMIT: Duration = Duration::from_secs(60);
 
+/// After this time, a script continues while a controlled shutdown still waits.
+const SHUTDOWN_LIMIT: Duration = Duration::from_secs(30);
+
 /// The processes and what they write.
 pub(crate) struct RealCluster {
     plan: ClusterPlan,
     processes: BTreeMap<Machine, Child>,
     disks: BTreeMap<BrokerId, LogDirectory>,
     slow: BTreeMap<BrokerId, SlowMachine>,
-    /// The brokers that were left to retry a controlled shutdown.
+    /// The brokers whose controlled shutdown had not ended when the script continued.
     stopping: BTreeSet<BrokerId>,
     /// How often each consumer of the group was started.
     starts: BTreeMap<u8, u32>,
@@ -72,7 +75,7 @@ impl RealCluster {
         };
         files::write_settings(&cluster.plan)?;
         let start_clients = |machine| {
-            let java = cluster.java(machine, &cluster.plan.client_jars);
+            let java = cluster.java(machine, &cluster.plan.jars.clients);
             Clients::start(java, files::printed(machine)?, &cluster.addresses())
         };
         let mut clients = start_clients(Machine::Clients)?;
@@ -91,17 +94,17 @@ impl RealCluster {
             });
         }
         brokers.iter().copied().try_for_each(|broker| cluster.start_broker(broker))?;
-        let is_complete = wait_for(START_LIMIT, || {
+        let mut missing = brokers;
+        wait_for(START_LIMIT, || {
             thread::sleep(Duration::from_millis(80));
-            cluster
-                .registrations(&mut clients)
-                .is_ok_and(|known| brokers.iter().all(|broker| known.active.contains(broker)))
+            if let Ok(known) = cluster.registrations(&mut clients) {
+                missing.retain(|broker| !known.active.contains(broker));
+            }
+            missing.iter().all(|broker| !cluster.runs(*broker))
         });
-        if !is_complete {
-            let said = files::last_words(Machine::Broker(brokers[0]));
-            return Err(LabFailure::new(format!(
-                "the cluster didn't come up in two minutes:\n{said}"
-            )));
+        if let Some(&broker) = missing.first() {
+            let said = files::last_words(Machine::Broker(broker));
+            return Err(LabFailure::new(format!("a broker did not start:\n{said}")));
         }
         if cluster.plan.deployment.is_combined {
             cluster.elect_first_controller()?;
@@ -153,17 +156,19 @@ impl RealCluster {
             // Its file in /tmp is named by a process id, which other rooms have as well.
             "-XX:-UsePerfData",
             "-Dzookeeper.preAllocSize=64",
+            // The cluster's network has no DNS server, and each reverse lookup would wait five seconds for one.
+            "-Djdk.net.hosts.file=/etc/hosts",
             // The JVM's own warnings would be mixed with the clients' replies.
             "-Xlog:disable",
             // Avoids full collections and compilation of code that only runs at start-up.
             "-XX:MetaspaceSize=128m",
             "-XX:CompileThresholdScaling=5",
         ])
-        .arg(class_archive::option(jars, machine))
+        .arg(class_archive::option(jars, &self.plan.release, machine))
         .arg(format!("-Dlog4j2.configurationFile={FOLDER}/log4j2.xml"))
         .arg(format!("-Dlog4j.configuration=file:{FOLDER}/log4j.properties"))
         .arg("-cp")
-        .arg(format!("{0}/*:{0}/lab-clients", jars.display()));
+        .arg(format!("{}/*:{}", jars.display(), self.plan.jars.classes.display()));
         java
     }
 
@@ -174,7 +179,7 @@ impl RealCluster {
         } else {
             "kafka.Kafka"
         };
-        let mut java = self.java(machine, &self.plan.jars);
+        let mut java = self.java(machine, &self.plan.jars.brokers);
         java.arg(program).arg(format!("{FOLDER}/{}", files::properties_of(machine)));
         self.begin(machine, java)
     }
@@ -185,7 +190,7 @@ impl RealCluster {
         let start = self.starts.entry(id).or_default();
         *start += 1;
         let words = plan.words(id, *start, &self.addresses());
-        let mut java = self.java(Machine::Member(id), &self.plan.client_jars);
+        let mut java = self.java(Machine::Member(id), &self.plan.jars.clients);
         java.arg("Member").args(words);
         self.begin(Machine::Member(id), java)
     }
@@ -231,7 +236,7 @@ impl RealCluster {
         self.launch(Machine::Broker(broker))
     }
 
-    /// Starts a controlled shutdown with ZooKeeper, and waits until the broker has exited or has to retry.
+    /// Starts a controlled shutdown, and waits until the broker has exited, has to retry, or has waited long for the controller.
     pub(crate) fn begin_shutdown(&mut self, broker: BrokerId) -> LabResult<()> {
         let machine = Machine::Broker(broker);
         let failed_attempts = || {
@@ -240,8 +245,8 @@ impl RealCluster {
         };
         let before = failed_attempts();
         self.signal(machine, "-TERM")?;
-        wait_for(STOP_LIMIT, || !self.runs(broker) || failed_attempts() > before);
-        if failed_attempts() == before {
+        wait_for(SHUTDOWN_LIMIT, || !self.runs(broker) || failed_attempts() > before);
+        if !self.runs(broker) {
             return self.stop_broker(broker, Stop::Clean);
         }
         self.stopping.insert(broker);
@@ -355,7 +360,7 @@ impl RealCluster {
     pub(crate) fn write_to_zookeeper(&self, path: &str, data: &str) -> LabResult<()> {
         let server = format!("{}:2181", Machine::Keeper.address());
         let output = self
-            .java(Machine::Clients, &self.plan.jars)
+            .java(Machine::Clients, &self.plan.jars.brokers)
             .args(["org.apache.zookeeper.ZooKeeperMain", "-server", &server, "create", path, data])
             .stdin(Stdio::null())
             .output()
@@ -369,7 +374,7 @@ impl RealCluster {
 
     /// Speeds up later clusters of this release. They also work without the archive.
     pub(crate) fn archive_classes(&self) {
-        if let Err(failure) = class_archive::build(&self.plan.jars) {
+        if let Err(failure) = class_archive::build(&self.plan.jars.brokers, &self.plan.release) {
             eprintln!("warning: {failure}");
         }
     }
@@ -377,6 +382,11 @@ impl RealCluster {
     /// Whether ZooKeeper keeps the metadata.
     pub(crate) fn uses_zookeeper(&self) -> bool {
         self.plan.keeper == Keeper::ZooKeeper
+    }
+
+    /// Whether high watermarks are checkpointed often enough to be observed.
+    pub(crate) fn has_current_checkpoints(&self) -> bool {
+        self.plan.has_current_checkpoints
     }
 
     /// The brokers' addresses, as clients want them.

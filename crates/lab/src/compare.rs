@@ -1,5 +1,6 @@
 //! Holds what the engine did against what a real cluster did.
 
+use crate::releases::number;
 use crate::witness::{DIRECTORY_ASSIGNED, Witness};
 
 /// What differs, a line each, but for what may.
@@ -9,7 +10,7 @@ pub fn differences(real: &Witness, engine: &Witness) -> Vec<String> {
     for (partition, states) in &real.states {
         let said = engine.states.iter().find(|(name, _)| name == partition);
         let said = said.map_or(&[][..], |(_, states)| states);
-        if of_consequence(states) != of_consequence(said) {
+        if of_consequence(states) != of_consequence(&as_stored_by(&real.played.kafka, said)) {
             found.push(format!(
                 "{partition} had\n  {}\nand here\n  {}",
                 states.join("\n  "),
@@ -46,16 +47,41 @@ pub fn differences(real: &Witness, engine: &Witness) -> Vec<String> {
     found
 }
 
+/// The engine marks the leader from an unclean election in every release. Kafka stores that from 3.2 on (KIP-704).
+fn as_stored_by(version: &str, states: &[String]) -> Vec<String> {
+    let is_stored = number(version) >= [3, 2];
+    let stored =
+        |state: &String| if is_stored { state.clone() } else { state.replace(" recovering", "") };
+    states.iter().map(stored).collect()
+}
+
 /// The states of a partition without what is chance.
 fn of_consequence(states: &[String]) -> Vec<String> {
     // A broker with a new disk reports the new directory of its replica. The engine has no directory ids.
-    let states: Vec<String> =
-        states.iter().filter(|state| !state.ends_with(DIRECTORY_ASSIGNED)).cloned().collect();
+    let states = states.iter().filter(|state| !state.ends_with(DIRECTORY_ASSIGNED));
+    let states: Vec<String> = states.filter(|state| !is_completing(state)).cloned().collect();
     // Each broker with several log directories reports where it created its replica, which changes nothing shown here.
     let reports = states.iter().skip(1).take_while(|state| **state == states[0]).count();
     let states = without_order_of_return(&states[reports..]);
     let next = states.iter().skip(1).map(Some).chain([None]);
     states.iter().zip(next).map(|(state, next)| without_dead_leader(state, next.copied())).collect()
+}
+
+/// Whether a state is one of the steps in which ZooKeeper's controller completes a reassignment. The engine takes them within
+/// one of its own steps, so only the last is recorded.
+fn is_completing(state: &str) -> bool {
+    let [isr, replicas, removing] = ["isr", "replicas", "removing"].map(|name| field(state, name));
+    is_reassigning(state) && replicas.iter().all(|id| isr.contains(id) || removing.contains(id))
+}
+
+fn is_reassigning(state: &str) -> bool {
+    ["adding", "removing"].iter().any(|name| !field(state, name).is_empty())
+}
+
+/// The brokers after a word of a state's line.
+fn field<'a>(state: &'a str, name: &str) -> Vec<&'a str> {
+    let list = state.split(' ').skip_while(|word| *word != name).nth(1);
+    list.into_iter().flat_map(|list| list.split(',')).filter(|id| *id != "none").collect()
 }
 
 /// Brokers that die together are noticed one by one or at once. One by one, the last of the ISR leads for as long as it isn't
@@ -74,7 +100,8 @@ fn without_dead_leader(state: &str, next: Option<&String>) -> String {
     }
 }
 
-/// The states of a partition without those between two returns: which of several followers has caught up first is chance.
+/// The states of a partition without a return that another return, or the completion of a reassignment, follows: which of
+/// several followers has caught up first is chance.
 fn without_order_of_return(states: &[String]) -> Vec<&String> {
     let returns = |before: &String, after: &String| {
         let (led, isr) = leadership_and_isr(before);
@@ -85,16 +112,17 @@ fn without_order_of_return(states: &[String]) -> Vec<&String> {
         let before = place.checked_sub(1).map(|before| &states[before]);
         let after = states.get(place + 1);
         before.is_some_and(|before| returns(before, &states[place]))
-            && after.is_some_and(|after| returns(&states[place], after))
+            && after.is_some_and(|after| {
+                returns(&states[place], after)
+                    || is_reassigning(&states[place]) && !is_reassigning(after)
+            })
     };
     (0..states.len()).filter(|place| !is_between(*place)).map(|place| &states[place]).collect()
 }
 
 /// Who leads in which epoch, and who is in the ISR, out of a state's line.
 fn leadership_and_isr(state: &str) -> (&str, Vec<&str>) {
-    let (led, rest) = state.split_once(" isr ").unwrap_or((state, ""));
-    let isr = rest.split(' ').next().unwrap_or_default();
-    (led, isr.split(',').filter(|id| *id != "none").collect())
+    (state.split_once(" isr ").map_or(state, |(led, _)| led), field(state, "isr"))
 }
 
 /// A line of `--describe` without what may differ: a topic's id is made by chance, and the order of an ISR depends on who
@@ -141,6 +169,26 @@ mod tests {
         let assigned = of(&[full, shrunk, "leader 0 epoch 1 isr 0 directory-assigned"]);
         assert_eq!(differences(&assigned, &engine), Vec::<String>::new());
         assert_eq!(differences(&of(&[full, shrunk, shrunk]), &engine).len(), 1);
+    }
+
+    #[test]
+    fn a_reassignment_may_complete_before_a_leaving_replica_has_caught_up() {
+        let start = "leader 2 epoch 5 isr 2 replicas 1,2,0 adding 1 removing 0";
+        let between = "leader 2 epoch 5 isr 0,2 replicas 1,2,0 adding 1 removing 0";
+        let end = "leader 2 epoch 6 isr 1,2 replicas 1,2";
+        assert_eq!(differences(&of(&[start, end]), &of(&[start, between, end])), [""; 0]);
+        assert_eq!(differences(&of(&[start]), &of(&[start, between])).len(), 1);
+    }
+
+    #[test]
+    fn the_recovery_state_is_compared_from_3_2_on() {
+        let engine = of(&["leader 1 epoch 5 isr 1 recovering"]);
+        let differs = |version: &str| {
+            let mut real = of(&["leader 1 epoch 5 isr 1"]);
+            real.played.kafka = version.to_owned();
+            !differences(&real, &engine).is_empty()
+        };
+        assert_eq!(["2.8.2", "3.2.3"].map(differs), [false, true]);
     }
 
     #[test]

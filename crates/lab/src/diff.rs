@@ -16,7 +16,7 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 use std::{fs, thread};
 
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::model::Scenario;
 
 use self::case::Case;
@@ -32,13 +32,19 @@ use crate::{jars, room, source};
 pub(crate) fn run(args: &DiffArgs, cache: &Path, recordings: &Path) -> LabResult<u8> {
     let files = args.files.iter().map(|file| read(file)).collect::<LabResult<Vec<_>>>()?;
     room::check_machine()?;
-    jars::clients(&jars::fetched(&Release::of(Generation::Elr), cache)?)?;
+    let mut versions: Vec<_> = files.iter().map(|(_, kafka)| *kafka).collect();
+    if files.is_empty() {
+        versions.extend(generate::versions());
+    }
+    for kafka in versions {
+        jars::prepare(&Release::of(kafka), cache)?;
+    }
     let end = Instant::now() + Duration::from_secs(60 * u64::from(args.minutes));
     let started = AtomicUsize::new(0);
     let next = || {
         let index = started.fetch_add(1, Ordering::Relaxed);
         if !files.is_empty() {
-            return files.get(index).cloned();
+            return files.get(index).map(|(case, _)| case.clone());
         }
         (Instant::now() < end && args.count.is_none_or(|count| index < count))
             .then(|| generate::generate(args.seed.wrapping_add(index as u64)))
@@ -70,16 +76,13 @@ pub(crate) fn run(args: &DiffArgs, cache: &Path, recordings: &Path) -> LabResult
 }
 
 /// Reads a saved case, all of whose steps must be valid.
-fn read(file: &Path) -> LabResult<Case> {
+fn read(file: &Path) -> LabResult<(Case, KafkaVersion)> {
     let name = file.display();
     let text = source::read(file)?;
     let scenario = Scenario::parse(&text)
         .map_err(|errors| LabFailure::new(format!("{name}:{}", errors[0])))?;
-    if Release::of(scenario.kafka()) != Release::of(Generation::Elr) {
-        return Err(LabFailure::new(format!("{name}: `diff` needs generation strict or elr")));
-    }
     let case = Case::read(&text);
-    Prediction::of(&case).map(|_| case).map_err(|rejected| {
+    Prediction::of(&case).map(|_| (case, scenario.kafka())).map_err(|rejected| {
         LabFailure::new(format!("{name}: paragraph {}: {}", rejected.step + 1, rejected.reason))
     })
 }
@@ -88,7 +91,8 @@ fn read(file: &Path) -> LabResult<Case> {
 fn check(case: Case, args: &DiffArgs, output: &Path, recordings: &Path) -> LabResult<Verdict> {
     let predict = |case| Prediction::of_valid_steps(case).map_err(|it| LabFailure::new(it.reason));
     let prediction = predict(case)?;
-    let name = prediction.scenario.slug();
+    let (name, kafka) = (prediction.scenario.slug(), prediction.scenario.kafka());
+    let title = format!("{name} ({})", kafka.name());
     let folder = |run: u32| output.join(name).join(run.to_string());
     let mut runs = 0;
     let mut run = |prediction: &Prediction| {
@@ -98,9 +102,9 @@ fn check(case: Case, args: &DiffArgs, output: &Path, recordings: &Path) -> LabRe
     let verdict = confirm(&prediction, &mut run);
     match &verdict {
         Verdict::Agreed => {
-            println!("{name}: agreed in {} steps", prediction.case.steps.len() - 1);
+            println!("{title}: agreed in {} steps", prediction.case.steps.len() - 1);
             if args.record {
-                let cases = recordings.join("cases").join(Release::of(Generation::Elr).version);
+                let cases = recordings.join("cases").join(Release::of(kafka).version);
                 let script = prediction.script(FullCheck::LastStep);
                 let recording = folder(1).join(trial::RECORDING);
                 fs::create_dir_all(&cases)
@@ -109,9 +113,9 @@ fn check(case: Case, args: &DiffArgs, output: &Path, recordings: &Path) -> LabRe
                     .map_err(LabFailure::while_to("save the recording"))?;
             }
         }
-        Verdict::NotComparable(reason) => println!("{name}: not comparable: {reason}"),
+        Verdict::NotComparable(reason) => println!("{title}: not comparable: {reason}"),
         Verdict::Differed(first) => {
-            println!("{name}: DIFFERED after step {}: {}", first.step, first.description);
+            println!("{title}: DIFFERED after step {}: {}", first.step, first.description);
             let mut description = first.description.clone();
             let case = prediction.case.through(first.step);
             let small = shrink::shrink(case, args.shrink_runs, |candidate| match run(candidate) {
@@ -122,7 +126,7 @@ fn check(case: Case, args: &DiffArgs, output: &Path, recordings: &Path) -> LabRe
                 _ => None,
             });
             let file = output.join(format!("{name}.hw"));
-            println!("{name}: {} steps saved in {}", small.steps.len() - 1, file.display());
+            println!("{title}: {} steps saved in {}", small.steps.len() - 1, file.display());
             let script = predict(small)?.script(FullCheck::LastStep);
             fs::write(file, format!("{script}# Differs: {}\n", description.replace('\n', "\n# ")))
                 .map_err(LabFailure::while_to("save the scenario"))?;

@@ -16,6 +16,7 @@ use highwater_scenario::{Action, Fit, Timeline};
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::{play, second_side, witness};
 use crate::names::names_of;
+use crate::plans;
 use crate::segments::MARKER;
 use crate::witness::{self, Occasion, Witness, is_internal, log, state_line};
 
@@ -74,8 +75,8 @@ pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result
     let mut known: Vec<Option<PartitionRegistration>> = vec![None; partitions.len()];
     for position in 0..=timeline.len() {
         let cluster = timeline.state_at(position);
-        for (place, (id, _)) in partitions.iter().enumerate() {
-            let now = cluster.registration(*id);
+        for (place, (id, name)) in partitions.iter().enumerate() {
+            let now = cluster.registration(*id).filter(|_| plans::exists(name, scenario, kafka));
             if now != known[place].as_ref() {
                 known[place] = now.cloned();
                 let line = now.map(|now| state_line(now, now.leader_epoch.0, scenario.node_ids()));

@@ -14,6 +14,7 @@ use highwater_protocol::node_ids::NodeIds;
 
 use crate::clients::Clients;
 use crate::failure::{LabFailure, LabResult};
+use crate::jars::Jars;
 use crate::keepers::{self, Keepers};
 use crate::members::MembersPlan;
 use crate::network::Machine;
@@ -35,10 +36,8 @@ pub(crate) const CONTROLLING_BROKER: BrokerId = BrokerId(99);
 pub(crate) struct ClusterPlan {
     /// The brokers' release.
     pub(crate) release: Release,
-    /// The folder with the brokers' jars.
-    pub(crate) jars: PathBuf,
-    /// The folder with the clients' jars.
-    pub(crate) client_jars: PathBuf,
+    /// What its processes run on.
+    pub(crate) jars: Jars,
     /// Who keeps the metadata.
     pub(crate) keeper: Keeper,
     /// The controllers, where there are several.
@@ -57,6 +56,8 @@ pub(crate) struct ClusterPlan {
     pub(crate) brokers: Vec<BrokerId>,
     /// Kafka's configurations, for every node.
     pub(crate) settings: BTreeMap<String, String>,
+    /// Whether high watermarks are checkpointed often enough to be observed.
+    pub(crate) has_current_checkpoints: bool,
 }
 
 /// Who keeps the metadata.

@@ -19,8 +19,28 @@ const CLIENTS: [(&str, &str); 5] = [
 /// Written last: a folder without it is incomplete, and one for other artifacts is made anew.
 const COMPLETE: &str = "complete";
 
+/// What the processes of a cluster run on.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Jars {
+    /// The folder with the brokers' jars.
+    pub(crate) brokers: PathBuf,
+    /// The folder with the clients' jars.
+    pub(crate) clients: PathBuf,
+    /// The folder with the lab's compiled clients.
+    pub(crate) classes: PathBuf,
+}
+
+/// Fetches and compiles what is missing. A cluster's namespace has no network, so this is also called before it starts.
+pub(crate) fn prepare(release: &Release, cache: &Path) -> LabResult<Jars> {
+    let brokers = fetched(release, cache)?;
+    let compiled_with = fetched(&release.clients(), cache)?;
+    let classes = clients(&compiled_with)?;
+    let clients = if release.runs_own_clients() { brokers.clone() } else { compiled_with };
+    Ok(Jars { brokers, clients, classes })
+}
+
 /// The folder with the release's jars; they are fetched if they aren't there.
-pub(crate) fn fetched(release: &Release, cache: &Path) -> LabResult<PathBuf> {
+fn fetched(release: &Release, cache: &Path) -> LabResult<PathBuf> {
     let folder = cache.join(format!("kafka-{}", release.version));
     let project = folder.join("pom.xml");
     let wanted = project_of(release);
@@ -29,6 +49,9 @@ pub(crate) fn fetched(release: &Release, cache: &Path) -> LabResult<PathBuf> {
         return Ok(folder);
     }
     eprintln!("fetching Kafka {} by Maven …", release.version);
+    if folder.exists() {
+        fs::remove_dir_all(&folder).map_err(LabFailure::while_to("remove outdated jars"))?;
+    }
     fs::create_dir_all(&folder).map_err(LabFailure::while_to("make a folder for jars"))?;
     fs::write(&project, wanted).map_err(LabFailure::while_to("write a pom.xml"))?;
     let copied = Command::new("mvn")
@@ -65,7 +88,7 @@ fn project_of(release: &Release) -> String {
 }
 
 /// The folder with the compiled clients.
-pub(crate) fn clients(jars: &Path) -> LabResult<PathBuf> {
+fn clients(jars: &Path) -> LabResult<PathBuf> {
     let folder = jars.join("lab-clients");
     let is_known = |(name, text): &(&str, &str)| {
         fs::read_to_string(folder.join(name)).is_ok_and(|known| known == *text)

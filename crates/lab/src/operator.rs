@@ -73,9 +73,7 @@ impl<'a> Operator<'a> {
                 }
                 return self.produce(produce, clients);
             }
-            Command::Stop(broker, Stop::Clean) if cluster.uses_zookeeper() => {
-                cluster.begin_shutdown(*broker)?
-            }
+            Command::Stop(broker, Stop::Clean) => cluster.begin_shutdown(*broker)?,
             Command::Stop(broker, how) => cluster.stop_broker(*broker, *how)?,
             Command::StartTraffic(settings) => {
                 traffic::start(*settings, self.idempotence, self.scenario, clients)?

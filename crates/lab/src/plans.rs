@@ -67,6 +67,15 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     }
     if keeper == Keeper::ZooKeeper {
         set("zookeeper.session.timeout.ms", timings.session_timeout);
+        if wish.settles {
+            // It defaults to the session timeout, which is too short for a JVM that starts on a busy machine.
+            set("zookeeper.connection.timeout.ms", 60_000);
+        }
+    } else {
+        set("broker.heartbeat.interval.ms", timings.heartbeat_interval);
+        set("broker.session.timeout.ms", timings.session_timeout);
+    }
+    if keeper == Keeper::ZooKeeper && !wish.settles {
         // The scenarios of these releases are about the moment between two rounds, which is half a second long. A follower
         // that waits longer keeps it open for those who do things by hand.
         set("replica.fetch.wait.max.ms", 5_000);
@@ -78,8 +87,6 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         );
     } else {
         set("replica.fetch.wait.max.ms", timings.replica_fetch_wait_max);
-        set("broker.heartbeat.interval.ms", timings.heartbeat_interval);
-        set("broker.session.timeout.ms", timings.session_timeout);
         // Nobody cuts to it any more, and so it can be seen.
         let interval = if wish.settles { 1_000 } else { 200 };
         set("replica.high.watermark.checkpoint.interval.ms", interval);
@@ -106,9 +113,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         settings.insert("replica.selector.class".to_owned(), selector.to_owned());
     }
     let deployment = (*wish.scenario.deployment()).clone();
-    let jars = jars::fetched(&wish.release, cache)?;
-    let client_jars = jars::fetched(&wish.release.clients(), cache)?;
-    jars::clients(&client_jars)?;
+    let jars = jars::prepare(&wish.release, cache)?;
     let brokers = wish.scenario.brokers().to_vec();
     let release = wish.release.clone();
     let voters = wish.scenario.controllers().voters();
@@ -137,7 +142,6 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     Ok(ClusterPlan {
         release,
         jars,
-        client_jars,
         keeper,
         controllers,
         changes_voters: changes_voters && !deployment.has_static_quorum,
@@ -148,6 +152,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         separates_consumer: separates_consumer(&wish.scenario),
         brokers,
         settings,
+        has_current_checkpoints: keeper != Keeper::ZooKeeper || wish.settles,
     })
 }
 
@@ -216,6 +221,12 @@ fn broker_settings(wish: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)>
     ]
     .into_iter()
     .filter_map(|(name, value)| Some((name, value?)))
+}
+
+/// Whether a topic or partition exists. With too few brokers, `__consumer_offsets` is left to Kafka, which should refuse to create it.
+pub(crate) fn exists(name: &str, scenario: &Scenario, kafka: KafkaVersion) -> bool {
+    let shortage = scenario.deployment().offsets_topic_shortage(kafka, scenario.brokers().len());
+    shortage.is_none() || !name.starts_with(OFFSETS_TOPIC)
 }
 
 /// The commands of a script.

@@ -2,7 +2,7 @@
 
 mod setup;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, VecDeque};
 use std::fs::File;
 use std::mem;
 use std::path::Path;
@@ -11,7 +11,8 @@ use std::thread;
 use std::time::Duration;
 
 use highwater_engine::idempotence::Idempotence;
-use highwater_protocol::KafkaVersion;
+use highwater_engine::{Event, Fact};
+use highwater_protocol::{ErrorCode, KafkaVersion};
 use highwater_scenario::Settings;
 use highwater_scenario::condition::{Claim, Condition};
 use highwater_scenario::model::{Scenario, Statement};
@@ -126,6 +127,7 @@ pub(crate) fn play(
         idempotence: None,
         late: None,
         stops: Stops::default(),
+        rejections: engine.events().filter_map(rejection).collect(),
         say,
     };
     stage.set_up(&engine)?;
@@ -168,6 +170,13 @@ fn engine(scenario: &Rc<Scenario>, kafka: KafkaVersion) -> LabResult<Timeline> {
         .map_err(LabFailure::while_to("play the scenario in the engine"))
 }
 
+fn rejection(event: &Event) -> Option<ErrorCode> {
+    match event.fact {
+        Fact::RequestRefused { error, .. } => Some(error),
+        _ => None,
+    }
+}
+
 struct RealPlayer<'a> {
     wish: &'a PlayPlan,
     played: Performance,
@@ -176,6 +185,8 @@ struct RealPlayer<'a> {
     /// What keeps an answer or a copy that is to be lost, and up to which statement.
     late: Option<HeldBack>,
     stops: Stops,
+    /// The errors that the engine's controller returns to the admin requests that are still to come.
+    rejections: VecDeque<ErrorCode>,
     say: &'a mut dyn FnMut(&str),
 }
 
@@ -223,6 +234,11 @@ impl RealPlayer<'_> {
                 self.idempotence = operator.idempotence;
                 Ok(match deal {
                     Deal::Done => true,
+                    Deal::Refused(error)
+                        if self.rejections.pop_front_if(|it| it.name() == error).is_some() =>
+                    {
+                        self.note(line, &format!("{text} is rejected: {error}"), LineEnd::Holds)
+                    }
                     Deal::Refused(error) => {
                         self.note(line, &text, LineEnd::Stuck(format!("refused: {error}")))
                     }

@@ -103,11 +103,7 @@ fn outside(args: &PlayArgs) -> LabResult<u8> {
 /// Fetches what the clusters will need; in their rooms there is no way out.
 fn fetch(turns: &[PlayTurn]) -> LabResult<()> {
     let cache = cache();
-    turns.iter().try_for_each(|turn| {
-        let clients = jars::fetched(&turn.release.clients(), &cache)?;
-        jars::clients(&clients)?;
-        jars::fetched(&turn.release, &cache).map(|_| ())
-    })
+    turns.iter().try_for_each(|turn| jars::prepare(&turn.release, &cache).map(drop))
 }
 
 /// Looks for accidents, and has real clusters play them.

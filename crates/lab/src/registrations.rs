@@ -45,6 +45,18 @@ impl Registrations {
         self.states.entry(partition).or_default().push(state);
     }
 
+    /// Gives the last state its target replicas, if they are these. ZooKeeper gets them after the states that complete a
+    /// reassignment.
+    pub(crate) fn complete_reassignment(&mut self, partition: &str, replicas: &[BrokerId]) {
+        let Some(last) = self.states.get_mut(partition).and_then(|it| it.last_mut()) else {
+            return;
+        };
+        if last.replicas.iter().filter(|id| !last.removing.contains(id)).eq(replicas) {
+            (last.replicas, last.adding, last.removing) =
+                (replicas.to_vec(), Vec::new(), Vec::new());
+        }
+    }
+
     /// Reads what `DumpLogSegments --cluster-metadata-decoder` prints.
     pub(crate) fn read(dump: &str, ids: &NodeIds) -> Registrations {
         let mut read = Registrations::default();

@@ -25,6 +25,9 @@ const OWN_TOOLS: [u32; 2] = [3, 5];
 const OWN_TOPICS: [u32; 2] = [3, 7];
 const OWN_DUMP: [u32; 2] = [4, 3];
 
+/// From here on the lab's clients run on the release's own jars.
+const OWN_CLIENTS: [u32; 2] = [2, 8];
+
 /// From here on KRaft is ready for use.
 const KRAFT: [u32; 2] = [3, 3];
 
@@ -79,6 +82,10 @@ impl Release {
             // What a node logs says which controller leads, and from 4.0 on the library that writes it isn't among Kafka's jars.
             artifacts.push("org.apache.logging.log4j:log4j-slf4j-impl:2.25.5".to_owned());
         }
+        if (OWN_CLIENTS..OWN_TOOLS).contains(&number) {
+            // Without it a node logs nothing.
+            artifacts.push("org.slf4j:slf4j-reload4j:1.7.36".to_owned());
+        }
         if number < KRAFT {
             // Java 9 took it away, and ZooKeeper's servers still ask for it.
             artifacts.push("javax.xml.bind:jaxb-api:2.3.1".to_owned());
@@ -91,7 +98,12 @@ impl Release {
         Release { version: version.to_owned(), artifacts, uses_zookeeper: number < KRAFT }
     }
 
-    /// The clients that are used with it.
+    /// Whether its clients are of the same release. Older brokers get those of [`Release::clients`].
+    pub(crate) fn runs_own_clients(&self) -> bool {
+        OWN_CLIENTS <= number(&self.version)
+    }
+
+    /// The jars that the lab's clients are compiled with.
     pub(crate) fn clients(&self) -> Release {
         if !self.uses_zookeeper() {
             return self.clone();

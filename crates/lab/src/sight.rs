@@ -112,7 +112,7 @@ impl Observer<'_> {
                 let known = self.cluster.disk(*broker).and_then(|disk| disk.high_watermark(name));
                 let seen = known.map_or(Sight::Hidden, |known| same(&known, wanted));
                 // With ZooKeeper it is written down every few seconds only, and waiting for that would miss what comes next.
-                let is_old = seen != Sight::So && self.cluster.uses_zookeeper();
+                let is_old = seen != Sight::So && !self.cluster.has_current_checkpoints();
                 Ok(if is_old { Sight::Hidden } else { seen })
             }
             Claim::Epochs(partition, broker, wanted) => {

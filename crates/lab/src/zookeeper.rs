@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use highwater_protocol::control::PartitionRegistration;
+use highwater_protocol::control::{LeaderRecoveryState, PartitionRegistration};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, BrokerList, LeaderEpoch, PartitionEpoch};
 use serde_json::Value;
@@ -144,7 +144,11 @@ impl Tree {
                 adding: lists("adding_replicas", number),
                 removing: lists("removing_replicas", number),
             };
-            self.replicas.insert(format!("{topic}-{number}"), moving);
+            let name = format!("{topic}-{number}");
+            if moving.adding.is_empty() && moving.removing.is_empty() {
+                self.registrations.complete_reassignment(&name, &moving.replicas);
+            }
+            self.replicas.insert(name, moving);
         }
     }
 }
@@ -154,6 +158,10 @@ fn state(data: &Value, moving: ReplicaMove, version: u32, ids: &NodeIds) -> Part
         leader: broker_of(&data["leader"], ids),
         leader_epoch: LeaderEpoch(data["leader_epoch"].as_u64().unwrap_or(0) as u32),
         partition_epoch: PartitionEpoch(version),
+        recovery: match data["leader_recovery_state"].as_u64() {
+            Some(1) => LeaderRecoveryState::Recovering,
+            _ => LeaderRecoveryState::Recovered,
+        },
         adding: moving.adding,
         removing: moving.removing,
         ..PartitionRegistration::new(

@@ -55,7 +55,13 @@ fn generated_cases_parse_and_cover_faults_clients_and_settings() {
         "commit=auto",
         "stop g1 crash",
         "election.enable=true",
-        "generation=strict",
+        "elr=off",
+        "kafka=2.8 metadata=zookeeper",
+        "kafka=3.9 metadata=kraft",
+        "stop c1 crash",
+        "cut c1 c2",
+        "client.rack=b",
+        "cancel reassignment",
     ] {
         assert!(texts.iter().any(|text| text.contains(part)), "no case has `{part}`");
     }
@@ -63,7 +69,7 @@ fn generated_cases_parse_and_cover_faults_clients_and_settings() {
 
 #[test]
 fn a_generated_script_holds_and_can_be_read_back() {
-    for seed in 0..4 {
+    for seed in 0..5 {
         let prediction = Prediction::of_valid_steps(generate(seed)).unwrap();
         let script = prediction.script(FullCheck::LastStep);
         assert!(prediction.case.steps.len() > 6, "{script}");
@@ -149,6 +155,6 @@ fn line_endings_and_encodings_do_not_change_a_case() {
         std::fs::write(&file, bytes).unwrap();
         let case = super::read(&file);
         std::fs::remove_file(&file).unwrap();
-        assert_eq!(case, Ok(Case::read(text)));
+        assert_eq!(case.unwrap().0, Case::read(text));
     }
 }

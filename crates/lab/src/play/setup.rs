@@ -27,7 +27,9 @@ impl RealPlayer<'_> {
         let start = engine.state_at(0);
         let scenario = Rc::clone(&self.wish.scenario);
         let partitions: Vec<_> = start.partitions().collect();
-        for topic in scenario.topics() {
+        let kafka = self.wish.kafka;
+        for topic in scenario.topics().iter().filter(|it| plans::exists(&it.name, &scenario, kafka))
+        {
             let mine = partitions.iter().filter(|id| {
                 scenario.partition(**id).is_some_and(|(known, _)| known.name == topic.name)
             });
@@ -63,7 +65,7 @@ impl RealPlayer<'_> {
         }
         let Performance { clients, names, .. } = &mut self.played;
         Operator::of(&scenario, names, self.idempotence).prepare(clients)?;
-        self.seat_group(&scenario)?;
+        self.seat_group(&scenario, &start)?;
         let Performance { cluster, clients, names, .. } = &mut self.played;
         let known = cluster.registrations(clients)?;
         match names.partitions().find(|(_, name)| self.wish.settles && known.of(name).len() > 1) {
@@ -80,6 +82,9 @@ impl RealPlayer<'_> {
         let Performance { cluster, clients, names, .. } = &mut self.played;
         for id in start.partitions() {
             let name = names.partition(id);
+            if !plans::exists(name, &self.wish.scenario, self.wish.kafka) {
+                continue;
+            }
             let (topic, number) = name.rsplit_once('-').unwrap_or((name, "0"));
             for &broker in start.registration(id).iter().flat_map(|it| &it.replicas) {
                 wait_for(PATIENCE, || cluster.disk(broker).is_some_and(|disk| disk.has(name)));
@@ -103,12 +108,15 @@ impl RealPlayer<'_> {
         Ok(())
     }
 
-    /// Starts the group's consumers, and waits until they have their partitions.
-    fn seat_group(&mut self, scenario: &Scenario) -> LabResult<()> {
+    /// Starts the group's consumers, and waits until they have their partitions, if the engine lets them join.
+    fn seat_group(&mut self, scenario: &Scenario, start: &Cluster) -> LabResult<()> {
         let Some(group) = scenario.group().filter(|group| 0 < group.consumers) else {
             return Ok(());
         };
         (1..=group.consumers).try_for_each(|id| self.played.cluster.start_member(id))?;
+        if start.groups().next().is_some_and(|group| !group.can_be_joined()) {
+            return Ok(());
+        }
         let partitions = self.group_partitions();
         let mut last = Ok(Sight::Hidden);
         wait_for(PATIENCE, || {
