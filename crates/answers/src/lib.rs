@@ -29,6 +29,8 @@ pub mod plain;
 pub mod plots;
 pub mod question;
 pub mod record;
+#[doc(hidden)]
+pub mod remarks;
 pub mod session;
 mod table;
 mod unmet;

@@ -67,6 +67,7 @@ fn problem(problem: &Problem) -> MistakeWord<'_> {
         Problem::NoSuchVersion(error) => MistakeWord::NoSuchVersion(*error),
         Problem::NotInVersion(kafka) => MistakeWord::NotInVersion(*kafka),
         Problem::UnsupportedSetting => MistakeWord::UnsupportedSetting,
+        Problem::BelongsTo { statement } => MistakeWord::BelongsTo(statement),
         Problem::ConflictsWith { other } => MistakeWord::ConflictsWith(other),
         Problem::NeedsSetting { setting } => MistakeWord::NeedsSetting(setting),
         Problem::OnlyBrokersRestart => MistakeWord::OnlyBrokersRestart,

@@ -1,123 +1,111 @@
 //! What changes between two releases: every failure under both, and the rules that make the difference.
-//!
-//! Where two results differ, the rules are changed one at a time, in the order of their releases. Bisection finds the
-//! steps at which the result changes.
 
+mod figures;
 mod path;
+mod trial;
 
-use std::rc::Rc;
+use std::cmp::Ordering;
 
 use highwater_phrase::{Lang, releases as words};
 use highwater_protocol::KafkaVersion;
-use highwater_protocol::lag::Millis;
+use highwater_protocol::version::Rule;
+use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
-use highwater_scenario::model::Scenario;
-use highwater_scenario::timeline::Summary;
-use highwater_scenario::{RunOutcome, Settings};
 
-use crate::changed::headline;
 use crate::document::{Answer, Block, Line};
+use crate::remarks;
 use path::Step;
+use trial::Trial;
 
-/// Times that differ by less count as the same: a backoff or a heartbeat can account for that.
-const NOTICEABLE_MS: Millis = 2_000;
+/// The failures of one section, grouped by the rules that explain them.
+#[derive(Default)]
+struct Section(Vec<(Vec<Rule>, Vec<Line>)>);
+
+impl Section {
+    fn add(&mut self, causes: Vec<Rule>, title: &str, figures: &[String]) {
+        let line = Line::text(format!("{title}: {}", figures.join(", ")));
+        match self.0.iter_mut().find(|(known, _)| *known == causes) {
+            Some((_, lines)) => lines.push(line),
+            None => self.0.push((causes, vec![line])),
+        }
+    }
+
+    fn blocks(&self, to: KafkaVersion, lang: Lang) -> Vec<Block> {
+        let list = |(causes, items): &(Vec<Rule>, Vec<Line>)| {
+            let causes: Vec<_> =
+                causes.iter().map(|rule| words::change(lang, *rule, to.has(*rule))).collect();
+            let cause =
+                if causes.is_empty() { words::several_changes(lang) } else { causes.join(" ") };
+            Block::List { head: words::cause(lang, cause), items: items.clone() }
+        };
+        self.0.iter().map(list).collect()
+    }
+}
 
 /// The playground's failures under two releases, and the rules that differ. Both versions are releases.
 #[must_use]
 pub fn upgrade(from: KafkaVersion, to: KafkaVersion, settings: &Settings, lang: Lang) -> Answer {
     let (steps, settings) = (path::steps(from, to), settings.without_version());
-    let (mut rows, mut decisive) = (Vec::new(), Vec::new());
+    let [mut more_loss, mut less_loss, mut availability] = <[Section; 3]>::default();
+    let (mut same_loss, mut differing) = (Vec::new(), 0);
     let failures = || Failure::COMPARED.iter().chain(Failure::OTHERS);
     for failure in failures() {
         let scenario = failure.scenario();
-        let trial = Trial { scenario: &scenario, settings, steps: &steps };
+        let trial = Trial { scenario: &scenario, settings, from };
         let (Some(before), Some(after)) = (trial.play(from), trial.play(to)) else { continue };
-        if !differ(&before, &after) {
-            continue;
-        }
-        let mut causes = Vec::new();
-        trial.bisect((0, before), (steps.len(), after), &mut causes);
-        let [old, new] = [from, to].map(|kafka| settings.with_kafka(kafka));
-        let cause = causes
-            .iter()
-            .map(|step| words::change(lang, step.rule, to.has(step.rule)))
-            .collect::<Vec<_>>();
         let title = lang.pick(scenario.title().korean(), scenario.title().english());
-        let mut result = headline(&scenario, (&old, &before), (&new, &after), lang);
-        // The headline has only the new loss, which would read as the upgrade's doing.
-        if before.lost > 0 {
-            result = words::with_old_loss(lang, result, from.label(), before.lost);
+        let loss = figures::loss(&before, &after, lang);
+        match figures::compare_loss(&after, &before) {
+            Ordering::Equal if loss.is_empty() => {}
+            Ordering::Equal => {
+                same_loss.push(Block::Text(Line::text(format!("{title}: {}", loss.join(", ")))))
+            }
+            order => {
+                let section = if order.is_gt() { &mut more_loss } else { &mut less_loss };
+                let differ = |a: &_, b: &_| figures::compare_loss(a, b).is_ne();
+                section.add(trial.causes(&steps, (before, after), &differ), title, &loss);
+            }
         }
-        let cause = if cause.is_empty() { words::several_changes(lang) } else { cause.join(" ") };
-        rows.push(Block::Text(Line::text(format!(
-            "{title}: {}",
-            words::with_cause(lang, result, cause)
-        ))));
-        decisive.extend(causes);
+        let outages = figures::availability(&before, &after, lang);
+        if !outages.is_empty() {
+            let differ = |a: &_, b: &_| !figures::availability(a, b, lang).is_empty();
+            availability.add(trial.causes(&steps, (before, after), &differ), title, &outages);
+        }
+        differing +=
+            usize::from(figures::compare_loss(&after, &before).is_ne() || !outages.is_empty());
     }
-    let (decisive, others): (Vec<Step>, Vec<Step>) =
-        steps.iter().partition(|step| decisive.contains(step));
+    let causes = [&more_loss, &less_loss, &availability].into_iter().flat_map(|it| &it.0);
+    let causes: Vec<Rule> = causes.flat_map(|(rules, _)| rules.clone()).collect();
+    let (decisive, mut others): (Vec<Step>, Vec<Step>) =
+        steps.iter().partition(|step| causes.contains(&step.rule));
+    // It comes and goes with ZooKeeper, and would read as a change of its value.
+    others.retain(|step| step.rule != Rule::LongZooKeeperSession || from.mode() == to.mode());
+
     let mut blocks =
-        vec![Block::Text(Line::text(words::summary(lang, rows.len(), failures().count())))];
-    blocks.extend(rows);
-    for (name, steps) in
-        [(words::decisive_rules(lang), decisive), (words::other_rules(lang), others)]
-    {
-        if !steps.is_empty() {
-            blocks.extend([Block::Heading(name), rules(&steps, to, lang)]);
-        }
+        vec![Block::Text(Line::text(words::summary(lang, differing, failures().count())))];
+    let older = settings.with_kafka(if from.release() <= to.release() { from } else { to });
+    let java = remarks::old_java_producer(&Failure::NONE.scenario(), &older, lang);
+    blocks.extend(java.map(|text| Block::Text(Line::text(text))));
+    for (heading, section) in [
+        (words::more_loss(lang), more_loss.blocks(to, lang)),
+        (words::less_loss(lang), less_loss.blocks(to, lang)),
+        (words::same_loss(lang), same_loss),
+        (words::availability(lang), availability.blocks(to, lang)),
+        (words::decisive_rules(lang), rules(&decisive, to, lang)),
+        (words::other_rules(lang), rules(&others, to, lang)),
+    ] {
+        blocks.extend((!section.is_empty()).then_some(Block::Heading(heading)));
+        blocks.extend(section);
     }
     blocks.push(Block::Note(Line::text(words::scope(lang))));
     Answer { title: words::title(lang, from.label(), to.label()), blocks, endangered: Vec::new() }
 }
 
 /// Each rule under the release that changes it, with its source.
-fn rules(steps: &[Step], to: KafkaVersion, lang: Lang) -> Block {
+fn rules(steps: &[Step], to: KafkaVersion, lang: Lang) -> Vec<Block> {
     let term = |step: &Step| {
         let change = words::change(lang, step.rule, to.has(step.rule));
         (step.release.label(), Line::text(format!("{change} ({})", step.rule.source())))
     };
-    Block::Terms(steps.iter().map(term).collect())
-}
-
-/// One failure on the way between two releases.
-struct Trial<'a> {
-    scenario: &'a Scenario,
-    settings: Settings,
-    steps: &'a [Step],
-}
-
-impl Trial<'_> {
-    fn play(&self, kafka: KafkaVersion) -> Option<RunOutcome> {
-        let scenario = Rc::new(self.scenario.clone().with_kafka(kafka));
-        Some(Summary::play(&scenario, self.settings.without_defaults(&scenario)).ok()?.outcome)
-    }
-
-    /// Adds the steps that change the result, between two numbers of steps whose results are known.
-    fn bisect(&self, low: (usize, RunOutcome), high: (usize, RunOutcome), causes: &mut Vec<Step>) {
-        if !differ(&low.1, &high.1) {
-            return;
-        }
-        let middle = low.0.midpoint(high.0);
-        if middle == low.0 {
-            causes.extend(self.steps.get(low.0));
-        } else if let Some(outcome) = self.play(self.steps[middle - 1].rules) {
-            self.bisect(low, (middle, outcome), causes);
-            self.bisect((middle, outcome), high, causes);
-        }
-    }
-}
-
-/// Whether an operator would notice the difference. Any loss counts, and so does a count that changes by a quarter.
-fn differ(a: &RunOutcome, b: &RunOutcome) -> bool {
-    let counts = [
-        (a.lost, b.lost),
-        (a.rejected, b.rejected),
-        (a.unknown, b.unknown),
-        (a.duplicated, b.duplicated),
-    ];
-    let times = [(a.without_writes, b.without_writes), (a.without_reads, b.without_reads)];
-    counts.into_iter().any(|(a, b)| 4 * a.abs_diff(b) > a.max(b))
-        || times.into_iter().any(|(a, b)| a.abs_diff(b) >= NOTICEABLE_MS)
-        || (a.diverged, a.ends_without_leader) != (b.diverged, b.ends_without_leader)
+    Vec::from_iter((!steps.is_empty()).then(|| Block::Terms(steps.iter().map(term).collect())))
 }

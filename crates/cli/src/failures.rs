@@ -1,5 +1,6 @@
 //! `highwater failures`: every failure of the playground under some settings, beside the usual ones.
 
+use highwater_answers::remarks;
 use highwater_args::{SettingFlags, generation};
 use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_playground::comparison::Comparison;
@@ -59,8 +60,10 @@ fn text(settings: &Settings, lang: Lang) -> Result<String, String> {
             label(&row.reference, &row.cell),
         ]
     }));
-    let mut notes =
-        vec![comparison.sentence(lang), words::seconds_legend(lang), words::latency_note(lang)];
+    let mut notes = vec![comparison.sentence(lang)];
+    notes.extend(remarks::ignored_settings(&scenarios[0].scenario, settings, lang));
+    notes.extend(remarks::old_java_producer(&scenarios[0].scenario, settings, lang));
+    notes.extend([words::seconds_legend(lang), words::latency_note(lang)]);
     if comparison.rows.iter().any(|row| row.cell.is_partial) {
         notes.push(words::partial_legend(lang));
     }

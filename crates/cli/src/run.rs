@@ -3,7 +3,7 @@
 use std::fmt::Write;
 
 use highwater_answers::changed::Change;
-use highwater_answers::{notices, outcome};
+use highwater_answers::{notices, outcome, remarks};
 use highwater_engine::Cluster;
 use highwater_phrase::{Label, Lang, caption, cli};
 use highwater_scenario::{Fit, Held, Timeline};
@@ -68,9 +68,11 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     if *timeline.settings() != own
         && let Ok(before) = source::play(scenario, own)
     {
-        let change = Change::new(&before, timeline).headline(lang);
-        for sentence in [change].into_iter().chain(notices::min_above_rf(timeline, lang)) {
-            let _ = writeln!(text, "{sentence}");
+        let _ = writeln!(text, "{}", Change::new(&before, timeline).headline(lang));
+    }
+    if *timeline.settings() != own || kafka.release().is_some() {
+        for remark in remarks::of_run(timeline, &result, lang) {
+            let _ = writeln!(text, "{remark}");
         }
     }
     if timeline.fit() != Fit::Changed {

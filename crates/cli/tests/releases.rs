@@ -10,6 +10,11 @@ fn output(call: &str, exit: i32) -> String {
     String::from_utf8(if exit == 2 { output.stderr } else { output.stdout }).unwrap()
 }
 
+/// The part of an answer under a heading that starts with these words.
+fn section<'a>(text: &'a str, heading: &str) -> &'a str {
+    text.split("## ").find(|part| part.starts_with(heading)).expect(text)
+}
+
 #[test]
 fn the_json_names_the_version() {
     let text = output("run disk-dies --kafka 3.6 --metadata zookeeper --json", 0);
@@ -29,11 +34,9 @@ fn an_impossible_version_is_refused() {
 #[test]
 fn an_upgrade_names_the_rule_behind_a_difference() {
     let text = output("upgrade 3.6 3.9 --unclean true --min-isr 1 --lang en", 0);
-    let row = text.lines().find(|line| line.starts_with("A stale replica returns")).expect(&text);
-    assert!(
-        row.contains("are lost") && row.contains("reads unclean.leader.election.enable"),
-        "{row}"
-    );
+    let worse = section(&text, "Failures that lose more");
+    assert!(worse.contains("reads unclean.leader.election.enable"), "{text}");
+    assert!(worse.contains("A stale replica returns: lost 0 → "), "{text}");
     assert!(output("upgrade 4.4 4.4 --lang en", 0).contains(": 0 of"));
 }
 
@@ -54,6 +57,63 @@ fn a_released_text_that_fails_gets_the_line_that_restores_it() {
 #[test]
 fn a_loss_under_both_releases_is_not_blamed_on_the_upgrade() {
     let text = output("upgrade 3.6-zookeeper 4.4 --lang en", 0);
-    let row = text.lines().find(|line| line.starts_with("Power cut everywhere")).expect(&text);
-    assert!(row.contains("Kafka 3.6 ZooKeeper loses 3."), "{row}");
+    let same = section(&text, "Failures that lose as many");
+    assert!(same.contains("Power cut everywhere: lost 3 → 3") && !same.contains("Why"), "{text}");
+}
+
+#[test]
+fn unclean_election_gets_no_credit_for_what_elr_saves() {
+    let text = output("upgrade 3.6 4.4 --unclean true --lang en", 0);
+    let better = section(&text, "Failures that lose fewer");
+    assert!(better.contains("(ELR)") && !better.contains("unclean"), "{text}");
+}
+
+#[test]
+fn the_default_of_an_old_java_producer_is_pointed_out() {
+    let warns = |call: &str| {
+        output(&format!("{call} --lang en"), 0).contains("before 3.0 defaults to acks=1")
+    };
+    for call in
+        ["upgrade 2.8 3.0", "failures --kafka 2.4", "run disk-dies --kafka 2.8 --client java"]
+    {
+        assert!(warns(call), "{call}");
+    }
+    assert!(!warns("run disk-dies --kafka 3.0 --client java"));
+}
+
+#[test]
+fn settings_without_an_effect_get_no_all_clear() {
+    let text = output("failures --kafka 3.6 --unclean true --lang en", 0);
+    assert!(text.contains("lose records in") && text.contains("ignores unclean"), "{text}");
+}
+
+#[test]
+fn a_run_names_the_default_that_is_in_its_way() {
+    for (cluster, script, flags, expected) in [
+        (
+            "kafka=3.6 brokers=1",
+            "group t consumers=1\nwait 5s",
+            "",
+            "offsets.topic.replication.factor is 3",
+        ),
+        ("kafka=2.4 brokers=1", "restart 0 crash\nwait 5s", "", "ZooKeeper"),
+        (
+            "kafka=4.4 brokers=3",
+            "group t group.protocol=consumer\nwait 1s",
+            " --kafka 3.6",
+            "does not support group.protocol=consumer",
+        ),
+        (
+            "kafka=4.4 brokers=1 client=sarama",
+            "stop 0 crash\nproduce m\nwait 20s",
+            "",
+            "gives up after 3 retries",
+        ),
+    ] {
+        let path =
+            file("default.hw", &format!("scenario s\ncluster {cluster}\ntopic t rf=1\n{script}\n"));
+        let text = output(&format!("run {path} --lang en{flags}"), 0);
+        let remarks = text.split_once("Outcome of").expect(&text).1;
+        assert!(remarks.contains(expected), "{text}");
+    }
 }

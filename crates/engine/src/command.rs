@@ -315,6 +315,9 @@ pub enum Refusal {
     /// This release does not support the command.
     #[doc(hidden)]
     Unsupported(KafkaVersion),
+    /// Idempotence needs `acks=all` and retries.
+    #[doc(hidden)]
+    IdempotenceConflict,
 }
 
 impl Node {
@@ -380,6 +383,7 @@ impl Refusal {
                 "that could lose committed metadata, which is not modelled".to_owned()
             }
             Refusal::Unsupported(kafka) => format!("Kafka {kafka} does not support that"),
+            Refusal::IdempotenceConflict => "idempotence needs acks=all and retries".to_owned(),
             Refusal::Full => "this run is full".to_owned(),
             Refusal::NoSuchController(id) => format!("there is no controller c{}", id.0),
             Refusal::ControllerUnchanged(id) => {

@@ -157,11 +157,9 @@ impl Deployment {
     }
 
     /// Why `__consumer_offsets` can't be created on so many brokers.
-    pub(crate) fn offsets_topic_shortage(
-        &self,
-        kafka: KafkaVersion,
-        brokers: usize,
-    ) -> Option<Shortage> {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn offsets_topic_shortage(&self, kafka: KafkaVersion, brokers: usize) -> Option<Shortage> {
         let required = self
             .brokers
             .offsets_replication_factor

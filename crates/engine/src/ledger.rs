@@ -238,6 +238,13 @@ impl Ledger {
         (place < self.batch(id).count).then_some((id, place))
     }
 
+    /// The position of a record in Kafka's batch. Only sequence numbers tie the records of a write together; others count as
+    /// batches of one record.
+    pub(crate) fn position_in_batch(&self, record: RecordId) -> u32 {
+        let numbered = self.batch_of(record).filter(|(id, _)| self.batch(*id).numbered.is_some());
+        numbered.map_or(0, |(_, position)| position)
+    }
+
     /// When a leader wrote a record: its timestamp with `message.timestamp.type=LogAppendTime`.
     pub(crate) fn written_at(&self, record: RecordId) -> Millis {
         let append = self.batch_of(record).and_then(|(id, _)| self.batch(id).appends.last());

@@ -81,6 +81,8 @@ pub enum MistakeWord<'a> {
     NotInVersion(KafkaVersion),
     /// Highwater does not support this setting.
     UnsupportedSetting,
+    /// The setting belongs to this statement.
+    BelongsTo(&'a str),
     /// It can't be combined with this.
     ConflictsWith(&'a str),
     /// It has no effect without this setting.
@@ -178,6 +180,7 @@ impl MistakeWord<'_> {
                 text!(lang, FaultNotInVersion { kafka: &kafka.label() })
             }
             MistakeWord::UnsupportedSetting => text!(lang, FaultUnsupportedSetting),
+            MistakeWord::BelongsTo(statement) => text!(lang, FaultBelongsTo { statement }),
             MistakeWord::ConflictsWith(other) => text!(lang, FaultConflictsWith { other }),
             MistakeWord::NeedsSetting(setting) => text!(lang, FaultNeedsSetting { setting }),
             MistakeWord::OnlyBrokersRestart => text!(lang, FaultOnlyBrokersRestart),

@@ -32,7 +32,10 @@ pub enum Finding {
 }
 
 impl Finding {
-    fn say(self, lang: Lang) -> String {
+    /// As a clause.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn say(self, lang: Lang) -> String {
         match self {
             Finding::NothingLost => text!(lang, NothingLost),
             Finding::Lost(0) => text!(lang, NoRecordLost),

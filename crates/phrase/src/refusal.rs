@@ -30,6 +30,7 @@ impl Locale {
             Refusal::Unsupported(kafka) => {
                 text!(self, CommandNotInVersion { kafka: &kafka.label() })
             }
+            Refusal::IdempotenceConflict => text!(self, IdempotenceConflict),
             Refusal::TransactionNeedsAcksAll => text!(self, WishTransactionNeedsAcksAll),
             Refusal::NoOpenTransaction(name) => text!(self, WishNoOpenTransaction { name }),
             Refusal::NotAllAcked(name) => text!(self, WishNotAllAcked { name }),

@@ -10,8 +10,11 @@ messages! {
     question() = UpgradeQuestion;
     title(from, to) = UpgradeTitle;
     summary(count, all) = UpgradeSummary;
-    with_old_loss(result, kafka, count) = UpgradeOldLoss;
-    with_cause(result, cause) = UpgradeCause;
+    more_loss() = UpgradeMoreLoss;
+    less_loss() = UpgradeLessLoss;
+    same_loss() = UpgradeSameLoss;
+    availability() = UpgradeAvailability;
+    cause(cause) = UpgradeCause;
     several_changes() = UpgradeSeveral;
     decisive_rules() = UpgradeDecisive;
     other_rules() = UpgradeOthers;
@@ -27,6 +30,9 @@ messages! {
     client_as_scripted() = ClientAsScripted;
     explored(releases, kafka) = ExploredGeneration;
     unclean_ignored(kafka) = UncleanIgnored;
+    old_java_producer() = OldJavaProducer;
+    retries_run_out(client, count) = RetriesRunOut;
+    setting_ignored(kafka, setting) = SettingIgnored;
     restores_session(line) = RestoresSession;
 }
 
@@ -56,6 +62,7 @@ pub fn rule(lang: Lang, rule: Rule) -> &'static str {
         Rule::FencingEndsSession => Key::VersionFencingEndsSession,
         Rule::LongZooKeeperSession => Key::VersionLongZooKeeperSession,
         Rule::CheckQuorum => Key::VersionCheckQuorum,
+        Rule::FollowReplacedController => Key::VersionFollowReplacedController,
         Rule::PreVote => Key::VersionPreVote,
         Rule::DynamicQuorum => Key::VersionDynamicQuorum,
         Rule::LeaderEpochs => Key::VersionLeaderEpochs,
@@ -68,12 +75,16 @@ pub fn rule(lang: Lang, rule: Rule) -> &'static str {
         Rule::EqualEndIsInSync => Key::VersionEqualEndIsInSync,
         Rule::LongReplicaLagTime => Key::VersionLongReplicaLagTime,
         Rule::AlterPartition => Key::VersionAlterPartition,
+        Rule::HighWatermarkStaysOnShrink => Key::VersionHighWatermarkStaysOnShrink,
         Rule::BrokerEpochInFetch => Key::VersionBrokerEpochInFetch,
         Rule::EpochStaysOnShrink => Key::VersionEpochStaysOnShrink,
         Rule::StrictMinIsr => Key::VersionStrictMinIsr,
+        Rule::HighWatermarkStaysOnSettings => Key::VersionHighWatermarkStaysOnSettings,
         Rule::CappedMinIsr => Key::VersionCappedMinIsr,
         Rule::Reassignment => Key::VersionReassignment,
         Rule::CancelReassignment => Key::VersionCancelReassignment,
+        Rule::ReassignInSteps => Key::VersionReassignInSteps,
+        Rule::ReassignToLiveBrokers => Key::VersionReassignToLiveBrokers,
         Rule::CompleteWithAllTargets => Key::VersionCompleteWithAllTargets,
         Rule::ShrinkWithAllTargets => Key::VersionShrinkWithAllTargets,
         Rule::Writeback => Key::VersionWriteback,
@@ -97,6 +108,7 @@ pub fn rule(lang: Lang, rule: Rule) -> &'static str {
         Rule::MonotonicOffsets => Key::VersionMonotonicOffsets,
         Rule::ValidatePositions => Key::VersionValidatePositions,
         Rule::FetchFromFollowers => Key::VersionFetchFromFollowers,
+        Rule::DurableJavaProducer => Key::VersionDurableJavaProducer,
         Rule::InvalidRecordError => Key::VersionInvalidRecordError,
         Rule::NotLeaderOrFollowerError => Key::VersionNotLeaderOrFollowerError,
         Rule::TimeoutError => Key::VersionTimeoutError,

@@ -36,6 +36,7 @@ messages! {
     unclean_off() = TradeUncleanOff;
     unclean_on() = TradeUncleanOn;
     unclean_ignored() = TradeUncleanIgnored;
+    acks_not_default(time) = TradeAcksNotDefault;
     acks_none() = TradeAcksNone;
     acks_leader(time) = TradeAcksLeader;
     acks_all(time) = TradeAcksAll;
@@ -58,6 +59,7 @@ messages! {
     reads_stop(time) = TradeReadsStop;
     slow_acks() = TradeSlowAcks;
     same_settings(lost, outages, total) = TradeSameSettings;
+    change_to_compare() = TradeChangeToCompare;
     gain_and_cost(settings, gains, costs) = TradeGainAndCost;
     gain_only(settings, gains) = TradeGainOnly;
     cost_only(settings, costs) = TradeCostOnly;

@@ -53,6 +53,9 @@ impl Costs {
             acks: match acks {
                 Acks::None => words::acks_none(lang),
                 Acks::Leader => words::acks_leader(lang, latency),
+                Acks::All if !kafka.has_durable_java_producer() && settings.client().is_none() => {
+                    words::acks_not_default(lang, latency)
+                }
                 Acks::All => words::acks_all(lang, latency),
             },
         }

@@ -4,6 +4,7 @@ mod sequences;
 
 pub use sequences::{BatchFailure, OutOfOrder, PartitionSequences};
 
+use crate::error::ErrorCode;
 use crate::ids::LeaderEpoch;
 use crate::produce::Acks;
 use crate::version::KafkaVersion;
@@ -16,6 +17,24 @@ pub const MAX_IN_FLIGHT: usize = 5;
 #[must_use]
 pub fn is_idempotent_by_default(acks: Acks, kafka: impl Into<KafkaVersion>) -> bool {
     acks == Acks::All && kafka.into().has_transactions()
+}
+
+/// Whether a producer with `enable.idempotence=true` starts. Source: `ProducerConfig.postProcessAndValidateIdempotenceConfigs`.
+#[doc(hidden)]
+#[must_use]
+pub fn allows_idempotence(acks: Acks, retries: Option<u32>) -> bool {
+    acks == Acks::All && retries != Some(0)
+}
+
+/// The error of a send in a transaction that has failed with `first`. Only a fenced producer is told the cause again.
+/// Source: `TransactionManager.maybeFailWithError`.
+#[doc(hidden)]
+#[must_use]
+pub fn error_of_later_send(first: ErrorCode) -> ErrorCode {
+    match first {
+        ErrorCode::InvalidProducerEpoch | ErrorCode::ProducerFenced => first,
+        _ => ErrorCode::OperationNotAttempted,
+    }
 }
 
 /// Whether a connection takes another request. Source: `InFlightRequests.canSendMore`.

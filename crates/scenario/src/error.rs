@@ -9,6 +9,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::VersionError;
 
 use crate::near::{nearest, synonym};
+use crate::settings::Setting;
 
 /// One mistake in a scenario's text, behind one pointer: almost every step of the parser may return
 /// one, and moving it whole there costs the page more bytes than the parser's work.
@@ -143,6 +144,11 @@ pub enum Problem {
     NotInVersion(KafkaVersion),
     /// Highwater does not support this setting.
     UnsupportedSetting,
+    /// The setting belongs to another statement.
+    BelongsTo {
+        /// That statement.
+        statement: &'static str,
+    },
     /// It can't be combined with something else.
     ConflictsWith {
         /// That setting or statement.
@@ -246,14 +252,19 @@ impl ScenarioError {
 }
 
 impl ScenarioError {
-    /// The same for the name of a setting. One that looks like Kafka's, and like no typo, is called unsupported.
+    /// The same for the name of a setting. One that looks like Kafka's, and like no typo, is called misplaced or unsupported.
     pub(crate) fn of_setting_name(self) -> ScenarioError {
         let is_kafkas = self
             .found
             .as_ref()
             .is_some_and(|name| name.contains('.') && name.starts_with(char::is_alphabetic));
         if is_kafkas && self.suggestion.is_none() {
-            self.with_problem(Problem::UnsupportedSetting)
+            let found = self.found.as_deref();
+            let mut rows = Setting::ALL.iter().map(|setting| setting.row());
+            let known = rows.find(|row| found == Some(row.text) || found == row.other_name);
+            self.with_problem(known.map_or(Problem::UnsupportedSetting, |row| Problem::BelongsTo {
+                statement: row.scope.statement(),
+            }))
         } else {
             self
         }
@@ -377,6 +388,9 @@ impl fmt::Display for Problem {
                 return write!(f, "Kafka {} does not support this", kafka.label());
             }
             Problem::UnsupportedSetting => "this setting is not supported",
+            Problem::BelongsTo { statement } => {
+                return write!(f, "this setting belongs on a `{statement}` line");
+            }
             Problem::ConflictsWith { other } => {
                 return write!(f, "this can't be combined with `{other}`");
             }

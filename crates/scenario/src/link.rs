@@ -32,6 +32,7 @@ pub use deeds::{DEEDS_MAX, repeat};
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::{RunLink, read_deeds, write_deeds};
 use crate::model::Scenario;
+use crate::settings::Setting;
 use crate::settings::Settings;
 use crate::timeline::Timeline;
 
@@ -177,6 +178,15 @@ impl Link {
     /// # Errors
     /// Those of [`Timeline::play`].
     pub fn play(&mut self, scenario: Rc<Scenario>) -> Result<Timeline, ConfigError> {
+        for setting in [Setting::Metadata, Setting::Elr] {
+            if let Some(value) = self.settings.get(setting)
+                && self.settings.checked_kafka(&scenario).is_err()
+            {
+                let part = format!("{}={}", setting.key(), setting.row().write_in_link(value));
+                self.notes.push(Note::left_out(&part));
+                self.settings = self.settings.with(setting, None);
+            }
+        }
         let wanted = self.settings.pairs();
         self.settings = self.settings.in_force(&scenario);
         for ((key, wanted), (_, held)) in wanted.iter().zip(self.settings.pairs()) {

@@ -18,6 +18,7 @@ use highwater_protocol::{BrokerId, Generation};
 
 #[doc(hidden)]
 pub use kafka::ChoiceError;
+pub(crate) use kafka::unsupported_in_group;
 pub(crate) use row::Field;
 #[doc(hidden)]
 pub use row::{Kind, Row, Scope};

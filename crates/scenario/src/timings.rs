@@ -39,7 +39,8 @@ impl Scenario {
             None => Timings::defaults_in(kafka.generation().max(self.generation)),
         };
         let mut timings = self.timings;
-        for timing in all().filter(|timing| !self.sets_timing(timing)) {
+        let applies = |it: &Timing| self.sets_timing(it) && (it.setting.row().is_in)(kafka);
+        for timing in all().filter(|timing| !applies(timing)) {
             (timing.set)(&mut timings, (timing.get)(&defaults));
         }
         timings

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::failures::Failure;
+use highwater_scenario::link::{Link, Note};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Completion, Held, ScriptEnd, Settings, Timeline};
 
@@ -69,6 +70,10 @@ fn a_case_ends_differently_without_its_cause() {
         ("group-on-one-broker", "kafka=0.11", "kafka=0.10"),
         ("traffic-without-idempotence", "idempotence off", "idempotence on"),
         ("offsets-expire", "minutes=2", "minutes=20"),
+        ("hw-stays-after-shrink", "kafka=2.8", "kafka=3.1"),
+        ("hw-stays-after-shrink", "kafka=2.8", "kafka=2.6"),
+        ("zookeeper-reassignment-restarts", "kafka=2.8", "kafka=3.9"),
+        ("isolated-controller-keeps-brokers", "kafka=3.6", "kafka=3.7"),
         ("smaller-polls", " max.poll.records=5", ""),
         ("transaction-one-broker-left", "kafka=3.6", "kafka=3.6 transaction.state.log.min.isr=1"),
     ] {
@@ -123,6 +128,26 @@ fn what_a_release_lacks_is_an_error() {
         (
             "cluster kafka=4.4 brokers=3\ntopic t rf=3 flush.ms=1000",
             "log.flush.scheduler.interval.ms",
+        ),
+        (
+            "cluster kafka=3.6 brokers=3\ntopic t rf=3\nset zookeeper.session.timeout.ms=30000",
+            "accepted: broker.session.timeout.ms",
+        ),
+        (
+            "cluster kafka=2.8 brokers=3\ntopic t rf=3\nset broker.session.timeout.ms=3000",
+            "accepted: zookeeper.session.timeout.ms",
+        ),
+        (
+            "cluster kafka=2.8 brokers=3\ntopic t rf=3\nset broker.heartbeat.interval.ms=500",
+            "2.8 ZooKeeper does not support",
+        ),
+        (
+            "cluster kafka=3.1 metadata=kraft brokers=3 auto.leader.rebalance.enable=true\ntopic t rf=3",
+            "3.1 KRaft does not support",
+        ),
+        (
+            "cluster kafka=2.8 brokers=3 zookeeper.session.timeout.ms=6000\ntopic t rf=3",
+            "belongs on a `set` line",
         ),
     ] {
         let message = error(lines);
@@ -185,4 +210,34 @@ fn only_a_scripted_start_by_role_waits_for_the_zookeeper_session() {
         ))
     };
     assert_eq!(["start old", "start 0", "user-actions\nstart old"].map(runs), [true, false, false]);
+}
+
+#[test]
+fn idempotence_is_refused_with_settings_that_a_client_rejects() {
+    let is_refused = |version: &str, lines: &str| {
+        let text = format!(
+            "scenario s\ncluster {version} brokers=3\ntopic t rf=3\n{lines}\ntraffic off\n"
+        );
+        let run =
+            Timeline::run_strict(Rc::new(Scenario::parse(&text).expect(&text)), Settings::NONE);
+        matches!(run.expect(&text).script_end(), ScriptEnd::Refused { .. })
+    };
+    for lines in [
+        "idempotence on\nproduce m acks=1",
+        "idempotence on\ntraffic 1/s retries=0",
+        "traffic 1/s acks=0\nidempotence on",
+    ] {
+        assert!(is_refused("kafka=4.4", lines) && !is_refused("generation=elr", lines), "{lines}");
+    }
+    assert!(is_refused("kafka=4.4 client=sarama", "idempotence on\ntraffic 1/s"));
+    assert!(!is_refused("kafka=4.4 client=sarama", "idempotence on\ntraffic 1/s acks=all"));
+}
+
+#[test]
+fn a_link_with_a_mode_that_its_scenario_cannot_have_says_so() {
+    let settings = Settings::read("metadata=zookeeper&rf=2").expect("settings");
+    let mut link = Link { settings, ..Link::default() };
+    link.play(Rc::new(Failure::NONE.scenario())).expect("a run");
+    assert_eq!(link.notes, [Note::left_out("metadata=zookeeper")]);
+    assert_eq!(link.settings.write(), "rf=2");
 }

@@ -122,10 +122,14 @@ impl Setup<'_> {
         if is_far || self.random.one_in(4) {
             self.line(format_args!("set network.delay.ms={delay}"));
         }
+        let session = match self.kafka.release() {
+            Some(_) if self.kafka.uses_zookeeper() => "zookeeper.session.timeout.ms",
+            _ => "broker.session.timeout.ms",
+        };
         for (name, values) in [
             ("replica.lag.time.max.ms", [4_000, 10_000]),
             ("replica.high.watermark.checkpoint.interval.ms", [500, 60_000]),
-            ("broker.session.timeout.ms", [6_000, 18_000]),
+            (session, [6_000, 18_000]),
             ("request.timeout.ms", [3_000, 10_000]),
             ("delivery.timeout.ms", [35_000, 60_000]),
             ("transaction.timeout.ms", [5_000, 20_000]),

@@ -9,8 +9,6 @@ pub(super) struct Step {
     pub(super) rule: Rule,
     /// The release that changes it.
     pub(super) release: KafkaVersion,
-    /// The rules after this step, which can be between two releases.
-    pub(super) rules: KafkaVersion,
 }
 
 /// The changes in the order of the releases between two. A rule that changes and changes back is left out.
@@ -25,7 +23,7 @@ pub(super) fn steps(from: KafkaVersion, to: KafkaVersion) -> Vec<Step> {
         let changed = rules.differences(release).filter(|rule| release.has(*rule) == to.has(*rule));
         for rule in changed.collect::<Vec<_>>() {
             rules = rules.with_rule(rule, to.has(rule));
-            steps.push(Step { rule, release, rules });
+            steps.push(Step { rule, release });
         }
     }
     steps

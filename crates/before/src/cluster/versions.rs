@@ -101,8 +101,10 @@ fn mode_named(name: &str) -> Option<MetadataMode> {
 /// A version, if it can have this mode. A generation that spans both modes is replaced by its last release with both.
 fn in_mode(kafka: KafkaVersion, mode: MetadataMode) -> Option<KafkaVersion> {
     let release = match (kafka.release(), kafka.generation(), mode) {
-        (None, Kip320, _) => Release(3, 6),
-        (None, Strict, MetadataMode::ZooKeeper) => Release::LAST_WITH_ZOOKEEPER,
+        (None, generation @ Kip320, _) | (None, generation @ Strict, MetadataMode::ZooKeeper) => {
+            let mut releases = Release::ALL.iter().copied();
+            releases.rfind(|it| it.generation() == generation && it.supports_zookeeper())?
+        }
         _ => return Some(kafka).filter(|kafka| kafka.mode() == mode),
     };
     KafkaVersion::new(release, Some(mode), None).ok()

@@ -15,11 +15,10 @@ fn flush_policy(partition: PartitionId, turn: &Turn<'_>) -> FlushPolicy {
     topic.and_then(|(topic, _)| policies.get(&topic.name)).copied().unwrap_or_default()
 }
 
-/// Kafka rolls before a batch, never within one. As in a fetch, only sequence numbers tie the records of a write together.
+/// Kafka rolls before a batch, never within one.
 fn batch_start(log: &ReplicaLog, offset: Offset, turn: &Turn<'_>) -> Offset {
-    let batch = log.entry(offset).and_then(|entry| turn.ledger.batch_of(entry.record));
-    let numbered = batch.filter(|(id, _)| turn.ledger.batch(*id).numbered.is_some());
-    Offset(offset.0.saturating_sub(numbered.map_or(0, |(_, place)| place)))
+    let position = log.entry(offset).map_or(0, |entry| turn.ledger.position_in_batch(entry.record));
+    Offset(offset.0.saturating_sub(position))
 }
 
 impl Broker {

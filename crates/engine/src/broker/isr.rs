@@ -148,6 +148,9 @@ impl Broker {
                     PendingIsr::Expand(_) => self.counters.isr_expands += 1,
                     PendingIsr::Shrink(_) => self.counters.isr_shrinks += 1,
                 }
+                if turn.kafka().holds_high_watermark_on_shrink() {
+                    return;
+                }
                 self.advance_high_watermark(partition, turn);
                 self.complete_produce(partition, turn);
             }

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::controller::MetadataRecord;
 use highwater_protocol::lag::FetchTimes;
 use highwater_protocol::recovery::LogDir;
 use highwater_protocol::replica::{PartitionMetadata, Replica, Role, RoleChange};
@@ -22,6 +23,8 @@ impl Broker {
         if newest <= self.image.offset && !self.starts_fresh {
             return;
         }
+        let has_settings =
+            update.records.iter().any(|it| matches!(it, MetadataRecord::Config { .. }));
         update.apply_to(Rc::make_mut(&mut self.image));
         let fresh = std::mem::take(&mut self.starts_fresh);
         turn.fact(Fact::MetadataApplied { broker: self.id });
@@ -31,7 +34,7 @@ impl Broker {
         let (led, followed): (Vec<_>, Vec<_>) =
             own.partition(|(_, known)| known.leader == Some(self.id));
         for (partition, known) in led.into_iter().chain(followed) {
-            self.apply(partition, PartitionMetadata::of(known), turn);
+            self.apply(partition, PartitionMetadata::of(known), has_settings, turn);
         }
         if fresh {
             turn.send(Node::Controller, Message::Heartbeat(self.heartbeat()));
@@ -43,6 +46,7 @@ impl Broker {
         &mut self,
         partition: PartitionId,
         metadata: PartitionMetadata<'_>,
+        comes_with_settings: bool,
         turn: &mut Turn<'_>,
     ) {
         let (id, kafka) = (self.id, turn.kafka());
@@ -54,7 +58,10 @@ impl Broker {
         }
         let Some(replica) = self.replica_mut(partition) else { return };
         if replica.knows(metadata) {
-            return self.look_again(partition, turn);
+            if !kafka.holds_high_watermark_on_settings() {
+                self.look_again(partition, turn);
+            }
+            return;
         }
         let was_leader = replica.leadership().is_some();
         if is_stopping && metadata.leader != Some(id) {
@@ -71,7 +78,12 @@ impl Broker {
             }
             RoleChange::LeaderContinues => {
                 self.forget_removed_followers(partition);
-                self.look_again(partition, turn);
+                // Kafka applies a partition's change before a setting that comes with it.
+                let waits_for_setting =
+                    comes_with_settings && kafka.holds_high_watermark_on_settings();
+                if !waits_for_setting && !kafka.holds_high_watermark_on_shrink() {
+                    self.look_again(partition, turn);
+                }
             }
             RoleChange::FollowerStarts { cut } => {
                 self.start_following(partition, turn);

@@ -10,8 +10,6 @@ use crate::turn::Turn;
 
 impl Broker {
     /// The most records of a partition that a follower may fetch now.
-    ///
-    /// Only sequence numbers tie the records of a write together. Others count as batches of one record.
     pub(super) fn fetch_limit(
         &self,
         partition: PartitionId,
@@ -21,8 +19,7 @@ impl Broker {
         let log = self.replica(partition).map(|replica| &replica.log);
         whole_batches(self.room(partition, request.replica, turn), |count| {
             let next = log.and_then(|log| log.entry(request.offset.plus(count)));
-            next.and_then(|entry| turn.ledger.batch_of(entry.record))
-                .is_some_and(|(id, place)| 0 < place && turn.ledger.batch(id).numbered.is_some())
+            next.is_some_and(|entry| turn.ledger.position_in_batch(entry.record) > 0)
         })
     }
 

@@ -12,9 +12,11 @@ use highwater_protocol::{BrokerId, ErrorCode, PartitionId, sender};
 use super::accumulator::{Accumulator, ProducerInstance};
 use super::metadata::ClientMetadata;
 use super::numbering::Numbering;
+use crate::command::Command;
 use crate::command::{Node, Produce};
 use crate::effects::ClientTimer;
 use crate::event::Fact;
+use crate::idempotence::Idempotence;
 use crate::ids::{BatchId, TransactionId};
 use crate::image::{KnownLeader, MetadataImage};
 use crate::network::Message;
@@ -97,6 +99,22 @@ fn waits(
 }
 
 impl Producer {
+    /// Whether a command would combine `enable.idempotence=true` with settings that Kafka's clients reject.
+    pub(crate) fn conflicts_with_idempotence(&self, command: &Command) -> bool {
+        let (acks, retries) = match command {
+            Command::SetIdempotence(Idempotence::On) => {
+                let mut running = self.traffic.0.streams.values().filter(|it| it.is_running);
+                return running.any(|it| !sender::allows_idempotence(it.settings.acks, it.retries));
+            }
+            // Its `retries` is 0 unless it is given, which is not a producer's setting.
+            Command::Produce(write) => (write.acks, None),
+            Command::StartTraffic(traffic) => (traffic.acks, None),
+            Command::StartTrafficWithRetries(traffic, retries) => (traffic.acks, Some(*retries)),
+            _ => return false,
+        };
+        self.numbering.setting() == Some(true) && !sender::allows_idempotence(acks, retries)
+    }
+
     /// Writes a batch.
     pub(crate) fn produce(&mut self, wish: &Produce, turn: &mut Turn<'_>) {
         let key = wish.key.as_ref();

@@ -141,9 +141,9 @@ impl Producer {
             turn.fact(Fact::Refused { batch, error });
         }
         if let TransactionPart::Of(id) = turn.ledger.batch(batch).part
-            && !turn.ledger.transactions.get(id).has_abortable_error
+            && turn.ledger.transactions.get(id).abortable_error.is_none()
         {
-            turn.ledger.transactions.get_mut(id).has_abortable_error = true;
+            turn.ledger.transactions.get_mut(id).abortable_error = Some(error);
             self.abort_unsent(id, turn);
         }
     }

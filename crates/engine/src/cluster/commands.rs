@@ -51,6 +51,9 @@ impl Cluster {
         {
             return Err(Refusal::Unsupported(self.kafka));
         }
+        if self.kafka.release().is_some() && self.producer.conflicts_with_idempotence(command) {
+            return Err(Refusal::IdempotenceConflict);
+        }
         match command {
             Command::SetMinInsyncReplicas(..)
             | Command::SetRecoveryStrategy(..)

@@ -251,7 +251,8 @@ impl Cluster {
                     self.hear_everybody();
                 }
                 let session = self.session_clock();
-                if !self.is_headless() {
+                let waits = timer == ControllerTimer::SessionScan && self.awaits_first_heartbeat();
+                if !self.is_headless() && !waits {
                     let (controller, effects) = self.control();
                     controller.fire(timer, session, effects);
                 } else if timer != ControllerTimer::SessionScan {

@@ -18,7 +18,7 @@ use highwater_protocol::{BrokerId, BrokerSet, LeaderEpoch, RecordId};
 use super::Cluster;
 use crate::command::{Node, Refusal, Stop};
 use crate::controller::ControllerNode;
-use crate::effects::{Effect, Effects, Timer};
+use crate::effects::{ControllerTimer, Effect, Effects, Timer};
 use crate::event::Fact;
 use crate::network::Message;
 use crate::quorum::{ActiveController, Decision, VoterNode};
@@ -362,8 +362,9 @@ impl Cluster {
         let active = self.quorum.active.as_ref().map(|active| Node::Voter(active.id));
         for index in 0..self.brokers.len() {
             let (id, node) = (self.brokers[index].id, self.brokers[index].node());
-            let is_lost = active.is_none_or(|active| self.is_cut(node, active));
             let headless = self.network.headless.0;
+            let is_lost = active.is_none_or(|active| self.is_cut(node, active))
+                || headless.contains(id) && self.follows_replaced_leader(node);
             if is_lost == headless.contains(id) {
                 continue;
             }
@@ -375,8 +376,30 @@ impl Cluster {
             } else {
                 self.network.headless.0 = headless.without(id);
                 self.find_controller_again(id);
+                if self.kafka.follows_replaced_controller() {
+                    // This broker's heartbeat may be the first that the controller gets.
+                    self.effects.timer(self.now, Timer::Controller(ControllerTimer::SessionScan));
+                }
             }
         }
+    }
+
+    /// Whether the active controller has had no heartbeat, because the brokers stay with its predecessor. It checks sessions
+    /// only after the first. Source: `QuorumController.rescheduleMaybeFenceStaleBrokers`.
+    pub(crate) fn awaits_first_heartbeat(&self) -> bool {
+        self.brokers.iter().any(|broker| self.follows_replaced_leader(broker.node()))
+            && !self.brokers.iter().any(|broker| self.beats(broker.id))
+    }
+
+    /// Whether a broker still reaches a leader that does not know of its successor, and so does not look for another.
+    fn follows_replaced_leader(&self, broker: Node) -> bool {
+        self.kafka.follows_replaced_controller()
+            && self.quorum.voters.iter().any(|node| {
+                node.is_up
+                    && matches!(node.voter.role, VoterRole::Leader { .. })
+                    && node.voter.epoch < self.quorum.epoch
+                    && !self.is_cut(broker, Node::Voter(node.voter.id))
+            })
     }
 
     /// Whether a voter waits for something of which an election can come, or the end of its own work.

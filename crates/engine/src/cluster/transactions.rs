@@ -84,7 +84,7 @@ impl Cluster {
         // The producer is not told, and continues.
         let rest = log.begin(&current.transaction.name, Some(latest));
         log.get_mut(rest).added = current.added;
-        log.get_mut(rest).has_abortable_error = current.has_abortable_error;
+        log.get_mut(rest).abortable_error = current.abortable_error;
         self.effects.fact(Fact::DelayedEndApplied {
             transaction,
             end,

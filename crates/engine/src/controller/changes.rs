@@ -22,7 +22,11 @@ pub(super) fn tell_change(
     }
     if before.isr != after.isr {
         let left = before.replicas.iter().any(|broker| !after.replicas.contains(broker));
-        let by = if left { IsrChangedBy::Reassignment } else { by };
+        let by = if left || before.is_completing_reassignment() {
+            IsrChangedBy::Reassignment
+        } else {
+            by
+        };
         let (from, to, elr) = (before.isr.clone(), after.isr.clone(), after.elr.clone());
         effects.fact(Fact::IsrChanged { partition, from, to, elr, by });
     } else if before.elr != after.elr {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::sender;
 use highwater_protocol::{BrokerId, ErrorCode, KafkaVersion, PartitionId, ProducerId};
 
 use super::{Transaction, TransactionEnd};
@@ -38,8 +39,8 @@ pub(crate) struct TransactionEntry {
     pub(crate) has_delayed_request: bool,
     /// Whether the producer has been restarted since, and so has another epoch.
     pub(crate) is_superseded: bool,
-    /// Whether a batch has failed, so that the producer can only abort. Source: `maybeTransitionToErrorState`.
-    pub(crate) has_abortable_error: bool,
+    /// The error of the first failed batch, after which the producer can only abort. Source: `maybeTransitionToErrorState`.
+    pub(crate) abortable_error: Option<ErrorCode>,
     pub(crate) unacked_markers: usize,
     /// Whether a partition was added that the coordinator could not record yet.
     awaits_log: bool,
@@ -133,7 +134,7 @@ impl TransactionLog {
             ended_by: None,
             has_delayed_request: false,
             is_superseded: false,
-            has_abortable_error: false,
+            abortable_error: None,
             unacked_markers: 0,
             awaits_log: false,
         });
@@ -149,8 +150,8 @@ impl TransactionLog {
     ) -> Result<bool, ErrorCode> {
         let is_unwritable = self.is_unwritable;
         let entry = self.get_mut(id);
-        if entry.has_abortable_error {
-            return Err(ErrorCode::OperationNotAttempted);
+        if let Some(error) = entry.abortable_error {
+            return Err(sender::error_of_later_send(error));
         }
         if entry.added.contains(&partition) {
             return Ok(false);

@@ -13,6 +13,7 @@ pub(crate) fn put(page: &mut Page) {
         F::NoSuchVersion(_) => [VersionError::UnsupportedMode(Release(4, 0), MetadataMode::ZooKeeper), VersionError::NoElr(Release(3, 6))].map(F::NoSuchVersion),
         F::NotInVersion(_) => [F::NotInVersion(KafkaVersion::latest())],
         F::UnsupportedSetting => [F::UnsupportedSetting],
+        F::BelongsTo(_) => [F::BelongsTo("set")],
         F::ConflictsWith(_) => [F::ConflictsWith("generation")],
         F::NeedsSetting(_) => [F::NeedsSetting("log.flush.scheduler.interval.ms")],
         F::OnlyBrokersRestart => [F::OnlyBrokersRestart],

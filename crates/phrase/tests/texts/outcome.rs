@@ -166,6 +166,7 @@ fn refusals(page: &mut Page) {
         R::NoSuchLogDir(_) => [R::NoSuchLogDir(2)],
         R::NeedsElr => [R::NeedsElr],
         R::Unsupported(_) => [R::Unsupported(highwater_protocol::KafkaVersion::by_name("2.3").expect("a release"))],
+        R::IdempotenceConflict => [R::IdempotenceConflict],
         R::MetadataAtRisk => [R::MetadataAtRisk],
         R::FixedVoters => [R::FixedVoters],
         R::Application(_) => [

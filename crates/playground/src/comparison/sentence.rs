@@ -5,7 +5,6 @@ use std::cmp::Ordering;
 use highwater_answers::changed::differing_settings;
 use highwater_answers::outcome::ack_latency;
 use highwater_phrase::{Lang, step, tradeoffs as words};
-use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
 
 use super::{Comparison, Row};
@@ -31,15 +30,12 @@ impl Comparison<'_> {
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
         let failure = self.healthy.failure;
-        if failure.settings(&self.settings) == failure.settings(&self.reference) {
-            let count = |is_so: fn(&&Row<'_>) -> bool| self.rows.iter().filter(is_so).count();
-            let lost = count(|row| row.cell.is_harmed());
-            let outages =
-                count(|row| !row.cell.is_harmed() && row.cell.outcome.without_writes >= OUTAGE_MS);
-            return words::same_settings(lang, lost, outages, self.rows.len());
+        let with_acks =
+            |it| Settings::with_acks(it, failure.scenario.effective_settings(&it).acks());
+        let (before, now) = (with_acks(self.reference), with_acks(self.settings));
+        if failure.settings(&now) == failure.settings(&before) {
+            return format!("{} {}", self.totals(lang), words::change_to_compare(lang));
         }
-        let with_acks = |it: &Settings| it.with_acks(it.acks().or(Some(Acks::All)));
-        let (before, now) = (with_acks(&self.reference), with_acks(&self.settings));
         let settings = differing_settings(&failure.scenario, &before, &now, lang);
         let [gains, costs] = [Ordering::Less, Ordering::Greater].map(|direction| {
             Some(self.differences(direction, lang))
@@ -50,8 +46,20 @@ impl Comparison<'_> {
             (Some(gains), Some(costs)) => words::gain_and_cost(lang, settings, gains, costs),
             (Some(gains), None) => words::gain_only(lang, settings, gains),
             (None, Some(costs)) => words::cost_only(lang, settings, costs),
-            (None, None) => words::no_difference(lang, settings),
+            // Alone, this would read as an all-clear.
+            (None, None) => {
+                format!("{} {}", words::no_difference(lang, settings), self.totals(lang))
+            }
         }
+    }
+
+    /// In how many failures the settings lose records or stop writes.
+    fn totals(&self, lang: Lang) -> String {
+        let count = |is_so: fn(&&Row<'_>) -> bool| self.rows.iter().filter(is_so).count();
+        let lost = count(|row| row.cell.is_harmed());
+        let outages =
+            count(|row| !row.cell.is_harmed() && row.cell.outcome.without_writes >= OUTAGE_MS);
+        words::same_settings(lang, lost, outages, self.rows.len())
     }
 
     /// The costs that are less than the reference's, or those that are greater.

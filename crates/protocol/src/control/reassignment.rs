@@ -58,6 +58,7 @@ pub fn completed(
         }
         ReassignmentCompletion::AllInSync => all_in_isr(&replicas),
         ReassignmentCompletion::AnyTargetInSync => all_in_isr(moving.adding),
+        ReassignmentCompletion::InSeparateSteps => false,
     };
     done.then_some(Completed { replicas, isr })
 }
@@ -236,7 +237,7 @@ pub fn no_such_partition(topic: &str, index: u32) -> ApiError {
 }
 
 /// `list` without the members of `gone`, in its own order.
-fn without(list: &[BrokerId], gone: &[BrokerId]) -> BrokerList {
+pub(crate) fn without(list: &[BrokerId], gone: &[BrokerId]) -> BrokerList {
     list.iter().copied().filter(|broker| !gone.contains(broker)).collect()
 }
 

@@ -155,6 +155,23 @@ impl PartitionChange {
 }
 
 impl PartitionRegistration {
+    /// The replicas without those that a reassignment adds.
+    pub(crate) fn original_replicas(&self) -> BrokerList {
+        super::reassignment::without(&self.replicas, &self.adding)
+    }
+
+    /// The replicas without those that a reassignment removes.
+    pub(crate) fn target_replicas(&self) -> BrokerList {
+        super::reassignment::without(&self.replicas, &self.removing)
+    }
+
+    /// Whether a reassignment is in progress although all its target replicas are in the ISR.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_completing_reassignment(&self) -> bool {
+        self.is_reassigning() && self.target_replicas().iter().all(|it| self.isr.contains(it))
+    }
+
     /// A partition as it is created: the ISR is given, its first member leads, both epochs are 0.
     ///
     /// An empty ISR makes a partition without a leader; Kafka refuses to create one.

@@ -34,6 +34,9 @@ pub enum ReassignmentCompletion {
     AllInSync,
     /// As soon as the added replicas, and at least one target replica, are in the ISR (KRaft up to 3.7).
     AnyTargetInSync,
+    /// Never within another change: ZooKeeper's controller completes it afterwards.
+    #[doc(hidden)]
+    InSeparateSteps,
 }
 
 /// `unclean.leader.election.enable`, as it holds for the topic.
@@ -107,7 +110,7 @@ impl ControllerRules {
 
     /// Whether each step of a reassignment gives the leader another epoch, though it stays. ZooKeeper's controller tells
     /// the replicas of their new list in that way (`KafkaController.updateLeaderEpochAndSendRequest`). Each replica that
-    /// leaves costs one more epoch there, which is not modelled.
+    /// leaves costs one more epoch there, which only a release models.
     #[must_use]
     pub fn moves_raise_epoch(&self) -> bool {
         self.isr_change != IsrChange::AlterPartition

@@ -140,6 +140,10 @@ impl Controller {
             RecordOrder::BrokerFirst => records.insert(0, own),
             RecordOrder::PartitionsFirst => records.push(own),
         }
+        if matches!(change, BrokerChange::Unfence(_)) {
+            // Source: `KafkaController.onBrokerStartup`.
+            self.resume_reassignments(&mut records, |_, it| it.target_replicas().contains(&broker));
+        }
         Some(records)
     }
 

@@ -33,6 +33,7 @@ mod image;
 mod partitions;
 mod records;
 mod topics;
+mod zookeeper_reassignment;
 mod zookeeper_shutdown;
 
 use std::rc::Rc;
@@ -46,7 +47,9 @@ pub use zookeeper_shutdown::{SHUTDOWN_ATTEMPTS, SHUTDOWN_RETRY_BACKOFF};
 use crate::control::configs::{DEFAULT_MIN_ISR, elr_safety_records};
 use crate::control::heartbeat::BrokerHeartbeatState;
 use crate::control::session::Sessions;
-use crate::control::{ControllerRules, ElrFeature, PartitionContext, PartitionRegistration};
+use crate::control::{
+    ControllerRules, ElrFeature, PartitionContext, PartitionRegistration, ReassignmentCompletion,
+};
 use crate::ids::PartitionId;
 use crate::lag::Millis;
 use crate::version::KafkaVersion;
@@ -62,6 +65,8 @@ pub struct Controller {
     eligibility: eligibility::Eligibilities,
     /// Whether it treats `unclean.leader.election.enable` as false.
     ignores_unclean_setting: bool,
+    reassigns_in_steps: bool,
+    reassigns_to_live_brokers: bool,
 }
 
 /// What a controller knows of brokers by their heartbeats.
@@ -104,6 +109,8 @@ impl Controller {
             heard: Rc::default(),
             eligibility: None,
             ignores_unclean_setting: false,
+            reassigns_in_steps: false,
+            reassigns_to_live_brokers: false,
         }
     }
 
@@ -114,6 +121,8 @@ impl Controller {
         let ignores_unclean_setting = !kafka.supports_unclean_setting();
         Controller {
             ignores_unclean_setting,
+            reassigns_in_steps: kafka.reassigns_in_steps(),
+            reassigns_to_live_brokers: kafka.reassigns_to_live_brokers(),
             ..Controller::with_image(ControllerRules::of(kafka), image)
         }
     }
@@ -167,8 +176,12 @@ impl Controller {
     pub fn context(&self, id: PartitionId) -> PartitionContext {
         use crate::control::UncleanElection::Disabled;
         let remaining = self.remaining_leader(id).into_iter().collect();
+        let mut rules = self.rules;
+        if self.reassigns_in_steps {
+            rules.completion = ReassignmentCompletion::InSeparateSteps;
+        }
         PartitionContext {
-            rules: self.rules,
+            rules,
             min_isr: self.image.effective_min_isr(id),
             acceptable: self.image.brokers.active().union(remaining).minus(self.ineligible(id)),
             unclean: self

@@ -66,17 +66,21 @@ impl Controller {
     ) -> ControllerResult<Result<AlteredPartition, ErrorCode>> {
         match self.check_isr_change(id, request, sender_epoch) {
             Err(error) => ControllerResult::without_records(Err(error)),
-            Ok(Applied { change, partition, reply }) => ControllerResult {
-                records: change.into_iter().map(|change| record(id, change)).collect(),
-                response: match reply {
+            Ok(Applied { change, partition, reply }) => {
+                let mut records = change.into_iter().map(|change| record(id, change)).collect();
+                self.resume_reassignments(&mut records, |other, partition| {
+                    other == id && partition.is_completing_reassignment()
+                });
+                let response = match reply {
                     AlterPartitionReply::NewLeaderElected => Err(ErrorCode::NewLeaderElected),
                     AlterPartitionReply::Success => Ok(AlteredPartition {
                         isr: partition.isr,
                         leader_epoch: partition.leader_epoch,
                         partition_epoch: partition.partition_epoch,
                     }),
-                },
-            },
+                };
+                ControllerResult { records, response }
+            }
         }
     }
 
@@ -161,10 +165,15 @@ impl Controller {
             Some(target) => {
                 let replication_factor = ReplicationFactorChange::Allowed;
                 let request = Reassign { target, replication_factor };
-                reassignment::reassign(partition, request, &self.image.brokers, &context)
+                self.check_added_brokers(partition, target).and_then(|()| {
+                    reassignment::reassign(partition, request, &self.image.brokers, &context)
+                })
             }
         };
-        settled(change.map(|change| change.map(|change| (id, change))))
+        match change.is_ok().then(|| self.reassign_in_steps(id, target)).flatten() {
+            Some(records) => ControllerResult { response: Ok(()), records },
+            None => settled(change.map(|change| change.map(|change| (id, change)))),
+        }
     }
 
     /// The periodic election for partitions without a leader that allow an unclean one.

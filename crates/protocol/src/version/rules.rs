@@ -90,6 +90,8 @@ rules! {
     LongZooKeeperSession, has_long_zookeeper_session: since(2, 5), NEVER, [], "KIP-537";
     /// The leader of the quorum resigns when no majority fetches from it.
     CheckQuorum, checks_quorum: ALWAYS, since(3, 7), [Hw | Kip101 | Kip279 | Strict | Elr], "KAFKA-15489";
+    /// Brokers stay with a replaced leader of the quorum while they reach it and it has not resigned.
+    FollowReplacedController, follows_replaced_controller: NEVER, ALWAYS, [], "KafkaRaftClient.pollFollowerAsObserver";
     /// A controller asks for votes that bind nobody before it begins an epoch.
     PreVote, has_pre_vote: NEVER, since(4, 0), [Strict | Elr], "KIP-996";
     /// Controllers can be added and removed.
@@ -117,12 +119,16 @@ rules! {
     LongReplicaLagTime, has_long_replica_lag_time: since(2, 5), ALWAYS, [Kip320 | Strict | Elr], "KIP-537";
     /// A leader asks the controller to change the ISR, instead of writing to ZooKeeper.
     AlterPartition, has_alter_partition: since(2, 7), ALWAYS, [Kip320 | Strict | Elr], "KIP-497";
+    /// When the controller confirms an ISR shrink, the high watermark stays until the next append or replicated record.
+    HighWatermarkStaysOnShrink, holds_high_watermark_on_shrink: since(2, 7).before(3, 1), NEVER, [], "KAFKA-13091";
     /// A fetch carries the broker epoch, and a stale one can't join the ISR.
     BrokerEpochInFetch, checks_broker_epoch: NEVER, since(3, 5), [Strict | Elr], "KIP-903";
     /// When the controller shrinks the ISR and the leader stays, so does the leader epoch.
     EpochStaysOnShrink, keeps_epoch_on_shrink: NEVER, since(3, 6), [Strict | Elr], "KAFKA-15021";
     /// The high watermark does not advance while the ISR is below the minimum.
     StrictMinIsr, gates_high_watermark: since(3, 7), since(3, 7), [Strict | Elr], "KAFKA-15583";
+    /// A changed setting, or another broker's fencing, does not advance the high watermark. The next append does.
+    HighWatermarkStaysOnSettings, holds_high_watermark_on_settings: ALWAYS, ALWAYS, [], "Partition.maybeIncrementLeaderHW";
     /// `min.insync.replicas` is capped by the replication factor.
     CappedMinIsr, caps_min_isr: since(3, 7), since(3, 7), [Strict | Elr], "Partition.effectiveMinIsr";
 
@@ -132,6 +138,10 @@ rules! {
     Reassignment, has_reassignment: ALWAYS, since(3, 0), [_], "ReplicationControlManager.alterPartitionReassignments";
     /// A reassignment can be cancelled.
     CancelReassignment, cancels_reassignment: since(2, 4), since(3, 0), [_], "KIP-455";
+    /// A new reassignment starts from the original replicas, and each replica that leaves the ISR bumps the leader epoch.
+    ReassignInSteps, reassigns_in_steps: ALWAYS, NEVER, [], "KafkaController.onPartitionReassignment";
+    /// A reassignment is rejected if it adds a broker that is down.
+    ReassignToLiveBrokers, reassigns_to_live_brokers: since(2, 4), NEVER, [], "KafkaController.validateReplicas";
     /// A reassignment completes only when every target replica is in the ISR.
     CompleteWithAllTargets, completes_with_all_targets: ALWAYS, since(3, 8).before(4, 3), [Hw | Kip101 | Kip279], "KafkaController.onPartitionReassignment, KAFKA-15665";
     /// It needs them all if it lowers the replication factor, and otherwise only the added ones.
@@ -190,6 +200,8 @@ rules! {
 
     // Errors and retries
 
+    /// The release's Java producer defaults to `acks=all` and idempotence. A run states its `acks`, so this is only reported.
+    DurableJavaProducer, has_durable_java_producer: since(3, 0), since(3, 0), [_], "KIP-679";
     /// A record that fails validation gets `INVALID_RECORD` instead of `CORRUPT_MESSAGE`.
     InvalidRecordError, has_invalid_record_error: since(2, 4), ALWAYS, [Kip320 | Strict | Elr], "KIP-467";
     /// `NOT_LEADER_FOR_PARTITION` is called `NOT_LEADER_OR_FOLLOWER`.

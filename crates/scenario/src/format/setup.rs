@@ -40,9 +40,9 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
     // A quorum of one that is not stated is implied by the script or the roles.
     let can_be_dynamic = scenario.kafka().release().is_none() || scenario.kafka().changes_voters();
     write_settings(out, Scope::Cluster, |setting| match (setting, setting.row().field) {
-        (_, Field::Deployment(get, _)) => {
-            (get(deployment) != get(&defaults)).then(|| setting.row().write(get(deployment)))
-        }
+        (_, Field::Deployment(get, _)) => (get(deployment) != get(&defaults)
+            && (setting.row().is_in)(scenario.kafka()))
+        .then(|| setting.row().write(get(deployment))),
         _ if setting.is_of_version() => {
             version.get(setting).map(|value| setting.row().write(value))
         }
@@ -67,8 +67,7 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
 pub(super) fn write_timings(out: &mut String, scenario: &Scenario) -> fmt::Result {
     for timing in timings::all().filter(|timing| scenario.sets_timing(timing)) {
         let row = timing.setting.row();
-        let has_zookeeper = scenario.deployment().kafka.is_some_and(|kafka| kafka.uses_zookeeper());
-        let name = row.other_name.filter(|_| has_zookeeper).unwrap_or(row.text);
+        let Some(name) = row.name_in(scenario.kafka()) else { continue };
         writeln!(out, "set {name}={}", (timing.get)(&scenario.timings))?;
     }
     let mut implied = Deployment::default().brokers;

@@ -13,7 +13,7 @@ use super::names::Names;
 use super::settings::Pairs;
 use crate::error::Problem;
 use crate::script::{OFFSETS_TOPIC, TopicSetup};
-use crate::settings::{Field, Scope, Setting};
+use crate::settings::{Field, Scope, Setting, unsupported_in_group};
 
 /// Kafka makes this topic by itself when the first group needs it. A generation assumes that it fits the cluster.
 pub(super) fn add_offsets_topic(names: &mut Names) {
@@ -83,17 +83,10 @@ fn check_support(
     settings: &Pairs<Setting>,
     kafka: KafkaVersion,
 ) -> Parsed<()> {
-    let (supported, is_classic) =
-        (group.in_release(kafka), group.protocol.0 == GroupProtocol::Classic);
-    for (setting, is_supported) in [
-        (Setting::StaticMembership, supported.is_static == group.is_static),
-        (Setting::Assignor, supported.assignor == group.assignor),
-        (Setting::GroupProtocol, is_classic || kafka.has_group_shares()),
-    ] {
-        if !is_supported {
-            settings.reject(setting, Problem::NotInVersion(kafka))?;
-        }
+    for setting in unsupported_in_group(group, kafka) {
+        settings.reject(setting, Problem::NotInVersion(kafka))?;
     }
+    let is_classic = group.protocol.0 == GroupProtocol::Classic;
     // Source: `ConsumerConfig.checkUnsupportedConfigsPostProcess`.
     let classic_only =
         [Setting::SessionTimeout, Setting::Assignor].into_iter().filter(|_| !is_classic);

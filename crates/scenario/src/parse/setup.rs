@@ -66,6 +66,8 @@ pub(crate) struct Draft<'t> {
     pub(crate) cluster: Option<Given<ClusterSetup>>,
     pub(crate) is_own_cluster: bool,
     pub(crate) timings: BTreeMap<Setting, Given<Millis>>,
+    /// The name under which each of them was set.
+    timing_names: BTreeMap<Setting, &'static str>,
     texts_given: Vec<Given<(SetupHead, Option<Language>)>>,
     pub(crate) topics: Vec<TopicDraft>,
     /// Lines that refer to brokers and topics are read once those are known.
@@ -83,6 +85,7 @@ impl<'t> Draft<'t> {
             cluster: None,
             is_own_cluster: false,
             timings: BTreeMap::new(),
+            timing_names: BTreeMap::new(),
             texts_given: Vec::new(),
             topics: Vec::new(),
             references: Vec::new(),
@@ -194,7 +197,15 @@ impl<'t> Draft<'t> {
     ) {
         for (setting, given) in &self.timings {
             let row = setting.row();
-            let Field::Broker(get, set) = row.field else { continue };
+            let Field::Broker(get, set) = row.field else {
+                let (found, accepted) = (self.timing_names[setting], row.name_in(kafka));
+                if kafka.release().is_some() && accepted != Some(found) {
+                    let error = ScenarioError::new(given.line, 1, Problem::NotInVersion(kafka));
+                    let accepted = accepted.map(Alternative::Word).into_iter().collect();
+                    errors.push(error.found(Some(found)).accepting(accepted));
+                }
+                continue;
+            };
             let problem = match &self.cluster {
                 Some(cluster)
                     if get(&deployment.brokers) != get(&Deployment::default().brokers) =>
@@ -214,7 +225,7 @@ impl<'t> Draft<'t> {
     pub(crate) fn timing(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
         let spot = cursor.word(Kind::TopicName)?;
         let known = Setting::accepted_by(Scope::Set);
-        let Some(&(_, setting)) = known.iter().find(|(name, _)| *name == spot.text) else {
+        let Some(&(name, setting)) = known.iter().find(|(name, _)| *name == spot.text) else {
             return Err(cursor
                 .fail_at(spot, Problem::Unexpected)
                 .accepting(words(&known))
@@ -227,6 +238,7 @@ impl<'t> Draft<'t> {
         let value = cursor.value_as(setting)?;
         cursor.end(Vec::new())?;
         self.timings.insert(setting, Given { value, line: cursor.line });
+        self.timing_names.insert(setting, name);
         Ok(())
     }
 }

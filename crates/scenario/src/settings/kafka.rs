@@ -2,7 +2,9 @@
 
 use std::fmt;
 
+use highwater_engine::group::GroupConfig;
 use highwater_protocol::KafkaVersion;
+use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::version::{MetadataMode, Release, VersionError};
 
 use super::{Encoded, Setting, Settings};
@@ -25,6 +27,21 @@ impl Setting {
     pub fn is_of_version(self) -> bool {
         matches!(self, Setting::Generation | Setting::Kafka | Setting::Metadata | Setting::Elr)
     }
+}
+
+/// The settings of a group whose values a version lacks.
+pub(crate) fn unsupported_in_group(
+    group: &GroupConfig,
+    kafka: KafkaVersion,
+) -> impl Iterator<Item = Setting> + use<> {
+    let supported = group.in_release(kafka);
+    let is_classic = group.protocol.0 == GroupProtocol::Classic;
+    let all = [
+        (Setting::StaticMembership, supported.is_static == group.is_static),
+        (Setting::Assignor, supported.assignor == group.assignor),
+        (Setting::GroupProtocol, is_classic || kafka.has_group_shares()),
+    ];
+    all.into_iter().filter(|(_, is_supported)| !is_supported).map(|(setting, _)| setting)
 }
 
 /// For Highwater's own crates.
@@ -79,6 +96,19 @@ impl Settings {
                 .map_err(ChoiceError::NoSuchVersion),
             (None, None) => Ok(None),
         }
+    }
+
+    /// The settings of a scenario's group that the chosen release lacks, each as `name=value`.
+    #[must_use]
+    pub fn unsupported(&self, scenario: &Scenario) -> Vec<String> {
+        let kafka = self.kafka(scenario);
+        let group = self.config(scenario).group.0.filter(|_| kafka.release().is_some());
+        let settings = group.iter().flat_map(|group| unsupported_in_group(group, kafka));
+        let text = |setting: Setting| {
+            let value = scenario.effective_settings(self).get(setting)?;
+            Some(format!("{}={}", setting.row().name, setting.row().write(value)))
+        };
+        settings.filter_map(text).collect()
     }
 
     fn release(&self) -> Option<Release> {

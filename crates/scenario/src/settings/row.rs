@@ -180,6 +180,12 @@ impl Row {
         Row { is_in, ..self }
     }
 
+    /// Its name in a text for a version, if that has the setting. The other name is that of a release with ZooKeeper.
+    pub(crate) fn name_in(&self, kafka: KafkaVersion) -> Option<&'static str> {
+        let has_zookeeper = kafka.release().is_some() && kafka.uses_zookeeper();
+        (self.is_in)(kafka).then(|| self.other_name.filter(|_| has_zookeeper).unwrap_or(self.text))
+    }
+
     pub(super) const fn in_link(self, key: &'static str) -> Row {
         Row { link: Some(key), ..self }
     }

@@ -100,7 +100,8 @@ settings! {
     Racks: cluster("broker.rack", List("a,b,c"), Field::Other);
     LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Deployment.log_dirs));
     ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Deployment.min_insync_replicas));
-    AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Deployment.auto_leader_rebalance));
+    AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Deployment.auto_leader_rebalance))
+        .only_in(KafkaVersion::has_preferred_task);
     Client: cluster("client", Words(&ClientLibrary::NAMES), Field::Other).compared().flag("client").option("client");
     Placement: cluster("placement", Number(0, 1_000_000), Field::Other);
 
@@ -136,7 +137,8 @@ settings! {
     ReplicaFetchWaitMax: timing!("replica.fetch.wait.max.ms", replica_fetch_wait_max);
     ReplicaFetchBackoff: timing!("replica.fetch.backoff.ms", replica_fetch_backoff);
     CheckpointInterval: timing!("replica.high.watermark.checkpoint.interval.ms", high_watermark_checkpoint_interval);
-    BrokerHeartbeatInterval: timing!("broker.heartbeat.interval.ms", heartbeat_interval);
+    BrokerHeartbeatInterval: timing!("broker.heartbeat.interval.ms", heartbeat_interval)
+        .only_in(|kafka| kafka.release().is_none() || !kafka.uses_zookeeper());
     BrokerSessionTimeout: timing!("broker.session.timeout.ms", session_timeout).other_name("zookeeper.session.timeout.ms");
     RequestTimeout: timing!("request.timeout.ms", request_timeout);
     RetryBackoff: timing!("retry.backoff.ms", retry_backoff);

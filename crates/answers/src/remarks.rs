@@ -1,0 +1,80 @@
+//! What a reader must know about the release, the client and the settings to draw the right conclusion from a run.
+
+use highwater_engine::{Event, Fact};
+use highwater_phrase::{Lang, releases as words};
+use highwater_protocol::client_library::ClientLibrary;
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{RunOutcome, Settings, Timeline};
+
+use crate::{narration, notices};
+
+/// The settings of a scenario that its release ignores.
+#[must_use]
+pub fn ignored_settings(scenario: &Scenario, settings: &Settings, lang: Lang) -> Vec<String> {
+    let kafka = settings.kafka(scenario);
+    let is_unclean =
+        scenario.effective_settings(settings).unclean() == Some(UncleanElection::Enabled);
+    let unclean = (is_unclean && !kafka.supports_unclean_setting())
+        .then(|| words::unclean_ignored(lang, kafka));
+    unsupported(scenario, settings, lang).chain(unclean).collect()
+}
+
+fn unsupported(
+    scenario: &Scenario,
+    settings: &Settings,
+    lang: Lang,
+) -> impl Iterator<Item = String> + use<> {
+    let kafka = settings.kafka(scenario);
+    settings
+        .unsupported(scenario)
+        .into_iter()
+        .map(move |it| words::setting_ignored(lang, kafka, it))
+}
+
+/// A warning if a run has `acks=all`, and the Java producer of its release would not.
+#[must_use]
+pub fn old_java_producer(scenario: &Scenario, settings: &Settings, lang: Lang) -> Option<String> {
+    let effective = scenario.effective_settings(settings);
+    let applies = !settings.kafka(scenario).has_durable_java_producer()
+        && effective.client().is_none_or(|client| client == ClientLibrary::Java)
+        && effective.acks() == Some(Acks::All);
+    applies.then(|| words::old_java_producer(lang))
+}
+
+/// The remarks on a run with this outcome.
+#[must_use]
+pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
+    let (scenario, settings) = (run.model(), run.settings());
+    let client = scenario.effective_settings(settings).client();
+    let limited = client.and_then(|client| Some((client.name(), client.defaults().retries?)));
+    let retries = limited
+        .filter(|_| outcome.rejected > 0)
+        .map(|(client, count)| words::retries_run_out(lang, client, count));
+    let java = client.and_then(|_| old_java_producer(scenario, settings, lang));
+    let mut remarks = Vec::from_iter(notices::min_above_rf(run, lang));
+    remarks.extend(unsupported(scenario, settings, lang).chain(java).chain(retries));
+    // A script with captions explains these itself, and a live run has too many events to search for each frame.
+    if run.last().kafka().release().is_some() && !run.is_live() && run.captions().next().is_none() {
+        for event in run.events().filter(|event| is_obstacle(run, event)) {
+            let sentence = narration::sentence(run, event, lang);
+            let text = format!("{} {}", sentence.what, sentence.why);
+            if !remarks.contains(&text) {
+                remarks.push(text);
+            }
+        }
+    }
+    remarks
+}
+
+/// Whether a default keeps a client or a broker from working, which no figure of the outcome shows.
+fn is_obstacle(run: &Timeline, event: &Event) -> bool {
+    match event.fact {
+        Fact::CoordinatorUnavailable { .. }
+        | Fact::SessionTimeoutRejected { .. }
+        | Fact::BrokerTimedOut { .. } => true,
+        Fact::RegistrationRefused { .. } => run.last().kafka().uses_zookeeper(),
+        _ => false,
+    }
+}
