@@ -135,6 +135,8 @@ pub struct Store {
     /// Which nodes the diagram draws.
     pub subject: Subject,
     plays_finding: bool,
+    /// The user's settings, while a finding is played under the generation that stands for their release.
+    searched_from: Option<Settings>,
 
     /// Where the scenario comes from.
     pub source: Source,
@@ -219,6 +221,7 @@ impl Store {
             skipped: Vec::new(),
             subject: Subject::default(),
             plays_finding: false,
+            searched_from: None,
             source: opened.source,
             scenario: Rc::clone(opened.timeline.model()),
             invalid_text: None,

@@ -55,6 +55,24 @@ test("a client library brings its acks", async (t) => {
   assert.equal(await lostAtEnd(page), 1);
 });
 
+test("a client library replaces the acks that a failure carried over from another", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=3.6&metadata=zookeeper&client=java" });
+  await reader.fail(page, "crash-mid-write");
+  await reader.show(page, "settings");
+  await page.getByTestId("client").selectOption("sarama");
+  assert.equal(await lostAtEnd(page), 1);
+  await page.getByText("sarama gives up after 3 retries").waitFor();
+});
+
+test("the search uses the client's acks, and the next failure has the user's release again", async (t) => {
+  const { page } = await open(t, { hash: "crash-mid-write?kafka=3.6&metadata=zookeeper&client=sarama" });
+  await page.getByTestId("find-worst").click();
+  await page.getByText("One fault is enough").waitFor();
+  assert.match(await page.getByTestId("search-differences").innerText(), /2\.1 – 3\.6.*3\.6 ZooKeeper/);
+  await reader.fail(page, "disk-dies");
+  await hasHash(page, /disk-dies\?kafka=3\.6&metadata=zookeeper&client=sarama/);
+});
+
 test("Compare plays the failures under two releases, and names the rules that matter", async (t) => {
   const { page } = await open(t, { hash: "playground?kafka=3.6&metadata=zookeeper" });
   await reader.show(page, "comparing");

@@ -51,7 +51,7 @@ pub(crate) fn Explorer(ui: &Ui) -> Html {
 
 /// The search knows generations only. Says which one it takes for a release, and what that gets wrong.
 fn differences(ui: &Ui) -> Option<Html> {
-    let (kafka, lang) = (ui.store().kafka(), ui.lang);
+    let (kafka, lang) = (ui.store().searched_kafka(), ui.lang);
     let generation = kafka.release().and(Some(kafka.generation()))?;
     Some(html! {
         <details data-testid="search-differences">

@@ -1,6 +1,6 @@
 //! What a change of settings did, and whatever did not go as asked.
 
-use highwater_answers::{changed, notices};
+use highwater_answers::{changed, remarks};
 use highwater_phrase::Locale;
 use highwater_phrase::{Label, Lang, caption, playground, tradeoffs};
 use highwater_scenario::ScriptEnd;
@@ -24,7 +24,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     };
     let skipped = store.skipped.iter().map(|action| playground::not_replayed(lang, action));
     let remarks: Vec<String> =
-        skipped.chain(notices::min_above_rf(store.timeline(), lang)).collect();
+        skipped.chain(remarks::of_run(store.timeline(), &store.outcome, lang)).collect();
     let lines = [
         (
             "notice",

@@ -6,6 +6,8 @@ use highwater_answers::found::with_captions;
 use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
 use highwater_phrase::Locale;
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::control::UncleanElection;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
 use highwater_scenario::renumber::first_partition_ids;
@@ -92,7 +94,17 @@ impl Store {
     /// What the explorer is to search for.
     #[must_use]
     pub fn search(&self) -> Search {
-        self.searching.search(&self.config(), self.overrides.acks())
+        let acks = self.scenario.effective_settings(&self.overrides).acks();
+        let settings = match self.kafka().supports_unclean_setting() {
+            true => self.overrides,
+            false => self.overrides.with_unclean(Some(UncleanElection::Disabled)),
+        };
+        self.searching.search(&settings.config(&self.scenario), acks)
+    }
+
+    /// The version that the user searches for, also while a finding is played.
+    pub(crate) fn searched_kafka(&self) -> KafkaVersion {
+        self.searched_from.map_or_else(|| self.kafka(), |it| it.kafka(&self.scenario))
     }
 
     /// The ids of the replicas that the explorer numbers from 0.
@@ -103,6 +115,7 @@ impl Store {
     /// An answer holds for the settings it was asked under.
     pub(super) fn forget_search(&mut self) {
         self.searching.stage = SearchStage::Idle;
+        self.searched_from = None;
     }
 
     /// Plays the schedule that was found, as a text of the reader's own; what was found stays.
@@ -117,8 +130,9 @@ impl Store {
         let question = self.searching.asked().name();
         if let Some(text) = with_captions(text, question, (&[self.lang], &ids), caption) {
             let searching = std::mem::take(&mut self.searching);
+            let from = self.searched_kafka().release().map(|_| self.dial_settings());
             self.show_text(Rc::from(text));
-            self.searching = searching;
+            (self.searching, self.searched_from) = (searching, from);
             // The script cuts links to hold fetches back. That is not part of the failure.
             self.stops_at_captions = !self.options.detailed;
             self.play();

@@ -56,7 +56,7 @@ impl Store {
     /// The settings that the controls show, to carry over to another scenario.
     #[must_use]
     pub fn dial_settings(&self) -> Settings {
-        self.explicit(&self.overrides)
+        self.searched_from.unwrap_or_else(|| self.explicit(&self.overrides))
     }
 
     /// The same before the last change of a setting, unless that was taken back.
@@ -149,7 +149,7 @@ impl Store {
     }
 }
 
-/// The settings after a control was moved. More replicas bring their brokers.
+/// The settings after a control was moved. More replicas bring their brokers, and a client library its `acks`.
 fn with(settings: Settings, setting: Setting, value: Option<u32>) -> Settings {
     let value = match setting.row().reader_kind() {
         Kind::Number(least, most) => value.map(|value| value.clamp(least, most)),
@@ -160,6 +160,7 @@ fn with(settings: Settings, setting: Setting, value: Option<u32>) -> Settings {
         Setting::ReplicationFactor => {
             new.with_brokers(new.brokers().and(new.brokers().max(new.replication_factor())))
         }
+        Setting::Client => new.with_acks(None),
         _ => new,
     }
 }
