@@ -234,6 +234,7 @@ impl Component for App {
                 observers::Observers::new(&self.stage, &self.on, self.store.borrow().options.embed);
             effects::light_up();
         }
+        self.note_asker();
         self.show_answers();
         self.move_focus();
         self.rescue_focus();

@@ -22,12 +22,16 @@ impl App {
         self.focused_menu = self.store.borrow().menu;
     }
 
+    /// Remembers the element that asked a question. An answer that is ready at once takes the focus when it is shown.
+    pub(super) fn note_asker(&mut self) {
+        if self.store.borrow().inquiry.question.is_some() && self.asker.is_none() {
+            self.asker = page::focused();
+        }
+    }
+
     /// Where the focus goes when what had it is no longer there: back to what asked, or to the film.
     pub(super) fn rescue_focus(&mut self) {
         let is_open = self.store.borrow().inquiry.question.is_some();
-        if is_open && self.asker.is_none() {
-            self.asker = page::focused();
-        }
         let asker = self.asker.take_if(|_| !is_open);
         let lost = match asker {
             Some(_) => "body,[hidden],[hidden] *,:disabled",
