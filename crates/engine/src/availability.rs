@@ -56,7 +56,7 @@ impl Cluster {
         })
     }
 
-    fn elected_leader(&self, partition: PartitionId) -> Option<BrokerId> {
+    pub(crate) fn elected_leader(&self, partition: PartitionId) -> Option<BrokerId> {
         self.registration(partition)?.leader
     }
 
@@ -67,21 +67,31 @@ impl Cluster {
         else {
             return false;
         };
-        let fetches = |follower: &Broker| {
-            let follows = || {
-                let following = follower.replica(partition).and_then(|it| it.following());
-                following.is_some_and(|it| it.leader == Some(id))
-            };
-            follower.is_up()
-                && !self.is_stalled(follower.id, partition)
-                && self.keeps_up(leader, follower)
-                && (self.elected_leader(partition) == Some(id) || follows())
-        };
-        let replicates = |member| member == id || self.broker(member).is_some_and(fetches);
+        let replicates = |member| self.replicates(leader, partition, member);
         self.admits(leader, partition, acks)
             && !self.is_stalled(id, partition)
             && !self.is_cut(leader.node(), Node::Producer)
             && (acks != Acks::All || leadership.isr.committed().iter().all(replicates))
+    }
+
+    /// Whether a member of the ISR is the leader, or gets the leader's records.
+    pub(crate) fn replicates(
+        &self,
+        leader: &Broker,
+        partition: PartitionId,
+        member: BrokerId,
+    ) -> bool {
+        let fetches = |follower: &Broker| {
+            let follows = || {
+                let following = follower.replica(partition).and_then(|it| it.following());
+                following.is_some_and(|it| it.leader == Some(leader.id))
+            };
+            follower.is_up()
+                && !self.is_stalled(follower.id, partition)
+                && self.keeps_up(leader, follower)
+                && (self.elected_leader(partition) == Some(leader.id) || follows())
+        };
+        member == leader.id || self.broker(member).is_some_and(fetches)
     }
 
     /// Whether the controller has no leader, or an ISR that is too small for `acks=all`.

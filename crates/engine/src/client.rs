@@ -1,6 +1,8 @@
 //! Clients: a producer and a consumer. Each owns what it knows, is told messages and timers, and lists what it does.
 
 mod accumulator;
+#[doc(hidden)]
+pub mod errors;
 mod lifecycle;
 pub mod member;
 pub(crate) mod metadata;

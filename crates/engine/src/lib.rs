@@ -85,6 +85,8 @@ pub mod ledger;
 mod losses;
 pub mod metrics;
 pub mod network;
+#[doc(hidden)]
+pub mod obstacle;
 mod pool;
 pub mod processing;
 pub mod publishing;

@@ -120,7 +120,8 @@ public final class Member implements ConsumerRebalanceListener {
                 Thread.sleep(5);
                 continue;
             }
-            if (ways.get("commit").equals("after")) {
+            // A seek or a reset changes the position as well.
+            if (!ways.get("commit").equals("auto")) {
                 commit();
             }
             poll();

@@ -1,5 +1,7 @@
 //! Holds what the engine did against what a real cluster did.
 
+use highwater_protocol::KafkaVersion;
+
 use crate::releases::number;
 use crate::witness::{DIRECTORY_ASSIGNED, Witness};
 
@@ -18,8 +20,10 @@ pub fn differences(real: &Witness, engine: &Witness) -> Vec<String> {
             ));
         }
     }
+    let mut logs = real.logs.clone();
+    logs.retain(|log| engine.logs.contains(log) || !is_stray(real, &log.0));
     for (what, real, engine) in [
-        ("log", &real.logs, &engine.logs),
+        ("log", &logs, &engine.logs),
         ("heard", &real.heard, &engine.heard),
         ("group", &real.group, &engine.group),
     ] {
@@ -45,6 +49,16 @@ pub fn differences(real: &Witness, engine: &Witness) -> Vec<String> {
         ));
     }
     found
+}
+
+/// Whether a log, such as `t-0 at 2`, is on a broker that no longer has a replica, with ZooKeeper. Its controller deletes a
+/// removed replica with one request, which a broker that is down never gets. The engine deletes it when that broker starts.
+fn is_stray(real: &Witness, log: &str) -> bool {
+    let (partition, broker) = (log.split(' ').next(), log.rsplit(' ').next().unwrap_or_default());
+    let states = real.states.iter().find(|(name, _)| Some(&**name) == partition);
+    let last = states.and_then(|(_, states)| states.last());
+    KafkaVersion::by_name(&real.played.generation).is_some_and(KafkaVersion::uses_zookeeper)
+        && last.is_some_and(|state| !field(state, "replicas").contains(&broker))
 }
 
 /// The engine marks the leader from an unclean election in every release. Kafka stores that from 3.2 on (KIP-704).
@@ -178,6 +192,20 @@ mod tests {
         let end = "leader 2 epoch 6 isr 1,2 replicas 1,2";
         assert_eq!(differences(&of(&[start, end]), &of(&[start, between, end])), [""; 0]);
         assert_eq!(differences(&of(&[start]), &of(&[start, between])).len(), 1);
+    }
+
+    #[test]
+    fn only_with_zookeeper_may_a_removed_replica_stay_on_disk() {
+        let engine = of(&["leader 1 epoch 5 isr 1 replicas 1,2"]);
+        let differs = |version: &str, log: &str| {
+            let mut real = engine.clone();
+            real.played.generation = version.to_owned();
+            real.logs.push((log.to_owned(), "a/0".to_owned()));
+            !differences(&real, &engine).is_empty()
+        };
+        assert!(!differs("3.9-zookeeper", "orders-0 at 0"));
+        assert!(differs("3.9-zookeeper", "orders-0 at 2"));
+        assert!(differs("3.9", "orders-0 at 0"));
     }
 
     #[test]

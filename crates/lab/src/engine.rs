@@ -6,6 +6,7 @@ use highwater_engine::Cluster;
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
 use highwater_protocol::control::PartitionRegistration;
+use highwater_protocol::controller::MetadataRecord;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{KafkaVersion, PartitionId, RecordId};
 use highwater_scenario::Settings;
@@ -73,14 +74,23 @@ pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result
         ..Witness::default()
     };
     let mut known: Vec<Option<PartitionRegistration>> = vec![None; partitions.len()];
+    let mut offset = timeline.state_at(0).metadata_offset();
     for position in 0..=timeline.len() {
         let cluster = timeline.state_at(position);
+        let update =
+            cluster.metadata_since(std::mem::replace(&mut offset, cluster.metadata_offset()));
         for (place, (id, name)) in partitions.iter().enumerate() {
             let now = cluster.registration(*id).filter(|_| plans::exists(name, scenario, kafka));
             if now != known[place].as_ref() {
-                known[place] = now.cloned();
-                let line = now.map(|now| state_line(now, now.leader_epoch.0, scenario.node_ids()));
-                witness.states[place].1.extend(line);
+                let before = std::mem::replace(&mut known[place], now.cloned());
+                let before = before.filter(|it| kafka.reassigns_in_steps() && it.is_reassigning());
+                let steps = before
+                    .map(|it| intermediate_states(it, *id, &update.records))
+                    .unwrap_or_default();
+                let line = |it: &PartitionRegistration| {
+                    state_line(it, it.leader_epoch.0, scenario.node_ids())
+                };
+                witness.states[place].1.extend(steps.iter().chain(now).map(line));
             }
         }
     }
@@ -102,6 +112,25 @@ pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result
         lines.map(str::to_owned).collect()
     };
     Ok(witness)
+}
+
+/// The states between the records of one step. ZooKeeper has each of them, when a reassignment ends or is replaced.
+fn intermediate_states(
+    mut state: PartitionRegistration,
+    id: PartitionId,
+    records: &[MetadataRecord],
+) -> Vec<PartitionRegistration> {
+    let mut states = Vec::new();
+    for record in records {
+        if let MetadataRecord::PartitionChange { partition, change } = record
+            && *partition == id
+        {
+            state = state.merge(change);
+            states.push(state.clone());
+        }
+    }
+    states.pop();
+    states
 }
 
 /// A scenario as it is under the second of the settings that it compares; `None` where it compares nothing.

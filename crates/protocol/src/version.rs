@@ -15,6 +15,8 @@ use crate::generation::{Generation, IsrChange, QuickRestart, Truncation};
 use crate::group::assign::Assignor;
 use crate::lag::Millis;
 
+const RULE_BYTES: usize = Rule::ALL.len().div_ceil(8);
+
 /// A release with its metadata mode and features, or a [`Generation`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct KafkaVersion {
@@ -23,7 +25,7 @@ pub struct KafkaVersion {
     /// An index of [`Release::ALL`].
     release: Option<u8>,
     /// One bit for each [`Rule`].
-    rules: u64,
+    rules: [u8; RULE_BYTES],
 }
 
 /// Why there is no such version.
@@ -38,22 +40,20 @@ pub enum VersionError {
 }
 
 impl Rule {
-    const fn bit(self) -> u64 {
-        const { assert!(Rule::ALL.len() <= u64::BITS as usize) };
-        1 << self as u32
+    /// The index of its byte, and its bit there.
+    const fn position(self) -> (usize, u8) {
+        (self as usize / 8, 1 << (self as usize % 8))
     }
 }
 
 /// The explorer converts a generation at every step, so these are computed once.
 const GENERATIONS: [KafkaVersion; Generation::ALL.len()] = {
-    let mut all = [KafkaVersion { rules: 0, generation: Generation::Hw, release: None }; _];
+    let mut all = [KafkaVersion { rules: [0; _], generation: Generation::Hw, release: None }; _];
     let mut index = 0;
     while index < all.len() * Rule::ALL.len() {
         let (generation, rule) = (Generation::ALL[index % all.len()], Rule::ALL[index / all.len()]);
-        all[generation as usize].generation = generation;
-        if rule.is_assumed_by(generation) {
-            all[generation as usize].rules |= rule.bit();
-        }
+        let version = KafkaVersion { generation, ..all[generation as usize] };
+        all[generation as usize] = version.with_rule(rule, rule.is_assumed_by(generation));
         index += 1;
     }
     all
@@ -86,10 +86,11 @@ impl KafkaVersion {
         if has_elr && !release.supports_elr() {
             return Err(VersionError::NoElr(release));
         }
-        let rules = Rule::ALL.iter().filter(|rule| rule.applies_to(release, mode));
-        let rules = rules.fold(0, |rules, rule| rules | rule.bit());
         let generation = Generation::of_release(release.0, release.1)[usize::from(has_elr)];
-        let version = KafkaVersion { rules, generation, release: Some(index as u8) };
+        let mut version = KafkaVersion { rules: [0; _], generation, release: Some(index as u8) };
+        for rule in Rule::ALL {
+            version = version.with_rule(*rule, rule.applies_to(release, mode));
+        }
         Ok(version.with_rule(Rule::EligibleLeaderReplicas, has_elr))
     }
 
@@ -118,14 +119,16 @@ impl KafkaVersion {
     #[inline]
     #[must_use]
     pub fn has(self, rule: Rule) -> bool {
-        self.rules & rule.bit() != 0
+        let (byte, bit) = rule.position();
+        self.rules[byte] & bit != 0
     }
 
     /// The same with one rule changed, to find out what that rule does. No release may behave like the result.
     #[must_use]
-    pub fn with_rule(self, rule: Rule, has_it: bool) -> KafkaVersion {
-        let rules = if has_it { self.rules | rule.bit() } else { self.rules & !rule.bit() };
-        KafkaVersion { rules, ..self }
+    pub const fn with_rule(mut self, rule: Rule, has_it: bool) -> KafkaVersion {
+        let (byte, bit) = rule.position();
+        self.rules[byte] = if has_it { self.rules[byte] | bit } else { self.rules[byte] & !bit };
+        self
     }
 
     /// The rules that only one of two versions has.
@@ -246,6 +249,18 @@ impl KafkaVersion {
                 "NOT_LEADER_FOR_PARTITION"
             }
             _ => error.name(),
+        }
+    }
+
+    /// The exception that stands for an error in the Java client.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn exception_name(self, error: ErrorCode) -> &'static str {
+        match error {
+            ErrorCode::NotLeaderOrFollower if !self.has_not_leader_or_follower_error() => {
+                "NotLeaderForPartitionException"
+            }
+            _ => error.exception(),
         }
     }
 

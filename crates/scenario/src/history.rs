@@ -23,7 +23,7 @@ use crate::timeline::Timeline;
 
 /// The history of the selected branch, given the text that the timeline was played from.
 ///
-/// `None` if an action names something that the text cannot, such as an added broker without a replica.
+/// `None` if an action names something that the text cannot.
 #[must_use]
 #[doc(hidden)]
 pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
@@ -47,7 +47,26 @@ pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
         writer.wait(from, timeline.len());
     }
     let text = writer.lines.join("\n") + "\n";
-    Scenario::parse(&text).is_ok().then_some(text)
+    if Scenario::parse(&text).is_ok() {
+        return Some(text);
+    }
+    // A broker that the user has added and that has no replica has no role either, so the text needs its id.
+    let text = with_brokers(&text, timeline.last());
+    let is_same = |parsed: Scenario| parsed.controllers() == timeline.model().controllers();
+    Scenario::parse(&text).is_ok_and(is_same).then_some(text)
+}
+
+/// A text whose `cluster` line has the brokers of this cluster.
+fn with_brokers(text: &str, cluster: &Cluster) -> String {
+    let ids = cluster.node_ids().join(cluster.config().brokers.iter().copied());
+    let line = |line: &str| match line.split_once("brokers") {
+        Some((head, rest)) if head.trim_start().starts_with("cluster") => {
+            let rest = rest.trim_start_matches(|c: char| c.is_ascii_digit() || " \t=,".contains(c));
+            format!("{head}brokers={ids} {rest}").trim_end().to_owned() + "\n"
+        }
+        _ => format!("{line}\n"),
+    };
+    text.lines().map(line).collect()
 }
 
 impl Timeline {
@@ -55,6 +74,21 @@ impl Timeline {
     #[doc(hidden)]
     pub fn skipped_user_actions(&self) -> impl Iterator<Item = u32> {
         self.skipped_commands(|statement| statement.is_user_action)
+    }
+
+    /// Whether an action at a position would drop commands of the script.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_script_after(&self, position: usize) -> bool {
+        let is_command = |line| {
+            self.model()
+                .script
+                .iter()
+                .any(|it| it.line == line && !it.is_user_action && is_step(&it.action))
+        };
+        let deeds = self.deeds();
+        first_command(deeds).is_none_or(|first| position <= deeds[first].position)
+            && self.executed().iter().any(|done| done.position > position && is_command(done.line))
     }
 
     /// The lines of the commands of some kind that were not issued, up to where the reader took over.
@@ -86,6 +120,12 @@ fn first_unfinished_line(timeline: &Timeline, position: usize) -> u32 {
         |action: &Action| matches!(action, Action::Template(it) if it.kind == TemplateKind::For);
     let mut unclosed = earlier.take_while(|it| it.action != Action::End);
     unclosed.find(|it| is_loop(&it.action)).map_or(next.line, |head| head.line)
+}
+
+/// Whether an action does something to the cluster.
+fn is_step(action: &Action) -> bool {
+    action.command().is_some()
+        || matches!(action, Action::Template(it) if matches!(it.kind, TemplateKind::Isolate | TemplateKind::Reconnect))
 }
 
 fn is_stop_if(action: &Action) -> bool {

@@ -74,6 +74,7 @@ fn a_case_ends_differently_without_its_cause() {
         ("hw-stays-after-shrink", "kafka=2.8", "kafka=2.6"),
         ("zookeeper-reassignment-restarts", "kafka=2.8", "kafka=3.9"),
         ("isolated-controller-keeps-brokers", "kafka=3.6", "kafka=3.7"),
+        ("reset-is-committed", "kafka=4.4", "generation=elr"),
         ("smaller-polls", " max.poll.records=5", ""),
         ("transaction-one-broker-left", "kafka=3.6", "kafka=3.6 transaction.state.log.min.isr=1"),
     ] {
@@ -240,4 +241,23 @@ fn a_link_with_a_mode_that_its_scenario_cannot_have_says_so() {
     link.play(Rc::new(Failure::NONE.scenario())).expect("a run");
     assert_eq!(link.notes, [Note::left_out("metadata=zookeeper")]);
     assert_eq!(link.settings.write(), "rf=2");
+}
+
+#[test]
+fn the_maximum_compaction_lag_needs_2_3() {
+    let lines = |release| {
+        format!("cluster kafka={release} brokers=1\ntopic t rf=1 max.compaction.lag.ms=1000")
+    };
+    assert!(error(&lines("2.2")).contains("max.compaction.lag.ms"));
+    assert!(Scenario::parse(&format!("scenario s\n{}", lines("2.3"))).is_ok());
+}
+
+#[test]
+fn a_part_of_a_link_that_the_release_lacks_has_a_reason() {
+    let (scenario, link) =
+        (Failure::NONE.scenario(), Link::read("playground?kafka=4.0&metadata=zookeeper"));
+    let reason = |part| link.settings.conflict_with(part, &scenario).map(|it| it.to_string());
+    assert_eq!(link.notes, [Note::left_out("metadata=zookeeper")]);
+    assert!(reason("metadata=zookeeper").unwrap().contains("no ZooKeeper mode"));
+    assert_eq!(reason("rf=none"), None);
 }

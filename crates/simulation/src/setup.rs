@@ -180,7 +180,9 @@ impl Setup<'_> {
             if self.sometimes(2, "cleanup.policy", &["compact", "compact,delete"]) {
                 self.sometimes(2, "delete.retention.ms", &[10_000]);
                 self.sometimes(4, "min.compaction.lag.ms", &[5_000]);
-                self.sometimes(4, "max.compaction.lag.ms", &[20_000]);
+                if self.kafka.has_max_compaction_lag() {
+                    self.sometimes(4, "max.compaction.lag.ms", &[20_000]);
+                }
             }
             self.sometimes(2, "retention.ms", &[5_000, 60_000]);
             self.sometimes(3, "retention.records", &[3, 10]);

@@ -63,12 +63,13 @@ fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<Strin
     let mut costs = Vec::new();
     let writes = now.without_writes.abs_diff(before.without_writes);
     let reads = now.without_reads.abs_diff(before.without_reads);
-    // A longer outage delays writes, reads and acks alike, which needs no sentence of its own.
+    // A longer outage delays writes and reads alike, which needs no sentence of its own.
     if reads >= NOTICEABLE_MS.max(2 * writes) {
         let [now, before] = [now, before].map(|it| duration(lang, it.without_reads));
         costs.push(words::reads_changed(lang, now, before));
     }
-    if writes < NOTICEABLE_MS
+    // Acks that waited through an outage are not typical of a setting.
+    if now.without_writes.max(before.without_writes) < NOTICEABLE_MS
         && let (Some(now), Some(before)) = (now.ack_latency_p50, before.ack_latency_p50)
         && 4 * now.abs_diff(before) > now.max(before)
     {

@@ -3,6 +3,7 @@
 use highwater_protocol::ErrorCode;
 use highwater_protocol::client_library::ClientLibrary;
 
+use super::errors::RecentErrors;
 use super::metadata::ClientMetadata;
 use super::producer::Producer;
 use crate::event::Fact;
@@ -40,6 +41,7 @@ impl Producer {
             self.abandon(batch, ErrorCode::NetworkException, turn);
         }
         self.metadata = ClientMetadata::default();
+        self.errors = RecentErrors::default();
         self.is_down = true;
     }
 

@@ -10,6 +10,7 @@ use highwater_protocol::transactions::aborted_at;
 use highwater_protocol::{BrokerId, ErrorCode, PartitionId, sender};
 
 use super::accumulator::{Accumulator, ProducerInstance};
+use super::errors::RecentErrors;
 use super::metadata::ClientMetadata;
 use super::numbering::Numbering;
 use crate::command::Command;
@@ -89,6 +90,7 @@ pub struct Producer {
     pub(super) is_down: bool,
     /// The library whose defaults apply.
     pub(crate) client: Option<ClientLibrary>,
+    pub(crate) errors: RecentErrors,
 }
 
 /// How many batches wait for a broker, or at all.

@@ -4,6 +4,7 @@ use highwater_protocol::ErrorCode;
 use highwater_protocol::produce::{self, Acks, Reaction};
 use highwater_protocol::sender::{self, BatchFailure, OutOfOrder};
 
+use super::errors::FinalError;
 use super::producer::{LeftOpen, Producer};
 use crate::command::Node;
 use crate::effects::ClientTimer;
@@ -60,6 +61,7 @@ impl Producer {
         self.pending.remove(&batch);
         let queue = &mut self.accumulator.queues[queue];
         queue.in_flight.retain(|sent| sent.batch != batch);
+        self.errors.0.remove(&queue.partition);
         if let Some(sequences) = &mut queue.sequences
             && let Some(numbers) = turn.ledger.batch(batch).numbered
         {
@@ -105,6 +107,7 @@ impl Producer {
         queue.reenqueue(batch);
         pending.retries_left -= 1;
         pending.not_before = turn.now + queue.instance.backoff(pending.attempt - 1, turn);
+        self.errors.of(queue.partition).retried = Some(error);
         turn.fact(Fact::WillRetry { batch, error });
         turn.remind(pending.not_before, ClientTimer::Again);
     }
@@ -133,6 +136,9 @@ impl Producer {
             }
         }
         let entry = turn.ledger.batch_mut(batch);
+        let is_expired = pending.deadline <= turn.now;
+        self.errors.of(entry.partition).failed =
+            Some(if is_expired { FinalError::Expired } else { FinalError::Error(error) });
         if pending.may_exist || pending.to.is_some() {
             entry.outcome = ProduceOutcome::Unknown(error);
             turn.fact(Fact::Unknown { batch, error });

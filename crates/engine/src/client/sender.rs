@@ -131,6 +131,7 @@ impl Producer {
             return self.attempt_failed(batch, error, LeftOpen::None, turn);
         }
         if pending.hindered_by.replace(error) != Some(error) {
+            self.errors.of(self.accumulator.queues[queue].partition).retried = Some(error);
             turn.fact(Fact::WillRetry { batch, error });
         }
         self.refresh_metadata(turn);

@@ -384,10 +384,10 @@ impl Cluster {
         }
     }
 
-    /// Whether the active controller has had no heartbeat, because the brokers stay with its predecessor. It checks sessions
-    /// only after the first. Source: `QuorumController.rescheduleMaybeFenceStaleBrokers`.
+    /// Whether the active controller does not check sessions yet, because all brokers stay with its predecessor.
     pub(crate) fn awaits_first_heartbeat(&self) -> bool {
-        self.brokers.iter().any(|broker| self.follows_replaced_leader(broker.node()))
+        self.kafka.scans_sessions_after_heartbeat()
+            && self.brokers.iter().any(|broker| self.follows_replaced_leader(broker.node()))
             && !self.brokers.iter().any(|broker| self.beats(broker.id))
     }
 

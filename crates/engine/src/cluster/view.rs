@@ -20,7 +20,7 @@ use crate::counters::Counters;
 use crate::fact::Snapshot;
 use crate::ids::{EventId, MessageId};
 use crate::ledger::Ledger;
-use crate::network::InFlight;
+use crate::network::{InFlight, MetadataUpdate};
 use crate::stable;
 use crate::traffic::TrafficState;
 use crate::turn::wall_clock;
@@ -152,6 +152,13 @@ impl Cluster {
     #[must_use]
     pub fn metadata_offset(&self) -> u32 {
         self.controller.controller.image().offset
+    }
+
+    /// The records of the metadata log from an offset on.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn metadata_since(&self, offset: u32) -> MetadataUpdate {
+        self.controller.records_since(offset)
     }
 
     /// When the controller last heard a broker; heartbeats are not messages of their own here, so

@@ -92,6 +92,8 @@ rules! {
     CheckQuorum, checks_quorum: ALWAYS, since(3, 7), [Hw | Kip101 | Kip279 | Strict | Elr], "KAFKA-15489";
     /// Brokers stay with a replaced leader of the quorum while they reach it and it has not resigned.
     FollowReplacedController, follows_replaced_controller: NEVER, ALWAYS, [], "KafkaRaftClient.pollFollowerAsObserver";
+    /// A new controller looks for ended sessions only after its first heartbeat.
+    ScanAfterHeartbeat, scans_sessions_after_heartbeat: NEVER, ALWAYS.before(4, 0), [], "QuorumController.rescheduleMaybeFenceStaleBrokers";
     /// A controller asks for votes that bind nobody before it begins an epoch.
     PreVote, has_pre_vote: NEVER, since(4, 0), [Strict | Elr], "KIP-996";
     /// Controllers can be added and removed.
@@ -151,6 +153,8 @@ rules! {
 
     /// The operating system writes the page cache back in the background.
     Writeback, has_writeback: ALWAYS, ALWAYS, [], "Linux: mm/page-writeback.c";
+    /// There is `max.compaction.lag.ms`.
+    MaxCompactionLag, has_max_compaction_lag: since(2, 3), ALWAYS, [_], "KIP-354";
     /// A broker goes on without a failed log directory.
     SurviveLogDirFailure, survives_log_dir_failure: since(1, 0), ALWAYS, [Kip279 | Kip320 | Strict | Elr], "KIP-112";
     /// It tells the controller, which moves the leaderships.

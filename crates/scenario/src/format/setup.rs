@@ -105,6 +105,7 @@ fn write_topic(out: &mut String, scenario: &Scenario, topic: &TopicSetup) -> fmt
     let inherits = scenario.deployment().inherits_min_isr(&topic.name, topic.min_insync_replicas);
     write_settings(out, Scope::Topic, |setting| match (setting, setting.row().field) {
         (Setting::MinInsyncReplicas, _) if inherits => None,
+        _ if !(setting.row().is_in)(scenario.kafka()) => None,
         (_, Field::Topic(get, _)) => get(topic).map(|value| setting.row().write(value)),
         (_, Field::Flush(get, _)) => get(scenario.deployment().flush_policies.get(&topic.name)?)
             .map(|value| value.to_string()),

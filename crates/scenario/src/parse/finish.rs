@@ -58,6 +58,12 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
             ScenarioError::new(topic.line, topic.name_column, problem).found(Some(&setup.name))
         );
     }
+    if let Some(kafka) = names.deployment.kafka
+        && let Some((setting, column)) = topic.given.iter().find(|(it, _)| !(it.row().is_in)(kafka))
+    {
+        let error = ScenarioError::new(topic.line, *column, Problem::NotInVersion(kafka));
+        return Err(error.found(Some(setting.row().text)));
+    }
     let brokers = names.brokers.len() as u8;
     if brokers < setup.replication_factor && names.brokers_known == Known::All {
         let most = u32::from(brokers);

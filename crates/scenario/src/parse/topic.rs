@@ -16,6 +16,8 @@ pub(crate) struct TopicDraft {
     pub(crate) flush: FlushPolicy,
     /// The mistake that `flush.ms` is on brokers that never look at it.
     pub(crate) unscheduled_flush: Option<ScenarioError>,
+    /// The settings that the line has, each with the column of its value.
+    pub(crate) given: Vec<(Setting, u32)>,
     pub(crate) inherits_min_isr: bool,
     pub(crate) line: u32,
     /// Where the name stands, the number of partitions and the replication factor.
@@ -33,10 +35,11 @@ pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
     }
     let mut setup = TopicSetup::named(spot.text.into());
     let (mut partitions_column, mut rf_column) = (spot.column, spot.column);
-    let mut flush = FlushPolicy::default();
+    let (mut flush, mut given) = (FlushPolicy::default(), Vec::new());
     let mut settings = Pairs::new(Setting::of(Scope::Topic));
     while let Some(setting) = settings.next(&mut cursor)? {
         let column = cursor.peek_word().map_or(1, |spot| spot.column);
+        given.push((setting, column));
         match setting {
             Setting::Partitions => partitions_column = column,
             Setting::ReplicationFactor => rf_column = column,
@@ -58,6 +61,7 @@ pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
     Ok(TopicDraft {
         setup,
         flush,
+        given,
         unscheduled_flush: settings.reject(Setting::FlushMs, needs_scheduler).err(),
         inherits_min_isr: !settings.has(Setting::MinInsyncReplicas),
         line: cursor.line,

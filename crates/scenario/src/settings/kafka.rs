@@ -98,6 +98,16 @@ impl Settings {
         }
     }
 
+    /// Why the release of these settings can't have the mode or ELR of a link's `key=value`.
+    #[must_use]
+    pub fn conflict_with(&self, part: &str, scenario: &Scenario) -> Option<VersionError> {
+        let wanted = Settings::read(part).ok()?.over(&Settings::of_kafka(self.kafka(scenario)));
+        match wanted.chosen_kafka() {
+            Err(ChoiceError::NoSuchVersion(error)) => Some(error),
+            _ => None,
+        }
+    }
+
     /// The settings of a scenario's group that the chosen release lacks, each as `name=value`.
     #[must_use]
     pub fn unsupported(&self, scenario: &Scenario) -> Vec<String> {

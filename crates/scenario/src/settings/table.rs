@@ -120,7 +120,8 @@ settings! {
     RetentionMs: topic("retention.ms", MS, field!(Topic.retention.time?));
     DeleteRetentionMs: topic("delete.retention.ms", MS, field!(Topic.retention.tombstones?)).default(Value("86400000"));
     MinCompactionLag: topic("min.compaction.lag.ms", MS, field!(Topic.compaction_lag.least?));
-    MaxCompactionLag: topic("max.compaction.lag.ms", MS, field!(Topic.compaction_lag.most?));
+    MaxCompactionLag: topic("max.compaction.lag.ms", MS, field!(Topic.compaction_lag.most?))
+        .only_in(KafkaVersion::has_max_compaction_lag);
     RetentionRecords: topic("retention.records", Number(0, RECORDS_MAX), field!(Topic.retention.size?));
     SegmentRecords: topic("segment.records", Number(1, RECORDS_MAX), field!(Topic.retention.segment?));
 

@@ -80,11 +80,12 @@ impl GroupConsumer {
             Ok(ConsumerAnswer::PreferredReplica(_)) => {}
             Ok(ConsumerAnswer::Offset(from)) => {
                 (reading.position, reading.validation) = (Some(from), Validation::default());
-                // Auto-commit stores any position; an application commits once it has read something.
-                if self.config.commit != CommitTime::Auto {
+                // Auto-commit stores any position. An application commits one that has changed, which its first has not.
+                // A generation assumes that it waits for a record after a reset, too.
+                let is_change = reading.outside.is_some() && turn.kafka().release().is_some();
+                if self.config.commit != CommitTime::Auto && !is_change {
                     reading.committed = Some(from);
                 }
-
                 turn.ledger.outside.0.groups[self.group].note_beginning(partition, from);
                 turn.fact(match reading.outside.take() {
                     Some(at) => Fact::PositionReset { member, partition, from: at, to: from },

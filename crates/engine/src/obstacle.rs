@@ -1,0 +1,133 @@
+//! Why clients are not served at this moment, and what the producer does about it. Read only.
+
+use highwater_protocol::client_library::ClientLibrary;
+use highwater_protocol::lag::Millis;
+use highwater_protocol::leader::effective_min_isr;
+use highwater_protocol::produce::Acks;
+use highwater_protocol::{BrokerId, ErrorCode, PartitionId};
+
+use crate::client::errors::FinalError;
+use crate::cluster::Cluster;
+use crate::command::Node;
+
+/// What keeps a partition from serving the producer or the consumer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "the fields are named for what they are")]
+pub enum Obstacle {
+    /// The controller has no leader for it.
+    NoLeader,
+    /// Its leader is down, and has not been replaced.
+    LeaderDown(BrokerId),
+    /// Its leader is frozen.
+    LeaderFrozen(BrokerId),
+    /// Its leader can't write to the log directory.
+    LeaderDiskFault(BrokerId),
+    /// A client's link to its leader is cut.
+    LeaderUnreachable { client: Node, leader: BrokerId },
+    /// A client still uses a leader that has been replaced.
+    FormerLeader { client: Node, former: BrokerId, leader: BrokerId },
+    /// The ISR is below the minimum, so writes with `acks=all` are rejected.
+    TooFewInSync { isr: Vec<BrokerId>, min: usize },
+    /// The ISR is below the minimum. Weaker `acks` are accepted, but the high watermark stays.
+    HighWatermarkHeld { isr: Vec<BrokerId>, min: usize },
+    /// These members of the ISR don't get the leader's records.
+    StalledFollowers(Vec<BrokerId>),
+}
+
+/// The error after which the producer retries its oldest incomplete batch, and for how long it will.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Retry {
+    /// The last error.
+    pub error: ErrorCode,
+    /// What ends the retries.
+    pub limit: RetryLimit,
+}
+
+/// What is left of a batch's retries.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RetryLimit {
+    /// So much of `delivery.timeout.ms`.
+    Time(Millis),
+    /// So many attempts after the current one.
+    Count(u32),
+}
+
+/// With at most this many retries, their number is assumed to run out before `delivery.timeout.ms` does.
+const FEW_RETRIES: u32 = 20;
+
+#[doc(hidden)]
+impl Cluster {
+    /// What keeps writes with these `acks` from being acknowledged or read. A backoff alone is no obstacle.
+    #[must_use]
+    pub fn obstacle(&self, partition: PartitionId, acks: Acks) -> Option<Obstacle> {
+        let Some(id) = self.elected_leader(partition) else { return Some(Obstacle::NoLeader) };
+        let leader = self.broker(id)?;
+        let written = self.producer.metadata.leader(partition).and_then(|known| known.leader);
+        let consumer = self.consumer().filter(|consumer| consumer.partition == partition);
+        let of_client = |client, used: Option<BrokerId>| {
+            let still_leads = |other: &BrokerId| {
+                *other != id
+                    && self.broker(*other).is_some_and(|it| it.acting_leader(partition).is_some())
+            };
+            let source = used.unwrap_or(id);
+            match used.filter(still_leads) {
+                Some(former) => Some(Obstacle::FormerLeader { client, former, leader: id }),
+                None => (source == id && self.is_cut(leader.node(), client))
+                    .then_some(Obstacle::LeaderUnreachable { client, leader: id }),
+            }
+        };
+        if !leader.is_up() {
+            Some(Obstacle::LeaderDown(id))
+        } else if self.network.frozen.contains(id) {
+            Some(Obstacle::LeaderFrozen(id))
+        } else if self.hosts.is_unwritable(id, partition) {
+            Some(Obstacle::LeaderDiskFault(id))
+        } else {
+            of_client(Node::Producer, written)
+                .or_else(|| self.isr_obstacle(id, partition, acks))
+                .or_else(|| of_client(Node::Consumer, consumer?.waits_for))
+        }
+    }
+
+    fn isr_obstacle(&self, id: BrokerId, partition: PartitionId, acks: Acks) -> Option<Obstacle> {
+        let leader = self.broker(id)?;
+        let members = leader.acting_leader(partition)?.leadership()?.isr.committed();
+        let mut isr: Vec<BrokerId> = members.iter().collect();
+        let replicas = self.registration(partition)?.replicas.len();
+        let min = effective_min_isr(leader.min_insync(partition), replicas, self.kafka());
+        if !self.admits(leader, partition, acks) {
+            return Some(Obstacle::TooFewInSync { isr, min });
+        }
+        if self.kafka().gates_high_watermark() && !self.admits(leader, partition, Acks::All) {
+            return Some(Obstacle::HighWatermarkHeld { isr, min });
+        }
+        isr.retain(|member| !self.replicates(leader, partition, *member));
+        (!isr.is_empty()).then_some(Obstacle::StalledFollowers(isr))
+    }
+
+    /// The producer's retries in a partition, if it has had an error there since its last acknowledged write.
+    #[must_use]
+    pub fn retry(&self, partition: PartitionId) -> Option<Retry> {
+        let error = self.producer.errors.0.get(&partition)?.retried?;
+        let mut pending = self.producer.pending.iter();
+        let (_, oldest) = pending.find(|(id, _)| self.ledger.batch(**id).partition == partition)?;
+        let limit = if oldest.retries_left <= FEW_RETRIES || oldest.deadline == Millis::MAX {
+            RetryLimit::Count(oldest.retries_left)
+        } else {
+            RetryLimit::Time(oldest.deadline.saturating_sub(self.now))
+        };
+        Some(Retry { error, limit })
+    }
+
+    /// Why a write to a partition has failed for good, if none has been acknowledged there since.
+    #[must_use]
+    pub fn final_error(&self, partition: PartitionId) -> Option<FinalError> {
+        self.producer.errors.0.get(&partition)?.failed
+    }
+
+    /// Whether the producer is Kafka's own, whose errors are Java exceptions.
+    #[must_use]
+    pub fn has_java_producer(&self) -> bool {
+        self.producer.client.is_none_or(|client| client == ClientLibrary::Java)
+    }
+}
