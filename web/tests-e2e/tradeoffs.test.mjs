@@ -1,12 +1,11 @@
 // What each setting buys and costs: the table of failures, the stress test, the score and the charts.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { test } from "node:test";
-import { promisify } from "node:util";
 
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
+import { nativeJson } from "./native.mjs";
 import * as reader from "./reader.mjs";
 
 const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768, held: true } });
@@ -17,10 +16,7 @@ const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).wa
 const finished = (page, id) => page.locator(`[data-testid=${id}][aria-busy=false]`).waitFor({ timeout: 90_000 });
 const toSecond = (page, second) => reader.seek(page, second * 4);
 
-async function command(line) {
-  const { stdout } = await promisify(execFile)("cargo", ["run", "-q", "-p", "highwater-cli", "--", ...line.split(" "), "--json"]);
-  return JSON.parse(stdout);
-}
+const command = (line) => nativeJson(...line.split(" "));
 
 test("the table equals `highwater failures`", async (t) => {
   const { page } = await open(t);

@@ -8,9 +8,9 @@ import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { DIST } from "../browser.mjs";
+import { NATIVE } from "../native.mjs";
 
 export const web = fileURLToPath(new URL("../..", import.meta.url));
-const nativeCommand = process.env.HIGHWATER_CLI ?? join(web, "../target/debug/highwater");
 
 export const project = realpathSync(mkdtempSync(join(tmpdir(), "highwater 글 ")));
 process.on("exit", () => rmSync(project, { recursive: true }));
@@ -25,7 +25,7 @@ export function spawn(program, ...args) {
   return { status, stdout, stderr };
 }
 
-export const native = (...args) => spawn(nativeCommand, ...args);
+export const native = (...args) => spawn(NATIVE, ...args);
 export const command = (...args) => spawn(join(project, "node_modules/.bin/highwater"), ...args);
 export const importInstalled = (name) => import(pathToFileURL(createRequire(join(project, "index.js")).resolve(name)));
 
