@@ -1,5 +1,6 @@
 //! The root: one store, the clock, and the page made of what the store shows.
 
+mod address;
 mod asking;
 mod effects;
 mod focus;
@@ -17,6 +18,7 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
 use highwater_phrase::{caption, pack};
+use highwater_playground::caption::Kind;
 use highwater_scenario::link::Link;
 use highwater_wire::answers::FromAnswers;
 use highwater_wire::explorer::FromExplorer;
@@ -27,7 +29,7 @@ use yew::prelude::*;
 
 use crate::intent::{Intent, Panel};
 use crate::store::{Beginning, SPEED_NORMAL, Slot, Store, wanted};
-use crate::{fetch, keys, page, prefs};
+use crate::{fetch, keys, page};
 
 /// The whole page.
 pub struct App {
@@ -36,7 +38,7 @@ pub struct App {
     on: Callback<Intent>,
     onkeydown: Callback<KeyboardEvent>,
     /// What was asked for and has not arrived yet.
-    wanted: Option<Link>,
+    wanted: Option<(Link, AskedBy)>,
     /// What a screen reader was told, and when, in ms.
     live: (String, u64),
     /// Comes back to what would have followed too soon.
@@ -44,7 +46,7 @@ pub struct App {
     frame: Option<AnimationFrame>,
     /// The time of the last frame, in ms.
     frame_at: u32,
-    address: Option<Timeout>,
+    address: address::Address,
     document: effects::DocumentState,
     stage: NodeRef,
     watcher: Option<observers::Observers>,
@@ -64,6 +66,15 @@ pub struct App {
     /// What had the focus when the answer was opened.
     asker: Option<Element>,
     _listeners: effects::Listeners,
+}
+
+/// How a scenario was asked for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum AskedBy {
+    /// By a control of the page.
+    Page,
+    /// By the address, for which the browser has an entry in its history already.
+    Address,
 }
 
 /// What the root begins with; it is looked at once.
@@ -122,7 +133,7 @@ impl Component for App {
             later: None,
             frame: None,
             frame_at: 0,
-            address: None,
+            address: address::Address::new(&store.link()),
             stage: NodeRef::default(),
             watcher: None,
             focused_menu: None,
@@ -170,18 +181,20 @@ impl Component for App {
                 });
             }
             RootMessage::Intent(Intent::OpenLibrary(slug)) => {
-                self.bring(Link { slug, ..Link::default() });
+                self.bring(Link { slug, ..Link::default() }, AskedBy::Page);
             }
             RootMessage::Intent(Intent::Address(fragment)) => {
                 let link = Link::read(&fragment);
                 if link != self.store.borrow().link() {
-                    self.bring(link);
+                    self.bring(link, AskedBy::Address);
                 }
             }
             RootMessage::Intent(Intent::Brought(link, file)) => {
                 // A reader who has asked for something else since then no longer wants this.
-                if self.wanted.take_if(|wanted| *wanted == *link).is_some() {
-                    self.store.borrow_mut().apply(Intent::Brought(link, file));
+                if let Some((_, by)) = self.wanted.take_if(|(wanted, _)| *wanted == *link) {
+                    let mut store = self.store.borrow_mut();
+                    store.apply(Intent::Brought(link, file));
+                    store.replaced.take_if(|_| by == AskedBy::Address);
                 }
             }
             RootMessage::Intent(intent) => {
@@ -218,9 +231,7 @@ impl Component for App {
             let on_response = ctx.link().callback(RootMessage::Runs);
             self.workers.request(&mut self.store.borrow_mut(), &on_response);
         }
-        if is_input || !self.store.borrow().is_playing() {
-            self.show_address();
-        }
+        self.show_address(is_input);
         true
     }
 
@@ -316,8 +327,8 @@ impl App {
     }
 
     /// Has the text brought that a link needs.
-    fn bring(&mut self, link: Link) {
-        self.wanted = Some(link.clone());
+    fn bring(&mut self, link: Link, by: AskedBy) {
+        self.wanted = Some((link.clone(), by));
         let on = self.on.clone();
         spawn_local(async move {
             let file = fetch::scenario(wanted(&link)).text().await;
@@ -376,6 +387,7 @@ impl App {
         let news = self.store.borrow().now();
         let text = match self.store.borrow().position() {
             0 => String::new(),
+            _ if news.kind == Kind::Status => news.sentence.what.clone(),
             _ => caption::at_time(self.store.borrow().lang, news.at, &news.sentence.what),
         };
         if text == self.live.0 {
@@ -391,11 +403,13 @@ impl App {
         self.live = (text, now);
     }
 
-    /// Writes the address a moment after the last change.
-    fn show_address(&mut self) {
-        let fragment = self.store.borrow().link().write();
-        if self.document.is_new_address(&fragment) {
-            self.address = Some(Timeout::new(300, move || prefs::show_fragment(&fragment)));
+    /// Brings the address up to date, except during playback. A frame adds nothing to the history of its page.
+    fn show_address(&mut self, is_input: bool) {
+        let mut store = self.store.borrow_mut();
+        match store.replaced.take() {
+            Some(before) if !store.options.embed => self.address.push(&before, &store.link()),
+            _ if is_input || !store.is_playing() => self.address.replace(&store.link()),
+            _ => {}
         }
     }
 }

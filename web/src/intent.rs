@@ -85,8 +85,10 @@ pub enum Intent {
     NotFetched,
     /// A cluster without a script.
     OpenFreePlay,
-    /// One of the playground's failures, under the current settings.
+    /// One of the playground's failures, under the settings that the user has chosen.
     Failure(&'static str),
+    /// A failure under the settings of the table's first column, which can be those of a library scenario.
+    TableFailure(&'static str),
     /// A failure under the settings that the table compares with. The current ones take their place.
     ReferenceFailure(&'static str),
     /// A failure under the current settings, compared with those before the last change.
@@ -133,8 +135,10 @@ pub enum Intent {
     Act(Action),
     /// Choose a branch.
     Branch(BranchId),
-    /// Undo the last act.
+    /// Undo the last action, change of a setting or change of scenario.
     Undo,
+    /// Redo what was undone last.
+    Redo,
     /// Tell about a place in the picture, by the text of its mark.
     Ask(String),
     /// Ask why what just happened did.
@@ -178,6 +182,9 @@ impl Intent {
             self,
             Intent::OpenFreePlay
                 | Intent::Failure(_)
+                | Intent::TableFailure(_)
+                | Intent::Undo
+                | Intent::Redo
                 | Intent::ReferenceFailure(_)
                 | Intent::ClearerFailure(_)
                 | Intent::Incident(..)

@@ -37,7 +37,7 @@ pub(crate) fn intent(event: &KeyboardEvent, speed: usize, brokers: &[u8]) -> Opt
         "p" | "P" => Some(Intent::Act(Action::Produce)),
         "k" | "K" | "s" | "S" => node.map(|node| Intent::Act(Action::CrashOrStart(node))),
         "x" | "X" => node.map(|node| Intent::Act(Action::ToggleLink(node, Node::Controller))),
-        "z" | "Z" => Some(Intent::Undo),
+        "z" | "Z" => Some(if event.shift_key() { Intent::Redo } else { Intent::Undo }),
         "w" | "W" => Some(Intent::AskWhy),
         "?" => Some(Intent::Show(Some(Panel::Scenario))),
         "f" | "F" => Some(Intent::Show(Some(Panel::Breaking))),

@@ -4,6 +4,9 @@
 //! then there is nothing to remember, and nothing breaks.
 
 use highwater_phrase::Lang;
+use js_sys::Array;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::History;
 
 const LANGUAGE: &str = "highwater.lang";
 
@@ -51,21 +54,52 @@ pub fn query(key: &str) -> Option<String> {
     Some(value.to_owned())
 }
 
-/// Writes the part after `#` without a new entry in the history.
-pub fn show_fragment(fragment: &str) {
-    show_address(&format!("#{fragment}"));
+/// An entry of the browser's history.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct HistoryEntry {
+    /// The part of its address after `#`.
+    pub(crate) fragment: String,
+    /// The same with a text that is too long for an address. It is kept as the entry's state.
+    pub(crate) whole: String,
+}
+
+impl HistoryEntry {
+    fn state(&self) -> JsValue {
+        Array::of2(&self.fragment.as_str().into(), &self.whole.as_str().into()).into()
+    }
+}
+
+fn history() -> Option<History> {
+    web_sys::window()?.history().ok()
+}
+
+/// A fragment with the text that it omits, if the present entry has that.
+pub(crate) fn whole_fragment(fragment: String) -> String {
+    let state = history().and_then(|history| history.state().ok()?.dyn_into::<Array>().ok());
+    let own = state.filter(|state| state.get(0).as_string().as_ref() == Some(&fragment));
+    own.and_then(|state| state.get(1).as_string()).unwrap_or(fragment)
+}
+
+/// Replaces the present entry.
+pub(crate) fn replace_entry(entry: &HistoryEntry) {
+    replace(&entry.state(), &format!("#{}", entry.fragment));
+}
+
+/// Adds an entry.
+pub(crate) fn push_entry(entry: &HistoryEntry) {
+    let url = format!("#{}", entry.fragment);
+    // If the browser refuses, Undo still restores the run.
+    let _ = history().map(|history| history.push_state_with_url(&entry.state(), "", Some(&url)));
 }
 
 /// Replaces the address with a relative one, without a new entry in the history.
 pub(crate) fn show_address(url: &str) {
-    let Some(window) = web_sys::window() else {
-        return;
-    };
-    let history = window.history();
-    if let Ok(history) = history {
-        // Safari refuses more than about a hundred in half a minute; the next one will do.
-        let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(url));
-    }
+    replace(&JsValue::NULL, url);
+}
+
+fn replace(state: &JsValue, url: &str) {
+    // Safari refuses more than about a hundred in half a minute; the next one will do.
+    let _ = history().map(|history| history.replace_state_with_url(state, "", Some(url)));
 }
 
 /// The whole address as it stands.

@@ -16,6 +16,7 @@ mod searching;
 mod settings;
 mod stepping;
 mod stress;
+mod undo;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -23,12 +24,12 @@ use std::rc::Rc;
 use highwater_answers::changed::Change;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
-use highwater_playground::caption::Caption;
 use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::playback::{Motion, Playback};
 use highwater_playground::strip::{self, Tick};
 use highwater_protocol::BrokerId;
+use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::link::{self, Link, Note};
 use highwater_scenario::model::Scenario;
@@ -97,6 +98,8 @@ pub enum Notice {
     BrokenLink(Vec<Note>),
     /// A file did not arrive.
     NotFetched,
+    /// The user acted before the script's end.
+    ScriptStopped,
     /// A fixed text.
     Text(Text),
 }
@@ -130,8 +133,8 @@ pub struct Store {
     pub pinned: Option<Settings>,
     /// The run with the user's actions as a text, if it can be written as one.
     pub history: Option<Rc<str>>,
-    /// The user's actions that had no effect under these settings.
-    pub skipped: Vec<String>,
+    /// The lines of the user's actions that had no effect under these settings.
+    pub skipped: Vec<u32>,
     /// Which nodes the diagram draws.
     pub subject: Subject,
     plays_finding: bool,
@@ -151,6 +154,8 @@ pub struct Store {
     compared_with: Option<Timeline>,
     /// The outcome of the whole run.
     pub outcome: RunOutcome,
+    /// The time up to which it counts. A live run goes on after that.
+    pub outcome_until: Millis,
     /// What that change did.
     change: Option<Change>,
     pub(crate) course: Rc<[u32]>,
@@ -187,7 +192,10 @@ pub struct Store {
     /// Its errors, as HTML.
     mistakes_told: Rc<str>,
 
-    caption: RefCell<Option<(caption::Key, Rc<Caption>)>>,
+    captions: RefCell<caption::Cache>,
+    undo_stack: undo::UndoStack,
+    /// The run that another one has replaced, until the page has made it an entry of the browser's history.
+    pub(crate) replaced: Option<Link>,
 }
 
 impl Store {
@@ -231,6 +239,7 @@ impl Store {
             last_set: None,
             compared_with: None,
             outcome: RunOutcome::default(),
+            outcome_until: 0,
             change: None,
             course: Rc::from([]),
             pan: None,
@@ -249,7 +258,9 @@ impl Store {
             searching: Searching::default(),
             notice: opened.notice,
             mistakes_told: Rc::from(""),
-            caption: RefCell::new(None),
+            captions: RefCell::default(),
+            undo_stack: undo::UndoStack::default(),
+            replaced: None,
         };
         store.compare_with(Some(store.usual_settings()));
         store.new_run();
@@ -289,6 +300,7 @@ impl Store {
                 self.go_to(self.position);
             }
             Intent::Undo => self.undo(),
+            Intent::Redo => self.redo(),
             Intent::Ask(question) => self.ask(question.into()),
             Intent::AskWhy => {
                 if let Some(event) = self.now().event {
@@ -312,7 +324,8 @@ impl Store {
             Intent::LookAt(offset) => self.pan = offset,
             Intent::Language(lang) => self.lang = lang,
             Intent::Resize(width, height) => self.size = (width, height),
-            Intent::Failure(slug) => self.open_failure(slug, self.dial_settings()),
+            Intent::Failure(name) => self.open_failure(name, self.chosen_settings()),
+            Intent::TableFailure(name) => self.open_failure(name, self.dial_settings()),
             Intent::ReferenceFailure(name) => self.open_reference_failure(name),
             Intent::ClearerFailure(name) => self.open_clearer_failure(name),
             Intent::TogglePin => self.pinned = self.pinned.xor(Some(self.dial_settings())),
@@ -338,7 +351,7 @@ impl Store {
     fn new_run(&mut self) {
         self.run += 1;
         self.invalid_text = None;
-        self.outcome = self.timeline.outcome();
+        (self.outcome, self.outcome_until) = (self.timeline.outcome(), self.timeline.last().now());
         self.inquiry.is_old = true;
         self.update_history();
         self.update_change();
@@ -353,7 +366,7 @@ impl Store {
         self.ticks = strip::ticks(&self.timeline).into();
         self.position = self.position.min(self.timeline.len());
         self.clock = Playback::at(self.timeline.time_at(self.position));
-        self.caption.replace(None);
+        self.captions.take();
     }
 
     /// The number of the run, another one whenever anything in it is.

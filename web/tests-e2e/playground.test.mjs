@@ -1,16 +1,15 @@
 // The playground as a newcomer uses it: it runs, breaks, replays, compares and is shared.
 
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { promisify } from "node:util";
 
 import { copy } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
+import { nativeJson } from "./native.mjs";
 import * as reader from "./reader.mjs";
 
 const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768 } });
@@ -145,8 +144,7 @@ test("the cells equal `highwater sweep` on the history's text", async (t) => {
   t.after(() => rm(folder, { recursive: true }));
   const file = join(folder, "history.hw");
   await writeFile(file, await page.getByTestId("script").textContent());
-  const { stdout } = await promisify(execFile)("cargo", ["run", "-q", "-p", "highwater-cli", "--", "sweep", file, "--json"]);
-  const { positions } = JSON.parse(stdout);
+  const { positions } = await nativeJson("sweep", file);
   assert.equal(positions.length, 30);
   for (const unclean of [false, true]) {
     await page.locator("[data-testid=grid][aria-busy=false]").waitFor();
@@ -167,7 +165,7 @@ test("an action that cannot be replayed is reported, and there is no all-clear",
   await click(page, "power-1");
   await page.getByTestId("rf").fill("1");
   await click(page, "show-grid");
-  await shows(page, "remarks", /stop follower-1 crash.*cannot be replayed/);
+  await shows(page, "remarks", /"Kill the process" cannot be replayed/);
   await shows(page, "advice", "does not show");
   assert.equal(await page.getByTestId("cell-1-1").getAttribute("class"), "unknown");
   assert.match(await (await reader.control(page, "verdict")).innerText(), /No verdict/);
@@ -266,5 +264,27 @@ for (const [width, theme, lang] of [[320, "light", "en"], [320, "dark", "ko"], [
       await reader.assertNotSideways(page, `${second} s`);
       await assertAccessible(page, `${second} s`);
     }
+  });
+}
+
+for (const width of [390, 1366]) {
+  test(`with two followers down, the producer and the caption name the error at ${width} px`, async (t) => {
+    const { page } = await open(t, { held: true, width });
+    await click(page, "power-1");
+    await page.getByTestId("power-2").press("Enter");
+    // A step at the end of the timeline records more of the run.
+    await reader.toEnd(page);
+    await click(page, "step");
+    await toSecond(page, 50);
+    await shows(page, "now", /Only broker 0 is in sync.*NOT_ENOUGH_REPLICAS \(NotEnoughReplicasException\), retrying for \d+ s more/);
+    assert.match(await page.getByTestId("diagram").textContent(), /NOT_ENOUGH_REPLICAS/);
+    for (let piece = 0; piece < 4; piece += 1) {
+      await reader.toEnd(page);
+      await click(page, "step");
+    }
+    await shows(page, "now", "TimeoutException after delivery.timeout.ms");
+    await page.getByTestId("score-rejected").waitFor();
+    const notes = await page.locator(".score small").evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).filter((it) => it.width > 0));
+    assert.ok(notes.every((note, index) => note.right <= (notes[index + 1]?.left ?? width)), JSON.stringify(notes));
   });
 }

@@ -5,21 +5,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { useBrowser } from "./browser.mjs";
+import { generator } from "./seeded.mjs";
 
 const { open } = useBrowser();
 
 const ACTIONS = 500;
-
-/** A small generator of repeatable numbers (mulberry32). */
-function generator(seed) {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 4294967296;
-  };
-}
 
 /** One action inside the page: a control is chosen among those that are there and used. */
 function act([first, second, third]) {

@@ -81,7 +81,7 @@ export async function answered(page, heading) {
 const PANELS = {
   settings: /^(brokers|lag|reset-settings|difference|verdict)$/,
   answers: /^ask-/,
-  breaking: /^(search|produce$|consume$|branch|undo$)/,
+  breaking: /^(search|produce$|consume$|branch)/,
   scenario: /^(script|about)/,
 };
 

@@ -80,3 +80,8 @@ test("Compare plays the failures under two releases, and names the rules that ma
   const answer = await reader.answered(page, "From Kafka 3.6 ZooKeeper to 4.4 KRaft");
   assert.match(await answer.innerText(), /KRaft replaces ZooKeeper/);
 });
+
+test("a link with a mode that its release lacks says so", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=4.0&metadata=zookeeper" });
+  assert.match(await page.getByTestId("notice").innerText(), /metadata=zookeeper → ignored \(Kafka 4\.0.*ZooKeeper/);
+});

@@ -62,6 +62,8 @@ pub mod releases;
 pub mod schedule;
 pub mod searching;
 pub mod site;
+#[doc(hidden)]
+pub mod status;
 pub mod step;
 pub mod tell;
 #[doc(hidden)]

@@ -181,3 +181,10 @@ pub fn fetch_waits(lang: Lang) -> String {
 pub fn error_response(lang: Lang) -> String {
     text!(lang, DiagramErrorResponse {})
 }
+
+/// The high watermark that a stopped broker has on disk.
+#[doc(hidden)]
+#[must_use]
+pub fn checkpoint(lang: Lang, offset: u32) -> String {
+    text!(lang, DiagramCheckpoint { offset: &offset.to_string() })
+}

@@ -1,6 +1,6 @@
 //! The controls and sentences of the playground.
 
-use crate::compose::text;
+use crate::compose::{messages, text};
 use crate::keys::Key;
 use crate::lang::Lang;
 use crate::pack;
@@ -154,4 +154,13 @@ pub fn price_replicas(lang: Lang, count: u32) -> String {
 #[must_use]
 pub fn lost_so_far(lang: Lang, count: u32) -> String {
     text!(lang, PlayLostSoFar { count })
+}
+
+messages! {
+    #[doc(hidden)]
+    redo() = PlayRedo;
+    #[doc(hidden)]
+    script_stopped() = PlayScriptStopped;
+    #[doc(hidden)]
+    outcome_until(time) = PlayOutcomeUntil;
 }

@@ -188,7 +188,7 @@ impl Records {
 }
 
 /// `brokers 1 and 2`, `broker 3 and controller 3`
-fn nodes(locale: &Locale, nodes: &[Node]) -> String {
+pub(crate) fn nodes(locale: &Locale, nodes: &[Node]) -> String {
     let mut nodes = nodes.to_vec();
     nodes.sort_unstable();
     nodes.dedup();

@@ -8,6 +8,7 @@ use highwater_engine::command::{Election, Produce, ProducerCommand};
 use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
+use highwater_phrase::outcome::duration;
 use highwater_phrase::{Label, Lang, Locale, hosts};
 use highwater_protocol::BrokerId;
 use highwater_protocol::produce::Acks;
@@ -107,26 +108,31 @@ pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuIt
         label,
         action,
     };
-    let fixed =
-        |name, label: Label, command| item(name, label.text(lang).to_owned(), Action::Do(command));
-    let mut items = if broker.has_process() {
+    let mut commands = if broker.has_process() {
         vec![
-            fixed("stop-clean", Label::StopClean, Command::Stop(id, Stop::Clean)),
-            fixed("crash", Label::StopCrash, Command::Stop(id, Stop::Crash)),
-            fixed("power-cut", Label::StopPower, Command::Stop(id, Stop::PowerCut)),
-            fixed("restart", Label::Restart, Command::Restart(id, Stop::Clean)),
+            ("stop-clean", Command::Stop(id, Stop::Clean)),
+            ("crash", Command::Stop(id, Stop::Crash)),
+            ("power-cut", Command::Stop(id, Stop::PowerCut)),
+            ("restart", Command::Restart(id, Stop::Clean)),
         ]
     } else {
-        vec![fixed("start", Label::Start, Command::Start(id))]
+        vec![("start", Command::Start(id))]
     };
-    items.push(match broker.slow {
-        0 => fixed("slow", Label::MakeSlow, Command::Slow(id, SLOW_MS)),
-        _ => fixed("slow", Label::MakeFast, Command::Slow(id, 0)),
-    });
-    items.push(fixed("flush", Label::Flush, Command::Flush(id)));
-    items.extend(host_actions(cluster, id).map(|action| {
-        item(action.name(), hosts::menu_item(lang, action), Action::Do(Command::Host(id, action)))
-    }));
+    if broker.slow == 0 {
+        // With this delay each way, a follower can't stay in the ISR.
+        let long = cluster.config().timings.replica_lag_time_max.div_ceil(2).max(SLOW_MS + 1);
+        commands
+            .extend([("slow", Command::Slow(id, SLOW_MS)), ("slow-long", Command::Slow(id, long))]);
+    } else {
+        commands.push(("slow", Command::Slow(id, 0)));
+    }
+    commands.push(("flush", Command::Flush(id)));
+    commands
+        .extend(host_actions(cluster, id).map(|action| (action.name(), Command::Host(id, action))));
+    let fixed = |(name, command): (&str, Command)| {
+        Some(item(name, menu_label(&command, lang)?, Action::Do(command)))
+    };
+    let mut items: Vec<MenuItem> = commands.into_iter().filter_map(fixed).collect();
     let others = cluster.brokers().iter().filter(|other| other.id != id).map(Broker::node);
     items.extend(others.chain([Node::Controller]).map(|other| {
         let label = locale.link_menu_item(other, cluster.is_cut(broker.node(), other));
@@ -134,8 +140,30 @@ pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuIt
         item(&name, label, Action::ToggleLink(broker.node(), other))
     }));
     let elect = Command::Elect(PartitionId(0), Election::Unclean);
-    items.push(fixed("elect-unclean", Label::ElectUnclean, elect));
+    items.extend(fixed(("elect-unclean", elect)));
     items
+}
+
+/// What a broker's menu calls a command, unless that names another node.
+#[doc(hidden)]
+#[must_use]
+pub fn menu_label(command: &Command, lang: Lang) -> Option<String> {
+    let label = match command {
+        Command::Stop(_, Stop::Clean) => Label::StopClean,
+        Command::Stop(_, Stop::Crash) => Label::StopCrash,
+        Command::Stop(_, Stop::PowerCut) => Label::StopPower,
+        Command::Restart(_, Stop::Clean) => Label::Restart,
+        Command::Start(_) => Label::Start,
+        Command::Slow(_, 0) => Label::MakeFast,
+        Command::Slow(_, ms) => {
+            return Some(format!("{} ({})", Label::MakeSlow.text(lang), duration(lang, *ms)));
+        }
+        Command::Flush(_) => Label::Flush,
+        Command::Host(_, action) => return Some(hosts::menu_item(lang, *action)),
+        Command::Elect(_, Election::Unclean) => Label::ElectUnclean,
+        _ => return None,
+    };
+    Some(label.text(lang).to_owned())
 }
 
 /// What can be done to a broker's machine now.

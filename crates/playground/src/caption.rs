@@ -5,14 +5,20 @@
 use highwater_answers::narration;
 use highwater_engine::{Category, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
+use highwater_phrase::status::recovered;
 use highwater_phrase::{Label, Lang, Sentence, tell};
 use highwater_protocol::lag::Millis;
+use highwater_scenario::availability::Availability;
 use highwater_scenario::{Direction, Timeline};
 
 use crate::milestones::{Milestone, wait_for};
+use crate::status::status;
 
 /// The most further events that a caption lists.
 const OTHERS_MAX: usize = 3;
+
+/// For so long an event is the caption of a live run. After that the present state is, if something is wrong.
+const RECENT_MS: Millis = 2_000;
 
 /// Which events get a caption.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,6 +29,17 @@ pub enum Level {
     Changes,
     /// Every event.
     Events,
+}
+
+/// Where a caption comes from.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Kind {
+    /// It describes events.
+    Event,
+    /// The script says it.
+    Scripted,
+    /// It describes the present state.
+    Status,
 }
 
 /// What just happened.
@@ -38,6 +55,8 @@ pub struct Caption {
     pub is_violation: bool,
     /// When it happened, which can be before the time that is shown.
     pub at: Millis,
+    /// Whose sentence it is.
+    pub kind: Kind,
 }
 
 /// The last position up to this one with a milestone or a caption of the script.
@@ -82,14 +101,47 @@ impl Caption {
         let text = narration::caption(run, scripted, lang);
         let (what, why) = narration::split_first_sentence(&text);
         let sentence = Sentence { what: what.to_owned(), why: why.to_owned() };
-        Caption { sentence, others: Vec::new(), at: run.time_at(position), ..generated }
+        let at = run.time_at(position);
+        Caption { sentence, others: Vec::new(), at, kind: Kind::Scripted, ..generated }
+    }
+
+    /// The caption of a live run at a later position, before the next milestone. What the script says stays, and so does a
+    /// violation.
+    #[must_use]
+    pub fn continued(&self, run: &Timeline, position: usize, lang: Lang) -> Caption {
+        let (mut caption, now) = (self.clone(), run.time_at(position));
+        let stays = self.kind == Kind::Scripted || self.is_violation;
+        let is_old = |at: Millis| !stays && self.at + RECENT_MS < at;
+        let recovery = || {
+            let (period, state) = run.availability(now).last()?;
+            (state == Availability::Writable && is_old(period.start)).then_some(period.start)
+        };
+        match status(&run.state_at(position), lang) {
+            Some(sentence) if is_old(now) => {
+                (caption.sentence, caption.kind) = (sentence, Kind::Status)
+            }
+            Some(sentence) if self.sentence.why.is_empty() => caption.sentence.why = sentence.what,
+            None if let Some(at) = recovery() => {
+                caption.sentence = Sentence { what: recovered(lang), why: String::new() };
+                caption.at = at;
+            }
+            _ => {}
+        }
+        caption
     }
 
     fn new(sentence: Sentence, event: Option<&Event>, at: Millis) -> Caption {
         let is_violation = event.is_some_and(
             |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
         );
-        Caption { sentence, others: Vec::new(), event: event.map(|it| it.id), is_violation, at }
+        Caption {
+            sentence,
+            others: Vec::new(),
+            event: event.map(|it| it.id),
+            is_violation,
+            at,
+            kind: Kind::Event,
+        }
     }
 
     fn fixed(what: &str, why: &str, at: Millis) -> Caption {

@@ -88,7 +88,12 @@ pub fn settings_to_play(scenario: &Scenario, current: &Settings) -> Vec<Settings
         Some(_) => current.with_kafka(KafkaVersion::latest()).with_shortest_kafka(scenario),
         None => current.with_generation(Some(Generation::Elr)),
     };
-    let others = [*current, current.with_acks(Some(Acks::All)), newest];
+    let all = current.with_acks(Some(Acks::All));
+    // Neither helps alone against a leader that acknowledges by itself.
+    let here = slider_position(scenario, current);
+    let all_of_two =
+        Position { min_isr: here.min_isr.max(2).min(here.rf), ..here }.apply(scenario, &all);
+    let others = [*current, all, all_of_two, newest];
     positions.into_iter().map(|position| position.apply(scenario, current)).chain(others).collect()
 }
 

@@ -17,6 +17,7 @@ pub mod grid;
 pub mod label;
 pub mod milestones;
 pub mod playback;
+mod status;
 #[doc(hidden)]
 pub mod stress;
 pub mod strip;

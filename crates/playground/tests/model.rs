@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_answers::changed::Change;
 use highwater_engine::{Command, Node, PartitionId, Stop};
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
@@ -64,6 +65,28 @@ fn a_history_and_a_link_replay_the_same_events() {
             run.fingerprint()
         );
     }
+}
+
+#[test]
+fn an_action_on_an_added_broker_is_replayed() {
+    let mut run = open("playground?brokers=5");
+    act(&mut run, 5_000, crash(0));
+    act(&mut run, 6_000, crash(4));
+    assert_replays(file("playground"), &run);
+    let text = history::write(file("playground"), &run).unwrap();
+    assert!(!play(&text, "min=1").last().broker(BrokerId(4)).unwrap().is_up());
+    assert_eq!(play(&text, "brokers=3").skipped_user_actions().count(), 1);
+}
+
+#[test]
+fn only_an_action_before_the_last_command_stops_a_script() {
+    let mut run = open("rolling-restart");
+    let (early, end) = (run.position_at(6_000), run.len());
+    assert!(run.has_script_after(early) && !run.has_script_after(end));
+    act(&mut run, 6_000, crash(2));
+    assert!(!run.has_script_after(early + 1));
+    let healthy = open("playground");
+    assert!(!healthy.has_script_after(healthy.position_at(0)));
 }
 
 #[test]
@@ -162,9 +185,27 @@ fn advice(text: &str, settings: &str) -> Recommendation {
 }
 
 #[test]
+fn the_time_to_acknowledge_is_compared_only_without_an_outage() {
+    let headline = |slug| {
+        let [java, sarama] =
+            ["kafka=3.6&metadata=zookeeper", "kafka=3.6&metadata=zookeeper&client=sarama"]
+                .map(|settings| play(file(slug), settings));
+        Change::new(&java, &sarama).headline(Lang::En)
+    };
+    assert!(headline("playground").contains("typical ack"));
+    assert!(!headline("crash-mid-write").contains("typical ack"));
+}
+
+#[test]
 fn advice_names_the_smallest_change_and_its_price() {
     for (slug, settings, change, text) in [
         ("followers-lag", "min=1", "min.insync.replicas=2", "more without writes"),
+        (
+            "followers-lag",
+            "min=1&acks=1",
+            "min.insync.replicas=2 and acks=all",
+            "waits for the ISR",
+        ),
         ("leader-isolated", "acks=1", "acks=all", "waits for the ISR"),
         ("maintenance-crash", "", "replication.factor=4", "storage for 4"),
         (

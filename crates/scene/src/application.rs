@@ -5,6 +5,7 @@ use std::ops::Deref;
 use std::rc::Rc;
 
 use highwater_engine::Node;
+use highwater_engine::obstacle::RetryLimit;
 use highwater_phrase::application::ApplicationLabel;
 
 use crate::draw::Style;
@@ -28,6 +29,15 @@ pub(crate) struct AddedGroup {
     pub(crate) view: GroupView,
 }
 
+/// The producer's last error, if no write to that partition has been acknowledged since.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct ProducerError {
+    /// Kafka's name for it.
+    pub(crate) name: &'static str,
+    /// `None` if the producer has given up.
+    pub(crate) retry: Option<RetryLimit>,
+}
+
 /// A scene together with the state of the applications.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SceneSnapshot {
@@ -36,6 +46,7 @@ pub struct SceneSnapshot {
     pub(crate) members: BTreeMap<u8, Chip>,
     /// Whether the producer runs, if it has crashed or uses transactions.
     pub(crate) producer_is_up: Option<bool>,
+    pub(crate) producer_error: Option<ProducerError>,
     /// The LSO, while it keeps a `read_committed` consumer below the high watermark.
     pub(crate) blocking_lso: Option<u32>,
     /// Where the producer and the consumer wait for a response, by partition. It can be a former leader.

@@ -29,7 +29,7 @@ mod window;
 use highwater_phrase::{Lang, Locale};
 use highwater_protocol::node_ids::NodeIds;
 
-use crate::application::{ApplicationPanel, SceneSnapshot};
+use crate::application::{ApplicationPanel, ProducerError, SceneSnapshot};
 use crate::describe;
 use crate::draw::Picture;
 use crate::mark::Mark;
@@ -202,6 +202,11 @@ impl<'a> Diagram<'a> {
 
     fn panels(&self) -> &'a [ApplicationPanel] {
         self.applications.map_or(&[], |it| &it.panels)
+    }
+
+    /// A figure has no room for it, and names an error in its caption.
+    fn producer_error(&self) -> Option<ProducerError> {
+        self.applications.filter(|_| self.is_interactive)?.producer_error
     }
 
     fn has_several_partitions(&self) -> bool {

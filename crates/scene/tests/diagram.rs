@@ -224,3 +224,46 @@ fn a_long_rack_name_does_not_hide_a_crash() {
     let labels = labels(&draw(&run));
     assert!(labels.iter().any(|(label, _)| label.starts_with("crashed")), "{labels:?}");
 }
+
+#[test]
+fn the_producer_names_its_error_at_every_width() {
+    let run = play(
+        3,
+        "min.insync.replicas=2",
+        "traffic 1/s\nwait 500ms\nstop 1 clean\nstop 2 clean\nwait 30s",
+    );
+    let (scene, subject) =
+        (SceneSnapshot::of(run.last(), &[]), Subject::of(run.last(), run.events()));
+    for (width, lang) in [340, 730, 950].into_iter().flat_map(|it| [(it, Lang::En), (it, Lang::Ko)])
+    {
+        let size = PictureSize { width, height: 340 };
+        let drawing = Diagram::of(&scene, &subject, size, lang).interactive().draw();
+        let text: String = labels(&drawing).into_iter().map(|(text, _)| text).collect();
+        assert!(text.contains("NOT_ENOUGH_REPLICAS"), "{width}: {text}");
+        assert_eq!(defects(&drawing), [""; 0], "{width}");
+    }
+}
+
+#[test]
+fn the_folded_corner_goes_when_the_operating_system_writes_back() {
+    let corners = |wait| {
+        let text = format!(
+            "scenario s\ncluster kafka=4.4 brokers=1\ntopic t rf=1\nproduce a\nwait {wait}"
+        );
+        let run = Timeline::run(Rc::new(Scenario::parse(&text).unwrap()), Settings::NONE).unwrap();
+        let is_corner =
+            |shape: &Shape| matches!(shape, Shape::Path { class, .. } if class[0] == Style::Corner);
+        shapes(&draw(&run)).into_iter().filter(|(shape, _)| is_corner(shape)).count()
+    };
+    assert_eq!(corners("1s"), corners("40s") + 1);
+}
+
+#[test]
+fn a_crashed_broker_has_a_checkpoint_and_its_committed_records_stay_committed() {
+    let run = play(3, "", "produce a\nwait 1s\ncut 0 1\nproduce b acks=1\nwait 1s\nstop 0 crash");
+    let scene = Scene::tail(run.last(), &[]);
+    let lane = &scene.brokers[0].lanes[0];
+    assert_eq!(lane.hw, 0);
+    assert_eq!(lane.cells.iter().map(|cell| cell.committed).collect::<Vec<_>>(), [true, false]);
+    assert!(has_label(&draw(&run), "checkpoint 0"));
+}

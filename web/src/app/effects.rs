@@ -21,7 +21,7 @@ use crate::{fetch, page, prefs};
 pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
     let asked = prefs::query("lang").as_deref().and_then(Lang::by_tag);
     let lang = asked.or_else(prefs::language).or_else(prefs::browser_language);
-    let link = Link::read(&prefs::fragment());
+    let link = Link::read(&prefs::whole_fragment(prefs::fragment()));
     let lang = lang.unwrap_or(Lang::Ko);
     let (file, words) = (fetch::scenario(wanted(&link)), fetch::words(lang));
     if !fetch::install(lang, words).await {
@@ -45,7 +45,6 @@ pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
 pub(super) struct DocumentState {
     title: String,
     lang: Option<Lang>,
-    address: String,
 }
 
 impl DocumentState {
@@ -60,18 +59,6 @@ impl DocumentState {
             prefs::remember_language(store.lang);
         }
         self.lang = Some(store.lang);
-        if self.address.is_empty() {
-            self.address = store.link().write();
-        }
-    }
-
-    /// Whether an address is another one than the last; it is the last from now on.
-    pub(super) fn is_new_address(&mut self, fragment: &str) -> bool {
-        let new = self.address != fragment;
-        if new {
-            self.address = fragment.to_owned();
-        }
-        new
     }
 }
 
@@ -87,7 +74,9 @@ impl Listeners {
             let on = on.clone();
             // The page may have written its own address since then.
             Closure::<dyn Fn(HashChangeEvent)>::new(move |event: HashChangeEvent| {
-                on.emit(Intent::Address(prefs::fragment_of(&event.new_url())));
+                on.emit(Intent::Address(prefs::whole_fragment(prefs::fragment_of(
+                    &event.new_url(),
+                ))));
             })
         };
         let motion = {

@@ -1,12 +1,13 @@
 //! Opens the Share dialog for the current run.
 
-use highwater_scenario::link::{Link, TEXT_MAX};
+use highwater_scenario::link::Link;
+use js_sys::Promise;
 use js_sys::futures::{JsFuture, spawn_local};
-use js_sys::{Promise, encode_uri_component};
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::Callback;
 
+use super::address::whole_fragment;
 use crate::intent::Intent;
 use crate::store::Store;
 
@@ -37,8 +38,8 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
         text: store.history.as_deref(),
         settings: store.overrides().write(),
         position: store.position(),
-        fragment: fragment(&store.link()),
-        start_fragment: fragment(&Link { at: 0, ..store.link() }),
+        fragment: whole_fragment(&store.link()),
+        start_fragment: whole_fragment(&Link { at: 0, ..store.link() }),
     };
     let opened = share_run(serde_wasm_bindgen::to_value(&run).expect("a run is plain data"));
     let on = on.clone();
@@ -47,14 +48,4 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
             on.emit(Intent::NotFetched);
         }
     });
-}
-
-/// The address bar omits a long text. An embed can't do without it, so it gets the text and no checksum.
-fn fragment(link: &Link) -> String {
-    let written = link.write();
-    let Some(text) = link.text.as_deref().filter(|text| text.len() > TEXT_MAX) else {
-        return written;
-    };
-    let query = written.split_once('?').map_or("", |(_, query)| query);
-    format!("{}?{query}&text={}", link.slug, encode_uri_component(text))
 }

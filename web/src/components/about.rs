@@ -1,6 +1,7 @@
 //! About this run: what makes it repeatable, and the keys.
 
 use highwater_phrase::Label;
+use highwater_phrase::playground::redo;
 use yew::prelude::*;
 
 use super::Ui;
@@ -48,6 +49,7 @@ pub(crate) fn About(ui: &Ui) -> Html {
             <h2>{ Label::Keys.text(lang) }</h2>
             <dl class="fate">
                 for (keys, label) in KEYS { <dt><kbd>{ *keys }</kbd></dt><dd>{ label.text(lang) }</dd> }
+                <dt><kbd>{ "Z, Shift Z" }</kbd></dt><dd>{ format!("{}, {}", Label::Undo.text(lang), redo(lang)) }</dd>
             </dl>
         </section>
     }

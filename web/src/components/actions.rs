@@ -34,11 +34,6 @@ pub(crate) fn Actions(ui: &Ui) -> Html {
             <section class="card branches" data-testid="branches" hidden={branches.len() < 2}>
                 <h2>{ Label::Branches.text(lang) }</h2>
                 <ul>{ for rows }</ul>
-                <div class="row">
-                    <button type="button" data-testid="undo" disabled={selected.0 == 0} onclick={ui.send(Intent::Undo)}>
-                        { Label::Undo.text(lang) }
-                    </button>
-                </div>
             </section>
         </>
     }

@@ -38,7 +38,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             label: label(cell, other),
             result: cell,
             is_current,
-            intent: Some(Intent::Failure(name)),
+            intent: Some(Intent::TableFailure(name)),
         };
         let theirs = CellButton {
             id: format!("reference-{name}"),

@@ -2,7 +2,9 @@
 
 use highwater_answers::{changed, remarks};
 use highwater_phrase::Locale;
-use highwater_phrase::{Label, Lang, caption, playground, tradeoffs};
+use highwater_phrase::fault::MistakeWord;
+use highwater_phrase::{Label, caption, playground, tradeoffs};
+use highwater_playground::actions::menu_label;
 use highwater_scenario::ScriptEnd;
 use highwater_scenario::link::Note;
 use yew::prelude::*;
@@ -10,7 +12,7 @@ use yew::prelude::*;
 use super::Ui;
 use super::about::numbered_line;
 use crate::intent::Intent;
-use crate::store::Notice;
+use crate::store::{Notice, Store};
 
 #[component]
 pub(crate) fn Notices(ui: &Ui) -> Html {
@@ -22,13 +24,24 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
                 .say(lang),
         ),
     };
-    let skipped = store.skipped.iter().map(|action| playground::not_replayed(lang, action));
-    let remarks: Vec<String> =
-        skipped.chain(remarks::of_run(store.timeline(), &store.outcome, lang)).collect();
+    let mut skipped: Vec<String> = store
+        .skipped
+        .iter()
+        .map(|line| playground::not_replayed(lang, &action(&store, *line)))
+        .collect();
+    skipped.dedup();
+    let remarks: Vec<String> = skipped
+        .into_iter()
+        .chain(remarks::of_run(store.timeline(), &store.outcome, lang))
+        .collect();
     let lines = [
         (
             "notice",
-            store.notice.as_ref().map(|notice| text(notice, &ui.locale())).unwrap_or_default(),
+            store
+                .notice
+                .as_ref()
+                .map(|notice| text(notice, &store, &ui.locale()))
+                .unwrap_or_default(),
         ),
         ("remarks", remarks.join(" ")),
     ];
@@ -48,23 +61,37 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     }
 }
 
-fn text(notice: &Notice, locale: &Locale) -> String {
+/// The user's action in a line of the history, in the words of the menu.
+fn action(store: &Store, line: u32) -> String {
+    let statement = store.scenario().script().iter().find(|it| it.line == line);
+    let label = statement.and_then(|it| menu_label(it.action.command()?, store.lang));
+    label.unwrap_or_else(|| {
+        store.text().lines().nth(line as usize - 1).unwrap_or_default().to_owned()
+    })
+}
+
+fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
     match notice {
         Notice::Refused(why) => caption::not_done(locale.lang, &locale.refusal(why)),
         Notice::BrokenLink(notes) => caption::broken_link(
             locale.lang,
-            &notes.iter().map(|it| note(it, locale.lang)).collect::<Vec<_>>().join(", "),
+            &notes.iter().map(|it| note(it, store)).collect::<Vec<_>>().join(", "),
         ),
         Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
+        Notice::ScriptStopped => playground::script_stopped(locale.lang),
         Notice::Text(text) => text.text(locale.lang).into(),
     }
 }
 
-fn note(note: &Note, lang: Lang) -> String {
+fn note(note: &Note, store: &Store) -> String {
+    let lang = store.lang;
     match note {
         Note::Damaged => Label::LinkDamaged.text(lang).into(),
         Note::Instead(part, instead) if instead.is_empty() => {
-            format!("{part} → {}", Label::LeftOut.text(lang))
+            let conflict = store.overrides().conflict_with(part, store.scenario());
+            let reason =
+                conflict.map(|error| format!(" ({})", MistakeWord::NoSuchVersion(error).say(lang)));
+            format!("{part} → {}{}", Label::LeftOut.text(lang), reason.unwrap_or_default())
         }
         Note::Instead(part, instead) => format!("{part} → {instead}"),
     }

@@ -1,6 +1,7 @@
 //! The sentence below the picture.
 
 use highwater_phrase::{Label, playground};
+use highwater_playground::caption::Kind;
 use highwater_playground::label::short_duration;
 use yew::prelude::*;
 
@@ -19,7 +20,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
             aria-label={Label::Now.text(ui.lang)}>
             <div>
                 <p class="what">
-                    if is_milestone { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
+                    if is_milestone && now.kind != Kind::Status { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
                     { &now.sentence.what }
                     if lost > 0 { <span class="loss">{ " " }{ playground::lost_so_far(ui.lang, lost) }</span> }
                 </p>

@@ -1,7 +1,8 @@
 //! The outcome of the whole run, what the last change of a setting did to it, and what went differently.
 
 use highwater_answers::{notices, outcome};
-use highwater_phrase::{Label, tradeoffs};
+use highwater_phrase::{Label, playground, tradeoffs};
+use highwater_playground::label::short_duration;
 use yew::prelude::*;
 
 use super::Ui;
@@ -22,9 +23,13 @@ pub(crate) fn Outcome(ui: &Ui) -> Html {
         html! { <div class={classes!(is_loss.then_some("loss"))}><dt>{ name }</dt><dd>{ value }</dd></div> }
     };
     let details = store.change().map(|change| change.details(lang)).unwrap_or_default();
-    let title = Label::OutcomeTitle.text(lang);
+    let title = if timeline.is_live() {
+        playground::outcome_until(lang, short_duration(lang, store.outcome_until))
+    } else {
+        Label::OutcomeTitle.text(lang).to_owned()
+    };
     html! {
-        <section class="card outcome" data-testid="outcome" aria-label={title}>
+        <section class="card outcome" data-testid="outcome" aria-label={title.clone()}>
             <h2>{ title }</h2>
             <p data-testid="outcome-change">{ store.change().map(|it| it.headline(lang)).unwrap_or_default() }</p>
             <ul class="difference" data-testid="difference" hidden={details.is_empty()}>

@@ -1,7 +1,7 @@
 //! The playback controls, and the tools beside them.
 
 use highwater_phrase::Label;
-use highwater_phrase::playground::Text;
+use highwater_phrase::playground::{Text, redo};
 use highwater_scenario::{Direction, failures};
 use yew::prelude::*;
 
@@ -60,6 +60,8 @@ pub(crate) fn Transport(ui: &Ui) -> Html {
             if !store.options.embed {
                 <div class="tools">
                     <ul class="legend">for (class, name) in LEGEND { <li><i {class} />{ name.text(lang) }</li> }</ul>
+                    <button type="button" data-testid="undo" disabled={!store.can_undo()} onclick={ui.send(Intent::Undo)}>{ Label::Undo.text(lang) }</button>
+                    <button type="button" data-testid="redo" disabled={!store.can_redo()} onclick={ui.send(Intent::Redo)}>{ redo(lang) }</button>
                     { ui.button("start-over", Text::StartOver.text(lang), Intent::Failure(failures::HEALTHY)) }
                     { ui.toggle("detailed", Text::Detailed.text(lang), detailed, Intent::ToggleDetailed) }
                     { ui.button("share", Text::Share.text(lang), Intent::Share) }

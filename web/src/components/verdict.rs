@@ -21,7 +21,6 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
     let cards = tell::cards(&state, &|id| tell::removed_by(run.event(id)?), lang);
     let (violations, remarks): (Vec<_>, Vec<_>) = cards.iter().partition(|(_, breaks, _)| *breaks);
     let (broken, at_end) = (!violations.is_empty(), position == run.len());
-    let acked = state.ledger().batches().filter(|(_, it)| it.acked_append.is_some()).count() as u32;
     let mut score = run.score_at(position);
     score.completion = store.outcome.completion;
     let doubt = reservation(&score)
@@ -33,7 +32,7 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
             data-broken={broken.to_string()} aria-label={Label::Verdict.text(lang)}>
             if !broken {
                 <h2>{ doubt.unwrap_or(kept.text(lang)) }</h2>
-                if doubt.is_none() { <p class="hint">{ caption::kept_so_far(lang, acked) }</p> }
+                if doubt.is_none() { <p class="hint">{ caption::kept_so_far(lang, score.acknowledged) }</p> }
             }
             { for violations.iter().take(CARDS_MAX).map(|(event, _, card)| violation(ui, *event, card)) }
             { for remarks.iter().map(|(_, _, card)| remark(card)) }

@@ -11,9 +11,12 @@ impl Store {
         self.menu = None;
         // An action at the very start must not replace the lines that start the traffic.
         let earliest = if self.timeline.is_live() { self.timeline.position_at(0) } else { 0 };
-        match self.timeline.act(self.position.max(earliest), command) {
+        let (before, position) = (self.snapshot(), self.position.max(earliest));
+        let stops_script = self.timeline.has_script_after(position);
+        match self.timeline.act(position, command) {
             Ok(position) => {
-                self.notice = None;
+                self.undo_stack.push(before);
+                self.notice = stops_script.then_some(Notice::ScriptStopped);
                 self.last_set = None;
                 self.compared_with = None;
                 self.new_run();
@@ -25,14 +28,6 @@ impl Store {
                 self.is_playing = false;
                 self.notice = Some(Notice::Refused(refusal));
             }
-        }
-    }
-
-    pub(super) fn undo(&mut self) {
-        if let Some(position) = self.timeline.undo() {
-            self.notice = None;
-            self.new_run();
-            self.go_to(position);
         }
     }
 }

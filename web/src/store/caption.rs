@@ -9,7 +9,25 @@ use super::Store;
 use crate::intent::StepMode;
 
 /// What the caption of a run depends on.
-pub(super) type Key = (usize, Level, Lang);
+type Key = (usize, Level, Lang);
+
+/// The last captions of a run.
+#[derive(Default)]
+pub(super) struct Cache {
+    /// That of the last event or line of the script.
+    event: Option<(Key, Rc<Caption>)>,
+    /// What has become of it in a live run.
+    continued: Option<(Key, Rc<Caption>)>,
+}
+
+fn cached(
+    slot: &mut Option<(Key, Rc<Caption>)>,
+    key: Key,
+    make: impl FnOnce() -> Caption,
+) -> Rc<Caption> {
+    slot.take_if(|(known, _)| *known != key);
+    Rc::clone(&slot.get_or_insert_with(|| (key, Rc::new(make()))).1)
+}
 
 impl Store {
     /// The sentence below the picture.
@@ -29,10 +47,15 @@ impl Store {
         } else {
             self.position
         };
-        let key = (position, level, self.lang);
-        let mut cached = self.caption.borrow_mut();
-        cached.take_if(|(known, _)| *known != key);
-        let choose = || (key, Rc::new(Caption::at(run, milestones, position, level, self.lang)));
-        Rc::clone(&cached.get_or_insert_with(choose).1)
+        let (lang, cache) = (self.lang, &mut *self.captions.borrow_mut());
+        let caption = cached(&mut cache.event, (position, level, lang), || {
+            Caption::at(run, milestones, position, level, lang)
+        });
+        if level != Level::Milestones {
+            return caption;
+        }
+        cached(&mut cache.continued, (self.position, level, lang), || {
+            caption.continued(run, self.position, lang)
+        })
     }
 }

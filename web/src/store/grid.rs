@@ -27,8 +27,7 @@ pub struct Grid {
 impl Store {
     pub(super) fn update_history(&mut self) {
         self.history = history::write(&self.text, &self.timeline).map(Rc::from);
-        let line = |number: u32| self.text.lines().nth(number as usize - 1).map(str::to_owned);
-        self.skipped = self.timeline.skipped_user_actions().filter_map(line).collect();
+        self.skipped = self.timeline.skipped_user_actions().collect();
         if !self.skipped.is_empty() && self.outcome.completion == Completion::Complete {
             self.outcome.completion = Completion::Deviated;
         }

@@ -107,6 +107,7 @@ impl Store {
 
     /// Shows what a link or the picker asks for. The failures are played on its cluster if that is the user's own.
     fn show(&mut self, link: &Link, file: Option<&str>) {
+        self.leave_run();
         let opened = open(link, file);
         self.failures = on_cluster_of(opened.timeline.model());
         self.start(opened, link, true);
@@ -114,7 +115,14 @@ impl Store {
 
     /// Shows a failure or an incident. The failures stay on the cluster that they are on.
     pub(super) fn show_on_same_cluster(&mut self, link: &Link) {
+        self.leave_run();
         self.start(open(link, None), link, false);
+    }
+
+    /// Undo and the browser's Back button both return to a run that is replaced.
+    fn leave_run(&mut self) {
+        self.undo_stack.push(self.snapshot());
+        self.replaced = Some(self.link());
     }
 
     fn start(&mut self, opened: Opened, link: &Link, shows_change: bool) {

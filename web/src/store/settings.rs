@@ -12,7 +12,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
 use highwater_scenario::settings::{Kind, Setting};
 
-use super::Store;
+use super::{Source, Store};
 
 impl Store {
     /// What the run was started with.
@@ -59,7 +59,16 @@ impl Store {
         self.searched_from.unwrap_or_else(|| self.explicit(&self.overrides))
     }
 
-    /// The same before the last change of a setting, unless that was taken back.
+    /// The same without those that a library scenario has brought, such as its old release.
+    pub(super) fn chosen_settings(&self) -> Settings {
+        if !matches!(self.source, Source::Library(_)) || self.source.is_of_playground() {
+            return self.dial_settings();
+        }
+        let chosen = self.overrides.filter(|setting, _| !setting.is_of_group());
+        chosen.over(&Settings::of_kafka(KafkaVersion::latest()))
+    }
+
+    /// The controls' settings before the last change, unless that was taken back.
     pub(super) fn dial_settings_before(&self) -> Option<Settings> {
         let before = self.compared_with.as_ref()?;
         Some(self.explicit(before.settings())).filter(|before| *before != self.dial_settings())
@@ -86,7 +95,10 @@ impl Store {
     }
 
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
-        let overrides = with(self.overrides, setting, value).without_defaults(&self.scenario);
+        // The history, which is about to be replayed, can have brokers that the scenario lacks.
+        let history = self.grid.scenario.as_ref().filter(|_| self.grid.example.is_none());
+        let scenario = history.unwrap_or(&self.scenario);
+        let overrides = with(self.overrides, setting, value).without_defaults(scenario);
         if overrides != self.overrides {
             self.rerun(overrides, setting);
         }
@@ -117,6 +129,11 @@ impl Store {
 
     /// Plays the script again from where the story was; a film goes on.
     pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting) {
+        let is_slider = matches!(setting.row().reader_kind(), Kind::Number(..));
+        // One drag of a slider is one change.
+        if !is_slider || self.last_set != Some(setting) {
+            self.undo_stack.push(self.snapshot());
+        }
         self.notice = None;
         self.adopt_history();
         let time = self.clock.now();

@@ -47,6 +47,17 @@ impl<'a> Step<'a> {
                 | Category::SessionTimeout => {}
             }
         }
+        // That a broker halts for its disk says more than that it has started or crashed.
+        let halt_of = |id| {
+            let is_halt =
+                |fact: &Fact| matches!(*fact, Fact::HaltedByLogDir { broker, .. } if broker == id);
+            self.events.iter().rfind(|event| is_halt(&event.fact)).map(|event| event.id)
+        };
+        faults.retain(|event| match event.fact {
+            Fact::Stopped { broker, .. } => halt_of(broker).is_none(),
+            Fact::Started { broker } => halt_of(broker).is_none_or(|halt| halt < event.id),
+            _ => true,
+        });
         self.processes(&mut faults);
         self.hosts(&mut faults);
         self.links(&mut faults);

@@ -4,6 +4,7 @@ use highwater_engine::PartitionId;
 use highwater_engine::event::{ElectedFrom, IsrChangedBy};
 use highwater_protocol::BrokerId;
 use highwater_protocol::control::UncleanElection;
+use highwater_protocol::lag::shrink_check_period;
 
 use super::{Sentence, Teller};
 use crate::Locale;
@@ -11,6 +12,7 @@ use crate::argument::List;
 use crate::compose::{said, sentence, text};
 use crate::keys::Key;
 use crate::lang::Lang;
+use crate::outcome::duration;
 
 /// Those of `a` that are not in `b`.
 fn minus(a: &[BrokerId], b: &[BrokerId]) -> Vec<u8> {
@@ -54,7 +56,9 @@ impl Teller<'_> {
             IsrChangedBy::Leader if from.len() < to.len() => text!(locale, IsrCaughtUp),
             IsrChangedBy::Leader => {
                 let millis = self.cluster.config().timings.replica_lag_time_max;
-                text!(locale, IsrLag { millis })
+                let [time, period] =
+                    [millis, shrink_check_period(millis)].map(|ms| duration(locale.lang, ms));
+                text!(locale, IsrLag { time: &time, period: &period })
             }
         };
         if !elr.is_empty() {

@@ -47,6 +47,7 @@ catalogues!(
     "producer/",
     "releases/",
     "site/",
+    "status/",
     "tradeoffs/"
 );
 

@@ -44,6 +44,7 @@ impl SceneSnapshot {
             groups: groups.collect(),
             members: members.collect(),
             requests: super::clients::requests(cluster),
+            producer_error: super::clients::producer_error(cluster),
             blocking_lso: super::clients::blocking_lso(cluster),
             producer_is_up: Some(cluster.producer().is_up())
                 .filter(|is_up| !is_up || cluster.ledger().has_transactions()),

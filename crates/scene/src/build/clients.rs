@@ -3,14 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use highwater_engine::client::errors::FinalError;
 use highwater_engine::consumer::Seeking;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Node};
+use highwater_protocol::ErrorCode;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::read::Isolation;
 
+use crate::application::ProducerError;
 use crate::model::{BatchState, BatchView, ConsumerView, ProducerView};
 
 /// How many batches and records are shown.
@@ -26,6 +29,18 @@ pub(super) fn producer(cluster: &Cluster) -> ProducerView {
     });
     let lost = lost.collect::<BTreeSet<_>>().len() as u32;
     ProducerView { batches: sent(cluster).take(BATCHES_MAX).map(view).collect(), lost }
+}
+
+pub(super) fn producer_error(cluster: &Cluster) -> Option<ProducerError> {
+    let retry = cluster.partitions().find_map(|id| cluster.retry(id));
+    let error = match retry {
+        Some(retry) => retry.error,
+        None => match cluster.partitions().find_map(|id| cluster.final_error(id))? {
+            FinalError::Error(error) => error,
+            FinalError::Expired => ErrorCode::RequestTimedOut,
+        },
+    };
+    Some(ProducerError { name: cluster.kafka().error_name(error), retry: retry.map(|it| it.limit) })
 }
 
 pub(super) fn requests(cluster: &Cluster) -> BTreeMap<(Node, u16), u8> {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use highwater_engine::broker::Broker;
 use highwater_engine::event::{Event, Fact};
+use highwater_engine::ledger::Append;
 use highwater_engine::table::SmallMap;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::follower::FollowPhase;
@@ -29,7 +30,10 @@ pub(super) fn of(
     let everything = [Span { from: 0, to: u32::MAX }];
     let has_runs = look.extent != Extent::Tail;
     let gone = removed(cluster, home.id, id, if has_runs { &everything } else { look.spans });
-    let mut cells = cells(cluster, log, look.spans, &Changes { gone: &gone, moved: &moved });
+    let committed =
+        if home.has_process() { log.high_watermark() } else { committed_end(cluster, log) };
+    let mut cells =
+        cells(cluster, (log, committed), look.spans, &Changes { gone: &gone, moved: &moved });
     if look.extent != Extent::Whole {
         mark_lost(cluster, partition, log, &mut cells);
     }
@@ -47,7 +51,7 @@ pub(super) fn of(
         disk: log.on_disk().0,
         leo_before: moved.leo.filter(|before| *before != log.end().0),
         hw_before: moved.hw.filter(|before| *before != log.high_watermark().0),
-        runs: if has_runs { runs(log) } else { Vec::new() },
+        runs: if has_runs { runs(log, committed) } else { Vec::new() },
         cells,
         ghosts: ghosts(cluster, log, &gone),
         epochs: cluster.kafka().has_epoch_cache().then(|| epoch_rows(log)),
@@ -148,10 +152,24 @@ impl Moved {
     }
 }
 
-fn runs(log: &ReplicaLog) -> Vec<CellRun> {
+/// Where the committed records of a log end. A stopped broker has only a checkpoint of its high watermark, which is behind that.
+fn committed_end(cluster: &Cluster, log: &ReplicaLog) -> Offset {
+    let (ledger, from) = (cluster.ledger(), log.high_watermark().clamp(log.start(), log.end()));
+    let is_committed = |(index, entry): &(u32, &Entry)| {
+        ledger.batch_of(entry.record).is_some_and(|(id, place)| {
+            let batch = ledger.batch(id);
+            let is_here =
+                |it: &Append| (it.first.plus(place), it.epoch) == (from.plus(*index), entry.epoch);
+            batch.committed_at.is_some() && batch.appends.iter().any(is_here)
+        })
+    };
+    from.plus((0..).zip(log.range(from, log.end())).take_while(is_committed).count() as u32)
+}
+
+fn runs(log: &ReplicaLog, committed_end: Offset) -> Vec<CellRun> {
     let mut runs = Vec::new();
     let (start, end) = (log.start(), log.end());
-    let hw = log.high_watermark().clamp(start, end);
+    let hw = committed_end.clamp(start, end);
     let mut from = start.0;
     for (entries, committed) in [(log.range(start, hw), true), (log.range(hw, end), false)] {
         for run in entries.chunk_by(|one, next| one.epoch == next.epoch) {
@@ -191,7 +209,12 @@ struct Changes<'a> {
 }
 
 /// The records of some spans one by one, and what is left of removed ones.
-fn cells(cluster: &Cluster, log: &ReplicaLog, spans: &[Span], changes: &Changes<'_>) -> Vec<Cell> {
+fn cells(
+    cluster: &Cluster,
+    (log, committed_end): (&ReplicaLog, Offset),
+    spans: &[Span],
+    changes: &Changes<'_>,
+) -> Vec<Cell> {
     let Changes { gone, moved } = changes;
     let mut cells = Vec::new();
     for offset in spans.iter().flat_map(|span| span.from..span.to) {
@@ -204,7 +227,7 @@ fn cells(cluster: &Cluster, log: &ReplicaLog, spans: &[Span], changes: &Changes<
                 offset,
                 name: record_name(cluster, entry.record),
                 epoch: entry.epoch.0,
-                committed: at < log.high_watermark(),
+                committed: at < committed_end,
                 on_disk: at < log.on_disk(),
                 fate: Fate::Here,
                 scar,

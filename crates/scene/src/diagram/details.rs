@@ -5,7 +5,7 @@ use highwater_phrase::{Label, caption};
 use super::Diagram;
 use super::canvas::{Canvas, class, rect, when};
 use super::columns::{Column, EPOCH_CACHE};
-use super::records::twin;
+use super::records::{hw_names, twin};
 use super::target::{TARGET, TargetKind};
 use super::text::{LINE, Line, text_width};
 use crate::describe;
@@ -136,8 +136,11 @@ pub(super) fn leo_sign((x, y): (i32, i32)) -> Shape {
 fn offsets(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32) -> Vec<Shape> {
     let (diagram, broker, partition) = (canvas.diagram, lane.broker, lane.partition);
     let (area, window, y) = (column.log, &column.window, column.log.bottom());
-    let (hw, leo) = (format!("HW {}", lane.hw), format!("LEO {}", lane.leo));
-    let [hw_width, leo_width] = [&hw, &leo].map(|text| text_width(text, Style::Strong) + 8);
+    let width = |text: &str| text_width(text, Style::Strong) + 8;
+    let (mut names, leo) = (hw_names(lane, diagram.locale.lang), format!("LEO {}", lane.leo));
+    let fitting = names.iter().position(|name| width(name) + width(&leo) <= area.w);
+    let hw = names.swap_remove(fitting.unwrap_or(names.len() - 1));
+    let (hw_width, leo_width) = (width(&hw), width(&leo));
     let leo_x = window.edge(lane.leo).max(area.x + hw_width).min(area.right() - leo_width);
     let hw_x = (window.edge(lane.hw) - hw_width).max(area.x).min(leo_x - hw_width);
 

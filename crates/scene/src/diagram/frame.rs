@@ -196,7 +196,8 @@ impl Frame {
         } else {
             let (on_left, on_right) = peers.split_consumers(diagram);
             let nodes = [&peers.producer[..], &peers.controllers, on_left].concat();
-            let height = if diagram.is_detailed { 76 } else { 64 };
+            let error_lines = if diagram.producer_error().is_some() { 3 } else { 0 };
+            let height = error_lines * LINE + if diagram.is_detailed { 76 } else { 64 };
             frame.place_column(&nodes, Box4 { w: left, ..all }, height);
             frame.place_column(on_right, Box4 { x: all.right() - right, w: right, ..all }, 64);
             frame.requests_left = Box4 { x: all.x + left, w: before - left, ..all };

@@ -2,12 +2,13 @@
 
 use highwater_engine::Node;
 use highwater_phrase::picture::{self, Term};
+use highwater_phrase::status::retrying;
 use highwater_phrase::{Label, Lang, caption};
 
 use super::canvas::{Canvas, rect, when};
 use super::frame::Peers;
 use super::target::TARGET;
-use super::text::{LINE, Line};
+use super::text::{LINE, Line, wrap_constant};
 use super::{Diagram, headings};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
@@ -18,6 +19,8 @@ use crate::model::{BatchState, BatchView};
 struct Status {
     /// Lines, most important first, each with its wordings and its tone.
     lines: Vec<(Vec<String>, Style)>,
+    /// Which of the lines is the name of an error. It is wrapped where there is room for that.
+    error_line: Option<usize>,
     /// Whether it runs, for a node that can be stopped.
     is_up: Option<bool>,
     /// Whether it is the active controller, or a member with a partition.
@@ -45,10 +48,17 @@ fn producer(diagram: &Diagram<'_>) -> Status {
     let is_up = diagram.applications.and_then(|it| it.producer_is_up);
     let writes = if diagram.is_detailed { recent_writes(diagram) } else { last_write(diagram) };
     let mut status = Status { is_up, ..writes };
+    // A loss stays in the first line.
+    let line = usize::from(diagram.scene.producer.lost > 0).min(status.lines.len());
     if is_up == Some(false) {
-        // A loss stays in the first line.
-        let line = usize::from(diagram.scene.producer.lost > 0).min(status.lines.len());
         status.lines.insert(line, (vec![Term::Down.text(diagram.locale.lang)], Style::Bad));
+    } else if let Some(error) = diagram.producer_error() {
+        let retry = error.retry.map(|limit| (retrying(limit, diagram.locale.lang), Style::None));
+        status.lines.splice(
+            line..line,
+            [(vec![error.name.to_owned()], Style::Bad)].into_iter().chain(retry),
+        );
+        status.error_line = Some(line);
     }
     status
 }
@@ -154,7 +164,7 @@ fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
     };
     let mut lines = vec![(wordings, tone)];
     lines.extend(super::hosts::of_controller(diagram, id).map(|place| (vec![place], Style::None)));
-    Status { lines, is_up: Some(voter.is_up), is_active: voter.is_active }
+    Status { lines, is_up: Some(voter.is_up), is_active: voter.is_active, error_line: None }
 }
 
 fn member(diagram: &Diagram<'_>, id: u8) -> Status {
@@ -232,11 +242,18 @@ fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec
     let Some(name) = title.or_else(|| Line::fit(&names, Style::Strong, area.w)) else {
         return Vec::new();
     };
-    let below = ((area.h - 2) / LINE - 1).clamp(0, status.lines.len() as i32);
+    let (room, mut lines) = ((area.h - 2) / LINE - 1, status.lines.clone());
+    if let Some(index) = status.error_line {
+        let parts = wrap_constant(&lines[index].0.concat(), Style::Note, area.w);
+        if (index + parts.len()) as i32 <= room {
+            lines.splice(index..=index, parts.into_iter().map(|part| (vec![part], Style::Bad)));
+        }
+    }
+    let below = room.clamp(0, lines.len() as i32);
     let y = area.centre().1 - below * LINE / 2;
     let mut x = area.x + name.width() + 8;
     let mut shapes = vec![name.at(area.x, y)];
-    for ((wordings, tone), index) in status.lines.iter().zip(1..) {
+    for ((wordings, tone), index) in lines.iter().zip(1..) {
         if index <= below {
             let line = Line::fit(wordings, Style::Note, area.w);
             shapes.extend(line.map(|line| line.tone(*tone).at(area.x, y + index * LINE)));

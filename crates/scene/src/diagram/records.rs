@@ -3,8 +3,8 @@
 //! A committed record is filled and an uncommitted one is outlined. An unflushed one has a folded
 //! corner, a truncated one is struck through, and a lost one carries a cross.
 
-use highwater_phrase::picture::Term;
-use highwater_phrase::{Label, figure};
+use highwater_phrase::picture::{self, Term};
+use highwater_phrase::{Label, Lang, figure};
 
 use super::canvas::{Canvas, class, cross, rect, when};
 use super::columns::{Column, HwLabel};
@@ -15,7 +15,7 @@ use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, hue, pattern};
 use crate::layout::Box4;
 use crate::mark::Mark;
-use crate::model::{Cell, Fate, LaneView};
+use crate::model::{Cell, Fate, LaneView, RoleView};
 
 /// Keys beside those of the records, which are their offsets.
 const HW_LINE: u32 = u32::MAX;
@@ -156,6 +156,12 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     Shape::group(cell.offset, styles, (area.x, area.y), shapes).marked(mark)
 }
 
+/// The labels of a high watermark, the longest first. That of a stopped broker is its checkpoint.
+pub(super) fn hw_names(lane: &LaneView, lang: Lang) -> Vec<String> {
+    let checkpoint = (lane.role == RoleView::Down).then(|| picture::checkpoint(lang, lane.hw));
+    checkpoint.into_iter().chain([format!("HW {}", lane.hw)]).collect()
+}
+
 fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32) -> Option<Shape> {
     let (diagram, lang) = (canvas.diagram, canvas.diagram.locale.lang);
     let room = match column.hw_label {
@@ -165,12 +171,17 @@ fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32)
     };
     let mark = Mark::HighWatermark { broker: lane.broker, partition: lane.partition };
     let is_asked = diagram.highlight == Some(mark);
-    let text = format!("HW {}", lane.hw);
+    let names = hw_names(lane, lang);
     let mut wordings = Vec::new();
-    if is_asked {
-        wordings = vec![format!("{text} · {}", figure::why(lang, lane.hw)), format!("{text}?")];
+    for text in &names {
+        if is_asked {
+            wordings
+                .extend([format!("{text} · {}", figure::why(lang, lane.hw)), format!("{text}?")]);
+        } else {
+            wordings.push(text.clone());
+        }
     }
-    wordings.push(text.clone());
+    wordings.extend(names.last().cloned());
     let line = Line::first(&wordings, Style::Strong, room.w - 6)?;
     let w = line.width() + 6;
     let x = match column.hw_label {
@@ -181,7 +192,7 @@ fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32)
     // Below the records, the target grows downwards so as not to cover them.
     let above = if column.hw_label == HwLabel::Below { 2 } else { (TARGET - LINE) / 2 };
     let touch = Box4 { y: own.y - above, h: TARGET, ..own };
-    let label = || format!("{}, {}: {text}", diagram.locale.broker(lane.broker), lane.name);
+    let label = || format!("{}, {}: {}", diagram.locale.broker(lane.broker), lane.name, names[0]);
     canvas.target(TargetKind::HighWatermark(mark), Box4 { x, ..touch }.down(top), label);
 
     let mut shapes = Vec::from_iter(is_asked.then(|| rect([Style::Asked], own, LINE / 2)));

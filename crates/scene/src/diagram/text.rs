@@ -71,3 +71,15 @@ impl Line {
 pub(super) fn prefixes(notes: &[String]) -> Vec<String> {
     (1..=notes.len()).rev().map(|count| notes[..count].join(" · ")).collect()
 }
+
+/// A name such as `NOT_ENOUGH_REPLICAS` in lines that fit into `room`, broken after underscores.
+pub(super) fn wrap_constant(name: &str, font: Style, room: i32) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in name.split_inclusive('_') {
+        match lines.last_mut() {
+            Some(line) if text_width(&format!("{line}{word}"), font) <= room => line.push_str(word),
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}

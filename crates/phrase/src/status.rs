@@ -1,0 +1,94 @@
+//! What keeps the clients from being served at this moment, and what the producer does about it.
+
+use highwater_engine::client::errors::FinalError;
+use highwater_engine::obstacle::{Obstacle, Retry, RetryLimit};
+use highwater_engine::{Cluster, Node, PartitionId};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, ErrorCode};
+
+use crate::compose::{messages, sentence, text};
+use crate::outcome::duration;
+use crate::{Lang, Locale, Sentence, step};
+
+messages! {
+    no_controller(count, total) = StatusNoController;
+    behind_append() = StatusBehindAppend;
+    recovered() = StatusRecovered;
+}
+
+/// An obstacle, and its consequence where that needs saying.
+#[must_use]
+pub fn obstacle(locale: &Locale, obstacle: &Obstacle) -> Sentence {
+    let names = |brokers: &[BrokerId]| {
+        step::nodes(locale, &brokers.iter().copied().map(Node::Broker).collect::<Vec<_>>())
+    };
+    let in_sync = |isr: &[BrokerId], min: usize| match (&names(isr), min as u32) {
+        (nodes, min) if isr.len() == 1 => text!(locale, StatusOneInSync { nodes, min }),
+        (nodes, min) => text!(locale, StatusSomeInSync { nodes, min }),
+    };
+    let what = match obstacle {
+        Obstacle::NoLeader => text!(locale, StatusNoLeader),
+        Obstacle::LeaderDown(broker) => text!(locale, StatusLeaderDown { broker }),
+        Obstacle::LeaderFrozen(broker) => text!(locale, StatusLeaderFrozen { broker }),
+        Obstacle::LeaderDiskFault(broker) => text!(locale, StatusLeaderDiskFault { broker }),
+        Obstacle::LeaderUnreachable { client, leader } => {
+            text!(locale, StatusLeaderUnreachable { client, leader })
+        }
+        Obstacle::TooFewInSync { isr, min } => {
+            text!(locale, StatusRejected { cause: &in_sync(isr, *min) })
+        }
+        Obstacle::FormerLeader { client: Node::Producer, former, leader } => {
+            return sentence!(locale, StatusProducerAtFormerLeader { broker: former, leader });
+        }
+        Obstacle::FormerLeader { former, leader, .. } => {
+            return sentence!(locale, StatusConsumerAtFormerLeader { broker: former, leader });
+        }
+        Obstacle::HighWatermarkHeld { isr, min } => {
+            return sentence!(locale, StatusHeld { cause: &in_sync(isr, *min) });
+        }
+        Obstacle::StalledFollowers(brokers) => {
+            return sentence!(locale, StatusStalled { nodes: &names(brokers) });
+        }
+    };
+    Sentence { what, why: String::new() }
+}
+
+/// The producer's errors in a partition by Kafka's names, and what it does next. Empty if it has none.
+#[must_use]
+pub fn producer_errors(cluster: &Cluster, partition: PartitionId, lang: Lang) -> Vec<String> {
+    let (kafka, is_java) = (cluster.kafka(), cluster.has_java_producer());
+    let name = |error: ErrorCode| match kafka.error_name(error) {
+        name if is_java => format!("{name} ({})", kafka.exception_name(error)),
+        name => name.to_owned(),
+    };
+    let retry =
+        cluster.retry(partition).map(|Retry { error, limit }| match (&name(error), limit) {
+            (error, RetryLimit::Time(ms)) => {
+                text!(lang, StatusRetryingFor { error, time: &seconds(lang, ms) })
+            }
+            (error, RetryLimit::Count(count)) => text!(lang, StatusRetriesLeft { error, count }),
+        });
+    let failure = cluster.final_error(partition).map(|failure| match failure {
+        FinalError::Expired if is_java => text!(lang, StatusExpiredInJava),
+        FinalError::Expired => text!(lang, StatusExpired),
+        FinalError::Error(error) => text!(lang, StatusFailed { error: &name(error) }),
+    });
+    retry.into_iter().chain(failure).collect()
+}
+
+/// That the producer retries, for its box in the picture. The longest wording comes first.
+#[must_use]
+pub fn retrying(limit: RetryLimit, lang: Lang) -> Vec<String> {
+    let short = text!(lang, StatusShortRetrying);
+    match limit {
+        RetryLimit::Time(ms) => {
+            vec![text!(lang, StatusShortRetryingFor { time: &seconds(lang, ms) }), short]
+        }
+        RetryLimit::Count(_) => vec![short],
+    }
+}
+
+/// A remaining time, rounded up to whole seconds.
+fn seconds(lang: Lang, ms: Millis) -> String {
+    duration(lang, ms.max(1).next_multiple_of(1_000))
+}

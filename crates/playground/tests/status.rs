@@ -1,0 +1,116 @@
+//! The caption of a live run explains the present state, with the producer's errors by Kafka's names.
+
+use std::rc::Rc;
+
+use highwater_phrase::Lang;
+use highwater_playground::actions::broker_menu;
+use highwater_playground::caption::{Caption, Level, last_captioned};
+use highwater_playground::milestones;
+use highwater_protocol::BrokerId;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Settings, Timeline};
+
+const FOLLOWERS_CRASH: &str = "stop followers crash";
+
+/// Traffic on three brokers, and these lines after 3.5 s.
+fn play(cluster: &str, lines: &str, settings: &str) -> Timeline {
+    let text = format!(
+        "scenario s\ncluster kafka=4.4 brokers=3 {cluster}\ntopic t rf=3 min.insync.replicas=2\nconsume from 0\ntraffic 1/s\nwait 3500ms\n{}",
+        lines.replace("; ", "\n")
+    );
+    Timeline::run(Rc::new(Scenario::parse(&text).unwrap()), Settings::read(settings).unwrap())
+        .unwrap()
+}
+
+fn caption_at(run: &mut Timeline, second: u64, lang: Lang) -> String {
+    run.extend_until(second * 1_000 + 1_000);
+    let (mut found, position) = (Vec::new(), run.position_at(second * 1_000));
+    milestones::extend(&mut found, run, 0);
+    let last =
+        Caption::at(run, &found, last_captioned(run, &found, position), Level::Milestones, lang);
+    let sentence = last.continued(run, position, lang).sentence;
+    format!("{} | {}", sentence.what, sentence.why)
+}
+
+#[test]
+fn each_obstacle_is_explained() {
+    let mut captions = String::new();
+    for (cluster, lines, settings, seconds) in [
+        ("", FOLLOWERS_CRASH, "", &[4, 9, 20, 50, 150][..]),
+        ("", FOLLOWERS_CRASH, "acks=1", &[50]),
+        ("", FOLLOWERS_CRASH, "client=sarama&acks=all", &[50]),
+        ("", "stop leader crash", "", &[9]),
+        ("", "stop all crash", "", &[30]),
+        ("", "freeze leader", "", &[9, 25, 45]),
+        ("", "cut leader controller", "", &[25, 55]),
+        ("", "cut leader producer", "", &[9]),
+        ("", "isolate leader", "acks=1", &[25]),
+        (
+            "log.dirs=2",
+            "cut leader controller; fail-disk leader",
+            "kafka=3.9&metadata=zookeeper",
+            &[7],
+        ),
+        ("controllers=3", "stop c1 crash; stop c2 crash", "", &[30]),
+        ("process.roles=broker,controller", "stop 0 crash; stop 1 crash", "", &[30, 150]),
+    ] {
+        captions += &format!("## {}\n", [cluster, lines, settings].join(" ").trim());
+        let mut run = play(cluster, lines, settings);
+        for second in seconds {
+            for lang in [Lang::En, Lang::Ko] {
+                captions += &format!("{second} s: {}\n", caption_at(&mut run, *second, lang));
+            }
+        }
+    }
+    expect_test::expect_file!["status.txt"].assert_eq(&captions);
+}
+
+#[test]
+fn the_retries_end_with_the_delivery_timeout_of_the_oldest_record() {
+    // That record was sent at 4 s, and `delivery.timeout.ms` is 120 s.
+    let caption = caption_at(&mut play("", FOLLOWERS_CRASH, ""), 50, Lang::En);
+    assert!(
+        caption
+            .contains("NOT_ENOUGH_REPLICAS (NotEnoughReplicasException), retrying for 74 s more"),
+        "{caption}"
+    );
+}
+
+#[test]
+fn an_error_is_forgotten_once_writes_succeed() {
+    let mut run = play("", "stop followers crash as down; wait 1min; start down; wait 30s", "");
+    assert!(!caption_at(&mut run, 90, Lang::En).contains("NOT_ENOUGH_REPLICAS"));
+}
+
+#[test]
+fn writes_never_stop_for_long_without_an_obstacle() {
+    for failure in Failure::all() {
+        let run = Timeline::run(Rc::new(failure.scenario()), Settings::NONE).unwrap();
+        let mut unexplained = 0;
+        for second in 0..run.last().now() / 1_000 {
+            let state = run.state_at(run.position_at(second * 1_000));
+            let traffic = state.traffic().running().next().unwrap();
+            let is_served = state.serves_producer(traffic.partition, traffic.acks);
+            let is_explained =
+                is_served || state.obstacle(traffic.partition, traffic.acks).is_some();
+            // The producer's backoff outlasts an obstacle by up to a second.
+            unexplained = if is_explained { 0 } else { unexplained + 1 };
+            assert!(unexplained <= 2, "{} at {second} s", failure.name);
+        }
+    }
+}
+
+#[test]
+fn only_the_long_delay_of_the_menu_removes_a_follower_from_the_isr() {
+    let isr_size = |id: &str| {
+        let mut run = play("", "", "");
+        let state = run.last().clone();
+        let menu = broker_menu(&state, state.broker(BrokerId(1)).unwrap(), Lang::En);
+        let item = menu.into_iter().find(|item| item.id.as_deref() == Some(id)).expect(id);
+        run.act(run.len(), item.action.command(&state, &Settings::NONE).unwrap()).unwrap();
+        run.extend_until(150_000);
+        run.last().registration(state.partitions().next().unwrap()).unwrap().isr.len()
+    };
+    assert_eq!(["broker-slow", "broker-slow-long"].map(isr_size), [3, 2]);
+}

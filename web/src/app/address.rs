@@ -1,0 +1,52 @@
+//! The address bar and the browser's history: a reload shows the present run, and Back the one that it replaced.
+
+use gloo::timers::callback::Timeout;
+use highwater_scenario::link::{Link, TEXT_MAX};
+use js_sys::encode_uri_component;
+
+use crate::prefs::{self, HistoryEntry};
+
+/// The address is written this long after the last change, in ms.
+const DELAY_MS: u32 = 300;
+
+/// What the address bar shows, or is about to.
+pub(super) struct Address {
+    shown: HistoryEntry,
+    timer: Option<Timeout>,
+}
+
+impl Address {
+    pub(super) fn new(link: &Link) -> Address {
+        Address { shown: entry(link), timer: None }
+    }
+
+    /// Shows a link in place of the present one.
+    pub(super) fn replace(&mut self, link: &Link) {
+        let new = entry(link);
+        if new != self.shown {
+            self.shown = new.clone();
+            self.timer = Some(Timeout::new(DELAY_MS, move || prefs::replace_entry(&new)));
+        }
+    }
+
+    /// Shows a link as a new entry of the history, after the one that it replaces.
+    pub(super) fn push(&mut self, before: &Link, link: &Link) {
+        *self = Address::new(link);
+        prefs::replace_entry(&entry(before));
+        prefs::push_entry(&self.shown);
+    }
+}
+
+fn entry(link: &Link) -> HistoryEntry {
+    HistoryEntry { fragment: link.write(), whole: whole_fragment(link) }
+}
+
+/// The address bar omits a long text. This has it, and then no checksum.
+pub(super) fn whole_fragment(link: &Link) -> String {
+    let written = link.write();
+    let Some(text) = link.text.as_deref().filter(|text| text.len() > TEXT_MAX) else {
+        return written;
+    };
+    let query = written.split_once('?').map_or("", |(_, query)| query);
+    format!("{}?{query}&text={}", link.slug, encode_uri_component(text))
+}

@@ -1,0 +1,139 @@
+// Nothing is lost: undo and redo, the browser's Back button, and a reload.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+import { generator } from "./seeded.mjs";
+
+const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768, held: true } });
+
+const click = (page, id) => page.getByTestId(id).click();
+const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
+const script = (page) => page.getByTestId("script").textContent();
+const picture = (page) => page.getByTestId("diagram").getAttribute("aria-label");
+
+test("undo and redo survive a slider move, and one drag is one step", async (t) => {
+  const { page } = await open(t);
+  assert.ok(await page.getByTestId("undo").isDisabled());
+  const healthy = await picture(page);
+  await click(page, "power-0");
+  await reader.seek(page, 80);
+  const crashed = await picture(page);
+  for (const value of ["4", "5"]) await page.getByTestId("rf").fill(value);
+  const wider = await picture(page);
+  assert.equal(new Set([healthy, crashed, wider]).size, 3);
+  for (const [button, expected] of [["undo", crashed], ["undo", healthy], ["redo", crashed], ["redo", wider]]) {
+    await click(page, button);
+    assert.equal(await picture(page), expected, button);
+  }
+  assert.ok(await page.getByTestId("redo").isDisabled());
+  await page.getByTestId("play").press("z");
+  assert.equal(await picture(page), crashed);
+  await page.getByTestId("play").press("Shift+Z");
+  assert.equal(await picture(page), wider);
+});
+
+test("Back restores a replaced run, and Forward the new one", async (t) => {
+  const { page } = await open(t);
+  await click(page, "power-1");
+  const own = await script(page);
+  await reader.fail(page, "rolling-restart");
+  const failure = await script(page);
+  await reader.fail(page, "two-crashes");
+  assert.ok(await reader.comes(page, async () => (await script(page)).includes("scenario two-crashes")));
+  for (const [direction, expected] of [["goBack", failure], ["goBack", own], ["goForward", failure]]) {
+    await page[direction]();
+    assert.ok(await reader.comes(page, async () => (await script(page)) === expected), direction);
+  }
+});
+
+test("a reload restores a run whose text is too long for the address", async (t) => {
+  const text = `scenario long\ncluster kafka=4.4 brokers=3\ntopic t rf=3\n${"# a comment\n".repeat(600)}traffic 1/s\nwait 3s`;
+  const { page } = await open(t, { hash: `own-text?text=${encodeURIComponent(text)}`, held: false });
+  await click(page, "power-1");
+  const own = await script(page);
+  assert.ok(await reader.comes(page, () => page.url().includes("do=") && !page.url().includes("text=")));
+  await page.reload();
+  assert.equal(await script(page), own);
+});
+
+test("acting during a failure says that its script stopped", async (t) => {
+  const { page } = await open(t, { hash: "rolling-restart" });
+  const whole = await script(page);
+  await reader.seek(page, 24);
+  await click(page, "power-2");
+  await shows(page, "notice", "the rest of the scenario is not played");
+  await click(page, "undo");
+  assert.equal(await script(page), whole);
+});
+
+test("an action on an added broker survives a slider move", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=4.4&brokers=5" });
+  await click(page, "power-4");
+  await reader.seek(page, 80);
+  const before = await picture(page);
+  for (const value of ["1", "2"]) await page.getByTestId("min-isr").fill(value);
+  assert.equal(await picture(page), before);
+  await (await reader.control(page, "brokers")).fill("3");
+  await shows(page, "remarks", "cannot be replayed");
+});
+
+test("leaving a library scenario drops its release, and keeps the user's settings", async (t) => {
+  const { page } = await open(t, { hash: "kip101-loss?acks=1" });
+  assert.equal(await page.getByTestId("generation").inputValue(), "hw");
+  await click(page, "start-over");
+  assert.equal(await page.getByTestId("generation").inputValue(), "4.4");
+  assert.equal(await page.getByTestId("acks-1").getAttribute("aria-pressed"), "true");
+});
+
+/** Uses a control of the picture, the settings or the failures, or moves in time. Returns its name. */
+function press([first, second]) {
+  const pick = (list, number) => list[Math.floor(number * list.length)];
+  const all = (selector) => [...document.querySelectorAll(selector)];
+  const controls = ".dials :is(input, button), button[data-testid^=failure-], .target:not([data-mark]), [data-broker]";
+  const scrubber = all("[data-testid=scrubber]");
+  const menu = all("[role=menuitem]");
+  const target = pick(menu.length > 0 ? menu : second < 0.25 ? scrubber : all(controls), first);
+  if (target instanceof HTMLInputElement) {
+    const share = target === scrubber[0] ? first : second;
+    target.value = String(Math.round(+target.min + share * (target.max - target.min)));
+    target.dispatchEvent(new Event("input", { bubbles: true }));
+  } else {
+    target.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  }
+  return target.dataset.testid;
+}
+
+/** What is shown, and what identifies the run with its settings. */
+const look = (page) => page.evaluate(() => {
+  const find = (id) => document.querySelector(`[data-testid=${id}]`);
+  const settings = new URL(find("script-edit").href).hash;
+  return { run: settings, picture: find("diagram").getAttribute("aria-label"), caption: find("now").querySelector(".what").textContent.trim() };
+});
+
+test("after 200 random presses and slider moves, undo returns to each earlier picture", async (t) => {
+  const { page, problems } = await open(t);
+  const random = generator(20_261_226);
+  const earlier = [];
+  let [before, lastChange] = [await look(page), ""];
+  for (let count = 0; count < 200; count += 1) {
+    const name = await page.evaluate(press, [random(), random()]);
+    const now = await look(page);
+    assert.notEqual(now.caption, "", `after ${name}`);
+    assert.deepEqual(problems, [], `after ${name}`);
+    if (now.run !== before.run || name.startsWith("failure-")) {
+      const isSameDrag = name === lastChange && ["rf", "min-isr"].includes(name);
+      if (!isSameDrag) earlier.push({ ...before, name });
+      lastChange = name;
+    }
+    before = now;
+  }
+  assert.ok(earlier.length > 60, `${earlier.length} changes`);
+  for (const { name, ...expected } of earlier.reverse()) {
+    await page.getByTestId("undo").dispatchEvent("click");
+    assert.deepEqual(await look(page), expected, `before ${name}`);
+  }
+  assert.ok(await page.getByTestId("undo").isDisabled());
+});
