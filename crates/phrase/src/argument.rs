@@ -4,6 +4,7 @@ use highwater_engine::Node;
 use highwater_protocol::BrokerId;
 
 use crate::compose::{TextValue, text};
+use crate::step::list;
 use crate::{Lang, Locale};
 
 /// What a text is composed with: a [`Lang`] or a [`Locale`].
@@ -40,7 +41,7 @@ where
 /// Brokers with commas: `1, 2`.
 pub(crate) struct List<'a>(pub(crate) &'a [u8]);
 
-/// Brokers in braces: `{1, 2}`.
+/// Brokers in words: `brokers 1 and 2`.
 pub(crate) struct Set<'a>(pub(crate) &'a [u8]);
 
 macro_rules! broker_arguments {
@@ -58,9 +59,9 @@ broker_arguments! { locale;
     BrokerId: broker => locale.id(broker);
     &BrokerId: broker => locale.id(*broker);
     List<'_>: list => locale.id_list(list.0);
-    Set<'_>: set => locale.broker_set(set.0);
-    &[BrokerId]: brokers => locale.broker_set(&numbers(brokers));
-    &Vec<BrokerId>: brokers => locale.broker_set(&numbers(brokers));
+    Set<'_>: set => locale.brokers(set.0);
+    &[BrokerId]: brokers => locale.brokers(&numbers(brokers));
+    &Vec<BrokerId>: brokers => locale.brokers(&numbers(brokers));
     Node: node => locale.node(node);
     &Node: node => locale.node(*node);
 }
@@ -82,7 +83,19 @@ impl Locale {
         brokers.iter().map(|id| self.id(BrokerId(*id))).collect::<Vec<_>>().join(", ")
     }
 
-    /// Brokers in braces: `{1, 2}`.
+    /// Brokers within a sentence, in their order: `no broker`, `broker 1`, `brokers 2 and 1`.
+    fn brokers(&self, brokers: &[u8]) -> String {
+        match brokers {
+            [] => text!(self, NoBroker),
+            [only] => self.node(Node::Broker(BrokerId(*only))),
+            _ => {
+                let ids: Vec<String> = brokers.iter().map(|id| self.id(BrokerId(*id))).collect();
+                text!(self, SeveralBrokers { ids: &list(self.lang, &ids) })
+            }
+        }
+    }
+
+    /// Brokers in braces, for tables and the labels of requests: `{1, 2}`.
     #[must_use]
     pub fn broker_set(&self, brokers: &[u8]) -> String {
         format!("{{{}}}", self.id_list(brokers))

@@ -26,7 +26,6 @@ use highwater_engine::{Cluster, EventId, Node, Stop};
 use highwater_protocol::ErrorCode;
 use highwater_protocol::control::{PreviousShutdown, UncleanElection};
 use highwater_protocol::generation::IsrChange;
-use highwater_protocol::node_ids::NodeIds;
 
 use crate::Locale;
 #[expect(deprecated, reason = "released at this path")]
@@ -284,7 +283,8 @@ impl Teller<'_> {
                 control::isr_changed(locale, from, to),
                 self.why_isr_changed(from, to, elr, *by),
             ),
-            Fact::ElrChanged { from, to, .. } => sentence!(locale, ElrChanged { from, to }),
+            Fact::ElrChanged { to, .. } if to.is_empty() => sentence!(locale, ElrEmpty),
+            Fact::ElrChanged { to, .. } => sentence!(locale, ElrChanged { to }),
             Fact::LeaderElected { leader, before, epoch, from, .. } => {
                 if *before == Some(*leader) {
                     return sentence!(locale, EpochRaised { leader, epoch });
@@ -400,8 +400,8 @@ impl Teller<'_> {
             Fact::ControllerLost { controller } => sentence!(locale, ControllerLost { controller }),
             Fact::VotersChanged { voters } => {
                 // Controllers have numbers of their own.
-                let locale = &Locale::new(locale.lang, &NodeIds::default());
-                sentence!(locale, VotersChanged { voters })
+                let ids: Vec<String> = voters.iter().map(|id| id.0.to_string()).collect();
+                sentence!(locale, VotersChanged { voters: &crate::step::list(locale.lang, &ids) })
             }
             Fact::VotersRefused { controller, error } => {
                 sentence!(locale, VotersRefused { controller, error })

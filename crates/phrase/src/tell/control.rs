@@ -23,6 +23,7 @@ pub(super) fn isr_changed(locale: &Locale, from: &[BrokerId], to: &[BrokerId]) -
     let (gone, come) = (minus(from, to), minus(to, from));
     let isr = to;
     match (gone.is_empty(), come.is_empty()) {
+        (false, true) if isr.is_empty() => text!(locale, IsrEmptied { gone: List(&gone) }),
         (false, true) => text!(locale, IsrShrunk { gone: List(&gone), to: isr }),
         (true, false) => text!(locale, IsrGrown { come: List(&come), to: isr }),
         _ => text!(locale, IsrReplaced { from: from, to: isr }),
