@@ -51,14 +51,17 @@ pub fn differences(real: &Witness, engine: &Witness) -> Vec<String> {
     found
 }
 
-/// Whether a log, such as `t-0 at 2`, is on a broker that no longer has a replica, with ZooKeeper. Its controller deletes a
-/// removed replica with one request, which a broker that is down never gets. The engine deletes it when that broker starts.
+/// Whether a log, such as `t-0 at 2`, is of a replica that was removed while it was out of the ISR, with ZooKeeper. Its controller
+/// deletes a replica with one request, which a broker that is down never gets. The engine deletes it when that broker starts.
 fn is_stray(real: &Witness, log: &str) -> bool {
     let (partition, broker) = (log.split(' ').next(), log.rsplit(' ').next().unwrap_or_default());
     let states = real.states.iter().find(|(name, _)| Some(&**name) == partition);
-    let last = states.and_then(|(_, states)| states.last());
+    let states = states.map_or(&[][..], |(_, states)| states);
+    let is_replica = |state: &String| field(state, "replicas").contains(&broker);
+    let before_removal = states.iter().rfind(|state| is_replica(state) && !is_completing(state));
     KafkaVersion::by_name(&real.played.generation).is_some_and(KafkaVersion::uses_zookeeper)
-        && last.is_some_and(|state| !field(state, "replicas").contains(&broker))
+        && !states.last().is_some_and(is_replica)
+        && before_removal.is_some_and(|state| !field(state, "isr").contains(&broker))
 }
 
 /// The engine marks the leader from an unclean election in every release. Kafka stores that from 3.2 on (KIP-704).
@@ -81,8 +84,8 @@ fn of_consequence(states: &[String]) -> Vec<String> {
     states.iter().zip(next).map(|(state, next)| without_dead_leader(state, next.copied())).collect()
 }
 
-/// Whether a state is one of the steps in which ZooKeeper's controller completes a reassignment. The engine takes them within
-/// one of its own steps, so only the last is recorded.
+/// Whether a state is one of the steps in which ZooKeeper's controller completes a reassignment. They are not compared;
+/// the state in which they end is.
 fn is_completing(state: &str) -> bool {
     let [isr, replicas, removing] = ["isr", "replicas", "removing"].map(|name| field(state, name));
     is_reassigning(state) && replicas.iter().all(|id| isr.contains(id) || removing.contains(id))
@@ -196,7 +199,10 @@ mod tests {
 
     #[test]
     fn only_with_zookeeper_may_a_removed_replica_stay_on_disk() {
-        let engine = of(&["leader 1 epoch 5 isr 1 replicas 1,2"]);
+        let engine = of(&[
+            "leader 1 epoch 4 isr 1,3 replicas 0,1,2,3",
+            "leader 1 epoch 5 isr 1 replicas 1,2",
+        ]);
         let differs = |version: &str, log: &str| {
             let mut real = engine.clone();
             real.played.generation = version.to_owned();
@@ -205,6 +211,8 @@ mod tests {
         };
         assert!(!differs("3.9-zookeeper", "orders-0 at 0"));
         assert!(differs("3.9-zookeeper", "orders-0 at 2"));
+        assert!(differs("3.9-zookeeper", "orders-0 at 3"), "it was in sync when it was removed");
+        assert!(differs("3.9-zookeeper", "orders-0 at 4"), "it never had a replica");
         assert!(differs("3.9", "orders-0 at 0"));
     }
 

@@ -119,7 +119,7 @@ pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuIt
         vec![("start", Command::Start(id))]
     };
     if broker.slow == 0 {
-        // With this delay each way, a follower can't stay in the ISR.
+        // With this delay each way, a follower can't stay in the ISR. It exceeds the short delay, so the two actions differ.
         let long = cluster.config().timings.replica_lag_time_max.div_ceil(2).max(SLOW_MS + 1);
         commands
             .extend([("slow", Command::Slow(id, SLOW_MS)), ("slow-long", Command::Slow(id, long))]);

@@ -204,7 +204,7 @@ impl<'a> Diagram<'a> {
         self.applications.map_or(&[], |it| &it.panels)
     }
 
-    /// A figure has no room for it, and names an error in its caption.
+    /// The error in the producer's box. A figure has no room for it.
     fn producer_error(&self) -> Option<ProducerError> {
         self.applications.filter(|_| self.is_interactive)?.producer_error
     }

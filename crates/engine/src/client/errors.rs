@@ -17,11 +17,11 @@ pub enum FinalError {
 
 /// What has gone wrong in one partition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct WriteErrors {
+pub(crate) struct WriteErrors {
     /// The last error that led to a retry.
-    pub retried: Option<ErrorCode>,
+    pub(crate) retried: Option<ErrorCode>,
     /// The last error that the application got.
-    pub failed: Option<FinalError>,
+    pub(crate) failed: Option<FinalError>,
 }
 
 /// The errors by partition. They follow from the events, so a digest omits them.
