@@ -28,6 +28,8 @@ declare module "wasm:player" {
   }
 
   export interface Question {
+    /** What is done before the answer is revealed. */
+    premise?: string;
     text: string;
     choices: string[];
   }

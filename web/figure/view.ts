@@ -75,7 +75,11 @@ export class View {
     for (const size of ["long", "longest"]) caption.classList.toggle(size, caption.clientHeight < caption.scrollHeight);
   }
 
-  ask({ text, choices }: Question, onAnswer: (choice: number) => unknown): void {
+  ask({ premise, text, choices }: Question, onAnswer: (choice: number) => unknown): void {
+    if (premise) {
+      this.notice.textContent = premise;
+      this.notice.classList.remove("warning");
+    }
     this.setCaption(element("b", {}, text));
     this.caption.append(element("div", { class: "choices" }, ...choices.map((choice, index) => button(choice, () => onAnswer(index)))));
   }

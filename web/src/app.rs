@@ -27,7 +27,7 @@ use js_sys::futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::intent::{Intent, Panel};
+use crate::intent::{Intent, Menu, Panel};
 use crate::store::{Beginning, SPEED_NORMAL, Slot, Store, wanted};
 use crate::{fetch, keys, page};
 
@@ -51,7 +51,7 @@ pub struct App {
     stage: NodeRef,
     watcher: Option<observers::Observers>,
     /// The menu that has got the focus.
-    focused_menu: Option<u8>,
+    focused_menu: Option<Menu>,
     revisions: view::Revisions,
     /// The way to the explorer, while it searches.
     port: Option<port::Port>,
@@ -200,6 +200,14 @@ impl Component for App {
             RootMessage::Intent(intent) => {
                 if intent.opens_another_run() {
                     self.wanted = None;
+                }
+                if page::is_small() && !self.store.borrow().options.embed {
+                    if intent.starts_playback() {
+                        page::scroll_to(".stage-frame");
+                    } else if matches!(intent, Intent::Operate(_)) {
+                        // Once the panel is drawn.
+                        Timeout::new(0, || page::scroll_to(".operations")).forget();
+                    }
                 }
                 self.store.borrow_mut().apply(intent);
             }

@@ -8,6 +8,8 @@ mod answer;
 mod breaking;
 mod cell;
 mod charts;
+mod client_menus;
+mod cluster_menu;
 mod comparison;
 mod controls;
 mod diagram;
@@ -18,6 +20,7 @@ mod kafka;
 mod menu;
 mod notices;
 mod now;
+mod operate;
 mod outcome;
 mod prediction;
 mod score;
@@ -40,14 +43,15 @@ pub(crate) use {
     failures::{ChallengeBanner, Failures},
     grid::SettingsGrid,
     header::{Header, OpenFull, SiteHeader, Tabs},
-    menu::BrokerMenu,
+    menu::{CONTROLS as MENU_CONTROLS, OpenMenu},
     notices::Notices,
     now::Narration,
+    operate::Operate,
     outcome::Outcome,
     prediction::Quiz,
     score::Score,
     script::Script,
-    settings::{Dials, MoreSettings},
+    settings::{Dials, InForce, MoreSettings},
     stress::StressTest,
     transport::Transport,
     verdict::Verdict,
@@ -109,12 +113,32 @@ impl Ui {
         html! { <button type="button" data-testid={id.to_owned()} onclick={self.send(intent)}>{ text }</button> }
     }
 
+    /// One button for each choice, which is its id, its text, whether it holds, and what pressing it means.
+    fn segments(
+        &self,
+        name: &str,
+        choices: impl IntoIterator<Item = (String, String, bool, Intent)>,
+    ) -> Html {
+        let buttons = choices
+            .into_iter()
+            .map(|(id, text, holds, intent)| self.toggle(&id, &text, holds, intent));
+        field(
+            name,
+            html! { <span class="segments" role="group" aria-label={name.to_owned()}>{ for buttons }</span> },
+        )
+    }
+
     fn toggle(&self, id: &str, text: &str, is_pressed: bool, intent: Intent) -> Html {
         html! {
             <button type="button" data-testid={id.to_owned()} aria-pressed={is_pressed.to_string()}
                 onclick={self.send(intent)}>{ text }</button>
         }
     }
+}
+
+/// A control with its name.
+fn field(name: impl Into<Html>, control: Html) -> Html {
+    html! { <div class="field"><span>{ name.into() }</span>{ control }</div> }
 }
 
 /// A share as a CSS length.

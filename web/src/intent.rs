@@ -1,10 +1,12 @@
 //! What a reader can want. Components send these and know nothing of what comes of them.
 
+use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Lang;
 use highwater_playground::actions::Action;
 use highwater_playground::stress::Fault;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::link::Link;
+use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{BranchId, Direction, PredictedValue};
@@ -34,6 +36,8 @@ pub enum Panel {
     Stress,
     /// What the run is played under, and what came of it.
     Settings,
+    /// An operator's commands for a partition.
+    Operations,
     /// Questions about this moment.
     Answers,
     /// What can be done to the cluster, and what it takes to break it.
@@ -42,6 +46,15 @@ pub enum Panel {
     Comparing,
     /// The scenario's text.
     Scenario,
+}
+
+/// A menu over the picture.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Menu {
+    /// That of a broker, the producer or a consumer.
+    Node(Node),
+    /// The shape of the cluster.
+    Cluster,
 }
 
 /// What a reader wants of the search for the least that must go wrong.
@@ -133,6 +146,14 @@ pub enum Intent {
     Tick(u32),
     /// Do something to the cluster.
     Act(Action),
+    /// The same from a control of the open menu, which stays open.
+    Adjust(Action),
+    /// Replay the history on a changed cluster.
+    ChangeCluster(ClusterChange),
+    /// Show the operations on a partition.
+    Operate(PartitionId),
+    /// Begin the challenge with this id.
+    Challenge(&'static str),
     /// Choose a branch.
     Branch(BranchId),
     /// Undo the last action, change of a setting or change of scenario.
@@ -153,8 +174,8 @@ pub enum Intent {
     SkipGuess,
     /// Show the offsets from this one on, one by one; `None` for those at which something ends.
     LookAt(Option<u32>),
-    /// Open a broker's menu.
-    OpenMenu(u8),
+    /// Open a menu.
+    OpenMenu(Menu),
     /// Close it.
     CloseMenu,
     /// Another panel beside the picture; without one, the table of failures is shown.
@@ -176,6 +197,18 @@ pub enum Intent {
 }
 
 impl Intent {
+    /// Whether it plays something that the user wants to watch. In one column, its control is far from the picture.
+    pub(crate) fn starts_playback(&self) -> bool {
+        matches!(
+            self,
+            Intent::Watch(_)
+                | Intent::TableFailure(_)
+                | Intent::ReferenceFailure(_)
+                | Intent::Incident(..)
+                | Intent::Act(_)
+        )
+    }
+
     /// Whether it replaces the run at once, so that a scenario that is still being fetched is no longer wanted.
     pub(crate) fn opens_another_run(&self) -> bool {
         matches!(
@@ -183,6 +216,8 @@ impl Intent {
             Intent::OpenFreePlay
                 | Intent::Failure(_)
                 | Intent::TableFailure(_)
+                | Intent::Challenge(_)
+                | Intent::ChangeCluster(_)
                 | Intent::Undo
                 | Intent::Redo
                 | Intent::ReferenceFailure(_)

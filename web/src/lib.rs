@@ -5,6 +5,7 @@
 //! nothing is drawn that isn't in a scene.
 
 pub mod app;
+mod clipboard;
 pub mod cluster;
 pub mod components;
 mod crash;

@@ -1,7 +1,7 @@
 //! The document around the application: title, language, focus.
 
 use wasm_bindgen::JsCast;
-use web_sys::{Document, Element, HtmlElement};
+use web_sys::{Document, Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 fn document() -> Option<Document> {
     web_sys::window()?.document()
@@ -23,11 +23,28 @@ pub(crate) fn entitle(title: &str, lang: &str) {
     }
 }
 
+fn first(selector: &str) -> Option<Element> {
+    document()?.query_selector(selector).ok()?
+}
+
 /// Moves the focus to the first element that fits.
 pub(crate) fn focus(selector: &str) {
-    let found = document().and_then(|document| document.query_selector(selector).ok().flatten());
-    if let Some(found) = found {
+    if let Some(found) = first(selector) {
         give_focus(&found);
+    }
+}
+
+/// Whether the first element that fits has the focus.
+pub(crate) fn has_focus(selector: &str) -> bool {
+    first(selector).is_some_and(|found| focused() == Some(found))
+}
+
+/// Scrolls as little as is needed to show the first element that fits.
+pub(crate) fn scroll_to(selector: &str) {
+    if let Some(found) = first(selector) {
+        let options = ScrollIntoViewOptions::new();
+        options.set_block(ScrollLogicalPosition::Nearest);
+        found.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }
 

@@ -14,6 +14,8 @@ mod predicting;
 mod runs;
 mod searching;
 mod settings;
+mod shaping;
+mod stage;
 mod stepping;
 mod stress;
 mod undo;
@@ -22,13 +24,13 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
+use highwater_engine::{Node, PartitionId};
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
 use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::playback::{Motion, Playback};
 use highwater_playground::strip::{self, Tick};
-use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::link::{self, Link, Note};
@@ -38,7 +40,7 @@ use highwater_scenario::{PredictedValue, RunOutcome, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_wire::answers::why_event;
 
-use crate::intent::{Intent, Panel, StepMode};
+use crate::intent::{Intent, Menu, Panel, StepMode};
 use crate::searching::Searching;
 
 pub use asking::{Inquiry, Slot, Wish};
@@ -100,6 +102,10 @@ pub enum Notice {
     NotFetched,
     /// The user acted before the script's end.
     ScriptStopped,
+    /// A finding of the explorer is played.
+    Finding,
+    /// So many commands don't apply to a changed cluster.
+    Dropped(usize),
     /// A fixed text.
     Text(Text),
 }
@@ -181,8 +187,14 @@ pub struct Store {
     pub guesses: Guesses,
     /// Another number for every other run.
     run: u64,
-    /// The broker whose menu is open.
-    pub menu: Option<u8>,
+    /// The menu that is open.
+    pub menu: Option<Menu>,
+    /// The partition whose operations are shown.
+    pub operated: PartitionId,
+    /// The height that the picture needs to show everything.
+    pub least_height: i32,
+    /// The run before a slider of the cluster's menu began to move.
+    shape_drag: Option<shaping::Drag>,
     /// The search for the least that must go wrong.
     pub searching: Searching,
     /// Something to tell the reader.
@@ -255,6 +267,9 @@ impl Store {
             guesses: Guesses::default(),
             run: 0,
             menu: None,
+            operated: PartitionId(0),
+            least_height: 0,
+            shape_drag: None,
             searching: Searching::default(),
             notice: opened.notice,
             mistakes_told: Rc::from(""),
@@ -281,7 +296,16 @@ impl Store {
             Intent::OpenLibrary(_) | Intent::Address(_) => {}
             Intent::NotFetched => self.notice = Some(Notice::NotFetched),
             Intent::Brought(..) | Intent::OpenFreePlay => self.open(intent),
-            Intent::Set(setting, value) => self.set(setting, value),
+            Intent::Set(setting, value) => self.keeping_menu(|store| store.set(setting, value)),
+            Intent::ChangeCluster(change) => {
+                self.keeping_menu(|store| store.change_cluster(change))
+            }
+            Intent::Adjust(action) => self.keeping_menu(|store| store.act(action)),
+            Intent::Operate(partition) => {
+                self.operated = partition;
+                self.show_panel(Some(Panel::Operations));
+            }
+            Intent::Challenge(id) => self.open_challenge(id),
             Intent::SetKafka(kafka) => self.set_kafka(kafka),
             Intent::ResetSettings => self.reset_settings(),
             Intent::TogglePlay
@@ -312,18 +336,21 @@ impl Store {
             Intent::Guess(outcome) => self.guess(outcome),
             Intent::GuessAt(value) => self.guesses.slider = Some(value),
             Intent::SkipGuess => self.skip_guess(),
-            Intent::OpenMenu(broker) if self.asks_for_leader() => {
-                self.guess(PredictedValue::Leader(Some(BrokerId(broker))));
+            Intent::OpenMenu(Menu::Node(Node::Broker(broker))) if self.asks_for_leader() => {
+                self.guess(PredictedValue::Leader(Some(broker)));
             }
-            Intent::OpenMenu(broker) => {
+            Intent::OpenMenu(menu) => {
                 self.is_playing &= self.timeline.is_live();
-                self.menu = Some(broker);
+                self.menu = Some(menu);
             }
             Intent::CloseMenu if self.menu.is_none() => self.ask_no_more(),
             Intent::CloseMenu => self.menu = None,
             Intent::LookAt(offset) => self.pan = offset,
             Intent::Language(lang) => self.lang = lang,
-            Intent::Resize(width, height) => self.size = (width, height),
+            Intent::Resize(width, height) => {
+                self.size = (width, height);
+                self.update_least_height();
+            }
             Intent::Failure(name) => self.open_failure(name, self.chosen_settings()),
             Intent::TableFailure(name) => self.open_failure(name, self.dial_settings()),
             Intent::ReferenceFailure(name) => self.open_reference_failure(name),
@@ -332,7 +359,10 @@ impl Store {
             Intent::Stress(change) => self.stress.change(change),
             Intent::Incident(number, at) => self.open_incident(number, at),
             Intent::Watch(settings) => self.watch(settings),
-            Intent::ToggleDetailed => self.options.detailed = !self.options.detailed,
+            Intent::ToggleDetailed => {
+                self.options.detailed = !self.options.detailed;
+                self.update_least_height();
+            }
             Intent::AskWhyLost => self.ask_why_lost(),
             Intent::Visible(is_visible) => self.is_visible = is_visible,
             Intent::ReducedMotion(reduced) => {
@@ -363,6 +393,7 @@ impl Store {
         } else {
             highwater_scene::course(self.timeline.last().config(), self.timeline.events()).into()
         };
+        self.update_least_height();
         self.ticks = strip::ticks(&self.timeline).into();
         self.position = self.position.min(self.timeline.len());
         self.clock = Playback::at(self.timeline.time_at(self.position));

@@ -35,6 +35,7 @@ export class WritePage {
     openFile: (file) => this.openFile(file),
     saveFile: () => this.saveFile(),
     deleteDraft: () => this.deleteDraft(),
+    openPlayground: () => this.openPlayground(),
     share: () => this.share(),
   });
 
@@ -151,6 +152,11 @@ export class WritePage {
     this.drafts.deleteCurrent();
     this.open(this.drafts.list().at(0) ?? this.drafts.withText(""));
     this.notify(format(messages.deleted, { name: fileStem(text) }), button(messages.undo, () => this.openText(text)));
+  }
+
+  private openPlayground(): void {
+    this.editor.flush();
+    location.assign(`workbench.html?lang=${lang}#own-text?text=${encodeURIComponent(this.editor.text)}`);
   }
 
   private async share(): Promise<void> {

@@ -12,6 +12,7 @@ interface Actions {
   openFile: (file: File) => unknown;
   saveFile: () => void;
   deleteDraft: () => void;
+  openPlayground: () => void;
   share: () => unknown;
 }
 
@@ -52,6 +53,7 @@ export class Toolbar {
       button(messages.open, () => picker.click()),
       button(messages.save, actions.saveFile),
       button(messages.delete, actions.deleteDraft),
+      button(messages.playground, actions.openPlayground, { "data-testid": "to-playground" }),
       picker,
       this.status,
       button(messages.share, actions.share, { class: "primary", "aria-haspopup": "dialog", "data-testid": "share" }),

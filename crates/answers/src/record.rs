@@ -10,6 +10,7 @@ mod terms;
 use std::iter;
 
 use highwater_phrase::fate::{RecordStatement, Term};
+use highwater_phrase::record_label;
 use highwater_phrase::{Label, caption, cause};
 use highwater_scenario::differences;
 
@@ -27,7 +28,7 @@ pub fn record(moment: Moment<'_>, name: &str) -> Option<Answer> {
     let others = subject.state.ledger().batches();
     let others = others.filter(|(id, _)| *id != subject.batch || subject.is_a_part());
     let others =
-        others.map(|(_, batch)| (batch.name.to_string(), format!("record {}", batch.name)));
+        others.map(|(_, batch)| (record_label(&batch.name), format!("record {}", batch.name)));
     let blocks = vec![
         Block::Terms(terms::of(&subject)),
         copies::table(&subject),
@@ -63,7 +64,7 @@ fn row(subject: &RecordSubject<'_>) -> Row {
     let batch = subject.ledger();
     let lang = subject.lang();
     let name = batch.name.to_string();
-    let ask = Line(vec![Piece::Ask(name.clone(), format!("record {name}"))]);
+    let ask = Line(vec![Piece::Ask(record_label(&name), format!("record {name}"))]);
     let cells = vec![
         ask,
         Line::text(subject.titled(terms::appends(subject))),

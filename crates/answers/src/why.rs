@@ -13,6 +13,7 @@ pub(crate) mod steps;
 use highwater_engine::EventId;
 use highwater_engine::ledger::BatchId;
 use highwater_phrase::cause;
+use highwater_phrase::record_label;
 
 use crate::document::{Answer, Block};
 use crate::moment::Moment;
@@ -38,6 +39,6 @@ pub fn mark(moment: Moment<'_>, mark: &str) -> Option<Answer> {
 
 fn ask_record(moment: Moment<'_>, batch: BatchId) -> Block {
     let name = &moment.timeline.last().ledger().batch(batch).name;
-    let words = cause::ask_record(moment.lang, name);
+    let words = cause::ask_record(moment.lang, &record_label(name));
     Block::Choices(vec![(words, format!("record {name}"))])
 }

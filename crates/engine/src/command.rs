@@ -23,7 +23,7 @@ use crate::config::PartitionId;
 use crate::consumer::StartAt;
 use crate::host::HostAction;
 use crate::idempotence::Idempotence;
-use crate::traffic::Traffic;
+use crate::traffic::{Partitioning, Traffic, TrafficPlan};
 use crate::transactions::TransactionEnd;
 
 /// How a broker's process ends.
@@ -205,6 +205,19 @@ pub enum Command {
     SetRecoveryStrategy(PartitionId, RecoveryStrategy),
     /// As [`Command::StartTraffic`], with a limit on the retries of each batch.
     StartTrafficWithRetries(Traffic, u32),
+    /// Write to the partitions of a topic, which is named by its first one, with a limit on the retries or without.
+    #[doc(hidden)]
+    StartTopicTraffic(Traffic, Partitioning, Option<u32>),
+}
+
+impl From<TrafficPlan> for Command {
+    fn from(TrafficPlan { traffic, retries, partitioning }: TrafficPlan) -> Command {
+        match (partitioning, retries) {
+            (Some(partitioning), _) => Command::StartTopicTraffic(traffic, partitioning, retries),
+            (None, Some(retries)) => Command::StartTrafficWithRetries(traffic, retries),
+            (None, None) => Command::StartTraffic(traffic),
+        }
+    }
 }
 
 impl Command {
@@ -218,12 +231,20 @@ impl Command {
     #[doc(hidden)]
     #[must_use]
     pub fn traffic(&self) -> Option<Traffic> {
-        match self {
-            Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _) => {
-                Some(*traffic)
-            }
-            _ => None,
-        }
+        self.traffic_plan().map(|plan| plan.traffic)
+    }
+
+    /// The same with all its settings.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn traffic_plan(&self) -> Option<TrafficPlan> {
+        let (traffic, partitioning, retries) = match *self {
+            Command::StartTraffic(traffic) => (traffic, None, None),
+            Command::StartTrafficWithRetries(traffic, retries) => (traffic, None, Some(retries)),
+            Command::StartTopicTraffic(traffic, by, retries) => (traffic, Some(by), retries),
+            _ => return None,
+        };
+        Some(TrafficPlan { traffic, retries, partitioning })
     }
 
     /// What a release needs to have for it.

@@ -19,7 +19,9 @@ use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, KafkaVersion};
 
 use crate::application::GroupName;
+use crate::command::Node;
 use crate::config::ClusterConfig;
+use crate::table::Rare;
 
 /// The most log directories of a broker.
 pub const LOG_DIRS_MAX: u8 = 4;
@@ -51,6 +53,12 @@ pub struct Deployment {
     /// The brokers' other settings.
     #[doc(hidden)]
     pub brokers: BrokerSettings,
+    /// The racks of the controllers, where they are not those of the brokers. The list repeats.
+    #[doc(hidden)]
+    pub controller_racks: Rare<Vec<Rc<str>>>,
+    /// What a message between two racks takes longer, each way.
+    #[doc(hidden)]
+    pub rack_delay: Rare<Millis>,
     /// The topics that make their brokers flush.
     #[doc(hidden)]
     pub flush_policies: BTreeMap<Rc<str>, FlushPolicy>,
@@ -134,6 +142,8 @@ impl Default for Deployment {
                 registration_timeout: REGISTRATION_TIMEOUT,
                 log_dir_failure_timeout: LOG_DIR_FAILURE_TIMEOUT,
             },
+            controller_racks: Rare::default(),
+            rack_delay: Rare::default(),
             flush_policies: BTreeMap::new(),
             max_poll_records: BTreeMap::new(),
             client: None,
@@ -169,7 +179,8 @@ impl Deployment {
 
     /// Each rack once, in alphabetical order.
     pub fn distinct_racks(&self) -> impl Iterator<Item = (RackId, &str)> {
-        let names: BTreeSet<&str> = self.racks.iter().map(|name| &**name).collect();
+        let names = self.racks.iter().chain(&self.controller_racks.0);
+        let names: BTreeSet<&str> = names.map(|name| &**name).collect();
         (0..).map(RackId).zip(names)
     }
 
@@ -188,17 +199,29 @@ impl Deployment {
     /// The rack of one of a cluster's brokers.
     #[must_use]
     pub fn rack_of_broker(&self, brokers: &[BrokerId], id: BrokerId) -> Option<RackId> {
-        self.rack_at(brokers.iter().position(|other| *other == id)?)
+        self.rack_at(&self.racks, brokers.iter().position(|other| *other == id)?)
     }
 
     /// The rack of a controller.
     #[must_use]
     pub fn rack_of_controller(&self, id: BrokerId) -> Option<RackId> {
-        self.rack_at(id.0.checked_sub(1)?.into())
+        let own = &self.controller_racks.0;
+        self.rack_at(if own.is_empty() { &self.racks } else { own }, id.0.checked_sub(1)?.into())
     }
 
-    fn rack_at(&self, index: usize) -> Option<RackId> {
-        self.rack_named(&self.racks[index.checked_rem(self.racks.len())?])
+    /// The rack of a broker or of one of several controllers. Clients have none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn rack_of(&self, brokers: &[BrokerId], node: Node) -> Option<RackId> {
+        match node {
+            Node::Broker(id) => self.rack_of_broker(brokers, id),
+            Node::Voter(id) => self.rack_of_controller(id),
+            Node::Controller | Node::Producer | Node::Consumer | Node::Member(_) => None,
+        }
+    }
+
+    fn rack_at(&self, racks: &[Rc<str>], index: usize) -> Option<RackId> {
+        self.rack_named(&racks[index.checked_rem(racks.len())?])
     }
 
     /// The controller in a broker's process.

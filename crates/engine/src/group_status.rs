@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::LazyLock;
 
-use highwater_protocol::group::progress::GroupProgress;
+use highwater_protocol::group::progress::{Distance, GroupProgress};
 use highwater_protocol::group::{ConsumerGroup, GroupMember, GroupState};
 use highwater_protocol::{LeaderEpoch, Offset, PartitionId, RecordId};
 
@@ -196,6 +196,22 @@ impl<'a> GroupStatus<'a> {
         Some(GroupProgress { end, position, committed, effect })
     }
 
+    /// Its `LAG` in a partition. Before its first commit the tool shows none, so its consumer's own lag is used.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lag(self, partition: PartitionId) -> Option<u32> {
+        let progress = self.progress(partition)?;
+        let lag = progress.distance(Distance::Lag).or(progress.distance(Distance::Unread))?;
+        Some(lag.max(0) as u32)
+    }
+
+    /// Whether its coordinator is assigning the partitions anew.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_rebalancing(self) -> bool {
+        !matches!(self.state().state, GroupState::Stable | GroupState::Empty)
+    }
+
     /// How often it applied a record's effect.
     #[must_use]
     pub fn times_done(self, record: RecordId) -> u32 {
@@ -283,6 +299,6 @@ impl<'a> GroupStatus<'a> {
         self.partitions().all(is_at_end)
             && self.members().all(|member| member.is_quiet(self.config()))
             && self.state().members.iter().all(is_running)
-            && matches!(self.state().state, GroupState::Stable | GroupState::Empty)
+            && !self.is_rebalancing()
     }
 }

@@ -76,6 +76,8 @@ mod effects;
 pub mod event;
 pub mod fact;
 pub mod group;
+#[doc(hidden)]
+pub mod group_obstacle;
 pub mod group_status;
 pub mod host;
 pub mod idempotence;

@@ -30,6 +30,8 @@ pub enum Obstacle {
     TooFewInSync { isr: Vec<BrokerId>, min: usize },
     /// The ISR is below the minimum. Weaker `acks` are accepted, but the high watermark stays.
     HighWatermarkHeld { isr: Vec<BrokerId>, min: usize },
+    /// The ISR is below the minimum, but these `acks` are accepted and read. It holds nothing up, and protects nothing.
+    MinimumIgnored { isr: Vec<BrokerId>, min: usize, acks: Acks },
     /// These members of the ISR don't get the leader's records.
     StalledFollowers(Vec<BrokerId>),
 }
@@ -92,17 +94,23 @@ impl Cluster {
     fn isr_obstacle(&self, id: BrokerId, partition: PartitionId, acks: Acks) -> Option<Obstacle> {
         let leader = self.broker(id)?;
         let members = leader.acting_leader(partition)?.leadership()?.isr.committed();
-        let mut isr: Vec<BrokerId> = members.iter().collect();
+        let isr: Vec<BrokerId> = members.iter().collect();
         let replicas = self.registration(partition)?.replicas.len();
         let min = effective_min_isr(leader.min_insync(partition), replicas, self.kafka());
         if !self.admits(leader, partition, acks) {
             return Some(Obstacle::TooFewInSync { isr, min });
         }
-        if self.kafka().gates_high_watermark() && !self.admits(leader, partition, Acks::All) {
+        let is_short = !self.admits(leader, partition, Acks::All);
+        if is_short && self.kafka().gates_high_watermark() {
             return Some(Obstacle::HighWatermarkHeld { isr, min });
         }
-        isr.retain(|member| !self.replicates(leader, partition, *member));
-        (!isr.is_empty()).then_some(Obstacle::StalledFollowers(isr))
+        let stalled = isr.iter().copied().filter(|it| !self.replicates(leader, partition, *it));
+        match Vec::from_iter(stalled) {
+            stalled if stalled.is_empty() => {
+                is_short.then_some(Obstacle::MinimumIgnored { isr, min, acks })
+            }
+            stalled => Some(Obstacle::StalledFollowers(stalled)),
+        }
     }
 
     /// The producer's retries in a partition, if it has had an error there since its last acknowledged write.

@@ -97,7 +97,8 @@ impl Cluster {
     /// Whether a follower's fetches make their round trip within `replica.lag.time.max.ms`.
     pub(crate) fn keeps_up(&self, leader: &Broker, follower: &Broker) -> bool {
         !self.is_cut(leader.node(), follower.node())
-            && 2 * (leader.slow + follower.slow) < self.config.timings.replica_lag_time_max
+            && 2 * self.extra_delay(leader.node(), follower.node())
+                < self.config.timings.replica_lag_time_max
     }
 
     /// Whether a follower that does not fetch stays in the ISR, since nothing is written.

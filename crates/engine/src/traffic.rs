@@ -3,9 +3,10 @@
 use highwater_protocol::PartitionId;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::partitioner::partition_of_key;
 use highwater_protocol::produce::Acks;
 
-use crate::table::SmallMap;
+use crate::table::{Rare, SmallMap};
 
 /// The highest rate, in records per second.
 pub const RATE_MAX: u32 = 100;
@@ -24,6 +25,49 @@ pub struct Traffic {
     pub acks: Acks,
 }
 
+/// How traffic to a whole topic chooses a partition for each record.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Partitioning {
+    /// The partitions in turn.
+    RoundRobin,
+    /// By the hash of a key. The records have the keys `key-1` up to this number in turn.
+    Keys(u32),
+}
+
+impl Partitioning {
+    /// The most keys.
+    pub const KEYS_MAX: u32 = 100;
+
+    /// The key of the record with this index.
+    #[must_use]
+    pub fn key(self, index: u32) -> Option<String> {
+        match self {
+            Partitioning::RoundRobin => None,
+            Partitioning::Keys(count) => Some(format!("key-{}", index.checked_rem(count)? + 1)),
+        }
+    }
+
+    /// The number of that record's partition, of so many.
+    #[must_use]
+    pub fn partition(self, index: u32, partitions: u32) -> u32 {
+        let keyed = self.key(index).and_then(|key| partition_of_key(key.as_bytes(), partitions));
+        keyed.or(index.checked_rem(partitions)).unwrap_or(0)
+    }
+}
+
+/// All settings of a `traffic` statement.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct TrafficPlan {
+    /// With a partitioning, its partition is the topic's first, and its rate is that of the whole topic.
+    pub traffic: Traffic,
+    /// The limit on the retries of each batch, in place of the client's default.
+    pub retries: Option<u32>,
+    /// `None` for traffic to one partition.
+    pub partitioning: Option<Partitioning>,
+}
+
 /// The traffic of a run.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TrafficState {
@@ -37,9 +81,23 @@ pub struct TrafficState {
 }
 
 impl TrafficState {
-    /// The traffic that has been started and not stopped.
+    /// The traffic that has been started and not stopped. That to a topic is listed for each partition that it reaches.
     pub fn running(&self) -> impl Iterator<Item = Traffic> {
-        self.streams.values().filter(|stream| stream.is_running).map(|stream| stream.settings)
+        let running = self.streams.values().filter(|stream| stream.is_running);
+        running.flat_map(|stream| {
+            let spread = stream.spread.0.as_ref().map(|spread| &spread.reached[..]);
+            let own = std::slice::from_ref(&stream.settings.partition);
+            spread.unwrap_or(own).iter().map(|id| Traffic { partition: *id, ..stream.settings })
+        })
+    }
+
+    /// The settings of the traffic that was started last for a partition or its topic, even if it has stopped.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn plan(&self, partition: PartitionId) -> Option<TrafficPlan> {
+        let stream = self.streams.get(&partition)?;
+        let partitioning = stream.spread.0.as_ref().map(|spread| spread.partitioning);
+        Some(TrafficPlan { traffic: stream.settings, retries: stream.retries, partitioning })
     }
 
     /// How many records wait in the producer's buffer, and are not in the ledger yet.
@@ -54,12 +112,33 @@ impl TrafficState {
     }
 }
 
-/// The traffic to one partition.
+/// What the stream of a topic's first partition knows when it writes to the whole topic.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Spread {
+    pub(crate) partitioning: Partitioning,
+    /// How many partitions the producer knows.
+    pub(crate) known: u32,
+    /// Those that get records.
+    pub(crate) reached: Vec<PartitionId>,
+}
+
+impl Spread {
+    pub(crate) fn new(partitioning: Partitioning, first: PartitionId, known: u32) -> Spread {
+        let period = if let Partitioning::Keys(count) = partitioning { count } else { known };
+        let is_reached =
+            |number: &u32| (0..period).any(|index| partitioning.partition(index, known) == *number);
+        let reached = (0..known).filter(is_reached).map(|it| PartitionId(first.0 + it as u16));
+        Spread { partitioning, known, reached: reached.collect() }
+    }
+}
+
+/// The traffic to one partition, and that partition's buffer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Stream {
     pub(crate) settings: Traffic,
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) retries: Option<u32>,
+    pub(crate) spread: Rare<Option<Spread>>,
     pub(crate) is_running: bool,
     pub(crate) started_at: Millis,
     /// Records written since then.
@@ -77,6 +156,7 @@ impl Stream {
             settings,
             client: None,
             retries: None,
+            spread: Rare(None),
             is_running: false,
             started_at: 0,
             written: 0,

@@ -95,7 +95,8 @@ fn message(fact: &Fact, after: &Cluster) -> Option<Travel> {
     };
     let response = |batch: &BatchId, sign: char, news| {
         let batch = after.ledger().batch(*batch);
-        let text = Freight::Word(format!("{} {sign}", batch.name), news);
+        let text =
+            Freight::Word(format!("{} {sign}", highwater_phrase::record_label(&batch.name)), news);
         travel(leader(batch.partition)?, Node::Producer, batch.partition, text)
     };
     match fact {

@@ -4,15 +4,19 @@
 
 use std::rc::Rc;
 
+use highwater_answers::narration;
 use highwater_answers::{Block, ChainStep, Moment, why};
+use highwater_engine::Category;
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{Cluster, EventId, PartitionId};
 use highwater_phrase::Locale;
 use highwater_phrase::caption;
 use highwater_phrase::figure::Temptation;
+use highwater_phrase::status;
 use highwater_phrase::{Label, Lang};
 use highwater_protocol::{BrokerId, Offset};
 use highwater_scenario::condition::{Claim, Condition};
+use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{PredictedValue, Prediction, Subject, judge};
 use highwater_scene::model::LaneView;
 use highwater_scene::{Mark, Scene as View};
@@ -153,6 +157,25 @@ impl Take {
         let said = choices.iter().map(|choice| value(*choice, locale)).collect();
         let text = words::prediction_question(prediction, self.timeline().model(), lang);
         Some(Riddle { text, choices: said })
+    }
+
+    /// The faults and changes of settings that come before the answer to that question.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn premise(&self, scene: usize, lang: Lang) -> Option<String> {
+        /// The most that it names.
+        const STEPS_MAX: usize = 3;
+        let (run, end) = (self.timeline(), self.prediction(scene)?.revealed_at);
+        let is_command = |at: &usize| {
+            run.frame(*at).is_some_and(|it| matches!(it.cause, FrameCause::Command(_)))
+        };
+        let commands = (self.scenes()[scene - 1].position..end).filter(is_command);
+        let events = commands.filter_map(|at| run.events_at(at + 1).first());
+        let told = events
+            .filter(|it| matches!(it.fact.category(), Category::Fault | Category::Configuration));
+        let sentences: Vec<String> =
+            told.take(STEPS_MAX).map(|it| narration::sentence(run, it, lang).what).collect();
+        (!sentences.is_empty()).then(|| status::premise(lang, sentences.join(" ")))
     }
 
     /// What came of an answer: a wrong one hears why it was tempting, and what happens instead.

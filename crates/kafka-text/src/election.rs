@@ -3,7 +3,7 @@
 use highwater_engine::command::Election;
 use highwater_protocol::ErrorCode;
 
-fn kind(election: Election) -> &'static str {
+pub(crate) fn kind(election: Election) -> &'static str {
     match election {
         Election::Preferred => "PREFERRED",
         Election::Unclean => "UNCLEAN",

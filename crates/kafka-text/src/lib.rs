@@ -5,6 +5,8 @@
 //! never translates: Kafka's tools speak English only.
 
 pub mod checkpoint;
+#[doc(hidden)]
+pub mod commands;
 mod compat;
 pub mod described;
 pub mod election;

@@ -170,6 +170,10 @@ fn unsupported(wish: &PlayPlan) -> Option<&'static str> {
         )
     } else if deployment.client.is_some() {
         Some("the lab has only the Java client")
+    } else if deployment.rack_delay.0 > 0 {
+        Some("the lab has no delay between racks")
+    } else if commands(&wish.scenario).any(|it| matches!(it, Command::StartTopicTraffic(..))) {
+        Some("the lab's traffic goes to one partition")
     } else if !wish.kafka.uses_zookeeper()
         && wish.kafka.release().is_some_and(|it| it.default_mode() != wish.kafka.mode())
     {

@@ -45,6 +45,8 @@ pub enum ApplicationLabel {
     NextOffset(String),
     /// The same in every language.
     Plain(String),
+    #[doc(hidden)]
+    Rebalancing,
 }
 
 impl ApplicationLabel {
@@ -52,6 +54,7 @@ impl ApplicationLabel {
     #[must_use]
     pub fn text(&self, lang: Lang) -> String {
         match self {
+            Self::Rebalancing => text!(lang, AppLabelRebalancing),
             Self::Inbox => text!(lang, AppLabelInbox),
             Self::Workers => text!(lang, AppLabelWorkers),
             Self::Rates => text!(lang, AppLabelRates),

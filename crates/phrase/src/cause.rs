@@ -51,7 +51,9 @@ fn wish(locale: &Locale, by: Key, command: &Command) -> String {
             let records = TextValue::Records(&produce.name, produce.count);
             text!(locale, RootProduce { by, records, acks: acks(produce.acks) })
         }
-        Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _) => {
+        Command::StartTraffic(traffic)
+        | Command::StartTrafficWithRetries(traffic, _)
+        | Command::StartTopicTraffic(traffic, ..) => {
             text!(locale, RootStartTraffic { by, rate: traffic.rate })
         }
         Command::StopTraffic => text!(locale, RootStopTraffic { by }),

@@ -12,6 +12,7 @@ use crate::keys::Key;
 use crate::lang::Lang;
 use crate::pack::{self, PackedText};
 use crate::particle::Particle;
+use crate::record_label;
 use crate::tell::Sentence;
 
 /// Something that a text is told.
@@ -42,9 +43,14 @@ impl TextValue<'_> {
                 }
             }
             TextValue::Records(name, count) if count > 1 => {
-                fill(out, lang, entry(lang, Key::BatchOf).what, &[name.into(), count.into()]);
+                fill(
+                    out,
+                    lang,
+                    entry(lang, Key::BatchOf).what,
+                    &[record_label(name).into(), count.into()],
+                );
             }
-            TextValue::Records(name, _) => out.push_str(name),
+            TextValue::Records(name, _) => out.push_str(&record_label(name)),
             TextValue::Said(key) => out.push_str(said(lang, key)),
         }
     }

@@ -50,12 +50,15 @@ mod keys;
 pub mod label;
 mod lang;
 mod locale;
+#[doc(hidden)]
+pub mod menus;
 pub mod operator;
 pub mod outcome;
 pub mod pack;
 pub mod particle;
 pub mod picture;
 pub mod playground;
+mod record_label;
 pub mod refusal;
 #[doc(hidden)]
 pub mod releases;
@@ -73,4 +76,6 @@ pub use compose::grouped;
 pub use label::Label;
 pub use lang::Lang;
 pub use locale::Locale;
+#[doc(hidden)]
+pub use record_label::record_label;
 pub use tell::Sentence;

@@ -5,7 +5,7 @@ use highwater_engine::Node;
 use crate::Locale;
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::picture::{leader, link, menu, name, no_link, power, record};
-use crate::compose::text;
+use crate::compose::{messages, text};
 use crate::{Label, Lang};
 
 /// A label without arguments.
@@ -187,4 +187,21 @@ pub fn error_response(lang: Lang) -> String {
 #[must_use]
 pub fn checkpoint(lang: Lang, offset: u32) -> String {
     text!(lang, DiagramCheckpoint { offset: &offset.to_string() })
+}
+
+messages! {
+    #[doc(hidden)] fetches_from(broker) = DiagramFetchesFrom;
+    #[doc(hidden)] client_menu(name) = DiagramClientMenu;
+    #[doc(hidden)] operate(partition) = DiagramOperate;
+    #[doc(hidden)] rack_controllers(names) = DiagramRackControllers;
+    #[doc(hidden)] stalled(count) = DiagramStalled;
+    #[doc(hidden)] no_link_to(names) = DiagramNoLink;
+    #[doc(hidden)] segment() = DiagramSegment;
+    #[doc(hidden)] tombstone() = DiagramTombstone;
+    #[doc(hidden)] no_connection() = DiagramNoConnection;
+    #[doc(hidden)] isr_definition() = DefinitionIsr;
+    #[doc(hidden)] elr_definition() = DefinitionElr;
+    #[doc(hidden)] hw_definition() = DefinitionHw;
+    #[doc(hidden)] leo_definition() = DefinitionLeo;
+    #[doc(hidden)] epoch_definition() = DefinitionEpoch;
 }

@@ -33,6 +33,8 @@ pub enum Text {
     Score = Key::PlayScore as isize,
     TabGrid = Key::PlayTabGrid as isize,
     TabDetails = Key::PlayTabDetails as isize,
+    #[doc(hidden)]
+    TabOperate = Key::OperateTitle as isize,
     TabInspect = Key::PlayTabInspect as isize,
     TabExplore = Key::PlayTabExplore as isize,
     TabCompare = Key::PlayTabCompare as isize,
@@ -163,4 +165,10 @@ messages! {
     script_stopped() = PlayScriptStopped;
     #[doc(hidden)]
     outcome_until(time) = PlayOutcomeUntil;
+}
+
+messages! {
+    #[doc(hidden)] next_challenge() = PlayNextChallenge;
+    #[doc(hidden)] challenges() = PlayChallenges;
+    #[doc(hidden)] challenge_welcome() = PlayChallengeWelcome;
 }

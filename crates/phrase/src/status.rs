@@ -1,6 +1,8 @@
 //! What keeps the clients from being served at this moment, and what the producer does about it.
 
 use highwater_engine::client::errors::FinalError;
+use highwater_engine::group_obstacle::GroupObstacle;
+use highwater_engine::group_status::GroupStatus;
 use highwater_engine::obstacle::{Obstacle, Retry, RetryLimit};
 use highwater_engine::{Cluster, Node, PartitionId};
 use highwater_protocol::lag::Millis;
@@ -14,6 +16,15 @@ messages! {
     no_controller(count, total) = StatusNoController;
     behind_append() = StatusBehindAppend;
     recovered() = StatusRecovered;
+    healthy() = StatusHealthy;
+    under_replicated(count, total) = StatusUnderReplicated;
+    single_replica() = StatusSingleReplica;
+    one_rack(rack) = StatusOneRack;
+    at_minimum() = StatusAtMinimum;
+    slow_follower(broker) = StatusSlowFollower;
+    finding_cuts() = StatusFindingCuts;
+    premise(events) = StatusPremise;
+    consumers_wait() = StatusConsumersWait;
 }
 
 /// An obstacle, and its consequence where that needs saying.
@@ -46,6 +57,12 @@ pub fn obstacle(locale: &Locale, obstacle: &Obstacle) -> Sentence {
         Obstacle::HighWatermarkHeld { isr, min } => {
             return sentence!(locale, StatusHeld { cause: &in_sync(isr, *min) });
         }
+        Obstacle::MinimumIgnored { isr, min, acks } => {
+            return sentence!(
+                locale,
+                StatusSingleCopy { cause: &in_sync(isr, *min), acks: acks.name() }
+            );
+        }
         Obstacle::StalledFollowers(brokers) => {
             return sentence!(locale, StatusStalled { nodes: &names(brokers) });
         }
@@ -74,6 +91,48 @@ pub fn producer_errors(cluster: &Cluster, partition: PartitionId, lang: Lang) ->
         FinalError::Error(error) => text!(lang, StatusFailed { error: &name(error) }),
     });
     retry.into_iter().chain(failure).collect()
+}
+
+/// What holds a consumer group up, by Kafka's names for its errors.
+#[must_use]
+pub fn group_obstacle(cluster: &Cluster, group: GroupStatus<'_>, lang: Lang) -> Option<Sentence> {
+    let name =
+        |error: ErrorCode| format!("{} ({})", error.name(), cluster.kafka().exception_name(error));
+    let mut sentence = match group.obstacle()? {
+        GroupObstacle::NoCoordinator => {
+            sentence!(
+                lang,
+                StatusNoCoordinator { error: &name(ErrorCode::CoordinatorNotAvailable) }
+            )
+        }
+        GroupObstacle::MemberDown(member, partitions) => {
+            let names: Vec<_> =
+                partitions.iter().map(|id| cluster.config().partition_name(*id)).collect();
+            let (member, time) =
+                (u32::from(member), &duration(lang, group.config().session_timeout));
+            sentence!(lang, StatusMemberDown { member, partitions: &names.join(", "), time })
+        }
+        GroupObstacle::EagerRebalance => {
+            sentence!(lang, StatusEagerRebalance { error: &name(ErrorCode::RebalanceInProgress) })
+        }
+        GroupObstacle::IncrementalRebalance => sentence!(lang, StatusIncrementalRebalance {}),
+        GroupObstacle::MemberRemoved(member) => {
+            sentence!(lang, StatusMemberRemoved { member: u32::from(member) })
+        }
+        GroupObstacle::NoMembers => {
+            Sentence { what: text!(lang, StatusNoMembers), why: String::new() }
+        }
+    };
+    if let Some(name) = group.name() {
+        sentence.what = format!("{} {}", text!(lang, StatusGroup { name }), sentence.what);
+    }
+    Some(sentence)
+}
+
+/// A member that does not keep up.
+#[must_use]
+pub fn slow_member(lang: Lang, member: u32, lag: u32) -> Sentence {
+    sentence!(lang, StatusSlowMember { member, lag })
 }
 
 /// That the producer retries, for its box in the picture. The longest wording comes first.

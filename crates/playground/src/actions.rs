@@ -1,10 +1,13 @@
 //! What a user can do to the cluster, and the menus that offer it.
 
+mod clients;
+mod sites;
+
 use std::rc::Rc;
 
 use highwater_engine::application::ApplicationCommand;
 use highwater_engine::broker::Broker;
-use highwater_engine::command::{Election, Produce, ProducerCommand};
+use highwater_engine::command::{Election, Produce, ProducerCommand, RecordKey};
 use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
@@ -17,6 +20,8 @@ use highwater_scenario::Settings;
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::available;
+#[doc(hidden)]
+pub use clients::{consumer_menu, key_partitions, producer_menu, traffic_plan};
 
 /// The delay of a slow broker, each way, in ms.
 const SLOW_MS: u64 = 200;
@@ -37,27 +42,44 @@ pub enum Action {
     ToggleLink(Node, Node),
     /// Sends a record with a new name.
     Produce,
+    /// A statement that stands for several commands. It is added to the history, which is then replayed.
+    Statement(highwater_scenario::Action),
+    /// The same for a command that needs another set-up: room for a partition, or a consumer group.
+    Extend(Command),
 }
 
 impl Action {
-    /// Its command in a state. `None` for a node that can't be stopped.
+    /// Its commands in a state. A node that can't be stopped has none, nor has an action that is added to the history.
     #[must_use]
-    pub fn command(self, cluster: &Cluster, settings: &Settings) -> Option<Command> {
-        Some(match self {
-            Action::Do(command) => command,
-            Action::CrashOrStart(node) => {
-                let (crash, start) = crash_and_start(node)?;
-                if cluster.check(&start).is_ok() { start } else { crash }
-            }
-            Action::ToggleLink(a, b) if cluster.is_cut(a, b) => Command::HealLink(a, b),
-            Action::ToggleLink(a, b) => Command::CutLink(a, b),
-            Action::Produce => Command::Produce(Produce {
-                acks: settings.acks().unwrap_or(Acks::All),
-                retries: RETRIES,
-                ..Produce::new(unused_name(cluster)?, PartitionId(0))
-            }),
-        })
+    pub fn commands(self, cluster: &Cluster, settings: &Settings) -> Vec<Command> {
+        match self {
+            Action::Do(command) => vec![command],
+            Action::CrashOrStart(node) => match crash_and_start(node) {
+                Some((_, start)) if cluster.check(&start).is_ok() => {
+                    // A producer's application writes again when it starts.
+                    let traffic = traffic_plan(cluster).filter(|_| node == Node::Producer);
+                    [start].into_iter().chain(traffic.map(Command::from)).collect()
+                }
+                other => Vec::from_iter(other.map(|(crash, _)| crash)),
+            },
+            Action::ToggleLink(a, b) if cluster.is_cut(a, b) => vec![Command::HealLink(a, b)],
+            Action::ToggleLink(a, b) => vec![Command::CutLink(a, b)],
+            Action::Produce => Vec::from_iter(one_record(cluster, settings).map(Command::Produce)),
+            Action::Statement(_) | Action::Extend(_) => Vec::new(),
+        }
     }
+}
+
+/// A record with the `acks` of the traffic, and its first key.
+fn one_record(cluster: &Cluster, settings: &Settings) -> Option<Produce> {
+    let plan = traffic_plan(cluster);
+    let key = plan.and_then(|plan| plan.partitioning?.key(0));
+    Some(Produce {
+        acks: settings.acks().or(plan.map(|plan| plan.traffic.acks)).unwrap_or(Acks::All),
+        retries: RETRIES,
+        key: key.map(|name| RecordKey { name: name.into(), is_tombstone: false }),
+        ..Produce::new(unused_name(cluster)?, PartitionId(0))
+    })
 }
 
 fn crash_and_start(node: Node) -> Option<(Command, Command)> {
@@ -133,14 +155,23 @@ pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuIt
         Some(item(name, menu_label(&command, lang)?, Action::Do(command)))
     };
     let mut items: Vec<MenuItem> = commands.into_iter().filter_map(fixed).collect();
+    items.extend(sites::items(cluster, id, lang));
     let others = cluster.brokers().iter().filter(|other| other.id != id).map(Broker::node);
-    items.extend(others.chain([Node::Controller]).map(|other| {
-        let label = locale.link_menu_item(other, cluster.is_cut(broker.node(), other));
-        let name = format!("link-{}", other.name(&locale.ids));
-        item(&name, label, Action::ToggleLink(broker.node(), other))
-    }));
+    let clients = [
+        cluster.has_traffic().then_some(Node::Producer),
+        cluster.consumer().map(|_| Node::Consumer),
+    ];
+    items.extend(others.chain([Node::Controller]).chain(clients.into_iter().flatten()).map(
+        |other| {
+            let label = locale.link_menu_item(other, cluster.is_cut(broker.node(), other));
+            let name = format!("link-{}", other.name(&locale.ids));
+            item(&name, label, Action::ToggleLink(broker.node(), other))
+        },
+    ));
     let elect = Command::Elect(PartitionId(0), Election::Unclean);
-    items.extend(fixed(("elect-unclean", elect)));
+    items.extend(
+        fixed(("elect-unclean", elect)).filter(|_| !cluster.config().must_name(PartitionId(0))),
+    );
     items
 }
 

@@ -3,7 +3,7 @@
 //! It depends only on the run and the position, so scrubbing to a position shows the same as playing to it.
 
 use highwater_answers::narration;
-use highwater_engine::{Category, Event, EventId, Fact, Weight};
+use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
 use highwater_phrase::status::recovered;
 use highwater_phrase::{Label, Lang, Sentence, tell};
@@ -12,7 +12,7 @@ use highwater_scenario::availability::Availability;
 use highwater_scenario::{Direction, Timeline};
 
 use crate::milestones::{Milestone, wait_for};
-use crate::status::status;
+use crate::status::{status, working};
 
 /// The most further events that a caption lists.
 const OTHERS_MAX: usize = 3;
@@ -20,11 +20,16 @@ const OTHERS_MAX: usize = 3;
 /// For so long an event is the caption of a live run. After that the present state is, if something is wrong.
 const RECENT_MS: Millis = 2_000;
 
+/// After so long, the present state is the caption even if the clients are served.
+const OLD_MS: Millis = 6_000;
+
 /// Which events get a caption.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Level {
     /// The milestones of a live run. Steady traffic is left out.
     Milestones,
+    /// The same as `Changes`, but in a run with consumer groups the script's caption stays during replication.
+    Lesson,
     /// Every change of the picture.
     Changes,
     /// Every event.
@@ -89,13 +94,20 @@ impl Caption {
     ) -> Caption {
         let generated = match level {
             Level::Milestones => of_milestone(run, milestones, position, lang),
-            Level::Changes => of_events(run, position, &last_change(run, position), lang),
+            Level::Lesson | Level::Changes => {
+                of_events(run, position, &last_change(run, position), lang)
+            }
             Level::Events => {
                 let events: Vec<&Event> = run.events_at(position).iter().collect();
                 of_events(run, position, &events, lang)
             }
         };
-        let Some(scripted) = run.captions().find(|caption| caption.position == position) else {
+        let event = generated.event.and_then(|id| run.event(id));
+        let stays =
+            level == Level::Lesson && event.is_some_and(|it| is_beside_groups(run.last(), it));
+        let mut told =
+            run.captions().filter(|it| it.position == position || stays && it.position < position);
+        let Some(scripted) = (if stays { told.next_back() } else { told.next() }) else {
             return generated;
         };
         let text = narration::caption(run, scripted, lang);
@@ -116,11 +128,20 @@ impl Caption {
             let (period, state) = run.availability(now).last()?;
             (state == Availability::Writable && is_old(period.start)).then_some(period.start)
         };
-        match status(&run.state_at(position), lang) {
+        let state = run.state_at(position);
+        let since = recovery().unwrap_or(self.at);
+        match status(&state, lang) {
             Some(sentence) if is_old(now) => {
                 (caption.sentence, caption.kind) = (sentence, Kind::Status)
             }
             Some(sentence) if self.sentence.why.is_empty() => caption.sentence.why = sentence.what,
+            None if !stays
+                && self.event.is_some()
+                && since + OLD_MS < now
+                && state.has_traffic() =>
+            {
+                (caption.sentence, caption.kind) = (working(&state, lang), Kind::Status)
+            }
             None if let Some(at) = recovery() => {
                 caption.sentence = Sentence { what: recovered(lang), why: String::new() };
                 caption.at = at;
@@ -147,6 +168,26 @@ impl Caption {
     fn fixed(what: &str, why: &str, at: Millis) -> Caption {
         Caption::new(Sentence { what: what.to_owned(), why: why.to_owned() }, None, at)
     }
+}
+
+/// Whether an event is routine replication in a run that is about its consumers.
+fn is_beside_groups(cluster: &Cluster, event: &Event) -> bool {
+    let category = event.fact.category();
+    let is_internal = event.fact.partition().is_some_and(|id| cluster.config().is_internal(id));
+    cluster.groups().next().is_some()
+        && match category {
+            Category::Replication | Category::HighWatermark => true,
+            Category::Append | Category::Response => is_internal,
+            _ => false,
+        }
+}
+
+/// The position of the last violation of a guarantee.
+#[must_use]
+pub fn last_violation(run: &Timeline) -> Option<usize> {
+    let is_violation =
+        |it: &&Event| matches!(&it.fact, Fact::Broken(verdict) if verdict.breaks_a_promise());
+    run.position_of(run.events().rfind(is_violation)?.id)
 }
 
 /// The events of the last step up to a position in which the picture changed.
@@ -225,4 +266,13 @@ fn is_explained(category: Category) -> bool {
         | Category::Cleanup
         | Category::Flush => false,
     }
+}
+
+/// Whether the controller has fenced a broker or elected a leader in a live run, up to a position.
+#[must_use]
+pub fn has_controller_acted(run: &Timeline, milestones: &[Milestone], position: usize) -> bool {
+    let reached = milestones.iter().take_while(|it| it.from < position);
+    let mut events = reached.flat_map(|it| events_between(run, it.from, it.to.min(position)));
+    events
+        .any(|event| matches!(event.fact.category(), Category::Election | Category::SessionTimeout))
 }

@@ -74,6 +74,13 @@ impl Challenge {
         ALL.iter().find(|challenge| challenge.id == id)
     }
 
+    /// The challenge after it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn next(&self) -> Option<&'static Challenge> {
+        ALL.iter().skip_while(|it| it.id != self.id).nth(1)
+    }
+
     /// The goal, as one sentence.
     #[must_use]
     pub fn title(&self, lang: Lang) -> &'static str {

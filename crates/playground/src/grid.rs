@@ -27,6 +27,9 @@ pub struct Cell {
     pub is_partial: bool,
     /// Whether writes are stopped at the end.
     pub ends_stopped: bool,
+    /// Whether traffic is still running at the end.
+    #[serde(skip_serializing_if = "std::ops::Not::not", default)]
+    pub(crate) is_live: bool,
 }
 
 impl Cell {
@@ -47,15 +50,21 @@ impl Cell {
     }
 
     fn of_summary(summary: &Summary) -> Cell {
-        let Summary { outcome, is_partial, ends_stopped, .. } = *summary;
-        Cell { outcome, is_partial, ends_stopped }
+        let Summary { outcome, is_partial, ends_stopped, is_live, .. } = *summary;
+        Cell { outcome, is_partial, ends_stopped, is_live }
     }
 
-    /// Whether records or offset commits were lost or left unprocessed, or replicas diverged.
+    /// The records that a group has left unprocessed. While traffic runs, a backlog is not among them.
+    pub(crate) fn unprocessed(&self) -> u32 {
+        if self.is_live { self.outcome.skipped } else { self.outcome.unprocessed }
+    }
+
+    /// Whether records were lost or left unprocessed, or replicas diverged. Lost offset commits count too, unless the
+    /// run is about its traffic.
     #[must_use]
     pub fn is_harmed(&self) -> bool {
-        let RunOutcome { lost, lost_commits, unprocessed, diverged, .. } = self.outcome;
-        lost + lost_commits + unprocessed > 0 || diverged
+        let RunOutcome { lost, lost_commits, diverged, .. } = self.outcome;
+        lost + self.unprocessed() > 0 || diverged || lost_commits > 0 && !self.is_live
     }
 
     /// Whether the run shows that the whole failure loses nothing.

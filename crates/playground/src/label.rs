@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use highwater_answers::outcome::ack_latency;
 use highwater_phrase::outcome::duration;
 use highwater_phrase::playground::{Text, lost};
-use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_phrase::{Lang, menus, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Completion;
 
@@ -55,7 +55,11 @@ impl CellLabel {
         let mut details = Vec::new();
         let (severity, mut headline) = match outcome.lost {
             1.. => (Severity::Loss, lost(lang, outcome.lost)),
-            _ if cell.is_harmed() => (Severity::Loss, Text::Harmed.text(lang).into()),
+            _ if outcome.diverged => (Severity::Loss, menus::harm_diverged(lang)),
+            _ if cell.unprocessed() > 0 => {
+                (Severity::Loss, menus::harm_skipped(lang, cell.unprocessed()))
+            }
+            _ if cell.is_harmed() => (Severity::Loss, menus::harm_commits(lang)),
             _ if outcome.completion == Completion::EndedEarly => (Severity::Unknown, "?".into()),
             _ if outcome.ends_without_leader => {
                 (Severity::LongOutage, Text::Offline.text(lang).into())
@@ -69,12 +73,34 @@ impl CellLabel {
                 details.push(words::slow_acks(lang));
                 (Severity::Outage, ack_latency(lang, latency))
             }
+            _ if outcome.reprocessed > 0 => {
+                (Severity::Outage, menus::harm_repeated(lang, outcome.reprocessed))
+            }
+            _ if outcome.rebalancing >= LONG_OUTAGE_MS => {
+                details.push(words::rebalancing(lang));
+                (Severity::Outage, short_duration(lang, outcome.rebalancing))
+            }
             _ => (Severity::Good, time),
         };
+        if outcome.lost_commits > 0 && !cell.is_harmed() {
+            details.push(menus::harm_commits(lang));
+        }
         if cell.is_partial {
             headline.push('*');
         }
         CellLabel { severity, headline, details }
+    }
+
+    /// The harm that consumers do in all these runs alike, if no record is lost in any.
+    #[must_use]
+    pub fn common_harm(cells: &[Cell], lang: Lang) -> Option<String> {
+        let harm = |cell: &Cell| (cell.outcome.lost, cell.unprocessed(), cell.outcome.reprocessed);
+        let first = cells.first().filter(|it| matches!(harm(it), (0, 1.., _) | (0, _, 1..)))?;
+        let text = match harm(first) {
+            (_, 0, repeated) => menus::harm_repeated(lang, repeated),
+            (_, unprocessed, _) => menus::harm_skipped(lang, unprocessed),
+        };
+        cells.iter().all(|it| harm(it) == harm(first)).then_some(text)
     }
 
     /// The label of a cell beside the same failure under other settings. Where only one of them loses records, each shows
@@ -115,10 +141,13 @@ pub(crate) fn reads_compared(cell: &Cell, other: &Cell) -> Ordering {
     if is_new { order } else { Ordering::Equal }
 }
 
-/// The median time to acknowledge, if writes were slow although they never stopped.
+/// The median time to acknowledge, if writes were slow although they never stopped. Where only some partitions were
+/// slow, which the median hides, it is the 99th percentile.
 pub(crate) fn slow_ack(cell: &Cell) -> Option<Millis> {
     let outcome = &cell.outcome;
-    outcome.ack_latency_p50.filter(|ms| *ms >= SLOW_ACK_MS && outcome.without_writes < OUTAGE_MS)
+    let median = outcome.ack_latency_p50.filter(|_| outcome.without_writes < OUTAGE_MS);
+    let tail = outcome.ack_latency_p99.filter(|_| outcome.without_writes == 0);
+    median.into_iter().chain(tail).find(|ms| *ms >= SLOW_ACK_MS)
 }
 
 /// A duration in whole seconds.

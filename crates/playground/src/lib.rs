@@ -16,7 +16,11 @@ pub mod grid;
 #[doc(hidden)]
 pub mod label;
 pub mod milestones;
+#[doc(hidden)]
+pub mod operations;
 pub mod playback;
+#[doc(hidden)]
+pub mod shape;
 mod status;
 #[doc(hidden)]
 pub mod stress;

@@ -1,8 +1,10 @@
-//! One sentence on why the traffic of a live run is not served at this moment.
+//! One sentence on the present state of a live run: why its traffic is not served, or how safely it is.
 
-use highwater_engine::Cluster;
 use highwater_engine::obstacle::Obstacle;
+use highwater_engine::{Cluster, PartitionId};
 use highwater_phrase::{Lang, Locale, Sentence, status as words};
+use highwater_protocol::produce::Acks;
+use highwater_scenario::outcome::user_partitions;
 
 /// The present obstacle and the producer's errors; `None` while the cluster works.
 pub(crate) fn status(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
@@ -14,21 +16,81 @@ pub(crate) fn status(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
     let found =
         traffic.find_map(|it| Some((it.partition, cluster.obstacle(it.partition, it.acks)?)));
     let Some((partition, obstacle)) = found else {
-        return no_controller.map(|what| Sentence { what, why: String::new() });
+        let of_group = || cluster.groups().find_map(|it| words::group_obstacle(cluster, it, lang));
+        return no_controller.map(|what| Sentence { what, why: String::new() }).or_else(of_group);
     };
-    let Sentence { mut what, mut why } = words::obstacle(&Locale::of(lang, cluster), &obstacle);
+    let Sentence { what, mut why } = words::obstacle(&Locale::of(lang, cluster), &obstacle);
     let log = cluster.acting_leader(partition).map(|leader| &leader.log);
     let has_waiting_write = log.is_some_and(|log| log.high_watermark() < log.end())
         && !cluster.producer().pending.is_empty();
     if has_waiting_write && matches!(obstacle, Obstacle::TooFewInSync { .. }) {
         why = words::behind_append(lang);
     }
-    if cluster.config().must_name(partition) {
-        what = format!("{}: {what}", cluster.config().partition_name(partition));
+    if obstacle == Obstacle::NoLeader {
+        why = words::consumers_wait(lang);
     }
+    let what = about(cluster, partition, what);
     // There are two lines, so a general explanation gives way to what is happening.
     let news = Vec::from_iter(
         no_controller.into_iter().chain(words::producer_errors(cluster, partition, lang)),
     );
     Some(Sentence { what, why: if news.is_empty() { why } else { news.join(" ") } })
+}
+
+/// The state of a cluster that serves its clients.
+pub(crate) fn working(cluster: &Cluster, lang: Lang) -> Sentence {
+    let missing = |id: &PartitionId| {
+        cluster.registration(*id).map_or(0, |it| it.replicas.len() - it.isr.len())
+    };
+    let worst = user_partitions(cluster).min_by_key(|id| std::cmp::Reverse(missing(id)));
+    let healthy = || Sentence {
+        what: words::healthy(lang),
+        why: slow_follower(cluster, lang).unwrap_or_default(),
+    };
+    worst
+        .and_then(|id| under_replicated(cluster, id, lang))
+        .or_else(|| slow_member(cluster, lang))
+        .unwrap_or_else(healthy)
+}
+
+fn under_replicated(cluster: &Cluster, id: PartitionId, lang: Lang) -> Option<Sentence> {
+    let state = cluster.registration(id).filter(|it| it.isr.len() < it.replicas.len())?;
+    let rack = |id: &_| cluster.deployment().rack_of_broker(&cluster.config().brokers, *id);
+    let first = rack(state.isr.first()?);
+    let is_in_one_rack = state.isr.iter().all(|it| rack(it) == first)
+        && state.replicas.iter().any(|it| rack(it) != first);
+    let why = match first {
+        _ if state.isr.len() == 1 => words::single_replica(lang),
+        Some(rack) if is_in_one_rack => words::one_rack(lang, cluster.deployment().rack_name(rack)),
+        _ if state.isr.len() == usize::from(cluster.min_insync_replicas(id)) => {
+            words::at_minimum(lang)
+        }
+        _ => String::new(),
+    };
+    let what =
+        about(cluster, id, words::under_replicated(lang, state.isr.len(), state.replicas.len()));
+    Some(Sentence { what, why })
+}
+
+fn slow_member(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
+    cluster.groups().find_map(|group| {
+        let member = group.members().find(|it| it.is_up && it.slow > 0)?;
+        let lag = member.reading.keys().filter_map(|id| group.lag(*id)).reduce(|a, b| a + b)?;
+        Some(words::slow_member(lang, member.id.consumer.into(), lag))
+    })
+}
+
+fn slow_follower(cluster: &Cluster, lang: Lang) -> Option<String> {
+    let waiting = cluster.traffic().running().filter(|it| it.acks == Acks::All);
+    let isrs =
+        waiting.filter_map(|it| cluster.registration(it.partition)).filter(|it| it.isr.len() > 1);
+    let mut members = isrs.flat_map(|it| &it.isr).filter_map(|id| cluster.broker(*id));
+    let slow = members.find(|broker| broker.slow > 0)?;
+    Some(words::slow_follower(lang, cluster.node_ids().get(slow.id)))
+}
+
+/// A sentence with its partition's name, if there are several.
+fn about(cluster: &Cluster, id: PartitionId, what: String) -> String {
+    let config = cluster.config();
+    if config.must_name(id) { format!("{}: {what}", config.partition_name(id)) } else { what }
 }

@@ -9,6 +9,7 @@ use std::rc::Rc;
 
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{Scope, Setting};
 use highwater_scenario::sweep::Position;
 use serde::{Deserialize, Serialize};
@@ -41,7 +42,11 @@ pub fn play(
     positions: &[Position],
     base: &Settings,
 ) -> Vec<Trial> {
-    let scenario = Rc::new(incidents.scenario(number));
+    play_scenario(incidents.scenario(number), positions, base)
+}
+
+fn play_scenario(scenario: Scenario, positions: &[Position], base: &Settings) -> Vec<Trial> {
+    let scenario = Rc::new(scenario);
     let trial = |position: &Position| match Cell::play(&scenario, position.apply(&scenario, base)) {
         Ok(cell) => Trial {
             lost: cell.outcome.lost,
@@ -73,17 +78,23 @@ pub struct Request {
     pub positions: Vec<Position>,
     /// The other settings, as in a link.
     pub settings: String,
+    /// The text of the user's cluster, in place of five brokers.
+    #[serde(default)]
+    pub cluster: Option<String>,
 }
 
 impl Request {
     /// The trials of each incident.
     ///
     /// # Errors
-    /// If the settings can't be read.
+    /// If the settings or the cluster can't be read.
     pub fn run(&self) -> Result<Vec<Vec<Trial>>, String> {
         let base = Settings::read(&self.settings)
             .map_err(|_| format!("invalid settings `{}`", self.settings))?;
-        let numbers = self.numbers.clone();
-        Ok(numbers.map(|number| play(&self.incidents, number, &self.positions, &base)).collect())
+        let cluster = self.cluster.as_deref().map(Scenario::parse).transpose();
+        let cluster = cluster.map_err(|_| "invalid cluster".to_owned())?;
+        let scenarios =
+            self.numbers.clone().map(|it| self.incidents.scenario_on(cluster.as_ref(), it));
+        Ok(scenarios.map(|it| play_scenario(it, &self.positions, &base)).collect())
     }
 }

@@ -25,7 +25,7 @@ fn each_action_is_offered_where_it_applies_and_replays_in_the_grid() {
         let actions = client_menu(run.last(), Lang::En);
         assert!(actions.iter().all(|item| item.label != absent), "{absent}");
         let item = actions.into_iter().find(|item| item.label == label).expect(label);
-        let command = item.action.command(run.last(), &Settings::NONE).unwrap();
+        let command = item.action.commands(run.last(), &Settings::NONE).remove(0);
         run.act(run.len(), command).unwrap();
     }
     let replayed = play(&history::write(text, &run).unwrap());

@@ -108,7 +108,7 @@ fn only_the_long_delay_of_the_menu_removes_a_follower_from_the_isr() {
         let state = run.last().clone();
         let menu = broker_menu(&state, state.broker(BrokerId(1)).unwrap(), Lang::En);
         let item = menu.into_iter().find(|item| item.id.as_deref() == Some(id)).expect(id);
-        run.act(run.len(), item.action.command(&state, &Settings::NONE).unwrap()).unwrap();
+        run.act(run.len(), item.action.commands(&state, &Settings::NONE).remove(0)).unwrap();
         run.extend_until(150_000);
         run.last().registration(state.partitions().next().unwrap()).unwrap().isr.len()
     };

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 use highwater_engine::Cluster;
 use highwater_engine::cluster::StepKind;
-use highwater_protocol::group::GroupState;
+use highwater_engine::group_status::GroupStatus;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 
@@ -48,9 +48,7 @@ impl Status {
             acknowledges_leader: acknowledges_all || serves(Acks::Leader),
             has_leader: !lacks_leader(cluster),
             is_readable: user_partitions(cluster).all(|id| cluster.serves_consumer(id)),
-            is_rebalancing: cluster
-                .groups()
-                .any(|it| !matches!(it.state().state, GroupState::Stable | GroupState::Empty)),
+            is_rebalancing: cluster.groups().any(GroupStatus::is_rebalancing),
         }
     }
 

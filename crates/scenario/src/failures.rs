@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::failures::{OWN_CLUSTER, healthy_with_setup, own_setup, with_setup};
-use crate::format::template_source;
 use crate::model::Scenario;
 use crate::roles::BrokerRef;
 use crate::script::Action;
@@ -78,12 +77,12 @@ impl Failure {
         Scenario::parse(self.text).expect("the playground's files are valid")
     }
 
-    /// A scenario with the name and setup of `cluster`, and this script. Traffic and roles refer to the first partition.
+    /// A scenario with the name and setup of `cluster`, and this script. Roles refer to the first partition.
     ///
     /// The zone that fails is the first broker's rack. A cluster without racks is given those of the failure's file.
     #[must_use]
     pub fn on(self, cluster: &Scenario) -> Scenario {
-        let own = self.scenario();
+        let mut own = self.scenario();
         let mut deployment = cluster.deployment().clone();
         if deployment.racks.is_empty() {
             deployment.racks.clone_from(&own.deployment().racks);
@@ -91,25 +90,17 @@ impl Failure {
         let zone =
             cluster.brokers.first().and_then(|id| deployment.rack_of_broker(&cluster.brokers, *id));
 
-        let mut scenario = Scenario {
-            contrast: None,
-            controls: own.controls,
-            deployment: Rc::new(deployment),
-            script: Vec::new(),
-            ..cluster.clone()
-        };
-        for mut statement in own.script {
+        for statement in &mut own.script {
             if let Action::Template(template) = &mut statement.action {
                 for item in template.selectors.iter_mut().flat_map(|it| &mut it.include) {
                     if let (BrokerRef::Rack(rack), Some(zone)) = (item, zone) {
                         *rack = zone;
                     }
                 }
-                template.source = template_source(&scenario, template);
             }
-            scenario.script.push(statement);
         }
-        scenario
+        let (controls, deployment) = (own.controls.clone(), Rc::new(deployment));
+        Scenario { controls, deployment, ..cluster.clone() }.with_script_of(&own)
     }
 }
 

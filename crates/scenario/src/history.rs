@@ -8,10 +8,12 @@ use std::collections::BTreeMap;
 use highwater_engine::broker::Process;
 use highwater_engine::{Cluster, Command};
 use highwater_protocol::BrokerId;
+use highwater_protocol::lag::Millis;
 
 use crate::branches::{DeedAct, first_command};
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::history::{skipped, text};
+use crate::format::{duration, template_source};
 use crate::model::{Scenario, Statement};
 use crate::outcome::user_partitions;
 use crate::parse::USER_ACTIONS;
@@ -21,6 +23,9 @@ use crate::roles::{BrokerRef, Names, Role, Selector, TemplateKind};
 use crate::script::Action;
 use crate::timeline::Timeline;
 
+/// How long a history with traffic goes on after its last action: long enough for the default session timeout and lag time.
+const AFTERMATH_MS: Millis = 60_000;
+
 /// The history of the selected branch, given the text that the timeline was played from.
 ///
 /// `None` if an action names something that the text cannot.
@@ -29,31 +34,38 @@ use crate::timeline::Timeline;
 pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
     let deeds = timeline.deeds();
     let Some(first) = first_command(deeds) else { return Some(source.to_owned()) };
-    let cut = first_unfinished_line(timeline, deeds[first].position);
-    let mut writer = Writer::after_script(source, timeline, cut);
-    let last_kept = timeline.executed().iter().rfind(|done| done.line < cut);
-    let mut from = last_kept.map_or(0, |done| done.position);
-    for (position, frame) in timeline.frames().enumerate().skip(from) {
-        if let FrameCause::Command(command) = &frame.cause {
-            writer.wait(from, position);
-            writer.command(&timeline.state_at(position), command);
-            from = position + 1;
-        }
-    }
+    let (mut writer, from) = Writer::up_to(source, timeline, deeds[first].position, usize::MAX);
     if timeline.is_live() {
-        // Long enough for the default session timeout and lag time to pass.
-        writer.lines.push("wait 1min".to_owned());
+        writer.lines.push(format!("wait {}", duration(AFTERMATH_MS)));
     } else if deeds.last().is_some_and(|deed| matches!(deed.act, DeedAct::Advance(_))) {
         writer.wait(from, timeline.len());
     }
-    let text = writer.lines.join("\n") + "\n";
-    if Scenario::parse(&text).is_ok() {
-        return Some(text);
+    writer.finish()
+}
+
+/// The history up to a position, followed by an action that is more than one command or needs another set-up.
+#[must_use]
+#[doc(hidden)]
+pub fn with_action(
+    source: &str,
+    timeline: &Timeline,
+    position: usize,
+    mut action: Action,
+) -> Option<Scenario> {
+    let deeds = timeline.deeds();
+    let first = first_command(deeds).map_or(position, |first| deeds[first].position.min(position));
+    let (mut writer, from) = Writer::up_to(source, timeline, first, position);
+    writer.wait(from, position);
+    let mut scenario = Scenario::parse(&writer.finish()?).ok()?;
+    if let Action::Template(template) = &mut action {
+        template.source = template_source(&scenario, template);
     }
-    // A broker that the user has added and that has no replica has no role either, so the text needs its id.
-    let text = with_brokers(&text, timeline.last());
-    let is_same = |parsed: Scenario| parsed.controllers() == timeline.model().controllers();
-    Scenario::parse(&text).is_ok_and(is_same).then_some(text)
+    let is_live = timeline.state_at(position).has_traffic();
+    let actions = [action].into_iter().chain(is_live.then_some(Action::Wait(AFTERMATH_MS)));
+    scenario
+        .script
+        .extend(actions.map(|it| Statement { is_user_action: true, ..Statement::of(it) }));
+    Some(scenario)
 }
 
 /// A text whose `cluster` line has the brokers of this cluster.
@@ -145,6 +157,35 @@ struct Writer<'a> {
 }
 
 impl<'a> Writer<'a> {
+    /// Writes the script until the user took over, and the user's commands before `end`. Returns the position after the last.
+    fn up_to(source: &str, timeline: &'a Timeline, taken_over: usize, end: usize) -> (Self, usize) {
+        let cut = first_unfinished_line(timeline, taken_over);
+        let mut writer = Writer::after_script(source, timeline, cut);
+        let last_kept = timeline.executed().iter().rfind(|done| done.line < cut);
+        let mut from = last_kept.map_or(0, |done| done.position);
+        for (position, frame) in timeline.frames().enumerate().take(end).skip(from) {
+            if let FrameCause::Command(command) = &frame.cause {
+                writer.wait(from, position);
+                writer.command(&timeline.state_at(position), command);
+                from = position + 1;
+            }
+        }
+        (writer, from)
+    }
+
+    /// The text, if it is valid.
+    fn finish(self) -> Option<String> {
+        let text = self.lines.join("\n") + "\n";
+        if Scenario::parse(&text).is_ok() {
+            return Some(text);
+        }
+        // A broker that the user has added and that has no replica has no role either, so the text needs its id.
+        let text = with_brokers(&text, self.timeline.last());
+        let is_same =
+            |parsed: Scenario| parsed.controllers() == self.timeline.model().controllers();
+        Scenario::parse(&text).is_ok_and(is_same).then_some(text)
+    }
+
     fn after_script(source: &str, timeline: &'a Timeline, cut: u32) -> Self {
         let mut lines: Vec<String> =
             source.lines().take(cut.saturating_sub(1) as usize).map(str::to_owned).collect();
@@ -196,6 +237,10 @@ impl<'a> Writer<'a> {
             {
                 *word = name;
             }
+        }
+        // The sliders set a topic's initial values, which must not replace this change.
+        if matches!(command, Command::SetMinInsyncReplicas(..) | Command::SetUncleanElection(..)) {
+            words.push("always".to_owned());
         }
         self.lines.push(words.join(" "));
     }

@@ -30,6 +30,8 @@ pub mod model;
 mod near;
 pub mod notes;
 pub mod outcome;
+#[doc(hidden)]
+pub mod own_cluster;
 pub mod parse;
 pub mod prediction;
 pub mod recording;

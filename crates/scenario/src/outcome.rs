@@ -1,11 +1,11 @@
 //! What a run cost: the fate of its records, and for how long its partitions were unavailable.
 
+use highwater_engine::group_status::GroupStatus;
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::RecordId;
-use highwater_protocol::group::progress::Distance;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use serde::{Deserialize, Serialize};
@@ -242,12 +242,7 @@ fn skipped(cluster: &Cluster) -> u32 {
 #[must_use]
 pub fn group_lag(cluster: &Cluster) -> Option<u32> {
     cluster.groups().next()?;
-    let partitions = cluster.groups().flat_map(|it| it.partitions().map(move |id| (it, id)));
-    let lags = partitions.filter_map(|(group, id)| {
-        let progress = group.progress(id)?;
-        // Before its first commit a group has no lag for the tool, so its consumer's own lag is used.
-        let lag = progress.distance(Distance::Lag).or(progress.distance(Distance::Unread))?;
-        Some(lag.max(0) as u32)
-    });
-    Some(lags.sum())
+    let of_group =
+        |group: GroupStatus<'_>| group.partitions().filter_map(|id| group.lag(id)).sum::<u32>();
+    Some(cluster.groups().map(of_group).sum())
 }

@@ -79,7 +79,7 @@ pub struct Template {
 pub enum TemplateKind {
     /// A command, wait, expectation or question.
     Action(Action),
-    /// Cuts the links to all other brokers and the controller.
+    /// Cuts the links to all other brokers and the controller, or to the nodes of a second selector.
     Isolate,
     /// Heals them.
     Reconnect,

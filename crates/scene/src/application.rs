@@ -1,6 +1,6 @@
 //! What a diagram shows of the applications: added groups, the state of members, and a panel for each feature in use.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Deref;
 use std::rc::Rc;
 
@@ -38,12 +38,29 @@ pub(crate) struct ProducerError {
     pub(crate) retry: Option<RetryLimit>,
 }
 
+/// Why a consumer retries.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum FetchError {
+    /// The partition has no leader.
+    NoLeader,
+    /// The leader is down, or the link to it is cut.
+    NoConnection,
+}
+
 /// A scene together with the state of the applications.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SceneSnapshot {
     pub(crate) scene: Scene,
     pub(crate) groups: Vec<AddedGroup>,
     pub(crate) members: BTreeMap<u8, Chip>,
+    /// The lag of each consumer that reads something.
+    pub(crate) lags: BTreeMap<Node, u32>,
+    /// The consumers that can't fetch from one of their partitions.
+    pub(crate) fetch_errors: BTreeMap<Node, FetchError>,
+    /// Where segments begin, by broker and partition, in the topics whose segments have a size.
+    pub(crate) segments: BTreeMap<(u8, u16), Vec<u32>>,
+    /// The names of the drawn records that have no value.
+    pub(crate) tombstones: BTreeSet<Rc<str>>,
     /// Whether the producer runs, if it has crashed or uses transactions.
     pub(crate) producer_is_up: Option<bool>,
     pub(crate) producer_error: Option<ProducerError>,

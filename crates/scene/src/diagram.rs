@@ -1,6 +1,6 @@
 //! The picture of a cluster that figures and the playground share.
 //!
-//! Brokers are cards with aligned offsets, grouped into the ISR, the ELR and the rest. Clients and
+//! Brokers are cards with aligned offsets, grouped by rack, or else into the ISR, the ELR and the rest. Clients and
 //! controllers stand beside them, or above and below in a narrow picture. A diagram is laid out for
 //! the size it is given and never scaled: with less room, labels get shorter and details are left out.
 //!
@@ -19,6 +19,7 @@ mod legend;
 mod links;
 mod nodes;
 mod panels;
+mod racks;
 mod records;
 mod requests;
 mod subject;
@@ -57,6 +58,7 @@ pub struct Diagram<'a> {
     locale: Locale,
     is_interactive: bool,
     is_detailed: bool,
+    is_touch: bool,
     offsets: Option<Span>,
     highlight: Option<Mark>,
     other: Option<&'a Scene>,
@@ -86,6 +88,7 @@ impl<'a> Diagram<'a> {
             locale: Locale::new(lang, &subject.deployment.node_ids),
             is_interactive: false,
             is_detailed: false,
+            is_touch: false,
             offsets: None,
             highlight: None,
             other: None,
@@ -110,6 +113,13 @@ impl<'a> Diagram<'a> {
     #[must_use]
     pub fn interactive(self) -> Self {
         Diagram { is_interactive: true, ..self }
+    }
+
+    /// Makes the buttons large enough for a finger. What has no room for that gets no button.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_touch(self) -> Self {
+        Diagram { is_touch: true, ..self }
     }
 
     /// Adds requests, log end offsets and epochs. Nothing is left out of such a diagram, so it can be
@@ -146,6 +156,13 @@ impl<'a> Diagram<'a> {
         frame::preferred_height(self)
     }
 
+    /// The height below which an interactive diagram has to leave something out, at this width.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn least_height(&self) -> i32 {
+        frame::least_height(self)
+    }
+
     /// Lays the diagram out and draws it.
     #[must_use]
     pub fn draw(&self) -> Drawing {
@@ -160,6 +177,7 @@ impl<'a> Diagram<'a> {
         let frame = Frame::new(self);
         let columns = Columns::new(self, &frame);
         let mut canvas = Canvas::new(self, &frame, &columns);
+        racks::draw(&mut canvas);
         headings::draw(&mut canvas);
         links::draw(&mut canvas);
         brokers::draw(&mut canvas);
@@ -211,5 +229,15 @@ impl<'a> Diagram<'a> {
 
     fn has_several_partitions(&self) -> bool {
         self.scene.partitions.len() > 1
+    }
+
+    /// Whether the cards are grouped into the ISR, the ELR and the rest. Otherwise each replica shows its own membership.
+    fn is_grouped_by_isr(&self) -> bool {
+        !self.has_several_partitions() && racks::regions(self).is_empty()
+    }
+
+    /// The least width and height of a button.
+    fn target_size(&self) -> i32 {
+        if self.is_touch { target::TOUCH_TARGET } else { target::TARGET }
     }
 }

@@ -259,7 +259,7 @@ pub struct CellRun {
     pub span: Span,
     /// Their epoch.
     pub epoch: u32,
-    /// Whether this copy knows them to be committed or, on a stopped broker, whether they are.
+    /// Whether they are committed, even if this copy does not know it yet.
     pub committed: bool,
 }
 
@@ -292,7 +292,7 @@ pub struct Cell {
     pub name: Rc<str>,
     /// Its epoch.
     pub epoch: u32,
-    /// Whether this copy knows it to be committed or, on a stopped broker, whether it is.
+    /// Whether it is committed, even if this copy does not know it yet.
     pub committed: bool,
     /// Whether it is known to be on disk.
     pub on_disk: bool,

@@ -113,6 +113,7 @@ kinds! { a;
     C::Grow(..) => Admin, 1, a.grow();
 
     C::StartTraffic(_) => Traffic, 3, C::StartTraffic(a.traffic());
+    C::StartTopicTraffic(..) => Traffic, 1, a.topic_traffic();
     C::StopTraffic => Traffic, 2, C::StopTraffic;
 
     C::Producer(Producer::SetClient(_)) => Libraries, 2, C::Producer(Producer::SetClient(a.pick(&ClientLibrary::ALL)));

@@ -109,7 +109,9 @@ impl Setup<'_> {
         }
         if brokers > 1 {
             let racks = ["a,b", "a,b,c"];
-            self.sometimes(3, "broker.rack", &racks[..racks.len().min(brokers as usize - 1)]);
+            if self.sometimes(3, "broker.rack", &racks[..racks.len().min(brokers as usize - 1)]) {
+                self.sometimes(3, "rack.delay.ms", &[30, 200]);
+            }
         }
         self.sometimes(6, "min.insync.replicas", &[brokers.min(2)]);
         self.sometimes(6, "placement", &[1, 5, 17]);

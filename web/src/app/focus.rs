@@ -1,20 +1,35 @@
 //! Where the focus goes when the page changes under it: nobody who uses keys is ever left outside.
 
+use highwater_engine::Node;
+
 use super::App;
+use crate::components::MENU_CONTROLS;
+use crate::intent::Menu;
 use crate::page;
 
 impl App {
-    /// Moves the focus into a menu that has opened, and back to its broker when it has closed.
+    /// Moves the focus into a menu that has opened, and back to its button when it has closed.
     pub(super) fn move_focus(&mut self) {
         if self.focused_menu == self.store.borrow().menu {
             return;
         }
         match (self.focused_menu, self.store.borrow().menu) {
-            (_, Some(_)) => page::focus(".menu [role=menuitem]"),
-            (Some(broker), None) => {
+            (_, Some(_)) => page::focus(MENU_CONTROLS),
+            (Some(menu), None) => {
                 // Unless it has gone somewhere else meanwhile.
                 if page::focused().is_none_or(|element| element.tag_name() == "BODY") {
-                    page::focus(&format!("[data-broker=\"{broker}\"]"));
+                    page::focus(&match menu {
+                        Menu::Node(Node::Broker(id)) => format!("[data-broker=\"{}\"]", id.0),
+                        // The single consumer can have become a group.
+                        Menu::Node(Node::Consumer) => {
+                            "[data-testid=menu-consumer], [data-testid=menu-g1]".to_owned()
+                        }
+                        Menu::Node(node) => format!(
+                            "[data-testid=menu-{}]",
+                            node.name(self.store.borrow().scenario().node_ids())
+                        ),
+                        Menu::Cluster => "[data-testid=cluster]".to_owned(),
+                    });
                 }
             }
             (None, None) => {}

@@ -6,9 +6,9 @@ use yew::prelude::*;
 
 use super::App;
 use crate::components::{
-    About, Actions, Answer, BrokerMenu, ChallengeBanner, DiagramStage, Dials, Explorer,
-    FailureTable, Failures, Header, MoreSettings, Narration, Notices, OpenFull, Outcome, Questions,
-    Quiz, Score, Script, SettingsGrid, StressTest, Tabs, Transport, Ui, Verdict,
+    About, Actions, Answer, ChallengeBanner, DiagramStage, Dials, Explorer, FailureTable, Failures,
+    Header, InForce, MoreSettings, Narration, Notices, OpenFull, OpenMenu, Operate, Outcome,
+    Questions, Quiz, Score, Script, SettingsGrid, StressTest, Tabs, Transport, Ui, Verdict,
 };
 use crate::intent::Panel;
 use crate::store::Slot;
@@ -66,15 +66,15 @@ impl App {
                 <main>
                     <h1 class="out-of-sight" data-testid="title">{ store.title() }</h1>
                     <div class="out-of-sight" aria-live="polite" data-testid="live">{ &self.live.0 }</div>
-                    <Dials ..run() />
+                    <Dials ui={run()} in_force={InForce::of(&store)} />
                     <div class="figure tile" data-testid="figure">
                         <ChallengeBanner ..moment() />
                         if !embed { <Failures ..run() /> }
-                        <div class="stage-frame" ref={&self.stage}>
+                        <div class="stage-frame" ref={&self.stage} ~style={format!("--least:{}", store.least_height)}>
                             <div class="ruler" aria-hidden="true" />
                             <DiagramStage ui={moment()} micros={store.micros()} />
                         </div>
-                        <BrokerMenu ..run() />
+                        <OpenMenu ..run() />
                         <div class="say" tabindex="0">
                             <Narration ..moment() />
                             <Quiz ..moment() />
@@ -103,6 +103,7 @@ impl App {
                     if store.panel.is_none() && !store.options.embed { <FailureTable ..run() /> }
                     if !closed(Panel::Grid) { <SettingsGrid ..run() /> }
                     if !closed(Panel::Stress) { <StressTest ..run() /> }
+                    if !closed(Panel::Operations) { <Operate ..self.ui(self.revisions.position) /> }
                     <div hidden={closed(Panel::Settings)}>
                         <MoreSettings ..run() />
                         <Outcome ..run() />

@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Label;
 use highwater_playground::actions::Action;
 use highwater_playground::caption::recent_events;
 use highwater_playground::playback::{self, Motion, Packet};
+use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Target, TargetKind};
+use highwater_scene::diagram::{Drawing, Target, TargetKind};
 use highwater_scene::draw::{Part, Shape};
 use highwater_scene::model::Span;
 use highwater_scene::{Mark, SceneSnapshot, View};
@@ -16,7 +18,7 @@ use yew::prelude::*;
 use super::controls::Range;
 use super::shapes::{class_text, elements};
 use super::{Ui, WithClock, percent};
-use crate::intent::Intent;
+use crate::intent::{Intent, Menu};
 use crate::store::Store;
 
 /// The height of the slider below a long log, as in the style sheet.
@@ -41,11 +43,7 @@ impl Drawn {
         } else {
             SceneSnapshot::of(&state, &recent)
         };
-        let diagram = |height| {
-            let size = PictureSize { width: store.size.0, height };
-            let diagram = Diagram::of(&scene, &store.subject, size, store.lang).interactive();
-            if is_detailed { diagram.detailed() } else { diagram }
-        };
+        let diagram = |height| store.diagram(&scene, height);
         let full = diagram(store.size.1);
         let mut drawing = full.draw();
         let offsets = (is_detailed && drawing.has_folds()).then_some(scene.span);
@@ -155,13 +153,22 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
             | TargetKind::HighWatermark(mark)
             | TargetKind::Detail(mark) => Some(mark.name(ids)),
             TargetKind::Menu(id) => Some(Mark::Broker(id).name(ids)),
-            TargetKind::Power { .. } | TargetKind::Link { .. } => None,
+            TargetKind::Power { .. }
+            | TargetKind::Link { .. }
+            | TargetKind::Region { .. }
+            | TargetKind::ClientMenu(_)
+            | TargetKind::Partition(_) => None,
         };
-        // The drawer lists all records and details, so Tab stops only at lost records.
+        // The drawer lists all records and details, and the menus all links. Of these, Tab stops only at lost records and cut links.
         let is_skipped = matches!(
             target.kind,
-            TargetKind::Record { is_lost: false, .. } | TargetKind::Detail(_)
+            TargetKind::Record { is_lost: false, .. }
+                | TargetKind::Detail(_)
+                | TargetKind::Link { is_cut: false, .. }
         );
+        let popup = broker
+            .map(|_| "menu")
+            .or(matches!(target.kind, TargetKind::ClientMenu(_)).then_some("dialog"));
         let class = classes!(
             "target",
             broker.filter(|id| store.inquiry.endangered().contains(id)).map(|_| "endangered")
@@ -169,18 +176,25 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
         html! {
             <button type="button" key={target.id(ids)} {class} ~{style} data-testid={target.id(ids)} data-mark={mark}
                 aria-label={target.label.clone()} title={target.label.clone()} tabindex={is_skipped.then_some("-1")}
-                data-broker={broker.map(|id| id.to_string())} aria-haspopup={broker.map(|_| "menu")}
+                data-broker={broker.map(|id| id.to_string())} aria-haspopup={popup}
                 onclick={ui.send(intent(&target.kind, ids))} />
         }
     };
-    drawing.targets.iter().map(button).collect()
+    // A frame has no drawer for the operations.
+    let is_offered = |target: &&Target| {
+        !(store.options.embed && matches!(target.kind, TargetKind::Partition(_)))
+    };
+    drawing.targets.iter().filter(is_offered).map(button).collect()
 }
 
 fn intent(kind: &TargetKind, ids: &NodeIds) -> Intent {
     match *kind {
-        TargetKind::Menu(id) => Intent::OpenMenu(id),
+        TargetKind::Menu(id) => Intent::OpenMenu(Menu::Node(Node::Broker(BrokerId(id)))),
+        TargetKind::ClientMenu(node) => Intent::OpenMenu(Menu::Node(node)),
+        TargetKind::Partition(id) => Intent::Operate(PartitionId(id)),
         TargetKind::Record { mark, .. }
         | TargetKind::HighWatermark(mark)
+        | TargetKind::Region { mark, .. }
         | TargetKind::Detail(mark) => Intent::Ask(mark.name(ids)),
         TargetKind::Link { a, b, .. } => Intent::Act(Action::ToggleLink(a, b)),
         TargetKind::Power { node, .. } => Intent::Act(Action::CrashOrStart(node)),

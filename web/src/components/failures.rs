@@ -1,7 +1,9 @@
-//! What to try: the one-press failures, the library, and a challenge.
+//! What to try: the one-press failures, the library, the cluster's shape, and a challenge.
 
-use highwater_phrase::playground::Text;
+use highwater_phrase::playground::{self, Text};
 use highwater_phrase::{Label, tradeoffs as words};
+use highwater_playground::challenge::{self, Challenge};
+use highwater_playground::shape;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::library;
 use highwater_scenario::link::{FREE_PLAY, OWN_TEXT};
@@ -9,11 +11,13 @@ use yew::prelude::*;
 
 use super::controls::Select;
 use super::{Ui, filtered};
-use crate::intent::{Intent, SearchWish};
+use crate::intent::{Intent, Menu, SearchWish};
 use crate::store::Source;
 
 /// How many failures have a button. The others are in the menu.
 const BUTTONS: usize = 3;
+/// What precedes the id of a challenge in the menu.
+const CHALLENGE: &str = "challenge:";
 
 #[component]
 pub(crate) fn Failures(ui: &Ui) -> Html {
@@ -45,6 +49,13 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
             Text::Failures.text(lang).to_owned(),
             in_menu().map(|it| owned((it.name, title(it)))).collect(),
         ),
+        (
+            playground::challenges(lang),
+            challenge::ALL
+                .iter()
+                .map(|it| (format!("{CHALLENGE}{}", it.id), it.title(lang).to_owned()))
+                .collect(),
+        ),
         (Text::NavLibrary.text(lang).to_owned(), scenarios.map(owned).collect()),
     ];
     let options = vec![(OWN_TEXT.to_owned(), words::more(lang))];
@@ -52,16 +63,37 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         FREE_PLAY => Some(Intent::OpenFreePlay),
         OWN_TEXT => None,
         _ if let Some(failure) = Failure::named(&name) => Some(Intent::Failure(failure.name)),
+        _ if let Some(id) = name.strip_prefix(CHALLENGE) => {
+            Some(Intent::Challenge(Challenge::by_id(id)?.id))
+        }
         _ => Some(Intent::OpenLibrary(name)),
     });
     html! {
-        <div class={classes!("chips", "scroll", (value != OWN_TEXT).then_some("from-menu"))} role="group"
-            aria-label={Text::Failures.text(lang)}>
-            { for chips }
+        <div class={classes!("chips", (value != OWN_TEXT).then_some("from-menu"))} role="group" aria-label={Text::Failures.text(lang)}>
+            <span class="scroll">{ for chips }</span>
             <Select id="scenario-picker" label={Label::Scenario.text(lang)} {options} {groups} value={value.to_owned()} {onchange} />
             { ui.toggle("find-worst", Text::FindWorst.text(lang), store.searching.is_working(), Intent::Search(SearchWish::Worst)) }
+            <button type="button" class="shape" data-testid="cluster" aria-haspopup="dialog" onclick={ui.send(Intent::OpenMenu(Menu::Cluster))}>
+                { shape::summary(store.timeline().last(), lang) }
+            </button>
+            { contrast(ui) }
         </div>
     }
+}
+
+/// The switch of a scenario that compares two values of a setting of its consumers.
+fn contrast(ui: &Ui) -> Html {
+    let store = ui.store();
+    let sides =
+        store.scenario().contrast().into_iter().flatten().filter_map(|side| side.iter().next());
+    let sides: Vec<_> = sides.filter(|(setting, _)| setting.is_of_group()).collect();
+    let Some((setting, _)) = sides.first() else { return Html::default() };
+    let current = store.scenario().effective_settings(store.overrides()).get(*setting);
+    let choices = sides.iter().map(|(setting, value)| {
+        let word = setting.row().write(*value);
+        (format!("side-{word}"), word, current == Some(*value), Intent::Set(*setting, Some(*value)))
+    });
+    ui.segments(setting.row().name, choices)
 }
 
 #[component]
@@ -73,6 +105,7 @@ pub(crate) fn ChallengeBanner(ui: &Ui) -> Html {
             <p role="status"><b>{ status.text(ui.lang) }</b>{ " " }{ challenge.title(ui.lang) }</p>
             if is_won {
                 <a href={format!("learn.html?lang={}#{}", ui.lang.tag(), challenge.id)}>{ Text::NavLearn.text(ui.lang) }</a>
+                if let Some(next) = challenge.next() { { ui.button("next-challenge", &playground::next_challenge(ui.lang), Intent::Challenge(next.id)) } }
             } else {
                 <details><summary>{ Text::Hint.text(ui.lang) }</summary>{ challenge.hint(ui.lang) }</details>
             }

@@ -1,7 +1,7 @@
 //! The same failure under every replication factor and minimum, and the smallest change that helps.
 
 use highwater_phrase::playground::{self as words, Text};
-use highwater_phrase::tradeoffs;
+use highwater_phrase::{menus, tradeoffs};
 use highwater_playground::advice::recommend;
 use highwater_playground::grid;
 use highwater_playground::label::CellLabel;
@@ -26,6 +26,14 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
         .filter(|it| it.unclean == here.unclean)
         .map(|it| store.grid_cell(&it.apply(scenario, current)))
         .collect();
+    if let Some(harm) = visible
+        .iter()
+        .copied()
+        .collect::<Option<Vec<_>>>()
+        .and_then(|all| CellLabel::common_harm(&all, lang))
+    {
+        return html! { <p role="status" data-testid="no-grid">{ menus::harm_regardless(lang, harm) }</p> };
+    }
     let cell = |at: Position| {
         let settings = at.apply(scenario, current);
         let result = store.grid_cell(&settings);

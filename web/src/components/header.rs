@@ -66,7 +66,8 @@ pub(crate) fn OpenFull(ui: &Ui) -> Html {
 }
 
 /// The panels in the menu beside the tabs.
-const MENU: [(Panel, &str, Text); 5] = [
+const MENU: [(Panel, &str, Text); 6] = [
+    (Panel::Operations, "operations", Text::TabOperate),
     (Panel::Settings, "settings", Text::TabDetails),
     (Panel::Answers, "answers", Text::TabInspect),
     (Panel::Breaking, "breaking", Text::TabExplore),

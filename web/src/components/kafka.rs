@@ -9,7 +9,7 @@ use highwater_scenario::settings::Setting;
 use yew::prelude::*;
 
 use super::controls::Select;
-use super::{Ui, filtered};
+use super::{Ui, field, filtered};
 use crate::intent::{Intent, Panel};
 use crate::page;
 
@@ -74,15 +74,6 @@ pub(super) fn all(ui: &Ui) -> Html {
     let modes = MetadataMode::ALL
         .map(|mode| toggle(&format!("metadata-{}", mode.name()), &mode.to_string(), mode, None));
     let elr = toggle("elr", "ELR", current.mode(), Some(!current.has_elr()));
-
-    let clients = ClientLibrary::ALL
-        .map(|it| (it.name().to_owned(), format!("{} {}", it.name(), it.defaults().version)));
-    let clients: Vec<_> =
-        [(String::new(), words::client_as_scripted(lang))].into_iter().chain(clients).collect();
-    let client = store.overrides().client().map_or("", ClientLibrary::name);
-    let on_client = ui.on.reform(|name: String| {
-        Intent::Set(Setting::Client, Setting::Client.row().read_word(&name))
-    });
     html! {
         <>
             <div class="row version">
@@ -90,10 +81,22 @@ pub(super) fn all(ui: &Ui) -> Html {
                 <Select id="release" label={words::version_heading(lang)} {options} {value} {onchange} />
                 { for modes.into_iter().chain([elr]).flatten() }
             </div>
-            <div class="row version">
-                <span>{ words::client_heading(lang) }</span>
-                <Select id="client" label={words::client_heading(lang)} options={clients} value={client} onchange={on_client} />
-            </div>
+            { client(ui, "client") }
         </>
     }
+}
+
+/// The client library.
+pub(super) fn client(ui: &Ui, id: &'static str) -> Html {
+    let lang = ui.lang;
+    let clients = ClientLibrary::ALL
+        .map(|it| (it.name().to_owned(), format!("{} {}", it.name(), it.defaults().version)));
+    let options: Vec<_> =
+        [(String::new(), words::client_as_scripted(lang))].into_iter().chain(clients).collect();
+    let value = ui.store().overrides().client().map_or("", ClientLibrary::name);
+    let onchange = ui.on.reform(|name: String| {
+        Intent::Set(Setting::Client, Setting::Client.row().read_word(&name))
+    });
+    let label = words::client_heading(lang);
+    field(label.clone(), html! { <Select {id} {label} {options} {value} {onchange} /> })
 }

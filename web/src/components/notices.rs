@@ -3,8 +3,9 @@
 use highwater_answers::{changed, remarks};
 use highwater_phrase::Locale;
 use highwater_phrase::fault::MistakeWord;
-use highwater_phrase::{Label, caption, playground, tradeoffs};
+use highwater_phrase::{Label, caption, menus, playground, tradeoffs};
 use highwater_playground::actions::menu_label;
+use highwater_playground::shape;
 use highwater_scenario::ScriptEnd;
 use highwater_scenario::link::Note;
 use yew::prelude::*;
@@ -13,6 +14,9 @@ use super::Ui;
 use super::about::numbered_line;
 use crate::intent::Intent;
 use crate::store::{Notice, Store};
+
+/// The failure whose result depends on where the controllers are.
+const ZONE_LOST: &str = "zone-lost";
 
 #[component]
 pub(crate) fn Notices(ui: &Ui) -> Html {
@@ -33,6 +37,10 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     let remarks: Vec<String> = skipped
         .into_iter()
         .chain(remarks::of_run(store.timeline(), &store.outcome, lang))
+        .chain(
+            shape::controller_racks(store.timeline().last(), lang)
+                .filter(|_| store.failure == Some(ZONE_LOST)),
+        )
         .collect();
     let lines = [
         (
@@ -79,6 +87,8 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
         ),
         Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
         Notice::ScriptStopped => playground::script_stopped(locale.lang),
+        Notice::Finding => highwater_phrase::status::finding_cuts(locale.lang),
+        Notice::Dropped(count) => menus::dropped(locale.lang, count),
         Notice::Text(text) => text.text(locale.lang).into(),
     }
 }

@@ -1,6 +1,7 @@
 //! The sentence below the picture.
 
-use highwater_phrase::{Label, playground};
+use highwater_phrase::Label;
+use highwater_phrase::playground::{self, Text};
 use highwater_playground::caption::Kind;
 use highwater_playground::label::short_duration;
 use yew::prelude::*;
@@ -15,13 +16,19 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     // Traffic soon pushes the lost records out of the picture.
     let is_milestone = store.timeline().is_live() && now.event.is_some();
     let lost = if is_milestone { store.timeline().score_at(store.position()).lost } else { 0 };
+    let is_welcome = now.sentence.what == Text::Welcome.text(ui.lang);
+    let what = if is_welcome && store.challenge.is_some() {
+        playground::challenge_welcome(ui.lang)
+    } else {
+        now.sentence.what.clone()
+    };
     html! {
         <section class={classes!("now", now.is_violation.then_some("alarm"))} data-testid="now"
             aria-label={Label::Now.text(ui.lang)}>
             <div>
                 <p class="what">
                     if is_milestone && now.kind != Kind::Status { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
-                    { &now.sentence.what }
+                    { what }
                     if lost > 0 { <span class="loss">{ " " }{ playground::lost_so_far(ui.lang, lost) }</span> }
                 </p>
                 <p class="why">{ &now.sentence.why }</p>

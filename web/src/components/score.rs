@@ -1,4 +1,4 @@
-//! The score at the moment that is shown: the producer's, or the consumer groups' if the run has any.
+//! The score at the moment that is shown: the producer's, the consumer groups', or both if a group reads steady traffic.
 
 use highwater_answers::outcome::ack_latency;
 use highwater_engine::Cluster;
@@ -17,13 +17,12 @@ pub(crate) fn Score(ui: &Ui) -> Html {
     let store = ui.store();
     let (run, position) = (store.timeline(), store.position());
     let score = run.score_at(position);
+    let has_groups = run.last().groups().next().is_some();
+    let has_producer = !has_groups || run.last().traffic().records > 0;
     html! {
-        <section class="score tile" aria-label={Text::Score.text(ui.lang)}>
-            if run.last().groups().next().is_some() {
-                { of_groups(ui, &score) }
-            } else {
-                { of_producer(ui, &score, &run.state_at(position)) }
-            }
+        <section class="scores tile" aria-label={Text::Score.text(ui.lang)}>
+            if has_producer { <div class="score">{ of_producer(ui, &score, &run.state_at(position)) }</div> }
+            if has_groups { <div class="score">{ of_groups(ui, &score, has_producer) }</div> }
         </section>
     }
 }
@@ -55,15 +54,14 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     }
 }
 
-fn of_groups(ui: &Ui, score: &RunOutcome) -> Html {
-    let lang = ui.lang;
+fn of_groups(ui: &Ui, score: &RunOutcome, is_loss_shown: bool) -> Html {
+    let (lang, lost) = (ui.lang, if is_loss_shown { 0 } else { score.lost });
     let count = |records: u32| grouped(records.into());
     let backlog = score.unprocessed.saturating_sub(score.skipped);
-    let lost =
-        html! { if score.lost > 0 { { why_lost(ui, &playground::lost(lang, score.lost)) } } };
+    let is_loss = score.skipped + lost > 0;
+    let lost = html! { if lost > 0 { { why_lost(ui, &playground::lost(lang, lost)) } } };
     let unprocessed =
         html! { if backlog > 0 { <small>{ words::not_processed_yet(lang, backlog) }</small> } };
-    let is_loss = score.skipped + score.lost > 0;
     html! {
         <>
             { figure("skipped", count(score.skipped), words::skipped(lang), is_loss.then_some("loss"), lost) }

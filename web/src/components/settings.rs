@@ -1,24 +1,50 @@
 //! The settings. Each change replays the history.
 
+use highwater_engine::PartitionId;
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, caption};
+use highwater_phrase::{Label, caption, menus};
 use highwater_playground::costs::Costs;
 use highwater_playground::grid;
+use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::settings::{READER_BROKERS_MAX, Setting};
+use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::RF_MAX;
 use yew::prelude::*;
 
 use super::controls::Range;
 use super::{Ui, filtered, kafka};
 use crate::intent::Intent;
+use crate::store::Store;
 
 /// The stops of the slider for `replica.lag.time.max.ms`.
 const LAGS: [u64; 9] = [500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 45_000, 60_000];
 
+/// The first topic's settings at the moment that is shown. A script or an operator can have changed them since the start.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct InForce {
+    min_isr: u8,
+    is_unclean: bool,
+}
+
+impl InForce {
+    pub(crate) fn of(store: &Store) -> InForce {
+        let (state, first) = (store.timeline().state_at(store.position()), PartitionId(0));
+        InForce {
+            min_isr: state.min_insync_replicas(first),
+            is_unclean: state.unclean_election(first) == Some(UncleanElection::Enabled),
+        }
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct DialsProps {
+    pub ui: Ui,
+    pub in_force: InForce,
+}
+
 /// The main settings, above the picture.
 #[component]
-pub(crate) fn Dials(ui: &Ui) -> Html {
+pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let (config, at) = (store.config(), grid::slider_position(store.scenario(), store.overrides()));
     let most = RF_MAX.max(config.brokers.len() as u8);
@@ -40,12 +66,26 @@ pub(crate) fn Dials(ui: &Ui) -> Html {
     let costs = costs.map(|(setting, text)| html! {
         <small class={classes!("cost", (setting == last).then_some("last"))} data-testid={format!("cost-{}", test_id(setting))}>{ text }</small>
     });
+    let badge = |id: &'static str, value: Option<String>| {
+        html! {
+            if let Some(value) = value { <mark data-testid={id}>{ menus::in_force(lang, value) }</mark> }
+        }
+    };
+    let min_isr = badge(
+        "min-isr-now",
+        (in_force.min_isr != at.min_isr).then(|| in_force.min_isr.to_string()),
+    );
+    let state = if in_force.is_unclean { Text::On } else { Text::Off };
+    let unclean = badge(
+        "unclean-now",
+        (in_force.is_unclean != at.unclean).then(|| state.text(lang).to_owned()),
+    );
     html! {
         <section class="dials tile" aria-label={Label::Settings.text(lang)}>
-            { count(ui, Setting::ReplicationFactor, None, (at.rf, most)) }
-            { count(ui, Setting::MinInsyncReplicas, None, (at.min_isr, most)) }
+            { count(ui, Setting::ReplicationFactor, Html::default(), (at.rf, most)) }
+            { count(ui, Setting::MinInsyncReplicas, min_isr, (at.min_isr, most)) }
             <div class="dial">
-                <span id="unclean-name">{ Text::Unclean.text(lang) }</span>
+                <span id="unclean-name">{ Text::Unclean.text(lang) }{ unclean }</span>
                 <button type="button" class="switch" role="switch" data-testid="unclean" title={Setting::UncleanElection.row().name}
                     aria-labelledby="unclean-name" aria-checked={at.unclean.to_string()}
                     onclick={ui.send(Intent::Set(Setting::UncleanElection, Some((!at.unclean).into())))}>
@@ -74,12 +114,12 @@ fn test_id(setting: Setting) -> &'static str {
     setting.row().flag.unwrap_or(setting.key())
 }
 
-/// A slider, by default under Kafka's name.
-fn count(ui: &Ui, setting: Setting, label: Option<&'static str>, (value, most): (u8, u8)) -> Html {
-    let (id, label) = (test_id(setting), label.unwrap_or(setting.row().name));
+/// A slider under Kafka's name, which a badge can follow.
+fn count(ui: &Ui, setting: Setting, badge: Html, (value, most): (u8, u8)) -> Html {
+    let (id, label) = (test_id(setting), setting.row().name);
     html! {
         <label class="slider" ~style={format!("--filled:{}", super::percent(value - 1, most.max(value) - 1))}>
-            <span>{ label }</span><b>{ value }</b>
+            <span>{ label }{ badge }</span><b>{ value }</b>
             <Range {id} {label} min={1} max={u64::from(most.max(value))} value={u64::from(value)}
                 oninput={ui.on.reform(move |value| Intent::Set(setting, Some(value as u32)))} />
         </label>
@@ -100,7 +140,6 @@ pub(crate) fn MoreSettings(ui: &Ui) -> Html {
     html! {
         <div class="settings">
             { kafka::all(ui) }
-            { count(ui, Setting::Brokers, Some(Label::Brokers.text(lang)), (config.brokers.len() as u8, READER_BROKERS_MAX as u8)) }
             <label class="slider">
                 <span>{ label }</span><b>{ caption::millis(lag) }</b>
                 <Range id="lag" {label} max={LAGS.len() as u64 - 1} value={stop as u64} text={caption::millis(lag)} {oninput} />

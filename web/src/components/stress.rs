@@ -1,7 +1,7 @@
 //! The stress test: the share of random incidents that lose records at each position, and the mix behind it.
 
 use highwater_phrase::playground::{Text, lost};
-use highwater_phrase::tradeoffs as words;
+use highwater_phrase::{menus, tradeoffs as words};
 use highwater_playground::grid;
 use highwater_playground::label::{CellLabel, Severity, short_duration};
 use highwater_playground::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX};
@@ -36,7 +36,8 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
             { position_table(here.unclean, |at| cell(ui, stress, at, here)) }
             <p class="hint">
                 <b>{ words::stress_caveat(lang) }</b>
-                if spared <= RF_MAX { { " " }<b data-testid="spared">{ words::stress_spared(lang, spared) }</b> }
+                if spared <= stress.rf_max() { { " " }<b data-testid="spared">{ words::stress_spared(lang, spared) }</b> }
+                if stress.rf_max() < RF_MAX { { " " }{ menus::stress_too_few_brokers(lang, stress.rf_max()) } }
                 { " " }{ words::stress_legend(lang) }{ " " }{ words::press_cell(lang) }
                 if has_undecided { { " " }{ words::stress_undecided(lang) } }
             </p>
@@ -58,6 +59,14 @@ fn cell(ui: &Ui, stress: &Stress, at: Position, here: Position) -> Html {
         },
         headline: estimate.share_text() + if estimate.undecided > 0 { "?" } else { "" },
         details: vec![estimate.interval_text(), estimate.outage_text(ui.lang)],
+    });
+    let label = label.or_else(|| {
+        let headline = words::not_applicable(ui.lang);
+        (at.rf > stress.rf_max()).then(|| CellLabel {
+            severity: Severity::Unknown,
+            headline,
+            details: Vec::new(),
+        })
     });
     let longest = || stress.trials(at).max_by_key(|(_, trial)| trial.without_writes);
     let example = stress.trials(at).find(|(_, trial)| trial.lost > 0).or_else(longest);

@@ -1,33 +1,67 @@
 //! Doing something to the cluster: every act makes a branch, nothing is lost.
 
+use highwater_engine::{Command, Refusal};
+use highwater_phrase::playground::Text;
 use highwater_playground::actions::Action;
+use highwater_scenario::history;
+use highwater_scenario::model::Scenario;
 
 use super::{Notice, Store};
 
 impl Store {
     pub(super) fn act(&mut self, action: Action) {
-        let state = self.timeline.state_at(self.position);
-        let Some(command) = action.command(&state, &self.overrides) else { return };
         self.menu = None;
         // An action at the very start must not replace the lines that start the traffic.
         let earliest = if self.timeline.is_live() { self.timeline.position_at(0) } else { 0 };
         let (before, position) = (self.snapshot(), self.position.max(earliest));
         let stops_script = self.timeline.has_script_after(position);
-        match self.timeline.act(position, command) {
-            Ok(position) => {
-                self.undo_stack.push(before);
-                self.notice = stops_script.then_some(Notice::ScriptStopped);
-                self.last_set = None;
-                self.compared_with = None;
-                self.new_run();
-                self.go_to(position);
-                // What was done has consequences, and they are what the reader wants to see.
-                self.play();
+        let with =
+            |statement| history::with_action(&self.text, &self.timeline, position, statement);
+        let is_done = match action {
+            Action::Statement(statement) => self.replay_history(with(statement)),
+            Action::Extend(command) => {
+                let history = with(highwater_scenario::Action::Command(command));
+                self.replay_changed(
+                    history.and_then(|it| it.on_changed_cluster(None, &self.overrides)),
+                )
             }
-            Err(refusal) => {
-                self.is_playing = false;
-                self.notice = Some(Notice::Refused(refusal));
+            action => {
+                let commands = action.commands(&self.timeline.state_at(position), &self.overrides);
+                self.issue(commands, position)
             }
+        };
+        if is_done {
+            self.undo_stack.push(before);
+            self.notice = self.notice.take().or(stops_script.then_some(Notice::ScriptStopped));
+            // What was done has consequences, and they are what the reader wants to see.
+            self.play();
         }
+    }
+
+    fn replay_history(&mut self, history: Option<Scenario>) -> bool {
+        // Reading its text gives the statements their lines.
+        let text = history.map(|it| it.to_string()).unwrap_or_default();
+        let Ok(scenario) = Scenario::parse(&text) else {
+            self.notice = Some(Notice::Text(Text::NoHistory));
+            return false;
+        };
+        self.replay(scenario, &text, self.overrides)
+    }
+
+    /// Issues commands from a position on, until one is refused. Returns whether any was accepted.
+    fn issue(&mut self, commands: Vec<Command>, start: usize) -> bool {
+        let mut position = start;
+        let result: Result<(), Refusal> = commands.into_iter().try_for_each(|command| {
+            position = self.timeline.act(position, command)?;
+            Ok(())
+        });
+        if position != start {
+            (self.last_set, self.compared_with) = (None, None);
+            self.new_run();
+            self.go_to(position);
+        }
+        self.is_playing &= result.is_ok();
+        self.notice = result.err().map(Notice::Refused);
+        position != start
     }
 }

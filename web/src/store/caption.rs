@@ -38,12 +38,17 @@ impl Store {
             Level::Milestones
         } else if self.mode == StepMode::Event && !self.is_playing {
             Level::Events
-        } else {
+        } else if self.options.detailed {
             Level::Changes
+        } else {
+            Level::Lesson
         };
         let position = if level == Level::Milestones || (self.stops_at_captions && self.is_playing)
         {
             caption::last_captioned(run, milestones, self.position)
+        } else if self.stops_at_captions && self.position == run.len() {
+            // A finding of the explorer ends on what it has found.
+            caption::last_violation(run).unwrap_or(self.position)
         } else {
             self.position
         };

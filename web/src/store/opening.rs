@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_playground::challenge::Challenge;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::library::{self, LibraryEntry};
@@ -113,6 +114,14 @@ impl Store {
         self.start(opened, link, true);
     }
 
+    pub(super) fn open_challenge(&mut self, id: &str) {
+        let Some(challenge) = Challenge::by_id(id) else { return };
+        let mut link = Link::read(challenge.start);
+        link.settings = link.settings.over(&Settings::of_kafka(KafkaVersion::latest()));
+        self.challenge = Some((challenge, false));
+        self.show(&link, None);
+    }
+
     /// Shows a failure or an incident. The failures stay on the cluster that they are on.
     pub(super) fn show_on_same_cluster(&mut self, link: &Link) {
         self.leave_run();
@@ -150,7 +159,7 @@ impl Store {
     }
 
     /// Puts another scenario in the place of the present one.
-    fn take(&mut self, opened: Opened) {
+    pub(super) fn take(&mut self, opened: Opened) {
         self.scenario = Rc::clone(opened.timeline.model());
         self.overrides = *opened.timeline.settings();
         self.timeline = opened.timeline;

@@ -10,6 +10,7 @@ use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
+use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::{Kind, Setting};
 
 use super::{Source, Store};
@@ -91,10 +92,17 @@ impl Store {
                     .or(scripted)
                     .filter(|acks| *acks != Acks::All || shown.client().is_some()),
             )
-            .filter(|setting, _| !setting.is_of_group())
+            // The failures of the user's own cluster have its group.
+            .filter(|setting, _| {
+                !setting.is_of_group()
+                    || self.scenario.is_own_cluster() && settings.get(setting).is_some()
+            })
     }
 
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
+        if setting.is_of_group() && self.scenario.group().is_none() {
+            self.change_cluster(ClusterChange::Consumers(1));
+        }
         // The history, which is about to be replayed, can have brokers that the scenario lacks.
         let history = self.grid.scenario.as_ref().filter(|_| self.grid.example.is_none());
         let scenario = history.unwrap_or(&self.scenario);

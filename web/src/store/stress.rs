@@ -7,7 +7,8 @@ use highwater_playground::grid::slider_position;
 use highwater_playground::stress::{Incidents, Request, Trial, base_settings};
 use highwater_scenario::Text;
 use highwater_scenario::link::{Link, OWN_TEXT};
-use highwater_scenario::sweep::Position;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::sweep::{Position, RF_MAX};
 
 use super::Store;
 use crate::intent::{Panel, StressChange};
@@ -50,6 +51,12 @@ impl Stress {
         self.trials.range(..=self.count).filter_map(move |(number, it)| Some((*number, it[index?])))
     }
 
+    /// The highest replication factor that applies to the cluster.
+    #[must_use]
+    pub fn rf_max(&self) -> u8 {
+        self.series.iter().flat_map(|it| &it.positions).map(|at| at.rf).max().unwrap_or(RF_MAX)
+    }
+
     /// The next incidents to play. They count as requested from now on.
     pub fn next_request(&mut self) -> Option<Request> {
         let series = self.series.as_mut().filter(|_| !self.has_failed)?;
@@ -71,8 +78,8 @@ impl Stress {
 
     fn is_series_of(&self, request: &Request) -> bool {
         self.series.as_ref().is_some_and(|it| {
-            (it.incidents, &it.positions, &it.settings)
-                == (request.incidents, &request.positions, &request.settings)
+            (it.incidents, &it.positions, &it.settings, &it.cluster)
+                == (request.incidents, &request.positions, &request.settings, &request.cluster)
         })
     }
 
@@ -97,10 +104,15 @@ impl Store {
             return;
         }
         let unclean = slider_position(&self.scenario, &self.overrides).unclean;
+        let cluster = self.stress_cluster();
+        let applies = |at: &Position| {
+            cluster.as_ref().is_none_or(|it| usize::from(at.rf) <= it.brokers().len())
+        };
         let series = Request {
             incidents: self.stress.incidents,
             numbers: 1..1,
-            positions: Position::all().filter(|it| it.unclean == unclean).collect(),
+            positions: Position::all().filter(|it| it.unclean == unclean).filter(applies).collect(),
+            cluster: cluster.as_ref().map(Scenario::to_string),
             settings: base_settings(&self.dial_settings()).write(),
         };
         if !self.stress.is_series_of(&series) {
@@ -109,8 +121,15 @@ impl Store {
         }
     }
 
+    /// The user's own cluster, with the brokers that the settings have added.
+    fn stress_cluster(&self) -> Option<Scenario> {
+        let healthy = Some(&*self.failures[0].scenario).filter(|it| it.is_own_cluster())?;
+        let changed = healthy.on_changed_cluster(None, &self.overrides.without_version());
+        Some(changed.map_or_else(|| healthy.clone(), |it| it.scenario))
+    }
+
     pub(super) fn open_incident(&mut self, number: u32, at: Position) {
-        let scenario = self.stress.incidents.scenario(number);
+        let scenario = self.stress.incidents.scenario_on(self.stress_cluster().as_ref(), number);
         let title = Some(words::incident(self.lang, number).into());
         let scenario = scenario.with_texts(Text { ko: title.clone(), en: title }, Text::default());
         let settings = at.apply(&scenario, &base_settings(&self.dial_settings()));

@@ -41,7 +41,14 @@ pub(crate) fn headline(
         (if is_same { Relation::Same } else { Relation::Different }, [worse, better].concat())
     };
     let settings = differing_settings(scenario, old_settings, new_settings, lang);
-    let mut sentences = vec![comparison(lang, &settings, relation, loss, &others)];
+    let mut findings = [&[loss][..], &others].concat();
+    // Where nothing was lost before either, a longer outage is the news.
+    let has_longer_outage =
+        matches!(others[..], [Finding::WithoutWrites { now, before }, ..] if now > before);
+    if has_longer_outage && relation == Relation::Different && loss == Finding::NothingLost {
+        findings.rotate_left(1);
+    }
+    let mut sentences = vec![comparison(lang, &settings, relation, findings[0], &findings[1..])];
     if now.completion != Completion::EndedEarly {
         let has_weaker_acks =
             new_settings.acks().is_some_and(|acks| acks < old_settings.acks().unwrap_or(Acks::All));
@@ -118,6 +125,8 @@ fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, Vec<Finding
     {
         note(now > before, true, Finding::WithoutLeader { now, before });
     }
+    // Rejected and unknown writes follow from an outage.
+    worse.sort_by_key(|finding| !matches!(finding, Finding::WithoutWrites { .. }));
     (worse, better)
 }
 

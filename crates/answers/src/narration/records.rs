@@ -6,6 +6,7 @@ use highwater_engine::event::RemovedBy;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, EventId, Fact, Node};
+use highwater_phrase::record_label;
 use highwater_phrase::step::{Clause, Records};
 use highwater_protocol::RecordId;
 use highwater_protocol::produce::Acks;
@@ -152,5 +153,7 @@ fn records(cluster: &Cluster, ids: impl IntoIterator<Item = RecordId>) -> Record
     if ids.len() > NAMED_MAX {
         return Records::Counted(ids.len() as u32);
     }
-    Records::Named(ids.into_iter().map(|id| cluster.ledger().record_name(id)).collect())
+    Records::Named(
+        ids.into_iter().map(|id| record_label(&cluster.ledger().record_name(id))).collect(),
+    )
 }

@@ -7,6 +7,7 @@ use highwater_engine::ledger::{Batch, BatchId, Removal};
 use highwater_engine::{Cluster, Event, EventId, PartitionId};
 use highwater_phrase::Lang;
 use highwater_phrase::Locale;
+use highwater_phrase::record_label;
 use highwater_protocol::log::Entry;
 use highwater_protocol::{BrokerId, Offset, RecordId};
 use highwater_scene::mark::Mark;
@@ -73,9 +74,9 @@ impl<'a> RecordSubject<'a> {
     pub(super) fn name(&self) -> String {
         if self.is_a_part() {
             let record = RecordId(self.ledger().first.0 + self.places.start);
-            return self.state.ledger().record_name(record);
+            return record_label(&self.state.ledger().record_name(record));
         }
-        self.ledger().name.to_string()
+        record_label(&self.ledger().name)
     }
 
     /// A text, with the partition before it where there are several.
@@ -162,8 +163,18 @@ fn at(
     state.ledger().missed_at((broker, partition), offset).map(|(record, _)| record)
 }
 
-/// A batch by its name, or a record by the batch's name with its place behind it.
+/// A batch or a record by its name or its label.
 fn named(state: &Cluster, name: &str) -> Option<(BatchId, Range<u32>)> {
+    by_name(state, name).or_else(|| {
+        let ledger = state.ledger();
+        let batches = ledger.batches().map(|(_, batch)| batch.name.to_string());
+        let records = (0..ledger.record_count()).map(|id| ledger.record_name(RecordId(id)));
+        by_name(state, &batches.chain(records).find(|known| record_label(known) == name)?)
+    })
+}
+
+/// A batch by its name, or a record by the batch's name with its place behind it.
+fn by_name(state: &Cluster, name: &str) -> Option<(BatchId, Range<u32>)> {
     let ledger = state.ledger();
     if let Some(id) = ledger.by_name(name) {
         return Some((id, 0..ledger.batch(id).count));

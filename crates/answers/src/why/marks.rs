@@ -8,7 +8,7 @@ use highwater_engine::event::HeldBack;
 use highwater_engine::fact::Rule;
 use highwater_engine::{Cluster, Event, EventId, Fact, PartitionId};
 use highwater_phrase::cause::{self, StandingWord, Title};
-use highwater_phrase::{Lang, caption, tell};
+use highwater_phrase::{Lang, caption, picture, tell};
 use highwater_protocol::leader::HighWatermarkRule;
 use highwater_protocol::replica::{Replica, Role};
 use highwater_protocol::{BrokerId, BrokerList};
@@ -34,12 +34,17 @@ pub(super) fn answer(moment: Moment<'_>, mark: &str) -> Option<Answer> {
     let state = moment.cluster();
     state.replica(home, partition)?;
     let place = CopyPlace { moment, past: Past::of(moment), state, home, partition };
-    match mark {
-        Mark::HighWatermark { .. } => place.high_watermark(),
-        Mark::Leo { .. } => place.log_end(),
-        Mark::Epoch { .. } => place.role(),
-        _ => place.isr(),
-    }
+    let is_eligible = place.state.registration(partition).is_some_and(|it| it.elr.contains(&home));
+    let (answer, definition): (_, fn(Lang) -> String) = match mark {
+        Mark::HighWatermark { .. } => (place.high_watermark(), picture::hw_definition),
+        Mark::Leo { .. } => (place.log_end(), picture::leo_definition),
+        Mark::Epoch { .. } => (place.role(), picture::epoch_definition),
+        _ if is_eligible => (place.isr(), picture::elr_definition),
+        _ => (place.isr(), picture::isr_definition),
+    };
+    let mut answer = answer?;
+    answer.blocks.insert(0, Block::Text(definition(moment.lang).into()));
+    Some(answer)
 }
 
 /// One copy of a partition at a moment.

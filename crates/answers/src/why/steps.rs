@@ -5,6 +5,7 @@ use highwater_engine::fact::{Before, Root};
 use highwater_engine::{Cluster, EventId, Fact, PartitionId};
 use highwater_phrase::Locale;
 use highwater_phrase::fate::Term;
+use highwater_phrase::record_label;
 use highwater_phrase::tell;
 use highwater_phrase::{Lang, caption};
 use highwater_protocol::BrokerId;
@@ -137,7 +138,7 @@ fn places(fact: &Fact, state: &Cluster, lang: Lang) -> [Words; 2] {
             });
             let entries = removal.iter().flat_map(|removal| &removal.entries).zip(to.0..);
             let word = |(entry, offset): (&Entry, u32)| {
-                let name = state.ledger().record_name(entry.record);
+                let name = record_label(&state.ledger().record_name(entry.record));
                 (name, Mark::Record { partition: partition.0, offset, broker: broker.0 })
             };
             [entries.map(word).collect(), Vec::new()]

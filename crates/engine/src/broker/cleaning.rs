@@ -122,6 +122,22 @@ impl Broker {
 /// What a topic says of how long its records stay.
 type Kept = (Retention, CompactionLag);
 
+impl crate::Cluster {
+    /// The first offset of each segment of a replica.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn segment_bases(
+        &self,
+        broker: highwater_protocol::BrokerId,
+        partition: PartitionId,
+    ) -> Vec<Offset> {
+        let found = self.replica(broker, partition).zip(self.config().partition(partition));
+        let Some((replica, (topic, _))) = found else { return Vec::new() };
+        let kept = (topic.retention.0, topic.compaction_lag.0);
+        segments(&replica.log, &kept, self.ledger()).iter().map(|segment| segment.base).collect()
+    }
+}
+
 /// The segments of a copy. A gap is taken to be as old as the record behind it.
 fn segments(log: &ReplicaLog, (retention, lag): &Kept, ledger: &Ledger) -> Vec<Segment> {
     let mut times: Vec<Millis> =

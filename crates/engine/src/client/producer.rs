@@ -110,8 +110,7 @@ impl Producer {
             }
             // Its `retries` is 0 unless it is given, which is not a producer's setting.
             Command::Produce(write) => (write.acks, None),
-            Command::StartTraffic(traffic) => (traffic.acks, None),
-            Command::StartTrafficWithRetries(traffic, retries) => (traffic.acks, Some(*retries)),
+            _ if let Some(plan) = command.traffic_plan() => (plan.traffic.acks, plan.retries),
             _ => return false,
         };
         self.numbering.setting() == Some(true) && !sender::allows_idempotence(acks, retries)
@@ -179,11 +178,15 @@ impl Producer {
 
     /// Where a key's records go, of the topic's partitions that the producer has heard of.
     fn partition_of(&self, key: &str, first: PartitionId, turn: &Turn<'_>) -> Option<PartitionId> {
-        let slots = turn.config.partition(first)?.0.assignments.len() as u16;
-        let ids = (first.0..first.0 + slots).map(PartitionId);
-        let known = ids.filter(|id| self.metadata.leader(*id).is_some()).count();
-        let number = partition_of_key(key.as_bytes(), known as u32)?;
+        let number = partition_of_key(key.as_bytes(), self.known_partitions(first, turn))?;
         Some(PartitionId(first.0 + number as u16))
+    }
+
+    /// How many partitions of a topic the producer has heard of.
+    pub(super) fn known_partitions(&self, first: PartitionId, turn: &Turn<'_>) -> u32 {
+        let slots = turn.config.partition(first).map_or(0, |(topic, _)| topic.assignments.len());
+        let ids = (first.0..first.0 + slots as u16).map(PartitionId);
+        ids.filter(|id| self.metadata.leader(*id).is_some()).count() as u32
     }
 
     pub(super) fn refresh_metadata(&mut self, turn: &mut Turn<'_>) {

@@ -9,20 +9,24 @@ use super::accumulator::ProducerInstance;
 use super::producer::{PendingProduce, Producer};
 use crate::effects::ClientTimer;
 use crate::ledger::{BATCH_RECORDS_MAX, RECORDS_MAX};
-use crate::traffic::{NAME_PREFIX, Stream, Traffic};
+use crate::traffic::{NAME_PREFIX, Spread, Stream, Traffic, TrafficPlan};
 use crate::turn::Turn;
 
 impl Producer {
-    /// Starts the traffic to a partition, or changes its rate.
-    pub(crate) fn start_traffic(
-        &mut self,
-        settings: Traffic,
-        retries: Option<u32>,
-        turn: &mut Turn<'_>,
-    ) {
+    /// Starts the traffic to a partition, or changes its rate. Traffic to a topic replaces that of all its partitions.
+    pub(crate) fn start_traffic(&mut self, plan: TrafficPlan, turn: &mut Turn<'_>) {
+        let TrafficPlan { traffic: settings, retries, partitioning } = plan;
+        let known = self.known_partitions(settings.partition, turn);
         let streams = &mut self.traffic.0.streams;
+        if partitioning.is_some() {
+            let topic = settings.partition.0..settings.partition.0 + known as u16;
+            for stream in streams.values_mut() {
+                stream.is_running &= !topic.contains(&stream.settings.partition.0);
+            }
+        }
         let stream = streams.get_or_insert_with(settings.partition, || Stream::new(settings));
         (stream.settings, stream.client, stream.retries) = (settings, self.client, retries);
+        stream.spread.0 = partitioning.map(|it| Spread::new(it, settings.partition, known));
         (stream.is_running, stream.started_at, stream.written) = (true, turn.now, 0);
         self.write_next(settings.partition, turn);
         self.drain(turn);
@@ -44,19 +48,49 @@ impl Producer {
             self.traffic.0.is_full = true;
             return self.stop_traffic();
         }
+        let index = stream.written;
+        stream.written += 1;
+        let (next, is_spread) = (stream.next_at(), stream.spread.0.is_some());
+        turn.remind(next, ClientTimer::Traffic(partition));
+        let target = if is_spread { self.choose_partition(partition, index, turn) } else { None };
+        self.buffer_record(target.unwrap_or(partition), turn);
+        if next / METADATA_MAX_AGE != turn.now / METADATA_MAX_AGE {
+            turn.remind(next, ClientTimer::MetadataTooOld);
+        }
+    }
+
+    /// The partition for a record of a topic's traffic. Its buffer gets the settings of that traffic.
+    fn choose_partition(
+        &mut self,
+        first: PartitionId,
+        index: u32,
+        turn: &Turn<'_>,
+    ) -> Option<PartitionId> {
+        let known = self.known_partitions(first, turn);
+        let streams = &mut self.traffic.0.streams;
+        let source = streams.get_mut(&first)?;
+        let spread = source.spread.0.as_mut()?;
+        if spread.known != known {
+            *spread = Spread::new(spread.partitioning, first, known);
+        }
+        let partition = PartitionId(first.0 + spread.partitioning.partition(index, known) as u16);
+        let settings = (Traffic { partition, ..source.settings }, source.client, source.retries);
+        let target = streams.get_or_insert_with(partition, || Stream::new(settings.0));
+        if !target.is_running {
+            (target.settings, target.client, target.retries) = settings;
+        }
+        Some(partition)
+    }
+
+    fn buffer_record(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+        let Some(stream) = self.traffic.0.streams.get_mut(&partition) else { return };
         if stream.buffered == 0 {
             stream.buffered_since = turn.now;
         }
         stream.buffered += 1;
-        stream.written += 1;
         stream.written_at = turn.now;
-        let next = stream.next_at();
-        turn.remind(next, ClientTimer::Traffic(partition));
         if stream.buffered == BATCH_RECORDS_MAX {
             self.close_batch(partition, turn);
-        }
-        if next / METADATA_MAX_AGE != turn.now / METADATA_MAX_AGE {
-            turn.remind(next, ClientTimer::MetadataTooOld);
         }
     }
 

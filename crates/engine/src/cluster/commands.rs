@@ -71,6 +71,7 @@ impl Cluster {
             Command::Produce(_)
             | Command::StartTraffic(_)
             | Command::StartTrafficWithRetries(..)
+            | Command::StartTopicTraffic(..)
             | Command::EndTransaction(..)
                 if !self.producer.is_up() =>
             {
@@ -112,12 +113,12 @@ impl Cluster {
                 self.controller_of(*id).map_or(Ok(()), |id| self.check_empty_voter(id))
             }
             Command::SetIdempotence(_) | Command::StopTraffic => Ok(()),
-            Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _)
-                if !(1..=RATE_MAX).contains(&traffic.rate) =>
-            {
-                Err(Refusal::BadRate(RATE_MAX))
-            }
-            Command::StartTraffic(traffic) | Command::StartTrafficWithRetries(traffic, _) => {
+            Command::StartTraffic(traffic)
+            | Command::StartTrafficWithRetries(traffic, _)
+            | Command::StartTopicTraffic(traffic, ..) => {
+                if !(1..=RATE_MAX).contains(&traffic.rate) {
+                    return Err(Refusal::BadRate(RATE_MAX));
+                }
                 self.check_partition(traffic.partition)
             }
             Command::StopController(id, _) => self.check_voter(*id, true),
@@ -264,13 +265,12 @@ impl Cluster {
             Command::SetRecoveryStrategy(topic, strategy) => {
                 self.set_recovery_strategy(*topic, *strategy)
             }
-            Command::StartTraffic(traffic) => {
+            Command::StartTraffic(_)
+            | Command::StartTrafficWithRetries(..)
+            | Command::StartTopicTraffic(..) => {
+                let Some(plan) = command.traffic_plan() else { return };
                 let (mut turn, nodes) = self.turn(Node::Producer);
-                nodes.producer.start_traffic(*traffic, None, &mut turn);
-            }
-            Command::StartTrafficWithRetries(traffic, retries) => {
-                let (mut turn, nodes) = self.turn(Node::Producer);
-                nodes.producer.start_traffic(*traffic, Some(*retries), &mut turn);
+                nodes.producer.start_traffic(plan, &mut turn);
             }
             Command::StopTraffic => self.producer.stop_traffic(),
             Command::SetIdempotence(value) => {

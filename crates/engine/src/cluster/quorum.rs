@@ -332,6 +332,7 @@ impl Cluster {
     }
 
     fn set_time_limits(&mut self) {
+        let round_trip = 2 * self.longest_delay();
         let served = self.quorum.voters.iter().filter(|node| self.is_served(node));
         let served: Vec<_> = served.map(|node| (node.voter.id, node.voter.leader)).collect();
         for (id, _) in &served {
@@ -350,7 +351,7 @@ impl Cluster {
             if is_content {
                 node.due = None;
             } else if node.due.is_none() || node.waits_as != waits_as {
-                let due = self.now + voter.patience_on(2 * self.config.timings.network_delay);
+                let due = self.now + voter.patience_on(round_trip);
                 (node.due, node.waits_as) = (Some(due), waits_as);
                 self.effects.timer(due, Timer::Voter(voter.id));
             }

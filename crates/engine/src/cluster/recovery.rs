@@ -55,7 +55,7 @@ impl Cluster {
                 && self.unclean_recovery(id).is_some()
                 && self.recoveries.running.insert(id)
             {
-                let due = self.now + 2 * self.config.timings.network_delay + strategy.wait();
+                let due = self.now + 2 * self.longest_delay() + strategy.wait();
                 self.effects.timer(due, Timer::UncleanRecovery(id));
             }
         }

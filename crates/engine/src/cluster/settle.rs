@@ -201,14 +201,32 @@ impl Cluster {
     }
 
     /// A slow broker delays what it exchanges with other brokers, not what it says to the controller or to clients.
-    fn extra_delay(&self, from: Node, to: Node) -> Millis {
-        match (from, to) {
+    pub(crate) fn extra_delay(&self, from: Node, to: Node) -> Millis {
+        let slow = match (from, to) {
             (Node::Broker(a), Node::Broker(b)) => {
                 let slow = |id| self.broker(id).map_or(0, |broker| broker.slow);
                 slow(a) + slow(b)
             }
             _ => 0,
-        }
+        };
+        let delay = self.deployment().rack_delay.0;
+        slow + if delay > 0 && self.crosses_racks(from, to) { delay } else { 0 }
+    }
+
+    fn crosses_racks(&self, from: Node, to: Node) -> bool {
+        let rack = |node| {
+            let node = match node {
+                Node::Controller => Node::Voter(self.active_controller()?.id),
+                other => other,
+            };
+            self.deployment().rack_of(&self.config.brokers, node)
+        };
+        rack(from).zip(rack(to)).is_some_and(|(from, to)| from != to)
+    }
+
+    /// The longest one-way delay between two nodes that are not slow.
+    pub(super) fn longest_delay(&self) -> Millis {
+        self.config.timings.network_delay + self.deployment().rack_delay.0
     }
 
     /// Sends what was written to the metadata log to one broker, or to every one that runs and lacks some of it.

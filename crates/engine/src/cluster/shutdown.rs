@@ -26,7 +26,7 @@ impl Cluster {
             );
         } else {
             // By then the other brokers have mostly applied the metadata that moved the leaderships.
-            let delay = SHUTDOWN_AGAIN_DELAY.max(3 * self.config.timings.network_delay);
+            let delay = SHUTDOWN_AGAIN_DELAY.max(3 * self.longest_delay());
             self.set_broker_timer(request.broker, delay, BrokerTimer::HeartbeatAgain);
         }
     }

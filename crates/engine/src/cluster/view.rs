@@ -249,6 +249,14 @@ impl Cluster {
         self.traffic().running().next().is_some()
     }
 
+    /// Whether a partition is being moved.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_reassigning(&self, partition: PartitionId) -> bool {
+        self.registration(partition)
+            .is_some_and(|it| !it.adding.is_empty() || !it.removing.is_empty())
+    }
+
     pub(crate) fn broker_mut(&mut self, id: BrokerId) -> Option<&mut Broker> {
         broker::position(&self.brokers, id).map(|index| &mut self.brokers[index])
     }

@@ -28,7 +28,10 @@ impl Teller<'_> {
             .find(|removal| (removal.partition, removal.broker, removal.first) == (id, home, to));
         let is_little = (from.0.saturating_sub(to.0)) as usize <= NAMES_MAX;
         let names = removal.filter(|_| is_little).map(|removal| {
-            let names = removal.entries.iter().map(|entry| ledger.record_name(entry.record));
+            let names = removal
+                .entries
+                .iter()
+                .map(|entry| crate::record_label(&ledger.record_name(entry.record)));
             names.collect::<Vec<_>>().join(", ")
         });
         match names.filter(|names| !names.is_empty()) {

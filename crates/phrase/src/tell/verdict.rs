@@ -147,7 +147,7 @@ impl Teller<'_> {
 
     /// What records are called.
     fn names_of(&self, records: [&RecordId; 2]) -> [String; 2] {
-        records.map(|record| self.cluster.ledger().record_name(*record))
+        records.map(|record| crate::record_label(&self.cluster.ledger().record_name(*record)))
     }
 
     fn loss(&self, loss: &Loss) -> Card {

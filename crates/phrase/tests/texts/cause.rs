@@ -6,7 +6,7 @@ use highwater_engine::command::{Command as C, Election, Node, Produce, Stop};
 use highwater_engine::consumer::StartAt;
 use highwater_engine::fact::Root as R;
 use highwater_engine::idempotence::Idempotence;
-use highwater_engine::traffic::Traffic;
+use highwater_engine::traffic::{Partitioning, Traffic};
 use highwater_engine::transactions::TransactionEnd;
 use highwater_phrase::cause::{self, Actor, Detail as D, StandingWord as S, Title as T};
 use highwater_protocol::PartitionId;
@@ -64,6 +64,7 @@ fn roots(page: &mut Page) {
     samples! { by_script; C;
         C::StartTraffic(_) => [C::StartTraffic(Traffic { partition: PartitionId(0), rate: 5, acks: Acks::All })],
         C::StartTrafficWithRetries(..) => [C::StartTrafficWithRetries(Traffic { partition: P, rate: 5, acks: Acks::All }, 3)],
+        C::StartTopicTraffic(..) => [C::StartTopicTraffic(Traffic { partition: P, rate: 5, acks: Acks::All }, Partitioning::RoundRobin, None)],
         C::StopTraffic => [C::StopTraffic],
         C::Stop(..) => STOPS.map(|how| C::Stop(one, how)),
         C::Restart(..) => STOPS.map(|how| C::Restart(two, how)),

@@ -42,6 +42,7 @@ catalogues!(
     "cluster/",
     "files/",
     "hosts/",
+    "menus/",
     "picture/",
     "playground/",
     "producer/",

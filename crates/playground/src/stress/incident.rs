@@ -53,22 +53,36 @@ impl Incidents {
     /// The incident with this number, which counts from 1. It does not depend on the settings that it is played under.
     #[must_use]
     pub fn scenario(&self, number: u32) -> Scenario {
-        let mut hasher = StableHasher::new(self.seed);
-        number.hash(&mut hasher);
-        let mut random = Rand32::new(hasher.finish());
-
         let cluster = ClusterSetup::new((0..BROKERS.into()).collect(), Generation::Elr);
         let topic = TopicSetup {
             replication_factor: 3,
             min_insync_replicas: 2,
             ..TopicSetup::named("orders".into())
         };
-        let mut scenario =
-            Scenario::new(&format!("incident-{}-{number}", self.seed), cluster).with_topic(topic);
+        let name = format!("incident-{}-{number}", self.seed);
+        self.with_incident(Scenario::new(&name, cluster).with_topic(topic), number)
+    }
+
+    /// The same on a user's cluster, with its producer and consumers.
+    #[must_use]
+    pub fn scenario_on(&self, cluster: Option<&Scenario>, number: u32) -> Scenario {
+        let Some(cluster) = cluster else { return self.scenario(number) };
+        let brokers = cluster.brokers().iter().map(|id| cluster.node_id(*id)).collect();
+        let bare = Scenario::new(cluster.slug(), ClusterSetup::new(brokers, cluster.kafka()));
+        cluster.with_script_of(
+            &self.with_incident(bare.with_topic(TopicSetup::named("".into())), number),
+        )
+    }
+
+    fn with_incident(&self, mut scenario: Scenario, number: u32) -> Scenario {
+        let mut hasher = StableHasher::new(self.seed);
+        number.hash(&mut hasher);
+        let mut random = Rand32::new(hasher.finish());
 
         let (faults, mut unharmed) = (self.mix.weighted(), scenario.brokers().to_vec());
         let mut timed = Vec::new();
-        for _ in 0..random.rand_range(1..u32::from(self.mix.max_faults()) + 1) {
+        let most = u32::from(self.mix.max_faults()).min(unharmed.len() as u32);
+        for _ in 0..random.rand_range(1..most + 1) {
             let broker = unharmed.remove(random.rand_range(0..unharmed.len() as u32) as usize);
             let fault = faults[random.rand_range(0..faults.len() as u32) as usize];
             let (starts, durations) = match fault {

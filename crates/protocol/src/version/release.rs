@@ -49,6 +49,19 @@ impl Release {
     /// It prints the columns `Elr` and `LastKnownElr` from 3.8 on. Source: `TopicCommand.PartitionDescription`.
     pub const FIRST_WITH_ELR_COLUMNS: Release = Release(3, 8);
 
+    /// `kafka-topics.sh` takes `--bootstrap-server` from 2.2 on (KIP-377).
+    #[doc(hidden)]
+    pub const FIRST_WITH_TOPICS_BY_BROKER: Release = Release(2, 2);
+    /// `kafka-leader-election.sh` replaces `kafka-preferred-replica-election.sh` in 2.4 (KIP-460).
+    #[doc(hidden)]
+    pub const FIRST_WITH_ELECTION_TOOL: Release = Release(2, 4);
+    /// `kafka-configs.sh` takes `--bootstrap-server` for topics from 2.5 on. Source: `ConfigCommand`.
+    #[doc(hidden)]
+    pub const FIRST_WITH_CONFIGS_BY_BROKER: Release = Release(2, 5);
+    /// `kafka-reassign-partitions.sh` needs no ZooKeeper from 2.6 on, and has `--cancel` and `--additional` (KIP-455).
+    #[doc(hidden)]
+    pub const FIRST_WITH_REASSIGN_BY_BROKER: Release = Release(2, 6);
+
     /// The modelled release of a version such as `3.6` or `3.6.2`.
     #[must_use]
     pub fn parse(version: &str) -> Option<Release> {

@@ -7,6 +7,7 @@ use highwater_engine::config::PartitionId;
 use highwater_engine::consumer::StartAt;
 use highwater_engine::host::HostAction;
 use highwater_engine::idempotence::Idempotence;
+use highwater_engine::traffic::{Partitioning, TrafficPlan};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
@@ -85,17 +86,10 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
             }
         }
         Command::Stop(broker, how) => write!(out, "stop {} {}", ids.get(*broker), how.name()),
-        Command::StartTraffic(traffic) => {
-            write!(out, "traffic {}/s", traffic.rate)?;
-            write_partition(out, scenario, " to ", traffic.partition)?;
-            match traffic.acks {
-                Acks::All if !scenario.names_client() => Ok(()),
-                acks => write!(out, " acks={}", acks.name()),
-            }
-        }
-        Command::StartTrafficWithRetries(traffic, retries) => {
-            write(out, scenario, &Command::StartTraffic(*traffic))?;
-            write!(out, " retries={retries}")
+        Command::StartTraffic(_)
+        | Command::StartTrafficWithRetries(..)
+        | Command::StartTopicTraffic(..) => {
+            command.traffic_plan().map_or(Ok(()), |plan| write_traffic(out, scenario, plan))
         }
         Command::StopTraffic => out.write_str("traffic off"),
         Command::Start(broker) => write!(out, "start {}", ids.get(*broker)),
@@ -162,6 +156,23 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
         }
         Command::ReplaceDisk(broker) => write!(out, "replace-disk {}", ids.get(*broker)),
     }
+}
+
+fn write_traffic(out: &mut String, scenario: &Scenario, plan: TrafficPlan) -> fmt::Result {
+    let TrafficPlan { traffic, retries, partitioning } = plan;
+    write!(out, "traffic {}/s", traffic.rate)?;
+    match partitioning {
+        Some(_) => write!(out, " to {}", topic_name(scenario, traffic.partition))?,
+        None => write_partition(out, scenario, " to ", traffic.partition)?,
+    }
+    if let Some(Partitioning::Keys(count)) = partitioning {
+        write!(out, " keys={count}")?;
+    }
+    // A library has other defaults.
+    if traffic.acks != Acks::All || scenario.names_client() {
+        write!(out, " acks={}", traffic.acks.name())?;
+    }
+    retries.map_or(Ok(()), |retries| write!(out, " retries={retries}"))
 }
 
 fn write_producer(out: &mut String, command: &ProducerCommand) -> fmt::Result {

@@ -58,6 +58,9 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
             Some("broker,controller".to_owned())
         }
         (Setting::Racks, _) if !deployment.racks.is_empty() => Some(deployment.racks.join(",")),
+        (Setting::ControllerRacks, _) if !deployment.controller_racks.0.is_empty() => {
+            Some(deployment.controller_racks.0.join(","))
+        }
         (Setting::Placement, _) => scenario.placement.map(|seed| seed.to_string()),
         _ => None,
     })?;

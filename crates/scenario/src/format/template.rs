@@ -16,8 +16,10 @@ pub(crate) fn template_source(scenario: &Scenario, template: &Template) -> Rc<st
     let source = match (&template.kind, name) {
         (TemplateKind::Let, Some(name)) => format!("let {name} = {brokers}"),
         (TemplateKind::For, Some(name)) => format!("for {name} in {brokers}"),
-        (TemplateKind::Isolate, _) => format!("isolate {brokers}{remembered}"),
-        (TemplateKind::Reconnect, _) => format!("reconnect {brokers}{remembered}"),
+        (TemplateKind::Isolate, _) => format!("isolate {}{remembered}", selectors.join(" from ")),
+        (TemplateKind::Reconnect, _) => {
+            format!("reconnect {}{remembered}", selectors.join(" from "))
+        }
         (TemplateKind::Action(Action::Command(command)), _) => {
             let plain = scenario.format_command(command);
             let mut words: Vec<&str> = plain.split(' ').collect();

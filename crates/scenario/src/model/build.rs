@@ -60,13 +60,19 @@ impl ClusterSetup {
     /// Combined nodes are all voters by default. A single controller that is only implied can't fail.
     pub(crate) fn controllers(&self) -> Controllers {
         let is_combined = self.deployment.is_combined;
+        let is_placed = is_combined || !self.deployment.controller_racks.0.is_empty();
         match self.voters {
-            None | Some(1) if !is_combined && self.is_static.is_none() => Controllers::One,
+            None | Some(1) if !is_placed && self.is_static.is_none() => Controllers::One,
             voters => {
                 let count = voters.unwrap_or(if is_combined { self.brokers.len() } else { 1 });
-                QUORUMS[count.clamp(1, QUORUMS.len()) - 1]
+                ClusterSetup::quorum(count.max(1))
             }
         }
+    }
+
+    /// So many voters, or as many as there can be. With none, the single controller can't fail.
+    pub(crate) fn quorum(voters: usize) -> Controllers {
+        voters.min(QUORUMS.len()).checked_sub(1).map_or(Controllers::One, |index| QUORUMS[index])
     }
 
     pub(crate) fn deployment(&self) -> Rc<Deployment> {

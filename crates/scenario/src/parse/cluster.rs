@@ -32,6 +32,7 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
             Setting::Controllers => voters = Some(cursor.value_as::<usize>(setting)?),
             Setting::Placement => placement = Some(cursor.value(setting)?),
             Setting::Racks => deployment.racks = racks(cursor)?,
+            Setting::ControllerRacks => deployment.controller_racks.0 = racks(cursor)?,
             Setting::ProcessRoles => deployment.is_combined = is_combined(cursor)?,
             Setting::Quorum => {
                 is_static = Some(setting.row().write(cursor.value(setting)?) == "static")
@@ -59,6 +60,17 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
         if !is_supported {
             settings.reject(*setting, Problem::NotInVersion(kafka))?;
         }
+    }
+    if deployment.is_combined {
+        let problem = Problem::ConflictsWith { other: "process.roles=broker,controller" };
+        settings.reject(Setting::ControllerRacks, problem)?;
+    }
+    // Without these, the setting would silently do nothing.
+    if !deployment.controller_racks.0.is_empty() && voters.is_none() {
+        return Err(missing(cursor, Setting::Controllers.row().text));
+    }
+    if deployment.rack_delay.0 > 0 && deployment.racks.is_empty() {
+        return Err(missing(cursor, Setting::Racks.row().text));
     }
     let cluster = ClusterSetup::new(ids, kafka);
     (deployment.node_ids, deployment.kafka) =

@@ -16,7 +16,7 @@ use crate::error::{Alternative, Kind, Problem};
 const MOST: u32 = 1_000_000_000;
 
 /// The most conditions of one line.
-const MOST_PARTS: usize = 16;
+pub(crate) const MOST_PARTS: usize = 16;
 
 pub(super) fn begins_condition(word: &str) -> bool {
     word == "not" || HEADS.iter().any(|(head, _)| *head == word)

@@ -60,6 +60,7 @@ pub(crate) const OWN_CLUSTER: &str = "own-cluster";
 pub(crate) const USER_ACTIONS: &str = "user-actions";
 
 /// The most records of one batch.
+pub(crate) use conditions::MOST_PARTS;
 pub(crate) use highwater_engine::cluster::BATCH_RECORDS_MAX as MOST_RECORDS;
 /// The most lines of a scenario.
 const MOST_LINES: u32 = 2_000;

@@ -1,7 +1,7 @@
 //! The statements that write records.
 
 use highwater_engine::command::{Command, Produce, RecordKey};
-use highwater_engine::traffic::{RATE_MAX, Traffic};
+use highwater_engine::traffic::{Partitioning, RATE_MAX, Traffic, TrafficPlan};
 use highwater_protocol::produce::Acks;
 
 use super::actions::restriction_and_end;
@@ -101,7 +101,8 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Comm
     Ok(Command::Produce(produce))
 }
 
-/// `traffic 5/s [to orders-0] [acks=all|1|0] [retries=N]`, options in any order, or `traffic off`.
+/// `traffic 5/s [to orders-0] [keys=N] [acks=all|1|0] [retries=N]`, options in any order, or `traffic off`. `to` can name a
+/// topic, and does with `keys`.
 pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
     if cursor.takes_word("off") {
         return Ok(Command::StopTraffic);
@@ -114,11 +115,13 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
         Some(Ok(_)) => return Err(wrong.with_problem(Problem::OutOfRange)),
         _ => return Err(wrong),
     };
-    let (mut partition, mut acks, mut retries) = (None, None, None);
+    let (mut target, mut keys, mut acks, mut retries) = (None, None, None, None);
     loop {
-        if partition.is_none() && cursor.takes_word("to") {
-            let spot = cursor.word(Kind::Partition)?;
-            partition = Some(names.partition_called(cursor, spot)?);
+        if target.is_none() && cursor.takes_word("to") {
+            target = Some(cursor.word(Kind::Partition)?);
+        } else if keys.is_none() && cursor.takes_word("keys") {
+            cursor.equals()?;
+            keys = Some(Partitioning::Keys(cursor.number(1, Partitioning::KEYS_MAX)?));
         } else if acks.is_none() && cursor.takes_word("acks") {
             cursor.equals()?;
             acks = Some(cursor.value_as(Setting::Acks)?);
@@ -129,11 +132,19 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
             break;
         }
     }
-    let partition = partition.map_or_else(|| names.only_partition(cursor), Ok)?;
+    let (partition, partitioning) = match target {
+        None => (names.only_partition(cursor)?, keys),
+        Some(topic) if keys.is_some() => (names.topic_called(cursor, topic)?, keys),
+        Some(spot) => match names.partition_called(cursor, spot) {
+            Ok(partition) => (partition, None),
+            Err(error) => {
+                let topic = names.topic_called(cursor, spot).map_err(|_| error)?;
+                (topic, Some(Partitioning::RoundRobin))
+            }
+        },
+    };
     let acks = acks.or(names.client.map(|client| client.defaults().acks)).unwrap_or(Acks::All);
-    let traffic = Traffic { partition, rate, acks };
-    Ok(retries
-        .map_or(Command::StartTraffic(traffic), |it| Command::StartTrafficWithRetries(traffic, it)))
+    Ok(TrafficPlan { traffic: Traffic { partition, rate, acks }, retries, partitioning }.into())
 }
 
 fn is_count(text: &str) -> bool {

@@ -39,13 +39,16 @@ pub(super) fn with_roles(cursor: &mut Cursor<'_>, action: Action) -> Parsed<Acti
     Ok(if is_plain { action } else { template(cursor, TemplateKind::Action(action), name, 0) })
 }
 
-/// `isolate BROKERS [as NAME]`, and `reconnect`
+/// `isolate BROKERS [from BROKERS] [as NAME]`, and `reconnect`
 pub(super) fn isolation(
     cursor: &mut Cursor<'_>,
     names: &Names,
     kind: TemplateKind,
 ) -> Parsed<Action> {
     brokers(cursor, names, None)?;
+    if cursor.takes_word("from") {
+        brokers(cursor, names, None)?;
+    }
     let name = remembered_as(cursor)?;
     Ok(template(cursor, kind, name, 0))
 }

@@ -156,8 +156,30 @@ impl<'a> Binder<'a> {
         each_link(&nodes(a), &nodes(b), change)
     }
 
-    /// Changes the links between the next selector and the rest of the cluster.
+    /// The brokers of the next selector, and the dedicated controllers in its racks.
+    fn nodes(&mut self) -> Vec<Node> {
+        let controllers = self.rack_controllers();
+        let role = self.next_role().filter(|_| controllers.is_empty());
+        let brokers = self.list();
+        if controllers.is_empty() {
+            self.require(role);
+        }
+        brokers
+            .into_iter()
+            .map(Node::Broker)
+            .chain(controllers.into_iter().map(Node::Voter))
+            .collect()
+    }
+
+    /// Changes the links between the next selector and the one after it, or else the rest of the cluster.
     pub(crate) fn cluster_links(&mut self, change: fn(Node, Node) -> Command) -> Vec<Command> {
+        if self.selectors.len() > 1 {
+            let (near, selected) = (self.nodes(), self.selected.clone());
+            let mut commands = each_link(&near, &self.nodes(), change);
+            commands.retain(|command| self.is_needed(command));
+            self.selected = selected;
+            return commands;
+        }
         let controllers: Vec<Node> = self.rack_controllers().into_iter().map(Node::Voter).collect();
         let selected: Vec<Node> = self.brokers().into_iter().map(Node::Broker).collect();
         let brokers = self.cluster.brokers().iter().map(|broker| broker.node());

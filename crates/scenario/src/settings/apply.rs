@@ -10,7 +10,6 @@ use highwater_engine::deployment::Deployment;
 use highwater_engine::group::GroupConfig;
 use highwater_engine::start::ConfigError;
 use highwater_engine::table::Rare;
-use highwater_engine::traffic::Traffic;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::BrokerRegistration;
 use highwater_protocol::control::random::MockRandom;
@@ -270,13 +269,9 @@ impl Settings {
                 produce.retries = client.map_or(produce.retries, default_retries);
                 Some(Command::Produce(produce))
             }
-            Command::StartTraffic(traffic) => Some(Command::StartTraffic(Traffic {
-                acks: acks.unwrap_or(traffic.acks),
-                ..*traffic
-            })),
-            Command::StartTrafficWithRetries(traffic, retries) => {
-                let traffic = Traffic { acks: acks.unwrap_or(traffic.acks), ..*traffic };
-                Some(Command::StartTrafficWithRetries(traffic, *retries))
+            _ if let Some(mut plan) = command.traffic_plan() => {
+                plan.traffic.acks = acks.unwrap_or(plan.traffic.acks);
+                Some(plan.into())
             }
             Command::Application(command) => {
                 let mut command = command.clone();

@@ -26,6 +26,9 @@ const COUNT: Kind = Number(1, MOST_BROKERS);
 /// A time in ms. With 0, a cluster could be busy without time going on.
 const MS: Kind = Number(1, MOST_MS);
 
+/// The longest delay between racks, in ms. With more, controllers would miss their fetch timeout, which is not modelled.
+const RACK_DELAY_MAX: u32 = 500;
+
 /// Makes an enum of the rows' names.
 macro_rules! settings {
     ($($name:ident: $row:expr;)*) => {
@@ -98,6 +101,8 @@ settings! {
     Quorum: cluster("quorum", Words(&["static", "dynamic"]), Field::Other);
     ProcessRoles: cluster("process.roles", List("broker,controller"), Field::Other).default(Value("broker"));
     Racks: cluster("broker.rack", List("a,b,c"), Field::Other);
+    ControllerRacks: cluster("controller.rack", List("a,b,c"), Field::Other);
+    RackDelay: cluster("rack.delay.ms", Number(0, RACK_DELAY_MAX), field!(Deployment.rack_delay.0));
     LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Deployment.log_dirs));
     ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Deployment.min_insync_replicas));
     AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Deployment.auto_leader_rebalance))

@@ -56,6 +56,7 @@ impl Timeline {
                 .deviations()
                 .any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
                 || self.skipped_user_actions().next().is_some(),
+            is_live: self.is_live(),
             ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
         }
     }
@@ -127,6 +128,8 @@ pub struct Summary {
     pub is_partial: bool,
     /// Whether writes are stopped at the end.
     pub ends_stopped: bool,
+    /// Whether traffic is still running at the end.
+    pub is_live: bool,
 }
 
 impl Summary {

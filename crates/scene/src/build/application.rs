@@ -43,6 +43,10 @@ impl SceneSnapshot {
         SceneSnapshot {
             groups: groups.collect(),
             members: members.collect(),
+            lags: super::clients::lags(cluster),
+            fetch_errors: super::clients::fetch_errors(cluster),
+            segments: super::cleanup::segments(cluster, &scene),
+            tombstones: super::cleanup::tombstones(cluster, &scene),
             requests: super::clients::requests(cluster),
             producer_error: super::clients::producer_error(cluster),
             blocking_lso: super::clients::blocking_lso(cluster),
@@ -66,6 +70,8 @@ fn member_state(group: GroupStatus<'_>, member: &GroupConsumer) -> Option<Chip> 
         return Some((Label::CommitsFail, Style::Bad));
     } else if member.is_paused() {
         return Some((Label::Paused, Style::Eligible));
+    } else if group.is_rebalancing() {
+        return Some((Label::Rebalancing, Style::Eligible));
     }
     let handover = group.results().handovers.get(&member.id.consumer);
     Some(

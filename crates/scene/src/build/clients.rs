@@ -1,19 +1,19 @@
 //! What producer and consumer know.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
 
 use highwater_engine::client::errors::FinalError;
 use highwater_engine::consumer::Seeking;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::verdict::Verdict;
-use highwater_engine::{Cluster, Node};
+use highwater_engine::{Cluster, Node, PartitionId};
+use highwater_phrase::record_label;
 use highwater_protocol::ErrorCode;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::read::Isolation;
 
-use crate::application::ProducerError;
+use crate::application::{FetchError, ProducerError};
 use crate::model::{BatchState, BatchView, ConsumerView, ProducerView};
 
 /// How many batches and records are shown.
@@ -58,6 +58,39 @@ pub(super) fn requests(cluster: &Cluster) -> BTreeMap<(Node, u16), u8> {
     writes.chain(fetch).collect()
 }
 
+/// Each consumer with each of its partitions.
+fn assignments(cluster: &Cluster) -> impl Iterator<Item = (Node, PartitionId)> {
+    let members = cluster.members().iter().filter(|member| member.is_up);
+    let assigned =
+        members.flat_map(|it| it.reading.keys().map(|id| (Node::Member(it.id.consumer), *id)));
+    cluster.consumer().map(|it| (Node::Consumer, it.partition)).into_iter().chain(assigned)
+}
+
+pub(super) fn lags(cluster: &Cluster) -> BTreeMap<Node, u32> {
+    let mut lags = BTreeMap::new();
+    for group in cluster.groups() {
+        for member in group.members().filter(|member| member.is_up) {
+            let lag = member.reading.keys().filter_map(|id| group.lag(*id)).reduce(|a, b| a + b);
+            lags.extend(lag.map(|lag| (Node::Member(member.id.consumer), lag)));
+        }
+    }
+    lags
+}
+
+pub(super) fn fetch_errors(cluster: &Cluster) -> BTreeMap<Node, FetchError> {
+    let error = |(node, id)| {
+        let Some(leader) = cluster.registration(id)?.leader else {
+            return Some((node, FetchError::NoLeader));
+        };
+        let leader = cluster.broker(leader)?;
+        // A follower in its rack serves the consumer without the leader.
+        let needs_leader = node != Node::Consumer || cluster.read_replica().is_none();
+        let is_unreachable = !leader.is_up() || cluster.is_cut(leader.node(), node);
+        (needs_leader && is_unreachable).then_some((node, FetchError::NoConnection))
+    };
+    assignments(cluster).filter_map(error).collect()
+}
+
 pub(super) fn blocking_lso(cluster: &Cluster) -> Option<u32> {
     let consumer = cluster.consumer().filter(|it| it.isolation == Isolation::ReadCommitted)?;
     let leader = cluster.acting_leader(consumer.partition)?;
@@ -91,7 +124,12 @@ fn view(batch: &Batch) -> BatchView {
         ProduceOutcome::Refused(error) => BatchState::Refused(error.name()),
         ProduceOutcome::Unknown(error) => BatchState::Unknown(error.name()),
     };
-    BatchView { name: Rc::clone(&batch.name), count: batch.count, acks: batch.acks, state }
+    BatchView {
+        name: record_label(&batch.name).into(),
+        count: batch.count,
+        acks: batch.acks,
+        state,
+    }
 }
 
 pub(super) fn consumer(cluster: &Cluster) -> ConsumerView {

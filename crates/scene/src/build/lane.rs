@@ -30,8 +30,7 @@ pub(super) fn of(
     let everything = [Span { from: 0, to: u32::MAX }];
     let has_runs = look.extent != Extent::Tail;
     let gone = removed(cluster, home.id, id, if has_runs { &everything } else { look.spans });
-    let committed =
-        if home.has_process() { log.high_watermark() } else { committed_end(cluster, log) };
+    let committed = committed_end(cluster, log);
     let mut cells =
         cells(cluster, (log, committed), look.spans, &Changes { gone: &gone, moved: &moved });
     if look.extent != Extent::Whole {
@@ -152,7 +151,7 @@ impl Moved {
     }
 }
 
-/// Where the committed records of a log end. A stopped broker has only a checkpoint of its high watermark, which is behind that.
+/// Where the committed records of a log end. The high watermark of a follower, a new leader or a checkpoint is behind that.
 fn committed_end(cluster: &Cluster, log: &ReplicaLog) -> Offset {
     let (ledger, from) = (cluster.ledger(), log.high_watermark().clamp(log.start(), log.end()));
     let is_committed = |(index, entry): &(u32, &Entry)| {

@@ -1,6 +1,7 @@
 //! From a cluster to a scene. It reads and never changes anything.
 
 mod application;
+mod cleanup;
 mod clients;
 mod focus;
 mod group;
@@ -17,7 +18,7 @@ use highwater_engine::event::Event;
 use highwater_engine::host::DiskFault;
 use highwater_engine::quorum::VoterNode;
 use highwater_engine::{Cluster, PartitionId};
-use highwater_phrase::generation;
+use highwater_phrase::{generation, record_label};
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::{BrokerId, LeaderEpoch, RecordId};
 
@@ -102,14 +103,8 @@ impl Scene {
     }
 }
 
-/// A record's name. In a batch of traffic, `#16+7` is shortened to `#23`.
 fn record_name(cluster: &Cluster, record: RecordId) -> Rc<str> {
-    let name = cluster.ledger().record_name(record);
-    let number = || {
-        let (first, place) = name.strip_prefix('#')?.split_once('+')?;
-        Some(first.parse::<u32>().ok()? + place.parse::<u32>().ok()?)
-    };
-    number().map_or(name, |number| format!("#{number}")).into()
+    record_label(&cluster.ledger().record_name(record)).into()
 }
 
 fn controllers(cluster: &Cluster) -> Vec<ControllerView> {

@@ -52,7 +52,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             let lane = broker.lanes.iter().find(|lane| lane.partition == partition.id);
             let mut replica = Vec::new();
             if let Some(lane) = lane {
-                if diagram.has_several_partitions() {
+                if !diagram.is_grouped_by_isr() {
                     replica = membership(diagram, partition, lane, column);
                 }
                 replica.extend(records::log(canvas, lane, column, top));
@@ -103,7 +103,9 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
         _ if diagram.is_detailed => {}
         _ if broker.process != ProcessView::Running => notes.insert(0, role),
         _ if diagram.has_several_partitions() => {}
-        RoleView::Follower(Some(_)) => notes.push(role),
+        RoleView::Follower(Some(leader)) => {
+            notes.extend([role, picture::fetches_from(lang, diagram.locale.id(BrokerId(leader)))]);
+        }
         RoleView::Asking(_) => notes.insert(0, Term::Truncating.text(lang)),
         RoleView::Leader | RoleView::StaleLeader => {
             notes.insert(0, role);
@@ -114,10 +116,11 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     notes
 }
 
-/// The status with the rack, longest wording first.
+/// The status, with the rack unless that is a region. The longest wording comes first.
 fn status_wordings(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     let mut status = prefixes(&status(diagram, broker));
-    if let Some(name) = super::hosts::rack(diagram, Node::Broker(BrokerId(broker.id))) {
+    let rack = super::hosts::rack(diagram, Node::Broker(BrokerId(broker.id)));
+    if let Some(name) = rack.filter(|_| super::racks::regions(diagram).is_empty()) {
         let rack = hosts::rack(diagram.locale.lang, name);
         let both =
             |rack: &str| status.iter().map(|text| format!("{rack} · {text}")).collect::<Vec<_>>();
@@ -152,7 +155,7 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
     shapes
 }
 
-/// With several partitions, each replica has its own piece of the ISR or ELR, and its own crown.
+/// A replica's own piece of the ISR or ELR. With several partitions, it has its own crown too.
 fn membership(
     diagram: &Diagram<'_>,
     partition: &PartitionView,
@@ -166,6 +169,7 @@ fn membership(
     }
     shapes.extend(
         crown_style(diagram, lane)
+            .filter(|_| diagram.has_several_partitions())
             .map(|style| crown(column.area.x + 4, column.log.centre().1, style)),
     );
     shapes
@@ -203,11 +207,10 @@ fn remark(
         if lane.membership == MembershipView::Outside && !is_said {
             notes.push(Label::OutOfIsr.text(lang).to_owned());
         }
-        notes.extend(
-            diagram
-                .locale
-                .cut_links(&links::neighbours(&scene.cuts, Node::Broker(BrokerId(broker.id)))),
-        );
+        notes.extend(diagram.locale.cut_links(&links::neighbours(
+            &super::racks::single_cuts(diagram),
+            Node::Broker(BrokerId(broker.id)),
+        )));
         prefixes(&notes).into_iter().chain(rate.map(|rate| hosts::rate(lang, rate))).collect()
     };
     let line = Line::first(&wordings, Style::Note, column.log.right() - x)?;

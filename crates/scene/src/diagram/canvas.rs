@@ -7,7 +7,7 @@ use highwater_engine::Node;
 use super::Diagram;
 use super::columns::Columns;
 use super::frame::Frame;
-use super::target::{TARGET, Target, TargetKind};
+use super::target::{Target, TargetKind};
 use crate::draw::trace::trace;
 use crate::draw::{Class, Part, Picture, Shape, Style};
 use crate::layout::Box4;
@@ -37,7 +37,8 @@ impl<'a> Canvas<'a> {
     /// Adds a target to an interactive diagram, enlarged around its centre if it is too small.
     pub(super) fn target(&mut self, kind: TargetKind, area: Box4, label: impl FnOnce() -> String) {
         if self.diagram.is_interactive {
-            let area = Box4::around(area.centre(), area.w.max(TARGET), area.h.max(TARGET));
+            let least = self.diagram.target_size();
+            let area = Box4::around(area.centre(), area.w.max(least), area.h.max(least));
             self.targets.push(Target { kind, area, label: label() });
         }
     }
@@ -58,7 +59,14 @@ impl<'a> Canvas<'a> {
         ]
     }
 
-    pub(super) fn finish(self) -> (Picture, Vec<Target>) {
+    pub(super) fn finish(mut self) -> (Picture, Vec<Target>) {
+        // Their order is that of the keyboard, which comes to the nodes' own buttons first.
+        self.targets.sort_by_key(|it| {
+            !matches!(
+                it.kind,
+                TargetKind::Power { .. } | TargetKind::Menu(_) | TargetKind::ClientMenu(_)
+            )
+        });
         let size = self.diagram.size;
         (Picture { width: size.width, height: size.height, parts: self.parts }, self.targets)
     }
@@ -83,6 +91,11 @@ pub(super) fn cross((cx, cy): (i32, i32), r: i32) -> [Shape; 2] {
         Shape::Circle { class: class([Style::Badge]), cx, cy, r },
         Shape::path(class([Style::BadgeIcon]), trace("M# #l6 6m0 -6l-6 6", &[cx - 3, cy - 3])),
     ]
+}
+
+/// The sign of a menu, centred on a point.
+pub(super) fn chevron((x, y): (i32, i32)) -> Shape {
+    Shape::path(class([Style::Chevron]), trace("M# #l4 4l4 -4", &[x - 4, y - 2]))
 }
 
 /// The width of a crown and the space after it.

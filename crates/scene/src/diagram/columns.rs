@@ -5,7 +5,7 @@
 use super::Diagram;
 use super::canvas::CROWN;
 use super::frame::Frame;
-use super::target::TARGET;
+use super::target::{TARGET, TOUCH_TARGET};
 use super::text::{LINE, text_width};
 use super::window::Window;
 use crate::draw::Style;
@@ -72,6 +72,11 @@ pub(super) fn detailed_height(diagram: &Diagram<'_>, card_width: i32) -> i32 {
     if has_header(diagram, card_width) { 2 * TARGET + 6 + log } else { log.max(20 + 2 * TARGET) }
 }
 
+/// The least height of a card whose buttons are made for a finger: they are above its logs.
+pub(super) fn touch_height(diagram: &Diagram<'_>) -> i32 {
+    TOUCH_TARGET + if diagram.has_several_partitions() { 32 } else { TOUCH_TARGET + 8 }
+}
+
 /// The least width of a card in a detailed diagram.
 pub(super) fn detailed_width(diagram: &Diagram<'_>) -> i32 {
     diagram.scene.partitions.len() as i32 * DETAILED_COLUMN + 8
@@ -81,16 +86,17 @@ impl Columns {
     pub(super) fn new(diagram: &Diagram<'_>, frame: &Frame) -> Columns {
         let (card, several) = (frame.card, diagram.has_several_partitions());
         let count = frame.partitions.max(1) as i32;
-        let header = if diagram.is_interactive { TARGET + 2 } else { LINE + 4 };
+        let header = if diagram.is_interactive { diagram.target_size() + 2 } else { LINE + 4 };
         let is_stacked = if diagram.is_detailed {
             has_header(diagram, card.w)
         } else {
-            card.w < 380 && card.h >= header + if several { 40 } else { 26 }
+            diagram.is_touch || card.w < 380 && card.h >= header + if several { 40 } else { 26 }
         };
         let head = Box4 { h: if is_stacked { header } else { card.h }, ..card };
 
         let (power_w, menu_w) = match (diagram.is_interactive, card.w) {
             (false, _) => (0, 0),
+            _ if diagram.is_touch => (TOUCH_TARGET, TOUCH_TARGET),
             (true, ..380) => (TARGET, TARGET),
             (true, _) if diagram.is_detailed => ((head.h - 8).clamp(TARGET, 32), TARGET),
             (true, _) => ((head.h - 8).clamp(TARGET, 44), TARGET + 4),
@@ -108,7 +114,7 @@ impl Columns {
 
         let hw_width =
             text_width(&format!("HW {}?", diagram.scene.span.to.max(9)), Style::Strong) + 8;
-        let is_below = body.h >= if diagram.is_interactive { 54 } else { 42 };
+        let is_below = !diagram.is_touch && body.h >= if diagram.is_interactive { 54 } else { 42 };
         let mut partitions = Vec::new();
         for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {
             let area = Box4 { x: body.x + body.w / count * index, w: body.w / count - 2, ..body };
@@ -165,6 +171,8 @@ fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
         ..380 if count > 1 => name + 2,
         _ if count > 1 => name + 20,
         ..340 => name + CROWN + 4,
+        // There is room to say whom a follower fetches from.
+        440.. if diagram.is_interactive => 164,
         _ if room.h < 2 * LINE => 140,
         _ => 122,
     }

@@ -7,7 +7,7 @@ use super::links::{Side, Tracks};
 use super::panels::PANEL;
 use super::target::TARGET;
 use super::text::LINE;
-use super::{Diagram, PictureSize, columns};
+use super::{Diagram, PictureSize, columns, hosts, racks};
 use crate::layout::Box4;
 use crate::model::{BrokerView, MembershipView};
 
@@ -27,6 +27,8 @@ const ROW_MAX: i32 = 92;
 const ROW_MIN: i32 = 18;
 /// The gap between the cards of a detailed diagram.
 const DETAILED_GAP: i32 = 6;
+/// The gap between cards with buttons for a finger.
+const TOUCH_GAP: i32 = 4;
 /// The width of the clients of a detailed diagram.
 const DETAILED_NODE_WIDTH: i32 = 160;
 /// The width in which requests move, on either side of the cards.
@@ -44,6 +46,8 @@ pub(super) struct Frame {
     pub(super) centre: Box4,
     /// The ISR and the ELR of a single partition.
     pub(super) regions: Vec<(MembershipView, Box4)>,
+    /// The racks, in the order of [`racks::regions`].
+    pub(super) racks: Vec<Box4>,
     /// The cards with the consumer groups' progress.
     pub(super) groups: Vec<Box4>,
     pub(super) panels: Vec<Box4>,
@@ -130,6 +134,22 @@ pub(super) fn preferred_height(diagram: &Diagram<'_>) -> i32 {
     strips + panels + headings_height(diagram) + LINE + footer + row_count(diagram) * row
 }
 
+pub(super) fn least_height(diagram: &Diagram<'_>) -> i32 {
+    /// The height of a card with its status, and of a client or controller, each with the gap below it.
+    const ROW: i32 = 48;
+    const NODE: i32 = 56;
+    let mut tall = diagram.clone();
+    tall.size.height = 10_000;
+    let (frame, peers) = (Frame::new(&tall), Peers::of(diagram));
+    let row = least_row(diagram, frame.card.w).max(ROW);
+    let cards = tall.size.height - frame.centre.h
+        + headings_height(&tall)
+        + LINE
+        + row_count(diagram) * row;
+    let column = (peers.producer.len() + peers.controllers.len()).max(peers.consumers.len()) as i32;
+    if frame.is_narrow { cards } else { cards.max(column * NODE) }
+}
+
 /// Whether the last line has more than a legend.
 fn needs_footer(diagram: &Diagram<'_>) -> bool {
     let has_guide = diagram.scene.partitions.iter().any(|partition| partition.guide.is_some());
@@ -150,6 +170,8 @@ pub(super) fn required_size(diagram: &Diagram<'_>) -> PictureSize {
 fn least_row(diagram: &Diagram<'_>, card_width: i32) -> i32 {
     if diagram.is_detailed {
         columns::detailed_height(diagram, card_width) + DETAILED_GAP
+    } else if diagram.is_touch {
+        columns::touch_height(diagram) + TOUCH_GAP
     } else if diagram.is_interactive {
         TARGET + 2
     } else {
@@ -162,11 +184,16 @@ fn row_count(diagram: &Diagram<'_>) -> i32 {
 }
 
 fn headings_height(diagram: &Diagram<'_>) -> i32 {
-    if diagram.has_several_partitions() {
-        2 * LINE + 2
-    } else {
+    if diagram.is_grouped_by_isr() {
         (HEADING + PADDING) * (1 + i32::from(diagram.subject.elr))
+    } else {
+        names_height(diagram) + (HEADING + PADDING) * racks::regions(diagram).len() as i32
     }
+}
+
+/// The height of the partitions' names and ISR sizes, where no region has them.
+fn names_height(diagram: &Diagram<'_>) -> i32 {
+    if diagram.has_several_partitions() { 2 * LINE + 2 } else { HEADING }
 }
 
 impl Frame {
@@ -199,7 +226,8 @@ impl Frame {
             let error_lines = if diagram.producer_error().is_some() { 3 } else { 0 };
             let height = error_lines * LINE + if diagram.is_detailed { 76 } else { 64 };
             frame.place_column(&nodes, Box4 { w: left, ..all }, height);
-            frame.place_column(on_right, Box4 { x: all.right() - right, w: right, ..all }, 64);
+            let height = if diagram.is_interactive { 88 } else { 64 };
+            frame.place_column(on_right, Box4 { x: all.right() - right, w: right, ..all }, height);
             frame.requests_left = Box4 { x: all.x + left, w: before - left, ..all };
         }
         let x = frame.centre.right();
@@ -242,11 +270,15 @@ impl Frame {
         for (nodes, is_above) in strips.filter(|(nodes, _)| !nodes.is_empty()) {
             let has_buttons = diagram.is_interactive
                 && matches!(nodes.last(), Some(Node::Voter(_) | Node::Member(_)));
-            let width = NODE_WIDTH + if has_buttons { TARGET } else { 0 };
+            let has_menus = has_buttons && diagram.is_touch && !is_above;
+            let width =
+                if has_menus { 160 } else { NODE_WIDTH + if has_buttons { TARGET } else { 0 } };
             let fitting = (self.centre.w / width).max(1) as usize;
-            let lines = nodes.len().div_ceil(fitting).min(3);
+            let lines = nodes.len().div_ceil(fitting).min(if diagram.is_touch { 5 } else { 3 });
             let per_line = nodes.len().div_ceil(lines);
             let line = match lines {
+                _ if has_menus => 3 * LINE + 2,
+                _ if diagram.is_touch => diagram.target_size(),
                 1 if self.centre.w / (per_line as i32) < 220 => 2 * LINE + 4,
                 1 => TARGET,
                 _ if diagram.is_interactive => TARGET,
@@ -264,10 +296,15 @@ impl Frame {
 
     fn place_cards(&mut self, diagram: &Diagram<'_>) {
         let (scene, centre) = (diagram.scene, self.centre);
-        let buttons = if diagram.is_interactive { 2 * TARGET } else { 0 };
-        self.partitions =
-            scene.partitions.len().min(((centre.w - buttons - 44) / 50).max(1) as usize);
-        let inset = if diagram.has_several_partitions() { 0 } else { PADDING };
+        // On a touch screen, the buttons and the name are above the logs.
+        let beside = match (diagram.is_touch, diagram.is_interactive) {
+            (true, _) => 0,
+            (false, true) => 2 * TARGET + 44,
+            (false, false) => 44,
+        };
+        self.partitions = scene.partitions.len().min(((centre.w - beside) / 50).max(1) as usize);
+        let is_plain = diagram.has_several_partitions() && racks::regions(diagram).is_empty();
+        let inset = if is_plain { 0 } else { PADDING };
 
         // The legend goes first when room is short, then the offsets, then brokers.
         let least = least_row(diagram, centre.w - 2 * inset);
@@ -276,9 +313,10 @@ impl Frame {
         let rows = scene.brokers.len().max(1) as i32 + groups;
         let panels = ((room - rows * least) / PANEL).clamp(0, diagram.panels().len() as i32);
         room -= panels * PANEL;
-        let has_axis = diagram.is_detailed || room - LINE >= rows * (least + 4);
+        let spare = if diagram.is_touch { 0 } else { 4 };
+        let has_axis = diagram.is_detailed || room - LINE >= rows * (least + spare);
         room -= if has_axis { LINE } else { 0 };
-        let comfortable = match (diagram.is_detailed, diagram.subject.flush) {
+        let comfortable = match (diagram.is_detailed || diagram.is_touch, diagram.subject.flush) {
             (true, _) => least,
             (false, true) => 38,
             (false, false) => 56,
@@ -296,13 +334,17 @@ impl Frame {
             _ => 0,
         };
         let step = ((room - group_extra) / shown).clamp(least, ROW_MAX.max(least));
-        let gap = if diagram.is_detailed { DETAILED_GAP } else { (step / 12).clamp(2, 8) };
+        let gap = match (diagram.is_detailed, diagram.is_touch) {
+            (true, _) => DETAILED_GAP,
+            (false, true) => TOUCH_GAP,
+            (false, false) => (step / 12).clamp(2, 8),
+        };
         self.card = Box4 { x: centre.x + inset, y: 0, w: centre.w - 2 * inset, h: step - gap };
 
         self.centre.y += (room - group_extra - step * shown).max(0) / 2;
         let mut y = self.centre.y;
-        if diagram.has_several_partitions() {
-            y += headings_height(diagram);
+        if !diagram.is_grouped_by_isr() {
+            y += names_height(diagram);
         }
         if has_axis {
             self.axis = Some(y + LINE / 2 - 1);
@@ -322,32 +364,57 @@ impl Frame {
 
     /// Stacks the cards from `y` down, region by region, and returns where they end.
     fn place_brokers(&mut self, diagram: &Diagram<'_>, mut y: i32, step: i32) -> i32 {
-        let is_grouped = !diagram.has_several_partitions();
-        let set_of = |broker: &BrokerView| {
-            broker.lanes.first().filter(|_| is_grouped).map(|lane| lane.membership)
-        };
         let brokers = shown_brokers(diagram, self.hidden_brokers);
-        let sets = [
-            (Some(MembershipView::Isr), is_grouped),
-            (Some(MembershipView::Elr), is_grouped && diagram.subject.elr),
-            (Some(MembershipView::Outside), false),
-            (None, false),
-        ];
-        for (set, has_region) in sets {
-            let top = y;
-            y += if has_region { HEADING } else { 0 };
-            let mut bottom = y;
-            for broker in brokers.iter().filter(|broker| set_of(broker) == set) {
-                self.nodes.push((Node::Broker(BrokerId(broker.id)), self.card.down(y)));
-                bottom = y + self.card.h + PADDING;
-                y += step;
-            }
-            if let Some(set) = set.filter(|_| has_region) {
-                self.regions.push((set, Box4 { y: top, h: bottom - top, ..self.centre }));
-                y += PADDING;
-            }
+        let racks = racks::regions(diagram);
+        for rack in &racks {
+            let is_in = |it: &&&BrokerView| {
+                hosts::rack(diagram, Node::Broker(BrokerId(it.id))) == Some(rack)
+            };
+            let area = self.place_region(brokers.iter().filter(is_in), &mut y, step);
+            self.racks.push(area);
         }
+        let mut rest = if racks.is_empty() { brokers } else { Vec::new() };
+        let sets = [(MembershipView::Isr, true), (MembershipView::Elr, diagram.subject.elr)];
+        for (set, _) in
+            sets.into_iter().filter(|(_, is_shown)| *is_shown && diagram.is_grouped_by_isr())
+        {
+            let members;
+            (members, rest) = rest.iter().partition::<Vec<_>, _>(|it| {
+                it.lanes.first().is_some_and(|lane| lane.membership == set)
+            });
+            let area = self.place_region(members.iter(), &mut y, step);
+            self.regions.push((set, area));
+        }
+        rest.sort_by_key(|broker| diagram.is_grouped_by_isr() && broker.lanes.is_empty());
+        self.stack(rest.iter(), &mut y, step);
         y
+    }
+
+    fn stack<'a>(
+        &mut self,
+        brokers: impl Iterator<Item = &'a &'a BrokerView>,
+        y: &mut i32,
+        step: i32,
+    ) {
+        for broker in brokers {
+            self.nodes.push((Node::Broker(BrokerId(broker.id)), self.card.down(*y)));
+            *y += step;
+        }
+    }
+
+    /// Stacks cards below a heading, and returns the area of both.
+    fn place_region<'a>(
+        &mut self,
+        brokers: impl Iterator<Item = &'a &'a BrokerView>,
+        y: &mut i32,
+        step: i32,
+    ) -> Box4 {
+        let top = *y;
+        *y += HEADING;
+        self.stack(brokers, y, step);
+        let h = if *y > top + HEADING { *y - top - step + self.card.h + PADDING } else { HEADING };
+        *y += PADDING;
+        Box4 { y: top, h, ..self.centre }
     }
 }
 

@@ -4,17 +4,25 @@ use highwater_phrase::picture::{self, Term};
 use highwater_phrase::{Label, caption, hosts};
 use highwater_protocol::leader::effective_min_isr;
 
-use super::canvas::{Canvas, class, rect};
+use super::canvas::{Canvas, chevron, class, rect};
 use super::frame::HEADING;
-use super::records::{replaced, tile};
+use super::records::{replaced, segment_sign, tile, tombstone_sign};
+use super::target::TargetKind;
 use super::text::{LINE, Line};
 use super::{Diagram, details};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
-use crate::model::{MembershipView, PartitionView};
+use crate::mark::Mark;
+use crate::model::{MembershipView, PartitionView, ProcessView};
 
 fn minimum(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
     effective_min_isr(partition.min_isr.into(), partition.replicas.len(), diagram.scene.generation)
+}
+
+/// How many members of the ISR are down or frozen, which the controller has not noticed yet.
+fn stalled(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
+    let members = partition.isr.iter().filter_map(|id| diagram.scene.broker(*id));
+    members.filter(|it| it.process.is_down() || it.process == ProcessView::Frozen).count()
 }
 
 /// The style of a partition's ISR or ELR.
@@ -22,6 +30,7 @@ pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: Member
     let is_short = partition.isr.len() < minimum(diagram, partition);
     match set {
         MembershipView::Isr if is_short || partition.leader.is_none() => Style::Bad,
+        MembershipView::Isr if stalled(diagram, partition) > 0 => Style::Stalled,
         MembershipView::Isr => Style::Healthy,
         MembershipView::Elr => Style::Eligible,
         MembershipView::Outside => Style::None,
@@ -37,10 +46,12 @@ fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> 
         format!("{} · {}", Label::NoLeaderToFollow.text(diagram.locale.lang), epoch())
     } else if partition.leader.is_none() {
         Label::NoLeaderToFollow.text(diagram.locale.lang).to_owned()
-    } else if diagram.has_several_partitions() && !partition.elr.is_empty() {
+    } else if !diagram.is_grouped_by_isr() && !partition.elr.is_empty() {
         format!("ELR {}", partition.elr.len())
     } else if diagram.is_detailed {
         epoch()
+    } else if let count @ 1.. = stalled(diagram, partition) {
+        picture::stalled(diagram.locale.lang, count)
     } else {
         return plain.into();
     };
@@ -71,8 +82,12 @@ pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
-    let headings = match &canvas.diagram.scene.partitions[..] {
-        [only] => regions(canvas, only),
+    let (diagram, frame) = (canvas.diagram, canvas.frame);
+    let headings = match &diagram.scene.partitions[..] {
+        [only] if diagram.is_grouped_by_isr() => {
+            frame.regions.iter().map(|(set, area)| region(canvas, only, *set, *area)).collect()
+        }
+        [only] => heading(canvas, only, MembershipView::Isr, frame.centre, frame.centre.y),
         _ => partition_names(canvas),
     };
     canvas.part(key::REGIONS, headings);
@@ -80,30 +95,84 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     canvas.part(key::LEGEND, footer(canvas));
 }
 
-fn regions(canvas: &Canvas<'_>, partition: &PartitionView) -> Vec<Shape> {
-    let diagram = canvas.diagram;
-    let region = |(set, area): &(MembershipView, Box4)| {
-        let wordings = match set {
-            MembershipView::Isr => isr_heading(diagram, partition),
-            _ => picture::elr(diagram.locale.lang, partition.elr.len() as u32).into(),
-        };
-        let tone = tone(diagram, partition, *set);
-        let mut shapes = vec![rect([Style::Region, tone], Box4 { y: 0, ..*area }, 10)];
-        let heading = Line::fit(&wordings, Style::Strong, area.w - 20);
-        shapes.extend(heading.map(|line| line.tone(tone).at(area.x + 12, HEADING / 2)));
-        Shape::group(*set as u32, class([Style::Slide]), (0, area.y), shapes)
-    };
-    canvas.frame.regions.iter().map(region).collect()
+fn region(
+    canvas: &mut Canvas<'_>,
+    partition: &PartitionView,
+    set: MembershipView,
+    area: Box4,
+) -> Shape {
+    let tone = tone(canvas.diagram, partition, set);
+    let mut shapes = vec![rect([Style::Region, tone], Box4 { y: 0, ..area }, 10)];
+    shapes.extend(heading(canvas, partition, set, area, 0));
+    Shape::group(set as u32, class([Style::Slide]), (0, area.y), shapes)
 }
 
-fn partition_names(canvas: &Canvas<'_>) -> Vec<Shape> {
-    let diagram = canvas.diagram;
-    let y = canvas.frame.centre.y + LINE / 2;
+/// The line at the top of `area`, drawn at the height `top`: the size of a set, and for the ISR the partition's name.
+fn heading(
+    canvas: &mut Canvas<'_>,
+    partition: &PartitionView,
+    set: MembershipView,
+    area: Box4,
+    top: i32,
+) -> Vec<Shape> {
+    let (diagram, is_isr) = (canvas.diagram, set == MembershipView::Isr);
+    let (y, mut room) = (top + HEADING / 2, area.w - 20);
+    let mut shapes = Vec::new();
+    // A finger's target grows upwards, away from the first card's buttons.
+    let target =
+        |x, w| Box4 { x, y: area.y + HEADING - diagram.target_size(), w, h: diagram.target_size() };
+    if let Some(name) = Line::fit(&[&partition.name], Style::Strong, room / 3).filter(|_| is_isr) {
+        let w = name.width() + if diagram.is_interactive { 16 } else { 0 };
+        let x = area.right() - 10 - w;
+        shapes.extend(name_button(canvas, partition, name, (x, y), target(x - 4, w + 8)));
+        room -= w + 8;
+    }
+    let (wordings, members) = if is_isr {
+        (isr_heading(diagram, partition), &partition.isr)
+    } else {
+        (picture::elr(diagram.locale.lang, partition.elr.len() as u32).into(), &partition.elr)
+    };
+    let Some(line) = Line::fit(&wordings, Style::Strong, room) else { return shapes };
+    if let Some(broker) = members.first().or(partition.replicas.first().filter(|_| is_isr)) {
+        let mark = Mark::Membership { broker: *broker, partition: partition.id };
+        canvas.target(
+            TargetKind::Region { mark, is_isr },
+            target(area.x + 8, line.width() + 8),
+            || wordings[0].clone(),
+        );
+    }
+    shapes.push(line.tone(tone(diagram, partition, set)).at(area.x + 12, y));
+    shapes
+}
+
+/// A partition's name, which opens its operations in an interactive diagram.
+fn name_button(
+    canvas: &mut Canvas<'_>,
+    partition: &PartitionView,
+    name: Line,
+    (x, y): (i32, i32),
+    target: Box4,
+) -> Vec<Shape> {
+    let (diagram, end) = (canvas.diagram, x + name.width());
+    canvas.target(TargetKind::Partition(partition.id), target, || {
+        picture::operate(diagram.locale.lang, &partition.name)
+    });
+    let sign =
+        (diagram.is_interactive && end + 12 <= target.right()).then(|| chevron((end + 7, y)));
+    [name.at(x, y)].into_iter().chain(sign).collect()
+}
+
+fn partition_names(canvas: &mut Canvas<'_>) -> Vec<Shape> {
+    let (diagram, top) = (canvas.diagram, canvas.frame.centre.y);
+    let y = top + LINE / 2;
     let mut shapes = Vec::new();
     for (partition, column) in diagram.scene.partitions.iter().zip(&canvas.columns.partitions) {
         let (x, room) = (column.area.x + 2, column.area.w - 2);
         let names = [partition.name.to_string(), short_name(diagram, partition)];
-        shapes.extend(Line::fit(&names, Style::Strong, room).map(|line| line.at(x, y)));
+        if let Some(name) = Line::fit(&names, Style::Strong, room) {
+            let target = Box4 { y: top, h: diagram.target_size().max(2 * LINE), ..column.area };
+            shapes.extend(name_button(canvas, partition, name, (x, y), target));
+        }
         let tone = tone(diagram, partition, MembershipView::Isr);
         let isr = Line::first(&isr_heading(diagram, partition), Style::Note, room);
         shapes.extend(isr.map(|line| line.tone(tone).at(x, y + LINE)));
@@ -186,6 +255,23 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         shapes.extend(tile(sample, Style::Committed, Style::None, false));
         x += line.width() + 30;
         shapes.push(line.at(sample.right() + 5, y));
+    }
+    let cleanup = diagram.applications.into_iter().flat_map(|it| {
+        let segment = (!it.segments.is_empty()).then(|| (picture::segment(lang), false));
+        segment
+            .into_iter()
+            .chain((!it.tombstones.is_empty()).then(|| (picture::tombstone(lang), true)))
+    });
+    for (text, is_tombstone) in cleanup {
+        let Some(line) = Line::first(&[text], Style::Note, area.right() - x - 16) else { break };
+        let width = line.width();
+        shapes.push(if is_tombstone {
+            tombstone_sign((x + 6, y))
+        } else {
+            segment_sign(x + 4, y - 7, y + 7)
+        });
+        shapes.push(line.at(x + 16, y));
+        x += width + 26;
     }
     // Beside several partitions, the group's offsets may have no room for their names.
     if diagram.scene.group.is_some() && diagram.has_several_partitions() {

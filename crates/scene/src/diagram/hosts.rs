@@ -9,12 +9,7 @@ use super::Diagram;
 /// The name of a node's rack.
 pub(super) fn rack<'a>(diagram: &'a Diagram<'_>, node: Node) -> Option<&'a str> {
     let deployment = &diagram.subject.deployment;
-    let rack = match node {
-        Node::Broker(id) => deployment.rack_of_broker(&brokers(diagram), id),
-        Node::Voter(id) => deployment.rack_of_controller(id),
-        _ => None,
-    };
-    rack.map(|rack| deployment.rack_name(rack))
+    deployment.rack_of(&brokers(diagram), node).map(|rack| deployment.rack_name(rack))
 }
 
 /// Where a controller runs.

@@ -9,6 +9,7 @@ use highwater_protocol::BrokerId;
 use super::Diagram;
 use super::canvas::{Canvas, class, cross, when};
 use super::frame::Frame;
+use super::racks::single_cuts;
 use super::target::{TARGET, TargetKind};
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, key};
@@ -38,7 +39,7 @@ pub(super) struct Tracks {
 
 impl Tracks {
     pub(super) fn new(diagram: &Diagram<'_>, is_narrow: bool) -> Tracks {
-        let pitch = if diagram.is_interactive { TARGET } else { 14 };
+        let pitch = if has_buttons(diagram) { TARGET } else { 14 };
         let mut all = Tracks { tracks: Vec::new(), pitch };
         // Cut links beyond this many tracks are only named on the brokers' cards.
         let most = (diagram.size.width / 8 / pitch).max(2);
@@ -75,6 +76,20 @@ impl Tracks {
     }
 }
 
+/// A finger cuts links in the brokers' menus.
+fn has_buttons(diagram: &Diagram<'_>) -> bool {
+    diagram.is_interactive && !diagram.is_touch
+}
+
+/// Whether one broker has a replica that follows another.
+fn follows(diagram: &Diagram<'_>, follower: Node, leader: Node) -> bool {
+    let (Node::Broker(follower), Node::Broker(leader)) = (follower, leader) else { return false };
+    let lanes = diagram.scene.broker(follower.0).into_iter().flat_map(|it| &it.lanes);
+    lanes.into_iter().any(|lane| {
+        matches!(lane.role, RoleView::Follower(Some(id)) | RoleView::ReadReplica(id) | RoleView::Throttled(id, _) if id == leader.0)
+    })
+}
+
 fn broker(id: u8) -> Node {
     Node::Broker(BrokerId(id))
 }
@@ -91,13 +106,16 @@ pub(super) fn neighbours(links: &[(Node, Node)], node: Node) -> Vec<Node> {
 /// The links between brokers, by hub: those that are cut, and those that can be pressed.
 fn broker_links(diagram: &Diagram<'_>) -> Vec<(Node, Vec<Node>)> {
     let scene = diagram.scene;
-    let mut links = scene.cuts.clone();
+    let mut links = single_cuts(diagram);
     links.retain(|link| matches!(link, (Node::Broker(_), Node::Broker(_))));
     let first = scene.partitions.first();
     let leader = first.and_then(|partition| partition.leader).map(broker);
     if let (true, Some(partition), Some(leader)) = (diagram.is_interactive, first, leader) {
         let replicas = partition.replicas.iter().map(|id| broker(*id));
-        links.extend(replicas.filter(|node| *node != leader).map(|node| (leader, node)));
+        let is_whole = |node: &Node| !scene.cuts.contains(&(leader.min(*node), leader.max(*node)));
+        links.extend(
+            replicas.filter(|node| *node != leader).filter(is_whole).map(|node| (leader, node)),
+        );
     }
     let mut hubs = Vec::new();
     while let Some(hub) = (links.iter().flat_map(|(a, b)| [*a, *b]))
@@ -117,12 +135,16 @@ fn broker_links(diagram: &Diagram<'_>) -> Vec<(Node, Vec<Node>)> {
 /// that waits for a response stays with the broker that it asked.
 fn peer_links(diagram: &Diagram<'_>, is_narrow: bool) -> Vec<(Node, Vec<Node>)> {
     let (scene, subject) = (diagram.scene, &diagram.subject);
-    let mut links = scene.cuts.clone();
+    let (cuts, has_one_controller) = (single_cuts(diagram), scene.controllers.is_empty());
+    let mut links = cuts.clone();
     let mut hubs = Vec::new();
     for (hub, is_linked) in [
         (Node::Producer, subject.producer),
         (Node::Consumer, subject.consumer),
-        (Node::Controller, subject.controller && diagram.is_interactive && !is_narrow),
+        (
+            Node::Controller,
+            subject.controller && has_one_controller && diagram.is_interactive && !is_narrow,
+        ),
     ] {
         if is_linked {
             hubs.push(hub);
@@ -140,7 +162,7 @@ fn peer_links(diagram: &Diagram<'_>, is_narrow: bool) -> Vec<(Node, Vec<Node>)> 
             }
         }
     }
-    for hub in scene.cuts.iter().map(|(a, b)| *a.max(b)) {
+    for hub in cuts.iter().map(|(a, b)| *a.max(b)) {
         if !matches!(hub, Node::Broker(_)) && !hubs.contains(&hub) {
             hubs.push(hub);
         }
@@ -189,17 +211,28 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             let is_cut = cut.contains(&end);
             let style = class([Style::Link, when(is_cut, Style::Bad)]);
             lines.push(Shape::path(style, format!("{start}V{y}{finish}")));
+            // Records flow to the follower.
+            for (to, from, y) in [(end, track.hub, y), (track.hub, end, hub_y)] {
+                if !is_cut && follows(diagram, to, from) {
+                    signs.push(Shape::path(
+                        class([Style::Arrow]),
+                        trace("M# #l8 -5v10z", &[frame.card.right() - 2, y]),
+                    ));
+                }
+            }
             // On the track that both clients share, each has its sign at its own end.
             let is_client = matches!(track.hub, Node::Producer | Node::Consumer);
             let y = if frame.is_narrow && is_client && track.ends.len() == 1 { hub_y } else { y };
             if is_cut {
-                signs.extend(cross((x, y), if diagram.is_interactive { 9 } else { 7 }));
-            } else if diagram.is_interactive {
+                signs.extend(cross((x, y), if has_buttons(diagram) { 9 } else { 7 }));
+            } else if has_buttons(diagram) {
                 signs.push(Shape::Circle { class: class([Style::Knob]), cx: x, cy: y, r: 6 });
             }
             let (a, b) = (track.hub.min(end), track.hub.max(end));
             let label = || diagram.locale.link_button(a, b, is_cut);
-            canvas.target(TargetKind::Link { a, b, is_cut }, Box4::around((x, y), 0, 0), label);
+            if has_buttons(diagram) {
+                canvas.target(TargetKind::Link { a, b, is_cut }, Box4::around((x, y), 0, 0), label);
+            }
         }
     }
     lines.append(&mut signs);

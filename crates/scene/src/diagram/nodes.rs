@@ -1,15 +1,18 @@
 //! The producer, consumers and controllers, each a box with a name and a status.
 
 use highwater_engine::Node;
+use highwater_phrase::application::ApplicationLabel;
 use highwater_phrase::picture::{self, Term};
 use highwater_phrase::status::retrying;
 use highwater_phrase::{Label, Lang, caption};
+use highwater_protocol::ErrorCode;
 
-use super::canvas::{Canvas, rect, when};
+use super::canvas::{Canvas, chevron, rect, when};
 use super::frame::Peers;
-use super::target::TARGET;
+use super::target::TargetKind;
 use super::text::{LINE, Line, wrap_constant};
 use super::{Diagram, headings};
+use crate::application::FetchError;
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 use crate::model::{BatchState, BatchView};
@@ -35,12 +38,24 @@ impl Status {
     fn of(diagram: &Diagram<'_>, node: Node) -> Status {
         match node {
             Node::Producer => producer(diagram),
-            Node::Consumer => consumer(diagram),
+            Node::Consumer => consumer(diagram).with_fetch_error(diagram, node),
             Node::Controller => controller(diagram),
             Node::Voter(id) => voter(diagram, id.0),
-            Node::Member(id) => member(diagram, id),
+            Node::Member(id) => member(diagram, id).with_fetch_error(diagram, node),
             Node::Broker(_) => Status::default(),
         }
+    }
+
+    /// Puts a consumer's error first. A figure has no room for it.
+    fn with_fetch_error(mut self, diagram: &Diagram<'_>, node: Node) -> Status {
+        let errors = diagram.applications.filter(|_| diagram.is_interactive);
+        let text = match errors.and_then(|it| it.fetch_errors.get(&node)) {
+            Some(FetchError::NoLeader) => ErrorCode::LeaderNotAvailable.name().to_owned(),
+            Some(FetchError::NoConnection) => picture::no_connection(diagram.locale.lang),
+            None => return self,
+        };
+        self.lines.insert(0, (vec![text], Style::Bad));
+        Status { error_line: Some(0), ..self }
     }
 }
 
@@ -180,14 +195,20 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
     let (names, short): (Vec<&str>, Vec<String>) = assigned
         .map(|partition| (&*partition.name, headings::short_name(diagram, partition)))
         .unzip();
-    let mut status = if let Some((label, tone)) = state {
-        Status::new(vec![label.text(lang)], *tone)
-    } else if names.is_empty() {
-        Status::new(vec![Label::Idle.text(lang).to_owned()], Style::None)
-    } else {
-        Status::new(vec![names.join(", "), short.join(" ")], Style::Healthy)
-    };
-    if let (Some(name), [(wordings, _)]) = (name, &mut status.lines[..]) {
+    let mut status = Status::default();
+    status.lines.extend(state.map(|(label, tone)| (vec![label.text(lang)], *tone)));
+    if !names.is_empty() && (state.is_none() || diagram.is_interactive) {
+        let tight = short.join(",").replace(",P", ",");
+        status.lines.push((vec![names.join(", "), short.join(" "), tight], Style::Healthy));
+    } else if state.is_none() {
+        status.lines.push((vec![Label::Idle.text(lang).to_owned()], Style::None));
+    }
+    let lag = diagram
+        .applications
+        .filter(|_| diagram.is_interactive)
+        .and_then(|it| it.lags.get(&Node::Member(id)));
+    status.lines.extend(lag.map(|lag| (vec![ApplicationLabel::Lag(*lag).text(lang)], Style::None)));
+    if let (Some(name), [(wordings, _), ..]) = (name, &mut status.lines[..]) {
         let named: Vec<_> = wordings.iter().map(|text| format!("{name} · {text}")).collect();
         wordings.splice(..0, named);
     }
@@ -226,20 +247,40 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             vec![rect([Style::Peer, off, when(status.is_active, Style::Healthy)], area, 7)];
         let mut x = area.x + if area.w < 100 { 4 } else { 8 };
         if let Some(is_up) = status.is_up.filter(|_| diagram.is_interactive) {
-            let button = Box4::around((area.x + 3 + TARGET / 2, area.centre().1), TARGET, TARGET);
+            let size = diagram.target_size();
+            let inset = if diagram.is_touch { 0 } else { 3 };
+            let button = Box4::around((area.x + inset + size / 2, area.centre().1), size, size);
             shapes.extend(canvas.power(node, is_up, button, 0));
-            x = button.right() + 3;
+            x = button.right() + inset;
         }
-        shapes.extend(labels(diagram, node, &status, Box4 { x, w: area.right() - x - 2, ..area }));
+        let rest = Box4 { x, w: area.right() - x - 2, ..area };
+        let has_menu = diagram.is_interactive
+            && matches!(node, Node::Producer | Node::Consumer | Node::Member(_));
+        if has_menu {
+            let label = || picture::client_menu(diagram.locale.lang, diagram.locale.heading(node));
+            canvas.target(
+                TargetKind::ClientMenu(node),
+                Box4 { x: x - 3, w: rest.w + 5, ..area },
+                label,
+            );
+        }
+        shapes.extend(labels(diagram, node, &status, rest, has_menu));
         canvas.part(key, shapes);
     }
 }
 
 /// The name with the status below it, or after it in a low box.
-fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec<Shape> {
+fn labels(
+    diagram: &Diagram<'_>,
+    node: Node,
+    status: &Status,
+    area: Box4,
+    has_menu: bool,
+) -> Vec<Shape> {
+    let sign = if has_menu { 12 } else { 0 };
     let names = [diagram.locale.heading(node), node.name(&diagram.locale.ids)];
-    let title = Line::first(&names[..1], Style::Title, area.w).filter(|_| area.h >= 44);
-    let Some(name) = title.or_else(|| Line::fit(&names, Style::Strong, area.w)) else {
+    let title = Line::first(&names[..1], Style::Title, area.w - sign).filter(|_| area.h >= 44);
+    let Some(name) = title.or_else(|| Line::fit(&names, Style::Strong, area.w - sign)) else {
         return Vec::new();
     };
     let (room, mut lines) = ((area.h - 2) / LINE - 1, status.lines.clone());
@@ -251,8 +292,9 @@ fn labels(diagram: &Diagram<'_>, node: Node, status: &Status, area: Box4) -> Vec
     }
     let below = room.clamp(0, lines.len() as i32);
     let y = area.centre().1 - below * LINE / 2;
-    let mut x = area.x + name.width() + 8;
+    let mut x = area.x + name.width() + sign + 8;
     let mut shapes = vec![name.at(area.x, y)];
+    shapes.extend(has_menu.then(|| chevron((x - 13, y))));
     for ((wordings, tone), index) in lines.iter().zip(1..) {
         if index <= below {
             let line = Line::fit(wordings, Style::Note, area.w);

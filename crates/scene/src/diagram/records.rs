@@ -69,6 +69,18 @@ fn lost_sign(area: Box4) -> [Shape; 2] {
     cross((area.right() - 3, area.y + 2), 6)
 }
 
+/// An opening bracket before the first record of a segment.
+pub(super) fn segment_sign(x: i32, top: i32, bottom: i32) -> Shape {
+    Shape::path(class([Style::Segment]), trace("M# #h-7V#h7", &[x + 7, top, bottom]))
+}
+
+/// The empty set, for a record without a value.
+pub(super) fn tombstone_sign((x, y): (i32, i32)) -> Shape {
+    let outline =
+        trace("M# #a5 5 0 1 0 10 0a5 5 0 1 0 -10 0M# #l12 -12", &[x - 5, y, x - 6, y + 6]);
+    Shape::path(class([Style::Tombstone]), outline)
+}
+
 /// A replica's log, in a card at the height `top`.
 pub(super) fn log(
     canvas: &mut Canvas<'_>,
@@ -96,6 +108,10 @@ pub(super) fn log(
         }
     }
     let (x, log) = (column.window.edge(lane.hw), column.log);
+    let bases =
+        canvas.diagram.applications.and_then(|it| it.segments.get(&(lane.broker, lane.partition)));
+    let firsts = bases.into_iter().flatten().filter_map(|base| column.cell(*base));
+    shapes.extend(firsts.map(|cell| segment_sign(cell.x - 3, log.y - 3, log.bottom() + 3)));
     let line = Shape::line(class([Style::Watermark]), (0, log.y - 2), (0, log.bottom() + 2));
     shapes.push(Shape::group(HW_LINE, class([Style::Slide]), (x, 0), vec![line]));
     shapes.extend(hw_label(canvas, lane, column, top));
@@ -128,15 +144,22 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     if cell.fate == Fate::Lost && cell.offset >= lane.leo {
         shapes.insert(1, slash(own, Style::Bad));
     }
-    let name = Line::fit(&[&cell.name], Style::Strong, own.w);
+    let name = match cell.name.strip_prefix('#') {
+        // The first letters of a label say nothing about the record.
+        Some(letters) => Line::first(&[&cell.name, letters], Style::Strong, own.w),
+        None => Line::fit(&[&cell.name], Style::Strong, own.w),
+    };
     shapes.extend(name.map(|line| line.tone(state).centred(own.centre())));
     if cell.scar {
         shapes.insert(0, replaced(own));
     }
+    if is_here && diagram.applications.is_some_and(|it| it.tombstones.contains(&cell.name)) {
+        shapes.push(tombstone_sign((6, own.y + 3)));
+    }
 
     let mark = Mark::Record { partition: lane.partition, offset: cell.offset, broker: lane.broker };
     let is_lost = cell.scar || cell.fate == Fate::Lost;
-    canvas.target(TargetKind::Record { mark, is_lost }, area.down(top), || {
+    let label = || {
         let state = match state {
             Style::Lost => Term::AckedAndLost.text(lang),
             Style::Truncated => Term::Truncated.text(lang),
@@ -145,7 +168,10 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
             _ => Label::Uncommitted.text(lang).to_owned(),
         };
         diagram.locale.record_button(&cell.name, lane.broker, cell.offset, &state)
-    });
+    };
+    if !diagram.is_touch || area.w.min(area.h) >= diagram.target_size() {
+        canvas.target(TargetKind::Record { mark, is_lost }, area.down(top), label);
+    }
     let is_same = |other: &Cell| {
         (other.offset, &other.name, other.fate) == (cell.offset, &cell.name, cell.fate)
     };
@@ -193,7 +219,9 @@ fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32)
     let above = if column.hw_label == HwLabel::Below { 2 } else { (TARGET - LINE) / 2 };
     let touch = Box4 { y: own.y - above, h: TARGET, ..own };
     let label = || format!("{}, {}: {}", diagram.locale.broker(lane.broker), lane.name, names[0]);
-    canvas.target(TargetKind::HighWatermark(mark), Box4 { x, ..touch }.down(top), label);
+    if !diagram.is_touch || !diagram.has_several_partitions() {
+        canvas.target(TargetKind::HighWatermark(mark), Box4 { x, ..touch }.down(top), label);
+    }
 
     let mut shapes = Vec::from_iter(is_asked.then(|| rect([Style::Asked], own, LINE / 2)));
     shapes.extend([line.centred(own.centre()), rect([Style::Touch], touch, 4)]);

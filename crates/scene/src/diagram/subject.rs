@@ -68,6 +68,13 @@ impl Subject {
         }
     }
 
+    /// Whether a link between two brokers is cut at some time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_broker_cuts(&self) -> bool {
+        self.broker_links
+    }
+
     /// Adds what a scene would be misleading without.
     pub(super) fn including(mut self, scene: &Scene) -> Subject {
         for (a, b) in &scene.cuts {

@@ -9,6 +9,9 @@ use crate::mark::Mark;
 /// The least width and height of a target, from WCAG 2.2, criterion 2.5.8.
 pub(super) const TARGET: i32 = 24;
 
+/// The same for a finger.
+pub(super) const TOUCH_TARGET: i32 = 40;
+
 /// Something that can be pressed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Target {
@@ -37,6 +40,15 @@ pub enum TargetKind {
     /// Another value of a replica, in a detailed diagram.
     #[doc(hidden)]
     Detail(Mark),
+    /// The heading of the ISR or the ELR, with the mark of one of its members.
+    #[doc(hidden)]
+    Region { mark: Mark, is_isr: bool },
+    /// The menu of the producer or a consumer.
+    #[doc(hidden)]
+    ClientMenu(Node),
+    /// A partition's name.
+    #[doc(hidden)]
+    Partition(u16),
 }
 
 impl Target {
@@ -47,6 +59,11 @@ impl Target {
         match self.kind {
             TargetKind::Power { node, .. } => format!("power-{}", node.name(ids)),
             TargetKind::Menu(broker) => format!("menu-{broker}"),
+            TargetKind::ClientMenu(node) => format!("menu-{}", node.name(ids)),
+            TargetKind::Partition(id) => format!("partition-{id}"),
+            TargetKind::Region { is_isr, .. } => {
+                if is_isr { "region-isr" } else { "region-elr" }.to_owned()
+            }
             TargetKind::Link { a, b, .. } => format!("link-{}-{}", a.name(ids), b.name(ids)),
             TargetKind::Record { mark, .. }
             | TargetKind::HighWatermark(mark)

@@ -140,6 +140,7 @@ fn least_pitch(diagram: &Diagram<'_>, lanes: &[&LaneView], log: Box4) -> i32 {
     let name = cells.map(|cell| text_width(&cell.name, Style::Strong)).max().unwrap_or(0);
     let least = match log.w {
         ..180 if !diagram.is_interactive => 18,
+        _ if diagram.is_touch && !diagram.has_several_partitions() => diagram.target_size(),
         ..300 => 30,
         _ => 40,
     };

@@ -139,6 +139,12 @@ styles! {
     Truncated = "d-truncated";
     Uncommitted = "d-uncommitted";
     Watermark = "d-watermark";
+    Arrow = "d-arrow";
+    Chevron = "d-chevron";
+    Rack = "d-rack";
+    Segment = "d-segment";
+    Stalled = "d-stalled";
+    Tombstone = "d-tombstone";
 }
 
 impl Style {

@@ -6,7 +6,7 @@ use highwater_engine::application::{ApplicationCommand, GroupName, Safeguard, Se
 use highwater_engine::command::{Produce, RecordKey};
 use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::group::GroupConfig;
-use highwater_engine::traffic::Traffic;
+use highwater_engine::traffic::{Partitioning, Traffic};
 use highwater_engine::transactions::TransactionEnd;
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
 use highwater_protocol::lag::Millis;
@@ -161,6 +161,12 @@ impl Arguments<'_> {
 
     pub(super) fn traffic(&mut self) -> Traffic {
         Traffic { partition: self.partition(), rate: self.pick(&[1, 1, 2]), acks: self.acks() }
+    }
+
+    pub(super) fn topic_traffic(&mut self) -> Command {
+        let traffic = Traffic { partition: self.topic(), ..self.traffic() };
+        let partitioning = self.pick(&[Partitioning::RoundRobin, Partitioning::Keys(3)]);
+        Command::StartTopicTraffic(traffic, partitioning, None)
     }
 
     pub(super) fn produce_in_transaction(&mut self) -> Produce {

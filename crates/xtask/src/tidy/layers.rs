@@ -95,6 +95,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         &[
             "highwater-answers",
             "highwater-engine",
+            "highwater-kafka-text",
             "highwater-phrase",
             "highwater-protocol",
             "highwater-scenario",

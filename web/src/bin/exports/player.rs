@@ -84,6 +84,7 @@ struct Explanation {
 
 #[derive(Serialize)]
 struct Question {
+    premise: Option<String>,
     text: String,
     choices: Vec<String>,
 }
@@ -279,7 +280,8 @@ impl Player {
     /// The `Question` that is asked before a scene, if there is one.
     pub fn question(&self, scene: usize) -> Result<JsValue, JsValue> {
         let question = self.run().question(scene, self.lang);
-        to_js(&question.map(|question| Question { text: question.text, choices: question.choices }))
+        let premise = self.run().premise(scene, self.lang);
+        to_js(&question.map(|it| Question { premise, text: it.text, choices: it.choices }))
     }
 
     /// The `Feedback` on an answer to that question.

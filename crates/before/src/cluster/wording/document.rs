@@ -188,7 +188,7 @@ impl Recommendation {
         let write = self.plan.as_ref().map(|plan| {
             format!(
                 "printf '%s\\n' {} > {}",
-                super::lists::shell_quote(plan.json.trim_end()),
+                highwater_kafka_text::commands::shell_quote(plan.json.trim_end()),
                 plan.name
             )
         });

@@ -43,11 +43,6 @@ pub(super) fn alternatives(lang: Lang, items: &[String]) -> String {
     }
 }
 
-/// One word for a POSIX shell.
-pub(super) fn shell_quote(name: &str) -> String {
-    format!("'{}'", name.replace('\'', r"'\''"))
-}
-
 /// The most partitions that a sentence names.
 const MAX_NAMED: usize = 3;
 

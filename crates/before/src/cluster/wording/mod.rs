@@ -7,13 +7,13 @@ mod lists;
 mod recommendations;
 mod sections;
 
+use highwater_kafka_text::commands::{BOOTSTRAP_SERVER as SERVER, shell_quote};
 use highwater_phrase::{Lang, before as text};
 
 use super::groups::Group;
 use super::{Analysis, Broker, BrokerState, Effect, OpenQuestion, Question, Report, Risk, Unknown};
 
 /// The connection option of every command.
-const SERVER: &str = "--bootstrap-server localhost:9092";
 
 impl Analysis {
     /// The answer in a language.
@@ -146,7 +146,7 @@ impl Analysis {
         let mut configs =
             format!("kafka-configs.sh {SERVER} --describe --all --entity-type topics");
         if let [only] = &self.model.topics[..] {
-            configs += &format!(" --entity-name {}", lists::shell_quote(&only.name));
+            configs += &format!(" --entity-name {}", shell_quote(&only.name));
         }
         let needs_members =
             self.groups.iter().any(|group| !group.claim.condition.stale_elr.is_empty());

@@ -1,10 +1,11 @@
 //! The recommended changes, with their commands and plans.
 
+use highwater_kafka_text::commands::shell_quote;
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, before as text};
 
 use super::SERVER;
-use super::lists::{first_few, shell_quote};
+use super::lists::first_few;
 use crate::cluster::advice::{Readiness, TopicAdvice};
 use crate::cluster::{Analysis, Effect, PlanFile, Recommendation, Risk};
 use crate::remedies::{Advice, Mishap, Remedy};

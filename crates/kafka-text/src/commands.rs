@@ -1,0 +1,111 @@
+//! The shell commands with which an operator does on a real cluster what a simulated one is asked to do.
+
+use highwater_engine::command::Election;
+use highwater_engine::{Cluster, Command, PartitionId};
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::version::Release;
+
+/// The option that names a broker.
+pub const BOOTSTRAP_SERVER: &str = "--bootstrap-server localhost:9092";
+const ZOOKEEPER: &str = "--zookeeper localhost:2181";
+
+/// One word for a POSIX shell.
+#[must_use]
+pub fn shell_quote(text: &str) -> String {
+    format!("'{}'", text.replace('\'', r"'\''"))
+}
+
+/// The release whose tools are meant. For a generation it is the newest one.
+#[must_use]
+pub fn release_of(kafka: KafkaVersion) -> Release {
+    let is_of_generation = |release: &Release| {
+        KafkaVersion::new(*release, None, None)
+            .is_ok_and(|it| it.generation() == kafka.generation())
+    };
+    let newest = || Release::ALL.iter().copied().rfind(is_of_generation);
+    kafka.release().or_else(newest).unwrap_or(Release::LATEST)
+}
+
+/// The command that describes every topic.
+#[must_use]
+pub fn describe(kafka: KafkaVersion) -> String {
+    let address = address(release_of(kafka), Release::FIRST_WITH_TOPICS_BY_BROKER);
+    format!("kafka-topics.sh {address} --describe")
+}
+
+/// The lines for an administrator's command; `None` if the release's tools can't do it.
+#[must_use]
+pub fn of(cluster: &Cluster, command: &Command) -> Option<String> {
+    let release = release_of(cluster.kafka());
+    let name =
+        |id: &PartitionId| cluster.config().partition(*id).map(|(it, number)| (&*it.name, number));
+    let configure = |id, setting: String| {
+        let address = address(release, Release::FIRST_WITH_CONFIGS_BY_BROKER);
+        let topic = shell_quote(name(id)?.0);
+        Some(format!(
+            "kafka-configs.sh {address} --alter --entity-type topics --entity-name {topic} --add-config {setting}"
+        ))
+    };
+    let reassign = |id, replicas: &[_], action: &str| {
+        let address = address(release, Release::FIRST_WITH_REASSIGN_BY_BROKER);
+        let replicas =
+            format!(r#","replicas":[{}]"#, cluster.node_ids().join(replicas.iter().copied()));
+        let file = write_file("plan.json", name(id)?, &replicas);
+        Some(format!(
+            "{file}\nkafka-reassign-partitions.sh {address} --reassignment-json-file plan.json {action}"
+        ))
+    };
+    let has_new_reassign_tool = release >= Release::FIRST_WITH_REASSIGN_BY_BROKER;
+    match command {
+        Command::SetMinInsyncReplicas(id, value) => {
+            configure(id, format!("min.insync.replicas={value}"))
+        }
+        Command::SetUncleanElection(id, value) => configure(
+            id,
+            format!("unclean.leader.election.enable={}", *value == UncleanElection::Enabled),
+        ),
+        Command::Grow(id, count) => {
+            let address = address(release, Release::FIRST_WITH_TOPICS_BY_BROKER);
+            let topic = shell_quote(name(id)?.0);
+            Some(format!("kafka-topics.sh {address} --alter --topic {topic} --partitions {count}"))
+        }
+        Command::Elect(id, election) => elect(release, name(id)?, *election),
+        Command::Reassign(id, replicas)
+            if cluster.partitions().any(|id| cluster.is_reassigning(id)) =>
+        {
+            reassign(id, replicas, "--execute --additional").filter(|_| has_new_reassign_tool)
+        }
+        Command::Reassign(id, replicas) => reassign(id, replicas, "--execute"),
+        Command::CancelReassignment(id) if has_new_reassign_tool => {
+            reassign(id, &cluster.registration(*id)?.replicas, "--cancel")
+        }
+        _ => None,
+    }
+}
+
+fn address(release: Release, first_by_broker: Release) -> &'static str {
+    if release < first_by_broker { ZOOKEEPER } else { BOOTSTRAP_SERVER }
+}
+
+fn elect(release: Release, (topic, number): (&str, usize), election: Election) -> Option<String> {
+    if release >= Release::FIRST_WITH_ELECTION_TOOL {
+        let (kind, topic) = (crate::election::kind(election), shell_quote(topic));
+        return Some(format!(
+            "kafka-leader-election.sh {BOOTSTRAP_SERVER} --election-type {kind} --topic {topic} --partition {number}"
+        ));
+    }
+    let file = write_file("partitions.json", (topic, number), "");
+    (election == Election::Preferred).then(|| {
+        format!("{file}\nkafka-preferred-replica-election.sh {ZOOKEEPER} --path-to-json-file partitions.json")
+    })
+}
+
+/// The command that writes a file with one partition, which can have further JSON members.
+fn write_file(file: &str, (topic, number): (&str, usize), members: &str) -> String {
+    let topic = serde_json::json!(topic);
+    let json = format!(
+        r#"{{"version":1,"partitions":[{{"topic":{topic},"partition":{number}{members}}}]}}"#
+    );
+    format!("echo {} > {file}", shell_quote(&json))
+}

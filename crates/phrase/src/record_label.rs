@@ -1,0 +1,38 @@
+//! What records of steady traffic are called for people. Their numbers count from 1 and would be mistaken for offsets,
+//! so they are written in letters, as the columns of a spreadsheet are.
+
+/// `#I` for `#9` and for `#7+2`, `#G+` for the batch `#7+`. Any other name is its own label.
+#[must_use]
+pub fn record_label(name: &str) -> String {
+    let lettered = || {
+        let rest = name.strip_prefix('#')?;
+        let (first, place) = rest.split_once('+').unwrap_or((rest, "0"));
+        let first: u32 = first.parse().ok()?;
+        Some(match place {
+            "" => format!("#{}+", letters(first)),
+            place => format!("#{}", letters(first.checked_add(place.parse().ok()?)?)),
+        })
+    };
+    lettered().unwrap_or_else(|| name.to_owned())
+}
+
+/// A to Z for 1 to 26, then AA.
+fn letters(number: u32) -> String {
+    number.checked_sub(1).map_or(String::new(), |index| {
+        let mut text = letters(index / 26);
+        text.push(char::from(b'A' + (index % 26) as u8));
+        text
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::record_label;
+
+    #[test]
+    fn traffic_has_letters_and_other_names_stay() {
+        let names = ["#1", "#26", "#27", "#702", "#703", "#7+", "#7+2", "m2", "#x"];
+        let labels = ["#A", "#Z", "#AA", "#ZZ", "#AAA", "#G+", "#I", "m2", "#x"];
+        assert_eq!(names.map(record_label), labels);
+    }
+}

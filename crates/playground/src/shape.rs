@@ -1,0 +1,51 @@
+//! What the playground says about the shape of a cluster.
+
+use highwater_engine::{Cluster, Node};
+use highwater_phrase::{Lang, menus as words};
+use highwater_protocol::quorum::is_majority;
+use highwater_scenario::outcome::user_partitions;
+
+/// `3 brokers · 1 partition`
+#[must_use]
+pub fn summary(cluster: &Cluster, lang: Lang) -> String {
+    let brokers = match cluster.brokers().len() {
+        1 => words::one_broker(lang),
+        count => words::brokers(lang, count),
+    };
+    let partitions = match user_partitions(cluster).count() {
+        1 => words::one_partition(lang),
+        count => words::partitions(lang, count),
+    };
+    format!("{brokers} · {partitions}")
+}
+
+/// What its controllers survive.
+#[must_use]
+pub fn controllers_hint(cluster: &Cluster, lang: Lang) -> String {
+    let voters = cluster.config().controllers.voters();
+    let count = voters.len();
+    let mut sentences = vec![match (1..=count).find(|up| is_majority(*up, voters)) {
+        Some(majority) => words::quorum_hint(lang, majority, count),
+        None => words::always_up_hint(lang),
+    }];
+    sentences.extend(cluster.deployment().is_combined.then(|| words::combined_hint(lang)));
+    if cluster.kafka().uses_zookeeper() && count > 0 {
+        sentences.push(words::zookeeper_hint(lang));
+    }
+    sentences.join(" ")
+}
+
+/// Where the controllers of a cluster with racks are.
+#[must_use]
+pub fn controller_racks(cluster: &Cluster, lang: Lang) -> Option<String> {
+    let deployment = cluster.deployment();
+    deployment.racks.first()?;
+    let voters = cluster.voters().iter().map(|it| Node::Voter(it.voter.id));
+    let racks = voters.filter_map(|it| deployment.rack_of(&cluster.config().brokers, it));
+    let names: Vec<&str> = racks.map(|rack| deployment.rack_name(rack)).collect();
+    Some(if names.is_empty() {
+        words::controller_outside(lang)
+    } else {
+        words::controllers_in(lang, names.join(", "))
+    })
+}

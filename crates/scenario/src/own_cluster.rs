@@ -1,0 +1,226 @@
+//! A cluster that the user has shaped: changing it, and fitting a script to its partitions and clients.
+
+mod clients;
+mod sites;
+
+use std::rc::Rc;
+
+use highwater_engine::Command;
+use highwater_engine::application::ApplicationCommand;
+use highwater_engine::config::{Controllers, PartitionId};
+use highwater_engine::consumer::LogEdge;
+use highwater_engine::group::{CommitTime, GroupConfig};
+use highwater_engine::idempotence::Idempotence;
+use highwater_protocol::internal_topics::REPLICATION_FACTOR;
+use highwater_protocol::lag::Millis;
+
+pub use clients::ProducerSetup;
+pub use sites::SiteLayout;
+
+use crate::failures::Failure;
+use crate::model::{ClusterSetup, Scenario};
+use crate::script::{OFFSETS_TOPIC, TopicSetup};
+use crate::settings::{Setting, Settings};
+
+/// The most partitions that the playground offers.
+pub const PARTITIONS_MAX: u8 = 6;
+
+/// The name of a cluster that the user has shaped.
+const SLUG: &str = "my-cluster";
+
+/// A change that holds from the start of a run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ClusterChange {
+    /// The number of brokers.
+    Brokers(u8),
+    /// The number of partitions. With several, a consumer group takes the place of the single consumer.
+    Partitions(u8),
+    /// The number of consumers in the group.
+    Consumers(u8),
+    /// The racks.
+    Sites(SiteLayout),
+    /// The delay between racks, in ms.
+    RackDelay(Millis),
+    /// The number of voters, and whether they run in the brokers' processes. With 0, the controller can't fail.
+    Controllers(u8, bool),
+    /// The producer's `retries`; `None` is the client's default.
+    Retries(Option<u32>),
+    /// The producer's `enable.idempotence`; `None` is the client's default.
+    Idempotence(Option<Idempotence>),
+}
+
+/// A scenario on a changed cluster.
+#[derive(Clone, Debug)]
+pub struct ChangedCluster {
+    /// The scenario.
+    pub scenario: Scenario,
+    /// Its text.
+    pub text: String,
+    /// The settings to play it under.
+    pub settings: Settings,
+    /// How many commands were left out, because they name something that the cluster no longer has.
+    pub dropped: usize,
+}
+
+impl Scenario {
+    /// Whether its cluster can be changed. The script of any other scenario is written for the cluster that it has.
+    #[must_use]
+    pub fn has_changeable_cluster(&self) -> bool {
+        let is_own = self.is_own_cluster || Failure::named(&self.slug).is_some();
+        let others = self.topics.iter().skip(1);
+        is_own
+            && self.preloads.is_empty()
+            && self.topics.first().is_some_and(|topic| *topic.name != *OFFSETS_TOPIC)
+            && others.into_iter().all(|topic| *topic.name == *OFFSETS_TOPIC)
+    }
+
+    /// The same script on a changed cluster, which has the brokers and the release of these settings. Without a change,
+    /// it only makes room for the partitions and consumers that the script adds.
+    #[must_use]
+    pub fn on_changed_cluster(
+        &self,
+        change: Option<ClusterChange>,
+        settings: &Settings,
+    ) -> Option<ChangedCluster> {
+        if !self.has_changeable_cluster() {
+            return None;
+        }
+        let mut settings = *settings;
+        let mut producer = ProducerSetup::of(self);
+        let mut new = self.as_own_cluster();
+        match change {
+            Some(ClusterChange::Brokers(count)) => settings = settings.with_brokers(Some(count)),
+            Some(ClusterChange::Partitions(count)) => new.set_partitions(count.into()),
+            Some(ClusterChange::Consumers(count)) => {
+                settings = settings.with(Setting::Consumers, None);
+                new.group.get_or_insert_with(default_group).consumers = count;
+            }
+            Some(ClusterChange::Sites(layout)) => layout.apply(&mut new),
+            Some(ClusterChange::RackDelay(ms)) => {
+                Rc::make_mut(&mut new.deployment).rack_delay.0 = ms
+            }
+            Some(ClusterChange::Controllers(count, is_combined)) => {
+                new.set_controllers(count, is_combined);
+            }
+            Some(ClusterChange::Retries(retries)) => producer.retries = retries,
+            Some(ClusterChange::Idempotence(value)) => producer.idempotence = value,
+            None => {}
+        }
+        let brokers = settings.config(self).brokers;
+        // The replication factor returns with the brokers that it needs.
+        let wanted = settings.replication_factor().unwrap_or(self.topics[0].replication_factor);
+        let settings =
+            settings.with_brokers(Some(brokers.len() as u8)).with_replication_factor(Some(wanted));
+        if new.brokers != brokers {
+            new.topics[0].assignments.fill(None);
+            new.brokers = brokers;
+        }
+        new.complete_topics();
+        let kafka = settings.kafka(self);
+        // A text for a release with ZooKeeper can't have controllers.
+        if !kafka.uses_zookeeper() || new.controllers == Controllers::One {
+            new = new.with_kafka(kafka);
+        }
+        let unfit = new.fit_script(self, producer);
+        let (scenario, text, invalid) = parse_valid_lines(&new.to_string())?;
+        let settings =
+            settings.with_kafka(kafka).with_shortest_kafka(&scenario).without_defaults(&scenario);
+        Some(ChangedCluster { scenario, text, settings, dropped: unfit + invalid })
+    }
+
+    /// The settings of its group under these settings, or of the group that it would get.
+    #[must_use]
+    pub fn group_settings(&self, settings: &Settings) -> Settings {
+        let group = self.group.or_else(|| Some(default_group()));
+        Scenario { group, ..self.clone() }.effective_settings(settings).of_group()
+    }
+
+    fn as_own_cluster(&self) -> Scenario {
+        let mut own = self.clone();
+        if !own.is_own_cluster {
+            (own.slug, own.title) = (SLUG.into(), Failure::NONE.scenario().title);
+        }
+        Scenario { is_own_cluster: true, contrast: None, ..own }
+    }
+
+    fn set_partitions(&mut self, count: usize) {
+        let topic = &mut self.topics[0];
+        (topic.partitions, topic.assignments) = (count, vec![None; count]);
+    }
+
+    fn set_controllers(&mut self, count: u8, is_combined: bool) {
+        let deployment = Rc::make_mut(&mut self.deployment);
+        deployment.is_combined = is_combined && count > 0;
+        deployment.has_static_quorum &= count > 0;
+        if deployment.is_combined || count == 0 {
+            deployment.controller_racks.0.clear();
+        }
+        self.controllers = ClusterSetup::quorum(count.into());
+    }
+
+    /// Fits the topics to the brokers, to the partitions that the script adds, and to the group that those need.
+    fn complete_topics(&mut self) {
+        let added = self.script.iter().filter_map(|statement| match statement.action.command() {
+            Some(Command::Grow(_, count)) => Some(*count as usize),
+            _ => None,
+        });
+        let brokers = self.brokers.len() as u8;
+        let topic = &mut self.topics[0];
+        let room = added.fold(topic.partitions, usize::max);
+        topic.assignments.resize(room, None);
+        topic.replication_factor = topic.replication_factor.min(brokers);
+        let mut commands = self.script.iter().filter_map(|statement| statement.action.command());
+        let names_member = |command: &Command| {
+            matches!(
+                command,
+                Command::StartMember(_)
+                    | Command::StopMember(..)
+                    | Command::SlowMember(..)
+                    | Command::Application(ApplicationCommand::AddGroup(..))
+            )
+        };
+        if room > 1 || commands.any(names_member) {
+            self.group.get_or_insert_with(default_group);
+        }
+        if let Some(group) = &mut self.group {
+            group.offsets = PartitionId(room as u16);
+            // With Kafka's default, a group could not start on fewer than three brokers.
+            let replication_factor = REPLICATION_FACTOR.min(brokers);
+            let deployment = Rc::make_mut(&mut self.deployment);
+            deployment.brokers.offsets_replication_factor = Some(replication_factor);
+            self.topics.truncate(1);
+            self.topics
+                .push(TopicSetup { replication_factor, ..TopicSetup::named(OFFSETS_TOPIC.into()) });
+        }
+    }
+}
+
+/// One consumer that reads from the beginning, and commits automatically as Kafka's does by default.
+#[must_use]
+pub fn default_group() -> GroupConfig {
+    GroupConfig {
+        consumers: 1,
+        commit: CommitTime::Auto,
+        reset: LogEdge::Earliest,
+        ..GroupConfig::new(PartitionId(0), PartitionId(0))
+    }
+}
+
+/// Reads a formatted scenario without the lines of its script that have errors, and counts the commands among those.
+fn parse_valid_lines(text: &str) -> Option<(Scenario, String, usize)> {
+    let mut lines: Vec<&str> = text.lines().collect();
+    // A formatted script has no blank lines, and follows one.
+    let script = lines.iter().rposition(|line| line.is_empty())?;
+    let mut dropped = 0;
+    loop {
+        let text = lines.join("\n") + "\n";
+        let line = match Scenario::parse(&text) {
+            Ok(scenario) => return Some((scenario, text, dropped)),
+            Err(errors) => errors.first()?.line as usize - 1,
+        };
+        if line <= script || line >= lines.len() {
+            return None;
+        }
+        dropped += usize::from(!lines.remove(line).starts_with("let "));
+    }
+}

@@ -1,0 +1,61 @@
+//! The ways to spread one cluster over sites, each of which is a rack.
+
+use std::rc::Rc;
+
+use highwater_engine::config::Controllers;
+use highwater_engine::deployment::Deployment;
+
+use crate::model::Scenario;
+
+/// Where brokers and controllers run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum SiteLayout {
+    /// No racks.
+    One,
+    /// Two racks. The first has the majority of the controllers.
+    Two,
+    /// Two racks with brokers, and a third with only a controller.
+    TieBreaker,
+    /// Three racks.
+    Three,
+}
+
+impl SiteLayout {
+    /// All of them, in the order of the menu.
+    pub const ALL: [SiteLayout; 4] =
+        [SiteLayout::One, SiteLayout::Two, SiteLayout::TieBreaker, SiteLayout::Three];
+
+    /// The racks of the brokers, and those of the controllers where they differ.
+    fn racks(self) -> [Vec<Rc<str>>; 2] {
+        let racks: [&[&str]; 2] = match self {
+            SiteLayout::One => [&[], &[]],
+            SiteLayout::Two => [&["a", "b"], &[]],
+            SiteLayout::TieBreaker => [&["a", "b"], &["a", "b", "c"]],
+            SiteLayout::Three => [&["a", "b", "c"], &[]],
+        };
+        racks.map(|names| names.iter().map(|name| Rc::from(*name)).collect())
+    }
+
+    /// The layout of a cluster; `None` if it has other racks.
+    #[must_use]
+    pub fn of(deployment: &Deployment) -> Option<SiteLayout> {
+        let racks = [deployment.racks.clone(), deployment.controller_racks.0.clone()];
+        SiteLayout::ALL.into_iter().find(|layout| layout.racks() == racks)
+    }
+
+    /// Sites bring a quorum: a controller that can't fail would make every layout look safe.
+    pub(super) fn apply(self, scenario: &mut Scenario) {
+        let has_tie_breaker = self == SiteLayout::TieBreaker;
+        let needs_quorum = self != SiteLayout::One && scenario.controllers == Controllers::One;
+        if needs_quorum || has_tie_breaker && scenario.controllers.voters().len() < 3 {
+            scenario.controllers = Controllers::Three;
+        }
+        let deployment = Rc::make_mut(&mut scenario.deployment);
+        [deployment.racks, deployment.controller_racks.0] = self.racks();
+        deployment.is_combined &= !has_tie_breaker;
+        if self == SiteLayout::One {
+            deployment.rack_delay.0 = 0;
+        }
+        scenario.topics[0].assignments.fill(None);
+    }
+}

@@ -1,0 +1,111 @@
+//! Changing the cluster: the history becomes a new text, which is replayed up to the same moment.
+
+use std::mem::{Discriminant, discriminant};
+use std::rc::Rc;
+
+use highwater_phrase::playground::Text;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange};
+use highwater_scenario::settings::Setting;
+use highwater_scenario::{Settings, Timeline};
+
+use super::failures::on_cluster_of;
+use super::{Notice, Source, Store};
+
+/// Each value of a drag changes the run before it, so that passing a small value drops no action.
+pub(super) struct Drag {
+    control: Discriminant<ClusterChange>,
+    history: Rc<Scenario>,
+    settings: Settings,
+    /// The run that its last value made.
+    run: u64,
+}
+
+impl Store {
+    /// Whether the cluster's menu can change more than the number of brokers.
+    #[must_use]
+    pub fn has_changeable_cluster(&self) -> bool {
+        self.scenario.has_changeable_cluster()
+    }
+
+    /// Makes a change without closing the menu that it was made in.
+    pub(super) fn keeping_menu(&mut self, change: impl FnOnce(&mut Store)) {
+        let menu = self.menu;
+        change(self);
+        self.menu = menu;
+    }
+
+    pub(super) fn change_cluster(&mut self, change: ClusterChange) {
+        if !self.has_changeable_cluster() {
+            if let ClusterChange::Brokers(count) = change {
+                self.set(Setting::Brokers, Some(count.into()));
+            }
+            return;
+        }
+        let (control, before) = (discriminant(&change), self.snapshot());
+        let is_slider = matches!(
+            change,
+            ClusterChange::Brokers(_)
+                | ClusterChange::Partitions(_)
+                | ClusterChange::Consumers(_)
+                | ClusterChange::RackDelay(_)
+        );
+        let drag = self
+            .shape_drag
+            .take()
+            .filter(|it| is_slider && (it.control, it.run) == (control, self.run));
+        let is_new = drag.is_none();
+        let drag = drag.or_else(|| {
+            let history = Rc::new(Scenario::parse(self.history.as_ref()?).ok()?);
+            Some(Drag { control, history, settings: self.overrides, run: self.run })
+        });
+        let changed =
+            drag.as_ref().and_then(|it| it.history.on_changed_cluster(Some(change), &it.settings));
+        if !self.replay_changed(changed) {
+            return;
+        }
+        if is_new {
+            self.undo_stack.push(before);
+        }
+        self.shape_drag = drag.map(|drag| Drag { run: self.run, ..drag });
+    }
+
+    /// Shows the present moment on a changed cluster, which the failures are played on too. Returns whether it could.
+    pub(super) fn replay_changed(&mut self, changed: Option<ChangedCluster>) -> bool {
+        let Some(ChangedCluster { scenario, text, settings, dropped }) = changed else {
+            self.notice = Some(Notice::Text(Text::NoHistory));
+            return false;
+        };
+        let failures = on_cluster_of(&scenario);
+        let before = std::mem::replace(&mut self.failures, failures);
+        let is_played = self.replay(scenario, &text, settings);
+        if is_played {
+            self.notice = (dropped > 0).then_some(Notice::Dropped(dropped));
+        } else {
+            self.failures = before;
+        }
+        is_played
+    }
+
+    /// Shows the present moment of another text. Returns whether it could.
+    pub(super) fn replay(&mut self, scenario: Scenario, text: &str, settings: Settings) -> bool {
+        let (time, was_playing) = (self.clock.now(), self.is_playing);
+        let Ok(timeline) = Timeline::run(Rc::new(scenario), settings) else {
+            self.notice = Some(Notice::Text(Text::NoHistory));
+            return false;
+        };
+        self.take(super::opening::Opened {
+            source: Source::OwnText,
+            timeline,
+            text: text.into(),
+            notice: None,
+            at: 0,
+        });
+        self.timeline.extend_until(time);
+        self.go_to_time(time);
+        if was_playing {
+            self.play();
+        }
+        true
+    }
+}
