@@ -170,6 +170,13 @@ test("an answer to a question is judged", async (t) => {
   await inside(page, ".say .right, .say .wrong").waitFor();
 });
 
+test("a question says what is about to happen", async (t) => {
+  const page = await host(t, `<highwater-figure scenario="quorum-majority"></highwater-figure>${SCRIPT}`);
+  await isReady(page);
+  for (let press = 0; press < 9 && (await inside(page, ".choices button").count()) === 0; press += 1) await next(page);
+  await page.getByText(/^Next: .*crashed/).waitFor();
+});
+
 test("a figure is a table, a diagram and a file as well", async (t) => {
   const page = await host(t, `<highwater-figure scenario="two-crashes" scene="3"></highwater-figure>${SCRIPT}`);
   await isReady(page);

@@ -20,7 +20,7 @@ const click = (page, id) => page.getByTestId(id).click();
 const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
 const picture = (page) => page.getByTestId("diagram").getAttribute("aria-label");
 const score = (page) => page.locator(".score").innerText();
-const toSecond = (page, second) => reader.seek(page, second * 4);
+const { toSecond } = reader;
 
 /** Lets page time pass until an element has a text. */
 async function playUntil(page, id, hasText) {
@@ -272,16 +272,10 @@ for (const width of [390, 1366]) {
     const { page } = await open(t, { held: true, width });
     await click(page, "power-1");
     await page.getByTestId("power-2").press("Enter");
-    // A step at the end of the timeline records more of the run.
-    await reader.toEnd(page);
-    await click(page, "step");
     await toSecond(page, 50);
     await shows(page, "now", /Only broker 0 is in sync.*NOT_ENOUGH_REPLICAS \(NotEnoughReplicasException\), retrying for \d+ s more/);
     assert.match(await page.getByTestId("diagram").textContent(), /NOT_ENOUGH_REPLICAS/);
-    for (let piece = 0; piece < 4; piece += 1) {
-      await reader.toEnd(page);
-      await click(page, "step");
-    }
+    await toSecond(page, 160);
     await shows(page, "now", "TimeoutException after delivery.timeout.ms");
     await page.getByTestId("score-rejected").waitFor();
     const notes = await page.locator(".score small").evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).filter((it) => it.width > 0));

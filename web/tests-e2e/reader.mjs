@@ -42,6 +42,24 @@ export async function seek(page, to) {
   await page.getByTestId("scrubber").fill(String(to));
 }
 
+/** Moves a live run to a simulated second. A step at the end of the timeline records more of it. */
+export async function toSecond(page, second) {
+  while ((await length(page)) < second * 4) {
+    await seek(page, await length(page));
+    await page.getByTestId("step").dispatchEvent("click");
+  }
+  await seek(page, second * 4);
+}
+
+/** Sets sliders and presses buttons of the cluster's menu: `{ partitions: 3, "sites-two": true }`. */
+export async function shape(page, controls) {
+  await page.getByTestId("cluster").click();
+  for (const [id, value] of Object.entries(controls)) {
+    await (value === true ? page.getByTestId(id).click() : page.getByTestId(id).fill(String(value)));
+  }
+  await page.keyboard.press("Escape");
+}
+
 /** Moves the film to its end, or to its start, as the room allows: a phone has only the line for that. */
 export const toEnd = async (page) => {
   const button = page.getByTestId("to-end");
@@ -79,14 +97,15 @@ export async function answered(page, heading) {
 
 /** The panels that stand beside the picture one at a time, and what stands in them. */
 const PANELS = {
-  settings: /^(brokers|lag|reset-settings|difference|verdict)$/,
+  settings: /^(lag|reset-settings|difference|verdict)$/,
   answers: /^ask-/,
   breaking: /^(search|produce$|consume$|branch)/,
   scenario: /^(script|about)/,
 };
 
-/** A control that stands in a panel, with the panel open. */
+/** A control that stands in a panel or the cluster's menu, with that open. */
 export async function control(page, id) {
+  if (id === "brokers" && (await page.getByTestId(id).isHidden())) await page.getByTestId("cluster").click();
   const [panel] = Object.entries(PANELS).find(([, ids]) => ids.test(id)) ?? [];
   if (!panel) return page.getByTestId(id);
   if ((await page.getByTestId("show-more").inputValue()) !== panel) await show(page, panel);

@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 import { useBrowser } from "./browser.mjs";
 import { drag } from "./mouse.mjs";
-import { control, toEnd } from "./reader.mjs";
+import { control, show, toEnd } from "./reader.mjs";
 
 const { open } = useBrowser();
 
@@ -31,6 +31,8 @@ for (const [id, value, setting, outcome] of [
   test(`two-crashes plays to its outcome after ${id} is dragged to ${value}`, async (t) => {
     const { page } = await open(t, { hash: "two-crashes", lang: "en" });
     await drag(await control(page, id), value);
+    await page.keyboard.press("Escape");
+    await show(page, "settings");
     await assertOutcome(page, setting, outcome);
   });
 }

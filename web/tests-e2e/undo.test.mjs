@@ -88,13 +88,15 @@ test("leaving a library scenario drops its release, and keeps the user's setting
   assert.equal(await page.getByTestId("acks-1").getAttribute("aria-pressed"), "true");
 });
 
-/** Uses a control of the picture, the settings or the failures, or moves in time. Returns its name. */
+const SLIDERS = ["rf", "min-isr", "brokers", "partitions", "consumers", "rack-delay"];
+
+/** Uses a control of the picture, a menu, the settings or the failures, or moves in time. Returns its name. */
 function press([first, second]) {
   const pick = (list, number) => list[Math.floor(number * list.length)];
   const all = (selector) => [...document.querySelectorAll(selector)];
-  const controls = ".dials :is(input, button), button[data-testid^=failure-], .target:not([data-mark]), [data-broker]";
+  const controls = ".dials :is(input, button), button[data-testid^=failure-], .target:not([data-mark]), [data-broker], [data-testid=cluster]";
   const scrubber = all("[data-testid=scrubber]");
-  const menu = all("[role=menuitem]");
+  const menu = all(".menu :is(button, input)");
   const target = pick(menu.length > 0 ? menu : second < 0.25 ? scrubber : all(controls), first);
   if (target instanceof HTMLInputElement) {
     const share = target === scrubber[0] ? first : second;
@@ -124,7 +126,7 @@ test("after 200 random presses and slider moves, undo returns to each earlier pi
     assert.notEqual(now.caption, "", `after ${name}`);
     assert.deepEqual(problems, [], `after ${name}`);
     if (now.run !== before.run || name.startsWith("failure-")) {
-      const isSameDrag = name === lastChange && ["rf", "min-isr"].includes(name);
+      const isSameDrag = name === lastChange && SLIDERS.includes(name);
       if (!isSameDrag) earlier.push({ ...before, name });
       lastChange = name;
     }

@@ -25,6 +25,15 @@ consume from 0
 traffic 1/s
 ${"wait 20s\nstop leader crash as old\nwait 20s\nstart old\nwait 20s\n".repeat(5)}`;
 
+/** Two simulated minutes with two failovers, on a cluster as the menus build it. */
+const LARGE = `scenario benchmark
+cluster brokers=6 kafka=4.4
+own-cluster
+topic orders partitions=6 rf=3 min.insync.replicas=2
+group orders consumers=3 commit=auto auto.offset.reset=earliest
+traffic 6/s to orders
+${"wait 20s\nstop leader:orders-0 crash as old\nwait 20s\nstart old\nwait 20s\n".repeat(2)}`;
+
 const quantile = (values: number[], share: number) => values.sort((a, b) => a - b)[Math.floor(values.length * share)];
 const mean = (values: number[]) => values.reduce((sum, value) => sum + value) / values.length;
 const report = (what: string, value: number, unit: string) => console.log(`| ${what} | ${value.toFixed(2)} ${unit} |`);
@@ -125,27 +134,30 @@ report("slider to the table of failures, median", quantile(tables, 0.5), "ms");
 report("100 incidents at 15 positions, median", quantile(stresses, 0.5), "ms");
 report("longest pause of the page meanwhile, median", quantile(pauses, 0.5), "ms");
 
-const page = await open(`own-text?text=${encodeURIComponent(HISTORY)}`);
-await page.getByTestId("show-grid").click();
-await page.getByTestId("advice").waitFor();
-await page.getByTestId("scrubber").fill("1195");
-const [sliders, grids]: number[][] = [[], []];
-for (let move = 0; move < 21; move += 1) {
-  const min = String(3 - (move % 2));
-  sliders.push(await timeInput(page, "min-isr", min, `[data-testid=cell-5-${min}][aria-current=true]`));
+for (const [name, text, rf, seconds] of [["five replicas", HISTORY, 5, 300], ["six partitions", LARGE, 3, 120]] as const) {
+  const page = await open(`own-text?text=${encodeURIComponent(text)}`);
+  await page.getByTestId("show-grid").click();
   await page.getByTestId("advice").waitFor();
+  // The timeline has four steps per second.
+  await page.getByTestId("scrubber").fill(String(seconds * 4 - 5));
+  const [sliders, grids]: number[][] = [[], []];
+  for (let move = 0; move < 21; move += 1) {
+    const min = String(3 - (move % 2));
+    sliders.push(await timeInput(page, "min-isr", min, `[data-testid=cell-${rf}-${min}][aria-current=true]`));
+    await page.getByTestId("advice").waitFor();
+  }
+  // Another lag time makes every cell a new run.
+  for (const stop of ["3", "4", "5", "7", "8"]) {
+    grids.push(await timeInput(page, "lag", stop, "[data-testid=grid][aria-busy=false]"));
+    await page.getByTestId("advice").waitFor();
+  }
+  report(`${name}: slider to picture, median`, quantile(sliders, 0.5), "ms");
+  report(`${name}: input to whole grid, median`, quantile(grids, 0.5), "ms");
+  await page.getByTestId("scrubber").fill(String(seconds * 4 * 0.6));
+  await page.getByTestId("play").dispatchEvent("click");
+  report(`${name}: frame, 95th percentile`, quantile(await playMinute(page), 0.95), "ms");
+  await page.close();
 }
-// Another lag time makes every cell a new run.
-for (const stop of ["3", "4", "5", "7", "8"]) {
-  grids.push(await timeInput(page, "lag", stop, "[data-testid=grid][aria-busy=false]"));
-  await page.getByTestId("advice").waitFor();
-}
-report("slider to picture, median", quantile(sliders, 0.5), "ms");
-report("input to whole grid, median", quantile(grids, 0.5), "ms");
-await page.getByTestId("scrubber").fill("720");
-await page.getByTestId("play").dispatchEvent("click");
-report("frame, 95th percentile", quantile(await playMinute(page), 0.95), "ms");
-await page.close();
 
 const idle = await open("playground?rf=5");
 const minutes = [];

@@ -110,7 +110,7 @@ mod tests {
     fn steps_are_sentences_with_the_right_particles() {
         assert_eq!(
             locale(Lang::Ko).search_step("crash", Some(1)),
-            "브로커 1의 프로세스가 죽습니다. 페이지 캐시는 남습니다."
+            "브로커 1이 비정상 종료합니다. 페이지 캐시는 남습니다."
         );
         assert_eq!(
             locale(Lang::Ko).search_step("lag", Some(2)),

@@ -57,7 +57,11 @@ fn every_action_of_the_menus_produces_a_caption() {
         let now = start.last().now();
         captions += &format!("## after [{}]\n", faults.replace('\n', "; "));
         for action in actions(start.last()) {
-            let command = action.commands(start.last(), &Settings::NONE).remove(0);
+            // An action on a rack is a statement, which consists of commands that are tested here.
+            let Some(command) = action.commands(start.last(), &Settings::NONE).into_iter().next()
+            else {
+                continue;
+            };
             let line = start.model().format_command(&command);
             let mut run = play(&text);
             // The page gives the reason for a refusal in place of a caption.

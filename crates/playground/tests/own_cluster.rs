@@ -66,7 +66,21 @@ fn a_shaped_cluster_is_ordinary_text() {
         Change::Idempotence(Some(Idempotence::Off)),
     ]);
     assert_eq!((changed.settings, changed.dropped), (Settings::NONE, 0));
-    expect![[""]].assert_eq(&changed.text);
+    expect![[r#"
+        scenario my-cluster
+        title ko "실행 중인 클러스터"
+        title en "A running cluster"
+
+        cluster brokers=3 kafka=4.4 controllers=3 process.roles=broker,controller
+        own-cluster
+        topic orders partitions=3 rf=3 min.insync.replicas=2
+        group orders consumers=1 commit=auto auto.offset.reset=earliest
+
+        idempotence off
+        traffic 3/s to orders retries=3
+        wait 3500ms
+    "#]]
+    .assert_eq(&changed.text);
 }
 
 #[test]

@@ -40,6 +40,9 @@ fn the_last_value_of_each_setting_survives_formatting() {
             Scope::Topic if *setting == Setting::FlushMs => {
                 format!("{CLUSTER}set log.flush.scheduler.interval.ms=100\ntopic t rf=3 {pair}")
             }
+            Scope::Cluster if matches!(setting, Setting::ControllerRacks | Setting::RackDelay) => {
+                format!("{} controllers=3 broker.rack=a,b {pair}\ntopic t rf=3", CLUSTER.trim_end())
+            }
             Scope::Cluster => format!("{} {pair}\ntopic t rf=3", CLUSTER.trim_end()),
             Scope::Topic => format!("{CLUSTER}topic t rf=3 {pair}"),
             Scope::SetTopic => format!("{CLUSTER}topic t rf=3\nset t {pair}"),

@@ -6,7 +6,7 @@ mod shapes;
 use std::rc::Rc;
 
 use highwater_engine::Node;
-use highwater_phrase::Lang;
+use highwater_phrase::{Lang, record_label};
 use highwater_protocol::BrokerId;
 use highwater_scenario::Settings;
 use highwater_scenario::Timeline;
@@ -101,9 +101,11 @@ fn the_window_keeps_the_log_end_and_a_replica_that_is_far_behind() {
     let leader = &scene.brokers[0].lanes[0];
     assert!(leader.leo > 500 && leader.cells.len() < 60, "{} cells", leader.cells.len());
     let drawing = draw(&run);
-    for text in
-        ["first".to_owned(), format!("#{}", leader.leo - 1), format!("{} behind", leader.leo - 1)]
-    {
+    for text in [
+        "first".to_owned(),
+        record_label(&format!("#{}", leader.leo - 1)),
+        format!("{} behind", leader.leo - 1),
+    ] {
         assert!(labels(&drawing).iter().any(|(label, _)| label.starts_with(&text)), "{text}");
     }
 }
@@ -205,7 +207,11 @@ fn a_client_stays_linked_to_the_broker_that_it_waits_for() {
     {
         let drawing = draw_after(&format!("{frozen}\n{rest}"));
         let keys = drawing.targets.iter().map(|target| target.key());
-        assert_eq!(keys.filter(|key| key.ends_with("producer")).collect::<Vec<_>>(), [expected]);
+        assert_eq!(
+            keys.filter(|key| key.starts_with("link") && key.ends_with("producer"))
+                .collect::<Vec<_>>(),
+            [expected]
+        );
     }
 }
 
@@ -219,7 +225,7 @@ fn a_dead_leader_is_marked_until_it_is_replaced() {
 
 #[test]
 fn a_long_rack_name_does_not_hide_a_crash() {
-    let text = "scenario s\ncluster brokers=2 broker.rack=ap-northeast-2a generation=elr\ntopic t rf=2\nstop 0 crash";
+    let text = "scenario s\ncluster brokers=2 broker.rack=ap-northeast-2a-of-the-seoul-region generation=elr\ntopic t rf=2\nstop 0 crash";
     let run = Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::NONE).unwrap();
     let labels = labels(&draw(&run));
     assert!(labels.iter().any(|(label, _)| label.starts_with("crashed")), "{labels:?}");

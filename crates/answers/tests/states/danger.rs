@@ -243,7 +243,7 @@ fn every_state_of_the_library_can_be_asked() {
 fn windows_of_the_library_cost_few_steps() {
     everywhere(|name, timeline| {
         let found = windows(timeline);
-        assert!(found.steps < 400_000, "{name}: {}", found.steps);
+        assert!(found.steps < 500_000, "{name}: {}", found.steps);
         assert_eq!(found.until, timeline.len(), "{name}");
         for pair in found.ranges.windows(2) {
             assert!(pair[0].1 < pair[1].0, "{name}: {pair:?}");

@@ -185,7 +185,8 @@ fn row_count(diagram: &Diagram<'_>) -> i32 {
 
 fn headings_height(diagram: &Diagram<'_>) -> i32 {
     if diagram.is_grouped_by_isr() {
-        (HEADING + PADDING) * (1 + i32::from(diagram.subject.elr))
+        let elr = HEADING + PADDING + touch_margin(diagram);
+        HEADING + PADDING + if diagram.subject.elr { elr } else { 0 }
     } else {
         names_height(diagram) + (HEADING + PADDING) * racks::regions(diagram).len() as i32
     }
@@ -193,7 +194,16 @@ fn headings_height(diagram: &Diagram<'_>) -> i32 {
 
 /// The height of the partitions' names and ISR sizes, where no region has them.
 fn names_height(diagram: &Diagram<'_>) -> i32 {
-    if diagram.has_several_partitions() { 2 * LINE + 2 } else { HEADING }
+    if diagram.has_several_partitions() {
+        (2 * LINE + 2).max(diagram.target_size())
+    } else {
+        HEADING + touch_margin(diagram)
+    }
+}
+
+/// The room that a finger's target needs above a heading.
+pub(super) fn touch_margin(diagram: &Diagram<'_>) -> i32 {
+    diagram.target_size() - TARGET
 }
 
 impl Frame {
@@ -203,7 +213,8 @@ impl Frame {
         let is_narrow = sides.is_none();
         let margin = if is_narrow || diagram.is_interactive { 4 } else { 12 };
         let size = diagram.size;
-        let all = Box4 { x: margin, y: 3, w: size.width - 2 * margin, h: size.height - 6 };
+        let top = if diagram.is_interactive { TARGET - HEADING } else { 3 };
+        let all = Box4 { x: margin, y: top, w: size.width - 2 * margin, h: size.height - top - 3 };
         let tracks = Tracks::new(diagram, is_narrow);
         let (left, right) = sides.unwrap_or_default();
         let gutter =
@@ -382,6 +393,7 @@ impl Frame {
             (members, rest) = rest.iter().partition::<Vec<_>, _>(|it| {
                 it.lanes.first().is_some_and(|lane| lane.membership == set)
             });
+            y += if set == MembershipView::Elr { touch_margin(diagram) } else { 0 };
             let area = self.place_region(members.iter(), &mut y, step);
             self.regions.push((set, area));
         }

@@ -5,7 +5,7 @@ use highwater_phrase::{Label, caption, hosts};
 use highwater_protocol::leader::effective_min_isr;
 
 use super::canvas::{Canvas, chevron, class, rect};
-use super::frame::HEADING;
+use super::frame::{HEADING, touch_margin};
 use super::records::{replaced, segment_sign, tile, tombstone_sign};
 use super::target::TargetKind;
 use super::text::{LINE, Line};
@@ -87,7 +87,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         [only] if diagram.is_grouped_by_isr() => {
             frame.regions.iter().map(|(set, area)| region(canvas, only, *set, *area)).collect()
         }
-        [only] => heading(canvas, only, MembershipView::Isr, frame.centre, frame.centre.y),
+        [only] => {
+            let area = frame.centre.down(touch_margin(diagram));
+            heading(canvas, only, MembershipView::Isr, area, area.y)
+        }
         _ => partition_names(canvas),
     };
     canvas.part(key::REGIONS, headings);
@@ -118,14 +121,15 @@ fn heading(
     let (diagram, is_isr) = (canvas.diagram, set == MembershipView::Isr);
     let (y, mut room) = (top + HEADING / 2, area.w - 20);
     let mut shapes = Vec::new();
-    // A finger's target grows upwards, away from the first card's buttons.
-    let target =
-        |x, w| Box4 { x, y: area.y + HEADING - diagram.target_size(), w, h: diagram.target_size() };
+    // A target grows upwards, away from those of the first card. That of an epoch cache begins above its card.
+    let is_above_cache = diagram.is_detailed && diagram.is_grouped_by_isr();
+    let (bottom, h) = (area.y + HEADING - 3 * i32::from(is_above_cache), diagram.target_size());
+    let target = |x, w| Box4 { x, y: (bottom - h).max(0), w, h };
     if let Some(name) = Line::fit(&[&partition.name], Style::Strong, room / 3).filter(|_| is_isr) {
         let w = name.width() + if diagram.is_interactive { 16 } else { 0 };
         let x = area.right() - 10 - w;
         shapes.extend(name_button(canvas, partition, name, (x, y), target(x - 4, w + 8)));
-        room -= w + 8;
+        room -= w + 10;
     }
     let (wordings, members) = if is_isr {
         (isr_heading(diagram, partition), &partition.isr)

@@ -1,0 +1,38 @@
+// Measures the labels of a diagram with real fonts.
+
+/** Runs in the page: counts a picture's labels, and lists those that are clipped or cover something. */
+function measure(picture) {
+  const context = document.createElement("canvas").getContext("2d");
+  // A text's own box includes the font's line spacing, so the height is that of its glyphs.
+  const inkOf = (text) => {
+    const { fontWeight, fontSize, fontFamily } = getComputedStyle(text);
+    context.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+    const glyphs = context.measureText(text.textContent);
+    const { d: scale, f: origin } = text.getScreenCTM();
+    const at = (offset) => origin + scale * (Number(text.getAttribute("y")) + offset);
+    const { left, right } = text.getBoundingClientRect();
+    return { left, right, top: at(-glyphs.actualBoundingBoxAscent), bottom: at(glyphs.actualBoundingBoxDescent) };
+  };
+  const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+  const contains = (a, b) => a.left <= b.left && b.right <= a.right && a.top <= b.top && b.bottom <= a.bottom;
+  const defects = [];
+  const signs = picture.querySelectorAll(".d-tile, .d-leader, .d-watermark");
+  const boxes = [...signs].map((node) => ({ node, box: node.getBoundingClientRect() }));
+  const texts = picture.querySelectorAll("text");
+  for (const node of texts) {
+    const box = inkOf(node);
+    const record = node.closest(".c");
+    const covered = boxes.find((other) => overlap(box, other.box) && !record?.contains(other.node));
+    if (covered) defects.push(`${node.textContent} overlaps ${covered.node.textContent || covered.node.classList}`);
+    // Panels are below the cards. Each has several boxes, and its title stands beside them.
+    const cards = [...node.closest(".diagram").querySelectorAll(".d-card, .d-peer")];
+    const touched = cards.find((card) => overlap(box, card.getBoundingClientRect()));
+    const frame = touched ?? cards.find((card) => card.matches(".d-card") && box.top < card.getBoundingClientRect().bottom) ?? picture;
+    if (![frame, picture].every((outer) => contains(outer.getBoundingClientRect(), box))) defects.push(`${node.textContent} is clipped`);
+    boxes.push({ node, box });
+  }
+  return { defects, count: texts.length };
+}
+
+/** That function, as an argument for `page.evaluate`. */
+export const labelMeasure = (page) => page.evaluateHandle(`(${measure})`);

@@ -1,0 +1,84 @@
+// The default cluster and a large one fit every screen.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import { labelMeasure } from "./labels.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser();
+
+/** Runs in the page: the controls on view that are smaller than `least`, cut off or covered by another. */
+function controlDefects(least) {
+  const root = document.querySelector(".menu") ?? document.querySelector("main");
+  const controls = [...root.querySelectorAll("button, select, input")].filter((it) => it.checkVisibility() && !it.closest(".scroll"));
+  const boxes = controls.map((it) => ({ name: it.dataset.testid ?? it.textContent, box: it.getBoundingClientRect() }));
+  const shared = (a, b) => Math.min(Math.min(a.right, b.right) - Math.max(a.left, b.left), Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top));
+  return boxes.flatMap(({ name, box }, index) => [
+    ...(Math.min(box.width, box.height) < least - 0.5 ? [`${name} is ${box.width} × ${box.height}`] : []),
+    ...(box.left < 0 || box.right > innerWidth ? [`${name} is cut off`] : []),
+    ...boxes.slice(0, index).filter((other) => shared(box, other.box) > 2).map((other) => `${name} covers ${other.name}`),
+  ]);
+}
+
+async function assertFits(page, state, least) {
+  await reader.shown(page);
+  const { defects, count } = await page.getByTestId("diagram").evaluate((picture, measure) => measure(picture), await labelMeasure(page));
+  assert.ok(count > 15, `${count} labels`);
+  assert.deepEqual([...defects, ...(await page.evaluate(controlDefects, least))], [], state);
+  await reader.assertNotSideways(page, state);
+  await assertAccessible(page, state);
+}
+
+for (const [width, height] of [[390, 844], [768, 1024], [1366, 768], [1920, 1080]]) {
+  for (const lang of ["en", "ko"]) {
+    test(`at ${width} px in ${lang}, nothing overlaps or is cut off, and axe finds nothing in either theme`, { timeout: 240_000 }, async (t) => {
+      const isPhone = width === 390;
+      const { page } = await open(t, { width, height, lang, touch: isPhone });
+      for (const [name, controls] of [["the default cluster", {}], ["six brokers", { brokers: 6, partitions: 6, consumers: 3 }]]) {
+        await reader.shape(page, controls);
+        await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
+        for (const colorScheme of ["light", "dark"]) {
+          await page.emulateMedia({ colorScheme });
+          await assertFits(page, `${name}, ${colorScheme}`, isPhone ? 40 : 0);
+        }
+      }
+      await page.getByTestId("power-0").click();
+      await reader.toSecond(page, 20);
+      await assertFits(page, "after a failover", isPhone ? 40 : 0);
+      await page.getByTestId("cluster").click();
+      await assertFits(page, "the cluster's menu", isPhone ? 40 : 0);
+    });
+  }
+}
+
+test("a large screen is used", async (t) => {
+  const heights = [];
+  for (const [width, height] of [[1366, 768], [1920, 1080]]) {
+    const { page } = await open(t, { width, height });
+    await reader.shown(page);
+    heights.push((await page.locator("[data-testid=diagram] .d-tile").first().boundingBox()).height);
+  }
+  assert.ok(heights[1] >= heights[0] * 1.25, `a record is ${heights.join(" and ")} px high`);
+});
+
+test("the detailed view shows three brokers, and Compare both sides", async (t) => {
+  const { page } = await open(t, { width: 1366, height: 768, lang: "en", query: { view: "detailed" } });
+  await reader.shown(page);
+  for (const id of ["menu-2", "menu-consumer"]) {
+    const [control, stage] = await Promise.all([id, "stage"].map((it) => page.getByTestId(it).boundingBox()));
+    assert.ok(control.y + control.height <= stage.y + stage.height && control.x + control.width <= stage.x + stage.width, id);
+  }
+});
+
+test("on a phone, More is in view, and a pressed cell brings the picture into view", async (t) => {
+  const { page } = await open(t, { width: 390, height: 844, touch: true });
+  const more = await page.getByTestId("scenario-picker").boundingBox();
+  assert.ok(more.x + more.width <= 390);
+  await page.getByTestId("show-grid").tap();
+  await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+  await page.getByTestId("cell-2-1").tap();
+  assert.ok(await reader.comes(page, async () => (await page.getByTestId("diagram").boundingBox()).y >= 0));
+});

@@ -1,0 +1,123 @@
+// What a newcomer reads from the screen is what happened in the run.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768 } });
+
+const click = (page, id) => page.getByTestId(id).click();
+const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
+const labels = (page) => page.locator("[data-testid=diagram] text").allTextContents();
+
+test("the partition is named, followers fetch, and the controller appears when it acts", async (t) => {
+  const { page } = await open(t);
+  const first = await labels(page);
+  assert.ok(first.some((label) => label.startsWith("orders-0")), first.join());
+  assert.equal(first.filter((label) => label.includes("fetches from 0")).length, 2);
+  assert.ok(!first.includes("Controller"));
+  await click(page, "power-0");
+  await reader.toSecond(page, 16);
+  await shows(page, "diagram", /Controller/);
+  await shows(page, "diagram", "fetches from 1");
+});
+
+test("no record has a number that could be its offset", async (t) => {
+  const { page } = await open(t);
+  await reader.toSecond(page, 9);
+  const names = (await labels(page)).filter((label) => label.startsWith("#"));
+  assert.ok(names.includes("#I") && names.every((name) => /^#[A-Z]+$/.test(name)), names.join());
+});
+
+test("the ISR, the ELR, a high watermark, a log end offset and an epoch are defined on press", async (t) => {
+  const { page } = await open(t, { query: { view: "detailed" } });
+  for (const id of ["power-1", "power-2"]) await click(page, id);
+  await reader.toSecond(page, 25);
+  for (const [id, term] of [["region-isr", "in-sync replicas"], ["region-elr", "eligible leader replicas"], ["hw-0-0", "high watermark"], ["leo-0-0", "log end offset"]]) {
+    await click(page, id);
+    await shows(page, "answer", `(${term}): `);
+  }
+  await page.getByTestId(/^epoch-0/).first().click();
+  await shows(page, "answer", "Leader epoch: ");
+});
+
+test("the first screen has few stops for the keyboard", async (t) => {
+  const { page } = await open(t);
+  await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
+  const stops = await page.locator("main").evaluate((main) =>
+    [...main.querySelectorAll("button, select, input, a")].filter((it) => it.checkVisibility() && it.tabIndex >= 0 && !it.disabled).map((it) => it.dataset.testid));
+  assert.ok(stops.length <= 50, stops.join());
+  assert.ok(stops.indexOf("rf") < stops.indexOf("power-0") && stops.indexOf("power-2") < stops.indexOf("menu-0"), stops.join());
+});
+
+test("a scenario's choice is carried over, and has its switch", async (t) => {
+  const { page } = await open(t, { hash: "too-many-consumers?consumers=8" });
+  assert.equal(await page.getByTestId("side-8").getAttribute("aria-pressed"), "true");
+  await reader.toEnd(page);
+  assert.equal(await page.getByTestId(/^power-g\d$/).count(), 8);
+  const acknowledged = await page.getByTestId("score-acknowledged").innerText();
+  assert.match(await (await reader.control(page, "verdict")).innerText(), new RegExp(`All ${acknowledged} acknowledged`));
+});
+
+test("harm to consumers is named, without a grid of replication factors", async (t) => {
+  const { page } = await open(t);
+  await click(page, "show-grid");
+  for (const [slug, harm] of [["retention", /\d+ unprocessed/], ["effect-and-commit", /\d+ twice/]]) {
+    await reader.fail(page, slug);
+    await shows(page, "no-grid", harm);
+  }
+});
+
+test("a rebalance is drawn, and the lesson's caption stays", async (t) => {
+  const { page } = await open(t, { hash: "one-more-consumer" });
+  const captions = new Set();
+  let wasDrawn = false;
+  for (let tenth = 1; tenth <= 10; tenth += 1) {
+    await reader.seek(page, Math.floor(((await reader.length(page)) * tenth) / 10));
+    captions.add(await page.getByTestId("now").innerText());
+    wasDrawn ||= (await labels(page)).some((label) => label.includes("rebalancing"));
+  }
+  assert.ok(wasDrawn);
+  assert.deepEqual([...captions].filter((caption) => /HW|__consumer_offsets/.test(caption)), []);
+});
+
+test("a setting that the script has changed shows its value", async (t) => {
+  const { page } = await open(t, { hash: "unclean-election" });
+  assert.ok(await page.getByTestId("unclean-now").isHidden());
+  await reader.toEnd(page);
+  await shows(page, "unclean-now", /now on/i);
+});
+
+test("when a change stops writes, the sentence says that first", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=4.4&rf=5" });
+  for (const id of ["power-1", "power-2"]) await click(page, id);
+  await reader.toSecond(page, 20);
+  await page.getByTestId("rf").fill("3");
+  await shows(page, "unfinished", /^[^;]*writes[^;]*; .*nothing is lost/);
+});
+
+test("a challenge is in the menu, has its own caption, and leads to the next", async (t) => {
+  const { page } = await open(t);
+  await page.getByTestId("scenario-picker").selectOption("challenge:late");
+  await shows(page, "challenge", "Challenge");
+  assert.doesNotMatch(await page.getByTestId("now").innerText(), /lose a record/);
+  const solved = (await open(t, { query: { challenge: "today" } })).page;
+  await reader.fail(solved, "power-cut");
+  await reader.toEnd(solved);
+  await click(solved, "next-challenge");
+  assert.equal(await solved.getByTestId("challenge").getAttribute("data-won"), "false");
+});
+
+test("the editor previews a live run, and leads back to the playground", async (t) => {
+  const { page } = await open(t);
+  await page.goto(await page.getByTestId("script-edit").evaluate((link) => link.href));
+  await page.locator("highwater-figure .d-tile").first().waitFor();
+  await page.locator(".cm-line", { hasText: "traffic 1/s" }).click();
+  await page.keyboard.press("End");
+  await page.keyboard.type("\ntraffic 10/s");
+  await click(page, "to-playground");
+  await reader.toSecond(page, 10);
+  assert.ok(Number(await page.getByTestId("score-acknowledged").innerText()) > 50);
+});
