@@ -8,6 +8,7 @@ mod asking;
 mod caption;
 mod failures;
 mod grid;
+mod intents;
 mod live;
 mod opening;
 mod predicting;
@@ -24,7 +25,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
-use highwater_engine::{Node, PartitionId};
+use highwater_engine::PartitionId;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
 use highwater_playground::challenge::Challenge;
@@ -36,11 +37,10 @@ use highwater_scenario::Settings;
 use highwater_scenario::link::{self, Link, Note};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
-use highwater_scenario::{PredictedValue, RunOutcome, Timeline};
+use highwater_scenario::{RunOutcome, Timeline};
 use highwater_scene::diagram::Subject;
-use highwater_wire::answers::why_event;
 
-use crate::intent::{Intent, Menu, Panel, StepMode};
+use crate::intent::{Menu, Panel, StepMode};
 use crate::searching::Searching;
 
 pub use asking::{Inquiry, Slot, Wish};
@@ -285,96 +285,6 @@ impl Store {
             store.notice = Some(Notice::Text(Text::UnknownChallenge));
         }
         store
-    }
-
-    /// Carries out a wish.
-    pub fn apply(&mut self, intent: Intent) {
-        let run = self.run;
-        let is_tick = matches!(intent, Intent::Tick(_));
-        match intent {
-            // Fetching is not the store's work: what is asked for here comes back as `Brought`.
-            Intent::OpenLibrary(_) | Intent::Address(_) => {}
-            Intent::NotFetched => self.notice = Some(Notice::NotFetched),
-            Intent::Brought(..) | Intent::OpenFreePlay => self.open(intent),
-            Intent::Set(setting, value) => self.keeping_menu(|store| store.set(setting, value)),
-            Intent::ChangeCluster(change) => {
-                self.keeping_menu(|store| store.change_cluster(change))
-            }
-            Intent::Adjust(action) => self.keeping_menu(|store| store.act(action)),
-            Intent::Operate(partition) => {
-                self.operated = partition;
-                self.show_panel(Some(Panel::Operations));
-            }
-            Intent::Challenge(id) => self.open_challenge(id),
-            Intent::SetKafka(kafka) => self.set_kafka(kafka),
-            Intent::ResetSettings => self.reset_settings(),
-            Intent::TogglePlay
-            | Intent::ToStart
-            | Intent::ToEnd
-            | Intent::Step(..)
-            | Intent::Seek(_)
-            | Intent::SeekTime(_)
-            | Intent::Tick(_) => self.move_in_time(intent),
-            Intent::StepMode(mode) => self.mode = mode,
-            Intent::Speed(speed) => self.speed = speed,
-            Intent::Act(act) => self.act(act),
-            Intent::Branch(branch) => {
-                self.timeline.select(branch);
-                self.new_run();
-                self.go_to(self.position);
-            }
-            Intent::Undo => self.undo(),
-            Intent::Redo => self.redo(),
-            Intent::Ask(question) => self.ask(question.into()),
-            Intent::AskWhy => {
-                if let Some(event) = self.now().event {
-                    self.ask(why_event(event.0).into());
-                }
-            }
-            Intent::AskNoMore => self.ask_no_more(),
-            Intent::Show(panel) => self.show_panel(panel),
-            Intent::Guess(outcome) => self.guess(outcome),
-            Intent::GuessAt(value) => self.guesses.slider = Some(value),
-            Intent::SkipGuess => self.skip_guess(),
-            Intent::OpenMenu(Menu::Node(Node::Broker(broker))) if self.asks_for_leader() => {
-                self.guess(PredictedValue::Leader(Some(broker)));
-            }
-            Intent::OpenMenu(menu) => {
-                self.is_playing &= self.timeline.is_live();
-                self.menu = Some(menu);
-            }
-            Intent::CloseMenu if self.menu.is_none() => self.ask_no_more(),
-            Intent::CloseMenu => self.menu = None,
-            Intent::LookAt(offset) => self.pan = offset,
-            Intent::Language(lang) => self.lang = lang,
-            Intent::Resize(width, height) => {
-                self.size = (width, height);
-                self.update_least_height();
-            }
-            Intent::Failure(name) => self.open_failure(name, self.chosen_settings()),
-            Intent::TableFailure(name) => self.open_failure(name, self.dial_settings()),
-            Intent::ReferenceFailure(name) => self.open_reference_failure(name),
-            Intent::ClearerFailure(name) => self.open_clearer_failure(name),
-            Intent::TogglePin => self.pinned = self.pinned.xor(Some(self.dial_settings())),
-            Intent::Stress(change) => self.stress.change(change),
-            Intent::Incident(number, at) => self.open_incident(number, at),
-            Intent::Watch(settings) => self.watch(settings),
-            Intent::ToggleDetailed => {
-                self.options.detailed = !self.options.detailed;
-                self.update_least_height();
-            }
-            Intent::AskWhyLost => self.ask_why_lost(),
-            Intent::Visible(is_visible) => self.is_visible = is_visible,
-            Intent::ReducedMotion(reduced) => {
-                self.motion = if reduced { Motion::Reduced } else { Motion::Full };
-            }
-            Intent::Search(wish) => self.wish_of_search(wish),
-            Intent::SearchFor(what) => self.search_for(&what),
-            Intent::Share => self.is_playing = false,
-        }
-        if !is_tick || run != self.run {
-            self.update_stress();
-        }
     }
 
     /// Notes what follows from another timeline or branch.

@@ -64,7 +64,7 @@ test("a large screen is used", async (t) => {
   assert.ok(heights[1] >= heights[0] * 1.25, `a record is ${heights.join(" and ")} px high`);
 });
 
-test("the detailed view shows three brokers, and Compare both sides", async (t) => {
+test("the detailed view shows three brokers", async (t) => {
   const { page } = await open(t, { width: 1366, height: 768, lang: "en", query: { view: "detailed" } });
   await reader.shown(page);
   for (const id of ["menu-2", "menu-consumer"]) {

@@ -80,7 +80,7 @@ test("the failures and the stress test use the cluster", async (t) => {
 });
 
 test("the producer's menu sets the rate, the keys and the retries", async (t) => {
-  const { page } = await open(t);
+  const { page } = await open(t, { held: false });
   await shape(page, { partitions: 3 });
   await click(page, "menu-producer");
   for (const id of ["rate-5", "keys-1", "retries-0", "idempotence-off"]) await click(page, id);
@@ -120,8 +120,8 @@ test("an operation shows its command, and --describe shows its effect", async (t
   await toSecond(page, 15);
   await shows(page, "describe", /min\.insync\.replicas=1[^]*Leader: 1\s+Replicas: 1,2\s/);
   await shows(page, "min-isr-now", "now 1");
-  await reader.under(page, "2.1");
-  await shows(page, "operation-reassign", "--zookeeper");
+  await reader.under(page, "2.8");
+  await shows(page, "operations", "Commands for Kafka 2.8");
 });
 
 test("a delay between sites shows in the time to acknowledge", async (t) => {

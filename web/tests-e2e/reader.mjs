@@ -44,7 +44,8 @@ export async function seek(page, to) {
 
 /** Moves a live run to a simulated second. A step at the end of the timeline records more of it. */
 export async function toSecond(page, second) {
-  while ((await length(page)) < second * 4) {
+  for (let steps = 0; (await length(page)) < second * 4; steps += 1) {
+    assert.ok(steps < 30, `the run ends before ${second} s`);
     await seek(page, await length(page));
     await page.getByTestId("step").dispatchEvent("click");
   }

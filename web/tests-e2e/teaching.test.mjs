@@ -28,7 +28,7 @@ test("no record has a number that could be its offset", async (t) => {
   const { page } = await open(t);
   await reader.toSecond(page, 9);
   const names = (await labels(page)).filter((label) => label.startsWith("#"));
-  assert.ok(names.includes("#I") && names.every((name) => /^#[A-Z]+$/.test(name)), names.join());
+  assert.ok(names.includes("#I") && names.every((name) => !/\d/.test(name)), names.join());
 });
 
 test("the ISR, the ELR, a high watermark, a log end offset and an epoch are defined on press", async (t) => {
@@ -49,7 +49,7 @@ test("the first screen has few stops for the keyboard", async (t) => {
   const stops = await page.locator("main").evaluate((main) =>
     [...main.querySelectorAll("button, select, input, a")].filter((it) => it.checkVisibility() && it.tabIndex >= 0 && !it.disabled).map((it) => it.dataset.testid));
   assert.ok(stops.length <= 50, stops.join());
-  assert.ok(stops.indexOf("rf") < stops.indexOf("power-0") && stops.indexOf("power-2") < stops.indexOf("menu-0"), stops.join());
+  assert.ok(stops.indexOf("rf") < stops.indexOf("power-0") && stops.indexOf("power-2") < stops.indexOf("hw-0-0"), stops.join());
 });
 
 test("a scenario's choice is carried over, and has its switch", async (t) => {
@@ -57,8 +57,8 @@ test("a scenario's choice is carried over, and has its switch", async (t) => {
   assert.equal(await page.getByTestId("side-8").getAttribute("aria-pressed"), "true");
   await reader.toEnd(page);
   assert.equal(await page.getByTestId(/^power-g\d$/).count(), 8);
-  const acknowledged = await page.getByTestId("score-acknowledged").innerText();
-  assert.match(await (await reader.control(page, "verdict")).innerText(), new RegExp(`All ${acknowledged} acknowledged`));
+  await reader.show(page, "settings");
+  assert.match(await page.locator("main").innerText(), /acknowledged\s+4[^]*All 4 acknowledged/);
 });
 
 test("harm to consumers is named, without a grid of replication factors", async (t) => {
@@ -113,7 +113,8 @@ test("a challenge is in the menu, has its own caption, and leads to the next", a
 test("the editor previews a live run, and leads back to the playground", async (t) => {
   const { page } = await open(t);
   await page.goto(await page.getByTestId("script-edit").evaluate((link) => link.href));
-  await page.locator("highwater-figure .d-tile").first().waitFor();
+  await page.locator("highwater-figure .go").click();
+  await page.locator("highwater-figure .c").first().waitFor();
   await page.locator(".cm-line", { hasText: "traffic 1/s" }).click();
   await page.keyboard.press("End");
   await page.keyboard.type("\ntraffic 10/s");

@@ -147,6 +147,11 @@ impl Take {
             self.add(position, said);
         }
         self.add_the_rest();
+        // Steady traffic has no event of its own, and would leave only the empty logs of the start.
+        let is_untold = matches!(self.scenes[..], [Shot { said: ShotText::Opening, .. }]);
+        if is_untold && self.timeline.last().traffic().records > 0 {
+            self.add(self.timeline.len(), ShotText::Step);
+        }
     }
 
     /// The places of a script without texts at which something is to be said.

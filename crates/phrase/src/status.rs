@@ -14,6 +14,7 @@ use crate::{Lang, Locale, Sentence, step};
 
 messages! {
     no_controller(count, total) = StatusNoController;
+    quorum_lost(count, total) = StatusQuorumLost;
     behind_append() = StatusBehindAppend;
     recovered() = StatusRecovered;
     healthy() = StatusHealthy;

@@ -3,14 +3,21 @@
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_phrase::{Lang, Locale, Sentence, status as words};
+use highwater_protocol::BrokerSet;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::quorum::is_majority;
 use highwater_scenario::outcome::user_partitions;
 
 /// The present obstacle and the producer's errors; `None` while the cluster works.
 pub(crate) fn status(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
     let voters = cluster.voters();
     let no_controller = (!voters.is_empty() && cluster.active_controller().is_none()).then(|| {
-        words::no_controller(lang, voters.iter().filter(|node| node.is_up).count(), voters.len())
+        let members = voters.iter().filter(|node| node.voter.votes());
+        let running = members.clone().filter(|node| node.is_up).count();
+        let quorum: BrokerSet = members.map(|node| node.voter.id).collect();
+        let words =
+            if is_majority(running, quorum) { words::no_controller } else { words::quorum_lost };
+        words(lang, running, quorum.len())
     });
     let mut traffic = cluster.traffic().running();
     let found =

@@ -55,6 +55,8 @@ pub struct SceneSnapshot {
     pub(crate) members: BTreeMap<u8, Chip>,
     /// The lag of each consumer that reads something.
     pub(crate) lags: BTreeMap<Node, u32>,
+    /// Each running consumer with each of its partitions.
+    pub(crate) assignments: Vec<(Node, u16)>,
     /// The consumers that can't fetch from one of their partitions.
     pub(crate) fetch_errors: BTreeMap<Node, FetchError>,
     /// Where segments begin, by broker and partition, in the topics whose segments have a size.

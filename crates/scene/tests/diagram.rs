@@ -273,3 +273,17 @@ fn a_crashed_broker_has_a_checkpoint_and_its_committed_records_stay_committed() 
     assert_eq!(lane.cells.iter().map(|cell| cell.committed).collect::<Vec<_>>(), [true, false]);
     assert!(has_label(&draw(&run), "checkpoint 0"));
 }
+
+#[test]
+fn a_member_keeps_a_partition_that_has_no_leader() {
+    let text = "scenario s\ncluster brokers=3 generation=elr\ntopic t rf=1\nassign t-0 = 2\n\
+                group t consumers=1\nproduce m\nwait 6s\nstop 2 crash\nwait 20s";
+    let run = Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::NONE).unwrap();
+    let (scene, subject) =
+        (SceneSnapshot::of(run.last(), &[]), Subject::of(run.last(), run.events()));
+    let size = PictureSize { width: 950, height: 400 };
+    assert!(!has_label(
+        &Diagram::of(&scene, &subject, size, Lang::En).interactive().draw(),
+        "idle"
+    ));
+}

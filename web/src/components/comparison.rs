@@ -38,6 +38,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             label: label(cell, other),
             result: cell,
             is_current,
+            is_duplicate: false,
             intent: Some(Intent::TableFailure(name)),
         };
         let theirs = CellButton {
@@ -46,6 +47,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             label: label(other, cell),
             result: other,
             is_current: false,
+            is_duplicate: cell == other && reference_name == short_name(&own, &reference, lang),
             intent: Some(Intent::ReferenceFailure(name)),
         };
         html! {

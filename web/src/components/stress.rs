@@ -76,6 +76,7 @@ fn cell(ui: &Ui, stress: &Stress, at: Position, here: Position) -> Html {
         label,
         result: None,
         is_current: at == here,
+        is_duplicate: false,
         intent: example.map(|(number, _)| Intent::Incident(number, at)),
     };
     let share = estimate.map_or(0, |it| it.with_loss * 100 / it.incidents);

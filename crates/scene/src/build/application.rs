@@ -44,6 +44,9 @@ impl SceneSnapshot {
             groups: groups.collect(),
             members: members.collect(),
             lags: super::clients::lags(cluster),
+            assignments: super::clients::assignments(cluster)
+                .map(|(node, id)| (node, id.0))
+                .collect(),
             fetch_errors: super::clients::fetch_errors(cluster),
             segments: super::cleanup::segments(cluster, &scene),
             tombstones: super::cleanup::tombstones(cluster, &scene),

@@ -59,7 +59,7 @@ pub(super) fn requests(cluster: &Cluster) -> BTreeMap<(Node, u16), u8> {
 }
 
 /// Each consumer with each of its partitions.
-fn assignments(cluster: &Cluster) -> impl Iterator<Item = (Node, PartitionId)> {
+pub(super) fn assignments(cluster: &Cluster) -> impl Iterator<Item = (Node, PartitionId)> {
     let members = cluster.members().iter().filter(|member| member.is_up);
     let assigned =
         members.flat_map(|it| it.reading.keys().map(|id| (Node::Member(it.id.consumer), *id)));

@@ -190,7 +190,12 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
         return Status { is_up: Some(false), ..Status::new(vec![text], Style::None) };
     };
     let assigned = scene.partitions.iter().filter(|partition| {
-        group.lanes.iter().any(|lane| (lane.partition, lane.reader) == (partition.id, Some(id)))
+        // A partition without a leader has no lane, and is still assigned.
+        let mut all = diagram.applications.into_iter().flat_map(|it| &it.assignments);
+        match group.lanes.iter().find(|lane| lane.partition == partition.id) {
+            Some(lane) => lane.reader == Some(id),
+            None => all.any(|it| *it == (Node::Member(id), partition.id)),
+        }
     });
     let (names, short): (Vec<&str>, Vec<String>) = assigned
         .map(|partition| (&*partition.name, headings::short_name(diagram, partition)))
@@ -258,9 +263,10 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             && matches!(node, Node::Producer | Node::Consumer | Node::Member(_));
         if has_menu {
             let label = || picture::client_menu(diagram.locale.lang, diagram.locale.heading(node));
+            let left = if diagram.is_touch { x } else { x - 3 };
             canvas.target(
                 TargetKind::ClientMenu(node),
-                Box4 { x: x - 3, w: rest.w + 5, ..area },
+                Box4 { x: left, w: area.right() - left, ..area },
                 label,
             );
         }

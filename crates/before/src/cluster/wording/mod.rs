@@ -13,8 +13,6 @@ use highwater_phrase::{Lang, before as text};
 use super::groups::Group;
 use super::{Analysis, Broker, BrokerState, Effect, OpenQuestion, Question, Report, Risk, Unknown};
 
-/// The connection option of every command.
-
 impl Analysis {
     /// The answer in a language.
     #[must_use]
