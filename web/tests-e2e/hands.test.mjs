@@ -123,7 +123,7 @@ for (const width of [360, 640]) {
 }
 
 test("a picture that is higher than its room is moved by the wheel and by a finger, and nothing is pressed", async (t) => {
-  const { page } = await open(t, { lang: "en", touch: true, hash: "hw-round-trip", width: 360, height: 560 });
+  const { page } = await open(t, { lang: "en", touch: true, hash: "hw-round-trip?rf=5", width: 360, height: 560 });
   const moved = () => page.evaluate(() => document.querySelector(".stage-frame").scrollTop);
   await page.locator(".stage-frame").scrollIntoViewIfNeeded();
   const { x, y } = await page.getByTestId("stage").boundingBox();

@@ -93,6 +93,17 @@ test("the producer's menu sets the rate, the keys and the retries", async (t) =>
   assert.ok(Number(await page.getByTestId("score-acknowledged").innerText()) > 70);
 });
 
+test("idempotence with acks=1 is refused, and a crashed producer is explained", async (t) => {
+  const { page } = await open(t);
+  await choose(page, "producer", "idempotence-on");
+  await click(page, "acks-1");
+  await shows(page, "notice", "An idempotent producer needs acks=all");
+  assert.equal(await page.getByTestId("acks-all").getAttribute("aria-pressed"), "true");
+  await choose(page, "producer", "producer-power");
+  await reader.toEnd(page);
+  await shows(page, "now", /producer/);
+});
+
 test("a consumer that crashes or is slow is explained", async (t) => {
   const { page } = await open(t);
   await shape(page, { partitions: 2, consumers: 2 });
@@ -120,6 +131,7 @@ test("an operation shows its command, and --describe shows its effect", async (t
   await toSecond(page, 15);
   await shows(page, "describe", /min\.insync\.replicas=1[^]*Leader: 1\s+Replicas: 1,2\s/);
   await shows(page, "min-isr-now", "now 1");
+  await shows(page, "rf-now", "now 2");
   await reader.under(page, "2.8");
   await shows(page, "operations", "Commands for Kafka 2.8");
 });

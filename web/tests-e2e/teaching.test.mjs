@@ -55,6 +55,7 @@ test("the first screen has few stops for the keyboard", async (t) => {
 test("a scenario's choice is carried over, and has its switch", async (t) => {
   const { page } = await open(t, { hash: "too-many-consumers?consumers=8" });
   assert.equal(await page.getByTestId("side-8").getAttribute("aria-pressed"), "true");
+  await shows(page, "other-cluster", "not on the one in the picture");
   await reader.toEnd(page);
   assert.equal(await page.getByTestId(/^power-g\d$/).count(), 8);
   await reader.show(page, "settings");

@@ -77,7 +77,7 @@ test("an action on an added broker survives a slider move", async (t) => {
   for (const value of ["1", "2"]) await page.getByTestId("min-isr").fill(value);
   assert.equal(await picture(page), before);
   await (await reader.control(page, "brokers")).fill("3");
-  await shows(page, "remarks", "cannot be replayed");
+  await shows(page, "notice", "Steps left out");
 });
 
 test("leaving a library scenario drops its release, and keeps the user's settings", async (t) => {

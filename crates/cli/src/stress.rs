@@ -76,7 +76,8 @@ pub(crate) fn stress(args: &StressArgs) -> Result<CommandResult, CommandResult> 
         highwater_report::pretty(&report)
     } else {
         let title = words::stress_title(lang, args.incidents);
-        let (mix, caveat) = (mix.describe(lang), words::stress_caveat(lang));
+        let (mix, caveat) =
+            (mix.describe(highwater_playground::stress::BROKERS, lang), words::stress_caveat(lang));
         format!("{title}\n{mix}\n{caveat}\n\n{}", rows(&report, lang))
     }))
 }

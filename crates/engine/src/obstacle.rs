@@ -119,6 +119,9 @@ impl Cluster {
         let error = self.producer.errors.0.get(&partition)?.retried?;
         let mut pending = self.producer.pending.iter();
         let (_, oldest) = pending.find(|(id, _)| self.ledger.batch(**id).partition == partition)?;
+        if oldest.retries_left == 0 && self.final_error(partition).is_some() {
+            return None;
+        }
         let limit = if oldest.retries_left <= FEW_RETRIES || oldest.deadline == Millis::MAX {
             RetryLimit::Count(oldest.retries_left)
         } else {

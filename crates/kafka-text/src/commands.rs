@@ -29,9 +29,9 @@ pub fn release_of(kafka: KafkaVersion) -> Release {
 
 /// The command that describes every topic.
 #[must_use]
-pub fn describe(kafka: KafkaVersion) -> String {
+pub fn describe(kafka: KafkaVersion, topic: &str) -> String {
     let address = address(release_of(kafka), Release::FIRST_WITH_TOPICS_BY_BROKER);
-    format!("kafka-topics.sh {address} --describe")
+    format!("kafka-topics.sh {address} --describe --topic {}", shell_quote(topic))
 }
 
 /// The lines for an administrator's command; `None` if the release's tools can't do it.

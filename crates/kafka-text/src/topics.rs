@@ -28,8 +28,15 @@ pub enum Filter {
 /// The whole description: every topic in order of names, header first.
 #[must_use]
 pub fn describe(cluster: &Cluster) -> String {
+    describe_where(cluster, |_| true)
+}
+
+/// The same for the topics whose names are selected.
+#[doc(hidden)]
+#[must_use]
+pub fn describe_where(cluster: &Cluster, selects: impl Fn(&str) -> bool) -> String {
     let mut text = String::new();
-    for (topic, first) in topics(cluster) {
+    for (topic, first) in topics(cluster).into_iter().filter(|(topic, _)| selects(&topic.name)) {
         text.push_str(&header(cluster, topic, first));
         for number in 0..topic.assignments.len() {
             let id = PartitionId(first.0 + number as u16);

@@ -26,6 +26,7 @@ messages! {
     three_sites() = ShapeThreeSites;
     rack_delay() = ShapeRackDelay;
     controllers_in(racks) = ShapeControllersIn;
+    quorum_rack(rack) = ShapeQuorumRack;
     controller_outside() = ShapeControllerOutside;
     fixed() = ShapeFixed;
     replays() = ShapeReplays;
@@ -57,6 +58,7 @@ messages! {
     operate_unclean_hint() = OperateUncleanHint;
     operate_reassign() = OperateReassign;
     operate_reassign_hint() = OperateReassignHint;
+    operate_fewer_replicas(count) = OperateFewerReplicas;
     operate_cancel() = OperateCancel;
     operate_grow() = OperateGrow;
     operate_grow_hint() = OperateGrowHint;

@@ -15,6 +15,7 @@ use crate::{Lang, Locale, Sentence, step};
 messages! {
     no_controller(count, total) = StatusNoController;
     quorum_lost(count, total) = StatusQuorumLost;
+    producer_down() = StatusProducerDown;
     behind_append() = StatusBehindAppend;
     recovered() = StatusRecovered;
     healthy() = StatusHealthy;

@@ -93,7 +93,10 @@ messages! {
     stress_caveat() = TradeStressCaveat;
     stress_spared(count) = TradeStressSpared;
     stress_undecided() = TradeStressUndecided;
-    stress_mix(count, faults) = TradeStressMix;
+    stress_mix(count, total, faults) = TradeStressMix;
+    stress_diluted() = TradeStressDiluted;
+    no_verdict(count) = TradeNoVerdict;
+    other_cluster() = TradeOtherCluster;
     change_mix() = TradeChangeMix;
     fault_crash() = TradeFaultCrash;
     fault_power_cut() = TradeFaultPowerCut;

@@ -47,7 +47,11 @@ impl Operations<'_> {
     /// The command that describes the topics, and what it prints.
     #[must_use]
     pub fn description(self) -> (String, String) {
-        (commands::describe(self.cluster.kafka()), topics::describe(self.cluster))
+        let topic = self.cluster.config().partition(self.partition).map_or("", |(it, _)| &it.name);
+        (
+            commands::describe(self.cluster.kafka(), topic),
+            topics::describe_where(self.cluster, |name| name == topic),
+        )
     }
 
     /// A preferred and an unclean election.
@@ -76,13 +80,14 @@ impl Operations<'_> {
         let (lang, id) = (self.lang, self.partition);
         let is_new = self.cluster.registration(id).is_some_and(|it| it.replicas != replicas)
             && !replicas.is_empty();
+        let hint = match self.cluster.registration(id) {
+            Some(now) if (1..now.replicas.len()).contains(&replicas.len()) => {
+                words::operate_fewer_replicas(lang, replicas.len())
+            }
+            _ => words::operate_reassign_hint(lang),
+        };
         let command = Command::Reassign(id, replicas);
-        let mut reassign = self.operation(
-            "reassign",
-            words::operate_reassign(lang),
-            words::operate_reassign_hint(lang),
-            command,
-        );
+        let mut reassign = self.operation("reassign", words::operate_reassign(lang), hint, command);
         reassign.action.take_if(|_| !is_new);
         let cancel = || {
             self.operation(

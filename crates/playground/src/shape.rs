@@ -43,9 +43,13 @@ pub fn controller_racks(cluster: &Cluster, lang: Lang) -> Option<String> {
     let voters = cluster.voters().iter().map(|it| Node::Voter(it.voter.id));
     let racks = voters.filter_map(|it| deployment.rack_of(&cluster.config().brokers, it));
     let names: Vec<&str> = racks.map(|rack| deployment.rack_name(rack)).collect();
-    Some(if names.is_empty() {
-        words::controller_outside(lang)
-    } else {
-        words::controllers_in(lang, names.join(", "))
-    })
+    if names.is_empty() {
+        return Some(words::controller_outside(lang));
+    }
+    let quorum = cluster.config().controllers.voters();
+    let is_needed =
+        |rack: &&&str| !is_majority(names.iter().filter(|it| it != rack).count(), quorum);
+    let warning = names.iter().find(is_needed).map(|rack| words::quorum_rack(lang, *rack));
+    let sentences = [words::controllers_in(lang, names.join(", "))].into_iter().chain(warning);
+    Some(sentences.collect::<Vec<_>>().join(" "))
 }

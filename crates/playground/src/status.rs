@@ -50,9 +50,12 @@ pub(crate) fn working(cluster: &Cluster, lang: Lang) -> Sentence {
         cluster.registration(*id).map_or(0, |it| it.replicas.len() - it.isr.len())
     };
     let worst = user_partitions(cluster).min_by_key(|id| std::cmp::Reverse(missing(id)));
+    let has_one_replica = |id| cluster.registration(id).is_some_and(|it| it.replicas.len() == 1);
+    let single =
+        || user_partitions(cluster).any(has_one_replica).then(|| words::single_replica(lang));
     let healthy = || Sentence {
         what: words::healthy(lang),
-        why: slow_follower(cluster, lang).unwrap_or_default(),
+        why: single().or_else(|| slow_follower(cluster, lang)).unwrap_or_default(),
     };
     worst
         .and_then(|id| under_replicated(cluster, id, lang))

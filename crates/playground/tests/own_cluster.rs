@@ -7,14 +7,15 @@ use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Command, Node, PartitionId, Stop};
 use highwater_phrase::Lang;
 use highwater_playground::actions::{Action, MenuItem, broker_menu, consumer_menu};
-use highwater_playground::comparison::{FailureResult, FailureScenario};
+use highwater_playground::comparison::{Comparison, FailureResult, FailureScenario};
 use highwater_playground::operations::Operations;
+use highwater_playground::shape;
 use highwater_playground::stress::Incidents;
 use highwater_protocol::{BrokerId, KafkaVersion};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange as Change, SiteLayout};
-use highwater_scenario::{Settings, Timeline, history};
+use highwater_scenario::{Completion, Settings, Timeline, history};
 
 fn latest() -> Settings {
     Settings::of_kafka(KafkaVersion::latest())
@@ -104,11 +105,7 @@ fn every_failure_plays_to_its_end_on_every_shape() {
             assert_eq!(Scenario::parse(&it.text).unwrap().to_string(), *it.text);
             let cell = it.play(&Settings::NONE).unwrap();
             let name = format!("{} on {changes:?}: {cell:?}", failure.name);
-            assert_ne!(
-                cell.outcome.completion,
-                highwater_scenario::Completion::EndedEarly,
-                "{name}"
-            );
+            assert_ne!(cell.outcome.completion, Completion::EndedEarly, "{name}");
             assert!(cell.outcome.acknowledged > 0, "{name}");
         }
     }
@@ -290,5 +287,27 @@ fn incidents_hit_the_brokers_that_the_cluster_has() {
         let run = play(&Scenario::parse(&text).expect(&text), Settings::NONE, 0);
         assert_eq!((run.last().brokers().len(), run.last().traffic().running().count()), (2, 2));
         assert_eq!(run.deviations().count(), 0, "{text}");
+    }
+}
+
+#[test]
+fn a_producer_that_cannot_start_is_not_called_safe() {
+    let cluster = shaped(&[Change::Idempotence(Some(Idempotence::On))]).scenario;
+    let (scenarios, settings) =
+        (Comparison::scenarios(Some(&cluster)), Settings::read("acks=1").unwrap());
+    let comparison =
+        Comparison::new(&scenarios, settings, settings, FailureScenario::play).unwrap();
+    assert!(
+        comparison.rows.iter().all(|row| row.cell.outcome.completion == Completion::EndedEarly)
+    );
+    assert!(comparison.sentence(Lang::En).contains("no verdict for 11"));
+}
+
+#[test]
+fn the_menu_names_a_rack_that_the_quorum_depends_on() {
+    for (layout, is_named) in [(SiteLayout::Two, true), (SiteLayout::TieBreaker, false)] {
+        let run = play(&shaped(&[Change::Sites(layout)]).scenario, Settings::NONE, 0);
+        let hint = shape::controller_racks(run.last(), Lang::En).unwrap();
+        assert_eq!(hint.contains("Without rack a"), is_named, "{hint}");
     }
 }

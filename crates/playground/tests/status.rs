@@ -41,6 +41,8 @@ fn each_obstacle_is_explained() {
         ("", FOLLOWERS_CRASH, "acks=1", &[50]),
         ("", FOLLOWERS_CRASH, "client=sarama&acks=all", &[50]),
         ("", "stop leader crash", "", &[9]),
+        ("", "traffic 1/s retries=0; stop leader crash", "", &[9]),
+        ("", "reassign t-0 = 0", "", &[20]),
         ("", "stop all crash", "", &[30]),
         ("", "freeze leader", "", &[9, 25, 45]),
         ("", "cut leader controller", "", &[25, 55]),

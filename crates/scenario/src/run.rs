@@ -258,6 +258,10 @@ impl ScriptPlayer<'_> {
             return Ok(());
         };
         match self.recording.head().check(&command) {
+            // A run whose producer can't start would lose nothing, and look safe.
+            Err(refusal @ Refusal::IdempotenceConflict) if command.traffic_plan().is_some() => {
+                Err(ScriptEnd::Refused { line, refusal })
+            }
             Err(refusal) if self.played.fit != Fit::Authored && refusal != Refusal::Full => {
                 self.deviate(line, DeviationKind::CommandSkipped(command, refusal));
                 Ok(())

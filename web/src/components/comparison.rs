@@ -60,12 +60,16 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
         .iter()
         .flat_map(|it| &it.rows)
         .any(|it| it.cell.is_partial || it.reference.is_partial);
+    let (scenario, state) = (store.scenario(), store.timeline().last());
+    let is_plain = state.partitions().count() == 1 && state.voters().is_empty();
+    let is_other_cluster = !scenario.is_own_cluster() && !is_plain;
     let pin = if store.pinned.is_some() { words::unpin(lang) } else { words::pin(lang) };
     html! {
         <section class="grid failures" data-testid="failure-table" aria-busy={comparison.is_none().to_string()}>
             <p class="advice">
                 if let Some(comparison) = &comparison { <span data-testid="tradeoff">{ comparison.sentence(lang) }</span> }
             </p>
+            if is_other_cluster { <p class="hint" data-testid="other-cluster">{ words::other_cluster(lang) }</p> }
             <table>
                 <thead><tr>
                     <th scope="col">{ ui.button("pin", &pin, Intent::TogglePin) }</th>

@@ -2,7 +2,7 @@
 
 use highwater_engine::PartitionId;
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang, menus as words};
+use highwater_phrase::{Label, Lang, menus as words, picture};
 use highwater_playground::operations::{Operation, Operations};
 use highwater_protocol::BrokerList;
 use highwater_scenario::outcome::user_partitions;
@@ -62,6 +62,7 @@ pub(crate) fn Operate(ui: &Ui) -> Html {
             <h2>{ words::operate_describe(lang) }</h2>
             { shell(describe, lang) }
             <pre class="output" tabindex="0" data-testid="describe">{ description }</pre>
+            <p class="hint">{ picture::isr_definition(lang) }{ " " }{ picture::elr_definition(lang) }</p>
             { list(operations.elections().into()) }
             <div class="card">
                 { field(format!("Replicas: {} → {}", join(&current), join(&replicas)), html! { <span class="segments">{ for brokers }</span> }) }

@@ -22,6 +22,7 @@ const LAGS: [u64; 9] = [500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 45_000
 /// The first topic's settings at the moment that is shown. A script or an operator can have changed them since the start.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct InForce {
+    rf: usize,
     min_isr: u8,
     is_unclean: bool,
 }
@@ -30,6 +31,7 @@ impl InForce {
     pub(crate) fn of(store: &Store) -> InForce {
         let (state, first) = (store.timeline().state_at(store.position()), PartitionId(0));
         InForce {
+            rf: state.registration(first).map_or(0, |it| it.replicas.len()),
             min_isr: state.min_insync_replicas(first),
             is_unclean: state.unclean_election(first) == Some(UncleanElection::Enabled),
         }
@@ -71,6 +73,7 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
             if let Some(value) = value { <mark data-testid={id}>{ menus::in_force(lang, value) }</mark> }
         }
     };
+    let rf = badge("rf-now", (in_force.rf != usize::from(at.rf)).then(|| in_force.rf.to_string()));
     let min_isr = badge(
         "min-isr-now",
         (in_force.min_isr != at.min_isr).then(|| in_force.min_isr.to_string()),
@@ -82,7 +85,7 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     );
     html! {
         <section class="dials tile" aria-label={Label::Settings.text(lang)}>
-            { count(ui, Setting::ReplicationFactor, Html::default(), (at.rf, most)) }
+            { count(ui, Setting::ReplicationFactor, rf, (at.rf, most)) }
             { count(ui, Setting::MinInsyncReplicas, min_isr, (at.min_isr, most)) }
             <div class="dial">
                 <span id="unclean-name">{ Text::Unclean.text(lang) }{ unclean }</span>

@@ -28,6 +28,8 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
     let mut positions = Position::all();
     let has_undecided = positions.any(|at| stress.trials(at).any(|(_, trial)| trial.is_undecided));
     let spared = stress.incidents.mix.max_faults() + 1;
+    let own = store.scenario().is_own_cluster().then(|| store.config().brokers.len() as u8);
+    let brokers = own.unwrap_or(BROKERS);
     let (done, count) = (stress.done(), stress.count);
     html! {
         <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
@@ -37,12 +39,13 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
             <p class="hint">
                 <b>{ words::stress_caveat(lang) }</b>
                 if spared <= stress.rf_max() { { " " }<b data-testid="spared">{ words::stress_spared(lang, spared) }</b> }
+                if brokers > BROKERS { { " " }<b>{ words::stress_diluted(lang) }</b> }
                 if stress.rf_max() < RF_MAX { { " " }{ menus::stress_too_few_brokers(lang, stress.rf_max()) } }
                 { " " }{ words::stress_legend(lang) }{ " " }{ words::press_cell(lang) }
                 if has_undecided { { " " }{ words::stress_undecided(lang) } }
             </p>
             if here.min_isr <= here.rf && here.rf <= RF_MAX { { incident_picker(ui, stress, here) } }
-            <p class="hint" data-testid="mix">{ stress.incidents.mix.describe(lang) }</p>
+            <p class="hint" data-testid="mix">{ stress.incidents.mix.describe(brokers, lang) }</p>
             { mix_controls(ui, stress) }
         </section>
     }

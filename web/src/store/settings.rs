@@ -3,17 +3,17 @@
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
+use highwater_engine::Refusal;
 use highwater_engine::config::ClusterConfig;
 use highwater_explorer::map;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Settings;
-use highwater_scenario::Timeline;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::{Kind, Setting};
+use highwater_scenario::{ScriptEnd, Settings, Timeline};
 
-use super::{Source, Store};
+use super::{Notice, Source, Store};
 
 impl Store {
     /// What the run was started with.
@@ -135,13 +135,25 @@ impl Store {
         self.compare_with(None);
     }
 
+    /// Refuses a change after which the producer could not start, as Kafka's does with a `ConfigException`.
+    pub(super) fn refuses(&mut self, changed: &Timeline) -> bool {
+        let has_conflict = |run: &Timeline| {
+            matches!(
+                run.script_end(),
+                ScriptEnd::Refused { refusal: Refusal::IdempotenceConflict, .. }
+            )
+        };
+        let is_refused = has_conflict(changed) && !has_conflict(&self.timeline);
+        if is_refused {
+            self.notice = Some(Notice::Refused(Refusal::IdempotenceConflict));
+        }
+        is_refused
+    }
+
     /// Plays the script again from where the story was; a film goes on.
     pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting) {
         let is_slider = matches!(setting.row().reader_kind(), Kind::Number(..));
-        // One drag of a slider is one change.
-        if !is_slider || self.last_set != Some(setting) {
-            self.undo_stack.push(self.snapshot());
-        }
+        let snapshot = self.snapshot();
         self.notice = None;
         self.adopt_history();
         let time = self.clock.now();
@@ -149,6 +161,13 @@ impl Store {
         let Ok(timeline) = Timeline::run(Rc::clone(&self.scenario), overrides) else {
             return;
         };
+        if self.refuses(&timeline) {
+            return;
+        }
+        // One drag of a slider is one change.
+        if !is_slider || self.last_set != Some(setting) {
+            self.undo_stack.push(snapshot);
+        }
         let place = StoryPlace::of(&self.timeline, self.position);
         let was_playing = self.is_playing;
         let before = std::mem::replace(&mut self.overrides, overrides);

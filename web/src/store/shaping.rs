@@ -13,6 +13,7 @@ use super::failures::on_cluster_of;
 use super::{Notice, Source, Store};
 
 /// Each value of a drag changes the run before it, so that passing a small value drops no action.
+#[derive(Clone)]
 pub(super) struct Drag {
     control: Discriminant<ClusterChange>,
     history: Rc<Scenario>,
@@ -28,11 +29,11 @@ impl Store {
         self.scenario.has_changeable_cluster()
     }
 
-    /// Makes a change without closing the menu that it was made in.
+    /// Makes a change without closing the menu that it was made in, unless that would cover a refusal.
     pub(super) fn keeping_menu(&mut self, change: impl FnOnce(&mut Store)) {
         let menu = self.menu;
         change(self);
-        self.menu = menu;
+        self.menu = menu.filter(|_| !matches!(self.notice, Some(Notice::Refused(_))));
     }
 
     pub(super) fn change_cluster(&mut self, change: ClusterChange) {
@@ -50,17 +51,21 @@ impl Store {
                 | ClusterChange::Consumers(_)
                 | ClusterChange::RackDelay(_)
         );
-        let drag = self
+        let continued = self
             .shape_drag
-            .take()
+            .clone()
             .filter(|it| is_slider && (it.control, it.run) == (control, self.run));
-        let is_new = drag.is_none();
-        let drag = drag.or_else(|| {
+        let is_new = continued.is_none();
+        let drag = continued.or_else(|| {
             let history = Rc::new(Scenario::parse(self.history.as_ref()?).ok()?);
             Some(Drag { control, history, settings: self.overrides, run: self.run })
         });
         let changed =
             drag.as_ref().and_then(|it| it.history.on_changed_cluster(Some(change), &it.settings));
+        let present = (self.history.as_deref(), self.overrides);
+        if changed.as_ref().is_some_and(|it| (Some(&*it.text), it.settings) == present) {
+            return;
+        }
         if !self.replay_changed(changed) {
             return;
         }
@@ -94,6 +99,9 @@ impl Store {
             self.notice = Some(Notice::Text(Text::NoHistory));
             return false;
         };
+        if self.refuses(&timeline) {
+            return false;
+        }
         self.take(super::opening::Opened {
             source: Source::OwnText,
             timeline,

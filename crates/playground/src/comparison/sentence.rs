@@ -59,7 +59,11 @@ impl Comparison<'_> {
         let lost = count(|row| row.cell.is_harmed());
         let outages =
             count(|row| !row.cell.is_harmed() && row.cell.outcome.without_writes >= OUTAGE_MS);
-        words::same_settings(lang, lost, outages, self.rows.len())
+        let totals = words::same_settings(lang, lost, outages, self.rows.len());
+        match count(|row| !row.cell.is_harmed() && !row.cell.is_clear()) {
+            0 => totals,
+            open => format!("{totals} {}", words::no_verdict(lang, open)),
+        }
     }
 
     /// The costs that are less than the reference's, or those that are greater.

@@ -130,13 +130,13 @@ impl Mix {
         (u32::from(self.weight(fault)) * 100 + self.total() / 2) / self.total()
     }
 
-    /// The mix as a sentence.
+    /// The mix on so many brokers, as a sentence.
     #[must_use]
-    pub fn describe(&self, lang: Lang) -> String {
+    pub fn describe(&self, brokers: u8, lang: Lang) -> String {
         let used = Fault::ALL.into_iter().filter(|fault| self.weight(*fault) > 0);
         let shares: Vec<String> =
             used.map(|fault| format!("{} {}%", fault.title(lang), self.percent(fault))).collect();
-        words::stress_mix(lang, self.max_faults, shares.join(", "))
+        words::stress_mix(lang, self.max_faults.min(brokers), brokers, shares.join(", "))
     }
 
     fn total(&self) -> u32 {

@@ -297,7 +297,15 @@ impl Frame {
             };
             let h = lines as i32 * (line + NODE_GAP) - NODE_GAP;
             let y = if is_above { self.centre.y } else { self.centre.bottom() - h };
-            self.place_grid(nodes, Box4 { y, h, ..self.centre }, per_line);
+            let strip = Box4 { y, h, ..self.centre };
+            if diagram.is_touch && nodes[..] == [Node::Producer, Node::Controller] {
+                // The producer needs the room for the name of an error.
+                let w = strip.w - NODE_WIDTH - 2 * NODE_GAP;
+                self.place_grid(&nodes[..1], Box4 { w: w - NODE_GAP, ..strip }, 1);
+                self.place_grid(&nodes[1..], Box4 { x: strip.x + w, w: strip.w - w, ..strip }, 1);
+            } else {
+                self.place_grid(nodes, strip, per_line);
+            }
             self.centre.h -= h + NODE_GAP;
             if is_above {
                 self.centre.y += h + NODE_GAP;
