@@ -58,6 +58,8 @@ export class Playback {
     if (!question) return this.advance();
     this.phase = "question";
     this.view.ask(question, (choice) => this.answer(question, choice));
+    // The premise takes some of its height.
+    this.picture.resize();
   }
 
   back(): void {

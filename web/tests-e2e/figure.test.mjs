@@ -174,7 +174,9 @@ test("a question says what is about to happen", async (t) => {
   const page = await host(t, `<highwater-figure scenario="quorum-majority"></highwater-figure>${SCRIPT}`);
   await isReady(page);
   for (let press = 0; press < 9 && (await inside(page, ".choices button").count()) === 0; press += 1) await next(page);
-  await page.getByText(/^Next: .*crashed/).waitFor();
+  await page.getByText(/^Assume: .*crashed/).waitFor();
+  const [picture, drawing] = await Promise.all([".picture", ".picture svg"].map((it) => inside(page, it).first().boundingBox()));
+  assert.ok(drawing.height <= picture.height + 1);
 });
 
 test("a figure is a table, a diagram and a file as well", async (t) => {

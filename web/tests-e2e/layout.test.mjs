@@ -62,6 +62,8 @@ test("a large screen is used", async (t) => {
     heights.push((await page.locator("[data-testid=diagram] .d-tile").first().boundingBox()).height);
   }
   assert.ok(heights[1] >= heights[0] * 1.25, `a record is ${heights.join(" and ")} px high`);
+  const { page } = await open(t, { path: "en/two-crashes.html", started: false, width: 1920, height: 1080 });
+  assert.ok((await page.locator("highwater-figure").boundingBox()).width > 960);
 });
 
 test("the detailed view shows three brokers", async (t) => {

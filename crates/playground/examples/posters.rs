@@ -28,7 +28,7 @@ fn posters() -> Vec<(PathBuf, String)> {
     let subject = Subject::of(run.last(), run.events());
     let mut posters = Vec::new();
     for lang in Lang::ALL {
-        for (name, width, height) in [("wide", 860, 380), ("narrow", 340, 340)] {
+        for (name, width, height) in [("wide", 820, 340), ("narrow", 340, 340)] {
             let drawing = Diagram::new(&scene, &subject, PictureSize { width, height }, lang)
                 .interactive()
                 .draw();
