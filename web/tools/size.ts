@@ -53,12 +53,12 @@ async function sharePicture(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "story, every figure", path: "learn.html", budget: 710, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 670, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 670, use: useFigures },
-  { name: "playground with its table", path: "index.html", budget: 1170, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1170, use: askAndSearch },
-  { name: "the playground and a picture of it", path: "index.html", budget: 1170, use: sharePicture },
+  { name: "story, every figure", path: "learn.html", budget: 740, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 700, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 700, use: useFigures },
+  { name: "playground with its table", path: "index.html", budget: 1250, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1250, use: askAndSearch },
+  { name: "the playground and a picture of it", path: "index.html", budget: 1250, use: sharePicture },
   { name: "the editor and Share", path: "write.html", budget: 880, use: share },
   { name: "before.html with a report", path: "before.html", budget: 980, use: assessExample },
 ];

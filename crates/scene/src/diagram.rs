@@ -19,6 +19,7 @@ mod legend;
 mod links;
 mod nodes;
 mod panels;
+mod peers;
 mod racks;
 mod records;
 mod requests;

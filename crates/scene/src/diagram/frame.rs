@@ -5,6 +5,7 @@ use highwater_protocol::BrokerId;
 
 use super::links::{Side, Tracks};
 use super::panels::PANEL;
+use super::peers::Peers;
 use super::target::TARGET;
 use super::text::LINE;
 use super::{Diagram, PictureSize, columns, hosts, racks};
@@ -29,10 +30,8 @@ const ROW_MIN: i32 = 18;
 const DETAILED_GAP: i32 = 6;
 /// The gap between cards with buttons for a finger.
 const TOUCH_GAP: i32 = 4;
-/// The width of the clients of a detailed diagram.
-const DETAILED_NODE_WIDTH: i32 = 160;
 /// The width in which requests move, on either side of the cards.
-const REQUESTS_WIDTH: i32 = 108;
+pub(super) const REQUESTS_WIDTH: i32 = 108;
 const REQUESTS_WIDTH_NARROW: i32 = 84;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -62,65 +61,6 @@ pub(super) struct Frame {
     /// the picture is narrow. All others are on the right.
     pub(super) requests_left: Box4,
     pub(super) requests_right: Box4,
-}
-
-/// The nodes other than brokers.
-pub(super) struct Peers {
-    pub(super) producer: Vec<Node>,
-    pub(super) controllers: Vec<Node>,
-    pub(super) consumers: Vec<Node>,
-}
-
-impl Peers {
-    pub(super) fn of(diagram: &Diagram<'_>) -> Peers {
-        let subject = &diagram.subject;
-        let voters = diagram.scene.controllers.iter();
-        let mut controllers: Vec<_> = voters.map(|voter| Node::Voter(BrokerId(voter.id))).collect();
-        if subject.controller && controllers.is_empty() {
-            controllers.push(Node::Controller);
-        }
-        let members = subject.members.iter().map(|id| Node::Member(*id));
-        Peers {
-            producer: subject.producer.then_some(Node::Producer).into_iter().collect(),
-            controllers,
-            consumers: subject
-                .consumer
-                .then_some(Node::Consumer)
-                .into_iter()
-                .chain(members)
-                .collect(),
-        }
-    }
-
-    /// The consumers left and right of the brokers. All nodes whose requests are drawn are on the left.
-    fn split_consumers(&self, diagram: &Diagram<'_>) -> (&[Node], &[Node]) {
-        self.consumers.split_at(usize::from(diagram.is_detailed && diagram.subject.consumer))
-    }
-
-    /// The widths of the columns left and right of the brokers; `None` if they do not fit.
-    fn side_widths(&self, diagram: &Diagram<'_>) -> Option<(i32, i32)> {
-        let width = |nodes: &[Node]| match nodes.last() {
-            None => 0,
-            Some(Node::Voter(_) | Node::Member(_)) if diagram.is_interactive => 140,
-            _ if nodes.len() > 5 => 132,
-            _ => 112,
-        };
-        let (left, right) = if diagram.is_detailed {
-            (DETAILED_NODE_WIDTH, width(self.split_consumers(diagram).1))
-        } else {
-            (width(&self.producer).max(width(&self.controllers)), width(&self.consumers))
-        };
-        let needed = match diagram.size.height {
-            _ if diagram.is_detailed => {
-                2 * REQUESTS_WIDTH + columns::detailed_width(diagram).max(470)
-            }
-            _ if diagram.is_interactive => 480,
-            // A low picture has no height to spare for nodes above and below.
-            ..220 => 270,
-            _ => 400,
-        };
-        (diagram.size.width - left - right >= needed).then_some((left, right))
-    }
 }
 
 pub(super) fn preferred_height(diagram: &Diagram<'_>) -> i32 {

@@ -8,7 +8,7 @@ use highwater_phrase::{Label, Lang, caption};
 use highwater_protocol::ErrorCode;
 
 use super::canvas::{Canvas, chevron, rect, when};
-use super::frame::Peers;
+use super::peers::Peers;
 use super::target::TargetKind;
 use super::text::{LINE, Line, wrap_constant};
 use super::{Diagram, headings};
