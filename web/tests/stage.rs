@@ -91,6 +91,7 @@ async fn another_generation_plays_the_script_again_and_tells_the_difference() {
 #[wasm_bindgen_test]
 async fn a_slider_changes_the_cluster_at_both_of_its_ends() {
     let page = mount("free-play", Lang::En).await;
+    page.press("cluster").await;
     for (count, brokers) in [("9", 9), ("1", 1)] {
         page.set("[data-testid=brokers]", count, "input").await;
         assert_eq!(page.count("[data-testid=stage] [data-broker]"), brokers);
