@@ -76,6 +76,7 @@ impl Challenge {
 
     /// The challenge after it.
     #[doc(hidden)]
+    #[doc(hidden)]
     #[must_use]
     pub fn next(&self) -> Option<&'static Challenge> {
         ALL.iter().skip_while(|it| it.id != self.id).nth(1)
