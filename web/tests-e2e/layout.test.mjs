@@ -84,3 +84,24 @@ test("on a phone, More is in view, and a pressed cell brings the picture into vi
   await page.getByTestId("cell-2-1").tap();
   assert.ok(await reader.comes(page, async () => (await page.getByTestId("diagram").boundingBox()).y >= 0));
 });
+
+test("on a phone, the caption of a large cluster is on the screen with its first broker", async (t) => {
+  const { page } = await open(t, { width: 390, height: 844, touch: true });
+  await reader.shape(page, { brokers: 6, partitions: 6, consumers: 3 });
+  await page.getByTestId("power-0").tap();
+  const [broker, caption] = await Promise.all(["power-0", "now"].map((id) => page.getByTestId(id).boundingBox()));
+  assert.ok(broker.y >= 0 && broker.y + broker.height < caption.y && caption.y + caption.height <= 845, JSON.stringify([broker, caption]));
+});
+
+test("the drawer widens for a comparison, which shows both sides", async (t) => {
+  const { page } = await open(t, { width: 1366, height: 768, lang: "en", hash: "kip101-loss" });
+  const width = async () => (await page.locator("#drawer").boundingBox()).width;
+  const usual = await width();
+  await reader.show(page, "comparing");
+  const columns = page.getByTestId("answer").locator(".column");
+  await columns.first().waitFor();
+  assert.ok((await width()) > usual * 1.2);
+  const [left, right] = await Promise.all([0, 1].map((index) => columns.nth(index).boundingBox()));
+  assert.ok(left.y === right.y && right.x + right.width <= 1366);
+  await reader.assertNotSideways(page, "comparison");
+});

@@ -196,7 +196,10 @@ test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (
     await page.waitForTimeout(100);
   }
   assert.equal(await text(page, "score-lost"), "1");
-  assert.deepEqual([...sentences].filter((sentence) => sentence.includes("The link")), []);
+  assert.deepEqual([...sentences].filter((sentence) => sentence.includes("The link") || sentence.includes("Nothing has happened")), []);
+  await shows(page, "notice", "They are not among the faults");
+  await reader.toEnd(page);
+  await shows(page, "now", /lost/);
 });
 
 test("a challenge is judged as it is played", async (t) => {

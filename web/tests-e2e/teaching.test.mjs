@@ -123,3 +123,33 @@ test("the editor previews a live run, and leads back to the playground", async (
   await reader.toSecond(page, 10);
   assert.ok(Number(await page.getByTestId("score-acknowledged").innerText()) > 50);
 });
+
+test("on arrival, red is only in the table of failures, whose rows name another run", async (t) => {
+  const { page } = await open(t);
+  await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
+  const red = page.locator("main .loss, main .lost, main .alarm, main .d-bad").filter({ visible: true });
+  const places = await red.evaluateAll((all) => all.filter((it) => !it.closest(".legend")).map((it) => it.closest("tr")?.querySelector("th").textContent));
+  assert.deepEqual([...new Set(places)], ["Two disks die in maintenance", "Power cut everywhere"]);
+});
+
+test("the timeline shows a rebalance, and records that were processed twice", async (t) => {
+  const { page } = await open(t, { hash: "one-more-consumer" });
+  assert.ok((await page.locator(".track .rebalancing").count()) >= 2);
+  assert.equal(await page.locator(".ticks .alarm").count(), 0);
+  await page.locator(".legend", { hasText: "rebalancing" }).waitFor();
+  await reader.fail(page, "effect-and-commit");
+  await page.locator(".ticks .alarm").first().waitFor({ state: "attached" });
+});
+
+test("combined nodes can't be had with ZooKeeper, in either order", async (t) => {
+  const { page } = await open(t);
+  await reader.shape(page, { "controllers-combined": true });
+  await reader.under(page, "2.8");
+  await shows(page, "notice", "only KRaft has combined nodes");
+  assert.equal(await page.getByTestId("generation").inputValue(), "4.4");
+  await reader.shape(page, { "controllers-always-up": true });
+  await reader.under(page, "2.8");
+  await reader.shape(page, { "controllers-combined": true });
+  await shows(page, "notice", "only KRaft has combined nodes");
+  assert.doesNotMatch(await page.getByTestId("script").textContent(), /process\.roles/);
+});

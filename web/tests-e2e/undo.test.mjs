@@ -59,6 +59,15 @@ test("a reload restores a run whose text is too long for the address", async (t)
   assert.equal(await script(page), own);
 });
 
+test("a reload right after an action has that action", async (t) => {
+  const { page } = await open(t);
+  await page.clock.runFor(1_000);
+  await click(page, "power-1");
+  const own = await script(page);
+  await page.reload();
+  assert.equal(await script(page), own);
+});
+
 test("acting during a failure says that its script stopped", async (t) => {
   const { page } = await open(t, { hash: "rolling-restart" });
   const whole = await script(page);
@@ -90,14 +99,15 @@ test("leaving a library scenario drops its release, and keeps the user's setting
 
 const SLIDERS = ["rf", "min-isr", "brokers", "partitions", "consumers", "rack-delay"];
 
-/** Uses a control of the picture, a menu, the settings or the failures, or moves in time. Returns its name. */
+/** Uses a control of the picture, a menu, the settings, the failures or the operations, or moves in time. Returns its name. */
 function press([first, second]) {
   const pick = (list, number) => list[Math.floor(number * list.length)];
   const all = (selector) => [...document.querySelectorAll(selector)];
   const controls = ".dials :is(input, button), button[data-testid^=failure-], .target:not([data-mark]), [data-broker], [data-testid=cluster]";
+  const drawer = all("button[data-testid^=operate-]:enabled, .operations button[data-testid^=replica-]");
   const scrubber = all("[data-testid=scrubber]");
   const menu = all(".menu :is(button, input)");
-  const target = pick(menu.length > 0 ? menu : second < 0.25 ? scrubber : all(controls), first);
+  const target = pick(menu.length > 0 ? menu : second < 0.25 ? scrubber : second > 0.7 && drawer.length > 0 ? drawer : all(controls), first);
   if (target instanceof HTMLInputElement) {
     const share = target === scrubber[0] ? first : second;
     target.value = String(Math.round(+target.min + share * (target.max - target.min)));
@@ -118,6 +128,7 @@ const look = (page) => page.evaluate(() => {
 test("after 200 random presses and slider moves, undo returns to each earlier picture", async (t) => {
   const { page, problems } = await open(t);
   const random = generator(20_261_226);
+  await reader.show(page, "operations");
   const earlier = [];
   let [before, lastChange] = [await look(page), ""];
   for (let count = 0; count < 200; count += 1) {
@@ -133,6 +144,7 @@ test("after 200 random presses and slider moves, undo returns to each earlier pi
     before = now;
   }
   assert.ok(earlier.length > 60, `${earlier.length} changes`);
+  assert.ok(earlier.some(({ name }) => name.startsWith("operate-")));
   for (const { name, ...expected } of earlier.reverse()) {
     await page.getByTestId("undo").dispatchEvent("click");
     assert.deepEqual(await look(page), expected, `before ${name}`);

@@ -14,7 +14,6 @@ use highwater_scenario::failures::Failure;
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
 use crate::table::{Align, table};
-use crate::trace::in_language;
 
 #[derive(clap::Args)]
 pub(crate) struct FailuresArgs {
@@ -55,7 +54,7 @@ fn text(settings: &Settings, lang: Lang) -> Result<String, String> {
     rows.extend(comparison.rows.iter().map(|row| {
         vec![
             row.failure.name.to_owned(),
-            in_language(&row.failure.title, lang).to_owned(),
+            row.failure.title(lang),
             label(&row.cell, &row.reference),
             label(&row.reference, &row.cell),
         ]

@@ -1,12 +1,11 @@
 //! Why clients are not served at this moment, and what the producer does about it. Read only.
 
-use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::{BrokerId, ErrorCode, PartitionId};
+use highwater_protocol::{BrokerId, PartitionId};
 
-use crate::client::errors::FinalError;
+use crate::client::errors::{FinalError, WriteError};
 use crate::cluster::Cluster;
 use crate::command::Node;
 
@@ -40,7 +39,7 @@ pub enum Obstacle {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Retry {
     /// The last error.
-    pub error: ErrorCode,
+    pub error: WriteError,
     /// What ends the retries.
     pub limit: RetryLimit,
 }
@@ -139,6 +138,6 @@ impl Cluster {
     /// Whether the producer is Kafka's own, whose errors are Java exceptions.
     #[must_use]
     pub fn has_java_producer(&self) -> bool {
-        self.producer.client.is_none_or(|client| client == ClientLibrary::Java)
+        self.producer.is_java()
     }
 }

@@ -4,6 +4,7 @@ use crate::compose::messages;
 
 messages! {
     cluster() = ShapeCluster;
+    combined_needs_kraft() = ShapeCombinedNeedsKraft;
     one_broker() = ShapeOneBroker;
     brokers(count) = ShapeBrokers;
     one_partition() = ShapeOnePartition;

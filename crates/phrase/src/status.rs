@@ -1,6 +1,6 @@
 //! What keeps the clients from being served at this moment, and what the producer does about it.
 
-use highwater_engine::client::errors::FinalError;
+use highwater_engine::client::errors::{FinalError, WriteError};
 use highwater_engine::group_obstacle::GroupObstacle;
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::obstacle::{Obstacle, Retry, RetryLimit};
@@ -24,6 +24,8 @@ messages! {
     one_rack(rack) = StatusOneRack;
     at_minimum() = StatusAtMinimum;
     slow_follower(broker) = StatusSlowFollower;
+    slow_bystander(broker) = StatusSlowBystander;
+    earlier(time, event) = StatusEarlier;
     finding_cuts() = StatusFindingCuts;
     premise(events) = StatusPremise;
     consumers_wait() = StatusConsumersWait;
@@ -76,9 +78,12 @@ pub fn obstacle(locale: &Locale, obstacle: &Obstacle) -> Sentence {
 #[must_use]
 pub fn producer_errors(cluster: &Cluster, partition: PartitionId, lang: Lang) -> Vec<String> {
     let (kafka, is_java) = (cluster.kafka(), cluster.has_java_producer());
-    let name = |error: ErrorCode| match kafka.error_name(error) {
-        name if is_java => format!("{name} ({})", kafka.exception_name(error)),
-        name => name.to_owned(),
+    let name = |error: WriteError| match error {
+        WriteError::Code(code) if is_java => {
+            format!("{} ({})", kafka.error_name(code), kafka.exception_name(code))
+        }
+        WriteError::Code(code) => kafka.error_name(code).to_owned(),
+        WriteError::NoConnection => text!(lang, StatusNoConnection),
     };
     let retry =
         cluster.retry(partition).map(|Retry { error, limit }| match (&name(error), limit) {
@@ -90,6 +95,7 @@ pub fn producer_errors(cluster: &Cluster, partition: PartitionId, lang: Lang) ->
     let failure = cluster.final_error(partition).map(|failure| match failure {
         FinalError::Expired if is_java => text!(lang, StatusExpiredInJava),
         FinalError::Expired => text!(lang, StatusExpired),
+        FinalError::Error(WriteError::NoConnection) => text!(lang, StatusFailedUnconnected),
         FinalError::Error(error) => text!(lang, StatusFailed { error: &name(error) }),
     });
     retry.into_iter().chain(failure).collect()

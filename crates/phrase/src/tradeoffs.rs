@@ -95,6 +95,9 @@ messages! {
     stress_undecided() = TradeStressUndecided;
     stress_mix(count, total, faults) = TradeStressMix;
     stress_diluted() = TradeStressDiluted;
+    no_replica_hit() = TradeNoReplicaHit;
+    one_zone_lost(count) = TradeOneZoneLost;
+    commits_lost(failures) = TradeCommitsLost;
     no_verdict(count) = TradeNoVerdict;
     other_cluster() = TradeOtherCluster;
     change_mix() = TradeChangeMix;

@@ -5,12 +5,13 @@
 use highwater_answers::narration;
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
-use highwater_phrase::status::{producer_down, recovered};
+use highwater_phrase::status::{earlier, producer_down, recovered};
 use highwater_phrase::{Label, Lang, Sentence, tell};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{Direction, Timeline};
 
+use crate::label::short_duration;
 use crate::milestones::{Milestone, wait_for};
 use crate::status::{status, working};
 
@@ -19,6 +20,9 @@ const OTHERS_MAX: usize = 3;
 
 /// For so long an event is the caption of a live run. After that the present state is, if something is wrong.
 const RECENT_MS: Millis = 2_000;
+
+/// The same for a violation and for what the script says, which take longer to read.
+const IMPORTANT_MS: Millis = 12_000;
 
 /// After so long, the present state is the caption even if the clients are served.
 const OLD_MS: Millis = 6_000;
@@ -126,38 +130,41 @@ impl Caption {
         Caption { sentence, others: Vec::new(), at, kind: Kind::Scripted, ..generated }
     }
 
-    /// The caption of a live run at a later position, before the next milestone. What the script says stays, and so does a
-    /// violation.
+    /// The caption of a live run at a later position, before the next milestone. An event gives way to the present state.
     #[must_use]
     pub fn continued(&self, run: &Timeline, position: usize, lang: Lang) -> Caption {
         let (mut caption, now) = (self.clone(), run.time_at(position));
-        let stays = self.kind == Kind::Scripted || self.is_violation;
-        let is_old = |at: Millis| !stays && self.at + RECENT_MS < at;
+        let is_important = self.kind == Kind::Scripted || self.is_violation;
+        let shown_until = self.at + if is_important { IMPORTANT_MS } else { RECENT_MS };
         let recovery = || {
             let (period, state) = run.availability(now).last()?;
-            (state == Availability::Writable && is_old(period.start)).then_some(period.start)
+            (state == Availability::Writable && shown_until < period.start).then_some(period.start)
         };
         let state = run.state_at(position);
-        let since = recovery().unwrap_or(self.at);
+        let is_old = shown_until.max(recovery().unwrap_or(self.at) + OLD_MS) < now;
         match status(&state, lang) {
-            Some(sentence) if is_old(now) => {
-                (caption.sentence, caption.kind) = (sentence, Kind::Status)
-            }
+            Some(sentence) if shown_until < now => return self.replaced(sentence, lang),
             Some(sentence) if self.sentence.why.is_empty() => caption.sentence.why = sentence.what,
-            None if !stays
-                && self.event.is_some()
-                && since + OLD_MS < now
-                && state.has_traffic() =>
-            {
-                (caption.sentence, caption.kind) = (working(&state, lang), Kind::Status)
+            None if is_old && (self.event.is_some() || is_important) && state.has_traffic() => {
+                return self.replaced(working(&state, lang), lang);
             }
             None if let Some(at) = recovery() => {
-                caption.sentence = Sentence { what: recovered(lang), why: String::new() };
-                caption.at = at;
+                let sentence = Sentence { what: recovered(lang), why: String::new() };
+                return Caption { at, kind: Kind::Event, ..self.replaced(sentence, lang) };
             }
             _ => {}
         }
         caption
+    }
+
+    /// A sentence on the present state in its place. A violation moves to the second line, so that a cluster that has
+    /// lost records is never just called healthy.
+    fn replaced(&self, mut sentence: Sentence, lang: Lang) -> Caption {
+        if self.is_violation {
+            let loss = earlier(lang, short_duration(lang, self.at), self.sentence.what.as_str());
+            sentence.why = format!("{} {loss}", sentence.why).trim_start().to_owned();
+        }
+        Caption { sentence, kind: Kind::Status, is_violation: false, ..self.clone() }
     }
 
     fn new(sentence: Sentence, event: Option<&Event>, at: Millis) -> Caption {

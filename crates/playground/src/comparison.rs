@@ -2,8 +2,10 @@
 
 mod sentence;
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use highwater_phrase::{Lang, tradeoffs};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
@@ -19,8 +21,7 @@ use crate::label::{differs, slow_ack};
 pub struct FailureScenario {
     /// The failure's name.
     pub name: &'static str,
-    /// The failure's title.
-    pub title: highwater_scenario::Text,
+    title: highwater_scenario::Text,
     /// The scenario.
     pub scenario: Rc<Scenario>,
     /// Its text.
@@ -37,6 +38,22 @@ impl FailureScenario {
         let text =
             if cluster.is_some() { scenario.to_string().into() } else { failure.text.into() };
         FailureScenario { name: failure.name, title, scenario: Rc::new(scenario), text }
+    }
+
+    /// The failure's title, which for a zone counts those of the cluster.
+    #[must_use]
+    pub fn title(&self, lang: Lang) -> String {
+        let racks = &self.scenario.deployment().racks;
+        match BTreeSet::from_iter(
+            racks.iter().take(Settings::NONE.config(&self.scenario).brokers.len()),
+        )
+        .len()
+        {
+            count if self.name == Failure::ZONE_LOST.name && count != 2 => {
+                tradeoffs::one_zone_lost(lang, count)
+            }
+            _ => lang.pick(self.title.korean(), self.title.english()).to_owned(),
+        }
     }
 
     /// These settings without those that the scenario has anyway, so that equal runs have equal settings.

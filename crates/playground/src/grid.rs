@@ -30,6 +30,9 @@ pub struct Cell {
     /// Whether traffic is still running at the end.
     #[serde(skip_serializing_if = "std::ops::Not::not", default)]
     pub(crate) is_live: bool,
+    /// Whether only brokers without a replica have failed.
+    #[serde(skip_serializing_if = "std::ops::Not::not", default)]
+    pub(crate) spares_replicas: bool,
 }
 
 impl Cell {
@@ -50,8 +53,8 @@ impl Cell {
     }
 
     fn of_summary(summary: &Summary) -> Cell {
-        let Summary { outcome, is_partial, ends_stopped, is_live, .. } = *summary;
-        Cell { outcome, is_partial, ends_stopped, is_live }
+        let Summary { outcome, is_partial, ends_stopped, is_live, spares_replicas, .. } = *summary;
+        Cell { outcome, is_partial, ends_stopped, is_live, spares_replicas }
     }
 
     /// The records that a group has left unprocessed. While traffic runs, a backlog is not among them.

@@ -122,6 +122,9 @@ impl CellLabel {
         if own.rejected > 0 {
             label.details.push(words::rejected(lang, own.rejected));
         }
+        if cell.spares_replicas && label.severity == Severity::Good {
+            label.details.push(words::no_replica_hit(lang));
+        }
         label
     }
 }

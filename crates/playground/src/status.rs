@@ -27,8 +27,12 @@ pub(crate) fn status(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
         return no_controller.map(|what| Sentence { what, why: String::new() }).or_else(of_group);
     };
     let Sentence { what, mut why } = words::obstacle(&Locale::of(lang, cluster), &obstacle);
-    let log = cluster.acting_leader(partition).map(|leader| &leader.log);
-    let has_waiting_write = log.is_some_and(|log| log.high_watermark() < log.end())
+    // A broker answers the requests of one connection in order, whichever partition they are for.
+    let leader = |id| cluster.registration(id).and_then(|it| it.leader);
+    let has_waiting_write = user_partitions(cluster)
+        .filter(|id| leader(*id) == leader(partition))
+        .filter_map(|id| cluster.acting_leader(id))
+        .any(|it| it.log.high_watermark() < it.log.end())
         && !cluster.producer().pending.is_empty();
     if has_waiting_write && matches!(obstacle, Obstacle::TooFewInSync { .. }) {
         why = words::behind_append(lang);
@@ -55,7 +59,10 @@ pub(crate) fn working(cluster: &Cluster, lang: Lang) -> Sentence {
         || user_partitions(cluster).any(has_one_replica).then(|| words::single_replica(lang));
     let healthy = || Sentence {
         what: words::healthy(lang),
-        why: single().or_else(|| slow_follower(cluster, lang)).unwrap_or_default(),
+        why: single()
+            .or_else(|| slow_follower(cluster, lang))
+            .or_else(|| slow_bystander(cluster, lang))
+            .unwrap_or_default(),
     };
     worst
         .and_then(|id| under_replicated(cluster, id, lang))
@@ -97,6 +104,16 @@ fn slow_follower(cluster: &Cluster, lang: Lang) -> Option<String> {
     let mut members = isrs.flat_map(|it| &it.isr).filter_map(|id| cluster.broker(*id));
     let slow = members.find(|broker| broker.slow > 0)?;
     Some(words::slow_follower(lang, cluster.node_ids().get(slow.id)))
+}
+
+fn slow_bystander(cluster: &Cluster, lang: Lang) -> Option<String> {
+    let is_in_isr = |broker| {
+        user_partitions(cluster)
+            .filter_map(|id| cluster.registration(id))
+            .any(|it| it.isr.contains(&broker))
+    };
+    let slow = cluster.brokers().iter().find(|it| it.slow > 0 && !is_in_isr(it.id))?;
+    Some(words::slow_bystander(lang, cluster.node_ids().get(slow.id)))
 }
 
 /// A sentence with its partition's name, if there are several.

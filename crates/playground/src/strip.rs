@@ -65,7 +65,7 @@ pub enum TickKind {
     Truncation,
     /// A leader was chosen, or there is none.
     Landmark,
-    /// A guarantee was violated.
+    /// A guarantee was violated, or a group processed a record again.
     Violation,
 }
 
@@ -78,13 +78,16 @@ pub fn ticks(timeline: &Timeline) -> Vec<Tick> {
         .map(|caption| Tick { position: caption.position, kind: TickKind::Caption })
         .collect();
     for (index, frame) in timeline.frames().enumerate() {
-        if frame.weight < Weight::Landmark {
+        let events = timeline.events_at(index + 1);
+        let is_repeated =
+            events.iter().any(|it| matches!(it.fact, Fact::WorkDone { times: 2.., .. }));
+        if frame.weight < Weight::Landmark && !is_repeated {
             continue;
         }
-        let events = timeline.events_at(index + 1);
-        let broken = events.iter().any(
-            |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
-        );
+        let broken = is_repeated
+            || events.iter().any(
+                |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
+            );
         let cut = events.iter().any(|event| event.fact.category() == Category::Truncation);
         let kind = match (broken, cut) {
             (true, _) => TickKind::Violation,

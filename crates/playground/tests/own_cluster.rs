@@ -8,6 +8,7 @@ use highwater_engine::{Command, Node, PartitionId, Stop};
 use highwater_phrase::Lang;
 use highwater_playground::actions::{Action, MenuItem, broker_menu, consumer_menu};
 use highwater_playground::comparison::{Comparison, FailureResult, FailureScenario};
+use highwater_playground::label::CellLabel;
 use highwater_playground::operations::Operations;
 use highwater_playground::shape;
 use highwater_playground::stress::Incidents;
@@ -310,4 +311,57 @@ fn the_menu_names_a_rack_that_the_quorum_depends_on() {
         let hint = shape::controller_racks(run.last(), Lang::En).unwrap();
         assert_eq!(hint.contains("Without rack a"), is_named, "{hint}");
     }
+}
+
+fn label(failure: &str, changes: &[Change], settings: &str) -> (FailureResult, CellLabel) {
+    let cluster = shaped(changes).scenario;
+    let failure = FailureScenario::new(Failure::named(failure).unwrap(), Some(&cluster));
+    let cell = failure.play(&Settings::read(settings).unwrap()).unwrap();
+    (FailureResult::of(&cell), CellLabel::beside(&cell, &cell, Lang::En))
+}
+
+#[test]
+fn two_replicas_get_no_credit_for_a_failure_that_needs_three() {
+    for changes in [&[Change::Brokers(3)][..], &[Change::Brokers(6), Change::Partitions(6)]] {
+        let result = |settings| label("disks-die-in-maintenance", changes, settings).0;
+        assert_eq!(result("rf=2"), FailureResult::NotApplicable);
+        assert_eq!(result("rf=3"), FailureResult::Lost);
+    }
+}
+
+#[test]
+fn a_cell_says_when_the_slow_broker_has_no_replica() {
+    let details = |changes: &[Change]| label("slow-broker", changes, "").1.details;
+    assert_eq!(details(&[Change::Brokers(6)]), ["no replica there"]);
+    assert_eq!(details(&[Change::Brokers(6), Change::Partitions(6)]), ["slow acks"]);
+}
+
+#[test]
+fn the_zone_failure_counts_the_zones_with_brokers() {
+    for (layout, count) in
+        [(SiteLayout::One, "two"), (SiteLayout::TieBreaker, "two"), (SiteLayout::Three, "3")]
+    {
+        let cluster = shaped(&[Change::Sites(layout)]).scenario;
+        let title = FailureScenario::new(Failure::ZONE_LOST, Some(&cluster)).title(Lang::En);
+        assert_eq!(title, format!("One of {count} zones lost"));
+    }
+}
+
+#[test]
+fn a_zone_with_the_quorum_returns_under_a_release_with_zookeeper() {
+    let (result, _) = label("zone-lost", &[Change::Sites(SiteLayout::Two)], "kafka=2.8");
+    assert_eq!(result, FailureResult::Survived);
+}
+
+#[test]
+fn the_sentence_counts_lost_commits_and_runs_without_a_verdict() {
+    let scenarios =
+        Comparison::scenarios(Some(&shaped(&[Change::Brokers(6), Change::Partitions(6)]).scenario));
+    let (usual, two) = (Settings::NONE, Settings::read("rf=2").unwrap());
+    let sentence = |own, other| {
+        Comparison::new(&scenarios, own, other, FailureScenario::play).unwrap().sentence(Lang::En)
+    };
+    // The offsets topic shares the replicas that `last-copy-dies` stops.
+    assert!(sentence(usual, two).ends_with("Offset commits are lost in 1 failure."));
+    assert!(sentence(two, usual).ends_with("There is no verdict for 1 of the failures."));
 }

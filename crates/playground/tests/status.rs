@@ -116,3 +116,37 @@ fn only_the_long_delay_of_the_menu_removes_a_follower_from_the_isr() {
     };
     assert_eq!(["broker-slow", "broker-slow-long"].map(isr_size), [3, 2]);
 }
+
+#[test]
+fn a_loss_and_a_line_of_the_script_give_way_to_the_present_state() {
+    let mut run = play("", "isolate leader", "acks=1");
+    let caption = caption_at(&mut run, 90, Lang::En);
+    assert!(
+        caption.starts_with("The producer still writes to broker 0")
+            && caption.ends_with("is lost."),
+        "{caption}"
+    );
+    let mut run = play("", "stop followers crash; wait 15s; say en \"Wait.\"", "");
+    assert!(caption_at(&mut run, 20, Lang::En).starts_with("Wait."));
+    assert!(caption_at(&mut run, 60, Lang::En).contains("NOT_ENOUGH_REPLICAS"));
+}
+
+#[test]
+fn a_write_that_was_never_sent_has_no_error_code() {
+    for settings in ["", "acks=0", "client=sarama"] {
+        let caption = caption_at(&mut play("", "stop leader crash", settings), 9, Lang::En);
+        assert!(
+            caption.contains("connection to the leader") && !caption.contains("NETWORK"),
+            "{caption}"
+        );
+    }
+}
+
+#[test]
+fn a_producer_that_has_found_the_new_leader_has_a_connection() {
+    let text = "scenario s\ncluster kafka=4.4 brokers=3\ntopic t partitions=6 rf=3 min.insync.replicas=2\n\
+                traffic 6/s to t\nwait 3500ms\nstop 0,1 crash";
+    let mut run = Timeline::run(Rc::new(Scenario::parse(text).unwrap()), Settings::NONE).unwrap();
+    let caption = caption_at(&mut run, 30, Lang::En);
+    assert!(caption.contains("Later ones wait behind it"), "{caption}");
+}

@@ -140,6 +140,14 @@ pub fn client_backoff(retry_backoff: Millis, tries: u32, kafka: impl Into<KafkaV
     doubled.min(RETRY_BACKOFF_MAX.max(retry_backoff))
 }
 
+/// Whether a duplicate batch advances a high watermark that has stayed behind, as an append does. Where none stays
+/// behind, there is nothing to advance. Source: `Partition.appendRecordsToLeader`.
+#[doc(hidden)]
+#[must_use]
+pub fn duplicate_advances_high_watermark(kafka: KafkaVersion) -> bool {
+    kafka.holds_high_watermark_on_shrink() || kafka.holds_high_watermark_on_settings()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

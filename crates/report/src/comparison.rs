@@ -13,20 +13,20 @@ use crate::version::Version;
 
 /// The structure of `failures --json`. Field names are a public interface.
 #[derive(Serialize)]
-struct Report<'a> {
+struct Report {
     #[serde(flatten)]
     version: Version,
     #[serde(flatten)]
     at: Position,
     acks: &'static str,
     summary: String,
-    failures: Vec<Entry<'a>>,
+    failures: Vec<Entry>,
 }
 
 #[derive(Serialize)]
-struct Entry<'a> {
+struct Entry {
     scenario: &'static str,
-    title: &'a str,
+    title: String,
     #[serde(flatten)]
     run: Run,
     baseline: Run,
@@ -66,7 +66,7 @@ pub fn json(settings: &Settings) -> Result<String, String> {
     let comparison = compare(&scenarios, settings)?;
     let failures = comparison.rows.iter().map(|row| Entry {
         scenario: row.failure.name,
-        title: row.failure.title.english(),
+        title: row.failure.title(Lang::En),
         run: Run::of(&row.cell),
         baseline: Run::of(&row.reference),
     });

@@ -34,6 +34,9 @@ impl Failure {
     /// Traffic, and nothing fails.
     pub const NONE: Failure = (files!("playground"))[0];
 
+    /// A rack loses power. What that does depends on the racks of the brokers and of the controllers.
+    pub const ZONE_LOST: Failure = (files!("zone-lost"))[0];
+
     /// The failures that settings are compared by, in the order of the page.
     pub const COMPARED: &[Failure] = files!(
         "crash-mid-write",

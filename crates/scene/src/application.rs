@@ -32,8 +32,8 @@ pub(crate) struct AddedGroup {
 /// The producer's last error, if no write to that partition has been acknowledged since.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct ProducerError {
-    /// Kafka's name for it.
-    pub(crate) name: &'static str,
+    /// Kafka's name for it; `None` if there is no connection.
+    pub(crate) name: Option<&'static str>,
     /// `None` if the producer has given up.
     pub(crate) retry: Option<RetryLimit>,
 }

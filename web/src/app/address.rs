@@ -1,32 +1,48 @@
 //! The address bar and the browser's history: a reload shows the present run, and Back the one that it replaced.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use gloo::timers::callback::Timeout;
 use highwater_scenario::link::{Link, TEXT_MAX};
 use js_sys::encode_uri_component;
 
 use crate::prefs::{self, HistoryEntry};
 
-/// The address is written this long after the last change, in ms.
+/// Changes that follow each other within this time, in ms, are written when they end: browsers limit the rate.
 const DELAY_MS: u32 = 300;
 
 /// What the address bar shows, or is about to.
 pub(super) struct Address {
     shown: HistoryEntry,
     timer: Option<Timeout>,
+    /// Whether the timer has not fired yet.
+    is_waiting: Rc<Cell<bool>>,
 }
 
 impl Address {
     pub(super) fn new(link: &Link) -> Address {
-        Address { shown: entry(link), timer: None }
+        Address { shown: entry(link), timer: None, is_waiting: Rc::default() }
     }
 
     /// Shows a link in place of the present one.
     pub(super) fn replace(&mut self, link: &Link) {
         let new = entry(link);
-        if new != self.shown {
-            self.shown = new.clone();
-            self.timer = Some(Timeout::new(DELAY_MS, move || prefs::replace_entry(&new)));
+        if new == self.shown {
+            return;
         }
+        self.shown = new.clone();
+        let is_delayed = self.is_waiting.replace(true);
+        if !is_delayed {
+            prefs::replace_entry(&new);
+        }
+        let is_waiting = Rc::clone(&self.is_waiting);
+        self.timer = Some(Timeout::new(DELAY_MS, move || {
+            is_waiting.set(false);
+            if is_delayed {
+                prefs::replace_entry(&new);
+            }
+        }));
     }
 
     /// Shows a link as a new entry of the history, after the one that it replaces.

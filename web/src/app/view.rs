@@ -13,6 +13,9 @@ use crate::components::{
 use crate::intent::Panel;
 use crate::store::Slot;
 
+/// On a phone, the caption of a taller picture would be more than a screen away from its first broker.
+const TALL_PICTURE: i32 = 560;
+
 /// Counters that say when a component has to be drawn again.
 #[derive(Default)]
 pub(super) struct Revisions {
@@ -75,7 +78,7 @@ impl App {
                             <DiagramStage ui={moment()} micros={store.micros()} />
                         </div>
                         <OpenMenu ..run() />
-                        <div class="say" tabindex="0">
+                        <div class={classes!("say", (store.least_height > TALL_PICTURE).then_some("follows"))} tabindex="0">
                             <Narration ..moment() />
                             <Quiz ..moment() />
                             <Notices ..run() />

@@ -25,8 +25,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     let comparison = store.comparison(reference);
     let reference_name = short_name(&reference, &own, lang);
     let row = |failure: &FailureScenario| {
-        let (name, title) =
-            (failure.name, lang.pick(failure.title.korean(), failure.title.english()));
+        let (name, title) = (failure.name, failure.title(lang));
         let [cell, other] = [own, reference].map(|it| store.failure_cell(failure, &it));
         let label = |cell: Option<Cell>, other: Option<Cell>| {
             Some(CellLabel::beside(&cell?, &other?, lang))

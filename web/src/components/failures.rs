@@ -23,13 +23,12 @@ const CHALLENGE: &str = "challenge:";
 pub(crate) fn Failures(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let title = |failure: &Failure| {
-        let title = store.failure_named(failure.name).map(|it| &it.title);
-        title.map_or("", |it| lang.pick(it.korean(), it.english()))
+        store.failure_named(failure.name).map(|it| it.title(lang)).unwrap_or_default()
     };
     let (first, rest) = Failure::COMPARED.split_at(BUTTONS);
     let chips = first.iter().map(|it| {
         let is_shown = store.failure == Some(it.name);
-        ui.toggle(&format!("failure-{}", it.name), title(it), is_shown, Intent::Failure(it.name))
+        ui.toggle(&format!("failure-{}", it.name), &title(it), is_shown, Intent::Failure(it.name))
     });
     let in_menu = || rest.iter().chain(Failure::OTHERS);
     let value = match &store.source {
@@ -47,7 +46,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
     let groups = vec![
         (
             Text::Failures.text(lang).to_owned(),
-            in_menu().map(|it| owned((it.name, title(it)))).collect(),
+            in_menu().map(|it| (it.name.to_owned(), title(it))).collect(),
         ),
         (
             playground::challenges(lang),

@@ -52,8 +52,8 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
     html! {
         <section class="grid" data-testid="grid" aria-busy={visible.contains(&None).to_string()}>
             <h2>{ Text::GridTitle.text(lang) }</h2>
-            if let Some(title) = &store.grid.example {
-                <p class="hint">{ words::example(lang, lang.pick(title.korean(), title.english())) }</p>
+            if let Some(example) = &store.grid.example {
+                <p class="hint">{ words::example(lang, &example.title(lang)) }</p>
             }
             { position_table(here.unclean, cell) }
             if let Some(advice) = recommend(scenario, current, |it| store.grid_cell(it), lang) {

@@ -7,6 +7,7 @@ use highwater_phrase::{Label, caption, menus, playground, tradeoffs};
 use highwater_playground::actions::menu_label;
 use highwater_playground::shape;
 use highwater_scenario::ScriptEnd;
+use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Note;
 use yew::prelude::*;
 
@@ -14,9 +15,6 @@ use super::Ui;
 use super::about::numbered_line;
 use crate::intent::Intent;
 use crate::store::{Notice, Store};
-
-/// The failure whose result depends on where the controllers are.
-const ZONE_LOST: &str = "zone-lost";
 
 #[component]
 pub(crate) fn Notices(ui: &Ui) -> Html {
@@ -39,7 +37,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
         .chain(remarks::of_run(store.timeline(), &store.outcome, lang))
         .chain(
             shape::controller_racks(store.timeline().last(), lang)
-                .filter(|_| store.failure == Some(ZONE_LOST)),
+                .filter(|_| store.failure == Some(Failure::ZONE_LOST.name)),
         )
         .collect();
     let lines = [
@@ -54,7 +52,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
         ("remarks", remarks.join(" ")),
     ];
     let clearer = store.clearer_failure().filter(|_| result.is_some()).map(|failure| {
-        let title = lang.pick(failure.title.korean(), failure.title.english());
+        let title = &failure.title(lang);
         html! {
             <>{ " " }{ tradeoffs::see_difference(lang) }{ " " }{ ui.button("clearer", title, Intent::ClearerFailure(failure.name)) }</>
         }
@@ -85,6 +83,7 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
             locale.lang,
             &notes.iter().map(|it| note(it, store)).collect::<Vec<_>>().join(", "),
         ),
+        Notice::CombinedNeedsKraft => menus::combined_needs_kraft(locale.lang),
         Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
         Notice::ScriptStopped => playground::script_stopped(locale.lang),
         Notice::Finding => highwater_phrase::status::finding_cuts(locale.lang),

@@ -89,6 +89,7 @@ fn marks(store: &Store) -> Html {
     html! {
         <>
             { for periods }
+            { for run.rebalances(run.last().now()).map(|time| period("rebalancing", time)) }
             { for losses.into_iter().map(|time| period("lost", time)) }
             <div class="ticks">
                 for (from, to) in store.inquiry.windows() { <span class="risk" ~style={span(of_position(*from), of_position(*to))} /> }

@@ -1,7 +1,7 @@
 //! The playback controls, and the tools beside them.
 
-use highwater_phrase::Label;
 use highwater_phrase::playground::{Text, redo};
+use highwater_phrase::{Label, tradeoffs};
 use highwater_scenario::{Direction, failures};
 use yew::prelude::*;
 
@@ -59,7 +59,10 @@ pub(crate) fn Transport(ui: &Ui) -> Html {
             </div>
             if !store.options.embed {
                 <div class="tools">
-                    <ul class="legend">for (class, name) in LEGEND { <li><i {class} />{ name.text(lang) }</li> }</ul>
+                    <ul class="legend">
+                        for (class, name) in LEGEND { <li><i {class} />{ name.text(lang) }</li> }
+                        if store.scenario().group().is_some() { <li><i class="rebalancing" />{ tradeoffs::rebalancing(lang) }</li> }
+                    </ul>
                     <button type="button" data-testid="undo" disabled={!store.can_undo()} onclick={ui.send(Intent::Undo)}>{ Label::Undo.text(lang) }</button>
                     <button type="button" data-testid="redo" disabled={!store.can_redo()} onclick={ui.send(Intent::Redo)}>{ redo(lang) }</button>
                     { ui.button("start-over", Text::StartOver.text(lang), Intent::Failure(failures::HEALTHY)) }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_phrase::playground::Text;
+use highwater_playground::comparison::FailureScenario;
 use highwater_playground::grid::{Cell, settings_to_play};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
@@ -21,7 +22,7 @@ pub struct Grid {
     /// The history; `None` if the run cannot be written as one.
     pub scenario: Option<Rc<Scenario>>,
     /// The example that stands in for the run in the picture, if any.
-    pub example: Option<highwater_scenario::Text>,
+    pub example: Option<FailureScenario>,
 }
 
 impl Store {
@@ -40,7 +41,7 @@ impl Store {
             self.grid =
                 Grid { scenario: Scenario::parse(&text).ok().map(Rc::new), text, example: None };
         }
-        self.grid.example = example.map(|it| it.title);
+        self.grid.example = example;
         let texts = self.failures.iter().map(|it| &it.text).chain([&self.grid.text]);
         self.runs.keep_only(texts.cloned());
     }

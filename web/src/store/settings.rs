@@ -135,7 +135,8 @@ impl Store {
         self.compare_with(None);
     }
 
-    /// Refuses a change after which the producer could not start, as Kafka's does with a `ConfigException`.
+    /// Refuses a change that Kafka can't be configured for: a producer that would fail with a `ConfigException`, or
+    /// combined nodes with ZooKeeper.
     pub(super) fn refuses(&mut self, changed: &Timeline) -> bool {
         let has_conflict = |run: &Timeline| {
             matches!(
@@ -143,11 +144,20 @@ impl Store {
                 ScriptEnd::Refused { refusal: Refusal::IdempotenceConflict, .. }
             )
         };
-        let is_refused = has_conflict(changed) && !has_conflict(&self.timeline);
-        if is_refused {
-            self.notice = Some(Notice::Refused(Refusal::IdempotenceConflict));
-        }
-        is_refused
+        let is_combined_without_kraft = |run: &Timeline| {
+            run.model().has_changeable_cluster()
+                && run.last().deployment().is_combined
+                && run.last().kafka().uses_zookeeper()
+        };
+        let becomes = |is_so: &dyn Fn(&Timeline) -> bool| is_so(changed) && !is_so(&self.timeline);
+        self.notice = Some(if becomes(&has_conflict) {
+            Notice::Refused(Refusal::IdempotenceConflict)
+        } else if becomes(&is_combined_without_kraft) {
+            Notice::CombinedNeedsKraft
+        } else {
+            return false;
+        });
+        true
     }
 
     /// Plays the script again from where the story was; a film goes on.

@@ -33,7 +33,9 @@ impl Store {
     pub(super) fn keeping_menu(&mut self, change: impl FnOnce(&mut Store)) {
         let menu = self.menu;
         change(self);
-        self.menu = menu.filter(|_| !matches!(self.notice, Some(Notice::Refused(_))));
+        self.menu = menu.filter(|_| {
+            !matches!(self.notice, Some(Notice::Refused(_) | Notice::CombinedNeedsKraft))
+        });
     }
 
     pub(super) fn change_cluster(&mut self, change: ClusterChange) {

@@ -243,7 +243,7 @@ fn every_state_of_the_library_can_be_asked() {
 fn windows_of_the_library_cost_few_steps() {
     everywhere(|name, timeline| {
         let found = windows(timeline);
-        // This long run has seven nodes, and each of their links is a fault to try.
+        // This long run has a quorum and four replicas, which each trial restarts in several orders.
         let limit = if name.starts_with("sites-cut-then-lost") { found.steps_max } else { 400_000 };
         assert!(found.steps < limit, "{name}: {}", found.steps);
         assert_eq!(found.until, timeline.len(), "{name}");

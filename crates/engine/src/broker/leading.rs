@@ -83,10 +83,7 @@ impl Broker {
         let epochs = self.replica(partition).map(|replica| replica.log.epochs());
         let epoch = epochs.and_then(|epochs| epochs.epoch_of(first)).unwrap_or_default();
         turn.fact(Fact::Recognized { batch, partition, broker: self.id, first });
-        // A duplicate advances a high watermark that has stayed, as an append does. Source: `Partition.appendRecordsToLeader`.
-        if turn.kafka().holds_high_watermark_on_shrink()
-            || turn.kafka().holds_high_watermark_on_settings()
-        {
+        if produce::duplicate_advances_high_watermark(turn.kafka()) {
             self.advance_high_watermark(partition, turn);
         }
         Append { broker: self.id, first, epoch, at: turn.now }

@@ -101,6 +101,11 @@ fn waits(
 }
 
 impl Producer {
+    /// Whether it is Kafka's own client.
+    pub(crate) fn is_java(&self) -> bool {
+        self.client.is_none_or(|client| client == ClientLibrary::Java)
+    }
+
     /// Whether a command would combine `enable.idempotence=true` with settings that Kafka's clients reject.
     pub(crate) fn conflicts_with_idempotence(&self, command: &Command) -> bool {
         let (acks, retries) = match command {

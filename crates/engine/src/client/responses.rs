@@ -4,7 +4,7 @@ use highwater_protocol::ErrorCode;
 use highwater_protocol::produce::{self, Acks, Reaction};
 use highwater_protocol::sender::{self, BatchFailure, OutOfOrder};
 
-use super::errors::FinalError;
+use super::errors::{FinalError, WriteError};
 use super::producer::{LeftOpen, Producer};
 use crate::command::Node;
 use crate::effects::ClientTimer;
@@ -82,6 +82,7 @@ impl Producer {
         if reaction == Reaction::RefreshAndRetry {
             self.refresh_metadata(turn);
         }
+        let cause = WriteError::new(error, trace == LeftOpen::Possible, self.is_java());
         let Some(queue) = self.accumulator.queue_of(batch) else { return };
         let Some(pending) = self.pending.get_mut(&batch) else { return };
         let queue = &mut self.accumulator.queues[queue];
@@ -107,7 +108,7 @@ impl Producer {
         queue.reenqueue(batch);
         pending.retries_left -= 1;
         pending.not_before = turn.now + queue.instance.backoff(pending.attempt - 1, turn);
-        self.errors.of(queue.partition).retried = Some(error);
+        self.errors.of(queue.partition).retried = Some(cause);
         turn.fact(Fact::WillRetry { batch, error });
         turn.remind(pending.not_before, ClientTimer::Again);
     }
@@ -137,9 +138,11 @@ impl Producer {
         }
         let entry = turn.ledger.batch_mut(batch);
         let is_expired = pending.deadline <= turn.now;
+        let may_exist = pending.may_exist || pending.to.is_some();
+        let cause = WriteError::new(error, may_exist, self.is_java());
         self.errors.of(entry.partition).failed =
-            Some(if is_expired { FinalError::Expired } else { FinalError::Error(error) });
-        if pending.may_exist || pending.to.is_some() {
+            Some(if is_expired { FinalError::Expired } else { FinalError::Error(cause) });
+        if may_exist {
             entry.outcome = ProduceOutcome::Unknown(error);
             turn.fact(Fact::Unknown { batch, error });
         } else {

@@ -4,6 +4,7 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::accumulator::SentBatch;
+use super::errors::WriteError;
 use super::producer::{LeftOpen, Producer};
 use crate::command::Node;
 use crate::effects::ClientTimer;
@@ -68,6 +69,7 @@ impl Producer {
                 return false;
             }
         };
+        self.errors.on_leader_reached(self.accumulator.queues[queue].partition);
         let is_next = self.accumulator.is_next(queue, batch, turn.ledger);
         let request = is_next.then(|| self.accumulator.request_for(queue, to, turn.now)).flatten();
         let state = &mut self.accumulator.queues[queue];
@@ -124,6 +126,7 @@ impl Producer {
 
     /// A batch can't even be sent. It waits for other metadata.
     fn hindered(&mut self, queue: usize, batch: BatchId, error: ErrorCode, turn: &mut Turn<'_>) {
+        let is_java = self.is_java();
         let Some(pending) = self.pending.get_mut(&batch) else { return };
         pending.at = None;
         if self.accumulator.queues[queue].instance.counts_failed_connections() {
@@ -131,7 +134,8 @@ impl Producer {
             return self.attempt_failed(batch, error, LeftOpen::None, turn);
         }
         if pending.hindered_by.replace(error) != Some(error) {
-            self.errors.of(self.accumulator.queues[queue].partition).retried = Some(error);
+            self.errors.of(self.accumulator.queues[queue].partition).retried =
+                Some(WriteError::new(error, false, is_java));
             turn.fact(Fact::WillRetry { batch, error });
         }
         self.refresh_metadata(turn);

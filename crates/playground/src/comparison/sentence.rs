@@ -42,15 +42,16 @@ impl Comparison<'_> {
                 .filter(|it| !it.is_empty())
                 .map(|it| step::list(lang, &it))
         });
-        match (gains, costs) {
+        let difference = match (gains, costs) {
             (Some(gains), Some(costs)) => words::gain_and_cost(lang, settings, gains, costs),
             (Some(gains), None) => words::gain_only(lang, settings, gains),
             (None, Some(costs)) => words::cost_only(lang, settings, costs),
             // Alone, this would read as an all-clear.
             (None, None) => {
-                format!("{} {}", words::no_difference(lang, settings), self.totals(lang))
+                return format!("{} {}", words::no_difference(lang, settings), self.totals(lang));
             }
-        }
+        };
+        self.with_reservations(difference, lang)
     }
 
     /// In how many failures the settings lose records or stop writes.
@@ -59,21 +60,27 @@ impl Comparison<'_> {
         let lost = count(|row| row.cell.is_harmed());
         let outages =
             count(|row| !row.cell.is_harmed() && row.cell.outcome.without_writes >= OUTAGE_MS);
-        let totals = words::same_settings(lang, lost, outages, self.rows.len());
-        match count(|row| !row.cell.is_harmed() && !row.cell.is_clear()) {
-            0 => totals,
-            open => format!("{totals} {}", words::no_verdict(lang, open)),
-        }
+        self.with_reservations(words::same_settings(lang, lost, outages, self.rows.len()), lang)
+    }
+
+    /// A sentence, followed by what its counts of losses leave out.
+    fn with_reservations(&self, sentence: String, lang: Lang) -> String {
+        let unharmed = || self.rows.iter().map(|row| &row.cell).filter(|it| !it.is_harmed());
+        let commits = failures(unharmed().filter(|it| it.outcome.lost_commits > 0).count(), lang);
+        let open = Some(unharmed().filter(|it| !it.is_clear()).count()).filter(|count| *count > 0);
+        let sentences = [
+            Some(sentence),
+            commits.map(|it| words::commits_lost(lang, it)),
+            open.map(|it| words::no_verdict(lang, it)),
+        ];
+        sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
 
     /// The costs that are less than the reference's, or those that are greater.
     fn differences(&self, direction: Ordering, lang: Lang) -> Vec<String> {
         let phrase = |(measure, better, worse): (Measure, Phrase, Phrase)| {
-            let failures = match self.rows.iter().filter(|row| measure(row) == direction).count() {
-                0 => return None,
-                1 => words::one_failure(lang),
-                count => words::some_failures(lang, count),
-            };
+            let failures =
+                failures(self.rows.iter().filter(|row| measure(row) == direction).count(), lang)?;
             Some(if direction == Ordering::Less { better } else { worse }(lang, failures))
         };
         let mut phrases: Vec<String> = MEASURES.into_iter().filter_map(phrase).collect();
@@ -92,6 +99,15 @@ impl Comparison<'_> {
             phrases.push(storage(lang, own.storage_factor, theirs.storage_factor));
         }
         phrases
+    }
+}
+
+/// `2 failures`; `None` for none.
+fn failures(count: usize, lang: Lang) -> Option<String> {
+    match count {
+        0 => None,
+        1 => Some(words::one_failure(lang)),
+        count => Some(words::some_failures(lang, count)),
     }
 }
 

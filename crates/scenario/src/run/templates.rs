@@ -19,7 +19,7 @@ impl ScriptPlayer<'_> {
     ) -> Result<(), ScriptEnd> {
         let line = statement.line;
         let mut binder = Binder::new(self.recording.head(), &self.names, &template.selectors);
-        let actions = bind(template, &mut binder);
+        let mut actions = bind(template, &mut binder);
         let Binder { selected, unfilled, .. } = binder;
         if let Some(name) = &template.name {
             self.played.bindings.push((line, name.clone(), selected.clone()));
@@ -41,6 +41,10 @@ impl ScriptPlayer<'_> {
             }
         }
         let has_roles = template.selectors.iter().any(|selector| selector.ids().is_none());
+        if self.has_zookeeper_sessions() {
+            // A session expires only while there is a quorum.
+            actions.sort_by_key(|it| !matches!(it, Action::Command(Command::StartController(_))));
+        }
         actions.into_iter().try_for_each(|action| {
             if let Action::Command(Command::Start(broker)) = action
                 && has_roles
@@ -56,12 +60,16 @@ impl ScriptPlayer<'_> {
     /// release, and can't know how long that session lasts.
     fn wait_for_zookeeper_session(&mut self, line: u32, broker: BrokerId) -> Result<(), ScriptEnd> {
         let (head, expired) = (self.recording.head(), Condition::is(Claim::Fenced(broker)));
-        let is_needed = head.kafka().release().is_some() && head.kafka().uses_zookeeper();
-        if is_needed && !judge::holds(head, &expired) {
+        if self.has_zookeeper_sessions() && !judge::holds(head, &expired) {
             self.until_or_give_up(line, &expired)
         } else {
             Ok(())
         }
+    }
+
+    fn has_zookeeper_sessions(&self) -> bool {
+        let kafka = self.recording.head().kafka();
+        kafka.release().is_some() && kafka.uses_zookeeper()
     }
 }
 

@@ -36,4 +36,11 @@ impl Timeline {
         let periods = self.recording().availability.periods(until);
         periods.map(move |(period, status)| (period, status.availability(acks)))
     }
+
+    /// When some consumer group was rebalancing, from the start up to a time.
+    #[doc(hidden)]
+    pub fn rebalances(&self, until: Millis) -> impl Iterator<Item = Range<Millis>> {
+        let periods = self.recording().availability.periods(until);
+        periods.filter(|(_, status)| status.is_rebalancing).map(|(period, _)| period)
+    }
 }

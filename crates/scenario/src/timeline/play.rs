@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_engine::Command;
 use highwater_engine::start::ConfigError;
 
 use super::Timeline;
@@ -11,7 +12,7 @@ use crate::deviation::DeviationKind;
 use crate::fit::Fit;
 use crate::generations::Generations;
 use crate::model::Scenario;
-use crate::outcome::RunOutcome;
+use crate::outcome::{RunOutcome, user_partitions};
 use crate::recording::{Keep, Recording};
 use crate::run::{self, ScriptEnd};
 use crate::settings::Settings;
@@ -57,8 +58,32 @@ impl Timeline {
                 .any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
                 || self.skipped_user_actions().next().is_some(),
             is_live: self.is_live(),
+            spares_replicas: self.spares_replicas(),
             ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
         }
+    }
+
+    fn spares_replicas(&self) -> bool {
+        let state = self.last();
+        let has_replica = |broker| {
+            user_partitions(state)
+                .filter_map(|id| state.registration(id))
+                .any(|it| it.replicas.contains(broker))
+        };
+        let commands = self.played.executed.iter().filter_map(|it| it.action.command());
+        let mut hit = commands
+            .filter_map(|command| match command {
+                Command::Stop(id, _)
+                | Command::Restart(id, _)
+                | Command::Slow(id, _)
+                | Command::Host(id, _) => Some(has_replica(id)),
+                Command::CutLink(..) | Command::Reassign(..) | Command::StopController(..) => {
+                    Some(true)
+                }
+                _ => None,
+            })
+            .peekable();
+        self.deeds.is_empty() && hit.peek().is_some() && hit.all(|matters| !matters)
     }
 
     fn play_fitted(
@@ -130,6 +155,8 @@ pub struct Summary {
     pub ends_stopped: bool,
     /// Whether traffic is still running at the end.
     pub is_live: bool,
+    /// Whether the script has faults, and all are on brokers without a replica.
+    pub spares_replicas: bool,
 }
 
 impl Summary {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_engine::client::errors::FinalError;
+use highwater_engine::client::errors::{FinalError, WriteError};
 use highwater_engine::consumer::Seeking;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
@@ -37,10 +37,14 @@ pub(super) fn producer_error(cluster: &Cluster) -> Option<ProducerError> {
         Some(retry) => retry.error,
         None => match cluster.partitions().find_map(|id| cluster.final_error(id))? {
             FinalError::Error(error) => error,
-            FinalError::Expired => ErrorCode::RequestTimedOut,
+            FinalError::Expired => WriteError::Code(ErrorCode::RequestTimedOut),
         },
     };
-    Some(ProducerError { name: cluster.kafka().error_name(error), retry: retry.map(|it| it.limit) })
+    let name = match error {
+        WriteError::Code(code) => Some(cluster.kafka().error_name(code)),
+        WriteError::NoConnection => None,
+    };
+    Some(ProducerError { name, retry: retry.map(|it| it.limit) })
 }
 
 pub(super) fn requests(cluster: &Cluster) -> BTreeMap<(Node, u16), u8> {

@@ -2,6 +2,8 @@
 //!
 //! Heights are measured from the top of the card.
 
+use highwater_phrase::picture;
+
 use super::Diagram;
 use super::canvas::CROWN;
 use super::frame::Frame;
@@ -82,6 +84,19 @@ pub(super) fn detailed_width(diagram: &Diagram<'_>) -> i32 {
     diagram.scene.partitions.len() as i32 * DETAILED_COLUMN + 8
 }
 
+/// The width of a high watermark's label beside a log, or beside a broker's name.
+fn hw_width(diagram: &Diagram<'_>, name: Box4) -> i32 {
+    /// What a broker's name needs.
+    const NAME: i32 = 96;
+    let offset = diagram.scene.span.to.max(9);
+    let width = |text: &str| text_width(text, Style::Strong) + 8;
+    let has_checkpoint =
+        diagram.is_touch && diagram.scene.brokers.iter().any(|it| it.process.is_down());
+    let checkpoint =
+        has_checkpoint.then(|| width(&picture::checkpoint(diagram.locale.lang, offset)));
+    checkpoint.filter(|it| it + NAME <= name.w).unwrap_or_else(|| width(&format!("HW {offset}?")))
+}
+
 impl Columns {
     pub(super) fn new(diagram: &Diagram<'_>, frame: &Frame) -> Columns {
         let (card, several) = (frame.card, diagram.has_several_partitions());
@@ -112,8 +127,7 @@ impl Columns {
             Box4 { x: label.right() + 2, w: menu.x - label.right() - 2, ..card }
         };
 
-        let hw_width =
-            text_width(&format!("HW {}?", diagram.scene.span.to.max(9)), Style::Strong) + 8;
+        let hw_width = hw_width(diagram, label);
         let is_below = !diagram.is_touch && body.h >= if diagram.is_interactive { 54 } else { 42 };
         let mut partitions = Vec::new();
         for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {

@@ -214,14 +214,14 @@ impl Frame {
     /// Puts the producer and the controllers above the brokers, and consumers below.
     fn place_strips(&mut self, diagram: &Diagram<'_>, peers: &Peers) {
         let mut above = vec![peers.controllers.clone(), peers.producer.clone()];
-        if peers.controllers.len() == 1 || self.centre.w >= 480 {
+        if peers.controllers.len() == 1 || self.centre.w >= 480 && !diagram.is_interactive {
             above = vec![[&peers.producer[..], &peers.controllers].concat()];
         }
         let strips = above.iter().map(|nodes| (nodes, true)).chain([(&peers.consumers, false)]);
         for (nodes, is_above) in strips.filter(|(nodes, _)| !nodes.is_empty()) {
             let has_buttons = diagram.is_interactive
                 && matches!(nodes.last(), Some(Node::Voter(_) | Node::Member(_)));
-            let has_menus = has_buttons && diagram.is_touch && !is_above;
+            let has_menus = has_buttons && !is_above;
             let width =
                 if has_menus { 160 } else { NODE_WIDTH + if has_buttons { TARGET } else { 0 } };
             let fitting = (self.centre.w / width).max(1) as usize;

@@ -24,6 +24,8 @@ struct Status {
     lines: Vec<(Vec<String>, Style)>,
     /// Which of the lines is the name of an error. It is wrapped where there is room for that.
     error_line: Option<usize>,
+    /// Whether the last two lines are a member's partitions and lag. They share a line where room is short.
+    ends_with_lag: bool,
     /// Whether it runs, for a node that can be stopped.
     is_up: Option<bool>,
     /// Whether it is the active controller, or a member with a partition.
@@ -57,6 +59,27 @@ impl Status {
         self.lines.insert(0, (vec![text], Style::Bad));
         Status { error_line: Some(0), ..self }
     }
+
+    /// The lines for a box with room for so many.
+    fn fitted(&self, room: usize, width: i32) -> Vec<(Vec<String>, Style)> {
+        let mut lines = self.lines.clone();
+        if self.ends_with_lag
+            && lines.len() > room
+            && let [.., (partitions, tone), (lag, _)] = &self.lines[..]
+        {
+            let joined = partitions.iter().map(|text| format!("{text} · {}", lag[0]));
+            lines.truncate((lines.len() - 2).min(room.max(2) - 1));
+            lines.push((joined.chain(partitions.last().cloned()).collect(), *tone));
+        }
+        if let Some(index) = self.error_line {
+            let parts = wrap_constant(&lines[index].0.concat(), Style::Note, width);
+            let kept = if self.ends_with_lag { lines.len() - 1 } else { index };
+            if kept + parts.len() <= room {
+                lines.splice(index..=index, parts.into_iter().map(|part| (vec![part], Style::Bad)));
+            }
+        }
+        lines
+    }
 }
 
 fn producer(diagram: &Diagram<'_>) -> Status {
@@ -69,10 +92,9 @@ fn producer(diagram: &Diagram<'_>) -> Status {
         status.lines.insert(line, (vec![Term::Down.text(diagram.locale.lang)], Style::Bad));
     } else if let Some(error) = diagram.producer_error() {
         let retry = error.retry.map(|limit| (retrying(limit, diagram.locale.lang), Style::None));
-        status.lines.splice(
-            line..line,
-            [(vec![error.name.to_owned()], Style::Bad)].into_iter().chain(retry),
-        );
+        let name =
+            error.name.map_or_else(|| picture::no_connection(diagram.locale.lang), str::to_owned);
+        status.lines.splice(line..line, [(vec![name], Style::Bad)].into_iter().chain(retry));
         status.error_line = Some(line);
     }
     status
@@ -179,7 +201,7 @@ fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
     };
     let mut lines = vec![(wordings, tone)];
     lines.extend(super::hosts::of_controller(diagram, id).map(|place| (vec![place], Style::None)));
-    Status { lines, is_up: Some(voter.is_up), is_active: voter.is_active, error_line: None }
+    Status { lines, is_up: Some(voter.is_up), is_active: voter.is_active, ..Status::default() }
 }
 
 fn member(diagram: &Diagram<'_>, id: u8) -> Status {
@@ -213,6 +235,7 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
         .filter(|_| diagram.is_interactive)
         .and_then(|it| it.lags.get(&Node::Member(id)));
     status.lines.extend(lag.map(|lag| (vec![ApplicationLabel::Lag(*lag).text(lang)], Style::None)));
+    status.ends_with_lag = lag.is_some() && !names.is_empty();
     if let (Some(name), [(wordings, _), ..]) = (name, &mut status.lines[..]) {
         let named: Vec<_> = wordings.iter().map(|text| format!("{name} · {text}")).collect();
         wordings.splice(..0, named);
@@ -289,13 +312,8 @@ fn labels(
     let Some(name) = title.or_else(|| Line::fit(&names, Style::Strong, area.w - sign)) else {
         return Vec::new();
     };
-    let (room, mut lines) = ((area.h - 2) / LINE - 1, status.lines.clone());
-    if let Some(index) = status.error_line {
-        let parts = wrap_constant(&lines[index].0.concat(), Style::Note, area.w);
-        if (index + parts.len()) as i32 <= room {
-            lines.splice(index..=index, parts.into_iter().map(|part| (vec![part], Style::Bad)));
-        }
-    }
+    let room = (area.h - 2) / LINE - 1;
+    let lines = status.fitted(room.max(0) as usize, area.w);
     let below = room.clamp(0, lines.len() as i32);
     let y = area.centre().1 - below * LINE / 2;
     let mut x = area.x + name.width() + sign + 8;

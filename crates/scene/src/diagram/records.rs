@@ -197,7 +197,11 @@ fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32)
     };
     let mark = Mark::HighWatermark { broker: lane.broker, partition: lane.partition };
     let is_asked = diagram.highlight == Some(mark);
-    let names = hw_names(lane, lang);
+    let mut names = hw_names(lane, lang);
+    // A figure's caption says what a stopped broker's high watermark is. In the playground nothing would.
+    if diagram.is_interactive && !is_asked {
+        names.truncate(1);
+    }
     let mut wordings = Vec::new();
     for text in &names {
         if is_asked {
