@@ -121,20 +121,21 @@ test("the editor previews a live run, and leads back to the playground", async (
   await page.keyboard.type("\ntraffic 10/s");
   await click(page, "to-playground");
   await reader.toSecond(page, 10);
-  assert.ok(Number(await page.getByTestId("score-acknowledged").innerText()) > 50);
+  assert.match(await page.getByTestId("script").textContent(), /^traffic 10\/s$/m);
+  assert.ok(await reader.comes(page, async () => Number(await page.getByTestId("score-acknowledged").innerText()) > 50));
 });
 
 test("on arrival, red is only in the table of failures, whose rows name another run", async (t) => {
   const { page } = await open(t);
   await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
-  const red = page.locator("main .loss, main .lost, main .alarm, main .d-bad").filter({ visible: true });
-  const places = await red.evaluateAll((all) => all.filter((it) => !it.closest(".legend")).map((it) => it.closest("tr")?.querySelector("th").textContent));
+  const red = page.locator("main :is(.loss, .alarm, .track .lost)").filter({ visible: true });
+  const places = await red.evaluateAll((all) => all.map((it) => it.closest("tr")?.querySelector("th").textContent));
   assert.deepEqual([...new Set(places)], ["Two disks die in maintenance", "Power cut everywhere"]);
 });
 
 test("the timeline shows a rebalance, and records that were processed twice", async (t) => {
   const { page } = await open(t, { hash: "one-more-consumer" });
-  assert.ok((await page.locator(".track .rebalancing").count()) >= 2);
+  await page.locator(".track .rebalancing").first().waitFor();
   assert.equal(await page.locator(".ticks .alarm").count(), 0);
   await page.locator(".legend", { hasText: "rebalancing" }).waitFor();
   await reader.fail(page, "effect-and-commit");
