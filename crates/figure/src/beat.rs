@@ -163,7 +163,7 @@ impl Beats {
     pub(crate) fn step(
         &mut self,
         position: usize,
-        events: &[Event],
+        events: &[&Event],
         after: impl Fn() -> std::rc::Rc<Cluster>,
     ) {
         if events.is_empty() {

@@ -1,7 +1,8 @@
 //! The diagrams of a run.
 
 use highwater_phrase::Lang;
-use highwater_scene::diagram::{Diagram, PictureSize, Subject};
+use highwater_scenario::concept::Concept;
+use highwater_scene::diagram::{Diagram, Omitted, PictureSize, Subject};
 use highwater_scene::sketch::travel::Flight;
 use highwater_scene::{SceneSnapshot, svg};
 
@@ -44,6 +45,16 @@ pub(crate) fn subject(takes: &[Take]) -> Subject {
     let mut subject = Subject::default();
     for take in takes {
         subject.add_run(take.timeline().last(), take.timeline().events());
+        let hides = |concept| take.timeline().model().hidden().contains(&concept);
+        subject.omitted = Omitted {
+            leader: hides(Concept::Leader),
+            isr: hides(Concept::Isr),
+            high_watermark: hides(Concept::HighWatermark),
+            min_isr: hides(Concept::MinIsr),
+            epoch: hides(Concept::Epoch),
+            elr: hides(Concept::Elr),
+            flush: hides(Concept::Flush),
+        };
         let texts =
             take.timeline().narrations().flat_map(|(_, text)| [text.english(), text.korean()]);
         let text = texts.collect::<String>().to_lowercase();

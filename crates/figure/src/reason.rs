@@ -63,6 +63,9 @@ impl Take {
     /// names; otherwise that of a follower that is behind its leader.
     #[must_use]
     pub fn asked(&self, scene: usize, lang: Lang) -> Option<Mark> {
+        if self.subject.omitted.high_watermark {
+            return None;
+        }
         let view = self.view(scene, usize::MAX);
         let text = self.text(scene, lang);
         let mark = |lane: &LaneView| Mark::HighWatermark {
@@ -154,7 +157,7 @@ impl Take {
         let locale = &Locale::of(lang, self.timeline().last());
         let prediction = self.prediction(scene)?;
         let choices = Take::choices(prediction);
-        let said = choices.iter().map(|choice| value(*choice, locale)).collect();
+        let said = choices.iter().map(|choice| words::prediction_answer(*choice, locale)).collect();
         let text = words::prediction_question(prediction, self.timeline().model(), lang);
         Some(Riddle { text, choices: said })
     }
@@ -189,10 +192,20 @@ impl Take {
         if is_right {
             said.push(Label::PredictedRight.text(lang).to_owned());
         } else {
-            said.push(caption::predicted_wrong(lang, &value(prediction.truth, locale)));
+            said.push(caption::predicted_wrong(
+                lang,
+                &words::prediction_answer(prediction.truth, locale),
+            ));
             said.extend(self.temptation(prediction, guess, lang));
         }
-        said.extend(self.reason(scene, prediction, lang));
+        // The engine's reasons use the terms that such a figure leaves out. Its next caption explains the answer.
+        let concepts = self.timeline().model().hidden();
+        if concepts.is_empty() {
+            said.extend(self.reason(scene, prediction, lang));
+        } else {
+            said.truncate(1);
+            said.push(self.text(scene, lang));
+        }
         said.truncate(SENTENCES_MAX);
         Some(Judgement { is_right, text: said.join(" ") })
     }
@@ -251,6 +264,10 @@ impl Take {
             (Subject::Leader(id), Fact::LeaderElected { partition, .. })
             | (Subject::Leader(id), Fact::WentOffline { partition, .. }) => id == partition,
             (Subject::Lost(_), Fact::Broken(verdict)) => verdict.breaks_a_promise(),
+            (
+                Subject::Acked(record),
+                Fact::Acked { batch } | Fact::Refused { batch, .. } | Fact::Unknown { batch, .. },
+            ) => self.timeline().last().ledger().batch(*batch).name == record.batch,
             (Subject::Done(_), Fact::WorkDone { times, .. }) => 1 < *times,
             (Subject::Done(_), Fact::ReadsOn { skipped, .. }) => 0 < *skipped,
             _ => false,
@@ -287,17 +304,6 @@ fn removed(cluster: &Cluster, copy: (BrokerId, PartitionId), offset: Offset) -> 
 fn is_leader(view: &View, lane: &LaneView) -> bool {
     let partition = view.partitions.iter().find(|partition| partition.id == lane.partition);
     partition.is_some_and(|partition| partition.leader == Some(lane.broker))
-}
-
-/// An answer in words.
-fn value(value: PredictedValue, locale: &Locale) -> String {
-    match value {
-        PredictedValue::Leader(Some(id)) => locale.broker(id.0),
-        PredictedValue::Leader(None) => Label::Nobody.text(locale.lang).to_owned(),
-        PredictedValue::Number(offset) => offset.to_string(),
-        PredictedValue::Lost(true) => Label::IsLost.text(locale.lang).to_owned(),
-        PredictedValue::Lost(false) => Label::IsNotLost.text(locale.lang).to_owned(),
-    }
 }
 
 /// The numbers that follow one of these words, within a few letters.

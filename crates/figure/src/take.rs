@@ -8,6 +8,7 @@ use highwater_engine::event::{Event, Fact};
 use highwater_engine::{Category, EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
 use highwater_scenario::Settings;
+use highwater_scenario::concept::Concept;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
@@ -189,9 +190,12 @@ impl Take {
 
     fn beats(&self, from: usize, to: usize) -> Beats {
         let mut beats = Beats::new();
+        let hides_hw = self.timeline.model().hidden().contains(&Concept::HighWatermark);
         for position in from + 1..=to {
-            let events = self.timeline.events_at(position);
-            beats.step(position, events, || self.timeline.state_at(position));
+            let events = self.timeline.events_at(position).iter();
+            let shown =
+                events.filter(|it| !hides_hw || it.fact.category() != Category::HighWatermark);
+            beats.step(position, &Vec::from_iter(shown), || self.timeline.state_at(position));
         }
         beats
     }

@@ -2,10 +2,10 @@
 
 use highwater_phrase::Locale;
 use highwater_phrase::caption::PredictWord;
-use highwater_phrase::{Label, Lang};
+use highwater_phrase::{Label, Lang, figure};
 use highwater_scenario::condition::Claim;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{Prediction, Subject};
+use highwater_scenario::{PredictedValue, Prediction, Subject};
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::question;
@@ -44,6 +44,8 @@ pub fn prediction_question(asked: &Prediction, scenario: &Scenario, lang: Lang) 
         }
         Subject::Done(record) => return PredictWord::Done(&record.to_string()).localize(locale),
         Subject::EpochEnd(epoch, _) => return PredictWord::EpochEnd(epoch.0).localize(locale),
+        Subject::Acked(record) => return figure::predict_acked(lang, &record.to_string()),
+        Subject::Offset(record) => return figure::predict_offset(lang, &record.to_string()),
         Subject::Lost(record) => return PredictWord::Lost(&record.to_string()).localize(locale),
         Subject::HighWatermark(broker, _) => match asked.when.as_ref().map(|when| &when.claim) {
             Some(Claim::Acked(record)) => {
@@ -57,4 +59,21 @@ pub fn prediction_question(asked: &Prediction, scenario: &Scenario, lang: Lang) 
         },
     };
     word.localize(locale)
+}
+
+/// An answer in words.
+#[must_use]
+#[doc(hidden)]
+pub fn prediction_answer(value: PredictedValue, locale: &Locale) -> String {
+    let lang = locale.lang;
+    match value {
+        PredictedValue::Leader(Some(id)) => locale.broker(id.0),
+        PredictedValue::Leader(None) => Label::Nobody.text(lang).to_owned(),
+        PredictedValue::Number(offset) => offset.to_string(),
+        PredictedValue::Lost(true) => Label::IsLost.text(lang).to_owned(),
+        PredictedValue::Lost(false) => Label::IsNotLost.text(lang).to_owned(),
+        PredictedValue::Acked(true) => figure::is_acked(lang),
+        PredictedValue::Acked(false) => figure::is_not_acked(lang),
+        PredictedValue::Absent => figure::is_absent(lang),
+    }
 }

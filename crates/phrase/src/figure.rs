@@ -56,3 +56,11 @@ impl Temptation<'_> {
         }
     }
 }
+
+crate::compose::messages! {
+    #[doc(hidden)] predict_acked(name) = FigurePredictAcked;
+    #[doc(hidden)] predict_offset(name) = FigurePredictOffset;
+    #[doc(hidden)] is_acked() = FigureIsAcked;
+    #[doc(hidden)] is_not_acked() = FigureIsNotAcked;
+    #[doc(hidden)] is_absent() = FigureIsAbsent;
+}

@@ -248,6 +248,14 @@ fn find<'a>(cluster: &'a Cluster, record: &RecordRef) -> Option<FoundRecord<'a>>
     Some(FoundRecord { id, batch, records })
 }
 
+/// The offset of a record, or of the first of a batch, in the log of the acting leader.
+pub(crate) fn offset(cluster: &Cluster, record: &RecordRef) -> Option<highwater_protocol::Offset> {
+    let found = find(cluster, record)?;
+    let log = &cluster.acting_leader(found.batch.partition)?.log;
+    let index = log.entries().iter().position(|entry| entry.record.0 == found.records.start)?;
+    Some(log.start().plus(index as u32))
+}
+
 /// How a scenario would name a record.
 fn record_ref(cluster: &Cluster, record: RecordId) -> RecordRef {
     match cluster.ledger().batch_of(record) {

@@ -11,6 +11,8 @@ pub mod branches;
 pub mod budget;
 pub mod captions;
 mod compat;
+#[doc(hidden)]
+pub mod concept;
 pub mod condition;
 #[cfg(feature = "texts")]
 pub mod conformance;

@@ -16,6 +16,7 @@ use highwater_protocol::{BrokerId, Generation, KafkaVersion};
 
 pub use build::ClusterSetup;
 
+use crate::concept::Concept;
 use crate::generations::Generations;
 use crate::script::{Action, Text, TopicSetup, own_partitions, partition_in};
 use crate::settings::{Setting, Settings};
@@ -66,6 +67,7 @@ pub struct Scenario {
     pub(crate) about: Text,
     pub(crate) contrast: Option<[Settings; 2]>,
     pub(crate) controls: Vec<Setting>,
+    pub(crate) hidden: Vec<Concept>,
     pub(crate) is_own_cluster: bool,
     pub(crate) generation: Generation,
     pub(crate) brokers: Vec<BrokerId>,
@@ -132,6 +134,8 @@ impl Scenario {
         kafka: KafkaVersion = it.deployment.kafka.unwrap_or(it.generation.into());
         /// The settings that a figure shows controls for.
         controls: &[Setting] = &it.controls;
+        /// What a figure leaves out.
+        hidden: &[Concept] = &it.hidden;
         /// Whether the playground plays its failures on this cluster.
         is_own_cluster: bool = it.is_own_cluster;
         /// The brokers, ascending.

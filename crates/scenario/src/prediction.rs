@@ -1,8 +1,7 @@
 //! What a script asks its reader before it goes on, and what turned out.
 //!
-//! `predict leader`, `predict hw 1`, `predict lost m2`, `predict done m2` and `predict epoch-end 1` ask at the place where
-//! they stand; the answer is what is the case at the next `reveal`, or at the end of the script. Nothing is ever taken from a
-//! text: the answer is read off the cluster.
+//! `predict` asks at the place where it stands. The answer is read from the cluster at the next `reveal`, or at the end of
+//! the script, and never taken from a text.
 
 use std::rc::Rc;
 
@@ -26,6 +25,12 @@ pub enum Subject {
     Done(RecordRef),
     /// Where the records of a leader epoch end, by the leader's `leader-epoch-checkpoint`.
     EpochEnd(LeaderEpoch, PartitionId),
+    /// Whether a write will be acknowledged.
+    #[doc(hidden)]
+    Acked(RecordRef),
+    /// At which offset a record will be in the leader's log.
+    #[doc(hidden)]
+    Offset(RecordRef),
 }
 
 /// An answer, the reader's or the true one.
@@ -37,6 +42,12 @@ pub enum PredictedValue {
     Number(u32),
     /// It is lost, or it is not.
     Lost(bool),
+    /// It is acknowledged, or it is not.
+    #[doc(hidden)]
+    Acked(bool),
+    /// The leader's log does not have the record.
+    #[doc(hidden)]
+    Absent,
 }
 
 /// A question of a script with its answer.
@@ -73,6 +84,12 @@ impl Subject {
                 let lost = Condition { polarity: Polarity::Is, claim };
                 PredictedValue::Lost(judge::holds(cluster, &lost))
             }
+            Subject::Acked(record) => PredictedValue::Acked(judge::holds(
+                cluster,
+                &Condition::is(Claim::Acked(record.clone())),
+            )),
+            Subject::Offset(record) => judge::offset(cluster, record)
+                .map_or(PredictedValue::Absent, |it| PredictedValue::Number(it.0)),
             Subject::Done(record) => {
                 let times = judge::actual(cluster, &Claim::Done(record.clone(), 0)).claim;
                 let Claim::Done(_, times) = times else { return PredictedValue::Number(0) };
@@ -103,6 +120,14 @@ impl Subject {
                 (0..=ends.max().unwrap_or(0)).map(PredictedValue::Number).collect()
             }
             Subject::Lost(_) => [true, false].map(PredictedValue::Lost).into(),
+            Subject::Acked(_) => [true, false].map(PredictedValue::Acked).into(),
+            Subject::Offset(_) => {
+                // The most tempting wrong answer counts the records of every partition.
+                let ends = cluster
+                    .partitions()
+                    .filter_map(|id| Some(cluster.acting_leader(id)?.log.end().0));
+                (0..=ends.sum::<u32>().max(1)).map(PredictedValue::Number).collect()
+            }
             Subject::Done(_) => [0, 1, 2].map(PredictedValue::Number).into(),
             Subject::EpochEnd(_, partition) => {
                 let Some(leader) = cluster.acting_leader(*partition) else { return Vec::new() };

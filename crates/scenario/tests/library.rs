@@ -109,7 +109,11 @@ fn assert_no_verdict_is_made_up(run: &str, timeline: &Timeline) {
             let name = before.rsplit(' ').next().unwrap_or_default();
             if !name.ends_with("othing") {
                 assert!(lost.iter().any(|lost| lost == name), "{run}: {english}");
-                assert!(text.korean().contains("잃"), "{run}: {}", text.korean());
+                assert!(
+                    ["잃", "유실"].iter().any(|it| text.korean().contains(it)),
+                    "{run}: {}",
+                    text.korean()
+                );
                 is_told = true;
             }
         }

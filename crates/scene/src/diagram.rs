@@ -33,7 +33,7 @@ use highwater_protocol::node_ids::NodeIds;
 
 use crate::application::{ApplicationPanel, ProducerError, SceneSnapshot};
 use crate::describe;
-use crate::draw::Picture;
+use crate::draw::{Picture, Style, hue};
 use crate::mark::Mark;
 use crate::model::{GroupView, Scene, Span};
 pub use crate::sketch::PictureSize;
@@ -43,6 +43,8 @@ pub use flights::Route;
 use frame::Frame;
 #[doc(hidden)]
 pub use legend::legend;
+#[doc(hidden)]
+pub use subject::Omitted;
 pub use subject::Subject;
 pub use target::{Target, TargetKind};
 pub use text::text_width;
@@ -234,7 +236,14 @@ impl<'a> Diagram<'a> {
 
     /// Whether the cards are grouped into the ISR, the ELR and the rest. Otherwise each replica shows its own membership.
     fn is_grouped_by_isr(&self) -> bool {
-        !self.has_several_partitions() && racks::regions(self).is_empty()
+        !self.has_several_partitions()
+            && racks::regions(self).is_empty()
+            && !self.subject.omitted.isr
+    }
+
+    /// The colour of a leader epoch.
+    fn hue(&self, epoch: u32, first: u32) -> Style {
+        hue(if self.subject.omitted.epoch { first } else { epoch }, first)
     }
 
     /// The least width and height of a button.

@@ -1,5 +1,6 @@
 //! What the script asks the reader before it goes on, and what came of the answer.
 
+use highwater_figure::words::{prediction_answer, prediction_question};
 use highwater_phrase::Locale;
 use highwater_phrase::{Label, caption};
 use highwater_scenario::{PredictedValue, Prediction};
@@ -24,7 +25,7 @@ pub(crate) fn Quiz(ui: &Ui) -> Html {
         Standing::Waiting(_) => ("…", Some(Label::PredictWait.text(ui.lang).to_owned())),
         Standing::Right => ("✓", Some(Label::PredictedRight.text(ui.lang).to_owned())),
         Standing::Wrong => {
-            let truth = outcome(prediction.truth, &ui.locale());
+            let truth = prediction_answer(prediction.truth, &ui.locale());
             ("✗", Some(caption::predicted_wrong(ui.lang, &truth)))
         }
     };
@@ -35,7 +36,7 @@ pub(crate) fn Quiz(ui: &Ui) -> Html {
             aria-label={Label::Predict.text(ui.lang)}>
             <p class="question" role="status">
                 <span class="mark" aria-hidden="true">{ mark }</span>
-                { highwater_figure::words::prediction_question(prediction, store.scenario(), ui.lang) }
+                { prediction_question(prediction, store.scenario(), ui.lang) }
                 { " " }<b>{ told.unwrap_or_default() }</b>
             </p>
             <div class="row" hidden={!is_open}>
@@ -56,7 +57,7 @@ fn choices(ui: &Ui, prediction: &Prediction, slider: Option<u32>) -> Html {
         let value = slider.unwrap_or(last / 2).min(*last);
         return html! {
             <>
-                <super::controls::Range id="predict-slider" label="HW" max={u64::from(*last)} value={u64::from(value)}
+                <super::controls::Range id="predict-slider" label={Label::Predict.text(ui.lang)} max={u64::from(*last)} value={u64::from(value)}
                     oninput={ui.on.reform(|value| Intent::GuessAt(value as u32))} />
                 <output>{ value }</output>
                 { ui.button("predict-this", Label::PredictThis.text(ui.lang), Intent::Guess(PredictedValue::Number(value))) }
@@ -70,20 +71,9 @@ fn choices(ui: &Ui, prediction: &Prediction, slider: Option<u32>) -> Html {
         .map(|(index, choice)| {
             ui.button(
                 &format!("predict-{index}"),
-                &outcome(*choice, &ui.locale()),
+                &prediction_answer(*choice, &ui.locale()),
                 Intent::Guess(*choice),
             )
         })
         .collect()
-}
-
-/// An answer in words.
-fn outcome(outcome: PredictedValue, locale: &Locale) -> String {
-    match outcome {
-        PredictedValue::Leader(Some(id)) => locale.broker(id.0),
-        PredictedValue::Leader(None) => Label::Nobody.text(locale.lang).to_owned(),
-        PredictedValue::Number(offset) => offset.to_string(),
-        PredictedValue::Lost(true) => Label::IsLost.text(locale.lang).to_owned(),
-        PredictedValue::Lost(false) => Label::IsNotLost.text(locale.lang).to_owned(),
-    }
 }

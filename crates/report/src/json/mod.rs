@@ -108,12 +108,17 @@ fn prediction(prediction: &Prediction, ids: &NodeIds) -> PredictionResult {
         }
         Subject::EpochEnd(epoch, partition) => PredictionSubject::EpochEnd(epoch.0, partition.0),
         Subject::Lost(record) => PredictionSubject::Lost(record.to_string()),
+        Subject::Acked(record) => PredictionSubject::Acked(record.to_string()),
+        Subject::Offset(record) => PredictionSubject::Offset(record.to_string()),
         Subject::Done(record) => PredictionSubject::Done(record.to_string()),
     };
     let answer = match prediction.truth {
         PredictedValue::Leader(leader) => PredictionAnswer::Leader(leader.map(|id| ids.get(id))),
         PredictedValue::Number(number) => PredictionAnswer::Number(number),
-        PredictedValue::Lost(lost) => PredictionAnswer::Lost(lost),
+        PredictedValue::Lost(holds) | PredictedValue::Acked(holds) => {
+            PredictionAnswer::Holds(holds)
+        }
+        PredictedValue::Absent => PredictionAnswer::Absent,
     };
     PredictionResult {
         subject,

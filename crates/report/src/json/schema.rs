@@ -71,6 +71,8 @@ pub(super) enum PredictionSubject {
     EpochEnd(u32, u16),
     Lost(String),
     Done(String),
+    Acked(String),
+    Offset(String),
 }
 
 #[derive(Serialize)]
@@ -78,7 +80,8 @@ pub(super) enum PredictionSubject {
 pub(super) enum PredictionAnswer {
     Leader(Option<u32>),
     Number(u32),
-    Lost(bool),
+    Holds(bool),
+    Absent,
 }
 
 #[derive(Serialize)]

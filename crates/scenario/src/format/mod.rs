@@ -22,6 +22,7 @@ use highwater_protocol::produce::Acks;
 pub use crate::compat::{
     format, format_claim, format_command, format_condition, format_expectation,
 };
+use crate::concept::Concept;
 use crate::condition::{Claim, Condition, Polarity};
 use crate::generations::Generations;
 use crate::model::{Scenario, Statement};
@@ -103,6 +104,15 @@ fn write_scenario(out: &mut String, scenario: &Scenario) -> fmt::Result {
     if !scenario.controls.is_empty() {
         let names: Vec<&str> = scenario.controls.iter().map(|control| control.key()).collect();
         writeln!(out, "controls {}", names.join(","))?;
+    }
+    if !scenario.hidden.is_empty() {
+        let name =
+            |concept| Concept::NAMES.iter().find(|(_, it)| it == concept).map(|(name, _)| *name);
+        writeln!(
+            out,
+            "hide {}",
+            Vec::from_iter(scenario.hidden.iter().filter_map(name)).join(",")
+        )?;
     }
     if !scenario.script.is_empty() {
         out.push('\n');
@@ -236,6 +246,14 @@ fn write_subject(out: &mut String, scenario: &Scenario, subject: &Subject) -> fm
         Subject::EpochEnd(epoch, partition) => {
             write!(out, "epoch-end {epoch}")?;
             command::write_partition(out, scenario, " ", *partition)
+        }
+        Subject::Acked(record) => {
+            out.push_str("acked ");
+            claim::write_record(out, record)
+        }
+        Subject::Offset(record) => {
+            out.push_str("offset ");
+            claim::write_record(out, record)
         }
         Subject::Lost(record) => {
             out.push_str("lost ");

@@ -94,6 +94,7 @@ impl Scenario {
             about: Text::default(),
             contrast: None,
             controls: Vec::new(),
+            hidden: Vec::new(),
             is_own_cluster: false,
             generation: cluster.generation,
             controllers: cluster.controllers(),

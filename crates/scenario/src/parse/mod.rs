@@ -202,6 +202,7 @@ impl ScenarioReader<'_> {
             about: draft.about,
             contrast: draft.contrast.map(|given| given.value),
             controls: draft.controls.map(|given| given.value).unwrap_or_default(),
+            hidden: draft.hidden,
             is_own_cluster: draft.is_own_cluster,
             controllers: self.names.controllers,
             deployment: self.names.deployment,

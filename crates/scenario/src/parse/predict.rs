@@ -16,6 +16,8 @@ enum PredictHead {
     Lost,
     Done,
     EpochEnd,
+    Acked,
+    Offset,
 }
 
 const ASKED: &[(&str, PredictHead)] = &[
@@ -24,9 +26,11 @@ const ASKED: &[(&str, PredictHead)] = &[
     ("lost", PredictHead::Lost),
     ("done", PredictHead::Done),
     ("epoch-end", PredictHead::EpochEnd),
+    ("acked", PredictHead::Acked),
+    ("offset", PredictHead::Offset),
 ];
 
-/// `leader [PARTITION]`, `hw BROKER [PARTITION]`, `lost RECORD`, `done RECORD` or `epoch-end EPOCH [PARTITION]`
+/// `leader [PARTITION]`, `hw BROKER [PARTITION]`, `epoch-end EPOCH [PARTITION]`, or `lost`, `done`, `acked` or `offset` with a record
 pub(super) fn subject(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Subject> {
     Ok(match cursor.choice(ASKED)? {
         PredictHead::Leader => Subject::Leader(partition_before(cursor, names, &["in"])?),
@@ -35,6 +39,8 @@ pub(super) fn subject(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Subject>
             Subject::HighWatermark(broker, partition_before(cursor, names, &["in"])?)
         }
         PredictHead::Lost => Subject::Lost(names.record(cursor)?),
+        PredictHead::Acked => Subject::Acked(names.record(cursor)?),
+        PredictHead::Offset => Subject::Offset(names.record(cursor)?),
         PredictHead::Done => Subject::Done(names.record(cursor)?),
         PredictHead::EpochEnd => {
             let epoch = LeaderEpoch(cursor.number(0, MOST_EPOCH)?);

@@ -15,6 +15,7 @@ use super::cluster;
 use super::cursor::{Cursor, Parsed, Spot, words};
 use super::lexer::Tokens;
 use super::topic::{self, TopicDraft};
+use crate::concept::Concept;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::model::ClusterSetup;
 use crate::script::Text;
@@ -28,6 +29,7 @@ pub(crate) enum SetupHead {
     About,
     Contrast,
     Controls,
+    Hide,
     Cluster,
     OwnCluster,
     Topic,
@@ -42,6 +44,7 @@ pub(crate) const SETUP_HEADS: &[(&str, SetupHead)] = &[
     ("about", SetupHead::About),
     ("contrast", SetupHead::Contrast),
     ("controls", SetupHead::Controls),
+    ("hide", SetupHead::Hide),
     ("cluster", SetupHead::Cluster),
     (OWN_CLUSTER, SetupHead::OwnCluster),
     ("topic", SetupHead::Topic),
@@ -49,6 +52,16 @@ pub(crate) const SETUP_HEADS: &[(&str, SetupHead)] = &[
     ("preload", SetupHead::Preload),
     ("group", SetupHead::Group),
 ];
+
+/// One or more of these words, up to the end of the line.
+fn choices<T: Copy>(cursor: &mut Cursor<'_>, names: &[(&'static str, T)]) -> Parsed<Vec<T>> {
+    let mut chosen = vec![cursor.choice(names)?];
+    while cursor.takes_comma() || cursor.peek_word().is_some() {
+        chosen.push(cursor.choice(names)?);
+    }
+    cursor.end(Vec::new())?;
+    Ok(chosen)
+}
 
 /// A value and the line that gave it.
 pub(crate) struct Given<T> {
@@ -63,6 +76,7 @@ pub(crate) struct Draft<'t> {
     pub(crate) about: Text,
     pub(crate) contrast: Option<Given<[Settings; 2]>>,
     pub(crate) controls: Option<Given<Vec<Setting>>>,
+    pub(crate) hidden: Vec<Concept>,
     pub(crate) cluster: Option<Given<ClusterSetup>>,
     pub(crate) is_own_cluster: bool,
     pub(crate) timings: BTreeMap<Setting, Given<Millis>>,
@@ -82,6 +96,7 @@ impl<'t> Draft<'t> {
             about: Text::default(),
             contrast: None,
             controls: None,
+            hidden: Vec::new(),
             cluster: None,
             is_own_cluster: false,
             timings: BTreeMap::new(),
@@ -96,7 +111,7 @@ impl<'t> Draft<'t> {
     pub(crate) fn read(
         &mut self,
         head: SetupHead,
-        cursor: Cursor<'t>,
+        mut cursor: Cursor<'t>,
         tokens: &'t Tokens<'t>,
     ) -> Parsed<()> {
         match head {
@@ -104,6 +119,9 @@ impl<'t> Draft<'t> {
             SetupHead::Title | SetupHead::About => self.text(head, cursor),
             SetupHead::Contrast => self.read_contrast(cursor),
             SetupHead::Controls => self.read_controls(cursor),
+            SetupHead::Hide => {
+                choices(&mut cursor, Concept::NAMES).map(|it| self.hidden.extend(it))
+            }
             SetupHead::Cluster => self.read_cluster(cursor),
             SetupHead::OwnCluster => cursor.end(Vec::new()).map(|()| self.is_own_cluster = true),
             SetupHead::Topic => topic::read(cursor).map(|topic| self.topics.push(topic)),
@@ -148,12 +166,7 @@ impl<'t> Draft<'t> {
         if let Some(before) = &self.controls {
             return Err(cursor.fail(Problem::Repeated { before: before.line }));
         }
-        let names = Setting::control_names();
-        let mut controls = vec![cursor.choice(&names)?];
-        while cursor.takes_comma() || cursor.peek_word().is_some() {
-            controls.push(cursor.choice(&names)?);
-        }
-        cursor.end(Vec::new())?;
+        let controls = choices(&mut cursor, &Setting::control_names())?;
         self.controls = Some(Given { value: controls, line: cursor.line });
         Ok(())
     }

@@ -29,9 +29,12 @@ impl BatchNames {
             Action::Until(condition) | Action::StopIf(condition) | Action::Expect(condition) => {
                 self.apply_to(condition);
             }
-            Action::Predict(Subject::Lost(record) | Subject::Done(record)) => {
-                self.rename(&mut record.batch)
-            }
+            Action::Predict(
+                Subject::Lost(record)
+                | Subject::Done(record)
+                | Subject::Acked(record)
+                | Subject::Offset(record),
+            ) => self.rename(&mut record.batch),
             _ => {}
         }
     }

@@ -12,7 +12,7 @@ use super::text::{LINE, Line, prefixes};
 use super::{Diagram, details, headings, links, records};
 use crate::describe;
 use crate::draw::trace::trace;
-use crate::draw::{Shape, Style, hue, key};
+use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 use crate::model::{
     BrokerView, Fate, LaneView, MembershipView, PartitionView, ProcessView, RoleView,
@@ -80,8 +80,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
 /// The style of a replica's crown. It is hollow while broker and controller disagree on who leads,
 /// which includes a stopped broker that the controller has not replaced yet.
 fn crown_style(diagram: &Diagram<'_>, lane: &LaneView) -> Option<[Style; 2]> {
-    (is_listed_leader(diagram, lane) || lane.role == RoleView::StaleLeader).then(|| {
-        [hue(lane.epoch, lane.first_epoch), when(lane.role != RoleView::Leader, Style::Off)]
+    let leads = is_listed_leader(diagram, lane) || lane.role == RoleView::StaleLeader;
+    (leads && !diagram.subject.omitted.leader).then(|| {
+        [diagram.hue(lane.epoch, lane.first_epoch), when(lane.role != RoleView::Leader, Style::Off)]
     })
 }
 
@@ -102,14 +103,15 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
     match lane.role {
         _ if diagram.is_detailed => {}
         _ if broker.process != ProcessView::Running => notes.insert(0, role),
-        _ if diagram.has_several_partitions() => {}
+        _ if diagram.has_several_partitions() || diagram.subject.omitted.leader => {}
         RoleView::Follower(Some(leader)) => {
             notes.extend([role, picture::fetches_from(lang, diagram.locale.id(BrokerId(leader)))]);
         }
         RoleView::Asking(_) => notes.insert(0, Term::Truncating.text(lang)),
         RoleView::Leader | RoleView::StaleLeader => {
             notes.insert(0, role);
-            notes.push(format!("{} {}", Label::Epoch.text(lang).to_lowercase(), lane.epoch));
+            let epoch = format!("{} {}", Label::Epoch.text(lang).to_lowercase(), lane.epoch);
+            notes.extend((!diagram.subject.omitted.epoch).then_some(epoch));
         }
         _ => notes.insert(0, role),
     }
@@ -163,7 +165,7 @@ fn membership(
     column: &Column,
 ) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    if lane.membership != MembershipView::Outside {
+    if lane.membership != MembershipView::Outside && !diagram.subject.omitted.isr {
         let tone = headings::tone(diagram, partition, lane.membership);
         shapes.push(rect([Style::Region, tone], column.area.grown(-1), 6));
     }
@@ -191,7 +193,7 @@ fn remark(
         vec![Term::AckedAndLost.text(lang), Label::LostRecord.text(lang).to_owned()]
     } else if lane.role == RoleView::Offline {
         vec![hosts::dir_offline(lang), hosts::HostState::Offline.text(lang).to_lowercase()]
-    } else if lane.role == RoleView::Down && is_listed_leader(diagram, lane) {
+    } else if lane.role == RoleView::Down && crown_style(diagram, lane).is_some() {
         vec![hosts::still_listed_as_leader(lang), hosts::still_leader(lang)]
     } else {
         let leader = partition.leader.and_then(|id| scene.broker(id));
@@ -204,7 +206,10 @@ fn remark(
         notes.extend(rate.map(|rate| hosts::throttled(lang, rate)));
         // The details of a single partition already say it.
         let is_said = diagram.is_detailed && !diagram.has_several_partitions();
-        if lane.membership == MembershipView::Outside && !is_said {
+        let omitted = diagram.subject.omitted;
+        let is_outside = lane.membership == MembershipView::Outside
+            || lane.membership == MembershipView::Elr && omitted.elr;
+        if is_outside && !is_said && !omitted.isr {
             notes.push(Label::OutOfIsr.text(lang).to_owned());
         }
         notes.extend(diagram.locale.cut_links(&links::neighbours(

@@ -91,7 +91,7 @@ impl Diagram<'_> {
             Freight::Records(span, epoch) => {
                 let names = self.record_names(travel.partition, *span);
                 let offset = Some(span.to.saturating_sub(1));
-                (names, offset, hue(*epoch, column.first_epoch), Style::Committed)
+                (names, offset, self.hue(*epoch, column.first_epoch), Style::Committed)
             }
             Freight::HighWatermark(at) => (format!("HW {at}"), Some(*at), Style::Off, Style::None),
             Freight::Word(text, News::Good) => (text.clone(), last, Style::Healthy, Style::Healthy),

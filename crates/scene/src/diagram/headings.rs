@@ -40,22 +40,31 @@ pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: Member
 /// Wordings of the ISR's size against the minimum, longest first.
 fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> {
     let (size, min) = (partition.isr.len() as u32, minimum(diagram, partition) as u32);
-    let plain = picture::isr(diagram.locale.lang, size, min);
+    let (lang, omitted) = (diagram.locale.lang, diagram.subject.omitted);
+    if omitted.isr {
+        let is_offline = partition.leader.is_none() && !omitted.leader;
+        return Vec::from_iter(is_offline.then(|| Label::NoLeaderToFollow.text(lang).to_owned()));
+    }
+    let plain = match omitted.min_isr {
+        true => vec![picture::isr_size(lang, size), format!("ISR {size}"), size.to_string()],
+        false => picture::isr(lang, size, min).into(),
+    };
     let epoch = || leader_epoch(diagram, partition);
     let note = if partition.leader.is_none() && diagram.is_detailed {
         format!("{} · {}", Label::NoLeaderToFollow.text(diagram.locale.lang), epoch())
     } else if partition.leader.is_none() {
         Label::NoLeaderToFollow.text(diagram.locale.lang).to_owned()
-    } else if !diagram.is_grouped_by_isr() && !partition.elr.is_empty() {
+    } else if !diagram.is_grouped_by_isr() && !partition.elr.is_empty() && !omitted.elr {
         format!("ELR {}", partition.elr.len())
     } else if diagram.is_detailed {
         epoch()
     } else if let count @ 1.. = stalled(diagram, partition) {
         picture::stalled(diagram.locale.lang, count)
     } else {
-        return plain.into();
+        return plain;
     };
-    let noted: Vec<String> = plain[..3].iter().map(|text| format!("{text} · {note}")).collect();
+    let noted: Vec<String> =
+        plain[..plain.len() - 1].iter().map(|text| format!("{text} · {note}")).collect();
     noted.into_iter().chain(plain).collect()
 }
 
@@ -77,8 +86,10 @@ pub(super) fn short_name(diagram: &Diagram<'_>, partition: &PartitionView) -> St
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
     let partitions = diagram.scene.partitions.iter();
-    partitions
-        .map(|partition| format!("{}, {}", partition.name, isr_heading(diagram, partition)[0]))
+    partitions.map(|partition| match isr_heading(diagram, partition).first() {
+        Some(isr) => format!("{}, {isr}", partition.name),
+        None => partition.name.to_string(),
+    })
 }
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
@@ -225,9 +236,10 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
     let lanes = || diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
     let has = |state| {
         let mut cells = lanes().flat_map(|lane| &lane.cells);
-        diagram.is_interactive || cells.any(|cell| super::records::state(cell) == state)
+        diagram.is_interactive || cells.any(|cell| super::records::state(diagram, cell) == state)
     };
-    let has_unflushed = diagram.is_interactive || lanes().any(|lane| lane.disk < lane.leo);
+    let has_unflushed = diagram.is_interactive
+        || !diagram.subject.omitted.flush && lanes().any(|lane| lane.disk < lane.leo);
     let entries = [
         (has_unflushed, Style::Committed, Term::Unflushed.text(lang)),
         (has(Style::Uncommitted), Style::Uncommitted, Label::Uncommitted.text(lang).to_owned()),

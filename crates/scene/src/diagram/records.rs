@@ -12,7 +12,7 @@ use super::target::{TARGET, TargetKind};
 use super::text::{LINE, Line};
 use super::{Diagram, details};
 use crate::draw::trace::trace;
-use crate::draw::{Shape, Style, hue, pattern};
+use crate::draw::{Shape, Style, pattern};
 use crate::layout::Box4;
 use crate::mark::Mark;
 use crate::model::{Cell, Fate, LaneView, RoleView};
@@ -21,11 +21,11 @@ use crate::model::{Cell, Fate, LaneView, RoleView};
 const HW_LINE: u32 = u32::MAX;
 const HW_LABEL: u32 = u32::MAX - 1;
 
-pub(super) fn state(cell: &Cell) -> Style {
+pub(super) fn state(diagram: &Diagram<'_>, cell: &Cell) -> Style {
     match cell.fate {
         Fate::Lost => Style::Lost,
         Fate::Cut => Style::Truncated,
-        Fate::Here if cell.committed => Style::Committed,
+        Fate::Here if cell.committed || diagram.subject.omitted.high_watermark => Style::Committed,
         Fate::Here => Style::Uncommitted,
     }
 }
@@ -112,6 +112,9 @@ pub(super) fn log(
         canvas.diagram.applications.and_then(|it| it.segments.get(&(lane.broker, lane.partition)));
     let firsts = bases.into_iter().flatten().filter_map(|base| column.cell(*base));
     shapes.extend(firsts.map(|cell| segment_sign(cell.x - 3, log.y - 3, log.bottom() + 3)));
+    if canvas.diagram.subject.omitted.high_watermark {
+        return shapes;
+    }
     let line = Shape::line(class([Style::Watermark]), (0, log.y - 2), (0, log.bottom() + 2));
     shapes.push(Shape::group(HW_LINE, class([Style::Slide]), (x, 0), vec![line]));
     shapes.extend(hw_label(canvas, lane, column, top));
@@ -134,11 +137,13 @@ pub(super) fn twin<'a>(diagram: &Diagram<'a>, lane: &LaneView) -> Option<&'a Lan
 fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top: i32) -> Shape {
     let (diagram, lang) = (canvas.diagram, canvas.diagram.locale.lang);
     let y = if cell.scar { area.h / 7 } else { 0 };
-    let (state, own) = (state(cell), Box4 { x: 0, y, h: area.h - y, ..area });
+    let (state, own) = (state(diagram, cell), Box4 { x: 0, y, h: area.h - y, ..area });
     let is_here = cell.fate == Fate::Here;
-    let mut shapes = tile(own, state, hue(cell.epoch, lane.first_epoch), is_here && !cell.on_disk);
+    let omitted = diagram.subject.omitted;
+    let is_unflushed = is_here && !cell.on_disk && !omitted.flush;
+    let mut shapes = tile(own, state, diagram.hue(cell.epoch, lane.first_epoch), is_unflushed);
     let weave = pattern(cell.epoch, lane.first_epoch);
-    if is_here && weave != Style::None {
+    if is_here && weave != Style::None && !omitted.epoch {
         shapes.push(rect([Style::Weave, weave], own, 4));
     }
     if cell.fate == Fate::Lost && cell.offset >= lane.leo {

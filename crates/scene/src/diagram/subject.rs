@@ -25,12 +25,34 @@ pub struct Subject {
     pub flush: bool,
     /// The members of the consumer group, running or not.
     pub members: BTreeSet<u8>,
+    /// What the reader has not been told about yet.
+    #[doc(hidden)]
+    pub omitted: Omitted,
     /// Whether to leave room for a cut link between brokers.
     pub(super) broker_links: bool,
     /// Node ids, racks and process roles.
     pub(crate) deployment: Deployment,
     /// Whether the run uses a feature that no release of Kafka has.
     pub(super) is_unreleased: bool,
+}
+
+/// The parts of a diagram that are left out although the run has them.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Omitted {
+    /// Crowns and roles.
+    pub leader: bool,
+    /// The ISR's region, size and members.
+    pub isr: bool,
+    /// High watermarks. Every record is then drawn as a committed one is.
+    pub high_watermark: bool,
+    /// The minimum beside the ISR's size.
+    pub min_isr: bool,
+    /// Leader epochs and their colours.
+    pub epoch: bool,
+    /// The ELR.
+    pub elr: bool,
+    /// The corner of a record that is not on disk.
+    pub flush: bool,
 }
 
 impl Subject {
@@ -82,6 +104,7 @@ impl Subject {
         }
         self.elr &= scene.generation.has_elr();
         self.elr |= scene.partitions.iter().any(|partition| !partition.elr.is_empty());
+        self.elr &= !self.omitted.elr;
         self.members.extend(scene.group.iter().flat_map(|group| &group.running));
         self
     }
