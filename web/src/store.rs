@@ -96,6 +96,8 @@ pub struct Options {
 pub enum Notice {
     /// A wish was refused, for this reason.
     Refused(highwater_engine::Refusal),
+    /// An action in the past has replaced the later ones.
+    ActionsDropped,
     /// Combined nodes and a release with ZooKeeper were asked for together.
     CombinedNeedsKraft,
     /// Something in a link was not taken as it stands.

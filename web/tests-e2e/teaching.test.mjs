@@ -154,3 +154,20 @@ test("combined nodes can't be had with ZooKeeper, in either order", async (t) =>
   await shows(page, "notice", "only KRaft has combined nodes");
   assert.doesNotMatch(await page.getByTestId("script").textContent(), /process\.roles/);
 });
+
+test("a weaker client, a later setting and a single replica get their caveats", { timeout: 240_000 }, async (t) => {
+  const { page } = await open(t);
+  await click(page, "menu-producer");
+  await page.getByTestId("producer-client").selectOption("sarama");
+  await page.keyboard.press("Escape");
+  await shows(page, "unfinished", "acks=1");
+  await page.getByTestId("clearer").waitFor();
+  await reader.show(page, "scenario");
+  await shows(page, "script-settings", "client=sarama");
+  await click(page, "show-stress");
+  await page.getByTestId("single-replica").waitFor({ timeout: 120_000 });
+  await reader.show(page, "operations");
+  await click(page, "operate-set-min-isr");
+  await click(page, "acks-all");
+  await shows(page, "cost-min-isr", "only one copy");
+});

@@ -78,6 +78,16 @@ test("acting during a failure says that its script stopped", async (t) => {
   assert.equal(await script(page), whole);
 });
 
+test("acting in the past says that the later actions are gone", async (t) => {
+  const { page } = await open(t);
+  await reader.toSecond(page, 10);
+  await click(page, "power-1");
+  assert.ok(await page.getByTestId("notice").isHidden());
+  await reader.seek(page, 20);
+  await click(page, "power-2");
+  await shows(page, "notice", "The actions after this moment were dropped");
+});
+
 test("an action on an added broker survives a slider move", async (t) => {
   const { page } = await open(t, { hash: "playground?kafka=4.4&brokers=5" });
   await click(page, "power-4");

@@ -40,14 +40,14 @@ impl Change {
     /// Compares the ends of two runs.
     #[must_use]
     pub fn new(before: &Timeline, now: &Timeline) -> Change {
-        let mut outcome = now.outcome();
+        let mut outcome = compared_outcome(now);
         let has_skipped = now.skipped_user_actions().next().is_some();
         if has_skipped && outcome.completion == Completion::Complete {
             outcome.completion = Completion::Deviated;
         }
         Change {
             scenario: Rc::clone(now.model()),
-            before: (*before.settings(), before.outcome()),
+            before: (*before.settings(), compared_outcome(before)),
             now: (*now.settings(), outcome),
             // While traffic goes on, the last state depends on how far the run was played.
             differences: if now.is_live() { Vec::new() } else { differences(before, now) },
@@ -69,6 +69,15 @@ impl Change {
         let shown = self.differences.iter().take(DETAILS_MAX);
         shown.map(|it| difference(it, &self.scenario, &config, &locale)).collect()
     }
+}
+
+/// While traffic goes on, a group's backlog is no harm. Only what it has skipped stays unprocessed.
+fn compared_outcome(run: &Timeline) -> RunOutcome {
+    let mut outcome = run.outcome();
+    if run.is_live() {
+        outcome.unprocessed = outcome.skipped;
+    }
+    outcome
 }
 
 /// The details of a [`Change`] as an answer. `None` for settings that don't fit the script.

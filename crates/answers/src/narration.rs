@@ -59,7 +59,16 @@ impl Step<'_> {
     fn add_in(&mut self, partition: PartitionId, rank: Rank, at: EventId, mut clause: Clause) {
         let config = self.after.config();
         if config.must_name(partition) {
-            clause = Clause::In(config.partition_name(partition), Box::new(clause));
+            let name = config.partition_name(partition);
+            // The same clause about several partitions is said once.
+            for (_, _, known) in &mut self.clauses {
+                if let Clause::In(names, inner) = known
+                    && **inner == clause
+                {
+                    return *names = format!("{names}, {name}");
+                }
+            }
+            clause = Clause::In(name, Box::new(clause));
         }
         self.add(rank, at, clause);
     }

@@ -98,4 +98,23 @@ impl Cluster {
         }
         duplicated
     }
+
+    /// How many records of the traffic first appear in the leader's log after one that was sent later.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn reordered_records(&self, partition: PartitionId) -> u32 {
+        let entries = self.acting_leader(partition).into_iter().flat_map(|it| it.log.entries());
+        let mut is_seen = vec![false; self.ledger().record_count() as usize];
+        let (mut newest, mut count) = (RecordId(0), 0);
+        for record in entries.map(|entry| entry.record).filter(|it| *it != RecordId::GAP) {
+            let is_traffic = |(id, _)| self.ledger.batch(id).is_traffic();
+            if !std::mem::replace(&mut is_seen[record.0 as usize], true)
+                && self.ledger.batch_of(record).is_some_and(is_traffic)
+            {
+                count += u32::from(record < newest);
+                newest = newest.max(record);
+            }
+        }
+        count
+    }
 }

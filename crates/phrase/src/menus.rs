@@ -5,6 +5,7 @@ use crate::compose::messages;
 messages! {
     cluster() = ShapeCluster;
     combined_needs_kraft() = ShapeCombinedNeedsKraft;
+    operate_below_minimum(min) = OperateBelowMinimum;
     one_broker() = ShapeOneBroker;
     brokers(count) = ShapeBrokers;
     one_partition() = ShapeOnePartition;

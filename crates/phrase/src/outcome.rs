@@ -50,6 +50,8 @@ impl Finding {
             Finding::Duplicated(0) => text!(lang, NoneDuplicated),
             Finding::Duplicated(1) => text!(lang, OneDuplicated),
             Finding::Duplicated(count) => text!(lang, ManyDuplicated { count }),
+            Finding::Unprocessed(0) => text!(lang, NoneUnprocessed),
+            Finding::Reprocessed(0) => text!(lang, NoneReprocessed),
             Finding::Unprocessed(count) => {
                 text!(lang, Unprocessed { records: &Records::Counted(count).say(lang) })
             }

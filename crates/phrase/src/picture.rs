@@ -190,6 +190,7 @@ pub fn checkpoint(lang: Lang, offset: u32) -> String {
 }
 
 messages! {
+    #[doc(hidden)] removed_replica() = DiagramRemovedReplica;
     #[doc(hidden)] isr_size(size) = DiagramIsrSize;
     #[doc(hidden)] fetches_from(broker) = DiagramFetchesFrom;
     #[doc(hidden)] client_menu(name) = DiagramClientMenu;

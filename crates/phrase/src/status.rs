@@ -15,6 +15,8 @@ use crate::{Lang, Locale, Sentence, step};
 messages! {
     no_controller(count, total) = StatusNoController;
     quorum_lost(count, total) = StatusQuorumLost;
+    quorum_disks_lost(count, total) = StatusQuorumDisksLost;
+    actions_dropped() = StatusActionsDropped;
     producer_down() = StatusProducerDown;
     behind_append() = StatusBehindAppend;
     recovered() = StatusRecovered;
@@ -135,6 +137,16 @@ pub fn group_obstacle(cluster: &Cluster, group: GroupStatus<'_>, lang: Lang) -> 
         sentence.what = format!("{} {}", text!(lang, StatusGroup { name }), sentence.what);
     }
     Some(sentence)
+}
+
+/// A reassignment that waits for these replicas.
+#[must_use]
+pub fn reassignment(locale: &Locale, missing: &[BrokerId]) -> Sentence {
+    let nodes: Vec<_> = missing.iter().copied().map(Node::Broker).collect();
+    match nodes[..] {
+        [] => Sentence { what: text!(locale, StatusReassigning), why: String::new() },
+        _ => sentence!(locale, StatusReassignmentWaits { nodes: &step::nodes(locale, &nodes) }),
+    }
 }
 
 /// A member that does not keep up.

@@ -41,10 +41,17 @@ pub enum Clause {
     NoLeader,
     NoEligibleLeader,
     AwaitingElection,
-    Isr { isr: BrokerList, elr: BrokerList },
+    Isr {
+        isr: BrokerList,
+        elr: BrokerList,
+    },
     Reassigned(BrokerList),
     Configured(&'static str, String),
-    Written { records: Records, result: ProduceOutcome, holders: Vec<Node> },
+    Written {
+        records: Records,
+        result: ProduceOutcome,
+        holders: Vec<Node>,
+    },
     SentWithoutAck(Records),
     Lost(Records),
     NotLost(String),
@@ -67,6 +74,11 @@ pub enum Clause {
     ActiveController(Option<BrokerId>),
     In(String, Box<Clause>),
     Nothing,
+    #[doc(hidden)]
+    RackLink {
+        racks: [String; 2],
+        is_cut: bool,
+    },
 }
 
 impl Clause {
@@ -153,6 +165,12 @@ impl Clause {
             Clause::ActiveController(None) => text!(locale, StepNoController),
             Clause::In(partition, clause) => {
                 text!(locale, StepIn { partition, clause: &clause.say(locale) })
+            }
+            Clause::RackLink { racks: [a, b], is_cut: true } => {
+                text!(locale, StepRacksCut { a, b })
+            }
+            Clause::RackLink { racks: [a, b], is_cut: false } => {
+                text!(locale, StepRacksHealed { a, b })
             }
             Clause::Nothing => text!(locale, StepNothing),
         }

@@ -98,6 +98,17 @@ messages! {
     no_replica_hit() = TradeNoReplicaHit;
     one_zone_lost(count) = TradeOneZoneLost;
     commits_lost(failures) = TradeCommitsLost;
+    duplicated(count) = TradeDuplicated;
+    reordered(count) = TradeReordered;
+    retries_harm(harm) = TradeRetriesHarm;
+    own_producer(settings) = TradeOwnProducer;
+    added_brokers(count) = TradeAddedBrokers;
+    offline_legend() = TradeOfflineLegend;
+    offsets_topic(rf, min) = TradeOffsetsTopic;
+    set_later(time, setting) = TradeSetLater;
+    only_zone_lost() = TradeOnlyZoneLost;
+    stress_single(count, other) = TradeStressSingle;
+    text_settings(settings) = TradeTextSettings;
     no_verdict(count) = TradeNoVerdict;
     other_cluster() = TradeOtherCluster;
     change_mix() = TradeChangeMix;

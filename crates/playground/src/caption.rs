@@ -258,7 +258,12 @@ fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang:
         !is_internal || event.fact.category() == Category::Violation
     });
     let headline = tell::headline(&visible).or_else(|| tell::headline(&events));
-    let sentence = match headline.filter(|event| is_explained(event.fact.category())) {
+    // A controller that fails together with brokers is not the whole news.
+    let has_fault = events.iter().any(|event| event.fact.category() == Category::Fault);
+    let is_whole = |event: &&Event| {
+        is_explained(event.fact.category()) && !(has_fault && event.fact.is_about_controllers())
+    };
+    let sentence = match headline.filter(is_whole) {
         Some(event) => narration::sentence(run, event, lang),
         None => {
             let what = narration::between(run, milestone.from, position, lang);

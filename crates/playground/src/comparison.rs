@@ -44,11 +44,8 @@ impl FailureScenario {
     #[must_use]
     pub fn title(&self, lang: Lang) -> String {
         let racks = &self.scenario.deployment().racks;
-        match BTreeSet::from_iter(
-            racks.iter().take(Settings::NONE.config(&self.scenario).brokers.len()),
-        )
-        .len()
-        {
+        match BTreeSet::from_iter(racks.iter().take(self.scenario.brokers().len())).len() {
+            1 if self.name == Failure::ZONE_LOST.name => tradeoffs::only_zone_lost(lang),
             count if self.name == Failure::ZONE_LOST.name && count != 2 => {
                 tradeoffs::one_zone_lost(lang, count)
             }
@@ -129,9 +126,9 @@ pub struct Row<'a> {
 /// The healthy run and every compared failure under two settings.
 #[derive(Clone, Debug)]
 pub struct Comparison<'a> {
-    settings: Settings,
-    reference: Settings,
-    healthy: Row<'a>,
+    pub(crate) settings: Settings,
+    pub(crate) reference: Settings,
+    pub(crate) healthy: Row<'a>,
     /// In the order of [`Failure::COMPARED`].
     pub rows: Vec<Row<'a>>,
 }

@@ -33,6 +33,13 @@ pub struct Cell {
     /// Whether only brokers without a replica have failed.
     #[serde(skip_serializing_if = "std::ops::Not::not", default)]
     pub(crate) spares_replicas: bool,
+    /// The records that failed and may have been written.
+    #[serde(skip_serializing_if = "is_zero", default)]
+    pub(crate) timed_out: u32,
+}
+
+fn is_zero(count: &u32) -> bool {
+    *count == 0
 }
 
 impl Cell {
@@ -53,8 +60,10 @@ impl Cell {
     }
 
     fn of_summary(summary: &Summary) -> Cell {
-        let Summary { outcome, is_partial, ends_stopped, is_live, spares_replicas, .. } = *summary;
-        Cell { outcome, is_partial, ends_stopped, is_live, spares_replicas }
+        let Summary {
+            outcome, is_partial, ends_stopped, is_live, spares_replicas, timed_out, ..
+        } = *summary;
+        Cell { outcome, is_partial, ends_stopped, is_live, spares_replicas, timed_out }
     }
 
     /// The records that a group has left unprocessed. While traffic runs, a backlog is not among them.

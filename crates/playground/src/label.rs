@@ -122,6 +122,12 @@ impl CellLabel {
         if own.rejected > 0 {
             label.details.push(words::rejected(lang, own.rejected));
         }
+        if cell.timed_out > 0 {
+            label.details.push(words::unknown(lang, cell.timed_out));
+        }
+        if own.duplicated > 0 {
+            label.details.push(words::duplicated(lang, own.duplicated));
+        }
         if cell.spares_replicas && label.severity == Severity::Good {
             label.details.push(words::no_replica_hit(lang));
         }

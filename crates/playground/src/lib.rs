@@ -4,6 +4,8 @@ pub mod actions;
 pub mod advice;
 #[doc(hidden)]
 pub mod caption;
+#[doc(hidden)]
+pub mod caveats;
 pub mod challenge;
 #[doc(hidden)]
 pub mod charts;

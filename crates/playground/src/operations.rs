@@ -82,7 +82,14 @@ impl Operations<'_> {
             && !replicas.is_empty();
         let hint = match self.cluster.registration(id) {
             Some(now) if (1..now.replicas.len()).contains(&replicas.len()) => {
-                words::operate_fewer_replicas(lang, replicas.len())
+                let (fewer, min) = (
+                    words::operate_fewer_replicas(lang, replicas.len()),
+                    self.cluster.min_insync_replicas(id),
+                );
+                match replicas.len() < min.into() {
+                    true => format!("{fewer} {}", words::operate_below_minimum(lang, min)),
+                    false => fewer,
+                }
             }
             _ => words::operate_reassign_hint(lang),
         };

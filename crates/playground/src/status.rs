@@ -3,20 +3,29 @@
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_phrase::{Lang, Locale, Sentence, status as words};
-use highwater_protocol::BrokerSet;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::is_majority;
 use highwater_scenario::outcome::user_partitions;
+
+use crate::caveats;
 
 /// The present obstacle and the producer's errors; `None` while the cluster works.
 pub(crate) fn status(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
     let voters = cluster.voters();
     let no_controller = (!voters.is_empty() && cluster.active_controller().is_none()).then(|| {
-        let members = voters.iter().filter(|node| node.voter.votes());
-        let running = members.clone().filter(|node| node.is_up).count();
-        let quorum: BrokerSet = members.map(|node| node.voter.id).collect();
-        let words =
-            if is_majority(running, quorum) { words::no_controller } else { words::quorum_lost };
+        // A controller with a new disk is still in the quorum, but knows nothing of it and can't vote.
+        let quorum = voters
+            .iter()
+            .map(|node| node.voter.voters.ids())
+            .max_by_key(|ids| ids.len())
+            .unwrap_or_default();
+        let intact = voters.iter().filter(|node| node.voter.votes());
+        let running = intact.clone().filter(|node| node.is_up).count();
+        let words = match (is_majority(running, quorum), is_majority(intact.count(), quorum)) {
+            (true, _) => words::no_controller,
+            (false, true) => words::quorum_lost,
+            (false, false) => words::quorum_disks_lost,
+        };
         words(lang, running, quorum.len())
     });
     let mut traffic = cluster.traffic().running();
@@ -64,10 +73,26 @@ pub(crate) fn working(cluster: &Cluster, lang: Lang) -> Sentence {
             .or_else(|| slow_bystander(cluster, lang))
             .unwrap_or_default(),
     };
-    worst
-        .and_then(|id| under_replicated(cluster, id, lang))
+    let sentence = reassignment(cluster, lang)
+        .or_else(|| under_replicated(cluster, worst?, lang))
         .or_else(|| slow_member(cluster, lang))
-        .unwrap_or_else(healthy)
+        .unwrap_or_else(healthy);
+    let duplicated =
+        user_partitions(cluster).map(|id| cluster.duplicated_records(id).len() as u32).sum();
+    Sentence {
+        why: caveats::of_retries(cluster, duplicated, lang).unwrap_or(sentence.why),
+        ..sentence
+    }
+}
+
+/// A reassignment that has not completed.
+fn reassignment(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
+    let id = user_partitions(cluster).find(|id| cluster.is_reassigning(*id))?;
+    let state = cluster.registration(id)?;
+    let target = state.replicas.iter().filter(|it| !state.removing.contains(it));
+    let missing: Vec<_> = target.filter(|it| !state.isr.contains(it)).copied().collect();
+    let sentence = words::reassignment(&Locale::of(lang, cluster), &missing);
+    Some(Sentence { what: about(cluster, id, sentence.what), ..sentence })
 }
 
 fn under_replicated(cluster: &Cluster, id: PartitionId, lang: Lang) -> Option<Sentence> {

@@ -7,6 +7,7 @@ use highwater_engine::{Category, Cluster, Fact, Weight};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
+pub use highwater_scenario::outcome::timed_out;
 
 /// When the records were acknowledged that are lost in this state. Each covers `width`, and neighbors are merged.
 #[must_use]
@@ -31,18 +32,6 @@ pub fn waiting(state: &Cluster) -> u32 {
     let pending = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
     let stalled = pending.filter(|batch| !state.accepts_writes(batch.partition, batch.acks));
     state.traffic().buffered() + stalled.map(|batch| batch.count).sum::<u32>()
-}
-
-/// How many records failed and may have been written all the same.
-#[must_use]
-pub fn timed_out(state: &Cluster) -> u32 {
-    let batches = state.ledger().batches().map(|(_, batch)| batch);
-    batches
-        .filter(|batch| {
-            matches!(batch.outcome, ProduceOutcome::Unknown(_)) && is_data(state, batch)
-        })
-        .map(|batch| batch.count)
-        .sum()
 }
 
 /// A mark on the timeline.

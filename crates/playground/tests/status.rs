@@ -150,3 +150,30 @@ fn a_producer_that_has_found_the_new_leader_has_a_connection() {
     let caption = caption_at(&mut run, 30, Lang::En);
     assert!(caption.contains("Later ones wait behind it"), "{caption}");
 }
+
+#[test]
+fn what_a_new_user_misread_is_explained() {
+    let mut captions = String::new();
+    for (cluster, lines, second) in [
+        (
+            "",
+            "idempotence off; traffic 1/s; wait 1500ms; cut leader followers as rest; wait 40s; heal leader rest",
+            70,
+        ),
+        (
+            "process.roles=broker,controller",
+            "stop 0,1 crash; replace-disk 0,1; wait 30s; start 0,1",
+            100,
+        ),
+        ("controllers=3 broker.rack=a,b", "wait 6500ms; stop rack:a power-cut", 11),
+        ("controllers=3 broker.rack=a,b", "wait 6500ms; isolate rack:a from rack:b", 11),
+        ("", "stop 1 crash; wait 20s; reassign t-0 = 1", 60),
+        ("", "elect preferred", 4),
+    ] {
+        captions += &format!("## {}\n", [cluster, lines].join(" ").trim());
+        for lang in Lang::ALL {
+            captions += &(caption_at(&mut play(cluster, lines, ""), second, lang) + "\n");
+        }
+    }
+    expect_test::expect_file!["explained.txt"].assert_eq(&captions);
+}

@@ -246,3 +246,16 @@ pub fn group_lag(cluster: &Cluster) -> Option<u32> {
         |group: GroupStatus<'_>| group.partitions().filter_map(|id| group.lag(id)).sum::<u32>();
     Some(cluster.groups().map(of_group).sum())
 }
+
+/// How many records failed and may have been written all the same.
+#[doc(hidden)]
+#[must_use]
+pub fn timed_out(state: &Cluster) -> u32 {
+    let batches = state.ledger().batches().map(|(_, batch)| batch);
+    batches
+        .filter(|batch| {
+            matches!(batch.outcome, ProduceOutcome::Unknown(_)) && is_data(state, batch)
+        })
+        .map(|batch| batch.count)
+        .sum()
+}

@@ -2,6 +2,7 @@
 
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_playground::caveats;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::grid::Cell;
 use highwater_playground::label::CellLabel;
@@ -55,10 +56,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             </tr>
         }
     };
-    let is_partial = comparison
-        .iter()
-        .flat_map(|it| &it.rows)
-        .any(|it| it.cell.is_partial || it.reference.is_partial);
+    let caveats = comparison.iter().flat_map(|it| caveats::of_table(it, lang));
     let (scenario, state) = (store.scenario(), store.timeline().last());
     let is_plain = state.partitions().count() == 1 && state.voters().is_empty();
     let is_other_cluster = !scenario.is_own_cluster() && !is_plain;
@@ -79,7 +77,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             </table>
             <p class="hint">
                 { words::seconds_legend(lang) }{ " " }{ words::press_cell(lang) }
-                if is_partial { { " " }{ words::partial_legend(lang) } }
+                for caveat in caveats { { " " }{ caveat } }
                 { " " }{ words::latency_note(lang) }
             </p>
         </section>

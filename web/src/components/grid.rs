@@ -3,8 +3,8 @@
 use highwater_phrase::playground::{self as words, Text};
 use highwater_phrase::{menus, tradeoffs};
 use highwater_playground::advice::recommend;
-use highwater_playground::grid;
 use highwater_playground::label::CellLabel;
+use highwater_playground::{caveats, grid};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::sweep::Position;
 use yew::prelude::*;
@@ -49,12 +49,18 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
         .view(ui)
     };
     let acks = store.timeline().acks();
+    let caveats = caveats::of_grid(
+        store.timeline(),
+        &Vec::from_iter(visible.iter().flatten().copied()),
+        lang,
+    );
     html! {
         <section class="grid" data-testid="grid" aria-busy={visible.contains(&None).to_string()}>
             <h2>{ Text::GridTitle.text(lang) }</h2>
             if let Some(example) = &store.grid.example {
                 <p class="hint">{ words::example(lang, &example.title(lang)) }</p>
             }
+            if !caveats.is_empty() { <p class="hint" data-testid="grid-caveats"><b>{ caveats.join(" ") }</b></p> }
             { position_table(here.unclean, cell) }
             if let Some(advice) = recommend(scenario, current, |it| store.grid_cell(it), lang) {
                 <p class="advice" data-testid="advice">

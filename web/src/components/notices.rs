@@ -84,6 +84,7 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
             &notes.iter().map(|it| note(it, store)).collect::<Vec<_>>().join(", "),
         ),
         Notice::CombinedNeedsKraft => menus::combined_needs_kraft(locale.lang),
+        Notice::ActionsDropped => highwater_phrase::status::actions_dropped(locale.lang),
         Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
         Notice::ScriptStopped => playground::script_stopped(locale.lang),
         Notice::Finding => highwater_phrase::status::finding_cuts(locale.lang),

@@ -5,7 +5,7 @@ use highwater_engine::Cluster;
 use highwater_phrase::playground::{self, Text};
 use highwater_phrase::{Label, grouped, tradeoffs as words};
 use highwater_playground::label::short_duration;
-use highwater_playground::strip;
+use highwater_playground::{caveats, strip};
 use highwater_scenario::RunOutcome;
 use yew::prelude::*;
 
@@ -33,7 +33,12 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     let lost_of = html! {
         <>{ words::lost_of(lang) }{ " " }<span data-testid="score-acknowledged">{ grouped(score.acknowledged.into()) }</span></>
     };
-    let why = html! { if score.lost > 0 { { why_lost(ui, Label::AskWhy.text(lang)) } } };
+    let harms = caveats::retry_harms(state, score.duplicated, lang);
+    let why = html! {
+        if score.lost > 0 { { why_lost(ui, Label::AskWhy.text(lang)) } }
+        else if let Some(harm) = harms.first() { <small data-testid="score-retries">{ harm }</small> }
+    };
+    let tone = (score.lost > 0).then_some("loss").or(warn(!harms.is_empty()));
     let failed = html! {
         <small>
             if waiting > 0 { <span data-testid="score-waiting">{ playground::waiting(lang, waiting) }</span> }
@@ -46,7 +51,7 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     let (writes, reads) = (score.without_writes, score.without_reads);
     html! {
         <>
-            { figure("lost", grouped(score.lost.into()), lost_of, (score.lost > 0).then_some("loss"), why) }
+            { figure("lost", grouped(score.lost.into()), lost_of, tone, why) }
             { figure("outage", short_duration(lang, writes), Label::OutcomeWithoutWrites.text(lang), warn(writes > 0), failed) }
             { figure("reads", short_duration(lang, reads), words::without_reads(lang), warn(reads > 0), Html::default()) }
             { figure("latency", latency, words::to_acknowledge(lang), None, simulated) }

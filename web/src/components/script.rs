@@ -1,7 +1,7 @@
 //! The run as a scenario text, with the way to the Write page.
 
-use highwater_phrase::Label;
 use highwater_phrase::playground::Text;
+use highwater_phrase::{Label, tradeoffs};
 use js_sys::encode_uri_component;
 use yew::prelude::*;
 
@@ -22,10 +22,12 @@ pub(super) fn editor_href(store: &Store) -> String {
 #[component]
 pub(crate) fn Script(WithSlot { ui, slot }: &WithSlot) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
+    let settings = store.overrides().write().replace('&', ", ");
     html! {
         <section class="script" aria-label={Label::EditorTitle.text(lang)}>
             <a data-testid="script-edit" href={editor_href(&store)}>{ Text::Edit.text(lang) }</a>
             if store.history.is_none() { <p class="hint">{ Text::ActionsOmitted.text(lang) }</p> }
+            if !settings.is_empty() { <p class="hint" data-testid="script-settings">{ tradeoffs::text_settings(lang, settings) }</p> }
             <div class="mistakes" data-testid="script-errors" ref={slot} />
             <pre data-testid="script">{ text(&store) }</pre>
         </section>

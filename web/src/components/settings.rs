@@ -55,7 +55,13 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
         let name = acks.name();
         ui.toggle(&format!("acks-{name}"), name, acks == chosen, choose(Setting::Acks, name))
     });
-    let costs = Costs::of(&store.compared_failures()[0], &store.dial_settings(), lang);
+    let unclean =
+        if in_force.is_unclean { UncleanElection::Enabled } else { UncleanElection::Disabled };
+    let present = store
+        .dial_settings()
+        .with_min_insync_replicas(Some(in_force.min_isr))
+        .with_unclean(Some(unclean));
+    let costs = Costs::of(&store.compared_failures()[0], &present, lang);
     let costs = [
         (Setting::ReplicationFactor, costs.rf),
         (Setting::MinInsyncReplicas, costs.min_isr),

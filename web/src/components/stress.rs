@@ -2,9 +2,9 @@
 
 use highwater_phrase::playground::{Text, lost};
 use highwater_phrase::{menus, tradeoffs as words};
-use highwater_playground::grid;
 use highwater_playground::label::{CellLabel, Severity, short_duration};
 use highwater_playground::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX};
+use highwater_playground::{caveats, grid};
 use highwater_scenario::sweep::{Position, RF_MAX};
 use yew::prelude::*;
 
@@ -30,6 +30,11 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
     let spared = stress.incidents.mix.max_faults() + 1;
     let own = store.scenario().is_own_cluster().then(|| store.config().brokers.len() as u8);
     let brokers = own.unwrap_or(BROKERS);
+    let single = caveats::of_stress(
+        |at| stress.trials(at).map(|(_, trial)| trial).collect(),
+        here.unclean,
+        lang,
+    );
     let (done, count) = (stress.done(), stress.count);
     html! {
         <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
@@ -39,6 +44,7 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
             <p class="hint">
                 <b>{ words::stress_caveat(lang) }</b>
                 if spared <= stress.rf_max() { { " " }<b data-testid="spared">{ words::stress_spared(lang, spared) }</b> }
+                if let Some(single) = single { { " " }<b data-testid="single-replica">{ single }</b> }
                 if brokers > BROKERS { { " " }<b>{ words::stress_diluted(lang) }</b> }
                 if stress.rf_max() < RF_MAX { { " " }{ menus::stress_too_few_brokers(lang, stress.rf_max()) } }
                 { " " }{ words::stress_legend(lang) }{ " " }{ words::press_cell(lang) }

@@ -4,6 +4,7 @@ use highwater_answers::outcome::reservation;
 use highwater_engine::EventId;
 use highwater_phrase::tell::{self, Card};
 use highwater_phrase::{Label, caption};
+use highwater_playground::caveats;
 use highwater_scenario::Settings;
 use yew::prelude::*;
 
@@ -34,6 +35,7 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
                 <h2>{ doubt.unwrap_or(kept.text(lang)) }</h2>
                 if doubt.is_none() { <p class="hint">{ caption::kept_so_far(lang, score.acknowledged) }</p> }
             }
+            if let Some(harm) = caveats::of_retries(&state, score.duplicated, lang) { <p data-testid="retry-harm">{ harm }</p> }
             { for violations.iter().take(CARDS_MAX).map(|(event, _, card)| violation(ui, *event, card)) }
             { for remarks.iter().map(|(_, _, card)| remark(card)) }
             // played/marks.css shows the link where such a page exists.

@@ -5,6 +5,7 @@ use highwater_phrase::playground::Text;
 use highwater_playground::actions::Action;
 use highwater_scenario::history;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::recording::{Frame, FrameCause};
 
 use super::{Notice, Store};
 
@@ -14,7 +15,12 @@ impl Store {
         // An action at the very start must not replace the lines that start the traffic.
         let earliest = if self.timeline.is_live() { self.timeline.position_at(0) } else { 0 };
         let (before, position) = (self.snapshot(), self.position.max(earliest));
-        let stops_script = self.timeline.has_script_after(position);
+        let is_command = |frame: &Frame| matches!(frame.cause, FrameCause::Command(_));
+        let dropped = if self.timeline.has_script_after(position) {
+            Some(Notice::ScriptStopped)
+        } else {
+            self.timeline.frames().skip(position).any(is_command).then_some(Notice::ActionsDropped)
+        };
         let with =
             |statement| history::with_action(&self.text, &self.timeline, position, statement);
         let is_done = match action {
@@ -32,7 +38,7 @@ impl Store {
         };
         if is_done {
             self.undo_stack.push(before);
-            self.notice = self.notice.take().or(stops_script.then_some(Notice::ScriptStopped));
+            self.notice = self.notice.take().or(dropped);
             // What was done has consequences, and they are what the reader wants to see.
             self.play();
         }

@@ -57,7 +57,7 @@ impl Store {
     /// The settings that the controls show, to carry over to another scenario.
     #[must_use]
     pub fn dial_settings(&self) -> Settings {
-        self.searched_from.unwrap_or_else(|| self.explicit(&self.overrides))
+        self.searched_from.unwrap_or_else(|| self.explicit(&self.timeline))
     }
 
     /// The same without those that a library scenario has brought, such as its old release.
@@ -72,7 +72,7 @@ impl Store {
     /// The controls' settings before the last change, unless that was taken back.
     pub(super) fn dial_settings_before(&self) -> Option<Settings> {
         let before = self.compared_with.as_ref()?;
-        Some(self.explicit(before.settings())).filter(|before| *before != self.dial_settings())
+        Some(self.explicit(before)).filter(|before| *before != self.dial_settings())
     }
 
     /// The setting that was changed last.
@@ -81,17 +81,12 @@ impl Store {
         self.last_set
     }
 
-    fn explicit(&self, settings: &Settings) -> Settings {
+    fn explicit(&self, run: &Timeline) -> Settings {
+        let settings = run.settings();
         let shown = self.scenario.effective_settings(&settings.in_force(&self.scenario));
-        // The run shows the script's own `acks` only while the user has chosen none.
-        let scripted = self.overrides.acks().is_none().then(|| self.timeline.acks());
+        let acks = settings.acks().unwrap_or_else(|| run.acks());
         shown
-            .with_acks(
-                settings
-                    .acks()
-                    .or(scripted)
-                    .filter(|acks| *acks != Acks::All || shown.client().is_some()),
-            )
+            .with_acks(Some(acks).filter(|acks| *acks != Acks::All || shown.client().is_some()))
             // The failures of the user's own cluster have its group.
             .filter(|setting, _| {
                 !setting.is_of_group()
@@ -175,7 +170,8 @@ impl Store {
             return;
         }
         // One drag of a slider is one change.
-        if !is_slider || self.last_set != Some(setting) {
+        let is_new_change = !is_slider || self.last_set != Some(setting);
+        if is_new_change {
             self.undo_stack.push(snapshot);
         }
         let place = StoryPlace::of(&self.timeline, self.position);
@@ -184,7 +180,7 @@ impl Store {
         self.timeline = timeline;
         self.guesses.forget();
         // While one slider is dragged, the run before the drag is what the reader compares with.
-        if self.last_set != Some(setting) {
+        if is_new_change {
             self.compare_with(Some(before));
             self.last_set = Some(setting);
         }

@@ -141,11 +141,11 @@ pub fn differing_settings(
 ) -> String {
     let named = |settings: &Settings| {
         let lag = settings.config(scenario).timings.replica_lag_time_max;
-        // The script has an `acks` for each write, so it is named only where it is overridden.
-        scenario
-            .effective_settings(&settings.in_force(scenario))
-            .with_acks(settings.acks())
-            .with_replica_lag_time_max(Some(lag))
+        // The script has an `acks` for each write, so it is named only where it is overridden or a client weakens it.
+        let effective = scenario.effective_settings(&settings.in_force(scenario));
+        let of_client =
+            effective.acks().filter(|it| settings.client().is_some() && *it != Acks::All);
+        effective.with_acks(settings.acks().or(of_client)).with_replica_lag_time_max(Some(lag))
     };
     let (before, now) = (named(before), named(now));
     let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario));

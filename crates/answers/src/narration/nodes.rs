@@ -118,10 +118,11 @@ impl<'a> Step<'a> {
 
     fn links(&mut self, faults: &mut Vec<&Event>) {
         let (before, after) = (self.before, self.after);
-        let links = take(faults, |fact| match *fact {
+        let mut links = take(faults, |fact| match *fact {
             Fact::LinkCut { a, b } | Fact::LinkHealed { a, b } => Some((a, b)),
             _ => None,
         });
+        self.rack_links(&mut links);
         let changed = links.into_iter().filter_map(|(at, (a, b))| {
             // The node with the most cut links is the subject.
             let cuts = |node| {
@@ -144,6 +145,33 @@ impl<'a> Step<'a> {
                 self.add(Rank::Result, at, Clause::Disconnected(node, others));
             } else if is_running(before) && is_running(after) {
                 self.add(Rank::Context, at, Clause::Reconnected(node, others));
+            }
+        }
+    }
+
+    /// Takes the links that are all those between two racks, if they are several and have changed alike.
+    fn rack_links(&mut self, links: &mut Vec<(EventId, (Node, Node))>) {
+        let (before, after) = (self.before, self.after);
+        let rack = |node| after.deployment().rack_of(&after.config().brokers, node);
+        let racks = |(a, b): (Node, Node)| {
+            let (a, b) = (rack(a)?, rack(b)?);
+            (a != b).then(|| [a.min(b), a.max(b)])
+        };
+        let nodes = || {
+            let voters = after.voters().iter().map(|it| Node::Voter(it.voter.id));
+            after.brokers().iter().map(|it| it.node()).chain(voters)
+        };
+        let crossing = links.iter().filter_map(|(at, link)| Some((racks(*link)?, *at, *link)));
+        for (pair, at, changed) in grouped(crossing) {
+            let is_cut = after.is_cut(changed[0].0, changed[0].1);
+            let mut all = nodes()
+                .flat_map(|a| nodes().map(move |b| (a, b)))
+                .filter(|link| racks(*link) == Some(pair));
+            let has_changed = changed.iter().all(|(a, b)| before.is_cut(*a, *b) != is_cut);
+            if changed.len() > 1 && has_changed && all.all(|(a, b)| after.is_cut(a, b) == is_cut) {
+                links.retain(|(_, link)| racks(*link) != Some(pair));
+                let racks = pair.map(|id| after.deployment().rack_name(id).to_owned());
+                self.add(Rank::Cause, at, Clause::RackLink { racks, is_cut });
             }
         }
     }

@@ -28,6 +28,9 @@ impl Teller<'_> {
     pub(super) fn verdict(&self, verdict: &Verdict) -> Sentence {
         let locale = self.locale;
         match verdict {
+            Verdict::AckedRecordLost(loss) if self.is_commit(loss) => {
+                sentence!(locale, VerdictCommitLost { records: self.lost(loss) })
+            }
             Verdict::AckedRecordLost(loss) => {
                 let (broker, by) = self.loser(loss);
                 let batch = self.cluster.ledger().batch(loss.batch);
@@ -83,6 +86,9 @@ impl Teller<'_> {
         let row = |term: Key, text: String| (said(locale.lang, term).to_owned(), text);
         let broker = |id: &BrokerId| locale.node(Node::Broker(*id));
         match verdict {
+            Verdict::AckedRecordLost(loss) if self.is_commit(loss) => {
+                Card { title: text!(locale, CardCommitLost), ..self.loss(loss) }
+            }
             Verdict::AckedRecordLost(loss) => self.loss(loss),
             Verdict::TransactionEndedEarly { transaction } => Card {
                 title: text!(locale, CardEndedEarly),
@@ -124,6 +130,10 @@ impl Teller<'_> {
                 Card { title: text!(locale, CardKeyOrder), rows: vec![(key.to_string(), order)] }
             }
         }
+    }
+
+    fn is_commit(&self, loss: &Loss) -> bool {
+        self.cluster.config().group.0.is_some_and(|group| group.offsets == loss.partition)
     }
 
     /// Why a high watermark went back, if the new leader lacks committed records and is not merely a round behind.

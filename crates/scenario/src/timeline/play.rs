@@ -12,7 +12,7 @@ use crate::deviation::DeviationKind;
 use crate::fit::Fit;
 use crate::generations::Generations;
 use crate::model::Scenario;
-use crate::outcome::{RunOutcome, user_partitions};
+use crate::outcome::{RunOutcome, timed_out, user_partitions};
 use crate::recording::{Keep, Recording};
 use crate::run::{self, ScriptEnd};
 use crate::settings::Settings;
@@ -58,6 +58,7 @@ impl Timeline {
                 .any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
                 || self.skipped_user_actions().next().is_some(),
             is_live: self.is_live(),
+            timed_out: timed_out(self.last()),
             spares_replicas: self.spares_replicas(),
             ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
         }
@@ -157,6 +158,8 @@ pub struct Summary {
     pub is_live: bool,
     /// Whether the script has faults, and all are on brokers without a replica.
     pub spares_replicas: bool,
+    /// The records that failed and may have been written.
+    pub timed_out: u32,
 }
 
 impl Summary {

@@ -191,6 +191,8 @@ fn remark(
     let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
     let wordings = if is_lost {
         vec![Term::AckedAndLost.text(lang), Label::LostRecord.text(lang).to_owned()]
+    } else if diagram.is_interactive && !partition.replicas.contains(&lane.broker) {
+        vec![picture::removed_replica(lang)]
     } else if lane.role == RoleView::Offline {
         vec![hosts::dir_offline(lang), hosts::HostState::Offline.text(lang).to_lowercase()]
     } else if lane.role == RoleView::Down && crown_style(diagram, lane).is_some() {

@@ -1,0 +1,99 @@
+//! What a reader must know to draw the right conclusion from the score, the table and the grid.
+
+use highwater_engine::idempotence::Idempotence;
+use highwater_engine::{Cluster, Fact};
+use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_protocol::control::UncleanElection;
+use highwater_scenario::outcome::user_partitions;
+use highwater_scenario::own_cluster::ProducerSetup;
+use highwater_scenario::sweep::Position;
+use highwater_scenario::{Settings, Timeline};
+
+use crate::comparison::Comparison;
+use crate::grid::Cell;
+use crate::label::short_duration;
+use crate::stress::Trial;
+
+/// The duplicates and the reordered records that retries have left in the logs: `1 duplicated`, `3 out of order`.
+#[must_use]
+pub fn retry_harms(state: &Cluster, duplicated: u32, lang: Lang) -> Vec<String> {
+    let reordered: u32 = user_partitions(state).map(|id| state.reordered_records(id)).sum();
+    let duplicates = (duplicated > 0).then(|| words::duplicated(lang, duplicated));
+    duplicates
+        .into_iter()
+        .chain((reordered > 0).then(|| words::reordered(lang, reordered)))
+        .collect()
+}
+
+/// The same as a sentence with its remedy, for a run with traffic.
+#[must_use]
+pub fn of_retries(state: &Cluster, duplicated: u32, lang: Lang) -> Option<String> {
+    let harms = retry_harms(state, duplicated, lang);
+    (state.traffic().records > 0 && !harms.is_empty())
+        .then(|| words::retries_harm(lang, harms.join(", ")))
+}
+
+/// The sentences below the table of failures.
+#[must_use]
+pub fn of_table(comparison: &Comparison<'_>, lang: Lang) -> Vec<String> {
+    let cells = || comparison.rows.iter().flat_map(|row| [row.cell, row.reference]);
+    let scenario = &comparison.healthy.failure.scenario;
+    let ProducerSetup { retries, idempotence } = ProducerSetup::of(scenario);
+    let producer = [
+        retries.map(|count| format!("retries={count}")),
+        idempotence.map(|it| format!("enable.idempotence={}", it == Idempotence::On)),
+    ];
+    let producer: Vec<String> = producer.into_iter().flatten().collect();
+    let brokers = |settings: Settings| settings.config(scenario).brokers.len();
+    let (own, other) = (brokers(comparison.settings), brokers(comparison.reference));
+    let sentences = [
+        cells().any(|it| it.is_partial).then(|| words::partial_legend(lang)),
+        cells().any(|it| it.outcome.ends_without_leader).then(|| words::offline_legend(lang)),
+        (!producer.is_empty()).then(|| words::own_producer(lang, producer.join(", "))),
+        (own < other).then(|| words::added_brokers(lang, other)),
+    ];
+    sentences.into_iter().flatten().collect()
+}
+
+/// The sentences below the grid of a run: what its rows and columns don't decide.
+#[must_use]
+pub fn of_grid(run: &Timeline, cells: &[Cell], lang: Lang) -> Vec<String> {
+    let state = run.last();
+    let offsets = state.config().group.0.map(|group| group.offsets).filter(|_| {
+        state.deployment().brokers.offsets_replication_factor.is_some()
+            && cells.iter().any(|it| it.outcome.lost_commits > 0)
+    });
+    let offsets = offsets.and_then(|id| {
+        Some(words::offsets_topic(
+            lang,
+            state.registration(id)?.replicas.len(),
+            state.min_insync_replicas(id),
+        ))
+    });
+    let changes = run.events().filter(|_| run.is_live()).filter_map(|event| {
+        let setting = match event.fact {
+            Fact::MinInsyncReplicasSet { value, .. } => format!("min.insync.replicas={value}"),
+            Fact::UncleanElectionSet { value, .. } => {
+                format!("unclean.leader.election.enable={}", value == UncleanElection::Enabled)
+            }
+            _ => return None,
+        };
+        Some(words::set_later(lang, short_duration(lang, event.at), setting))
+    });
+    changes.chain(offsets).collect()
+}
+
+/// The sentence for a stress test in which one replica loses records in fewer incidents than three do.
+#[must_use]
+pub fn of_stress(
+    trials: impl Fn(Position) -> Vec<Trial>,
+    unclean: bool,
+    lang: Lang,
+) -> Option<String> {
+    let [one, three] =
+        [(1, 1), (3, 2)].map(|(rf, min_isr)| trials(Position { rf, min_isr, unclean }));
+    let with_loss = |trials: &[Trial]| trials.iter().filter(|it| it.lost > 0).count();
+    let lost = |trials: &[Trial]| trials.iter().map(|it| it.lost).sum::<u32>();
+    (with_loss(&one) < with_loss(&three))
+        .then(|| words::stress_single(lang, lost(&one), lost(&three)))
+}

@@ -1,0 +1,98 @@
+//! What stands beside the score, the table, the grid and the stress test.
+
+use std::rc::Rc;
+
+use highwater_answers::changed::Change;
+use highwater_phrase::Lang::En;
+use highwater_playground::caveats;
+use highwater_playground::comparison::{Comparison, FailureScenario, baseline};
+use highwater_playground::grid::Cell;
+use highwater_playground::label::CellLabel;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::own_cluster::ClusterChange;
+use highwater_scenario::{Settings, Timeline};
+
+fn play(lines: &str, settings: &str) -> Timeline {
+    let text = format!(
+        "scenario s\ncluster kafka=4.4 brokers=3\ntopic t rf=3 min.insync.replicas=2\n{}",
+        lines.replace("; ", "\n")
+    );
+    Timeline::run(Rc::new(Scenario::parse(&text).unwrap()), Settings::read(settings).unwrap())
+        .unwrap()
+}
+
+fn cluster(change: ClusterChange) -> Scenario {
+    let latest = Settings::read("kafka=4.4").unwrap();
+    Failure::NONE.scenario().on_changed_cluster(Some(change), &latest).unwrap().scenario
+}
+
+#[test]
+fn only_a_producer_without_idempotence_duplicates_and_reorders() {
+    let harms = |idempotence| {
+        let run = play(
+            &format!(
+                "idempotence {idempotence}; traffic 1/s; wait 5s; cut 0 1,2; wait 40s; heal 0 1,2; wait 25s"
+            ),
+            "",
+        );
+        caveats::retry_harms(run.last(), run.outcome().duplicated, En)
+    };
+    assert_eq!(harms("on"), Vec::<String>::new());
+    let harms = harms("off");
+    assert!(
+        matches!(&harms[..], [a, b] if a.ends_with("duplicated") && b.ends_with("out of order")),
+        "{harms:?}"
+    );
+}
+
+#[test]
+fn the_table_names_a_producer_and_brokers_that_its_headings_do_not() {
+    let below = |change| {
+        let scenarios = Comparison::scenarios(Some(&cluster(change)));
+        let table = Comparison::new(
+            &scenarios,
+            Settings::NONE,
+            baseline(&Settings::NONE),
+            FailureScenario::play,
+        )
+        .unwrap();
+        let crash = CellLabel::beside(&table.rows[0].cell, &table.rows[0].reference, En);
+        (caveats::of_table(&table, En).join(" "), crash.details.join(" "))
+    };
+    let (text, cell) = below(ClusterChange::Retries(Some(0)));
+    assert!(text.contains("(retries=0)") && cell.contains("timed out"), "{text} {cell}");
+    assert!(below(ClusterChange::Brokers(1)).0.contains("adds brokers for its 3 replicas"));
+    assert!(below(ClusterChange::Controllers(3, true)).0.contains("did not recover by itself"));
+    assert_eq!(below(ClusterChange::Brokers(4)), (String::new(), String::new()));
+}
+
+#[test]
+fn the_grid_says_what_its_rows_do_not_decide() {
+    let run = play("traffic 1/s; wait 5s; set t min.insync.replicas=1 always; wait 5s", "");
+    assert_eq!(
+        caveats::of_grid(&run, &[], En),
+        ["From 5 s on, every cell has min.insync.replicas=1, because this run sets it."]
+    );
+    let failure =
+        Failure::named("last-copy-dies").unwrap().on(&cluster(ClusterChange::Consumers(2)));
+    let run = Timeline::run(Rc::new(failure), Settings::NONE).unwrap();
+    assert!(
+        caveats::of_grid(&run, &[Cell::of_run(&run)], En)[0]
+            .contains("replication factor 3 and minimum 1")
+    );
+}
+
+#[test]
+fn a_client_is_named_with_the_acks_that_it_brings() {
+    let [java, sarama] = ["", "client=sarama"].map(|it| play("traffic 1/s; wait 5s", it));
+    let headline = Change::new(&java, &sarama).headline(En);
+    assert!(headline.contains("client=sarama") && headline.contains("acks=1"), "{headline}");
+}
+
+#[test]
+fn a_backlog_is_not_reported_as_a_harm() {
+    let lines = "group t consumers=1 each=2s auto.offset.reset=earliest; traffic 2/s; wait 30s";
+    let headline = Change::new(&play(lines, ""), &play(lines, "min=1")).headline(En);
+    assert!(headline.ends_with("nothing is lost."), "{headline}");
+}
