@@ -22,6 +22,8 @@ struct Tables<'a> {
     conformance: Vec<String>,
     slugs: BTreeSet<&'a str>,
     in_conformance: bool,
+    /// The last scenario of this group that is no variant.
+    listed: Option<&'a str>,
 }
 
 impl<'a> Tables<'a> {
@@ -35,6 +37,7 @@ impl<'a> Tables<'a> {
             let titles = heading.strip_suffix(']').and_then(|titles| titles.split_once(" | "));
             let (en, ko) = titles.ok_or("expected `[English | Korean]`")?;
             let index = self.groups.len();
+            self.listed = None;
             self.groups.push(format!("LibraryGroup {{ ko: {ko:?}, en: {en:?}, index: {index} }}"));
         } else if !line.is_empty() && !line.starts_with('#') {
             self.add_scenario(line)?;
@@ -43,6 +46,10 @@ impl<'a> Tables<'a> {
     }
 
     fn add_scenario(&mut self, line: &'a str) -> Result<(), String> {
+        let (line, variant_of) = match line.strip_prefix("+ ") {
+            Some(rest) => (rest, Some(self.listed.ok_or("a variant needs a scenario above it")?)),
+            None => (line, None),
+        };
         let (slug, file, twin) = match line.split_whitespace().collect::<Vec<_>>()[..] {
             [slug] => (slug, slug, None),
             [slug, file] => (slug, file, None),
@@ -62,8 +69,9 @@ impl<'a> Tables<'a> {
         } else {
             let group = self.groups.len().checked_sub(1).ok_or("expected a group first")?;
             self.entries.push(format!(
-                "LibraryEntry {{ slug: {slug:?}, file: {file:?}, twin: {twin:?}, group: {group} }}"
+                "LibraryEntry {{ slug: {slug:?}, file: {file:?}, twin: {twin:?}, group: {group}, variant_of: {variant_of:?} }}"
             ));
+            self.listed = variant_of.or(Some(slug));
             self.texts.push(text);
         }
         Ok(())

@@ -205,9 +205,18 @@ test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (
 test("a challenge is judged as it is played", async (t) => {
   const { page } = await open(t, { query: { challenge: "settings" }, held: true });
   await reader.fail(page, "rolling-restart");
-  await reader.toEnd(page);
-  assert.equal(await page.getByTestId("challenge").getAttribute("data-won"), "false");
   await page.getByTestId("min-isr").fill("2");
+  await reader.toEnd(page);
+  await shows(page, "by-hand", "does not count");
+  assert.equal(await page.getByTestId("challenge").getAttribute("data-won"), "false");
+  await click(page, "start-over");
+  for (const id of [0, 1, 2]) {
+    await click(page, `menu-${id}`);
+    await click(page, "broker-stop");
+    await toSecond(page, 10 + 30 * id);
+    await click(page, `power-${id}`);
+    await toSecond(page, 30 + 30 * id);
+  }
   await shows(page, "challenge", "Solved");
   await shows((await open(t, { query: { challenge: "none" } })).page, "notice", "does not exist");
 });

@@ -50,7 +50,7 @@ test("released addresses of the front page lead to their content", async (t) => 
   }
 });
 
-test("each chapter ends with a challenge that opens in the playground", async (t) => {
+test("each chapter of part 2 ends with a challenge that opens in the playground", async (t) => {
   const page = await visit(t, "en/learn.html");
   const challenges = await page.locator("section > .challenge:last-child")
     .evaluateAll((links) => links.map((link) => [link.href, link.lastChild.textContent.trim()]));
@@ -67,9 +67,9 @@ for (const theme of ["light", "dark"]) {
     const { scenarios } = await page.evaluate(async () => (await fetch("../library.json")).json());
     const decoded = await page.locator(".library img").evaluateAll((images) =>
       Promise.all(images.map((image) => Object.assign(image, { loading: "eager" }).decode())));
-    assert.equal(decoded.length, scenarios.length);
+    assert.equal(decoded.length + (await page.locator(".variants a").count()), scenarios.length);
     await assertAccessible(page, "the library");
-    await page.locator(".library li").first().click();
+    await page.locator(".library li").first().click({ position: { x: 20, y: 20 } });
     await page.waitForURL(`**/${scenarios[0].page.en}`);
   });
 }

@@ -9,7 +9,11 @@ import { useBrowser } from "./browser.mjs";
 const { open } = useBrowser();
 
 const STORIES = { ko: "learn.html", en: "en/learn.html" };
-const CHAPTERS = ["late", "vanish", "epoch", "last", "today", "settings"];
+const CHAPTERS = [
+  ["partitions", "disk", "replicas", "in-sync", "acknowledgements", "minimum", "unclean", "what-to-set"],
+  ["late", "vanish", "epoch", "last", "today", "settings"],
+  ["groups", "commits", "lag", "rebalances", "expiry", "restarts"],
+].flat();
 
 /** The story in a language. */
 async function read(t, lang, options = {}) {

@@ -104,9 +104,11 @@ test("a challenge is in the menu, has its own caption, and leads to the next", a
   await page.getByTestId("scenario-picker").selectOption("challenge:late");
   await shows(page, "challenge", "Challenge");
   assert.doesNotMatch(await page.getByTestId("now").innerText(), /lose a record/);
-  const solved = (await open(t, { query: { challenge: "today" } })).page;
-  await reader.fail(solved, "power-cut");
-  await reader.toEnd(solved);
+  const solved = (await open(t, { query: { challenge: "late" } })).page;
+  for (const second of [60, 70]) {
+    await click(solved, "link-0-1");
+    await reader.toSecond(solved, second);
+  }
   await click(solved, "next-challenge");
   assert.equal(await solved.getByTestId("challenge").getAttribute("data-won"), "false");
 });

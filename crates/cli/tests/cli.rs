@@ -124,7 +124,7 @@ fn every_scenario_passes_its_check_under_every_generation() {
 #[test]
 fn a_run_is_told_in_the_wanted_language() {
     let korean = highwater(&["run", "kip101-loss", "--lang", "ko", "--trace"]);
-    assert!(stdout(&korean).contains("ack까지 받은 m2를 잃었습니다"), "{}", stdout(&korean));
+    assert!(stdout(&korean).contains("ack까지 받은 m2가 유실됐습니다"), "{}", stdout(&korean));
     let english = highwater(&["run", "kip101-loss", "--lang=en", "--trace"]);
     assert!(stdout(&english).contains("The acknowledged m2 is lost"));
     assert!(!stdout(&english).contains("브로커"));

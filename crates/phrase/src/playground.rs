@@ -168,6 +168,7 @@ messages! {
 }
 
 messages! {
+    #[doc(hidden)] challenge_by_hand() = PlayChallengeByHand;
     #[doc(hidden)] next_challenge() = PlayNextChallenge;
     #[doc(hidden)] challenges() = PlayChallenges;
     #[doc(hidden)] challenge_welcome() = PlayChallengeWelcome;

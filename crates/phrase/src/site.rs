@@ -142,3 +142,7 @@ pub fn recorded_on(lang: Lang, date: &str) -> String {
 pub fn same_on(lang: Lang, releases: &str) -> String {
     text!(lang, SiteSameOn { releases })
 }
+
+crate::compose::messages! {
+    #[doc(hidden)] variants() = SiteVariants;
+}

@@ -3,18 +3,13 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// Each term that is not used, and the one that is.
-const REPLACED: [(&str, &str); 9] = [
-    ("크래시", "비정상 종료"),
-    ("강제 종료", "비정상 종료"),
-    ("프로세스 죽이기", "비정상 종료"),
-    ("죽음", "비정상 종료"),
-    ("복제본", "레플리카"),
-    ("복사본", "레플리카"),
-    ("unclean 선출", "언클린 선출"),
-    ("시간선", "타임라인"),
-    ("한 걸음", "단계"),
-];
+/// The rows of the glossary in CONTRIBUTING.md: the term that is used, and those that are not.
+fn glossary(text: &str) -> Vec<(&str, &str)> {
+    let table = text.split_once("| thing | Korean | not |").expect("the glossary").1;
+    let rows = table.lines().skip(2).take_while(|line| line.starts_with('|'));
+    let cells = rows.map(|row| Vec::from_iter(row.split('|').map(str::trim)));
+    cells.flat_map(|row| row[3].split(", ").map(move |term| (term, row[2]))).collect()
+}
 
 fn files(path: &Path) -> Vec<PathBuf> {
     match fs::read_dir(path) {
@@ -28,10 +23,12 @@ fn no_text_has_a_second_term_for_a_thing() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let places =
         ["crates/phrase/words", "scenarios", "web/story", "web/index.html", "README.ko.md"];
-    let mut found = Vec::new();
+    let contributing = fs::read_to_string(root.join("CONTRIBUTING.md")).unwrap();
+    let (glossary, mut found) = (glossary(&contributing), Vec::new());
+    assert!(glossary.len() > 20, "{glossary:?}");
     for file in places.iter().flat_map(|place| files(&root.join(place))) {
         let text = String::from_utf8_lossy(&fs::read(&file).unwrap()).into_owned();
-        let used = REPLACED.iter().filter(|(term, _)| text.contains(term));
+        let used = glossary.iter().filter(|(term, _)| text.contains(term));
         found.extend(used.map(|(term, right)| format!("{}: {term}, not {right}", file.display())));
     }
     assert_eq!(found, Vec::<String>::new());

@@ -1,13 +1,14 @@
 //! A goal for each chapter of the story, judged from the run.
 
 use highwater_engine::event::{ElectedFrom, RemovedBy};
-use highwater_engine::{Cluster, Fact, PartitionId};
+use highwater_engine::{Cluster, Fact};
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::{Completion, Timeline};
 
 use crate::grid;
+use crate::milestones::is_shrink_for_lag;
 
 /// Something to achieve in the playground.
 #[derive(Debug)]
@@ -28,7 +29,7 @@ pub static ALL: [Challenge; 6] = [
         start: "playground",
         goal: Text::GoalLate,
         hint: Text::HintLate,
-        judge: follower_is_behind,
+        judge: follower_fell_behind_and_returned,
     },
     Challenge {
         id: "vanish",
@@ -76,7 +77,6 @@ impl Challenge {
 
     /// The challenge after it.
     #[doc(hidden)]
-    #[doc(hidden)]
     #[must_use]
     pub fn next(&self) -> Option<&'static Challenge> {
         ALL.iter().skip_while(|it| it.id != self.id).nth(1)
@@ -99,19 +99,21 @@ impl Challenge {
     pub fn is_won(&self, run: &Timeline, position: usize) -> bool {
         (self.judge)(run, position)
     }
+
+    /// Whether the user has reached it by hand. A failure from the list would solve most with one press.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_solved(&self, run: &Timeline, position: usize) -> bool {
+        !run.has_script_after(run.position_at(0)) && self.is_won(run, position)
+    }
 }
 
 fn facts(run: &Timeline, position: usize) -> impl Iterator<Item = &Fact> {
     run.events().take(run.state_at(position).event_count() as usize).map(|event| &event.fact)
 }
 
-fn follower_is_behind(run: &Timeline, position: usize) -> bool {
-    let state = run.state_at(position);
-    let Some(leader) = state.acting_leader(PartitionId(0)) else { return false };
-    let running = state.brokers().iter().filter(|broker| broker.is_up());
-    running
-        .filter_map(|broker| broker.replica(PartitionId(0)))
-        .any(|replica| replica.log.high_watermark().plus(5) <= leader.log.high_watermark())
+fn follower_fell_behind_and_returned(run: &Timeline, position: usize) -> bool {
+    is_fully_replicated(&run.state_at(position)) && facts(run, position).any(is_shrink_for_lag)
 }
 
 fn lost_with_acks_all(run: &Timeline, position: usize) -> bool {

@@ -84,6 +84,6 @@ pub(crate) fn wait_for(event: &Event, end: &Cluster) -> Option<Text> {
     }
 }
 
-fn is_shrink_for_lag(fact: &Fact) -> bool {
+pub(crate) fn is_shrink_for_lag(fact: &Fact) -> bool {
     matches!(fact, Fact::IsrChanged { from, to, by: IsrChangedBy::Leader, .. } if to.len() < from.len())
 }

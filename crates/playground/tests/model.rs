@@ -6,6 +6,7 @@ use highwater_answers::changed::Change;
 use highwater_engine::{Command, Node, PartitionId, Stop};
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
+use highwater_playground::actions::broker_menu;
 use highwater_playground::advice::{Recommendation, recommend};
 use highwater_playground::grid::Cell;
 use highwater_playground::playback::{Motion, Pace, Playback, packets};
@@ -247,7 +248,7 @@ fn playback_shows_each_hop_and_counts_long_waits_down() {
 #[test]
 fn each_challenge_can_be_won_and_is_not_won_on_arrival_or_by_a_near_miss() {
     let attempts = [
-        ("playground?do=40:cut~0~1&at=1500", "playground?do=40:k1&at=40"),
+        ("playground?do=40:cut~0~1,1500:heal~0~1&at=1700", "playground?do=40:cut~0~1&at=1500"),
         ("followers-lag?min=1", "followers-lag?acks=1"),
         ("leader-isolated", "rolling-restart"),
         ("followers-lag", "followers-lag?gen=strict"),
@@ -261,6 +262,25 @@ fn each_challenge_can_be_won_and_is_not_won_on_arrival_or_by_a_near_miss() {
         assert!((0..=idle.len()).all(|at| !challenge.is_won(&idle, at)), "{}", challenge.id);
         assert!(wins(open(solution)), "{solution}");
         assert!(!wins(open(miss)), "{miss}");
+    }
+}
+
+#[test]
+fn no_challenge_is_solved_by_one_press() {
+    for challenge in &challenge::ALL {
+        let state = open(challenge.start).last().clone();
+        let menus = state.brokers().iter().take(2).flat_map(|it| broker_menu(&state, it, Lang::En));
+        let by_menu = menus.map(|item| {
+            let mut run = open(challenge.start);
+            for command in item.action.commands(&state, run.settings()) {
+                run.act(run.len(), command).unwrap();
+            }
+            run.extend_until(100_000);
+            (item.label, run)
+        });
+        for (name, run) in by_menu.chain(failures::slugs().map(|it| (it.to_owned(), open(it)))) {
+            assert!(!challenge.is_solved(&run, run.len()), "{}: {name}", challenge.id);
+        }
     }
 }
 

@@ -32,6 +32,7 @@ pub struct LibraryEntry {
     twin: Option<&'static str>,
     /// Its group's index in [`GROUPS`].
     group: usize,
+    variant_of: Option<&'static str>,
 }
 
 /// Scenarios on one subject.
@@ -61,6 +62,13 @@ impl LibraryGroup {
 }
 
 impl LibraryEntry {
+    /// The scenario that teaches the same and is listed in its place.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn variant_of(&self) -> Option<&'static str> {
+        self.variant_of
+    }
+
     /// Its script, given the text of its file. The notes at the end are omitted, so that an edited
     /// script still fits into a link.
     #[must_use]

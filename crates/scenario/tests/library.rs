@@ -109,11 +109,7 @@ fn assert_no_verdict_is_made_up(run: &str, timeline: &Timeline) {
             let name = before.rsplit(' ').next().unwrap_or_default();
             if !name.ends_with("othing") {
                 assert!(lost.iter().any(|lost| lost == name), "{run}: {english}");
-                assert!(
-                    ["잃", "유실"].iter().any(|it| text.korean().contains(it)),
-                    "{run}: {}",
-                    text.korean()
-                );
+                assert!(text.korean().contains("유실"), "{run}: {}", text.korean());
                 is_told = true;
             }
         }

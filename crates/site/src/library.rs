@@ -1,12 +1,12 @@
-//! `library.html`: every scenario with a thumbnail, by group. `web/site/search.ts` shows the search field.
+//! `library.html`: the scenarios by group, each with its variants. `web/site/search.ts` shows the search field.
 
 use std::path::Path;
 use std::{fs, io};
 
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
-use highwater_phrase::site::SiteText;
-use highwater_scenario::library;
+use highwater_phrase::site::{self, SiteText};
+use highwater_scenario::library::{self, LibraryGroup};
 
 use crate::layout::{self, Layout};
 use crate::listing;
@@ -23,7 +23,10 @@ fn page(lang: Lang, root: &str) -> String {
         [SiteText::LibraryAbout, SiteText::Search, SiteText::SearchExample, SiteText::NoMatch]
             .map(|text| escaped(text.text(lang)));
     let groups = library::GROUPS.iter().map(|group| {
-        let cards = group.entries().filter_map(|entry| scenario(entry.slug, lang, root));
+        let cards = group
+            .entries()
+            .filter(|it| it.variant_of().is_none())
+            .filter_map(|entry| scenario(group, entry.slug, lang, root));
         (lang.pick(group.ko, group.en), cards.collect())
     });
     let groups = groups.chain([(SiteText::OwnCluster.text(lang), other_pages(lang, root))]);
@@ -61,13 +64,29 @@ fn page(lang: Lang, root: &str) -> String {
     layout.html()
 }
 
-fn scenario(slug: &str, lang: Lang, root: &str) -> Option<String> {
+fn scenario(group: &LibraryGroup, slug: &str, lang: Lang, root: &str) -> Option<String> {
     let (scenario, notes) = (library::scenario(slug)?, library::notes(slug)?);
-    let stem = format!("{root}{}/{slug}", lang.tag());
-    let thumbnail = format!(r#"<img loading="lazy" src="{stem}-card.svg" alt="" />"#);
-    let keywords = listing::found_by(slug, &scenario, lang);
-    let texts = [said(scenario.title(), lang), said(&notes.lesson, lang), &keywords];
-    Some(card(&format!("{stem}.html"), &thumbnail, texts))
+    let stem = |slug: &str| format!("{root}{}/{slug}", lang.tag());
+    let thumbnail = format!(r#"<img loading="lazy" src="{}-card.svg" alt="" />"#, stem(slug));
+    let (mut keywords, mut links) = (vec![listing::found_by(slug, &scenario, lang)], Vec::new());
+    for variant in group.entries().filter(|it| it.variant_of() == Some(slug)) {
+        let (scenario, notes) = (library::scenario(variant.slug)?, library::notes(variant.slug)?);
+        keywords.extend([
+            said(&notes.lesson, lang).to_owned(),
+            listing::found_by(variant.slug, &scenario, lang),
+        ]);
+        links.push(format!(
+            r#"<a href="{}.html">{}</a>"#,
+            stem(variant.slug),
+            escaped(said(scenario.title(), lang))
+        ));
+    }
+    let variants = match links[..] {
+        [] => String::new(),
+        _ => format!(r#"<p class="variants">{} {}</p>"#, site::variants(lang), links.join(" · ")),
+    };
+    let texts = [said(scenario.title(), lang), said(&notes.lesson, lang), &keywords.join(" ")];
+    Some(card(&format!("{}.html", stem(slug)), [&thumbnail, &variants], texts))
 }
 
 /// Pages that answer what no scenario does.
@@ -88,14 +107,47 @@ fn other_pages(lang: Lang, root: &str) -> String {
     ];
     let cards = pages.map(|(address, [title, summary, keywords])| {
         let keywords = Lang::ALL.map(|lang| keywords.text(lang)).join(" ");
-        card(&address, "", [title.text(lang), summary.text(lang), &keywords])
+        card(&address, ["", ""], [title.text(lang), summary.text(lang), &keywords])
     });
     cards.concat()
 }
 
-fn card(address: &str, thumbnail: &str, texts: [&str; 3]) -> String {
+fn card(address: &str, [thumbnail, variants]: [&str; 2], texts: [&str; 3]) -> String {
     let [title, summary, keywords] = texts.map(escaped);
     format!(
-        "<li data-find=\"{keywords}\">{thumbnail}<a href=\"{address}\">{title}</a><span>{summary}</span></li>\n"
+        "<li data-find=\"{keywords}\">{thumbnail}<a href=\"{address}\">{title}</a><span>{summary}</span>{variants}</li>\n"
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    #[test]
+    fn it_begins_with_ten_scenarios_and_links_to_each_once() {
+        let listed =
+            |group: &LibraryGroup| group.entries().filter(|it| it.variant_of().is_none()).count();
+        assert_eq!(listed(&library::GROUPS[0]), 10);
+        assert!(library::GROUPS.iter().all(|group| listed(group) <= 10));
+        let html = page(Lang::En, "");
+        for slug in listing::slugs() {
+            assert_eq!(html.matches(&format!("href=\"en/{slug}.html\"")).count(), 1, "{slug}");
+        }
+    }
+
+    #[test]
+    fn titles_are_distinct() {
+        for lang in Lang::ALL {
+            let mut titles = BTreeSet::new();
+            for scenario in listing::slugs().filter_map(library::scenario) {
+                assert!(
+                    titles.insert(said(scenario.title(), lang).to_owned()),
+                    "{}",
+                    scenario.slug()
+                );
+            }
+        }
+    }
 }

@@ -32,10 +32,21 @@ pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// The scene that a card shows: what is lost, or else the end.
-fn remarkable(figure: &Figure) -> usize {
-    let scenes = figure.take().map_or(&[][..], |take| take.scenes());
-    scenes.iter().position(|scene| scene.is_loss).unwrap_or(scenes.len().saturating_sub(1))
+/// The scene that a card shows: the first loss, or else the answer to its question, the first scene that differs on the
+/// other side of its switch, or the last one before everything is repaired.
+fn decisive_scene(figure: &Figure) -> usize {
+    let Some(take) = figure.take() else { return 0 };
+    let scenes = || 1..take.scenes().len();
+    let differs = |scene: &usize| {
+        figure
+            .other()
+            .is_some_and(|other| other.text(*scene, Lang::En) != take.text(*scene, Lang::En))
+    };
+    let found = scenes().find(|scene| take.scenes()[*scene].is_loss);
+    let found = found.or_else(|| scenes().rfind(|scene| take.question(*scene, Lang::En).is_some()));
+    found
+        .or_else(|| scenes().skip(1).find(differs))
+        .unwrap_or(take.scenes().len().saturating_sub(2))
 }
 
 fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> {
@@ -68,7 +79,7 @@ fn scenario(place: &Path, slug: &str, next: &str, lang: Lang) -> io::Result<()> 
     ];
     fs::write(place.join(slug).with_extension("html"), filled(PAGE, &values))?;
     fs::write(place.join(slug).with_extension("svg"), film.playing())?;
-    let card = film.still(remarkable(&figure)).unwrap_or_default();
+    let card = film.still(decisive_scene(&figure)).unwrap_or_default();
     fs::write(place.join(format!("{slug}-card.svg")), card)?;
     fs::write(place.join(format!("{slug}-1.svg")), film.still(0).unwrap_or_default())
 }
@@ -111,6 +122,22 @@ pub(crate) fn escaped(text: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_card_shows_the_decisive_scene() {
+        for (slug, caption) in [
+            ("one-broker", "m1 is lost"),
+            ("replicas-and-failover", "elects broker 1"),
+            ("acks-min-isr", "a3 is rejected"),
+        ] {
+            let figure =
+                Figure::new(Rc::new(library::scenario(slug).unwrap()), Settings::default());
+            assert!(
+                figure.take().unwrap().text(decisive_scene(&figure), Lang::En).contains(caption),
+                "{slug}"
+            );
+        }
+    }
 
     #[test]
     fn every_mark_of_the_page_has_a_value() {

@@ -1,4 +1,5 @@
-//! `learn.html`: a story in chapters, written in each language (`web/story`). Figures and challenges are filled in.
+//! `learn.html`: a course in three parts, written in each language (`web/story`). Figures, challenges and the lists of
+//! chapters are filled in.
 
 use std::path::Path;
 use std::rc::Rc;
@@ -16,8 +17,15 @@ use super::card;
 use super::layout::{self, Layout};
 use super::pages::{escaped, filled};
 
-const KOREAN: &str = include_str!("../../../web/story/ko.html");
-const ENGLISH: &str = include_str!("../../../web/story/en.html");
+macro_rules! texts {
+    ($lang:literal: $($name:literal),*) => {
+        [$(include_str!(concat!("../../../web/story/", $lang, "/", $name, ".html"))),*]
+    };
+}
+
+/// The three parts, and the glossary.
+const KOREAN: [&str; 4] = texts!("ko": "basics", "failures", "consumers", "glossary");
+const ENGLISH: [&str; 4] = texts!("en": "basics", "failures", "consumers", "glossary");
 
 /// How a figure is written in the story: `{{FIGURE slug}}`, with further attributes behind the name.
 const FIGURE: &str = "{{FIGURE ";
@@ -32,7 +40,10 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
 }
 
 fn page(lang: Lang) -> String {
-    let text = lang.pick(KOREAN, ENGLISH);
+    let text = &lang
+        .pick(KOREAN, ENGLISH)
+        .map(|part| part.replace("{{CHAPTERS}}", &chapters(part)))
+        .join("\n");
     let root = lang.pick("", "../");
     let challenges = challenge::ALL.each_ref().map(|it| (format!("CHALLENGE {}", it.id), it));
     let mut values = vec![
@@ -58,6 +69,19 @@ fn page(lang: Lang) -> String {
     layout.html()
 }
 
+/// The links to the chapters of a part, under its heading.
+fn chapters(part: &str) -> String {
+    let link = |chapter: &str| {
+        let (id, heading) = (between(chapter, "\"", "\""), between(chapter, "<h2>", "</h2>"));
+        format!("<li><a href=\"#{id}\">{heading}</a></li>")
+    };
+    let links: String = part.split("<section id=").skip(1).map(link).collect();
+    let title = Some(between(part, "<h1>", "</h1>"))
+        .filter(|it| !it.is_empty())
+        .unwrap_or(between(part, "<h2>", "</h2>"));
+    format!("<nav class=\"chapters\" aria-label=\"{title}\"><ol>{links}</ol></nav>")
+}
+
 fn challenge_link(challenge: &Challenge, lang: Lang, root: &str) -> String {
     format!(
         r#"<a class="challenge" href="{}&amp;challenge={}"><b>{}</b> {}</a>"#,
@@ -75,7 +99,7 @@ fn figures(text: &str) -> impl Iterator<Item = &str> {
 
 /// The scenarios that the story shows.
 pub(crate) fn slugs() -> Vec<&'static str> {
-    figures(KOREAN).filter_map(|mark| mark.split(' ').nth(1)).collect()
+    KOREAN.into_iter().flat_map(figures).filter_map(|mark| mark.split(' ').nth(1)).collect()
 }
 
 /// A figure, with its first frame until it is there, and its film for those who run no script.
@@ -106,61 +130,4 @@ fn between<'t>(text: &'t str, start: &str, end: &str) -> &'t str {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    const CHAPTERS: [&str; 6] = ["late", "vanish", "epoch", "last", "today", "settings"];
-
-    /// The places of a page that a link can lead to.
-    fn ids(page: &str) -> impl Iterator<Item = &str> {
-        page.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next())
-    }
-
-    #[test]
-    fn both_stories_have_the_same_chapters_and_figures() {
-        assert_eq!(figures(KOREAN).collect::<Vec<_>>(), figures(ENGLISH).collect::<Vec<_>>());
-        for text in [KOREAN, ENGLISH] {
-            assert_eq!(ids(text).take(6).collect::<Vec<_>>(), CHAPTERS);
-            assert_eq!(figures(text).count(), CHAPTERS.len());
-            assert_eq!(text.matches("class=\"keep\"").count(), CHAPTERS.len());
-        }
-    }
-
-    #[test]
-    fn every_figure_is_in_the_library() {
-        for mark in figures(KOREAN) {
-            let slug = mark.split(' ').nth(1).unwrap_or_default();
-            assert!(library::slugs().any(|known| known == slug), "{mark}");
-        }
-    }
-
-    /// What is no place of the page is taken for a link to the workbench, where scenarios are opened by name.
-    #[test]
-    fn no_place_of_the_page_has_the_name_of_a_scenario() {
-        for lang in Lang::ALL {
-            let page = page(lang);
-            for id in ids(&page) {
-                assert!(library::slugs().all(|slug| slug != id), "{id}");
-            }
-        }
-    }
-
-    #[test]
-    fn every_word_that_can_be_pressed_is_explained() {
-        for text in [KOREAN, ENGLISH] {
-            for rest in text.split("data-term=\"").skip(1) {
-                let word = rest.split('"').next().unwrap_or_default();
-                assert!(text.contains(&format!("<dt data-word=\"{word}\">")), "{word}");
-            }
-        }
-    }
-
-    #[test]
-    fn nothing_is_left_open() {
-        for lang in Lang::ALL {
-            let page = page(lang);
-            assert!(!page.contains("{{") && !page.contains("alt=\"\""));
-            assert!(!between(&page, "<title>", " — ").is_empty());
-        }
-    }
-}
+mod tests;

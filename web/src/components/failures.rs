@@ -39,11 +39,17 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         Source::FreePlay => FREE_PLAY,
         _ => OWN_TEXT,
     };
-    let owned = |(name, title): (&str, &str)| (name.to_owned(), title.to_owned());
-    let scenarios = library::slugs()
-        .zip(Label::LibraryTitles.text(lang).split(" | "))
-        .chain([(FREE_PLAY, Label::FreePlay.text(lang))]);
-    let groups = vec![
+    let titles: Vec<_> =
+        library::slugs().zip(Label::LibraryTitles.text(lang).split(" | ")).collect();
+    let option = |entry: &library::LibraryEntry| {
+        let (_, title) = titles.iter().find(|(slug, _)| *slug == entry.slug)?;
+        let indent = if entry.variant_of().is_some() { "– " } else { "" };
+        Some((entry.slug.to_owned(), format!("{indent}{title}")))
+    };
+    let scenarios = library::GROUPS
+        .iter()
+        .map(|it| (lang.pick(it.ko, it.en).to_owned(), it.entries().filter_map(option).collect()));
+    let groups = [
         (
             Text::Failures.text(lang).to_owned(),
             in_menu().map(|it| (it.name.to_owned(), title(it))).collect(),
@@ -55,9 +61,12 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
                 .map(|it| (format!("{CHALLENGE}{}", it.id), it.title(lang).to_owned()))
                 .collect(),
         ),
-        (Text::NavLibrary.text(lang).to_owned(), scenarios.map(owned).collect()),
     ];
-    let options = vec![(OWN_TEXT.to_owned(), words::more(lang))];
+    let groups: Vec<_> = groups.into_iter().chain(scenarios).collect();
+    let options = vec![
+        (OWN_TEXT.to_owned(), words::more(lang)),
+        (FREE_PLAY.to_owned(), Label::FreePlay.text(lang).to_owned()),
+    ];
     let onchange = filtered(&ui.on, |name: String| match &*name {
         FREE_PLAY => Some(Intent::OpenFreePlay),
         OWN_TEXT => None,
@@ -98,6 +107,7 @@ fn contrast(ui: &Ui) -> Html {
 #[component]
 pub(crate) fn ChallengeBanner(ui: &Ui) -> Html {
     let Some((challenge, is_won)) = ui.store().challenge else { return Html::default() };
+    let is_scripted = ui.store().failure.is_some_and(|name| name != Failure::NONE.name);
     let status = if is_won { Text::Solved } else { Text::Challenge };
     html! {
         <div class="challenge" data-testid="challenge" data-won={is_won.to_string()}>
@@ -105,6 +115,8 @@ pub(crate) fn ChallengeBanner(ui: &Ui) -> Html {
             if is_won {
                 <a href={format!("learn.html?lang={}#{}", ui.lang.tag(), challenge.id)}>{ Text::NavLearn.text(ui.lang) }</a>
                 if let Some(next) = challenge.next() { { ui.button("next-challenge", &playground::next_challenge(ui.lang), Intent::Challenge(next.id)) } }
+            } else if is_scripted {
+                <p data-testid="by-hand">{ playground::challenge_by_hand(ui.lang) }</p>
             } else {
                 <details><summary>{ Text::Hint.text(ui.lang) }</summary>{ challenge.hint(ui.lang) }</details>
             }

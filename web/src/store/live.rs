@@ -81,7 +81,7 @@ impl Store {
 
     pub(super) fn judge_challenge(&mut self) {
         if let Some((challenge, is_won @ false)) = &mut self.challenge {
-            *is_won = challenge.is_won(&self.timeline, self.position);
+            *is_won = challenge.is_solved(&self.timeline, self.position);
         }
     }
 }

@@ -385,7 +385,7 @@ fn the_cluster_reads_well() {
         scenario last-replica-standing
         title ko "마지막까지 남은 리더를 믿어도 될까"
         title en "Can you trust the last replica standing?"
-        about ko "ack는 디스크에 썼다는 뜻이 아닙니다. 혼자 남은 리더의 전원이 나가면 레코드를 잃을 수 있습니다. ELR이 없으면 그 리더가 다시 뽑히고, ELR이 있으면 레코드를 가진 팔로워를 기다립니다."
+        about ko "ack는 디스크에 썼다는 뜻이 아닙니다. 혼자 남은 리더의 전원이 나가면 레코드가 유실될 수 있습니다. ELR이 없으면 그 리더가 다시 뽑히고, ELR이 있으면 레코드를 가진 팔로워를 기다립니다."
         about en "An ack doesn't mean that a record is on disk. A leader that is left alone can lose it in a power failure. Without ELR that leader is elected again; with ELR the partition waits for a follower that has the record."
 
         cluster brokers=3 generation=elr
@@ -393,12 +393,12 @@ fn the_cluster_reads_well() {
         assign orders-0 = 0,1,2
         preload orders-0 name=k records=1 epoch=5
 
-        say ko "프로듀서가 acks=all로 m을 쓰려고 합니다. 레플리카는 셋이고, 리더는 브로커 0입니다."
-        say en "A producer is about to write m with acks=all. There are three replicas, and broker 0 leads."
+        say ko "프로듀서가 acks=all로 m을 쓰려고 합니다. 레플리카는 3개이고, 리더는 브로커 0입니다."
+        say en "A producer is about to write m with acks=all. There are three replicas, and broker 0 is the leader."
         produce m
         wait 540ms
-        say ko "m이 세 로그에 모두 있고, ack도 나갔습니다. 하지만 아직 메모리에 있을 뿐, 디스크에는 없습니다."
-        say en "m is in all three logs and acknowledged. So far it is only in memory, though, not on any disk."
+        say ko "m이 세 레플리카에 모두 있고, ack도 나갔습니다. 하지만 아직 메모리에 있을 뿐, 디스크에는 없습니다."
+        say en "m is on all three replicas and is acknowledged. So far it is only in memory, though, not on any disk."
         stop 1 clean
         wait 10ms
         stop 2 clean
@@ -409,7 +409,7 @@ fn the_cluster_reads_well() {
         stop 0 power-cut
         wait 9554ms
         steps 1
-        say ko "브로커 0의 전원이 나가 메모리에 있던 m이 날아갔습니다. 꺼져 있는 브로커 1과 2의 디스크에는 m이 있습니다."
+        say ko "브로커 0의 전원이 나가 메모리에 있던 m이 사라졌습니다. 중단된 브로커 1과 2의 디스크에는 m이 있습니다."
         say en "Broker 0 loses power before it has flushed m. Brokers 1 and 2 are down, but they have m on disk."
         start 0
         wait 80ms
@@ -418,7 +418,7 @@ fn the_cluster_reads_well() {
         start 1
         start 2
         wait 660ms
-        say ko "브로커 2가 리더가 되어 세 로그에 m이 모두 돌아왔습니다. ELR은 4.1부터 새 클러스터에 켜져 있습니다."
-        say en "Broker 2 leads, and m is back in all three logs. ELR is on in new clusters since 4.1."
+        say ko "브로커 2가 리더가 되어 세 레플리카에 m이 모두 돌아왔습니다. ELR은 4.1부터 새 클러스터에 활성화돼 있습니다."
+        say en "Broker 2 becomes the leader, and all three replicas have m again. ELR is on in new clusters since 4.1."
     "#]].assert_eq(&plain::write(&asked(&timeline, timeline.len() / 2, "cluster")));
 }

@@ -29,7 +29,9 @@ pub fn insert(
     let mut titles = Vec::new();
     for line in library.filter(|line| !line.starts_with(['#', '['])) {
         // The file is the second word, or else the slug.
-        let Some(file) = line.split_whitespace().take(2).last() else { continue };
+        let Some(file) = line.trim_start_matches('+').split_whitespace().take(2).last() else {
+            continue;
+        };
         let text = read(&format!("{file}.hw"))?;
         titles.push(text.lines().find_map(|line| title(line, language)).ok_or_else(|| {
             format!("scenarios/{file}.hw: expected `title {language} \"…\"` in straight quotes, without `|`, tabs or line breaks")

@@ -1,0 +1,143 @@
+use highwater_scene::diagram::PictureSize;
+
+use super::*;
+
+/// The places of a page that a link can lead to.
+fn ids(page: &str) -> Vec<&str> {
+    page.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect()
+}
+
+/// What stands between each pair of these marks.
+fn all_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
+    text.match_indices(start).map(|(at, _)| between(&text[at..], start, end)).collect()
+}
+
+/// The figure of a mark, on each side of its switch.
+fn sides(mark: &str) -> impl Iterator<Item = Figure> {
+    let scenario = Rc::new(library::scenario(mark.split(' ').nth(1).unwrap()).expect(mark));
+    (0..2).map(move |side| {
+        let mut figure = Figure::new(Rc::clone(&scenario), Settings::default());
+        figure.choose(side);
+        figure
+    })
+}
+
+#[test]
+fn both_languages_have_the_same_chapters_figures_and_commands() {
+    for (korean, english) in KOREAN.into_iter().zip(ENGLISH) {
+        assert_eq!(ids(korean), ids(english));
+        assert_eq!(Vec::from_iter(figures(korean)), Vec::from_iter(figures(english)));
+        assert_eq!(all_between(korean, "<pre>", "</pre>"), all_between(english, "<pre>", "</pre>"));
+        for text in [korean, english] {
+            assert_eq!(text.matches("class=\"keep\"").count(), figures(text).count());
+        }
+    }
+}
+
+#[test]
+fn the_second_part_has_the_released_anchors() {
+    assert_eq!(ids(ENGLISH[1])[1..], ["late", "vanish", "epoch", "last", "today", "settings"]);
+}
+
+/// What is no place of the page is taken for a link to the workbench, where scenarios are opened by name.
+#[test]
+fn no_place_of_the_page_has_the_name_of_a_scenario() {
+    for id in ids(&page(Lang::En)) {
+        assert!(library::slugs().all(|slug| slug != id), "{id}");
+    }
+}
+
+#[test]
+fn every_link_within_the_page_and_every_word_that_can_be_pressed_has_its_target() {
+    for page in Lang::ALL.map(page) {
+        for word in all_between(&page, "data-term=\"", "\"") {
+            assert!(page.contains(&format!("<dt data-word=\"{word}\">")), "{word}");
+        }
+        for anchor in all_between(&page, "href=\"#", "\"") {
+            assert!(ids(&page).contains(&anchor), "{anchor}");
+        }
+    }
+}
+
+#[test]
+fn nothing_is_left_open() {
+    for page in Lang::ALL.map(page) {
+        assert!(!page.contains("{{") && !page.contains("alt=\"\"") && !page.contains("label=\"\""));
+        assert!(!between(&page, "<title>", " — ").is_empty());
+    }
+}
+
+#[test]
+fn each_figure_of_the_first_part_asks_a_question_and_has_at_most_one_control() {
+    for figure in figures(ENGLISH[0]).flat_map(sides) {
+        let (take, slug) = (figure.take().unwrap(), figure.model().slug());
+        assert!(
+            (0..take.scenes().len()).any(|scene| take.question(scene, Lang::En).is_some()),
+            "{slug}"
+        );
+        assert!(figure.model().controls().is_empty(), "{slug}");
+    }
+}
+
+/// Everything that a figure shows: its title, captions, questions, verdicts and the labels of its pictures.
+fn shown(figure: &Figure, lang: Lang) -> String {
+    let take = figure.take().unwrap();
+    let mut texts = [vec![figure.title(lang).to_owned()], figure.sides()].concat();
+    for (index, scene) in take.scenes().iter().enumerate() {
+        texts.push(take.text(index, lang));
+        if let Some(question) = take.question(index, lang) {
+            texts.extend(
+                (0..question.choices.len()).map(|it| take.judge(index, it, lang).unwrap().text),
+            );
+            texts.extend(
+                [question.text]
+                    .into_iter()
+                    .chain(question.choices)
+                    .chain(take.premise(index, lang)),
+            );
+        }
+        for beat in 0..scene.beats.len() {
+            let svg =
+                figure.picture((index, beat), PictureSize { width: 768, height: 262 }, false, lang);
+            texts.extend(
+                all_between(&svg, "<text", "/text>")
+                    .into_iter()
+                    .map(|it| between(it, ">", "<").to_owned()),
+            );
+        }
+    }
+    texts.join(" ")
+}
+
+/// The first part as it is read, in lower case. Each definition is in brackets.
+fn first_part(lang: Lang) -> String {
+    let part = lang.pick(KOREAN, ENGLISH)[0];
+    let html = part.replace("{{CHAPTERS}}", "").replace("<dfn>", "[").replace("</dfn>", "]");
+    let text: String =
+        html.split('<').map(|piece| piece.split_once('>').map_or(piece, |it| it.1)).collect();
+    let values = figures(part).map(|mark| (mark, sides(mark).map(|it| shown(&it, lang)).collect()));
+    filled(&text, &Vec::from_iter(values)).to_lowercase()
+}
+
+#[test]
+fn the_first_part_defines_each_term_of_the_glossary_before_it_uses_it() {
+    let mut early = Vec::new();
+    for lang in Lang::ALL {
+        let (text, glossary) = (first_part(lang), lang.pick(KOREAN, ENGLISH)[3].to_lowercase());
+        let headings =
+            all_between(&glossary, "<dt", "/dt>").into_iter().map(|it| between(it, ">", "<"));
+        let terms: Vec<&str> = headings.flat_map(|it| it.split(", ")).collect();
+        assert!(terms.len() > 25, "{terms:?}");
+        for term in terms {
+            let starts_word = |at: &usize| !text[..*at].ends_with(char::is_alphanumeric);
+            let first = text.match_indices(term).map(|(at, _)| at).find(starts_word);
+            let undefined = first.filter(|at| !text[..*at].ends_with('['));
+            early.extend(
+                undefined.map(|at| {
+                    format!("{term}: {}", String::from_iter(text[at..].chars().take(50)))
+                }),
+            );
+        }
+    }
+    assert_eq!(early, Vec::<String>::new());
+}
