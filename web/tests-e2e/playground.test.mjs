@@ -212,7 +212,7 @@ test("a challenge is judged as it is played", async (t) => {
   await click(page, "start-over");
   for (const id of [0, 1, 2]) {
     await click(page, `menu-${id}`);
-    await click(page, "broker-stop");
+    await click(page, "broker-stop-clean");
     await toSecond(page, 10 + 30 * id);
     await click(page, `power-${id}`);
     await toSecond(page, 30 + 30 * id);

@@ -1,7 +1,7 @@
 //! A goal for each chapter of the story, judged from the run.
 
 use highwater_engine::event::{ElectedFrom, RemovedBy};
-use highwater_engine::{Cluster, Fact};
+use highwater_engine::{Category, Cluster, Fact};
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
 use highwater_protocol::produce::Acks;
@@ -112,8 +112,11 @@ fn facts(run: &Timeline, position: usize) -> impl Iterator<Item = &Fact> {
     run.events().take(run.state_at(position).event_count() as usize).map(|event| &event.fact)
 }
 
+/// The user has to repair it: a slow follower can return by itself.
 fn follower_fell_behind_and_returned(run: &Timeline, position: usize) -> bool {
-    is_fully_replicated(&run.state_at(position)) && facts(run, position).any(is_shrink_for_lag)
+    let mut since_shrink = facts(run, position).skip_while(|fact| !is_shrink_for_lag(fact));
+    is_fully_replicated(&run.state_at(position))
+        && since_shrink.any(|fact| fact.category() == Category::Fault)
 }
 
 fn lost_with_acks_all(run: &Timeline, position: usize) -> bool {

@@ -248,7 +248,7 @@ fn playback_shows_each_hop_and_counts_long_waits_down() {
 #[test]
 fn each_challenge_can_be_won_and_is_not_won_on_arrival_or_by_a_near_miss() {
     let attempts = [
-        ("playground?do=40:cut~0~1,1500:heal~0~1&at=1700", "playground?do=40:cut~0~1&at=1500"),
+        ("playground?do=40:cut~0~1;1500:heal~0~1&at=1700", "playground?do=40:cut~0~1&at=1500"),
         ("followers-lag?min=1", "followers-lag?acks=1"),
         ("leader-isolated", "rolling-restart"),
         ("followers-lag", "followers-lag?gen=strict"),

@@ -15,7 +15,7 @@ pub enum Concept {
     Epoch,
     /// The ELR.
     Elr,
-    /// Which records are not on disk yet.
+    /// Which records are not on disk yet, and a stopped broker's checkpoint.
     Flush,
 }
 

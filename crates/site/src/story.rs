@@ -60,7 +60,7 @@ fn page(lang: Lang) -> String {
         section: Text::NavLearn,
         translation: layout::address("learn", layout::other(lang), root),
         title: between(text, "<h1>", "</h1>"),
-        about: between(text, "<p class=\"lead\">", "</p>"),
+        about: between(text, "<p class=\"lead\">", "<").trim(),
         scripts: format!(
             r#"<script src="{root}figure.js" async data-preload></script><script src="{root}story.js"></script>"#
         ),

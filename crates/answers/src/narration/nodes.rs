@@ -88,10 +88,17 @@ impl<'a> Step<'a> {
             self.events.iter().rfind(|event| matches!(event.fact, Fact::LeaderElected { .. }));
         let is_late =
             |change, at| change == Change::Started && election.is_some_and(|event| event.id < at);
-        let changes = changes
-            .into_iter()
-            .map(|(node, (change, at))| ((change, is_late(change, at)), at, node));
-        for ((change, _), at, nodes) in grouped(changes) {
+        let keyed = changes
+            .iter()
+            .map(|(node, (change, at))| ((*change, is_late(*change, *at)), *at, *node));
+        for ((change, _), last, nodes) in grouped(keyed) {
+            // A rack stops node by node, controllers last. That comes before what it causes.
+            let is_rack = matches!(
+                (change, &nodes[..]),
+                (Change::Stopped(_), [Node::Broker(_), .., Node::Voter(_)])
+            );
+            let at =
+                nodes.iter().map(|node| changes[node].1).min().filter(|_| is_rack).unwrap_or(last);
             let (rank, clause) = match change {
                 Change::ShuttingDown => (Rank::Cause, Clause::ShuttingDown(nodes)),
                 Change::Stopped(how) => (Rank::Cause, Clause::Stopped(nodes, how)),

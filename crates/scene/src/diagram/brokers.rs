@@ -63,7 +63,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                     replica.extend(details::role(canvas, broker, lane, &notes, column, top));
                     replica.extend(details::log(canvas, partition, lane, column, top));
                 }
-            } else {
+            } else if !diagram.subject.omitted.leader {
                 let text = [Term::NoReplica.text(diagram.locale.lang)];
                 let line = Line::first(&text, Style::Note, column.log.w);
                 replica.extend(line.map(|line| line.at(column.log.x, column.area.centre().1)));
@@ -165,7 +165,12 @@ fn membership(
     column: &Column,
 ) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    if lane.membership != MembershipView::Outside && !diagram.subject.omitted.isr {
+    if diagram.subject.omitted.isr {
+        // The outline still shows which partitions a broker has.
+        shapes.extend(
+            diagram.has_several_partitions().then(|| rect([Style::Peer], column.area.grown(-3), 6)),
+        );
+    } else if lane.membership != MembershipView::Outside {
         let tone = headings::tone(diagram, partition, lane.membership);
         shapes.push(rect([Style::Region, tone], column.area.grown(-1), 6));
     }

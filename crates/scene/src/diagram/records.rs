@@ -112,7 +112,8 @@ pub(super) fn log(
         canvas.diagram.applications.and_then(|it| it.segments.get(&(lane.broker, lane.partition)));
     let firsts = bases.into_iter().flatten().filter_map(|base| column.cell(*base));
     shapes.extend(firsts.map(|cell| segment_sign(cell.x - 3, log.y - 3, log.bottom() + 3)));
-    if canvas.diagram.subject.omitted.high_watermark {
+    let omitted = canvas.diagram.subject.omitted;
+    if omitted.high_watermark || omitted.flush && lane.role == RoleView::Down {
         return shapes;
     }
     let line = Shape::line(class([Style::Watermark]), (0, log.y - 2), (0, log.bottom() + 2));

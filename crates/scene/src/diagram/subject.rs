@@ -39,7 +39,7 @@ pub struct Subject {
 /// The parts of a diagram that are left out although the run has them.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Omitted {
-    /// Crowns and roles.
+    /// Crowns, roles and the word replica.
     pub leader: bool,
     /// The ISR's region, size and members.
     pub isr: bool,
@@ -51,7 +51,7 @@ pub struct Omitted {
     pub epoch: bool,
     /// The ELR.
     pub elr: bool,
-    /// The corner of a record that is not on disk.
+    /// What is on disk: the corner of an unflushed record, and a stopped broker's checkpoint.
     pub flush: bool,
 }
 

@@ -63,6 +63,7 @@ fn every_link_within_the_page_and_every_word_that_can_be_pressed_has_its_target(
 fn nothing_is_left_open() {
     for page in Lang::ALL.map(page) {
         assert!(!page.contains("{{") && !page.contains("alt=\"\"") && !page.contains("label=\"\""));
+        assert!(!between(&page, "name=\"description\"", "/>").contains('<'));
         assert!(!between(&page, "<title>", " — ").is_empty());
     }
 }
