@@ -1,4 +1,4 @@
-// Filters the library. Each card carries its keywords in both languages.
+// Filters the library. Each link to a scenario carries its keywords in both languages.
 
 /** Only letters and digits count: "NotEnoughReplicas" finds NOT_ENOUGH_REPLICAS. */
 const normalize = (text: string) => text.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "");
@@ -13,17 +13,21 @@ export function enableSearch(): void {
   const form = document.querySelector<HTMLFormElement>("form.find");
   const [field, status] = [form?.querySelector("input"), form?.querySelector("p")];
   if (!form || !field || !status) return;
-  const cards = [...document.querySelectorAll<HTMLElement>("[data-find]")];
-  const texts = cards.map((card) => normalize(`${card.textContent} ${card.dataset.find}`));
-  const filter = () => {
+  const links = [...document.querySelectorAll<HTMLElement>("[data-find]")];
+  const texts = links.map((link) => normalize(`${link.textContent} ${link.dataset.find}`));
+  const matches = () => {
     const terms = searchTerms(field.value);
-    cards.forEach((card, index) => (card.hidden = !terms.every((term) => texts[index].includes(term))));
-    status.textContent = cards.every((card) => card.hidden) ? (status.dataset.missing ?? "") : "";
+    return links.filter((_, index) => terms.every((term) => texts[index].includes(term)));
+  };
+  const filter = () => {
+    const found = matches();
+    for (const card of document.querySelectorAll<HTMLElement>(".library li")) card.hidden = !found.some((link) => card.contains(link));
+    status.textContent = found.length === 0 ? (status.dataset.missing ?? "") : "";
   };
   form.hidden = false;
   form.addEventListener("input", filter);
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    cards.find((card) => !card.hidden)?.querySelector("a")?.click();
+    matches().at(0)?.click();
   });
 }

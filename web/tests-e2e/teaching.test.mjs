@@ -157,7 +157,7 @@ test("combined nodes can't be had with ZooKeeper, in either order", async (t) =>
   assert.doesNotMatch(await page.getByTestId("script").textContent(), /process\.roles/);
 });
 
-test("a weaker client, a later setting and a single replica get their caveats", { timeout: 240_000 }, async (t) => {
+test("a weaker client and a later setting get their caveats", async (t) => {
   const { page } = await open(t);
   await click(page, "menu-producer");
   await page.getByTestId("producer-client").selectOption("sarama");
@@ -166,8 +166,6 @@ test("a weaker client, a later setting and a single replica get their caveats", 
   await page.getByTestId("clearer").waitFor();
   await reader.show(page, "scenario");
   await shows(page, "script-settings", "client=sarama");
-  await click(page, "show-stress");
-  await page.getByTestId("single-replica").waitFor({ timeout: 120_000 });
   await reader.show(page, "operations");
   await click(page, "operate-set-min-isr");
   await click(page, "acks-all");

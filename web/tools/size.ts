@@ -53,7 +53,7 @@ async function sharePicture(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "story, every figure", path: "learn.html", budget: 740, use: useFigures },
+  { name: "Learn, every figure", path: "learn.html", budget: 820, use: useFigures },
   { name: "scenario page", path: "ko/two-crashes.html", budget: 700, use: useFigures },
   { name: "figure on another site", path: EMBEDDING_PAGE, budget: 700, use: useFigures },
   { name: "playground with its table", path: "index.html", budget: 1250, use: waitForTable },

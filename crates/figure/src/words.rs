@@ -44,8 +44,8 @@ pub fn prediction_question(asked: &Prediction, scenario: &Scenario, lang: Lang) 
         }
         Subject::Done(record) => return PredictWord::Done(&record.to_string()).localize(locale),
         Subject::EpochEnd(epoch, _) => return PredictWord::EpochEnd(epoch.0).localize(locale),
-        Subject::Acked(record) => return figure::predict_acked(lang, &record.to_string()),
-        Subject::Offset(record) => return figure::predict_offset(lang, &record.to_string()),
+        Subject::Acked(record) => return figure::predict_acked(lang, record.to_string()),
+        Subject::Offset(record) => return figure::predict_offset(lang, record.to_string()),
         Subject::Lost(record) => return PredictWord::Lost(&record.to_string()).localize(locale),
         Subject::HighWatermark(broker, _) => match asked.when.as_ref().map(|when| &when.claim) {
             Some(Claim::Acked(record)) => {

@@ -308,11 +308,7 @@ impl Teller<'_> {
             }
             Fact::CopyDeleted { broker, .. } => sentence!(locale, CopyDeleted { broker }),
             Fact::RequestRefused { error, .. } => sentence!(locale, RequestRefused { error }),
-            Fact::ElectionRefused {
-                error: error @ highwater_protocol::ErrorCode::ElectionNotNeeded,
-                ..
-            } => sentence!(locale, ElectionNotNeeded { error }),
-            Fact::ElectionRefused { error, .. } => sentence!(locale, ElectionRefused { error }),
+            Fact::ElectionRefused { error, .. } => self.election_refused(*error),
             Fact::BecameLeader { broker, epoch, log_end: leo, high_watermark: hw, .. } => {
                 sentence!(locale, BecameLeader { broker, epoch, leo, hw })
             }

@@ -8,6 +8,7 @@ use highwater_playground::caveats;
 use highwater_playground::comparison::{Comparison, FailureScenario, baseline};
 use highwater_playground::grid::Cell;
 use highwater_playground::label::CellLabel;
+use highwater_playground::stress::{Incidents, Request};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::ClusterChange;
@@ -95,4 +96,24 @@ fn a_backlog_is_not_reported_as_a_harm() {
     let lines = "group t consumers=1 each=2s auto.offset.reset=earliest; traffic 2/s; wait 30s";
     let headline = Change::new(&play(lines, ""), &play(lines, "min=1")).headline(En);
     assert!(headline.ends_with("nothing is lost."), "{headline}");
+}
+
+#[test]
+fn the_stress_test_explains_why_one_replica_can_look_safest() {
+    let caveat = |settings: &str| {
+        let trials = |at| {
+            let cluster = Some(cluster(ClusterChange::Brokers(3)).to_string());
+            let request = Request {
+                incidents: Incidents::default(),
+                numbers: 1..101,
+                positions: vec![at],
+                settings: settings.into(),
+                cluster,
+            };
+            request.run().unwrap().concat()
+        };
+        caveats::of_stress(trials, false, En)
+    };
+    assert_eq!(caveat(""), None);
+    assert!(caveat("acks=1").is_some_and(|it| it.contains("its whole log can go")));
 }

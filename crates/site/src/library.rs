@@ -68,24 +68,27 @@ fn scenario(group: &LibraryGroup, slug: &str, lang: Lang, root: &str) -> Option<
     let (scenario, notes) = (library::scenario(slug)?, library::notes(slug)?);
     let stem = |slug: &str| format!("{root}{}/{slug}", lang.tag());
     let thumbnail = format!(r#"<img loading="lazy" src="{}-card.svg" alt="" />"#, stem(slug));
-    let (mut keywords, mut links) = (vec![listing::found_by(slug, &scenario, lang)], Vec::new());
-    for variant in group.entries().filter(|it| it.variant_of() == Some(slug)) {
-        let (scenario, notes) = (library::scenario(variant.slug)?, library::notes(variant.slug)?);
-        keywords.extend([
-            said(&notes.lesson, lang).to_owned(),
-            listing::found_by(variant.slug, &scenario, lang),
-        ]);
-        links.push(format!(
-            r#"<a href="{}.html">{}</a>"#,
-            stem(variant.slug),
-            escaped(said(scenario.title(), lang))
-        ));
-    }
+    let link = |variant: &str| {
+        let (scenario, notes) = (library::scenario(variant)?, library::notes(variant)?);
+        let keywords = format!(
+            "{} {}",
+            said(&notes.lesson, lang),
+            listing::found_by(variant, &scenario, lang)
+        );
+        let [title, keywords] = [said(scenario.title(), lang), &keywords].map(escaped);
+        Some(format!(r#"<a href="{}.html" data-find="{keywords}">{title}</a>"#, stem(variant)))
+    };
+    let variants = group.entries().filter(|it| it.variant_of() == Some(slug));
+    let links: Vec<String> = variants.filter_map(|it| link(it.slug)).collect();
     let variants = match links[..] {
         [] => String::new(),
         _ => format!(r#"<p class="variants">{} {}</p>"#, site::variants(lang), links.join(" · ")),
     };
-    let texts = [said(scenario.title(), lang), said(&notes.lesson, lang), &keywords.join(" ")];
+    let texts = [
+        said(scenario.title(), lang),
+        said(&notes.lesson, lang),
+        &listing::found_by(slug, &scenario, lang),
+    ];
     Some(card(&format!("{}.html", stem(slug)), [&thumbnail, &variants], texts))
 }
 
@@ -115,7 +118,7 @@ fn other_pages(lang: Lang, root: &str) -> String {
 fn card(address: &str, [thumbnail, variants]: [&str; 2], texts: [&str; 3]) -> String {
     let [title, summary, keywords] = texts.map(escaped);
     format!(
-        "<li data-find=\"{keywords}\">{thumbnail}<a href=\"{address}\">{title}</a><span>{summary}</span>{variants}</li>\n"
+        "<li>{thumbnail}<a href=\"{address}\" data-find=\"{summary} {keywords}\">{title}</a><span>{summary}</span>{variants}</li>\n"
     )
 }
 

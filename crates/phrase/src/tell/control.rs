@@ -3,6 +3,7 @@
 use highwater_engine::PartitionId;
 use highwater_engine::event::{ElectedFrom, IsrChangedBy};
 use highwater_protocol::BrokerId;
+use highwater_protocol::ErrorCode;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::shrink_check_period;
 
@@ -41,6 +42,13 @@ pub(super) fn elected(lang: Lang, from: ElectedFrom) -> &'static str {
 }
 
 impl Teller<'_> {
+    pub(super) fn election_refused(&self, error: ErrorCode) -> Sentence {
+        match error {
+            ErrorCode::ElectionNotNeeded => sentence!(self.locale, ElectionNotNeeded { error }),
+            _ => sentence!(self.locale, ElectionRefused { error }),
+        }
+    }
+
     pub(super) fn why_isr_changed(
         &self,
         from: &[BrokerId],

@@ -1,3 +1,5 @@
+//! The parts of Learn agree with each other, and the first defines its terms.
+
 use highwater_scene::diagram::PictureSize;
 
 use super::*;
