@@ -15,13 +15,14 @@ function compressed(content: string | Buffer): Asset {
   return { gzip: gzipSync(content, { level: isRelease ? 9 : 1 }).toString("base64") };
 }
 
-export function writeAssets(): void {
+export function writeAssets(buildId: string): void {
   const engine = script("engine", compressed(read("player_bg.wasm")));
   const texts = [
     ...Object.keys(data.labels).map((lang) => [lang, read(`words/${lang}.txt`).toString()]),
     ...data.scenarios.map(({ slug, text }) => [`scenario-${slug}`, text]),
   ];
   write("figure/engine.js", engine);
+  write("figure/build.js", script("build", buildId));
   for (const [name, text] of texts) write(`figure/${name}.js`, BYTE_ORDER_MARK + script(name, text));
 
   // esbuild escapes `</script`, and base64 has no `<`.

@@ -42,7 +42,7 @@ export async function bundle(buildId: string): Promise<void> {
       logOverride: { "duplicate-object-key": "silent" },
       loader: { ".hw": "text" },
       format: "esm",
-      entryPoints: { workbench: "workbench/main.ts", worker: "worker/main.ts", services: "worker/services.ts", write: "write/main.ts" },
+      entryPoints: { workbench: "workbench/main.ts", worker: "worker/main.ts", services: "worker/services.ts", write: "write/main.ts", search: "search/main.ts" },
     }),
     build({
       ...common,

@@ -19,6 +19,14 @@ interface Page {
   image: string;
 }
 
+/** A page of the manual without a translation is a copy of the English one. */
+function describeManualPage(path: string, isTranslated: boolean): Page {
+  const english = `docs/${posix.basename(path)}`;
+  const alternates = { ko: isTranslated ? `docs/ko/${posix.basename(path)}` : english, en: english, "x-default": english };
+  const lang = path === english ? "en" : "ko";
+  return { canonical: alternates[lang], alternates, image: `${lang}/${DEFAULT_CARD}.png` };
+}
+
 function describePage(path: string, files: Set<string>): Page {
   const name = path.replace(/^(ko|en)\//, "");
   const english = `en/${name}`;
@@ -66,7 +74,8 @@ export function writeMetadata(site: string, base?: URL): void {
   const files = new Set(readdirSync(site, { recursive: true, encoding: "utf8" }).map((path) => path.replaceAll(sep, "/")));
   const listed = new Set<string>();
   for (const path of [...files].filter((path) => path.endsWith(".html"))) {
-    const page = describePage(COPIES[path] ?? path, files);
+    const isTranslated = () => readFileSync(join(site, "docs/ko", posix.basename(path)), "utf8").includes('<article lang="ko">');
+    const page = path.startsWith("docs/") ? describeManualPage(path, isTranslated()) : describePage(COPIES[path] ?? path, files);
     writeFileSync(join(site, path), addTags(readFileSync(join(site, path), "utf8"), path, page, base));
     if (!UNLISTED.includes(path)) listed.add(page.canonical);
   }

@@ -4,6 +4,9 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
+import type { Entry } from "../search/entry.ts";
+import type { Lang } from "../share/subject.ts";
+
 if (!process.env.TRUNK_STAGING_DIR) throw new Error("this is a hook of trunk: run `trunk build`");
 
 export const staging = process.env.TRUNK_STAGING_DIR;
@@ -33,6 +36,8 @@ export const data = JSON.parse(read("site-data.json").toString()) as {
   catalogVersion: string;
   beforeTexts: Record<string, string>;
   writeNavigation: string;
+  manualPage: Record<Lang, string>;
+  searchEntries: Record<Lang, Entry[]>;
   labels: typeof FIGURE_LABELS;
   scenarios: { slug: string; titleHtml: string; text: string }[];
 };

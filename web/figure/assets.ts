@@ -2,7 +2,7 @@
 
 import init, { installCatalog } from "wasm:player";
 
-import { assetUrl, canFetch, moduleUrl } from "./site.ts";
+import { assetUrl, base, canFetch, moduleUrl } from "./site.ts";
 
 /** Text, or gzip in base64. */
 export type Asset = string | { gzip: string };
@@ -66,3 +66,10 @@ export const loadPlayer = memoize(async (lang: string) => {
   const [catalog] = await Promise.all([loadText(lang), loadModule()]);
   installCatalog(lang, catalog);
 });
+
+/** Whether the site now has another build than this script's, as when a cache has kept the script across a deployment. */
+export async function isOutdated(): Promise<boolean> {
+  // The figures that fail together share one request.
+  await runScript(`${base}figure/build.js?${Math.floor(Date.now() / 1000)}`).catch(() => undefined);
+  return (received.get("build") ?? BUILD_ID) !== BUILD_ID;
+}

@@ -16,6 +16,7 @@ import { Playback } from "./playback.ts";
 import { base } from "./site.ts";
 import { fitSlide, slideOf } from "./slides.ts";
 import { isDark } from "./theme.ts";
+import { unavailableNotice } from "./unavailable.ts";
 import { errorView } from "./view.ts";
 
 const NARROW_BELOW_PX = 520;
@@ -149,11 +150,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.visibility.disconnect();
     this.loads += 1;
     this.pending = undefined;
-    try {
-      this.open(this.prefetched);
-    } catch (error) {
-      this.fail(toOpenError(error), this.prefetched.text);
-    }
+    this.tryToOpen(this.prefetched);
   }
 
   /** Also called for the print layout, which no observer reports and which shows slides that were hidden. */
@@ -205,15 +202,11 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.visibility.disconnect();
     this.applyLanguage();
     const load = ++this.loads;
-    let source: Source | undefined;
-    try {
-      [source] = await Promise.all([this.readSource(), loadPlayer(this.language)]);
-      if (load !== this.loads) return;
-      this.open(source);
-    } catch (error) {
-      if (load !== this.loads) return;
-      this.fail(toOpenError(error), source?.text ?? "");
-    }
+    const [source, player] = await Promise.allSettled([this.readSource(), loadPlayer(this.language)]);
+    if (load !== this.loads) return;
+    if (player.status === "rejected") this.showUnavailable(player.reason, load);
+    else if (source.status === "rejected") this.showError(toOpenError(source.reason), "");
+    else this.tryToOpen(source.value);
     const commands = this.pending ?? [];
     this.pending = undefined;
     for (const command of commands) command();
@@ -246,6 +239,14 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     this.placeholder.replaceChildren(poster);
   }
 
+  private tryToOpen(source: Source): void {
+    try {
+      this.open(source);
+    } catch (error) {
+      this.showError(toOpenError(error), source.text);
+    }
+  }
+
   private open(source: Source): void {
     // Vue treats `controls` as a boolean attribute and drops its value.
     const controls = this.getAttribute("controls") ?? this.getAttribute("data-controls");
@@ -261,10 +262,21 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     if (hadFocus) playback.view.focus();
   }
 
-  private fail(error: OpenError, text: string): void {
+  /** The poster or the text stays. A retry is for all figures of the page, since they share the module. */
+  private showUnavailable(reason: unknown, load: number): void {
+    this.fail(toOpenError(reason), this.placeholder);
+    const retry = () => connectedFigures.forEach((figure) => figure.frame.querySelector(".unavailable") && void figure.load());
+    void unavailableNotice(this.language, retry).then((notice) => load === this.loads && this.frame.append(notice));
+  }
+
+  private showError(error: OpenError, text: string): void {
+    this.fail(error, errorView(error, text));
+  }
+
+  private fail(error: OpenError, view: HTMLElement): void {
     this.playback?.dispose();
     this.playback = undefined;
-    this.frame.replaceChildren(errorView(error, text));
+    this.frame.replaceChildren(view);
     const mistakes = error.mistakes.flatMap(({ place, message }) => [place, message]);
     this.dispatchEvent(new CustomEvent("highwater-mistake", { detail: { title: error.title, mistakes }, bubbles: true, composed: true }));
   }

@@ -11,6 +11,8 @@ const LANGUAGE_LOST = [
   // Hugo with `guessSyntax`; it guesses the last two from a caption's words.
   "code:is([data-lang=fallback], [data-lang=gdscript3], [data-lang=mysql])",
   ".astro-code[data-language=plaintext]",
+  // Hexo.
+  "figure.highlight.plaintext",
   // Python-Markdown. Sphinx and Jekyll have the same class, and keep the language on the parent.
   ":not([class*=highlight]) > div:is(.highlight, .codehilite):is(.language-text, :not([class*=language-])):not(:has([data-lang]))",
 ].join();

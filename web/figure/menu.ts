@@ -2,10 +2,9 @@
 
 import type { Outline, Player } from "wasm:player";
 
-import en from "../../crates/phrase/words/menu/en.json";
-import ko from "../../crates/phrase/words/menu/ko.json";
 import { openShare } from "../share/open.ts";
 import { button, element } from "./dom.ts";
+import { MESSAGES } from "./messages.ts";
 import { base } from "./site.ts";
 import { isDark } from "./theme.ts";
 import type { View } from "./view.ts";
@@ -25,7 +24,6 @@ export interface Context extends Source {
 }
 
 const LANGUAGES = { ko: "한국어", en: "English" };
-const MESSAGES: Record<Source["lang"], typeof en> = { ko, en };
 
 function workbenchUrl({ slug, text, lang, player, scene }: Context): string {
   const query = player.query(scene) + (slug ? "" : `&text=${encodeURIComponent(text)}`);
@@ -49,6 +47,25 @@ export async function share({ outline, ...figure }: Context, view: View, host: H
   }
 }
 
+/** A link that opens in a new tab. A sandboxed frame may forbid that, and then its address is offered for copying. */
+function tabLink(href: string, label: string, lang: Source["lang"], view: View): HTMLElement {
+  const link = element("a", { href, target: "_blank", rel: "noopener" }, label);
+  link.addEventListener("click", (event) => {
+    if (window.self === window.top) return;
+    event.preventDefault();
+    const opened = window.open(href);
+    if (opened) {
+      opened.opener = null;
+      return;
+    }
+    const field = element("textarea", { class: "wide", readonly: "", rows: "4", "aria-label": MESSAGES[lang].address }, href);
+    view.openPanel([element("p", { class: "wide", role: "alert" }, MESSAGES[lang].popupBlocked), field]);
+    field.focus();
+    field.select();
+  });
+  return link;
+}
+
 export function menu(context: Context, view: View, host: HTMLElement): HTMLElement[] {
   const { player, scene, lang } = context;
   const labels = FIGURE_LABELS[lang];
@@ -59,8 +76,8 @@ export function menu(context: Context, view: View, host: HTMLElement): HTMLEleme
     view.openPanel([button(labels.FigurePicture, () => view.closePanel(), { class: "wide" }), table]);
   };
   return [
-    element("a", { href: workbenchUrl(context), target: "_blank", rel: "noopener" }, labels.FigureTakeOver),
-    element("a", { href: editorUrl(context), target: "_blank", rel: "noopener" }, MESSAGES[lang].edit),
+    tabLink(workbenchUrl(context), labels.FigureTakeOver, lang, view),
+    tabLink(editorUrl(context), MESSAGES[lang].edit, lang, view),
     button(labels.FigureTable, showTable),
     button(LANGUAGES[other], () => host.setAttribute("lang", other), { lang: other }),
     button(MESSAGES[lang].share, () => share(context, view, host), { "aria-haspopup": "dialog" }),

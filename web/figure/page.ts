@@ -2,10 +2,17 @@
 //
 //   two-crashes.html#side=2&scene=4      figure.html#lang=en&text=scenario%20mine…
 
+import { isIncomplete } from "../share/length.ts";
+import { preferredLanguage } from "../site/language.ts";
 import { element, whenParsed } from "./dom.ts";
+import { MESSAGES } from "./messages.ts";
 import { assetUrl, canFetch, moduleUrl } from "./site.ts";
 
-if (window.self !== window.top) document.documentElement.classList.add("framed");
+const page = document.documentElement;
+const parameters = new URLSearchParams([...new Map([...new URLSearchParams(location.search), ...new URLSearchParams(location.hash.slice(1))])]);
+
+if (window.self !== window.top) page.classList.add("framed");
+if (page.hasAttribute("data-any-language")) page.lang = parameters.get("lang") ?? preferredLanguage();
 
 document.head.append(
   canFetch
@@ -15,10 +22,12 @@ document.head.append(
 
 whenParsed(() => {
   const figure = document.querySelector("highwater-figure");
-  const parameters = new Map([...new URLSearchParams(location.search), ...new URLSearchParams(location.hash.slice(1))]);
   for (const [name, value] of parameters) {
     if (["scenario", "settings", "controls", "side", "scene", "lang", "theme"].includes(name)) figure?.setAttribute(name, value);
   }
   const text = parameters.get("text");
   if (text) void figure?.play(text);
+  if (isIncomplete(new URLSearchParams(location.hash.slice(1)))) {
+    figure?.before(element("p", { class: "incomplete", role: "alert" }, MESSAGES[page.lang === "ko" ? "ko" : "en"].linkIncomplete));
+  }
 });

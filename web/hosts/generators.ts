@@ -9,6 +9,8 @@ export interface Generator {
   name: string;
   /** npm packages, the generator first; or a command that prints the version of an installed program. */
   from: string[] | string;
+  /** The site's package.json before anything is installed. */
+  manifest?: object;
   post: string;
   /** A second page and the post's link to it. */
   other?: { file: string; link: string };
@@ -35,6 +37,15 @@ export const GENERATORS: Generator[] = [
   {
     id: "hugo", name: "Hugo", from: "hugo version",
     post: "content/_index.md", other: { file: "content/other.md", link: "other/" }, output: "public",
+  },
+  {
+    id: "hexo", name: "Hexo", manifest: { hexo: {} },
+    from: ["hexo@8.1.2", "hexo-theme-landscape@1.1.0", "hexo-renderer-marked@7.0.1", "hexo-renderer-ejs@2.0.0", "hexo-renderer-stylus@3.0.1"],
+    post: "source/index.md", other: { file: "source/other.md", link: "other.html" }, output: "public",
+  },
+  {
+    id: "eleventy", name: "Eleventy", from: ["@11ty/eleventy@3.1.8"],
+    post: "index.md", other: { file: "other.md", link: "other/" }, output: "_site",
   },
   {
     id: "mkdocs", name: "MkDocs Material", from: `python3 -c "import material; print(material.__version__)"`,

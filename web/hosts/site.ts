@@ -31,9 +31,9 @@ export function run(command: string, cwd: string, variables: Record<string, stri
 }
 
 /** Installs Highwater's package, and the generator if it comes from npm. Returns the generator's version. */
-export function install({ from }: Generator, folder: string, tarball: string): string {
+export function install({ from, manifest = {} }: Generator, folder: string, tarball: string): string {
   const [version, packages] = typeof from === "string" ? [run(from, folder), []] : [from[0], from];
-  writeFileSync(join(folder, "package.json"), "{}\n");
+  writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
   run(`npm install --no-audit --no-fund "$TARBALL" ${packages.join(" ")}`, folder, { TARBALL: tarball });
   return /\d+(\.\d+)+/.exec(version)?.[0] ?? "";
 }

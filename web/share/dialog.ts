@@ -26,7 +26,7 @@ export class ShareDialog {
   private readonly host = document.createElement("highwater-share");
   private readonly dialog = element("dialog", { "aria-labelledby": "title" });
   private readonly steps = element("div", { class: "steps" });
-  private readonly atMoment = element("input", { type: "checkbox", checked: "" });
+  private readonly atMoment = element("input", { type: "checkbox" });
   private readonly addressNote = element("p", { role: "status" });
   private readonly messages: Messages;
   private figure?: OpenFigure;
@@ -36,6 +36,8 @@ export class ShareDialog {
   constructor(private readonly subject: Subject, private readonly page: Page) {
     const { dialog, host } = this;
     this.messages = MESSAGES[subject.lang];
+    // A figure is read from its first scene, and a run is shared for its moment.
+    this.atMoment.checked = subject.kind === "run";
     dialog.lang = subject.lang;
     dialog.classList.toggle("dark", page.dark);
     const list = element("div", { class: "destinations", role: "radiogroup", "aria-label": this.messages.destination });
@@ -151,12 +153,28 @@ export class ShareDialog {
     if (form === "markdownLink") return field(snippets.markdownLink(target));
 
     if (text === undefined) return [warning(messages.noText)];
-    if (form === "block") return field(snippets.block(target, text), /\{[{%]/.test(text) && messages.templateBraces);
+    if (form === "block") return [this.block(target, text), ...(/\{[{%]/.test(text) ? [warning(messages.templateBraces)] : [])];
     if (form === "markdownPicture") return field(snippets.markdownPicture(target, fileName(fileStem(text), "animatedSvg")));
 
     this.figure ??= openFigure(this.subject, text);
     const { player, scene } = this.figure;
     if (form === "mermaid") return field(snippets.fenced("mermaid", player.sequence()));
-    return [fileButtons(form, { player, scene: target.atMoment ? scene : 0, stem: fileStem(text), dark: this.page.dark, messages, signal })];
+    const pictured = target.atMoment || this.subject.kind === "figure" ? scene : 0;
+    return [fileButtons(form, { player, scene: pictured, stem: fileStem(text), dark: this.page.dark, messages, signal })];
+  }
+
+  /** A plain fence, with options on request. */
+  private block(target: snippets.Target, text: string): HTMLElement {
+    const { messages, subject } = this;
+    const hasChoices = subject.settings !== "" || target.atMoment || (subject.kind === "figure" && subject.side > 0);
+    const withOptions = element("input", { type: "checkbox" });
+    const snippet = element("div");
+    const fill = () => {
+      const note = withOptions.checked ? messages.blockNeedsPlugin : hasChoices && messages.blockPlain;
+      snippet.replaceChildren(copyField(snippets.block(target, text, withOptions.checked), messages), note ? warning(note) : "");
+    };
+    withOptions.addEventListener("change", fill);
+    fill();
+    return element("div", {}, element("label", {}, withOptions, messages.blockOptions), snippet);
   }
 }

@@ -1,5 +1,6 @@
 // The texts that the Share dialog offers. An author's text is escaped for each of them.
 
+import { withLength } from "./length.ts";
 import type { SharedFigure, SharedRun, Subject } from "./subject.ts";
 
 export interface Target {
@@ -10,8 +11,8 @@ export interface Target {
   atMoment: boolean;
 }
 
-/** 430 px, or 560 px on a phone, where a figure uses its narrow layout. An inline style can't have a media query. */
-const FRAME_STYLE = "border:0;max-width:100%;height:clamp(430px,(600px - 100vw)*999,560px)";
+/** 430 px, or 560 px in a column where a figure uses its narrow layout. An inline style can't have a container query. */
+const FRAME_STYLE = "border:0;max-width:768px;height:clamp(430px,(520px - 100cqw)*999,560px)";
 
 const NAMED_ENTITIES: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
@@ -46,11 +47,14 @@ export function link({ subject, base, atMoment }: Target, framed = false): strin
   const hasOwnPage = slug && !("highwaterEmbedOnly" in globalThis);
   // The text comes first, since a link that ends with its punctuation is cut short by chat programs.
   const parameters = hasOwnPage ? { ...state, lang: undefined } : { ...(slug ? { scenario: slug } : { text }), ...state };
-  return `${base}${hasOwnPage ? `${lang}/${slug}` : "figure"}.html#${new URLSearchParams(present(parameters)).toString()}`;
+  const query = new URLSearchParams(present(parameters));
+  return `${base}${hasOwnPage ? `${lang}/${slug}` : "figure"}.html#${slug ? query.toString() : withLength(query)}`;
 }
 
+/** Where a page's policy blocks the styles, the attributes give a frame that fits any column. */
 export function frame(target: Target): string {
-  return tag("iframe", { title: target.subject.title, width: "768", height: "430", style: FRAME_STYLE, loading: "lazy", src: link(target, true) });
+  const attributes = { title: target.subject.title, width: "100%", height: "560", style: FRAME_STYLE, loading: "lazy", src: link(target, true) };
+  return `<div style="container-type:inline-size;width:100%">${tag("iframe", attributes)}</div>`;
 }
 
 export function customElement({ subject, base, atMoment }: Target): string {
@@ -70,9 +74,10 @@ export function fenced(info: string, text: string): string {
   return `${fence}${info}\n${text.trim()}\n${fence}\n`;
 }
 
-export function block({ subject, base, atMoment }: Target, text: string): string {
+/** Only the plugins read options, and some generators don't take a fence with options for a code block. */
+export function block({ subject, base, atMoment }: Target, text: string, withOptions: boolean): string {
   const state = subject.kind === "figure" ? figureState(subject, atMoment) : { lang: subject.lang, settings: subject.settings };
-  const options = present(state).map(([name, value]) => ` ${name}=${value}`);
+  const options = present(withOptions ? state : {}).map(([name, value]) => ` ${name}=${value}`);
   return `${fenced(`hw${options.join("")}`, text)}\n${script(`${base}figure.js`)}\n`;
 }
 

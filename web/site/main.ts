@@ -1,4 +1,4 @@
-// The entry point of site.js: redirects, the language link and the library's search.
+// The entry point of site.js: redirects, the language link and the search.
 
 import { whenParsed } from "../figure/dom.ts";
 import { rememberLanguage, translatedPage } from "./language.ts";
@@ -19,5 +19,5 @@ addEventListener("hashchange", () => redirect(movedPage(root)));
 whenParsed(() => {
   const language = document.querySelector<HTMLAnchorElement>("a.language");
   language?.addEventListener("click", () => rememberLanguage(language.hreflang));
-  enableSearch();
+  enableSearch(root);
 });

@@ -1,6 +1,8 @@
 // What an author does on the Write page and in the Share dialog.
 
+import { once } from "node:events";
 import { readFile } from "node:fs/promises";
+import { createServer } from "node:http";
 
 export const WRITE = { defaults: { path: "write.html", lang: "en", started: false } };
 
@@ -38,4 +40,14 @@ export async function copy(page, destination, alternative) {
 export async function download(page, name) {
   const [file] = await Promise.all([page.waitForEvent("download", { timeout: 120_000 }), page.getByRole("button", { name }).click()]);
   return { name: file.suggestedFilename(), content: await readFile(await file.path()) };
+}
+
+/** Opens `html` as a page of another origin. */
+export async function publish(t, page, html, headers = {}) {
+  const server = createServer((_, response) => response.writeHead(200, { "content-type": "text/html; charset=utf-8", ...headers }).end(`<!doctype html><body>${html}`));
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  t.after(() => server.close().closeAllConnections());
+  const post = await page.context().newPage();
+  await post.goto(`http://127.0.0.1:${server.address().port}/`);
+  return post;
 }

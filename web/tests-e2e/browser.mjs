@@ -17,7 +17,10 @@ import { serve } from "./serve.mjs";
 export const DIST = process.env.HIGHWATER_DIST ?? fileURLToPath(new URL("../../dist", import.meta.url));
 
 /** What a page may report without failing a test: `{ pattern: RegExp, reason: string }`. */
-const ALLOWED = [{ pattern: /-card\.svg net::ERR_ABORTED$/, reason: "leaving the library cancels the thumbnails that are still loading" }];
+const ALLOWED = [
+  { pattern: /-card\.svg net::ERR_ABORTED$/, reason: "leaving the library cancels the thumbnails that are still loading" },
+  { pattern: /icon\.svg net::ERR_ABORTED$/, reason: "leaving a page at once cancels the request for its icon" },
+];
 
 /** Nothing but the page itself shall use the network, the processor or the profile folder. */
 const CHROMIUM_FLAGS = [

@@ -11,32 +11,35 @@ const { open } = useBrowser();
 const LOG_LINE = "org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected since there are fewer in-sync replicas than required.";
 
 for (const [lang, path] of [["ko", "library.html"], ["en", "en/library.html"]]) {
-  test(`the library is found by errors, KIPs and symptoms: ${lang}`, async (t) => {
+  test(`the search replaces the library with its results, and Back returns to them: ${lang}`, async (t) => {
     const { page } = await open(t, { path, started: false });
     const field = page.getByRole("searchbox");
-    const found = () => page.locator(".library li:visible a").evaluateAll((links) => links.map((link) => link.pathname.split("/").at(-1)));
-    const all = await found();
+    const result = (name) => page.locator(`.results a[href$="${name}"]`);
     for (const [words, slug] of [
-      ["NOT_ENOUGH_REPLICAS", "acks-min-isr"],
       [LOG_LINE, "acks-min-isr"],
       ["kip-966", "last-replica-standing"],
       ["leader none", "wait-or-lose"],
       ["리더 없음", "wait-or-lose"],
     ]) {
       await field.fill(words);
-      const some = await found();
-      assert.ok(some.includes(`${slug}.html`) && some.length < all.length / 2, `${words}: ${some}`);
+      await page.waitForURL((url) => url.searchParams.get("q") === words);
+      assert.equal(await result(`${lang}/${slug}.html`).count(), 1, words);
     }
-    await field.fill("zookeeper pineapple");
-    assert.deepEqual(await found(), []);
+    await assertAccessible(page, `results, ${lang}`);
+    await field.fill("<b>pineapple");
+    await page.locator(".results li").first().waitFor({ state: "detached" });
     assert.notEqual(await page.locator(".find [role=status]").innerText(), "");
     assert.equal(await page.locator(".library h2:visible").count(), 0);
     await field.fill("");
-    assert.deepEqual(await found(), all);
+    await page.locator(".library h2").first().waitFor();
 
     await field.fill("KIP-279");
     await field.press("Enter");
-    await page.waitForURL(`**/${lang}/kip279-hole.html`);
+    await page.locator(".results a:focus").waitFor();
+    await result("kip279-hole.html").click();
+    await page.locator(".go").waitFor();
+    await page.goBack();
+    await result("kip279-hole.html").waitFor();
   });
 
   test(`a misunderstanding is played where it is explained: ${lang}`, async (t) => {
@@ -54,4 +57,15 @@ test("without a script there is no search, and the whole library", async (t) => 
   const { page } = await open(t, { path: "en/library.html", started: false, javaScript: false });
   assert.ok(await page.locator(".find").isHidden());
   assert.ok(40 < (await page.locator(".library li:visible").count()));
+});
+
+test("a search that can't be loaded says so, and tries again", async (t) => {
+  const { page } = await open(t, { path: "docs/index.html", started: false, expectProblems: true });
+  await page.route("**/search.js*", (route) => route.abort());
+  await page.getByRole("searchbox").fill("hugo");
+  await page.getByText("could not be loaded").waitFor();
+  await page.unrouteAll();
+  await page.getByRole("searchbox").fill("hexo");
+  await page.locator(".results a").first().click();
+  await page.waitForURL("**/docs/hosts.html#hexo");
 });

@@ -10,6 +10,18 @@ import * as reader from "./reader.mjs";
 const [policy] = /^default-src .*/m.exec(readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8"));
 const { open } = useBrowser({ headers: { "content-security-policy": policy } });
 
+test("the nginx example sends this policy", () => {
+  assert.ok(readFileSync(new URL("../../docs/deployment.md", import.meta.url), "utf8").includes(`Content-Security-Policy "${policy}";`));
+});
+
+test("the manual has its figures and its search", async (t) => {
+  const { page } = await open(t, { path: "docs/scenario-language.html", started: false });
+  await page.locator("highwater-figure").first().scrollIntoViewIfNeeded();
+  await page.locator(".go").first().waitFor();
+  await page.getByRole("searchbox").fill("rebalance");
+  await page.locator(".results a").first().waitFor();
+});
+
 test("the workbench draws, answers and searches", async (t) => {
   const { page } = await open(t, { lang: "en", hash: "two-crashes" });
   await page.getByTestId("tradeoff").waitFor();

@@ -1,15 +1,13 @@
 // The Share dialog. What it copies is pasted into a page of another origin and played there.
 
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer } from "node:http";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 
 import MarkdownIt from "markdown-it";
 
-import { copy, download, SETUP, template, WRITE, write } from "./author.mjs";
+import { copy, download, publish, SETUP, template, WRITE, write } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
 
@@ -17,15 +15,6 @@ const { open } = useBrowser({ ...WRITE, prefix: "/tools/highwater/" });
 const markdown = new MarkdownIt({ html: true, typographer: true });
 
 const shows = (page, selector, hasText) => page.locator(selector, { hasText }).waitFor();
-
-async function publish(t, page, html) {
-  const server = createServer((_, response) => response.setHeader("content-type", "text/html; charset=utf-8").end(`<!doctype html><body>${html}`));
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  t.after(() => server.close().closeAllConnections());
-  const post = await page.context().newPage();
-  await post.goto(`http://127.0.0.1:${server.address().port}/`);
-  return post;
-}
 
 async function shareFigure(page) {
   await page.locator(".more").click();
@@ -37,7 +26,7 @@ test("from a blank editor to an embed that plays in another page, also on a phon
   await template(page, "Blank");
   await page.keyboard.type(`${SETUP}say "Before."\nproduce m\nuntil acked m\nsay "Acknowledged."\n`);
   await page.getByTestId("share").click();
-  await page.getByLabel("Start at scene 2").uncheck();
+  assert.equal(await page.getByLabel("Start at scene 2").isChecked(), false);
   const post = await publish(t, page, await copy(page, "Tistory"));
   const frame = post.frameLocator("iframe");
   await shows(frame, ".say", "Before.");
@@ -78,10 +67,14 @@ test("a figure on another site shares its settings, side and scene, and loads th
   const expected = await state(post);
   assert.equal(await post.locator("script[src*=share]").count(), 0);
   await shareFigure(post);
+  await post.getByLabel("Start at scene 3").check();
   await page.goto(await copy(post, "Notion"));
   assert.deepEqual(await state(page), expected);
   assert.deepEqual(await state(await publish(t, page, await copy(post, "own site"))), expected);
-  assert.match(await copy(post, "own site", "Markdown block"), /^```hw .*side=2 scene=3 settings=rf=4/);
+  assert.match(await copy(post, "own site", "Markdown block"), /^```hw\n/);
+  await shows(post, ".warning", "starts at the first scene");
+  await post.getByLabel("Add my settings").check();
+  assert.match(await post.locator("details[open] textarea").inputValue(), /^```hw .*side=2 scene=3 settings=rf=4/);
   assert.match(await copy(post, "GitHub", "Mermaid"), /^```mermaid\nsequenceDiagram/);
   await post.keyboard.press("Escape");
   await post.locator(".panel [aria-haspopup]:focus").waitFor();

@@ -85,7 +85,8 @@ test("every control of time works by keys", async (t) => {
   assert.equal(await speed(page), before);
   await page.keyboard.press("Home");
   await page.keyboard.press("Shift+ArrowRight");
-  assert.equal(await position(page), 1, "with Shift it is a single event");
+  // With Shift it is a single event.
+  await page.waitForFunction(() => document.querySelector("[data-testid=scrubber]").value === "1");
   await page.keyboard.press("Shift+ArrowLeft");
   assert.equal(await position(page), 0);
   await page.getByTestId("scrubber").focus();

@@ -12,7 +12,7 @@ import { element, styleSheet } from "../figure/dom.ts";
 import { format, withCode } from "../share/text.ts";
 import css from "./editor.css";
 import { rehighlight, scenarioLanguage } from "./language.ts";
-import { lang, messages } from "./messages.ts";
+import { helpFor, lang, messages } from "./messages.ts";
 
 const CHECK_DELAY_MS = 300;
 
@@ -27,7 +27,15 @@ interface Listeners {
   tooLong: () => void;
 }
 
-export const describe = ({ side, message }: Problem): HTMLElement => element("span", {}, side ? element("b", {}, `${side} · `) : "", ...withCode(message));
+/** A valid line like the wrong one. An entry of the reference ends with its example. */
+function exampleLine({ example }: Problem): string {
+  const code = example && /`([^`]+)`$/.exec(helpFor([example.key]) ?? "")?.[1];
+  return code ? ` ${format(messages.example, { line: example.prefix + code })}` : "";
+}
+
+export function describe(problem: Problem): HTMLElement {
+  return element("span", {}, problem.side ? element("b", {}, `${problem.side} · `) : "", ...withCode(problem.message), ...withCode(exampleLine(problem)));
+}
 
 export class Editor {
   private readonly view: EditorView;

@@ -5,12 +5,18 @@ import type { Report } from "wasm:player";
 import { button, element } from "../figure/dom.ts";
 import { format } from "../share/text.ts";
 import { describe, type Editor } from "./editor.ts";
-import { messages } from "./messages.ts";
+import { lang, messages } from "./messages.ts";
+
+/** The embed archive has no manual. */
+function manualLinks(): (HTMLElement | string)[] {
+  const link = (page: string, label: string) => [" · ", element("a", { href: `docs/${lang === "ko" ? "ko/" : ""}${page}.html`, target: "_blank" }, label)];
+  return "highwaterEmbedOnly" in globalThis ? [] : [...link("tutorial", messages.tutorial), ...link("scenario-language", messages.reference)];
+}
 
 export class Problems {
   private readonly summary = element("p", { role: "status" });
   private readonly list = element("ul");
-  readonly root = element("div", { class: "problems", "data-testid": "problems" }, this.summary, element("small", {}, messages.keys), this.list);
+  readonly root = element("div", { class: "problems", "data-testid": "problems" }, this.summary, element("small", {}, messages.keys, ...manualLinks()), this.list);
 
   show(report: Report | undefined, editor: Editor): void {
     const problems = report?.diagnostics ?? [];

@@ -10,6 +10,7 @@ declare module "wasm:player" {
     message: string;
     side?: string;
     fix?: string;
+    example?: { key: string; prefix: string };
   }
 
   export interface Report {

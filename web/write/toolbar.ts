@@ -20,6 +20,15 @@ const dates = new Intl.DateTimeFormat(lang, { month: "short", day: "numeric", ho
 
 const label = ({ text, updated }: Draft) => `${text.trim() ? fileStem(text) : messages.templateBlank} · ${dates.format(updated)}`;
 
+/** Drafts that would have the same label, such as the copy that a second tab keeps, are numbered from the oldest. */
+function labels(drafts: Draft[]): string[] {
+  const plain = drafts.map(label);
+  return plain.map((text, index) => {
+    const number = plain.slice(index).filter((other) => other === text).length;
+    return number > 1 ? `${text} (${number})` : text;
+  });
+}
+
 function templateMenu(open: Actions["openTemplate"]): HTMLElement {
   const summary = element("summary", {}, messages.new);
   const items = element("div", {}, ...TEMPLATES.map(({ name, text }) => button(name, () => open(text))));
@@ -61,7 +70,8 @@ export class Toolbar {
   }
 
   update(drafts: Drafts): void {
-    this.list.replaceChildren(...drafts.list().map((draft) => element("option", { value: draft.id }, label(draft))));
+    const all = drafts.list();
+    this.list.replaceChildren(...labels(all).map((text, index) => element("option", { value: all[index].id }, text)));
     this.list.value = drafts.current.id;
     this.status.textContent = drafts.state === "saved" ? messages.saved : messages.notSaved;
   }

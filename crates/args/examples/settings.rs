@@ -108,7 +108,7 @@ fn page() -> String {
     page += "\n## Overrides\n\n\
         An override replaces the scenario's value for the whole run. A link has them as `rf=3&min=2`, and so has the \
         `settings` attribute of a figure. `contrast` and `in` take the name in a scenario. `--generation` is a flag of \
-        each command.\n\n\
+        every command that takes a scenario.\n\n\
         | Setting | In a link | Values there | Flag | JavaScript | `contrast` | `controls` |\n|---|---|---|---|---|---|---|\n";
     for (link, setting) in Setting::by(|row| row.link) {
         let row = setting.row();

@@ -4,6 +4,7 @@ use highwater_answers::{mistakes, notices};
 use highwater_figure::{Figure, Take};
 use highwater_phrase::{Label, Lang, caption};
 use highwater_scenario::Settings;
+use highwater_scenario::parse::syntax::Category;
 use highwater_scenario::{Problem, ScenarioError, Timeline};
 use serde::Serialize;
 
@@ -50,6 +51,19 @@ pub struct Diagnostic {
     pub side: Option<String>,
     /// What was probably meant.
     pub fix: Option<String>,
+    /// For an error, the entry of the `reference` catalog whose example shows the statement.
+    #[doc(hidden)]
+    pub example: Option<Example>,
+}
+
+/// Where a valid line like a wrong one is found.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Example {
+    /// The key of the entry.
+    pub key: String,
+    /// What stands before the entry's example, such as `until ` before a condition.
+    pub prefix: String,
 }
 
 impl Document<'_> {
@@ -83,7 +97,19 @@ impl Document<'_> {
             error.accepted.clear();
         }
         let (_, message) = mistakes::mistake(&error, lang);
-        Diagnostic { from, to, severity: Severity::Error, message, side: None, fix }
+        let example = self.example(error.line);
+        Diagnostic { from, to, severity: Severity::Error, message, side: None, fix, example }
+    }
+
+    fn example(&self, line: u32) -> Option<Example> {
+        let (first, rest) = self.statement(line).split_first()?;
+        let head = Some(self.source(first)).filter(|_| first.category == Category::Statement)?;
+        if !["until", "expect"].contains(&head.as_str()) {
+            return Some(Example { key: head, prefix: String::new() });
+        }
+        let mut words = rest.iter().map(|token| self.source(token));
+        let condition = words.find(|word| word != "not")?;
+        Some(Example { key: format!("condition {condition}"), prefix: format!("{head} ") })
     }
 
     fn check_runs(&self, mut figure: Figure, lang: Lang) -> Report {
@@ -110,6 +136,7 @@ impl Document<'_> {
                             message,
                             side,
                             fix: None,
+                            example: None,
                         });
                     }
                 }

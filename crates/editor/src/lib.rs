@@ -8,7 +8,7 @@ mod complete;
 mod document;
 mod settings;
 
-pub use check::{Diagnostic, Report, Severity};
+pub use check::{Diagnostic, Example, Report, Severity};
 pub use complete::{Completion, Completions};
 pub use document::{Document, Token};
 pub use settings::apply_settings;

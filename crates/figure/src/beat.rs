@@ -88,7 +88,7 @@ fn seen(event: &Event, after: &Cluster) -> Option<(BeatKind, Option<Travel>)> {
 }
 
 /// The message that is animated for an event, if there is one.
-fn message(fact: &Fact, after: &Cluster) -> Option<Travel> {
+pub(crate) fn message(fact: &Fact, after: &Cluster) -> Option<Travel> {
     let leader = |id: PartitionId| after.registration(id)?.leader.map(Node::Broker);
     let travel = |from, to, id: PartitionId, freight| {
         (from != to).then_some(Travel { from, to, partition: id.0, freight })

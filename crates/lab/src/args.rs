@@ -18,7 +18,7 @@ pub(crate) enum LabCommand {
     Play(Box<PlayArgs>),
     /// Search for failures of the newest Kafka, and replay each on a cluster
     Hunt(HuntArgs),
-    /// Run random scenarios in the engine and on the newest Kafka, and shrink those that differ
+    /// Run random scenarios in the engine and on real Kafka, and shrink those that differ
     Diff(DiffArgs),
     /// Print a completion script for the highwater-lab binary
     Completions { shell: Shell },

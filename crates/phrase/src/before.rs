@@ -115,6 +115,7 @@ messages! {
     check_log_dirs(ids) = BeforeCheckLogDirs;
     needs_election() = BeforeNeedsElection;
     #[doc(hidden)] may_need_election() = BeforeMayNeedElection;
+    #[doc(hidden)] hazards_page() = BeforeHazardsPage;
     wait_for_replicas() = BeforeWaitForReplicas;
 
     // Restarts, faults and racks

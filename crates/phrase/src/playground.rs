@@ -15,6 +15,8 @@ pub enum Text {
     NavLibrary = Key::PlayNavLibrary as isize,
     NavCluster = Key::PlayNavCluster as isize,
     NavWrite = Key::PlayNavWrite as isize,
+    #[doc(hidden)]
+    NavManual = Key::PlayNavManual as isize,
     Unclean = Key::PlayUnclean as isize,
     Off = Key::PlayOff as isize,
     On = Key::PlayOn as isize,

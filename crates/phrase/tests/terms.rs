@@ -21,8 +21,14 @@ fn files(path: &Path) -> Vec<PathBuf> {
 #[test]
 fn no_text_has_a_second_term_for_a_thing() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let places =
-        ["crates/phrase/words", "scenarios", "web/story", "web/index.html", "README.ko.md"];
+    let places = [
+        "crates/phrase/words",
+        "scenarios",
+        "web/story",
+        "web/index.html",
+        "README.ko.md",
+        "docs/ko",
+    ];
     let contributing = fs::read_to_string(root.join("CONTRIBUTING.md")).unwrap();
     let (glossary, mut found) = (glossary(&contributing), Vec::new());
     assert!(glossary.len() > 20, "{glossary:?}");

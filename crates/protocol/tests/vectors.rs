@@ -41,6 +41,21 @@ fn every_vector_holds() {
 }
 
 #[test]
+fn the_examples_of_the_manual_hold() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR"));
+    let mut report = Report::default();
+    let examples: Vec<&str> =
+        include_str!("../../../docs/vectors.md").split("```text\n").skip(1).collect();
+    assert_eq!(examples.len(), 2);
+    for example in examples {
+        let path = folder.join("manual-vectors.txt");
+        std::fs::write(&path, example.split("```").next().unwrap()).unwrap();
+        runner::run_file(&path, folder, &mut report);
+    }
+    assert!(report.is_good(), "\n{}", report.failures());
+}
+
+#[test]
 fn every_row_of_the_control_plane_specification_is_there() {
     let missing = coverage::missing(&own_vectors().join("control"), &coverage::control_rows());
     assert_eq!(missing, Ok(Vec::new()), "neither run nor skipped");

@@ -34,6 +34,19 @@ const SYNONYMS: &[(&str, &str)] = &[
     ("all", "-1"),
 ];
 
+/// The words of the sliders and the score, each with the word of the language that it is accepted for.
+const ALIASES: &[(&str, &str)] = &[
+    ("replication.factor", "rf"),
+    ("min", "min.insync.replicas"),
+    ("unclean", "unclean.leader.election.enable"),
+    ("rejected", "refused"),
+];
+
+/// The word of the language that this one is accepted for.
+pub(crate) fn aliased(written: &str) -> Option<&'static str> {
+    ALIASES.iter().find(|(alias, _)| *alias == written).map(|(_, word)| *word)
+}
+
 /// The candidate that means the same as what was written.
 pub(crate) fn synonym<'a>(
     written: &str,

@@ -9,8 +9,9 @@ use highwater_phrase::{Lang, cluster, pack};
 use highwater_scenario::library;
 use serde_json::{Value, json};
 
-use crate::layout::navigation;
+use crate::layout::{Layout, navigation, search_form};
 use crate::pages::escaped;
+use crate::search;
 
 pub(crate) fn write(folder: &Path) -> io::Result<()> {
     fs::create_dir_all(folder.join("words"))?;
@@ -22,9 +23,27 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
         "beforeTexts": before_texts(),
         "writeNavigation": Lang::ALL.map(|lang| navigation(lang, "", Text::NavWrite)).concat(),
         "labels": Value::from_iter(Lang::ALL.map(|lang| (lang.tag(), labels(lang)))),
+        "manualPage": Value::from_iter(Lang::ALL.map(|lang| (lang.tag(), manual_page(lang)))),
+        "searchEntries": Value::from_iter(Lang::ALL.map(|lang| (lang.tag(), search::entries(lang)))),
         "scenarios": Value::from_iter(library::slugs().map(scenario)),
     });
     fs::write(folder.join("site-data.json"), data.to_string())
+}
+
+/// The frame of a page of the manual, which `web/build/manual.ts` fills in.
+fn manual_page(lang: Lang) -> String {
+    let layout = Layout {
+        name: "manual",
+        lang,
+        root: lang.pick("../../", "../"),
+        section: Text::NavManual,
+        translation: "{{TRANSLATION}}".to_owned(),
+        title: "{{TITLE}}",
+        about: "{{ABOUT}}",
+        scripts: "{{SCRIPTS}}".to_owned(),
+        content: search_form(lang) + "\n{{CONTENT}}",
+    };
+    layout.html()
 }
 
 /// The figure's labels by their keys in the catalog. It shows some before its module has loaded.

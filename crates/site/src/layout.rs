@@ -1,10 +1,10 @@
-//! The header of every generated page, and the frame of the story, the library and the misunderstandings.
+//! The header of every generated page, and the frame of Learn, the library, the misunderstandings and the manual.
 
 use highwater_phrase::Lang;
 use highwater_phrase::playground::Text;
 use highwater_phrase::site::SiteText;
 
-use crate::pages::filled;
+use crate::pages::{escaped, filled};
 
 /// A page in one language. Its texts are HTML.
 pub(crate) struct Layout<'a> {
@@ -71,6 +71,17 @@ pub(crate) fn playground(lang: Lang, root: &str) -> String {
     format!("{root}index.html?lang={}", lang.tag())
 }
 
+/// The search field, which `web/site/search.ts` shows and fills.
+pub(crate) fn search_form(lang: Lang) -> String {
+    let [label, example, missing] = [SiteText::Search, SiteText::SearchExample, SiteText::NoMatch]
+        .map(|text| escaped(text.text(lang)));
+    format!(
+        r#"<form class="find" role="search" hidden>
+<input type="search" name="q" aria-label="{label}" placeholder="{example}" autocomplete="off" />
+<p role="status" data-missing="{missing}"></p></form>"#
+    )
+}
+
 /// The same markup as the app's `Header` component.
 pub(crate) fn header(lang: Lang, root: &str, section: Text, translation: Option<&str>) -> String {
     let (tag, name) = (other(lang).tag(), SiteText::LanguageName.text(other(lang)));
@@ -91,6 +102,7 @@ pub(crate) fn navigation(lang: Lang, root: &str, section: Text) -> String {
         (Text::NavLibrary, address("library", lang, root)),
         (Text::NavCluster, format!("{root}before.html?lang={tag}")),
         (Text::NavWrite, format!("{root}write.html?lang={tag}")),
+        (Text::NavManual, format!("{root}docs/{}index.html", lang.pick("ko/", ""))),
     ];
     let links = links.map(|(name, href)| {
         let current = if name == section { r#" aria-current="true""# } else { "" };

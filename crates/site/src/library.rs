@@ -1,4 +1,4 @@
-//! `library.html`: the scenarios by group, each with its variants. `web/site/search.ts` shows the search field.
+//! `library.html`: the scenarios by group, each with its variants.
 
 use std::path::Path;
 use std::{fs, io};
@@ -9,7 +9,6 @@ use highwater_phrase::site::{self, SiteText};
 use highwater_scenario::library::{self, LibraryGroup};
 
 use crate::layout::{self, Layout};
-use crate::listing;
 use crate::pages::{escaped, said};
 
 pub(crate) fn write(folder: &Path) -> io::Result<()> {
@@ -19,9 +18,8 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
 
 fn page(lang: Lang, root: &str) -> String {
     let title = Text::NavLibrary.text(lang);
-    let [about, label, example, missing] =
-        [SiteText::LibraryAbout, SiteText::Search, SiteText::SearchExample, SiteText::NoMatch]
-            .map(|text| escaped(text.text(lang)));
+    let about = escaped(SiteText::LibraryAbout.text(lang));
+    let search = layout::search_form(lang);
     let groups = library::GROUPS.iter().map(|group| {
         let cards = group
             .entries()
@@ -29,7 +27,7 @@ fn page(lang: Lang, root: &str) -> String {
             .filter_map(|entry| scenario(group, entry.slug, lang, root));
         (lang.pick(group.ko, group.en), cards.collect())
     });
-    let groups = groups.chain([(SiteText::OwnCluster.text(lang), other_pages(lang, root))]);
+    let groups = groups.chain([(SiteText::OwnCluster.text(lang), other_cards(lang, root))]);
     let (links, sections): (String, String) = groups
         .zip(1..)
         .map(|((heading, cards), number)| {
@@ -44,9 +42,7 @@ fn page(lang: Lang, root: &str) -> String {
         .unzip();
     let content = format!(
         r#"<h1>{title}</h1><p class="lead">{about}</p>
-<form class="find" role="search" hidden>
-<input type="search" aria-label="{label}" placeholder="{example}" autocomplete="off" />
-<p role="status" data-missing="{missing}"></p></form>
+{search}
 <nav class="groups" aria-label="{title}">{links}</nav>
 {sections}"#
     );
@@ -69,14 +65,8 @@ fn scenario(group: &LibraryGroup, slug: &str, lang: Lang, root: &str) -> Option<
     let stem = |slug: &str| format!("{root}{}/{slug}", lang.tag());
     let thumbnail = format!(r#"<img loading="lazy" src="{}-card.svg" alt="" />"#, stem(slug));
     let link = |variant: &str| {
-        let (scenario, notes) = (library::scenario(variant)?, library::notes(variant)?);
-        let keywords = format!(
-            "{} {}",
-            said(&notes.lesson, lang),
-            listing::found_by(variant, &scenario, lang)
-        );
-        let [title, keywords] = [said(scenario.title(), lang), &keywords].map(escaped);
-        Some(format!(r#"<a href="{}.html" data-find="{keywords}">{title}</a>"#, stem(variant)))
+        let title = escaped(said(library::scenario(variant)?.title(), lang));
+        Some(format!(r#"<a href="{}.html">{title}</a>"#, stem(variant)))
     };
     let variants = group.entries().filter(|it| it.variant_of() == Some(slug));
     let links: Vec<String> = variants.filter_map(|it| link(it.slug)).collect();
@@ -84,17 +74,13 @@ fn scenario(group: &LibraryGroup, slug: &str, lang: Lang, root: &str) -> Option<
         [] => String::new(),
         _ => format!(r#"<p class="variants">{} {}</p>"#, site::variants(lang), links.join(" · ")),
     };
-    let texts = [
-        said(scenario.title(), lang),
-        said(&notes.lesson, lang),
-        &listing::found_by(slug, &scenario, lang),
-    ];
+    let texts = [said(scenario.title(), lang), said(&notes.lesson, lang)];
     Some(card(&format!("{}.html", stem(slug)), [&thumbnail, &variants], texts))
 }
 
-/// Pages that answer what no scenario does.
-fn other_pages(lang: Lang, root: &str) -> String {
-    let pages = [
+/// Pages that answer what no scenario does: the address of each, with its title, summary and keywords.
+pub(crate) fn other_pages(lang: Lang, root: &str) -> [(String, [SiteText; 3]); 3] {
+    [
         (
             layout::address("learn", lang, root) + "#settings",
             [SiteText::SettingsLink, SiteText::SettingsSummary, SiteText::SettingsKeywords],
@@ -107,18 +93,20 @@ fn other_pages(lang: Lang, root: &str) -> String {
             format!("{root}{}/myths.html", lang.tag()),
             [SiteText::MythsLink, SiteText::MythsSummary, SiteText::MythsKeywords],
         ),
-    ];
-    let cards = pages.map(|(address, [title, summary, keywords])| {
-        let keywords = Lang::ALL.map(|lang| keywords.text(lang)).join(" ");
-        card(&address, ["", ""], [title.text(lang), summary.text(lang), &keywords])
+    ]
+}
+
+fn other_cards(lang: Lang, root: &str) -> String {
+    let cards = other_pages(lang, root).map(|(address, [title, summary, _])| {
+        card(&address, ["", ""], [title.text(lang), summary.text(lang)])
     });
     cards.concat()
 }
 
-fn card(address: &str, [thumbnail, variants]: [&str; 2], texts: [&str; 3]) -> String {
-    let [title, summary, keywords] = texts.map(escaped);
+fn card(address: &str, [thumbnail, variants]: [&str; 2], texts: [&str; 2]) -> String {
+    let [title, summary] = texts.map(escaped);
     format!(
-        "<li>{thumbnail}<a href=\"{address}\" data-find=\"{summary} {keywords}\">{title}</a><span>{summary}</span>{variants}</li>\n"
+        "<li>{thumbnail}<a href=\"{address}\">{title}</a><span>{summary}</span>{variants}</li>\n"
     )
 }
 
@@ -127,6 +115,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
+    use crate::listing;
 
     #[test]
     fn it_begins_with_ten_scenarios_and_links_to_each_once() {

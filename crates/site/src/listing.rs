@@ -1,4 +1,4 @@
-//! The library as data: `library.json`, for authors who list scenarios on their own pages, and what search looks for.
+//! The library as data: `library.json`, for authors who list scenarios on their own pages.
 //!
 //! Titles, errors and releases are the scenarios' own; nothing is written here twice.
 
@@ -26,7 +26,7 @@ pub(crate) fn slugs() -> impl Iterator<Item = &'static str> {
     library::GROUPS.iter().flat_map(|group| group.entries()).map(|entry| entry.slug)
 }
 
-fn questions(notes: &ScenarioNotes, lang: Lang) -> impl Iterator<Item = &str> {
+pub(crate) fn questions(notes: &ScenarioNotes, lang: Lang) -> impl Iterator<Item = &str> {
     notes.questions.iter().map(move |question| said(question, lang))
 }
 
@@ -66,13 +66,13 @@ fn releases(scenario: &Scenario) -> BTreeSet<&'static str> {
 }
 
 /// The names that a scenario and its questions mention, and that people search for.
-struct Mentions {
-    errors: BTreeSet<String>,
-    kips: BTreeSet<String>,
+pub(crate) struct Mentions {
+    pub(crate) errors: BTreeSet<String>,
+    pub(crate) kips: BTreeSet<String>,
 }
 
 impl Mentions {
-    fn of(slug: &str, notes: &ScenarioNotes) -> Mentions {
+    pub(crate) fn of(slug: &str, notes: &ScenarioNotes) -> Mentions {
         let mut text = library::text(slug).unwrap_or_default();
         for lang in Lang::ALL {
             text.extend(questions(notes, lang));
@@ -90,17 +90,6 @@ impl Mentions {
     }
 }
 
-/// What finds a scenario beside its title and lesson in `lang`: the other title, its questions, errors and KIPs.
-pub(crate) fn found_by(slug: &str, scenario: &Scenario, lang: Lang) -> String {
-    let notes = library::notes(slug).unwrap_or_default();
-    let title = lang.pick(scenario.title().english(), scenario.title().korean());
-    let questions = Lang::ALL.into_iter().flat_map(|lang| questions(&notes, lang));
-    let Mentions { errors, kips } = Mentions::of(slug, &notes);
-    let mut words = vec![title.to_owned()];
-    words.extend(questions.map(str::to_owned).chain(errors).chain(kips));
-    words.join(" ")
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -116,23 +105,5 @@ mod tests {
         assert_eq!(entry["releases"], json!(["2.1 – 3.6", "3.7+"]));
         let errors = json!(["NOT_ENOUGH_REPLICAS_AFTER_APPEND", "REQUEST_TIMED_OUT"]);
         assert_eq!(entry["errors"], errors);
-    }
-
-    /// What people paste or see finds the situation that they are in.
-    #[test]
-    fn errors_kips_and_symptoms_find_their_situation() {
-        for (word, slug) in [
-            ("NOT_ENOUGH_REPLICAS", "acks-min-isr"),
-            ("KIP-966", "last-replica-standing"),
-            ("KIP-279", "kip279-hole"),
-            ("FENCED_LEADER_EPOCH", "kip320-hole"),
-            ("Leader: none", "wait-or-lose"),
-            ("리더 없음", "wait-or-lose"),
-        ] {
-            let scenario = library::scenario(slug).expect("it is in the library");
-            for lang in Lang::ALL {
-                assert!(found_by(slug, &scenario, lang).contains(word), "{word}");
-            }
-        }
     }
 }

@@ -3,7 +3,7 @@
 //!
 //! The scripts get their texts from `data`, and each scenario has a page of its own in each language, with
 //! pictures for those who run no script (`pages`). The story (`story`) ends with a table of settings (`card`).
-//! `library` and `myths` are pages of their own, and `listing` the library as data.
+//! `library` and `myths` are pages of their own. `listing` is the library as data, and `search` its entries for the search.
 //! `played` compares recordings of real clusters with the engine.
 //! It plays scenarios but decides nothing about them.
 
@@ -17,6 +17,7 @@ mod myths;
 mod pages;
 mod played;
 mod rescue;
+mod search;
 mod story;
 
 use std::error::Error;

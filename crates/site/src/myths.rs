@@ -140,7 +140,8 @@ pub(crate) fn write(folder: &Path) -> io::Result<()> {
 
 fn page(lang: Lang) -> String {
     let (title, about) = (SiteText::MythsTitle.text(lang), SiteText::MythsAbout.text(lang));
-    let myths: String = MYTHS.iter().filter_map(|myth| section(myth, lang)).collect();
+    let myths: String =
+        MYTHS.iter().zip(1..).filter_map(|(myth, number)| section(myth, number, lang)).collect();
     let layout = Layout {
         name: "myths",
         lang,
@@ -155,7 +156,7 @@ fn page(lang: Lang) -> String {
     layout.html()
 }
 
-fn section(myth: &Myth, lang: Lang) -> Option<String> {
+fn section(myth: &Myth, number: u32, lang: Lang) -> Option<String> {
     let scenario = Rc::new(library::scenario(myth.scenario)?);
     let title = escaped(said(scenario.title(), lang));
     let settings = myth.settings(&scenario);
@@ -167,8 +168,9 @@ fn section(myth: &Myth, lang: Lang) -> Option<String> {
     let (verdict, rest) = in_sentences(&truth);
     let releases = releases(myth.since, lang);
     let play = SiteText::Play.text(lang);
+    let id = format!("myth-{number}");
     Some(format!(
-        "<section>\n<h2>“{myth_said}”</h2>\n<p><strong>{verdict}</strong>{rest} <small>{releases}</small></p>\n\
+        "<section id=\"{id}\">\n<h2>“{myth_said}”</h2>\n<p><strong>{verdict}</strong>{rest} <small>{releases}</small></p>\n\
          <details><summary>{play}: {title}</summary>\n{figure}\n</details>\n</section>\n"
     ))
 }

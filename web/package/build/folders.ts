@@ -12,14 +12,14 @@ const ONLY_FOR_NPM = /^api$/;
 const NOT_FOR_EMBEDS = [
   ONLY_FOR_NPM,
   /\.(br|gz)$/,
-  /^(before|cluster_bg|foresee_bg|learn|library|offline|played|robots|sitemap|story)\b/,
+  /^(before|cluster_bg|docs|foresee_bg|learn|library|offline|played|robots|search|sitemap|story)\b/,
   // Of a library scenario's pages and pictures, a figure loads only the poster.
   /^(en|ko)\/(?!.*-1\.svg$)/,
   // A site generator would turn these into pages.
   /\.md$/,
 ];
 
-const ABSENT_PAGES = ["before", "learn", "library"];
+const ABSENT_PAGES = ["before.html", "learn.html", "library.html", "docs/"];
 
 export function copyLicenses(folder: string): void {
   for (const name of ["LICENSE-APACHE", "LICENSE-MIT"]) cpSync(join(repository, name), join(folder, name));
@@ -38,7 +38,7 @@ function edit(path: string, change: (text: string) => string): void {
 /** Removes links to absent pages, and the link cards and canonical URLs of the site that `dist` was built for. */
 function withoutSiteLinks(html: string): string {
   return html
-    .replace(new RegExp(`<a [^>]*href="[^"]*\\b(?:${ABSENT_PAGES.join("|")})\\.html[^>]*>[^<]*</a>`, "g"), "")
+    .replace(new RegExp(`<a [^>]*href="[^"]*\\b(?:${ABSENT_PAGES.join("|")})[^>]*>[^<]*</a>`, "g"), "")
     .replace(/\s*<(?:meta (?:property="og:|name="twitter:)|link rel="(?:canonical|alternate)")[^>]*>/g, "");
 }
 
@@ -57,5 +57,5 @@ export function writeEmbed(dist: string, folder: string, version: string): void 
   // The playground shows a link to a recording only where this style sheet lists one.
   mkdirSync(join(folder, "played"));
   writeFileSync(join(folder, "played/marks.css"), "");
-  appendFileSync(join(folder, "workbench.css"), `${ABSENT_PAGES.map((page) => `a[href^="${page}.html"]`).join()}{display:none!important}\n`);
+  appendFileSync(join(folder, "workbench.css"), `${ABSENT_PAGES.map((page) => `a[href^="${page}"]`).join()}{display:none!important}\n`);
 }

@@ -20,12 +20,13 @@ pub(crate) struct SiteHeaderProps {
     pub(crate) on_language: Callback<MouseEvent>,
 }
 
-const PAGES: [(Text, &str); 5] = [
+const PAGES: [(Text, &str); 6] = [
     (Text::NavPlayground, "./"),
     (Text::NavLearn, "learn.html"),
     (Text::NavLibrary, "library.html"),
     (Text::NavCluster, "before.html"),
     (Text::NavWrite, "write.html"),
+    (Text::NavManual, "docs/index.html"),
 ];
 
 #[component]

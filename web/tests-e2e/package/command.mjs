@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
-import { command, native, project, write } from "./project.mjs";
+import { examplesOf } from "../manual.mjs";
+import { command, native, project, spawn, write } from "./project.mjs";
 import { FAILING, fence, GOOD, indent, MISSPELLED, placeOfMisspelling } from "./samples.mjs";
 
 const read = (name) => readFileSync(join(project, name), "utf8");
@@ -91,4 +92,22 @@ test("assets updates its own copy and overwrites nobody else's files", () => {
 test("the example in the package's README passes", () => {
   write("example.md", /````markdown\n([^]*?)````/.exec(read("node_modules/highwater/README.md"))[1]);
   assert.deepEqual(command("check", "example.md"), { status: 0, stdout: "1 passed, 0 failed\n", stderr: "" });
+});
+
+test("the other examples of docs/package.md run", () => {
+  const examples = (language) => examplesOf("docs/package.md").filter((example) => example.language === language).map(({ text }) => text);
+  const scenario = /```hw.*\n([^]*?)```/.exec(examples("markdown")[0])[1];
+  for (const name of ["idea.hw", "drafts/idea.hw"]) write(name, `${scenario}say "More."\n`);
+  write("docs/post.md", examples("markdown")[0]);
+  const lines = [...examplesOf("docs/embedding.md").filter(({ language }) => language === "sh").map(({ text }) => text), ...examples("sh")].join("").split("\n");
+  write("post.md", examples("markdown")[0]);
+  for (const line of lines.filter((line) => line.startsWith("npx highwater"))) {
+    assert.equal(command(...line.replace(/\s+#.*/, "").split(" ").slice(2)).status, 0, line);
+  }
+  for (const text of examples("js")) {
+    const script = write("example.js", `const md = { use: (plugin) => plugin.call };\n${text}`);
+    assert.deepEqual(spawn("node", script), { status: 0, stdout: text.includes("// 1") ? "1\n" : "", stderr: "" }, text);
+  }
+  write("docs/post.md", `\n\n\n\n\n${examples("markdown")[0].replace("leader = 0", "leader = 1")}`);
+  assert.equal(command("check", "docs/post.md").stderr, examples("text")[0]);
 });

@@ -82,7 +82,7 @@ rules! {
     UncleanRequest, has_unclean_request: since(2, 4), ALWAYS, [_], "KIP-460";
     /// The controller implements `auto.leader.rebalance.enable`.
     PreferredTask, has_preferred_task: ALWAYS, since(3, 2), [_], "ReplicationControlManager.maybeBalancePartitionLeaders";
-    /// The controller notices a restart that it comes to late.
+    /// The controller notices a restart even if the broker is back before the controller has handled its shutdown.
     BrokerEpochs, has_broker_epochs: since(2, 2), ALWAYS, [Kip320 | Strict | Elr], "KIP-380";
     /// Fencing a broker ends its session, so it can register right after a controlled shutdown.
     FencingEndsSession, fencing_ends_session: ALWAYS, ALWAYS.before(4, 0), [Hw | Kip101 | Kip279 | Kip320], "BrokerHeartbeatManager.hasValidSession";

@@ -138,7 +138,7 @@ const REFUSALS: &[ErrorCode] = &[
 /// `refused reassign orders-0 = 9 [ERROR]`, unless a record is called as the command.
 fn refused_command(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Option<Claim>> {
     let mut ahead = cursor.clone();
-    if !ahead.takes_word("refused") || names.record(&mut ahead.clone()).is_ok() {
+    if ahead.choice(&[("refused", ())]).is_err() || names.record(&mut ahead.clone()).is_ok() {
         return Ok(None);
     }
     let Some(head) = ahead.choice(SCRIPT_HEADS).ok().filter(|head| head.can_be_refused()) else {

@@ -12,6 +12,7 @@ use super::lexer::{Attempts, Token, TokenKind, Tokens};
 use crate::condition::Comparison;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::generations::Generations;
+use crate::near::aliased;
 use crate::roles::Selector;
 
 pub(crate) type Parsed<T> = Result<T, ScenarioError>;
@@ -190,14 +191,14 @@ impl<'t> Cursor<'t> {
         Ok(spot)
     }
 
-    /// Takes one of these words.
+    /// Takes one of these words, or an alias of one.
     pub(crate) fn choice<T: Copy>(&mut self, choices: &[(&'static str, T)]) -> Parsed<T> {
         for (word, _) in choices {
             self.attempt(Alternative::Word(word));
         }
-        let chosen = self.peek_word().and_then(|spot| {
-            choices.iter().find(|(word, _)| *word == spot.text).map(|(_, value)| *value)
-        });
+        let find = |name| choices.iter().find(|(word, _)| *word == name).map(|(_, value)| *value);
+        let chosen =
+            self.peek_word().and_then(|spot| find(spot.text).or_else(|| find(aliased(spot.text)?)));
         let Some(value) = chosen else {
             return Err(self.unexpected(words(choices)));
         };

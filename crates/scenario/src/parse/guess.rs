@@ -4,6 +4,7 @@ use super::actions::ScriptHead;
 use super::cursor::Cursor;
 use super::names::Names;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
+use crate::settings::Setting;
 
 /// The verbs, and what stands before and after their brokers.
 const VERBS: &[(&[&str], &str, &str)] = &[
@@ -16,6 +17,9 @@ const VERBS: &[(&[&str], &str, &str)] = &[
 /// `stop 0 crash` for `kill 0`, `kill -9 0` or `crash broker 0`.
 pub(super) fn statement(mut cursor: Cursor<'_>) -> Option<String> {
     let verb = cursor.word(Kind::Slug).ok()?.text.to_ascii_lowercase();
+    if verb == "consumer" {
+        return Some("consume from earliest".to_owned());
+    }
     let (_, head, mode) = VERBS.iter().find(|(verbs, ..)| verbs.contains(&&*verb))?;
     while ["-9", "the", "broker"].iter().any(|filler| cursor.takes_word(filler)) {}
     let start = cursor.position();
@@ -24,6 +28,18 @@ pub(super) fn statement(mut cursor: Cursor<'_>) -> Option<String> {
     cursor.skip_rest();
     let brokers = if brokers.is_empty() { "leader" } else { &brokers };
     Some([*head, brokers, mode, &cursor.source_from(end)].join(" ").trim_end().to_owned())
+}
+
+/// Points from a setting that has no slider to the switch that it can have.
+pub(super) fn explain_control(mut error: ScenarioError) -> ScenarioError {
+    let mut rows = Setting::ALL.iter().map(|setting| setting.row());
+    if let Some(row) = rows.find(|row| row.is_compared && error.found.as_deref() == Some(row.text))
+    {
+        error.problem = Problem::BelongsTo { statement: "contrast" };
+        error.suggestion =
+            row.kind.words().get(..2).map(|it| format!("contrast {}={}", row.text, it.join(",")));
+    }
+    error
 }
 
 /// Makes the error of a script's line lead the right way. The cursor is behind the line's first word.

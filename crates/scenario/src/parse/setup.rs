@@ -13,6 +13,7 @@ use highwater_protocol::lag::Millis;
 use super::OWN_CLUSTER;
 use super::cluster;
 use super::cursor::{Cursor, Parsed, Spot, words};
+use super::guess;
 use super::lexer::Tokens;
 use super::topic::{self, TopicDraft};
 use crate::concept::Concept;
@@ -166,12 +167,13 @@ impl<'t> Draft<'t> {
         if let Some(before) = &self.controls {
             return Err(cursor.fail(Problem::Repeated { before: before.line }));
         }
-        let controls = choices(&mut cursor, &Setting::control_names())?;
+        let controls =
+            choices(&mut cursor, &Setting::control_names()).map_err(guess::explain_control)?;
         self.controls = Some(Given { value: controls, line: cursor.line });
         Ok(())
     }
 
-    /// `generation=hw,kip101`: one setting and two values of it.
+    /// `generation=hw,kip101` or `generation=hw generation=kip101`: one setting and two values of it.
     fn read_contrast(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
         if let Some(before) = &self.contrast {
             return Err(cursor.fail(Problem::Repeated { before: before.line }));
@@ -180,7 +182,11 @@ impl<'t> Draft<'t> {
         cursor.equals()?;
         let first = cursor.side(setting)?;
         if !cursor.takes_comma() {
-            return Err(cursor.unexpected(vec![Alternative::Word(",")]));
+            let no_comma = cursor.unexpected(vec![Alternative::Word(",")]);
+            if cursor.peek_word().is_none() || cursor.choice(&[(setting.row().text, ())]).is_err() {
+                return Err(no_comma);
+            }
+            cursor.equals()?;
         }
         let here = cursor.fail(Problem::Repeated { before: cursor.line });
         let second = cursor.side(setting)?;

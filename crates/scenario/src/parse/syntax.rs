@@ -12,6 +12,7 @@ use super::names::Names;
 use super::notes::NotesDraft;
 use super::setup::SETUP_HEADS;
 use crate::error::{Alternative, Kind, Problem, ScenarioError, exact};
+use crate::near::aliased;
 
 /// A word that the parser rejects wherever it expects a keyword or a known name.
 const UNKNOWN_WORD: &str = "zzzzzzzz";
@@ -130,7 +131,10 @@ fn category(tokens: &Tokens<'_>, index: usize) -> Category {
     };
     if word.starts_with(|c: char| c.is_ascii_digit()) {
         Category::Value
-    } else if attempts.iter().any(|it| exact(it) == Some(word)) {
+    } else if attempts
+        .iter()
+        .any(|it| exact(it).is_some_and(|it| it == word || Some(it) == aliased(word)))
+    {
         if index == 0 { Category::Statement } else { Category::Keyword }
     } else if attempts.iter().any(is_value) {
         Category::Value

@@ -64,8 +64,25 @@ impl Writer<'_> {
         let mut blocks: Vec<Block> = section.notes.iter().map(paragraph).collect();
         blocks.extend((!items.is_empty()).then_some(Block::Items(items)));
         blocks.extend((!hidden.is_empty()).then(|| self.more(&name, hidden.len())));
-        blocks.extend(section.actions.iter().map(paragraph));
+        blocks.extend(section.actions.iter().map(|action| self.action(action)));
         Block::Section { name, title: section.title.clone(), blocks }
+    }
+
+    /// On a page, the mention of the hazards is a link to the site's manual.
+    fn action(&self, action: &str) -> Block {
+        let (file, page) = self.lang.pick(
+            ("docs/ko/hazards.md", "docs/ko/hazards.html"),
+            ("docs/hazards.md", "docs/hazards.html"),
+        );
+        let (Medium::Page(_), Some((before, after))) = (&self.medium, action.split_once(file))
+        else {
+            return Block::Text(action.into());
+        };
+        let link = Piece::Link {
+            text: text::hazards_page(self.lang),
+            href: format!("{page}#changing-mininsyncreplicas-during-an-outage"),
+        };
+        Block::Text(Line(vec![Piece::Text(before.to_owned()), link, Piece::Text(after.to_owned())]))
     }
 
     /// What stands for the entries of a list that are not shown.

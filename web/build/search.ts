@@ -1,0 +1,70 @@
+// Writes search/LANG.json: the library's entries, and those read from the built pages of Learn and the manual.
+
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+
+import { type HTMLElement, parse } from "node-html-parser";
+
+import type { Entry } from "../search/entry.ts";
+import type { Lang } from "../share/subject.ts";
+import { data, read, staging, write } from "./site.ts";
+
+const readPage = (path: string) => parse(read(path).toString(), { blockTextElements: { script: false, noscript: false } });
+const textOf = (element: HTMLElement | null | undefined) => element?.textContent.replace(/\s+/g, " ").trim() ?? "";
+
+/** A line for each paragraph, item, row and command. */
+function lines(element: HTMLElement): string[] {
+  if (element.matches("nav, .edit")) return [];
+  if (element.matches("pre")) return element.textContent.split("\n");
+  if (element.matches("tr")) return [element.children.map(textOf).join(" · ")];
+  return element.matches("p, li") ? [textOf(element)] : element.children.flatMap(lines);
+}
+
+/** The sections of Learn or of the misunderstandings. */
+function chapters(page: HTMLElement, address: string): Entry[] {
+  return page.querySelectorAll("main section[id]").filter(({ id }) => id !== "words").map((section) => ({
+    kind: "chapter",
+    address: `${address}#${section.id}`,
+    title: textOf(section.querySelector("h2")),
+    summary: textOf(section.querySelector(".keep b")),
+    keywords: section.querySelectorAll("dfn").map(textOf).join("\n"),
+    text: lines(section).join("\n"),
+  }));
+}
+
+function terms(page: HTMLElement, address: string): Entry[] {
+  return page.querySelectorAll("#words dt").map((term) => (
+    { kind: "term", address: `${address}#words`, title: textOf(term), summary: textOf(term.nextElementSibling), keywords: "", text: "" }
+  ));
+}
+
+function manualSections(address: string): Entry[] {
+  const article = readPage(address).querySelector("article");
+  const title = textOf(article?.querySelector("h1"));
+  const entries: Entry[] = [];
+  for (const child of article?.children ?? []) {
+    const empty = { kind: "manual", summary: "", keywords: "", text: "" } as const;
+    if (child.matches("h1")) entries.push({ ...empty, address, title });
+    else if (child.matches("h2, h3")) entries.push({ ...empty, address: `${address}#${child.id}`, title: textOf(child), page: title });
+    else entries[entries.length - 1].text += `${lines(child).join("\n")}\n`;
+  }
+  return entries;
+}
+
+function entries(lang: Lang): Entry[] {
+  const [learn, manual] = lang === "ko" ? ["learn.html", "docs/ko"] : ["en/learn.html", "docs"];
+  // A page at the top of the site needs `?lang` to stay Korean.
+  const learnAddress = lang === "ko" ? `${learn}?lang=ko` : learn;
+  const pages = readdirSync(join(staging, manual)).filter((name) => name.endsWith(".html") && name !== "index.html").sort();
+  return [
+    ...data.searchEntries[lang],
+    ...terms(readPage(learn), learnAddress),
+    ...chapters(readPage(learn), learnAddress),
+    ...chapters(readPage(`${lang}/myths.html`), `${lang}/myths.html`),
+    ...pages.flatMap((name) => manualSections(`${manual}/${name}`)),
+  ];
+}
+
+export function writeSearchEntries(): void {
+  for (const lang of ["en", "ko"] as const) write(`search/${lang}.json`, JSON.stringify(entries(lang)));
+}

@@ -1,0 +1,15 @@
+// What the search can find. The build writes the entries of each language to search/LANG.json.
+
+export interface Entry {
+  kind: "scenario" | "term" | "chapter" | "manual" | "page";
+  /** From the top of the site. */
+  address: string;
+  title: string;
+  /** The title of the manual's page, for one of its sections. */
+  page?: string;
+  /** Shown in a result. Without one, a line of `text` is. */
+  summary: string;
+  /** Not shown, and weighted above `text`. */
+  keywords: string;
+  text: string;
+}
