@@ -26,7 +26,7 @@ function chapters(page: HTMLElement, address: string): Entry[] {
     kind: "chapter",
     address: `${address}#${section.id}`,
     title: textOf(section.querySelector("h2")),
-    summary: textOf(section.querySelector(".keep b")),
+    summary: section.querySelectorAll(".keep > *").map(textOf).join(" "),
     keywords: section.querySelectorAll("dfn").map(textOf).join("\n"),
     text: lines(section).join("\n"),
   }));

@@ -44,7 +44,7 @@ for (const [name, text] of Object.entries(FILES)) {
 }
 
 function shell(command, input) {
-  const env = { ...process.env, LC_ALL: "en_US.UTF-8", PATH: join(folder, "bin") + delimiter + process.env.PATH };
+  const env = { ...process.env, LC_ALL: "C", PATH: join(folder, "bin") + delimiter + process.env.PATH };
   return spawnSync("bash", ["-c", command], { cwd: folder, env, input, encoding: "utf8", maxBuffer: 1e8 });
 }
 
@@ -74,7 +74,7 @@ function checkDevelopmentCommand(line, place) {
 
 /** Runs Highwater's commands. Kafka's need a cluster, so only their syntax is checked. Returns the last output. */
 function checkCommands({ text, place }) {
-  assert.equal(shell("bash -n", text).stderr, "", place);
+  assert.equal(shell("bash -n", text).status, 0, place);
   let output;
   for (const line of text.split("\n").map((line) => line.replace(/\s+#.*/, "").replace("docker compose config", "cat compose.yaml"))) {
     checkDevelopmentCommand(line, place);

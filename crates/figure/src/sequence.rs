@@ -138,8 +138,9 @@ impl Sequence<'_> {
     }
 
     fn text(&self) -> String {
-        let participant =
-            |node: &Node| format!("participant {} as {}", self.id(*node), self.locale.node(*node));
+        let participant = |node: &Node| {
+            format!("participant {} as {}", self.id(*node), self.locale.heading(*node))
+        };
         let lines = self.nodes.iter().map(participant).chain(self.lines.iter().cloned());
         lines.fold("sequenceDiagram\n".to_owned(), |text, line| text + "  " + &line + "\n")
     }

@@ -26,7 +26,7 @@ fn crashes_and_a_rejected_request_are_drawn_before_their_caption() {
         "stop 1 crash\nuntil isr-settled\nstop 2 crash\nuntil isr-settled\nproduce m3\nuntil answered m3\nsay \"Rejected.\"",
     );
     let places =
-        ["Broker 1 crashes", "Broker 2 crashes", "P->>B0: m3", "B0--xP: m3 ✗", "Rejected."]
+        ["Broker 1 crashed", "Broker 2 crashed", "P->>B0: m3", "B0--xP: m3 ✗", "Rejected."]
             .map(|line| text.find(line).unwrap_or_else(|| panic!("no {line} in {text}")));
     assert!(places.is_sorted(), "{text}");
 }
@@ -35,7 +35,7 @@ fn crashes_and_a_rejected_request_are_drawn_before_their_caption() {
 fn steady_traffic_is_cut_short_and_its_faults_are_not() {
     let text = sequence("traffic 5/s\nwait 20s\nstop leader crash\nwait 1s\nsay \"Down.\"");
     assert!(
-        text.lines().count() < 40 && text.contains('…') && text.contains("Broker 0 crashes"),
+        text.lines().count() < 40 && text.contains('…') && text.contains("Broker 0 crashed"),
         "{text}"
     );
 }

@@ -8,6 +8,7 @@ use highwater_protocol::BrokerId;
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::{broker, cut_notes, table};
+use crate::diagram::Omitted;
 use crate::model::{
     BrokerView, CellRun, Fate, GroupLane, LaneView, MembershipView, ProcessView, RoleView, Scene,
     Span, WorkView,
@@ -120,6 +121,16 @@ fn span_text(span: Span, lane: &LaneView) -> String {
 #[must_use]
 #[doc(hidden)]
 pub fn broker_line(scene: &Scene, broker: &BrokerView, locale: &Locale) -> String {
+    shown_broker_line(scene, broker, locale, Omitted::default())
+}
+
+/// The same without what the picture leaves out. Such a picture is for beginners, so its records are named instead of its log end offset.
+pub(crate) fn shown_broker_line(
+    scene: &Scene,
+    broker: &BrokerView,
+    locale: &Locale,
+    omitted: Omitted,
+) -> String {
     let mut parts = vec![locale.broker(broker.id)];
     parts.extend(process_notes(broker, locale.lang));
     parts.extend(cut_links(scene, broker, locale));
@@ -128,12 +139,27 @@ pub fn broker_line(scene: &Scene, broker: &BrokerView, locale: &Locale) -> Strin
         if several {
             parts.push(lane.name.to_string());
         }
-        parts.push(role(broker, lane, locale.lang).to_owned());
-        parts.push(membership(lane, locale.lang).to_owned());
-        parts.push(format!("LEO {}", lane.leo));
-        parts.push(format!("HW {}", lane.hw));
+        if !omitted.leader {
+            parts.push(role(broker, lane, locale.lang).to_owned());
+        }
+        if !(omitted.isr || omitted.elr && lane.membership == MembershipView::Elr) {
+            parts.push(membership(lane, locale.lang).to_owned());
+        }
+        if omitted == Omitted::default() {
+            parts.push(format!("LEO {}", lane.leo));
+        } else {
+            parts.extend(
+                lane.cells
+                    .iter()
+                    .filter(|cell| cell.fate == Fate::Here)
+                    .map(|cell| cell.name.to_string()),
+            );
+        }
+        if !omitted.high_watermark {
+            parts.push(format!("HW {}", lane.hw));
+        }
     }
-    if broker.lanes.is_empty() {
+    if broker.lanes.is_empty() && !omitted.leader {
         parts.push(Label::NoCopy.text(locale.lang).to_owned());
     }
     parts.join(", ")

@@ -196,9 +196,9 @@ impl<'a> Diagram<'a> {
     pub fn describe(&self) -> String {
         let (scene, locale) = (self.scene, &self.locale);
         let mut parts = Vec::new();
-        parts.extend(
-            scene.brokers.iter().map(|broker| describe::broker_line(scene, broker, locale)),
-        );
+        parts.extend(scene.brokers.iter().map(|broker| {
+            describe::shown_broker_line(scene, broker, locale, self.subject.omitted)
+        }));
         parts.extend(hosts::describe(self));
         parts.extend(headings::describe(self));
         parts.extend(group::describe(self));

@@ -122,6 +122,9 @@ impl Bench<'_> {
         command.current_dir(self.places.end_to_end());
         // A test that hangs is named, instead of the machine's patience ending.
         command.args(["--test", "--test-reporter=spec", "--test-timeout=600000"]);
+        // By default Node leaves one core free, so two cores would run one file at a time. The tests wait much of the time.
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        command.arg(format!("--test-concurrency={}", cores.min(2).max(cores - 1)));
         let (files, patterns): (Vec<&String>, Vec<&String>) =
             self.options.filter.iter().partition(|word| word.ends_with(".mjs"));
         for pattern in patterns {

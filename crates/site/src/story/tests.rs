@@ -82,7 +82,7 @@ fn each_figure_of_the_first_part_asks_a_question_and_has_at_most_one_control() {
     }
 }
 
-/// Everything that a figure shows: its title, captions, questions, verdicts and the labels of its pictures.
+/// Everything that a figure shows: its title, captions, questions, verdicts and the labels and descriptions of its pictures.
 fn shown(figure: &Figure, lang: Lang) -> String {
     let take = figure.take().unwrap();
     let mut texts = [vec![figure.title(lang).to_owned()], figure.sides()].concat();
@@ -102,6 +102,8 @@ fn shown(figure: &Figure, lang: Lang) -> String {
         for beat in 0..scene.beats.len() {
             let svg =
                 figure.picture((index, beat), PictureSize { width: 768, height: 262 }, false, lang);
+            texts.push(between(&svg, "<title>", "</title>").to_owned());
+            assert!(!texts[texts.len() - 1].is_empty());
             texts.extend(
                 all_between(&svg, "<text", "/text>")
                     .into_iter()
