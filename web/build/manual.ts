@@ -26,7 +26,9 @@ function contents({ path, tokens }: Source, current: string, lang: Lang): string
     const [link, label] = tokens[index + 2].children ?? [];
     const target = resolveLink(String(link.attrGet("href")), path, lang);
     if ("file" in target) return "";
-    return `<a href="${target.address}"${target.address === current ? ' aria-current="page"' : ""}>${escapeHtml(label.content)}</a>`;
+    const isInEnglish = lang !== "en" && String(link.attrGet("href")).startsWith("../");
+    const text = escapeHtml(label.content) + (isInEnglish ? " <small>EN</small>" : "");
+    return `<a href="${target.address}"${target.address === current ? ' aria-current="page"' : ""}>${text}</a>`;
   });
   return `<nav class="contents" id="contents" aria-label="${MESSAGES[lang].contents}">${lines.join("")}</nav>`;
 }

@@ -99,6 +99,8 @@ export function render({ path, tokens, headings }: Source, original: Source, lan
     if ("file" in target) throw new Error(`${path}: the picture ${target.file} is not in docs/`);
     return `<img src="${escapeHtml(target.address)}" alt="${escapeHtml(inline[index].content)}" loading="lazy" />`;
   };
+  // A long name may wrap at its separators, so that it doesn't widen a table.
+  renderer.rules.code_inline = (inline, index) => `<code>${escapeHtml(inline[index].content).replace(/[.,_/=](?=\w{2})/g, "$&<wbr />")}</code>`;
   renderer.rules.fence = (blocks, index) => code(blocks[index], lang);
   // A policy that forbids inline styles would block a cell's alignment.
   renderer.rules.th_open = renderer.rules.td_open = (blocks, index) =>

@@ -44,7 +44,7 @@ export async function openSite(browser: Browser, generator: Generator, url: stri
   page.on("pageerror", (error) => errors.push(error.message));
   page.on("console", (message) => {
     const source = message.location().url;
-    if (message.type() === "error" && !source.endsWith("favicon.ico")) errors.push(`${message.text()} (${source})`);
+    if (message.type() === "error" && !source.endsWith("favicon.ico") && !generator.blocked?.test(source)) errors.push(`${message.text()} (${source})`);
   });
   const figure = titled(page, "One write, one crash");
   // The hard order for hydration: the figure is there first. Waiting for it fails in the first check.

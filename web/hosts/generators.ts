@@ -22,6 +22,8 @@ export interface Generator {
   hydration?: RegExp;
   /** A selector that matches once the site's own scripts have started. */
   ready?: string;
+  /** What the theme requests from other hosts. Those requests are blocked, which is no error of the figure's. */
+  blocked?: RegExp;
   switchToDark?: (page: Page) => Promise<unknown>;
 }
 
@@ -41,7 +43,7 @@ export const GENERATORS: Generator[] = [
   {
     id: "hexo", name: "Hexo", manifest: { hexo: {} },
     from: ["hexo@8.1.2", "hexo-theme-landscape@1.1.0", "hexo-renderer-marked@7.0.1", "hexo-renderer-ejs@2.0.0", "hexo-renderer-stylus@3.0.1"],
-    post: "source/index.md", other: { file: "source/other.md", link: "other.html" }, output: "public",
+    post: "source/index.md", other: { file: "source/other.md", link: "other.html" }, output: "public", blocked: /fork-awesome/,
   },
   {
     id: "eleventy", name: "Eleventy", from: ["@11ty/eleventy@3.1.8"],

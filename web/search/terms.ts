@@ -37,7 +37,7 @@ function syllablePairs(word: string): string[] {
 }
 
 function termsOfWord(word: string): string[] {
-  if (STOP_WORDS.has(word) || /^[a-z]$/.test(word)) return [];
+  if (STOP_WORDS.has(word) || /^[a-z\d]$/.test(word)) return [];
   if (/[가-힣]/.test(word)) return syllablePairs(word);
   return /[.=]/.test(word) ? [word, ...word.split(/[.=]/).map(stemmer)] : [stemmer(word)];
 }

@@ -42,7 +42,7 @@ export class ShareDialog {
     dialog.classList.toggle("dark", page.dark);
     const list = element("div", { class: "destinations", role: "radiogroup", "aria-label": this.messages.destination });
     list.append(...DESTINATIONS.map((destination) => this.choice(destination)));
-    dialog.append(this.header(), list, element("div", { class: "body" }, this.state(), this.address(), this.steps));
+    dialog.append(this.header(), list, element("div", { class: "body" }, this.state(), this.scriptWarning(), this.address(), this.steps));
     dialog.addEventListener("close", () => this.dispose());
     dialog.addEventListener("mousedown", ({ target }) => target === dialog && dialog.close());
     // Slide decks and books have shortcuts of their own.
@@ -96,6 +96,19 @@ export class ShareDialog {
     state.append(...settings.filter(Boolean).map((setting) => element("code", {}, setting)));
     this.atMoment.addEventListener("change", () => this.update());
     return state;
+  }
+
+  /** A failed expectation or a stuck script, on either side of the switch. */
+  private scriptWarning(): HTMLElement | string {
+    if (this.subject.kind !== "figure") return "";
+    const { player, side } = this.subject;
+    const onSide = (index: number) => {
+      player.choose(index);
+      return player.outline().scenes.flatMap((scene) => scene.warning ?? []);
+    };
+    const others = player.outline().sides.length > 1 ? onSide(1 - side) : [];
+    const first = [...onSide(side), ...others].at(0);
+    return first ? warning(format(this.messages.scriptWarning, { warning: first })) : "";
   }
 
   /** Asks for a public address if readers can't use this one. */

@@ -169,3 +169,16 @@ test("a low window shows three brokers, and the menu of scenarios has no title t
     assert.deepEqual(titles.filter((title, index) => titles.indexOf(title) !== index), []);
   }
 });
+
+test("a pasted Markdown block loses its fence, and Share warns of a failure on the other side", async (t) => {
+  const { page } = await open(t);
+  await write(page, "x");
+  await page.keyboard.press("ControlOrMeta+A");
+  await page.keyboard.press("Delete");
+  await page.context().grantPermissions(["clipboard-write"]);
+  await page.evaluate((text) => navigator.clipboard.writeText(text), `\`\`\`hw\n${SETUP}contrast acks=all,1\nproduce m\nuntil acked m\nexpect has 1 m\n\`\`\`\n\n<script></script>`);
+  await page.keyboard.press("ControlOrMeta+V");
+  await shows(page, ".problems li", "acks=1");
+  await page.getByTestId("share").click();
+  await shows(page, "dialog .warning", "Readers will see this warning");
+});

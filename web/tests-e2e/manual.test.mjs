@@ -51,7 +51,10 @@ test("every whole scenario is a figure that plays, beside its text", async (t) =
     for (const figure of await page.locator("highwater-figure").all()) {
       await figure.scrollIntoViewIfNeeded();
       await figure.locator(".go").waitFor();
-      assert.equal(await figure.locator(".notice.warning").count(), 0, path);
+      for (const side of [0, 1]) {
+        await figure.evaluate((element, side) => element.choose(side), side);
+        assert.equal(await figure.locator(".notice.warning").count(), 0, path);
+      }
       assert.ok(await figure.evaluate((element) => element.previousElementSibling.checkVisibility()), path);
     }
   }

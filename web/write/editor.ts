@@ -16,6 +16,9 @@ import { helpFor, lang, messages } from "./messages.ts";
 
 const CHECK_DELAY_MS = 300;
 
+/** A block as Share gives it, with its script tag. Only the scenario in it is pasted. */
+const MARKDOWN_BLOCK = /^\s*(`{3,})hw.*\r?\n([^]*?)\r?\n\1\s*(<script.*<\/script>\s*)?$/;
+
 /** In UTF-16 code units. The text is parsed after every key. */
 export const MAX_LENGTH = 250_000;
 
@@ -78,6 +81,7 @@ export class Editor {
         if (newDoc.length > MAX_LENGTH) this.listeners.tooLong();
         return newDoc.length <= MAX_LENGTH;
       }),
+      EditorView.clipboardInputFilter.of((pasted) => MARKDOWN_BLOCK.exec(pasted)?.[2] ?? pasted),
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ "aria-label": messages.editor, "data-testid": "editor", tabindex: "0" }),
       EditorView.updateListener.of((update) => this.updated(update)),

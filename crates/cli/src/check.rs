@@ -45,6 +45,25 @@ fn check_one(
     outcome: &mut CommandResult,
 ) -> Result<(), CommandResult> {
     let scenario = source::load(name)?;
+    if generations.is_none()
+        && settings == Settings::NONE
+        && failures(&source::play(&scenario, settings)?).is_empty()
+    {
+        // A figure plays the sides of its contrast.
+        for side in scenario.contrast().into_iter().flatten() {
+            let timeline = source::play(&scenario, side)?;
+            if !failures(&timeline).is_empty() {
+                outcome.exit =
+                    outcome.exit.max(note(name, &scenario, &timeline, &mut outcome.text));
+                let _ = writeln!(
+                    outcome.text,
+                    "{name}: note: that is the side `{}` of its contrast",
+                    side.write()
+                );
+                return Ok(());
+            }
+        }
+    }
     let generations =
         generations.map_or(vec![None], |all| all.to_vec().into_iter().map(Some).collect());
     for generation in generations {

@@ -85,3 +85,12 @@ fn explore_takes_the_acks_of_a_scenarios_traffic() {
     let output = highwater(&["explore", &source, "--faults", "0"]);
     assert!(String::from_utf8_lossy(&output.stdout).contains(" acks=1 "), "{output:?}");
 }
+
+#[test]
+fn check_plays_both_sides_of_a_contrast() {
+    let text = "scenario a\ncontrast acks=1,all\ncluster brokers=3 kafka=4.4\ntopic t rf=3\nproduce m\nuntil acked m\nexpect has 1 m";
+    let checked = highwater(&["check", &file("sides.hw", text)]);
+    let printed = String::from_utf8_lossy(&checked.stdout);
+    assert!(code(&checked) == 1 && printed.contains("the side `acks=1`"), "{printed}");
+    assert_eq!(code(&highwater(&["check", &file("sides.hw", &format!("{text} in acks=all"))])), 0);
+}

@@ -97,7 +97,12 @@ impl Document<'_> {
             error.accepted.clear();
         }
         let (_, message) = mistakes::mistake(&error, lang);
-        let example = self.example(error.line);
+        let example = match error.problem {
+            Problem::Missing { statement } => {
+                Some(Example { key: statement.to_owned(), prefix: String::new() })
+            }
+            _ => self.example(error.line),
+        };
         Diagnostic { from, to, severity: Severity::Error, message, side: None, fix, example }
     }
 

@@ -9,6 +9,7 @@ use highwater_answers::{Block, ChainStep, Moment, why};
 use highwater_engine::Category;
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{Cluster, EventId, PartitionId};
+use highwater_engine::{Command, Node};
 use highwater_phrase::Locale;
 use highwater_phrase::caption;
 use highwater_phrase::figure::Temptation;
@@ -169,15 +170,20 @@ impl Take {
         /// The most that it names.
         const STEPS_MAX: usize = 3;
         let (run, end) = (self.timeline(), self.prediction(scene)?.revealed_at);
-        let is_command = |at: &usize| {
-            run.frame(*at).is_some_and(|it| matches!(it.cause, FrameCause::Command(_)))
+        let sentence = |at: usize| {
+            let FrameCause::Command(command) = &run.frame(at)?.cause else { return None };
+            // A stopped broker does nothing when it gets a new disk, so there is no event.
+            if let Command::ReplaceDisk(broker) = **command {
+                let broker = Locale::of(lang, run.last()).heading(Node::Broker(broker));
+                return Some(status::disk_replaced(lang, broker));
+            }
+            let event = run.events_at(at + 1).first()?;
+            let is_told =
+                matches!(event.fact.category(), Category::Fault | Category::Configuration);
+            is_told.then(|| narration::sentence(run, event, lang).what)
         };
-        let commands = (self.scenes()[scene - 1].position..end).filter(is_command);
-        let events = commands.filter_map(|at| run.events_at(at + 1).first());
-        let told = events
-            .filter(|it| matches!(it.fact.category(), Category::Fault | Category::Configuration));
         let sentences: Vec<String> =
-            told.take(STEPS_MAX).map(|it| narration::sentence(run, it, lang).what).collect();
+            (self.scenes()[scene - 1].position..end).filter_map(sentence).take(STEPS_MAX).collect();
         (!sentences.is_empty()).then(|| status::premise(lang, sentences.join(" ")))
     }
 

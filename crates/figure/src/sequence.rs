@@ -29,6 +29,9 @@ impl Figure {
             requested: BTreeSet::new(),
             lines: Vec::new(),
         };
+        if let Some(side) = self.sides().get(self.side()) {
+            diagram.note(side);
+        }
         let mut from = 0;
         for (index, scene) in take.scenes().iter().enumerate() {
             diagram.events(from, scene.position, lang);

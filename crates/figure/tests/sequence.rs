@@ -35,7 +35,9 @@ fn crashes_and_a_rejected_request_are_drawn_before_their_caption() {
 fn steady_traffic_is_cut_short_and_its_faults_are_not() {
     let text = sequence("traffic 5/s\nwait 20s\nstop leader crash\nwait 1s\nsay \"Down.\"");
     assert!(
-        text.lines().count() < 40 && text.contains('…') && text.contains("Broker 0 crashed"),
+        text.split("Down.").next().unwrap().lines().count() < 40
+            && text.contains('…')
+            && text.contains("Broker 0 crashed"),
         "{text}"
     );
 }

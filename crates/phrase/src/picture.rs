@@ -200,6 +200,7 @@ messages! {
     #[doc(hidden)] no_link_to(names) = DiagramNoLink;
     #[doc(hidden)] segment() = DiagramSegment;
     #[doc(hidden)] tombstone() = DiagramTombstone;
+    #[doc(hidden)] last_in_sync() = DiagramLastInSync;
     #[doc(hidden)] no_connection() = DiagramNoConnection;
     #[doc(hidden)] isr_definition() = DefinitionIsr;
     #[doc(hidden)] elr_definition() = DefinitionElr;

@@ -171,3 +171,7 @@ pub fn retrying(limit: RetryLimit, lang: Lang) -> Vec<String> {
 fn seconds(lang: Lang, ms: Millis) -> String {
     duration(lang, ms.max(1).next_multiple_of(1_000))
 }
+
+messages! {
+    #[doc(hidden)] disk_replaced(broker) = StatusDiskReplaced;
+}

@@ -32,7 +32,8 @@ fn a_guessed_word_gets_the_one_of_the_language() {
         ("sleep 5s", "wait"),
         ("stop 0 gracefully", "clean"),
         ("stop 0 unclean", "crash"),
-        ("topic t replication.factor=3", "rf"),
+        ("topic t replicas=3", "rf"),
+        ("// a note", "# a note"),
     ] {
         let errors = Scenario::parse(&format!("{SETUP}{line}")).unwrap_err();
         assert_eq!(errors[0].suggestion.as_deref(), Some(suggestion), "{line}");

@@ -17,6 +17,11 @@ const VERBS: &[(&[&str], &str, &str)] = &[
 /// `stop 0 crash` for `kill 0`, `kill -9 0` or `crash broker 0`.
 pub(super) fn statement(mut cursor: Cursor<'_>) -> Option<String> {
     let verb = cursor.word(Kind::Slug).ok()?.text.to_ascii_lowercase();
+    if ["//", "--"].contains(&&*verb) {
+        let start = cursor.position();
+        cursor.skip_rest();
+        return Some(format!("# {}", cursor.source_from(start)));
+    }
     if verb == "consumer" {
         return Some("consume from earliest".to_owned());
     }

@@ -214,10 +214,12 @@ fn remark(
         // The details of a single partition already say it.
         let is_said = diagram.is_detailed && !diagram.has_several_partitions();
         let omitted = diagram.subject.omitted;
-        let is_outside = lane.membership == MembershipView::Outside
-            || lane.membership == MembershipView::Elr && omitted.elr;
-        if is_outside && !is_said && !omitted.isr {
-            notes.push(Label::OutOfIsr.text(lang).to_owned());
+        if !is_said && !omitted.isr {
+            notes.extend(match lane.membership {
+                MembershipView::Outside => Some(Label::OutOfIsr.text(lang).to_owned()),
+                MembershipView::Elr if omitted.elr => Some(picture::last_in_sync(lang)),
+                _ => None,
+            });
         }
         notes.extend(diagram.locale.cut_links(&links::neighbours(
             &super::racks::single_cuts(diagram),

@@ -146,3 +146,11 @@ fn the_first_part_defines_each_term_of_the_glossary_before_it_uses_it() {
     }
     assert_eq!(early, Vec::<String>::new());
 }
+
+#[test]
+fn the_question_about_a_lost_disk_mentions_the_disk() {
+    let figure = sides("FIGURE one-broker").next().unwrap();
+    let take = figure.take().unwrap();
+    let premise = (1..take.scenes().len()).find_map(|scene| take.premise(scene, Lang::En)).unwrap();
+    assert!(premise.contains("Broker 0 got an empty disk"), "{premise}");
+}
