@@ -13,6 +13,8 @@ interface Visit {
   /** In kB of gzip; 1 kB is 1000 bytes. */
   budget: number;
   use: (page: Page) => Promise<void>;
+  /** How many modules it loads, by default one. */
+  moduleCount?: number;
 }
 
 async function useFigures(page: Page): Promise<void> {
@@ -51,6 +53,11 @@ async function sharePicture(page: Page): Promise<void> {
   await page.getByRole("dialog").locator("img").first().waitFor();
 }
 
+async function search(page: Page): Promise<void> {
+  await page.getByRole("searchbox").fill("리밸런스");
+  await page.locator(".results a").first().waitFor();
+}
+
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
   { name: "Learn, every figure", path: "learn.html", budget: 820, use: useFigures },
@@ -61,6 +68,7 @@ const VISITS: Visit[] = [
   { name: "the playground and a picture of it", path: "index.html", budget: 1250, use: sharePicture },
   { name: "the editor and Share", path: "write.html", budget: 880, use: share },
   { name: "before.html with a report", path: "before.html", budget: 980, use: assessExample },
+  { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 220, use: search, moduleCount: 0 },
 ];
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
@@ -69,7 +77,7 @@ const [dist] = process.argv.slice(2);
 if (!dist) throw new Error("usage: size.ts DIST");
 const host = await Host.start(dist);
 const browser = await launch();
-for (const { name, path, budget, use } of VISITS) {
+for (const { name, path, budget, use, moduleCount = 1 } of VISITS) {
   const page = await browser.newPage({ locale: "ko-KR", reducedMotion: "reduce" });
   await page.goto(host.url + path);
   await use(page);
@@ -79,7 +87,7 @@ for (const { name, path, budget, use } of VISITS) {
   const responses = host.log.splice(0).sort((a, b) => b.bytes - a.bytes);
   const total = responses.reduce((sum, { bytes }) => sum + bytes, 0);
   const modules = responses.filter((response) => /\.wasm$|engine\.js$/.test(response.path));
-  if (modules.length !== 1) throw new Error(`${name}: expected one module, got ${modules.map((it) => it.path).join(", ")}`);
+  if (modules.length !== moduleCount) throw new Error(`${name}: expected ${moduleCount} modules, got ${modules.map((it) => it.path).join(", ")}`);
   const isOver = total > budget * 1000;
   if (isOver) process.exitCode = 1;
   console.log(`${name}: ${kilobytes(total)} of ${budget} kB gzip${isOver ? ", OVER BUDGET" : ""}`);
