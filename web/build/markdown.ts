@@ -64,6 +64,11 @@ export function resolveLink(href: string, from: string, lang: Lang): { address: 
 
 export const isFigure = ({ type, info, content }: Token): boolean => type === "fence" && info === "hw" && /^scenario /m.test(content);
 
+/** Escapes a text, and lets its long names wrap at their separators and capitals, so that they don't widen a table. */
+function breakable(text: string): string {
+  return escapeHtml(text).replace(/[\w.,/=]{16,}/g, (name) => name.replace(/[.,_/=](?=\w{2})|[a-z](?=[A-Z])/g, "$&<wbr />"));
+}
+
 function code(token: Token, lang: Lang): string {
   const block = `<pre tabindex="0" data-highwater="off"><code>${escapeHtml(token.content)}</code></pre>\n`;
   if (!isFigure(token)) return block;
@@ -99,8 +104,8 @@ export function render({ path, tokens, headings }: Source, original: Source, lan
     if ("file" in target) throw new Error(`${path}: the picture ${target.file} is not in docs/`);
     return `<img src="${escapeHtml(target.address)}" alt="${escapeHtml(inline[index].content)}" loading="lazy" />`;
   };
-  // A long name may wrap at its separators, so that it doesn't widen a table.
-  renderer.rules.code_inline = (inline, index) => `<code>${escapeHtml(inline[index].content).replace(/[.,_/=](?=\w{2})/g, "$&<wbr />")}</code>`;
+  renderer.rules.text = (inline, index) => breakable(inline[index].content);
+  renderer.rules.code_inline = (inline, index) => `<code>${breakable(inline[index].content)}</code>`;
   renderer.rules.fence = (blocks, index) => code(blocks[index], lang);
   // A policy that forbids inline styles would block a cell's alignment.
   renderer.rules.th_open = renderer.rules.td_open = (blocks, index) =>
