@@ -44,7 +44,7 @@ async function navigate(page, html) {
 
 test("each generator's block becomes one figure, and the text around it stays", async (t) => {
   const names = readdirSync(new URL("../hosts/markup", import.meta.url), { recursive: true }).filter((name) => name.endsWith(".html"));
-  assert.equal(names.filter((name) => !name.startsWith("options")).length, 11);
+  assert.equal(names.filter((name) => !name.startsWith("options")).length, 13);
   const page = await openPost(t, "");
   await page.addStyleTag({ content: "pre, div { display: block }" });
   for (const name of names) {

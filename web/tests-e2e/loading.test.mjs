@@ -39,7 +39,7 @@ for (const [name, press] of Object.entries({
 }
 
 test("a library figure shows its first scene until the module arrives, but not in place of another scene", async (t) => {
-  const { page } = await openDelayed(t, "figure.html#scenario=clean-failover");
+  const { page } = await openDelayed(t, "figure.html#scenario=clean-failover&lang=en");
   await page.locator(".source img[src$='en/clean-failover-1.svg']").waitFor();
   const { page: other } = await openDelayed(t, "figure.html#scene=3");
   await other.locator(".early").click();

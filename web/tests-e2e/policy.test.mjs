@@ -55,7 +55,7 @@ test("every other page starts", async (t) => {
   const { page, problems } = await open(t, { path: "before.html", started: false, expectProblems: true });
   const site = page.url();
   // The pages of scenarios and recordings come from one template each, so every tenth stands for them.
-  const isGenerated = (path) => /^(en|ko|played)\/(?!(index|learn|library)\.html)/.test(path);
+  const isGenerated = (path) => /^(docs|en|ko|played)\/(?!(index|learn|library)\.html)/.test(path);
   for (const path of paths.filter((path, index) => !isGenerated(path) || index % 10 === 0)) {
     await page.goto(new URL(path, site).href);
     if (path.startsWith("played/")) {
@@ -66,7 +66,7 @@ test("every other page starts", async (t) => {
       await page.getByTestId("share").click();
       await page.getByRole("radio", { name: "velog" }).check();
       await page.locator("dialog img").evaluate((image) => image.decode());
-    } else if (path.endsWith("library.html")) {
+    } else if (path.endsWith("library.html") || path.startsWith("docs/")) {
       await page.getByRole("searchbox").waitFor();
     } else {
       const scene = await page.evaluate(async () => {

@@ -12,12 +12,12 @@ const { open } = useBrowser({ prefix: "/notes/highwater/" });
 const visit = async (t, path, options) => (await open(t, { path, started: false, expectProblems: true, ...options })).page;
 
 for (const [lang, locale, names] of [
-  ["en", "ko-KR", ["Playground", "Learn", "Library", "My cluster", "Write"]],
-  ["ko", "en-US", ["플레이그라운드", "배우기", "라이브러리", "내 클러스터", "작성"]],
+  ["en", "ko-KR", ["Playground", "Learn", "Library", "My cluster", "Write", "Manual"]],
+  ["ko", "en-US", ["플레이그라운드", "배우기", "라이브러리", "내 클러스터", "작성", "매뉴얼"]],
 ]) {
   test(`the header leads through the site and keeps the language: ${lang}`, async (t) => {
     const page = await visit(t, `${lang}/two-crashes.html`, { locale, width: 320 });
-    const landmarks = ["[data-testid=diagram]", "#vanish", ".library", "#question", "[data-testid=editor]"];
+    const landmarks = ["[data-testid=diagram]", "#vanish", ".library", "#question", "[data-testid=editor]", ".manual"];
     const links = page.locator(".site-header nav:visible a");
     for (const [index, landmark] of landmarks.entries()) {
       await links.nth(index).click();

@@ -52,6 +52,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "highwater-site",
         &[
+            "highwater-engine",
             "highwater-explorer",
             "highwater-figure",
             "highwater-lab",
