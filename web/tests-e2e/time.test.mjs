@@ -75,6 +75,8 @@ for (const touch of [false, true]) {
 
 test("every control of time works by keys", async (t) => {
   const { page } = await open(t, { lang: "en", hash: ROUND, motion: "no-preference" });
+  // On a slow processor, each key arrives while Yew has yielded to the browser.
+  await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: 6 });
   await page.getByTestId("play").focus();
   const keys = { step: "ArrowRight", "step-back": "ArrowLeft", "to-end": "End", "to-start": "Home", play: "Space" };
   await useControls(page, (id) => page.keyboard.press(keys[id]));
@@ -85,8 +87,7 @@ test("every control of time works by keys", async (t) => {
   assert.equal(await speed(page), before);
   await page.keyboard.press("Home");
   await page.keyboard.press("Shift+ArrowRight");
-  // With Shift it is a single event.
-  await page.waitForFunction(() => document.querySelector("[data-testid=scrubber]").value === "1");
+  assert.equal(await position(page), 1, "with Shift it is a single event");
   await page.keyboard.press("Shift+ArrowLeft");
   assert.equal(await position(page), 0);
   await page.getByTestId("scrubber").focus();
