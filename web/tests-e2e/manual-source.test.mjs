@@ -20,6 +20,7 @@ const CHECKED_ELSEWHERE = [
   [/package/, /sh|js|markdown|text/, "web/tests-e2e/package/command.mjs"],
   [/scenario-language|machines|consumers/, /hw|text/, "crates/scenario/tests/docs.rs"],
   [/before/, /text/, "crates/cli/tests/before.rs"],
+  [/snapshot/, /properties/, "crates/cli/tests/snapshot/security.rs"],
   [/vectors/, /text/, "crates/protocol/tests/vectors.rs"],
   [/deployment/, /nginx/, "web/tests-e2e/policy.test.mjs"],
 ];
@@ -36,6 +37,8 @@ const FILES = {
   "compose.yaml": read("crates/before/src/files/examples/compose.yaml"),
   "kafka-1/leader-epoch-checkpoint": "0\n2\n0 0\n1 120\n",
   "kafka-2/leader-epoch-checkpoint": "0\n3\n0 0\n1 120\n2 185\n",
+  "cluster.json": read("crates/before/tests/cases/snapshot-v1.json"),
+  "server.log": read("crates/before/src/files/examples/log.txt"),
   "mine.hw": read("web/hosts/post.hw"),
 };
 for (const [name, text] of Object.entries(FILES)) {
@@ -79,6 +82,12 @@ function checkCommands({ text, place }) {
   for (const line of text.split("\n").map((line) => line.replace(/\s+#.*/, "").replace("docker compose config", "cat compose.yaml"))) {
     checkDevelopmentCommand(line, place);
     if (!/^(cat \S+ \| )?highwater /.test(line)) continue;
+    if (line.includes("--bootstrap-server")) {
+      // Without its --command-config file, the command ends after reading its arguments and before it connects.
+      const { status, stderr } = shell(`${line} --command-config absent.properties`);
+      assert.deepEqual([status, stderr.split(":")[0]], [2, "absent.properties"], `${place}: ${line}\n${stderr}`);
+      continue;
+    }
     // A search to its end takes minutes in a debug build.
     const { status, stdout, stderr } = shell(line.replace(/highwater explore(?=.*--faults 3)/, "$& --states 20000"));
     assert.equal(status, 0, `${place}: ${line}\n${stderr}`);

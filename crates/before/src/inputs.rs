@@ -1,5 +1,6 @@
 //! Answers whatever an operator pastes or attaches. The command and the page both start here.
 
+use highwater_kafka_text::paste::blocks::compose::Format;
 use highwater_kafka_text::paste::blocks::{self, Block, Input};
 use highwater_phrase::Lang;
 
@@ -9,7 +10,7 @@ use crate::files::{self, Explained, Explanation, explain_blocks};
 
 /// What the inputs say.
 pub enum Checked {
-    /// They have only checkpoints, Docker Compose files and consumer groups.
+    /// They have only logs, checkpoints, definitions of clusters and consumer groups.
     Files(Explanation),
     /// They describe topics, or have none of those files.
     Topics { analysis: Result<Box<Analysis>, AnalysisError>, explanation: Option<Explanation> },
@@ -38,7 +39,14 @@ pub fn check(
     let Some(Block::Topics { texts, paste }) = blocks.pop() else {
         return Ok(Checked::Files(explanation.expect("there is a block of topics or a file")));
     };
+    let has_properties = blocks
+        .iter()
+        .any(|it| matches!(it, Block::Cluster { file, .. } if file.format == Format::Properties));
     let analysis = paste
+        .map(|mut paste| {
+            paste.sources.extend(has_properties.then_some("server.properties"));
+            paste
+        })
         .map_err(|error| Objection::Description(error).into())
         .and_then(|paste| Analysis::of_paste(paste, &broker_settings, options, progress))
         .map(Box::new)

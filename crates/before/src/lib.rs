@@ -3,7 +3,7 @@
 //! [`cluster::analyze`] answers for a whole cluster. [`standing::diagnose`] and [`foresee`] give the same analysis partition by
 //! partition. The engine's verdicts say what is lost: no rule of Kafka is decided here, and nothing opens a file.
 //!
-//! The command and the page start at `inputs::check`, which also explains checkpoints, Docker Compose files and consumer groups.
+//! The command and the page start at `inputs::check`, which also explains logs, checkpoints, definitions of clusters and consumer groups.
 
 pub mod cluster;
 #[doc(hidden)]
@@ -18,6 +18,7 @@ pub mod inputs;
 #[doc(hidden)]
 pub mod medium;
 mod objection;
+mod own_cluster;
 mod plan;
 mod play;
 mod remedies;

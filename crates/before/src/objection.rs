@@ -1,13 +1,13 @@
 //! Why a description or a plan is rejected, and how that is said.
 
-use highwater_kafka_text::paste::MAX_PARTITIONS;
-use highwater_kafka_text::{DescriptionError, Wanted};
+use highwater_kafka_text::paste::{self, MAX_PARTITIONS, MAX_SKIPPED};
+use highwater_kafka_text::{DescriptionError, Wanted, snapshot};
 use highwater_phrase::{Lang, before as text, grouped};
 
 use crate::plan::{JsonWanted, Place, PlanError, PlanWanted};
 
 /// The most brokers of a paste.
-pub(crate) const MAX_CLUSTER_SIZE: usize = 2_000;
+pub(crate) const MAX_CLUSTER_SIZE: usize = paste::MAX_BROKERS;
 
 /// Why nothing can be said.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,6 +59,29 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
         Wanted::WholeRow => text::expect_whole_row(lang),
         Wanted::Syntax(format) => text::expect_syntax(lang, format),
         Wanted::SmallerInput => return too_large(lang),
+        Wanted::FewerSkippedLines => {
+            return text::too_many_skipped(lang, error.line, grouped(MAX_SKIPPED as u64));
+        }
+        Wanted::SameState { earlier_line, is_in_earlier_input } => {
+            let sentence =
+                if *is_in_earlier_input { text::two_states_across } else { text::two_states };
+            return sentence(lang, error.line, error.found.clone(), *earlier_line);
+        }
+        Wanted::KnownFormat if error.found.is_empty() => {
+            return format!("{} {}", text::nothing_known(lang), text::known_formats(lang));
+        }
+        Wanted::KnownFormat => {
+            return format!(
+                "{} {}",
+                text::unknown_format(lang, error.line, &error.found),
+                text::known_formats(lang)
+            );
+        }
+        Wanted::SnapshotVersion => {
+            return text::snapshot_version(lang, &error.found, snapshot::VERSION);
+        }
+        Wanted::OneSnapshot => return text::second_snapshot(lang, error.line),
+        Wanted::VisibleTopics => return text::no_visible_topics(lang),
     };
     text::description_error(lang, error.line, expected, &error.found)
 }

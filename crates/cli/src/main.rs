@@ -14,6 +14,7 @@ mod list;
 mod outcome;
 mod output;
 mod run;
+mod snapshot;
 mod source;
 mod stress;
 mod svg;
@@ -67,6 +68,8 @@ enum Command {
     Svg(svg::SvgArgs),
     /// Check a real topic, or a planned change to it, against single faults
     Before(before::BeforeArgs),
+    /// Read a running cluster into a file that `before` and the page can check
+    Snapshot(snapshot::SnapshotArgs),
     /// Search for the fewest faults that violate a safety property
     Explore(explore::ExploreArgs),
     /// Print a shell completion script
@@ -107,6 +110,7 @@ fn execute(command: &Command) -> Result<CommandResult, CommandResult> {
         Command::Upgrade(args) => upgrade::upgrade(args),
         Command::Svg(args) => svg::svg(args),
         Command::Before(args) => before::before(args),
+        Command::Snapshot(args) => snapshot::snapshot(args),
         Command::Explore(args) => explore::explore(args),
         Command::Completions { shell } => Ok(CommandResult::fine(completions::<Command>(*shell))),
     }

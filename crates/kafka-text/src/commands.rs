@@ -84,7 +84,9 @@ pub fn of(cluster: &Cluster, command: &Command) -> Option<String> {
     }
 }
 
-fn address(release: Release, first_by_broker: Release) -> &'static str {
+/// The option by which a release's tool finds the cluster, given the first release in which it asks a broker.
+#[must_use]
+pub fn address(release: Release, first_by_broker: Release) -> &'static str {
     if release < first_by_broker { ZOOKEEPER } else { BOOTSTRAP_SERVER }
 }
 

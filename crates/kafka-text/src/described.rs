@@ -90,6 +90,24 @@ pub enum Wanted {
     Syntax(&'static str),
     /// An input within the size limits.
     SmallerInput,
+    /// Fewer lines that are not read.
+    #[doc(hidden)]
+    FewerSkippedLines,
+    /// The state in which the partition first appears.
+    #[doc(hidden)]
+    SameState { earlier_line: usize, is_in_earlier_input: bool },
+    /// Any of the formats that are read.
+    #[doc(hidden)]
+    KnownFormat,
+    /// A version of the snapshot format that this release reads.
+    #[doc(hidden)]
+    SnapshotVersion,
+    /// No second snapshot.
+    #[doc(hidden)]
+    OneSnapshot,
+    /// A snapshot with a topic.
+    #[doc(hidden)]
+    VisibleTopics,
 }
 
 impl fmt::Display for Wanted {
@@ -117,7 +135,14 @@ impl fmt::Display for Wanted {
             Wanted::KcatPartition => "a whole partition line of kcat below its topic",
             Wanted::WholeRow => "a whole row (is the line wrapped or cut short?)",
             Wanted::Syntax(format) => return write!(f, "valid {format}"),
-            Wanted::SmallerInput => "a smaller input",
+            Wanted::SmallerInput | Wanted::FewerSkippedLines => "a smaller input",
+            Wanted::SameState { earlier_line, .. } => {
+                return write!(f, "each partition once, or in the same state as on line {earlier_line}");
+            }
+            Wanted::KnownFormat => "a format that Highwater reads",
+            Wanted::SnapshotVersion => return write!(f, "snapshot version {}", crate::snapshot::VERSION),
+            Wanted::OneSnapshot => "one snapshot",
+            Wanted::VisibleTopics => "a snapshot with at least one topic",
         })
     }
 }

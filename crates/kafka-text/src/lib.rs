@@ -14,6 +14,8 @@ pub mod groups;
 pub mod paste;
 pub mod quorum;
 pub mod reassignment;
+#[doc(hidden)]
+pub mod snapshot;
 pub mod topics;
 
 pub use checkpoint::{CheckpointError, EpochLine, OffsetLine};

@@ -143,7 +143,7 @@ fn a_mistake_is_told_with_its_line() {
     let twice = "Topic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n".repeat(2);
     assert_eq!(
         said(&twice.replacen("Leader: 1", "Leader: none", 1)),
-        "line 2: expected each partition once, found \"0\""
+        "line 2: expected each partition once, or in the same state as on line 1, found \"t-0\""
     );
 }
 

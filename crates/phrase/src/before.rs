@@ -249,4 +249,86 @@ messages! {
     plan_replicas() = BeforePlanReplicas;
     plan_replicas_once() = BeforePlanReplicasOnce;
     plan_once(partition) = BeforePlanOnce;
+
+    // Snapshots
+    #[doc(hidden)]
+    taken_at(time) = BeforeTakenAt;
+    #[doc(hidden)]
+    missing_hidden() = BeforeMissingHidden;
+    #[doc(hidden)]
+    hidden_partitions(count) = BeforeHiddenPartitions;
+    #[doc(hidden)]
+    may_hide_topics(request, why) = BeforeMayHideTopics;
+    #[doc(hidden)]
+    missing_listener(count) = BeforeMissingListener;
+    #[doc(hidden)]
+    metadata_behind() = BeforeMetadataBehind;
+    #[doc(hidden)]
+    metadata_differs() = BeforeMetadataDiffers;
+    #[doc(hidden)]
+    metadata_unconfirmed() = BeforeMetadataUnconfirmed;
+    #[doc(hidden)]
+    quorum_not_read(why) = BeforeQuorumNotRead;
+    #[doc(hidden)]
+    no_controller() = BeforeNoController;
+    #[doc(hidden)]
+    not_fetching(ids) = BeforeNotFetching;
+    #[doc(hidden)]
+    reassignments_not_read(why) = BeforeReassignmentsNotRead;
+    #[doc(hidden)]
+    snapshot_version(found, version) = BeforeSnapshotVersion;
+    #[doc(hidden)]
+    second_snapshot(line) = BeforeSecondSnapshot;
+    #[doc(hidden)]
+    no_visible_topics() = BeforeNoVisibleTopics;
+    #[doc(hidden)]
+    assume_agreement() = BeforeAssumeAgreement;
+    #[doc(hidden)]
+    unknown_controller_unclean() = BeforeUnknownControllerUnclean;
+    #[doc(hidden)]
+    wait_minimum() = BeforeWaitMinimum;
+
+    // Inputs that are refused
+    #[doc(hidden)]
+    two_states(line, partition, earlier) = BeforeTwoStates;
+    #[doc(hidden)]
+    two_states_across(line, partition, earlier) = BeforeTwoStatesAcross;
+    #[doc(hidden)]
+    too_many_skipped(line, max) = BeforeTooManySkipped;
+    #[doc(hidden)]
+    unknown_format(line, found) = BeforeUnknownFormat;
+    #[doc(hidden)]
+    nothing_known() = BeforeNothingKnown;
+    #[doc(hidden)]
+    known_formats() = BeforeKnownFormats;
+
+    // A topic in the playground
+    #[doc(hidden)]
+    title_playground() = BeforeTitlePlayground;
+    #[doc(hidden)]
+    playground_intro() = BeforePlaygroundIntro;
+    #[doc(hidden)]
+    playground_settings(rf, min, unclean) = BeforePlaygroundSettings;
+    #[doc(hidden)]
+    playground_assumed(value) = BeforePlaygroundAssumed;
+    #[doc(hidden)]
+    playground_impossible() = BeforePlaygroundImpossible;
+    #[doc(hidden)]
+    playground_release(release) = BeforePlaygroundRelease;
+    #[doc(hidden)]
+    playground_assumed_release(release) = BeforePlaygroundAssumedRelease;
+    #[doc(hidden)]
+    playground_state() = BeforePlaygroundState;
+    #[doc(hidden)]
+    playground_voters(count) = BeforePlaygroundVoters;
+    #[doc(hidden)]
+    playground_brokers(shown, count) = BeforePlaygroundBrokers;
+
+    // The restart of a separate controller
+    #[doc(hidden)]
+    can_restart_controller(id) = BeforeCanRestartController;
+    #[doc(hidden)]
+    controller_restart_unknown(id) = BeforeControllerRestartUnknown;
+    #[doc(hidden)]
+    do_not_restart_controller(id) = BeforeDoNotRestartController;
 }

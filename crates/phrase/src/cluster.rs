@@ -72,4 +72,10 @@ messages! {
     download(name) = ClusterDownload;
     check_plan() = ClusterCheckPlan;
     add_output() = ClusterAddOutput;
+
+    // Snapshots and logs
+    #[doc(hidden)]
+    guide_snapshot() = ClusterGuideSnapshot;
+    #[doc(hidden)]
+    guide_logs() = ClusterGuideLogs;
 }

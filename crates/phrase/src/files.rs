@@ -154,4 +154,24 @@ messages! {
     racks_dropped() = FilesRacksDropped;
     compose_limits() = FilesComposeLimits;
     compose_one_host() = FilesComposeOneHost;
+
+    // Logs, Strimzi and server.properties
+    #[doc(hidden)]
+    example_log() = FilesExampleLog;
+    #[doc(hidden)]
+    needs_id() = FilesNeedsId;
+    #[doc(hidden)]
+    no_other_nodes() = FilesNoOtherNodes;
+    #[doc(hidden)]
+    assumed_nodes(ids) = FilesAssumedNodes;
+    #[doc(hidden)]
+    configuration_limits() = FilesConfigurationLimits;
+    #[doc(hidden)]
+    does_not_start(names) = FilesDoesNotStart;
+    #[doc(hidden)]
+    image_needs_kraft() = FilesImageNeedsKraft;
+    #[doc(hidden)]
+    image_needs_all_settings() = FilesImageNeedsAllSettings;
+    #[doc(hidden)]
+    offsets_min_above_rf(rf, min) = FilesOffsetsMinAboveRf;
 }

@@ -51,6 +51,8 @@ pub mod label;
 mod lang;
 mod locale;
 #[doc(hidden)]
+pub mod logs;
+#[doc(hidden)]
 pub mod menus;
 pub mod operator;
 pub mod outcome;
@@ -65,6 +67,8 @@ pub mod releases;
 pub mod schedule;
 pub mod searching;
 pub mod site;
+#[doc(hidden)]
+pub mod snapshot;
 #[doc(hidden)]
 pub mod status;
 pub mod step;

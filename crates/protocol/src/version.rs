@@ -1,5 +1,6 @@
 //! The version of Kafka that a cluster runs. A rule elsewhere asks it for a row of [`Rule`], never for its number.
 
+mod api_versions;
 mod release;
 mod rules;
 

@@ -174,6 +174,7 @@ impl FormProps {
         html! {
             <p class="examples hint">
                 { text::other_examples(self.lang) }
+                { button(files::example_log, examples::LOG) }
                 { button(files::example_epochs, examples::EPOCHS) }
                 { button(files::example_high_watermarks, examples::HIGH_WATERMARKS) }
                 { button(files::example_compose, examples::COMPOSE) }

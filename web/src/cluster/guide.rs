@@ -12,20 +12,23 @@ pub(super) struct GuideProps {
 
 #[component]
 pub(super) fn Guide(&GuideProps { lang }: &GuideProps) -> Html {
-    let command = Block::Code {
-        text: "kafka-topics.sh --bootstrap-server localhost:9092 --describe".to_owned(),
-        copy: Some(text::copy(lang)),
+    let command = |text: &str| {
+        let code = Block::Code { text: text.to_owned(), copy: Some(text::copy(lang)) };
+        let answer = Answer { blocks: vec![code], ..Answer::default() };
+        Html::from_html_unchecked(html::render(&answer, &NodeIds::default()).into())
     };
-    let command = Answer { blocks: vec![command], ..Answer::default() };
     html! {
         <section class="guide">
             <h2>{ text::guide_topics(lang) }</h2>
-            { Html::from_html_unchecked(html::render(&command, &NodeIds::default()).into()) }
+            { command("kafka-topics.sh --bootstrap-server localhost:9092 --describe") }
             <p>{ text::guide_answers(lang) }</p>
             <p class="hint">{ text::guide_others(lang) }</p>
+            <p>{ text::guide_snapshot(lang) }</p>
+            { command("highwater snapshot --bootstrap-server localhost:9092 -o cluster.json") }
             <h2>{ text::guide_files(lang) }</h2>
             <ul>
-                for name in ["leader-epoch-checkpoint", "replication-offset-checkpoint", "docker-compose.yml", "kafka-consumer-groups.sh --describe"] {
+                <li>{ text::guide_logs(lang) }</li>
+                for name in ["leader-epoch-checkpoint", "replication-offset-checkpoint", "docker-compose.yml", "server.properties", "Strimzi Kafka, KafkaNodePool", "kafka-consumer-groups.sh --describe"] {
                     <li><code>{ name }</code></li>
                 }
             </ul>

@@ -21,6 +21,8 @@ pub(super) enum Readiness {
     BrokerDown,
     TooFewBrokers,
     AfterPlan,
+    /// The minimum is unknown, and may be a higher one that is right already.
+    UnknownMinimum,
     Risky(Risk),
 }
 
@@ -69,7 +71,7 @@ impl<'a> Adviser<'a> {
             minimum: topic.settings.min_isr[0],
             unclean: topic.settings.unclean[0],
         };
-        let mut remedies = self.remedies.entry(setup).or_insert_with(|| setup.advice()).clone();
+        let mut remedies = self.remedies(setup).to_vec();
         if self.exposed.contains(&index)
             && !matches!(remedies.first(), Some((Remedy::Replicas(_), _)))
         {
@@ -83,6 +85,9 @@ impl<'a> Adviser<'a> {
                 Remedy::SpreadOverRacks => self.plan(index, 0, &mut targets),
                 // Each change is played alone, and these two affect each other.
                 Remedy::Minimum(_) if !found.is_empty() => Readiness::AfterPlan,
+                Remedy::Minimum(value) if self.may_lower(index, setup, value) => {
+                    Readiness::UnknownMinimum
+                }
                 Remedy::Minimum(value) => self.play(index, &targets, Some(Setting::min_isr(value))),
                 Remedy::CleanElections => {
                     self.play(index, &targets, Some(Setting::CLEAN_ELECTIONS))
@@ -95,6 +100,22 @@ impl<'a> Adviser<'a> {
             }
         }
         found
+    }
+
+    fn remedies(&mut self, setup: Setup) -> &[(Remedy, Mishap)] {
+        self.remedies.entry(setup).or_insert_with(|| setup.advice())
+    }
+
+    /// Whether a new minimum may replace a higher one that needs no change.
+    fn may_lower(&mut self, index: usize, setup: Setup, new: u8) -> bool {
+        let higher =
+            self.model.topics[index].settings.min_isr.iter().filter(|minimum| **minimum > new);
+        higher.copied().any(|minimum| {
+            let remedies = self.remedies(Setup { minimum, ..setup });
+            !remedies
+                .iter()
+                .any(|(remedy, _)| matches!(remedy, Remedy::Minimum(_) | Remedy::Replicas(_)))
+        })
     }
 
     fn plan(&mut self, index: usize, count: usize, targets: &mut Targets) -> Readiness {

@@ -1,5 +1,6 @@
 //! Why an input or an option is rejected.
 
+use highwater_kafka_text::Wanted;
 use highwater_kafka_text::paste::OtherFile;
 use highwater_phrase::{Lang, before as text};
 
@@ -63,14 +64,21 @@ impl Error {
 
     pub(crate) fn locate_in(&mut self, texts: &[impl AsRef<str>]) -> Option<usize> {
         let Error::Input(Objection::Description(cause)) = self else { return None };
-        for (index, text) in texts.iter().enumerate() {
-            let lines = text.as_ref().split('\n').count();
-            if cause.line <= lines || index + 1 == texts.len() {
-                return Some(index);
-            }
-            cause.line -= lines;
+        let locate = |line: &mut usize| {
+            texts.iter().enumerate().find_map(|(index, text)| {
+                let lines = text.as_ref().split('\n').count();
+                if *line <= lines || index + 1 == texts.len() {
+                    return Some(index);
+                }
+                *line -= lines;
+                None
+            })
+        };
+        let input = locate(&mut cause.line);
+        if let Wanted::SameState { earlier_line, is_in_earlier_input } = &mut cause.wanted {
+            *is_in_earlier_input = locate(earlier_line) != input;
         }
-        None
+        input
     }
 
     /// The input to correct: `description`, `plan`, `racks`, `kafka`, `brokers` or `options`.

@@ -14,6 +14,9 @@ pub(super) struct Inherited {
     pub(super) brokers: BTreeMap<String, BTreeSet<u32>>,
     /// Whether every running broker has one of these values.
     is_complete: bool,
+    /// The values on separate controllers, if those decide and no value is set for the whole cluster.
+    controllers: Option<Vec<String>>,
+    has_cluster_default: bool,
 }
 
 impl Inherited {
@@ -26,7 +29,42 @@ impl Inherited {
         }
         let is_complete =
             owners.contains(&None) || running.iter().all(|id| owners.contains(&Some(*id)));
-        Inherited { name, brokers, is_complete }
+        Inherited {
+            name,
+            brokers,
+            is_complete,
+            controllers: None,
+            has_cluster_default: owners.contains(&None),
+        }
+    }
+
+    /// The active controller applies its own value, whatever the brokers have.
+    pub(super) fn decided_by_controller(self, is_broker: impl Fn(u32) -> bool) -> Inherited {
+        let own = self.brokers.iter().filter(|(_, ids)| !ids.iter().all(|id| is_broker(*id)));
+        let values = own.map(|(value, _)| value.clone()).collect();
+        Inherited { controllers: (!self.has_cluster_default).then_some(values), ..self }
+    }
+
+    /// A header that lists every value but the defaults shows that the broker has the default, unless the input disagrees.
+    pub(super) fn imply_default(&self, topic: &mut PastedTopic, default: &str) {
+        let is_shown = !self.values_in(own_settings(topic)).is_empty();
+        if topic.lists_inherited && !is_shown && self.brokers.keys().all(|value| value == default) {
+            topic.described.settings.push((self.name.to_owned(), default.to_owned()));
+            topic.from_broker.insert(self.name.to_owned());
+        }
+    }
+
+    /// Whether a topic shows one broker's value, and that of some other broker is unknown.
+    pub(super) fn is_assumed_for(&self, topic: &PastedTopic) -> bool {
+        !self.is_complete && topic.from_broker.contains(self.name)
+    }
+
+    /// The controllers' values, if the topic has none of its own.
+    fn controller_values(&self, topic: &PastedTopic) -> Option<Vec<&str>> {
+        let is_inherited =
+            topic.from_broker.contains(self.name) || self.values_in(own_settings(topic)).is_empty();
+        let values = self.controllers.as_ref().filter(|_| is_inherited)?;
+        Some(values.iter().map(String::as_str).collect())
     }
 
     /// The values that the text gives a topic's setting, and whether it can have no other.
@@ -35,6 +73,11 @@ impl Inherited {
         topic: &'a PastedTopic,
         paste: &'a Paste,
     ) -> (Vec<&'a str>, bool) {
+        if let Some(values) = self.controller_values(topic) {
+            let is_all = !values.is_empty()
+                && (topic.lists_configs || topic.from_broker.contains(self.name));
+            return (values, is_all);
+        }
         let shown = self.values_in(own_settings(topic));
         if !shown.is_empty() {
             return (shown.into_iter().chain(self.other_values(topic)).collect(), true);
@@ -51,7 +94,7 @@ impl Inherited {
         // A value that no broker has is the topic's own.
         let is_override = topic.overrides.contains(self.name)
             || self.is_complete && !self.brokers.keys().any(|value| is_shown(value));
-        if shown.is_empty() || is_override {
+        if shown.is_empty() || is_override || self.controller_values(topic).is_some() {
             return Vec::new();
         }
         self.brokers.keys().map(String::as_str).filter(|value| !is_shown(value)).collect()

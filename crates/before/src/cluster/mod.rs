@@ -20,6 +20,7 @@ mod model;
 mod options;
 mod partitions;
 mod placement;
+mod playground;
 mod possibilities;
 mod quorum;
 mod report;
@@ -35,6 +36,8 @@ use highwater_protocol::Generation;
 pub use error::Error;
 pub use options::{Options, Progress};
 pub use report::*;
+#[doc(hidden)]
+pub use wording::absence_text;
 
 use crate::event_kind::EventKind;
 use crate::{Objection, PlannedChange, read_plan};
@@ -97,11 +100,13 @@ impl Analysis {
             faults.retain(|kind| *kind != excluded);
         }
         let versions = versions::allowed(&paste, options, change.is_some())?;
-        let mut model = Model::new(paste, broker_settings, options)?;
+        let mut model = Model::new(paste, broker_settings, options, &versions)?;
         model.set_racks(&options.racks)?;
         model.take_down(&options.down);
+        let voters = quorum::known_voters(&model, options.controllers.as_deref());
+        let restarted = options.restart.filter(|id| !voters.contains(id));
         if let Some(id) =
-            options.down.iter().chain(&options.restart).find(|id| !model.brokers.contains_key(id))
+            options.down.iter().chain(&restarted).find(|id| !model.brokers.contains_key(id))
         {
             return Err(Error::UnknownBroker(*id));
         }
@@ -126,7 +131,7 @@ impl Analysis {
             .map_or_else(|| versions::in_text(&paste, change.is_some()), |one| vec![one.into()]);
         let options = Options::default();
         Analysis::run(
-            Model::new(paste, &[], &options)?,
+            Model::new(paste, &[], &options, &versions)?,
             Simulator::new(versions, faults.to_vec()),
             change,
             &options,

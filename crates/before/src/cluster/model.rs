@@ -1,17 +1,20 @@
 //! The cluster that a paste and the options describe: its topics, and the state and rack of each broker.
 
+mod racks;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use highwater_kafka_text::paste::{
-    MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, SkipReason, SkippedLine, UNCLEAN,
+    Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, SkipReason, SkippedLine, UNCLEAN,
 };
 use highwater_kafka_text::{DescribedPartition, DescriptionError, Wanted};
-use highwater_protocol::BrokerSet;
+use highwater_protocol::{BrokerSet, KafkaVersion};
 
 use super::inherited::Inherited;
 use super::possibilities::Settings;
-use super::{BrokerState, Error, Options};
+use super::quorum::known_voters;
+use super::{BrokerState, Options};
 use crate::objection::{MAX_CLUSTER_SIZE, Objection};
 use crate::shape::{Layout, MAX_BROKERS, Size, intersection, slots_where};
 
@@ -26,6 +29,10 @@ pub(super) struct Model {
     pub(super) observers: BTreeSet<u32>,
     /// The brokers with a setting, as `name=value`, that may apply instead of what is shown for some topic.
     pub(super) differing: BTreeMap<String, BTreeSet<u32>>,
+    /// Whether a topic's minimum is known only for some brokers, and is assumed for the others.
+    pub(super) assumes_agreement: bool,
+    /// Whether a node that is not a broker can be the KRaft controller.
+    pub(super) has_separate_controllers: bool,
 }
 
 pub(super) struct Topic {
@@ -95,6 +102,7 @@ impl Model {
         mut paste: Paste,
         broker_settings: &[(u32, String, String)],
         options: &Options,
+        versions: &[KafkaVersion],
     ) -> Result<Model, Objection> {
         let mut topics = std::mem::take(&mut paste.topics);
         let size = |topic: &PastedTopic| match topic.described.partitions.len() {
@@ -110,6 +118,8 @@ impl Model {
             brokers: BTreeMap::new(),
             observers: BTreeSet::new(),
             differing: BTreeMap::new(),
+            assumes_agreement: false,
+            has_separate_controllers: false,
         };
         for topic in &mut topics {
             model.observers.extend(topic.observers.iter().map(|(_, id)| id));
@@ -125,14 +135,33 @@ impl Model {
         if model.brokers.len() > MAX_CLUSTER_SIZE {
             return Err(too_large());
         }
-        for (id, name, value) in broker_settings {
-            if model.brokers.contains_key(id) {
-                model.paste.add_broker_setting(*id, name, value);
-            }
+        for (id, name, value) in
+            broker_settings.iter().filter(|(id, ..)| model.brokers.contains_key(id))
+        {
+            model.paste.add_broker_setting(*id, name, value);
         }
+        let mut separate = known_voters(&model, options.controllers.as_deref());
+        separate.retain(|id| !model.brokers.contains_key(id));
+        for (id, name, value) in
+            broker_settings.iter().filter(|(id, name, _)| separate.contains(id) && name == UNCLEAN)
+        {
+            model.paste.add_broker_setting(*id, name, value);
+        }
+        model.has_separate_controllers = versions.iter().any(|kafka| !kafka.uses_zookeeper())
+            && (!separate.is_empty() || options.controllers.as_ref().is_some_and(Vec::is_empty));
         let running = model.ids(Node::is_running);
-        let inherited = [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.paste, &running));
-        for topic in topics {
+        let [min_isr, unclean] =
+            [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.paste, &running));
+        let unclean = match model.has_separate_controllers {
+            true => unclean.decided_by_controller(|id| model.brokers.contains_key(&id)),
+            false => unclean,
+        };
+        let inherited = [min_isr, unclean];
+        for mut topic in topics {
+            if options.min_isr.is_none() {
+                inherited[0].imply_default(&mut topic, "1");
+            }
+            model.assumes_agreement |= inherited[0].is_assumed_for(&topic);
             for setting in &inherited {
                 for value in setting.other_values(&topic) {
                     let entry = model.differing.entry(format!("{}={value}", setting.name));
@@ -252,7 +281,16 @@ impl Model {
 
     /// Whether topics may have been cut off.
     pub(super) fn has_gap(&self) -> bool {
+        self.is_cut_short() || self.paste.doubts.iter().any(Doubt::is_gap)
+    }
+
+    pub(super) fn is_cut_short(&self) -> bool {
         self.paste.topic_count > self.topics.len() || self.gap().is_some()
+    }
+
+    /// Whether the ISRs may be out of date. Without a quorum none of them changes.
+    pub(super) fn may_be_stale(&self) -> bool {
+        self.paste.quorum_error.is_some() || !self.paste.doubts.iter().all(Doubt::is_gap)
     }
 
     /// The first line that shows an error or an omission.
@@ -260,9 +298,9 @@ impl Model {
         self.paste.skipped.iter().find(|line| line.reason == SkipReason::Gap)
     }
 
-    /// Whether the input can support an all-clear. Without a quorum no ISR changes, so it may be stale.
+    /// Whether the input can support an all-clear.
     pub(super) fn is_reliable(&self) -> bool {
-        self.is_whole() && self.paste.quorum_error.is_none()
+        self.is_whole() && !self.may_be_stale()
     }
 
     /// The brokers that a tool could not reach, although the metadata has them running.
@@ -321,33 +359,6 @@ impl Model {
         };
         layout.stopped = down.union(with(BrokerState::TakenDown)).minus(layout.down);
         layout.down_in_isr = down.minus(layout.down);
-    }
-
-    /// Applies `1=a,2=b` or `1,2=a 3,4=b`. A broker without partitions is added, but not known to run.
-    pub(super) fn set_racks(&mut self, typed: &str) -> Result<(), Error> {
-        let typed = highwater_input::clean(typed)
-            .split(['=', ':'])
-            .map(str::trim)
-            .collect::<Vec<_>>()
-            .join("=");
-        let (mut pending, mut seen) = (Vec::new(), BTreeSet::new());
-        for part in typed.split([',', ';', ' ', '\t', '\n']).filter(|part| !part.is_empty()) {
-            let invalid = || Error::Racks(part.to_owned());
-            let (id, rack) = part.split_once('=').unwrap_or((part, ""));
-            let id: u32 = id.parse().map_err(|_| invalid())?;
-            if !seen.insert(id)
-                || seen.len() > MAX_CLUSTER_SIZE
-                || part.ends_with('=')
-                || rack.contains('=')
-            {
-                return Err(invalid());
-            }
-            pending.push(id);
-            if !rack.is_empty() {
-                pending.drain(..).for_each(|id| self.node(id).rack = Some(rack.into()));
-            }
-        }
-        pending.first().map_or(Ok(()), |id| Err(Error::Racks(id.to_string())))
     }
 }
 

@@ -11,7 +11,7 @@ use super::effects::Stage;
 use super::groups::{Claim, Group};
 use super::model::Model;
 use super::possibilities::Condition;
-use super::{BrokerState, Effect, Question, Unknown};
+use super::{BrokerState, Effect, Question, Risk, Unknown};
 use crate::event_kind::EventKind;
 use crate::shape::{MAX_BROKERS, slots};
 
@@ -30,8 +30,7 @@ pub(super) struct Quorum {
 impl Quorum {
     pub(super) fn new(model: &Model, typed: Option<&[u32]>, versions: &[KafkaVersion]) -> Quorum {
         let paste = &model.paste;
-        let voters: BTreeSet<u32> =
-            typed.map_or_else(|| voters_in(model), |ids| ids.iter().copied().collect());
+        let voters = known_voters(model, typed);
         let is_known = typed.is_some() || !voters.is_empty();
         let down: BTreeSet<u32> = model
             .ids(|node| !node.is_running())
@@ -67,6 +66,26 @@ impl Quorum {
     /// Whether a broker may be a voter that the quorum needs, because others are behind and the input doesn't say which.
     pub(super) fn may_need(&self, model: &Model, id: u32) -> bool {
         model.paste.has_unnamed_lagging_voter && (!self.is_known || self.voters.contains(&id))
+    }
+
+    /// The risk of restarting a voter that is not a broker. Only the quorum itself can show that the others run.
+    pub(super) fn restart_risk(&self, model: &Model, id: u32) -> Risk {
+        let paste = &model.paste;
+        let is_observed =
+            paste.has_current_voters && paste.voters == self.voters && paste.has_voter_lag;
+        if !self.down.contains(&id)
+            && !self.survives(&Vec::from_iter(self.down.iter().copied().chain([id])))
+        {
+            Risk::StopsWrites
+        } else if is_observed
+            && !self.may_need(model, id)
+            && !model.may_be_stale()
+            && !model.is_cut_short()
+        {
+            Risk::Safe
+        } else {
+            Risk::Unknown
+        }
     }
 
     pub(super) fn findings(&self, model: &Model) -> Vec<Group> {
@@ -126,8 +145,11 @@ impl Quorum {
     }
 }
 
-/// The voters that the input gives. Of static lists that differ, the shortest with a broker in it counts.
-fn voters_in(model: &Model) -> BTreeSet<u32> {
+/// The voters that were typed, or that the input gives. Of static lists that differ, the shortest with a broker in it counts.
+pub(super) fn known_voters(model: &Model, typed: Option<&[u32]>) -> BTreeSet<u32> {
+    if let Some(ids) = typed {
+        return ids.iter().copied().collect();
+    }
     let paste = &model.paste;
     let has_broker = |ids: &BTreeSet<u32>| ids.iter().any(|id| model.brokers.contains_key(id));
     let fewest = paste.static_voters.iter().min_by_key(|ids| (!has_broker(ids), ids.len()));

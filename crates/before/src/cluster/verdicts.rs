@@ -122,7 +122,7 @@ impl Analysis {
             _ => false,
         };
         self.model.has_gap()
-            || self.model.paste.quorum_error.is_some()
+            || self.model.may_be_stale()
             || self.lacks_partitions(0..self.model.topics.len())
             || self.groups.iter().any(fails)
     }
@@ -142,13 +142,15 @@ impl Analysis {
     pub(super) fn passes(&self, brokers: &[Broker]) -> bool {
         match (self.restart, &self.change) {
             (Some(id), _) => {
-                brokers.iter().any(|broker| broker.id == id && broker.restart == Risk::Safe)
+                let broker = brokers.iter().find(|broker| broker.id == id);
+                broker.map_or_else(|| self.quorum.restart_risk(&self.model, id), |it| it.restart)
+                    == Risk::Safe
             }
             (_, Some(change)) => {
                 self.groups(Question::Change).next().is_none()
                     && change.down.is_empty()
                     && !self.model.has_gap()
-                    && self.model.paste.quorum_error.is_none()
+                    && !self.model.may_be_stale()
                     && !self
                         .lacks_partitions(change.instances.iter().map(|instance| instance.topic))
             }
@@ -189,7 +191,8 @@ impl Analysis {
         let mut unknowns = self.unknowns_of(self.groups.iter());
         unknowns.extend(self.tolerance_by_elr().map(|_| Unknown::Elr));
         // A current `kafka-topics.sh` also prints what a topic inherits from the broker that answers.
-        let shows_inherited = self.model.paste.hints.contains(&Hint::TopicId);
+        let shows_inherited =
+            self.model.paste.hints.contains(&Hint::TopicId) && !self.model.has_separate_controllers;
         for one in &self.advice {
             let disables_it =
                 matches!(one.readiness, Readiness::After(setting) if setting.disables_unclean);

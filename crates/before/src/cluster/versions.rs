@@ -27,13 +27,13 @@ pub(super) fn allowed(
             mode = mode.or(version.rsplit([' ', '-']).next().and_then(mode_named));
             of_version(version).ok_or_else(|| Error::Version(version.clone()))?
         }
-        None if options.elr == Some(true) => vec![Elr.into()],
+        None if options.elr == Some(true) && paste.releases.is_none() => vec![Elr.into()],
         None => in_text(paste, has_change),
     };
     for elr in [options.elr, elr_in(paste)].into_iter().flatten() {
         all.retain(|kafka| kafka.has_elr() == elr);
     }
-    let all = match mode {
+    let all = match mode.or(paste.mode) {
         Some(mode) => all.into_iter().filter_map(|kafka| in_mode(kafka, mode)).collect(),
         None => in_mode_of_text(all, paste),
     };
@@ -42,7 +42,7 @@ pub(super) fn allowed(
 
 /// The versions that the text allows. Generations stand for releases that it does not name.
 pub(super) fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
-    let named = paste.version.as_deref().and_then(of_version);
+    let named = of_snapshot(paste).or_else(|| of_version(paste.version.as_deref()?));
     let mut all = named
         .unwrap_or_else(|| by_format(paste, has_change).iter().map(|it| (*it).into()).collect());
     // With ELR the last member leaves the ISR of an offline partition; without, it stays.
@@ -62,6 +62,16 @@ pub(super) fn for_layout(all: &[KafkaVersion], layout: &Layout) -> Vec<KafkaVers
     let early_kraft =
         in_mode(Kip320.into(), MetadataMode::KRaft).filter(|_| is_open && layout.shrinks());
     early_kraft.into_iter().chain(all.iter().copied()).collect()
+}
+
+fn of_snapshot(paste: &Paste) -> Option<Vec<KafkaVersion>> {
+    let releases = paste.releases.as_ref()?;
+    let is_possible = |kafka: &KafkaVersion| {
+        kafka.release().is_some_and(|it| releases.contains(&it))
+            && paste.mode.is_none_or(|mode| kafka.mode() == mode)
+    };
+    Some(KafkaVersion::all_releases().filter(is_possible).collect())
+        .filter(|all: &Vec<_>| !all.is_empty())
 }
 
 fn by_format(paste: &Paste, has_change: bool) -> &'static [Generation] {

@@ -3,13 +3,16 @@
 use std::fmt::Write;
 
 use highwater_answers::{Answer, Block, Card, ChartRow, Item, Line, Piece, Severity, html, plain};
-use highwater_phrase::{Lang, files as text};
+use highwater_phrase::{Lang, files as text, logs};
 
-use super::{Bar, Explanation, Fill, Link, Section, Segment};
+use super::{Bar, Explanation, Fill, Kind, Link, Section, Segment};
 use crate::medium::{Button, Medium};
 
 /// The name of the list of sections.
 const SECTIONS: &str = "sections";
+
+const LOG_SECTIONS_SHOWN: usize = 4;
+const EVENTS_SHOWN: usize = 8;
 
 impl Explanation {
     /// Plain text. Without `all`, a section lists at most [`Section::BARS_SHOWN`] logs.
@@ -23,10 +26,13 @@ impl Explanation {
     #[must_use]
     pub fn document(&self, medium: Medium<'_>, lang: Lang) -> Answer {
         let count = self.sections.len();
-        let shown = match medium {
-            Medium::Terminal { .. } => count,
-            Medium::Page(_) => medium.shown(SECTIONS, count, Section::BARS_SHOWN),
+        // A broker's log can be about thousands of partitions.
+        let without_logs = self.sections.iter().filter(|section| section.kind != Kind::Log).count();
+        let first = match medium {
+            Medium::Terminal { .. } => without_logs + LOG_SECTIONS_SHOWN,
+            Medium::Page(_) => Section::BARS_SHOWN.min(without_logs + LOG_SECTIONS_SHOWN),
         };
+        let shown = medium.shown(SECTIONS, count, first);
         let sections = self.sections[..shown].iter().enumerate();
         let mut blocks = Vec::from_iter(self.skipped.clone().map(|it| Block::Note(it.into())));
         blocks.extend(sections.map(|(index, section)| section.article(index, medium, lang)));
@@ -69,6 +75,13 @@ impl Section {
         if let (Medium::Page(page), Some(scenario)) = (medium, &self.scenario) {
             let link = Piece::Link { text: text::open(lang), href: (page.href)(scenario, lang) };
             blocks.push(Block::Text(Line(vec![link])));
+        }
+        if !self.timeline.is_empty() {
+            let (list, count) = (format!("timeline-{index}"), self.timeline.len());
+            let shown = medium.shown(&list, count, EVENTS_SHOWN);
+            let mut items: Vec<Line> = self.timeline[..shown].iter().map(Line::text).collect();
+            items.extend((shown < count).then(|| more(&list, shown, count, medium, lang)));
+            blocks.push(Block::List { head: logs::title_timeline(lang), items });
         }
         let findings = self.findings.iter().map(|finding| Item {
             line: finding.text.as_str().into(),

@@ -1,14 +1,16 @@
-//! Explains checkpoint files, Docker Compose files and the output of `kafka-consumer-groups.sh --describe`.
+//! Explains logs, checkpoint files, definitions of clusters and the output of `kafka-consumer-groups.sh --describe`.
 
 mod checkpoint;
 mod compose;
 mod document;
 pub mod examples;
 mod group;
+mod log;
 mod problems;
 mod view;
 
 use highwater_kafka_text::paste::blocks::Block;
+use highwater_kafka_text::paste::blocks::compose::Format;
 pub use highwater_kafka_text::paste::blocks::{Input, MAX_BYTES};
 use highwater_phrase::{Lang, before};
 
@@ -25,9 +27,16 @@ pub(crate) struct Explained {
 pub(crate) fn explain_blocks(blocks: &[Block<'_>], lang: Lang) -> Result<Explained, Error> {
     let (mut sections, mut broker_settings) = (Vec::new(), Vec::new());
     let (mut checkpoints, mut groups, mut skipped) = (Vec::new(), Vec::new(), Vec::new());
+    let (mut logs, has_topics) = (Vec::new(), matches!(blocks.last(), Some(Block::Topics { .. })));
     for block in blocks {
         match block {
-            Block::Compose { input, file } => {
+            // The topics show the real brokers, which need not be guessed from one broker's file.
+            Block::Cluster { input, file } if file.format == Format::Properties && has_topics => {
+                let settings = compose::settings_of_servers(file, lang);
+                broker_settings.extend(settings.map_err(|error| error.located(input, lang))?);
+            }
+            Block::Log(read) => logs = log::sections(read, lang),
+            Block::Cluster { input, file } => {
                 let clusters = compose::sections(file, &mut broker_settings, lang);
                 sections.extend(clusters.map_err(|error| error.located(input, lang))?);
             }
@@ -52,6 +61,7 @@ pub(crate) fn explain_blocks(blocks: &[Block<'_>], lang: Lang) -> Result<Explain
             sections[index - 1].related.clear();
         }
     }
+    sections.extend(logs);
     let skipped = (!skipped.is_empty()).then(|| before::skipped(lang, view::list(skipped, lang)));
     let explanation =
         (!sections.is_empty()).then(|| Explanation { sections, skipped, rest: Vec::new() });

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Explanation {
-    /// Clusters, then checkpoints, then consumer groups.
+    /// Clusters, then checkpoints, then consumer groups, then logs.
     pub sections: Vec<Section>,
     /// A sentence about the lines that were not recognized.
     pub skipped: Option<String>,
@@ -35,6 +35,9 @@ pub struct Section {
     pub legend: String,
     /// The nodes to draw.
     pub nodes: Vec<NodeCard>,
+    /// What a log reports, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub timeline: Vec<String>,
     /// What follows from the input.
     pub findings: Vec<Finding>,
     /// What was assumed or not read.
@@ -60,6 +63,12 @@ pub enum Kind {
     Offsets,
     /// `kafka-consumer-groups.sh --describe`.
     ConsumerGroup,
+    /// Strimzi's `Kafka` and `KafkaNodePool`.
+    Strimzi,
+    /// `server.properties`.
+    ServerProperties,
+    /// The logs of brokers, controllers and clients, or their messages about one partition.
+    Log,
 }
 
 /// A log. Positions are percentages of the drawing's width.
@@ -178,10 +187,6 @@ impl Section {
     pub const BARS_SHOWN: usize = 12;
 
     pub(crate) fn new(kind: Kind, source: String, related: &[&str], lang: Lang) -> Section {
-        let titles = library::slugs().zip(Label::LibraryTitles.text(lang).split(" | "));
-        let related = titles
-            .filter(|(slug, _)| related.contains(slug))
-            .map(|(slug, title)| Link { slug: slug.into(), title: title.into() });
         Section {
             kind,
             source,
@@ -189,11 +194,19 @@ impl Section {
             bars: Vec::new(),
             legend: String::new(),
             nodes: Vec::new(),
+            timeline: Vec::new(),
             findings: Vec::new(),
             assumptions: Vec::new(),
             background: Vec::new(),
             scenario: None,
-            related: related.collect(),
+            related: links(related, lang).collect(),
+        }
+    }
+
+    /// Adds a scenario after the others.
+    pub(crate) fn relate(&mut self, slug: &str, lang: Lang) {
+        if self.related.iter().all(|link| link.slug != slug) {
+            self.related.extend(links(&[slug], lang));
         }
     }
 
@@ -204,6 +217,14 @@ impl Section {
     pub(crate) fn warn(&mut self, text: String) {
         self.findings.push(Finding { text, warning: true });
     }
+}
+
+/// In the order of the library.
+fn links(slugs: &[&str], lang: Lang) -> impl Iterator<Item = Link> {
+    let titles = library::slugs().zip(Label::LibraryTitles.text(lang).split(" | "));
+    titles
+        .filter(|(slug, _)| slugs.contains(slug))
+        .map(|(slug, title)| Link { slug: slug.into(), title: title.into() })
 }
 
 impl Segment {

@@ -6,15 +6,21 @@ mod any_paste;
 mod any_plan;
 mod cases;
 mod formats;
+mod logs;
+mod pastes;
+mod playground;
 mod properties;
 mod real_cluster;
 mod restarts;
 mod scenarios;
+mod snapshots;
 mod versions;
 
 use std::rc::Rc;
 
 use highwater_before::cluster::{Analysis, Error, Report, analyze};
+use highwater_before::files::{Explanation, Input};
+use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
@@ -33,6 +39,36 @@ fn analysis(text: &str, options: Value) -> Result<Analysis, Error> {
 
 fn report(text: &str, options: Value) -> Report {
     analysis(text, options).expect(text).report(Lang::En)
+}
+
+/// What the command prints for these inputs, and whether a check passes.
+fn answer(texts: &[&str], options: Value) -> (String, Option<bool>) {
+    let inputs: Vec<_> = texts.iter().map(|text| Input::new("", text)).collect();
+    let explained = |it: &Explanation| it.to_text(Lang::En, true);
+    match check(&inputs, &serde_json::from_value(options).unwrap(), Lang::En, &mut |_| {}) {
+        Ok(Checked::Files(explanation)) => (explained(&explanation), None),
+        Ok(Checked::Topics { analysis: Ok(analysis), explanation }) => {
+            let report = analysis.report(Lang::En);
+            let explanation = explanation.as_ref().map(explained).unwrap_or_default();
+            (report.to_text(Lang::En, true) + &explanation, Some(report.passes))
+        }
+        Ok(Checked::Topics { analysis: Err(error), .. }) => (error.error.say(Lang::En), None),
+        Err(error) => (error.to_string(), None),
+    }
+}
+
+/// `expected` has phrases between `|`. One that begins with `!` must not occur.
+#[track_caller]
+fn assert_answer(text: &str, options: Value, passes: Option<bool>, expected: &str) {
+    let (said, passed) = answer(&[text], options);
+    assert_eq!(passed, passes, "{said}");
+    for phrase in expected.split('|') {
+        assert_eq!(
+            said.contains(phrase.trim_start_matches('!')),
+            !phrase.starts_with('!'),
+            "{phrase}\n{said}"
+        );
+    }
 }
 
 /// The report, after checking that the scenario of each finding plays and meets its expectations.

@@ -1,4 +1,4 @@
-//! `highwater before` for checkpoints, Docker Compose files and consumer groups.
+//! `highwater before` for the inputs that are explained, not checked.
 
 use std::collections::BTreeMap;
 use std::path::Path;

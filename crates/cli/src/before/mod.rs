@@ -1,4 +1,4 @@
-//! `highwater before`: reads files and prints what `highwater-before` finds out about the cluster.
+//! `highwater before`: reads files or a cluster, and prints what `highwater-before` finds out about the cluster.
 
 mod files;
 mod json;
@@ -22,13 +22,21 @@ use highwater_protocol::version::MetadataMode;
 
 use crate::args::LangArgs;
 use crate::outcome::{CommandResult, Exit};
+use crate::snapshot::ClusterArgs;
 
 #[derive(clap::Args)]
 pub(crate) struct BeforeArgs {
-    /// Output of Kafka's tools or kcat, Strimzi resources, a checkpoint or a docker-compose file; - for stdin; repeatable
-    #[arg(long, value_name = "FILE", allow_hyphen_values = true, required = true)]
+    /// A snapshot, output of Kafka's tools or kcat, a log, a cluster's configuration or a checkpoint; - for stdin; repeatable
+    #[arg(
+        long,
+        value_name = "FILE",
+        allow_hyphen_values = true,
+        required_unless_present = "bootstrap_server"
+    )]
     describe: Vec<String>,
-    /// Exit with 0 only if this broker can be restarted now
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Exit with 0 only if this broker or controller can be restarted now
     #[arg(long, value_name = "ID", group = "mode")]
     restart: Vec<u32>,
     /// Check this plan, or the output of kafka-reassign-partitions.sh --generate; - for stdin
@@ -138,8 +146,11 @@ pub(crate) fn before(args: &BeforeArgs) -> Result<CommandResult, CommandResult> 
 }
 
 fn check_files(args: &BeforeArgs, options: &Options) -> Result<Checked, CommandResult> {
-    let texts = args.describe.iter().map(|file| read(file)).collect::<Result<Vec<_>, _>>()?;
-    let names = args.describe.iter().map(|name| if name == "-" { "" } else { name });
+    let mut texts = args.describe.iter().map(|file| read(file)).collect::<Result<Vec<_>, _>>()?;
+    if args.cluster.name().is_some() {
+        texts.push(args.cluster.take(args.lang.get())?.to_json());
+    }
+    let names = args.describe.iter().map(|name| if name == "-" { "" } else { name }).chain([""]);
     let inputs: Vec<_> = names.zip(&texts).map(|(name, text)| Input::new(name, text)).collect();
     check(&inputs, options, args.lang.get(), &mut progress())
         .map_err(|error| CommandResult::bad_input(error.to_string()))
@@ -188,8 +199,8 @@ fn read(file: &str) -> Result<String, CommandResult> {
 /// An error with the name of its file, and its line there.
 fn locate(args: &BeforeArgs, AnalysisError { input, error }: AnalysisError) -> String {
     let file = match error {
-        Error::Input(Objection::Plan(_)) => args.reassign.first(),
-        _ => input.map(|index| &args.describe[index]),
+        Error::Input(Objection::Plan(_)) => args.reassign.first().cloned(),
+        _ => input.and_then(|index| args.describe.get(index).cloned().or(args.cluster.name())),
     };
     file.map(|file| format!("{file}: ")).unwrap_or_default() + &error.say(args.lang.get())
 }

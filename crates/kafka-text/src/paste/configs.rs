@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::reader::{Context, Reader};
 use super::{MIN_ISR, Parsed, Paste, UNCLEAN, VOTERS, error};
 use crate::described::Wanted;
+use crate::snapshot::Source;
 
 const HEADINGS: [&str; 5] = [
     "Dynamic configs for ",
@@ -12,6 +13,13 @@ const HEADINGS: [&str; 5] = [
     "Default configs for ",
     "Default config for ",
     "Configs for ",
+];
+
+const SOURCES: [(&str, Source); 4] = [
+    ("DYNAMIC_TOPIC_CONFIG", Source::DynamicTopicConfig),
+    ("DYNAMIC_BROKER_CONFIG", Source::DynamicBrokerConfig),
+    ("STATIC_BROKER_CONFIG", Source::StaticBrokerConfig),
+    ("DEFAULT_CONFIG", Source::DefaultConfig),
 ];
 
 /// Whose settings follow a heading.
@@ -170,8 +178,14 @@ impl Reader {
             (Owner::Topic { index, lists_all }, _) => {
                 let topic = &mut paste.topics[index];
                 let is_relevant = matches!(name.as_str(), MIN_ISR | UNCLEAN);
-                if is_relevant && (!lists_all || comes_from("DYNAMIC_TOPIC_CONFIG")) {
-                    topic.overrides.insert(name.clone());
+                let listed = SOURCES.into_iter().find(|(source, _)| comes_from(source));
+                let source = if lists_all {
+                    listed.map(|it| it.1)
+                } else {
+                    Some(Source::DynamicTopicConfig)
+                };
+                if let Some(source) = source.filter(|_| is_relevant) {
+                    topic.note_source(&name, source);
                 }
                 topic.described.settings.push((name, value));
             }

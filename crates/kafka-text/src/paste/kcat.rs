@@ -1,7 +1,6 @@
 //! Reads `kcat -L`, as text and as JSON (`-J`).
 
 use serde::Deserialize;
-use serde::de::IgnoredAny;
 
 use super::reader::{Context, Reader};
 use super::topics::broker_list;
@@ -16,7 +15,7 @@ pub(super) fn has_topic_data(text: &str) -> bool {
 }
 
 #[derive(Deserialize)]
-struct Metadata {
+pub(super) struct Metadata {
     #[serde(default)]
     brokers: Vec<Node>,
     topics: Vec<Topic>,
@@ -42,44 +41,7 @@ struct Partition {
 }
 
 impl Reader {
-    /// Reads the JSON object that begins on this line, and returns its length.
-    pub(super) fn json(&mut self, line: &str, rest: &str) -> Parsed<Option<usize>> {
-        if !line.trim_start().starts_with('{') || self.line < self.invalid_json_until {
-            return Ok(None);
-        }
-        let first = self.line;
-        let invalid = |cause: serde_json::Error| {
-            error(
-                first + cause.line().saturating_sub(1),
-                &cause.to_string(),
-                Wanted::Syntax("JSON"),
-            )
-        };
-        let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
-        if let Some(Err(cause)) = values.next() {
-            self.invalid_json_until = first + cause.line();
-            let marks = ["\"originating_broker\"", "\"brokers\"", "\"topics\"", "\"apiVersion\""];
-            let mut read = rest.lines().take(cause.line());
-            let is_data = read.any(|line| marks.iter().any(|mark| line.contains(mark)));
-            if is_data && let Some((metadata, length)) = wrapped_metadata(rest) {
-                self.invalid_json_until = first;
-                return self.metadata(metadata).map(|()| Some(length));
-            }
-            return if is_data { Err(invalid(cause)) } else { Ok(None) };
-        }
-        let json = &rest[..values.byte_offset()];
-        if json.contains("\"apiVersion\"") {
-            self.manifests(json)?;
-        } else if json.contains("\"isrs\"") || json.contains("\"originating_broker\"") {
-            self.metadata(serde_json::from_str(json).map_err(invalid)?)?;
-        } else {
-            self.invalid_json_until = first + json.lines().count();
-            return Ok(None);
-        }
-        Ok(Some(json.len()))
-    }
-
-    fn metadata(&mut self, metadata: Metadata) -> Parsed<()> {
+    pub(super) fn metadata(&mut self, metadata: Metadata) -> Parsed<()> {
         self.end_record()?;
         self.paste.sources.insert("kcat");
         for Node { id } in metadata.brokers {
@@ -198,7 +160,7 @@ impl Reader {
 }
 
 /// The output of `-J` that a terminal has broken into lines, and its length with the line breaks.
-fn wrapped_metadata(rest: &str) -> Option<(Metadata, usize)> {
+pub(super) fn wrapped_metadata(rest: &str) -> Option<(Metadata, usize)> {
     let joined = rest.split("\n{\"originating_broker\"").next()?.replace('\n', "");
     let mut values = serde_json::Deserializer::from_str(&joined).into_iter();
     let metadata = values.next()?.ok()?;

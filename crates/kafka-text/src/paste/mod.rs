@@ -9,20 +9,37 @@ pub mod blocks;
 mod configs;
 mod fields;
 mod gaps;
+mod json;
 mod kcat;
 mod nodes;
 mod quorum;
 mod reader;
+mod snapshot;
 mod strimzi;
 mod topics;
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
+
+use highwater_protocol::version::{MetadataMode, Release};
 
 use crate::described::{DescribedTopic, DescriptionError, Wanted};
+use crate::snapshot::Source;
+use blocks::compose::Format;
 use blocks::{Block, Input};
+#[doc(hidden)]
+pub use snapshot::Doubt;
 
 /// The most partitions of a paste.
 pub const MAX_PARTITIONS: usize = 500_000;
+
+/// The most brokers of a paste.
+#[doc(hidden)]
+pub const MAX_BROKERS: usize = 2_000;
+
+/// The most lines of a paste that are skipped.
+#[doc(hidden)]
+pub const MAX_SKIPPED: usize = 1_000_000;
 
 /// The name of the setting.
 pub const MIN_ISR: &str = "min.insync.replicas";
@@ -75,6 +92,9 @@ pub struct Paste {
     /// Whether `kafka-metadata-quorum.sh` gave `voters`. Otherwise they are all the static ones.
     #[doc(hidden)]
     pub has_current_voters: bool,
+    /// Whether the text says how far the voters are behind.
+    #[doc(hidden)]
+    pub has_voter_lag: bool,
     /// Voters that fetch, but have not caught up.
     #[doc(hidden)]
     pub lagging_voters: BTreeSet<u32>,
@@ -87,6 +107,18 @@ pub struct Paste {
     /// The nodes that a tool could not reach.
     #[doc(hidden)]
     pub unreachable: BTreeSet<u32>,
+    /// When the snapshot was taken, if there is one.
+    #[doc(hidden)]
+    pub taken_at: Option<String>,
+    /// The releases that the brokers' request versions allow.
+    #[doc(hidden)]
+    pub releases: Option<RangeInclusive<Release>>,
+    /// Where the metadata is.
+    #[doc(hidden)]
+    pub mode: Option<MetadataMode>,
+    /// What a snapshot could not establish.
+    #[doc(hidden)]
+    pub doubts: BTreeSet<Doubt>,
 }
 
 /// A topic, and what its header says.
@@ -108,6 +140,23 @@ pub struct PastedTopic {
     /// The names of the settings that are known to be its own, not inherited.
     #[doc(hidden)]
     pub overrides: BTreeSet<String>,
+    /// The names of the settings that are known to be those of the broker that answered. Another node can have its own.
+    #[doc(hidden)]
+    pub from_broker: BTreeSet<String>,
+    /// Whether its header lists every setting that differs from Kafka's default, also inherited ones.
+    #[doc(hidden)]
+    pub lists_inherited: bool,
+}
+
+impl PastedTopic {
+    fn note_source(&mut self, name: &str, source: Source) {
+        let names = match source {
+            Source::DynamicTopicConfig => &mut self.overrides,
+            Source::DynamicDefaultBrokerConfig => return,
+            _ => &mut self.from_broker,
+        };
+        names.insert(name.to_owned());
+    }
 }
 
 /// What is said about a broker.
@@ -172,10 +221,10 @@ pub enum OtherFile {
 /// # Errors
 /// A data line is damaged, the text has no topic, or it is too large.
 pub fn read(text: &str) -> Result<Paste, DescriptionError> {
-    if text.len() > highwater_input::MAX_BYTES {
-        return Err(error(1, "", Wanted::SmallerInput));
-    }
-    let paste = reader::Reader::read(&highwater_input::clean(text))?;
+    with_topics(reader::Reader::read(text)?.paste)
+}
+
+fn with_topics(paste: Paste) -> Parsed<Paste> {
     if !paste.topics.is_empty() {
         return Ok(paste);
     }
@@ -192,11 +241,13 @@ pub fn other_file(text: &str) -> Option<OtherFile> {
         return None;
     }
     blocks::read(&[Input::new("", text)]).iter().find_map(|block| match block {
-        Block::Compose { .. } => Some(OtherFile::Compose),
+        Block::Cluster { file, .. } => {
+            (file.format == Format::Compose).then_some(OtherFile::Compose)
+        }
         Block::Checkpoint(_) => Some(OtherFile::Checkpoint),
         Block::ConsumerGroup(_) => Some(OtherFile::ConsumerGroups),
         Block::Damaged { error, .. } => error.problem.file(),
-        Block::Skipped { .. } | Block::Topics { .. } => None,
+        Block::Log(_) | Block::Skipped { .. } | Block::Topics { .. } => None,
     })
 }
 
@@ -206,6 +257,7 @@ fn has_topic_data(text: &str) -> bool {
         || kcat::has_topic_data(text)
         || strimzi::has_topic_data(text)
         || configs::has_topic_data(text)
+        || snapshot::is_in(text)
 }
 
 type Parsed<T> = Result<T, DescriptionError>;

@@ -6,7 +6,7 @@ use highwater_protocol::quorum::{FETCH_TIMEOUT, NO_OP_INTERVAL};
 
 use super::reader::{Context, Reader};
 use super::topics::broker_list;
-use super::{Parsed, SkipReason, error};
+use super::{Parsed, Paste, SkipReason, error};
 use crate::described::Wanted;
 
 /// What has been read about the quorum, beyond what the paste keeps.
@@ -36,19 +36,37 @@ pub(super) struct Table {
 
 /// How far a voter is behind the leader.
 #[derive(Clone, Copy, Default)]
-struct Lag {
+pub(super) struct Lag {
     records: i64,
     /// Unknown if it has not caught up under this leader.
     millis: Option<u64>,
 }
 
 impl Lag {
+    /// The times are those at which the voter and the leader last were caught up, or -1.
+    pub(super) fn new(records: i64, caught_up: i64, leader_caught_up: i64) -> Lag {
+        let is_known = caught_up >= 0 && leader_caught_up >= 0;
+        Lag { records, millis: is_known.then(|| caught_up.abs_diff(leader_caught_up)) }
+    }
+
     /// The limit is `controller.quorum.fetch.timeout.ms`, as in Strimzi's `KafkaQuorumCheck`. Without a time, it is what
     /// an idle leader writes meanwhile.
     fn is_behind(self) -> bool {
         match self.millis {
             Some(millis) => millis > FETCH_TIMEOUT,
             None => self.records > (FETCH_TIMEOUT / NO_OP_INTERVAL) as i64,
+        }
+    }
+}
+
+impl Paste {
+    pub(super) fn add_voter(&mut self, id: u32, fetches: bool, lag: Lag) {
+        self.voters.insert(id);
+        self.has_voter_lag = true;
+        if !fetches {
+            self.stale_voters.insert(id);
+        } else if lag.is_behind() {
+            self.lagging_voters.insert(id);
         }
     }
 }
@@ -109,9 +127,6 @@ impl Reader {
         ) else {
             return false;
         };
-        let is_known = caught_up >= 0 && table.leader_caught_up >= 0;
-        let lag =
-            Lag { records, millis: is_known.then(|| caught_up.abs_diff(table.leader_caught_up)) };
         match *status {
             "Observer" => return true,
             "Leader" => {
@@ -120,13 +135,15 @@ impl Reader {
                 let table = Table { leader_fetched: fetched, leader_caught_up: caught_up, ..table };
                 self.context = Context::Replication(table);
             }
-            _ if fetched < 0 || fetched.abs_diff(table.leader_fetched) > FETCH_TIMEOUT => {
-                self.paste.stale_voters.insert(id);
+            _ => {
+                let fetches =
+                    fetched >= 0 && fetched.abs_diff(table.leader_fetched) <= FETCH_TIMEOUT;
+                self.paste.add_voter(
+                    id,
+                    fetches,
+                    Lag::new(records, caught_up, table.leader_caught_up),
+                );
             }
-            _ if lag.is_behind() => {
-                self.paste.lagging_voters.insert(id);
-            }
-            _ => {}
         }
         self.paste.voters.insert(id);
         self.quorum.listed.insert(id);
@@ -155,6 +172,7 @@ impl Reader {
         let paste = &mut self.paste;
         let names_one = !paste.stale_voters.is_empty() || !paste.lagging_voters.is_empty();
         let is_settled = paste.voters.is_subset(listed) && (status_line < listed_line || names_one);
+        paste.has_voter_lag |= *status_line > 0;
         paste.has_unnamed_lagging_voter = max_lag.is_behind() && !is_settled;
     }
 }

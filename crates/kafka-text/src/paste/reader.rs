@@ -7,9 +7,13 @@ use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 use super::configs::{self, Owner};
 use super::gaps;
 use super::quorum::{QuorumOutput, Table};
+use super::strimzi::Resources;
 use super::topics::{self, Record};
-use super::{MAX_PARTITIONS, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error, excerpt};
-use crate::described::{DescribedPartition, DescribedTopic, Wanted};
+use super::{
+    MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
+    excerpt,
+};
+use crate::described::{DescribedPartition, DescribedTopic, DescriptionError, Wanted};
 
 /// The heading that the following lines belong to.
 #[derive(Clone, Copy, Default)]
@@ -36,19 +40,24 @@ pub(super) struct Reader {
     /// The line up to which the text is known not to be JSON.
     pub(super) invalid_json_until: usize,
     topic_indices: BTreeMap<String, usize>,
-    /// For each topic, by partition number.
-    partition_indices: Vec<BTreeMap<u32, usize>>,
+    /// For each topic, by partition number, with the line on which it first appears.
+    partition_indices: Vec<BTreeMap<u32, (usize, usize)>>,
     partition_count: usize,
     /// The latest command.
     pub(super) command: String,
     command_continues: bool,
     pub(super) quorum: QuorumOutput,
+    pub(super) strimzi: Resources,
 }
 
 impl Reader {
-    pub(super) fn read(text: &str) -> Parsed<Paste> {
+    pub(super) fn read(text: &str) -> Parsed<Reader> {
+        if text.len() > highwater_input::MAX_BYTES {
+            return Err(error(1, "", Wanted::SmallerInput));
+        }
+        let text = &highwater_input::clean(text);
         let mut reader = Reader { line: 1, ..Reader::default() };
-        let mut rest = text;
+        let mut rest = text.as_str();
         while !rest.is_empty() {
             let line = rest.split_inclusive('\n').next().unwrap_or(rest);
             let length = if let Some(length) = reader.json(line, rest)? {
@@ -63,17 +72,21 @@ impl Reader {
                 }
                 line.len()
             };
+            if reader.paste.skipped.len() > MAX_SKIPPED {
+                return Err(error(reader.line, line, Wanted::FewerSkippedLines));
+            }
             reader.line += rest[..length].matches('\n').count();
             rest = &rest[length..];
         }
         reader.end_record()?;
         reader.end_quorum();
-        let mut paste = reader.paste;
+        reader.end_strimzi();
+        let paste = &mut reader.paste;
         paste.has_current_voters = !paste.voters.is_empty();
         if !paste.has_current_voters {
             paste.voters = paste.static_voters.iter().flatten().copied().collect();
         }
-        Ok(paste)
+        Ok(reader)
     }
 
     fn read_line(&mut self, text: &str) -> Parsed<()> {
@@ -202,6 +215,8 @@ impl Reader {
             is_manifest: false,
             observers: Default::default(),
             overrides: Default::default(),
+            from_broker: Default::default(),
+            lists_inherited: false,
         });
         Ok(index)
     }
@@ -217,8 +232,9 @@ impl Reader {
         if self.partition_count > MAX_PARTITIONS {
             return Err(error(line, "", Wanted::SmallerInput));
         }
-        let partitions = &mut self.paste.topics[topic].described.partitions;
-        let index = *self.partition_indices[topic].entry(new.number).or_insert(partitions.len());
+        let DescribedTopic { name, partitions, .. } = &mut self.paste.topics[topic].described;
+        let (index, earlier_line) =
+            *self.partition_indices[topic].entry(new.number).or_insert((partitions.len(), line));
         let Some(known) = partitions.get_mut(index) else {
             partitions.push(new);
             self.partition_count += 1;
@@ -229,7 +245,8 @@ impl Reader {
             || new.isr.iter().any(|id| !known.isr.contains(id))
             || known.elr.is_some() && new.elr.is_some() && known.elr != new.elr
         {
-            return Err(error(line, &new.number.to_string(), Wanted::PartitionsOnce));
+            let wanted = Wanted::SameState { earlier_line, is_in_earlier_input: false };
+            return Err(DescriptionError { line, found: format!("{name}-{}", new.number), wanted });
         }
         if new.elr.is_some() || !new.adding.is_empty() || !new.removing.is_empty() {
             *known = new;

@@ -1,7 +1,11 @@
-//! Reads Strimzi's `KafkaTopic` resources, and the version and defaults of a `Kafka` resource.
+//! Reads Strimzi's `KafkaTopic`, `Kafka` and `KafkaNodePool` resources.
 
 use yaml_rust2::parser::Parser;
 use yaml_rust2::{Event, ScanError, Yaml, YamlLoader};
+
+mod cluster;
+
+pub(super) use cluster::Resources;
 
 use super::reader::{Context, Reader};
 use super::{MIN_ISR, Parsed, SkipReason, UNCLEAN, error};
@@ -70,12 +74,7 @@ impl Reader {
                 let name =
                     scalar(&spec["topicName"]).or_else(|| scalar(&resource["metadata"]["name"]));
                 let line = self.line;
-                let count = |key: &'static str| {
-                    let parse = |value: String| {
-                        value.parse::<u32>().map_err(|_| error(line, &value, Wanted::Number(key)))
-                    };
-                    scalar(&spec[key]).map(parse).transpose()
-                };
+                let count = |key| count(spec, key, line);
                 let index = self.topic(&name.unwrap_or_default(), line)?;
                 let topic = &mut self.paste.topics[index];
                 topic.partition_count = topic.partition_count.or(count("partitions")?);
@@ -91,7 +90,9 @@ impl Reader {
                 for (name, value) in settings(&spec["kafka"]["config"]) {
                     self.paste.add_default(None, name, value);
                 }
+                self.strimzi.add_kafka(resource, self.line)?;
             }
+            Some("KafkaNodePool") => self.strimzi.add_pool(resource, self.line)?,
             Some(kind) => {
                 self.skip(&format!("kind: {kind}"), SkipReason::Unrecognized);
                 return Ok(());
@@ -132,4 +133,9 @@ fn scalar(value: &Yaml) -> Option<String> {
         Yaml::Boolean(flag) => Some(flag.to_string()),
         _ => None,
     }
+}
+
+fn count(parent: &Yaml, key: &'static str, line: usize) -> Parsed<Option<u32>> {
+    let parse = |value: String| value.parse().map_err(|_| error(line, &value, Wanted::Number(key)));
+    scalar(&parent[key]).map(parse).transpose()
 }

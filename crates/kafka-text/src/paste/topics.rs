@@ -175,12 +175,18 @@ impl Reader {
             if let Some(list) = fields.get(Field::Configs) {
                 topic.described.configs.get_or_insert_default().extend(configs::list(list));
                 topic.lists_configs = true;
+                let command = &self.command;
+                topic.lists_inherited |=
+                    command.contains("kafka-topics") && command.contains("--bootstrap-server");
             }
             self.paste
                 .hints
                 .insert(fields.get(Field::TopicId).map_or(Hint::NoTopicId, |_| Hint::TopicId));
             return Ok(());
         }
+        // The tools that print this column have no `--zookeeper`, which lists only a topic's own settings.
+        topic.lists_inherited |=
+            fields.get(Field::Elr).is_some() && topic.described.configs.is_some();
         let partition = fields.partition()?;
         let offline = fields.brokers(Field::Offline)?;
         for id in fields.brokers(Field::Observers)? {

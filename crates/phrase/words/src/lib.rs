@@ -42,12 +42,14 @@ catalogues!(
     "cluster/",
     "files/",
     "hosts/",
+    "logs/",
     "menus/",
     "picture/",
     "playground/",
     "producer/",
     "releases/",
     "site/",
+    "snapshot/",
     "status/",
     "tradeoffs/"
 );

@@ -61,6 +61,12 @@ impl Release {
     /// `kafka-reassign-partitions.sh` needs no ZooKeeper from 2.6 on, and has `--cancel` and `--additional` (KIP-455).
     #[doc(hidden)]
     pub const FIRST_WITH_REASSIGN_BY_BROKER: Release = Release(2, 6);
+    /// `kafka-metadata-quorum.sh` and `kafka-features.sh describe` exist from 3.3 on, and need KRaft (KIP-836, KIP-778).
+    #[doc(hidden)]
+    pub const FIRST_WITH_KRAFT_TOOLS: Release = Release(3, 3);
+    /// `kafka-configs.sh` takes `--bootstrap-controller` from 3.7 on (KIP-919).
+    #[doc(hidden)]
+    pub const FIRST_WITH_CONFIGS_BY_CONTROLLER: Release = Release(3, 7);
 
     /// The modelled release of a version such as `3.6` or `3.6.2`.
     #[must_use]

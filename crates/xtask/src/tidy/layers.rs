@@ -106,6 +106,10 @@ const LAYERS: &[(&str, &[&str])] = &[
         "highwater-editor",
         &["highwater-answers", "highwater-figure", "highwater-phrase", "highwater-scenario"],
     ),
+    (
+        "highwater-snapshot",
+        &["highwater-input", "highwater-kafka-text", "highwater-phrase", "highwater-protocol"],
+    ),
     ("highwater-cli", EVERYTHING_BELOW_WEB),
     ("highwater-web", EVERYTHING_BELOW_WEB),
     (
@@ -151,12 +155,16 @@ const EVERYTHING_BELOW_WEB: &[&str] = &[
     "highwater-report",
     "highwater-scenario",
     "highwater-scene",
+    "highwater-snapshot",
     "highwater-wire",
 ];
 
 /// Crates that belong to the browser or to chance. Each also stands for those named after it, as
 /// `gloo` for `gloo-timers`.
 const ONLY_IN_WEB: &[&str] = &["gloo", "js-sys", "rand", "wasm-bindgen", "web-sys", "yew"];
+
+/// The only crate that connects to a cluster. Its TLS and key stores need random numbers.
+const NETWORK: &str = "highwater-snapshot";
 
 /// The crate at the top, and the one that is not part of the product.
 const NOT_BELOW_WEB: &[&str] = &["highwater-web", "xtask"];
@@ -238,7 +246,7 @@ impl<'a> Workspace<'a> {
             let used = dependency.name;
             let is_allowed = match dependency.is_for_tests {
                 true => !NOT_BELOW_WEB.contains(&used),
-                false => allowed.contains(&used),
+                false => allowed.contains(&used) && (used != NETWORK || name == "highwater-cli"),
             };
             if !is_allowed {
                 let right = match allowed {
@@ -278,7 +286,7 @@ impl<'a> Workspace<'a> {
                 way.reverse();
                 return Some(way);
             }
-            for next in self.links.get(id).into_iter().flatten() {
+            for next in self.links.get(id).into_iter().flatten().filter(|_| name != NETWORK) {
                 if *next != start && !came_from.contains_key(next) {
                     came_from.insert(next, id);
                     open.push(next);

@@ -3,11 +3,15 @@
 use highwater_answers::{Answer, Block, Item, Line, Piece, Severity, plain};
 use highwater_phrase::{Lang, before as text, cluster as page_text};
 
+use crate::cluster::playground::Topic;
 use crate::cluster::{Analysis, Question, Recommendation, Report, Risk, Section};
 use crate::medium::{Button, Medium, Page};
 
 /// How many findings or recommendations of a section are shown at first.
 const SHOWN: usize = 3;
+
+/// How many topics are offered for the playground at first.
+const SHOWN_TOPICS: usize = 5;
 
 /// How many lines of commands and plans a terminal shows at first.
 const COMMAND_LINES: usize = 8;
@@ -38,6 +42,9 @@ impl Writer<'_> {
             let (name, title) = ("Unknowns".to_owned(), text::title_unknowns(lang));
             blocks.push(Block::Section { name, title, blocks: self.unknowns() });
         }
+        if let (Medium::Page(page), Some(analysis)) = (self.medium, self.analysis) {
+            blocks.push(self.playground(analysis, page));
+        }
         let assumptions = format!("{} {}", text::assumptions(lang), report.assumptions.join(" "));
         blocks.push(Block::Note(assumptions.into()));
         blocks
@@ -66,6 +73,31 @@ impl Writer<'_> {
         blocks.extend((!hidden.is_empty()).then(|| self.more(&name, hidden.len())));
         blocks.extend(section.actions.iter().map(|action| self.action(action)));
         Block::Section { name, title: section.title.clone(), blocks }
+    }
+
+    /// A link for each topic that opens it in the playground.
+    fn playground(&self, analysis: &Analysis, page: &Page<'_>) -> Block {
+        let (name, lang) = ("Playground".to_owned(), self.lang);
+        let topics = analysis.topics_by_name();
+        let (shown, hidden) = topics.split_at(self.medium.shown(&name, topics.len(), SHOWN_TOPICS));
+        let mut notes = analysis.playground_notes(lang);
+        let items = shown.iter().map(|index| {
+            let mut own_notes = Vec::new();
+            let Topic { name, settings, scenario } =
+                analysis.in_playground(*index, &mut own_notes, lang);
+            own_notes.retain(|note| !notes.contains(note));
+            notes.extend(own_notes);
+            let name = match scenario {
+                Some(scenario) => Piece::Link { text: name, href: (page.href)(&scenario, lang) },
+                None => Piece::Text(format!("{name} ({})", text::playground_impossible(lang))),
+            };
+            Item { line: Line(vec![name, Piece::Text(format!(": {settings}"))]), ..Item::default() }
+        });
+        let mut blocks =
+            vec![Block::Text(text::playground_intro(lang).into()), Block::Items(items.collect())];
+        blocks.extend((!hidden.is_empty()).then(|| self.more(&name, hidden.len())));
+        blocks.push(Block::Note(notes.join(" ").into()));
+        Block::Section { name, title: text::title_playground(lang), blocks }
     }
 
     /// On a page, the mention of the hazards is a link to the site's manual.

@@ -1,6 +1,6 @@
 //! What was read, skipped, missing and assumed.
 
-use highwater_kafka_text::paste::SkipReason;
+use highwater_kafka_text::paste::{Doubt, SkipReason};
 use highwater_phrase::{Lang, before as text, grouped};
 
 use super::lists::{about, first_few, ranges};
@@ -24,6 +24,7 @@ impl Analysis {
             self.model.brokers.len(),
             sources,
         )];
+        lines.extend(paste.taken_at.as_ref().map(|time| text::taken_at(lang, time)));
         let (noise, other): (Vec<_>, Vec<_>) =
             paste.skipped.iter().partition(|line| line.reason == SkipReason::Noise);
         let mut skipped: Vec<String> =
@@ -63,13 +64,20 @@ impl Analysis {
                 Coverage::SettingsOnly => text::missing_replicas(lang, name, replicas),
             })
         });
-        topics.chain(self.model.has_gap().then(|| text::missing_output(lang))).collect()
+        let is_hidden = self.model.paste.doubts.iter().any(Doubt::is_gap);
+        let cut = self.model.is_cut_short().then(|| text::missing_output(lang));
+        topics.chain(cut).chain(is_hidden.then(|| text::missing_hidden(lang))).collect()
     }
 
-    /// Nearly every cluster has the offsets topic, so an input without it is probably a selection.
+    /// Nearly every cluster has the offsets topic, so an input without it is probably a selection. A snapshot is none.
     pub(super) fn other_topics(&self, lang: Lang) -> Option<String> {
         let has_offsets = self.model.topics.iter().any(|topic| topic.name == "__consumer_offsets");
-        (!has_offsets).then(|| text::assume_no_other_topics(lang))
+        (!has_offsets && self.model.paste.taken_at.is_none())
+            .then(|| text::assume_no_other_topics(lang))
+    }
+
+    pub(super) fn agreement(&self, lang: Lang) -> Option<String> {
+        self.model.assumes_agreement.then(|| text::assume_agreement(lang))
     }
 
     pub(super) fn assumptions(&self, lang: Lang) -> Vec<String> {
@@ -77,6 +85,7 @@ impl Analysis {
             self.simulator.versions.iter().map(|kafka| kafka.label()).collect();
         let mut lines = vec![text::assume_basics(lang, releases.join(", "))];
         lines.extend((!self.quorum.is_known).then(|| text::assume_quorum(lang)));
+        lines.extend(self.agreement(lang));
         lines.extend(self.other_topics(lang));
         let changed = self.change.iter().flat_map(|change| &change.instances);
         let layouts = self

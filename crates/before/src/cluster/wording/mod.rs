@@ -6,12 +6,15 @@ mod input;
 mod lists;
 mod recommendations;
 mod sections;
+mod snapshot;
+mod tools;
 
-use highwater_kafka_text::commands::{BOOTSTRAP_SERVER as SERVER, shell_quote};
+use highwater_kafka_text::commands::BOOTSTRAP_SERVER as SERVER;
 use highwater_phrase::{Lang, before as text};
 
 use super::groups::Group;
 use super::{Analysis, Broker, BrokerState, Effect, OpenQuestion, Question, Report, Risk, Unknown};
+pub use snapshot::absence_text;
 
 impl Analysis {
     /// The answer in a language.
@@ -57,6 +60,7 @@ impl Analysis {
             sentences.push(text::incomplete(lang));
         }
         sentences.extend(self.model.gap().map(|gap| text::gap(lang, gap.line, &gap.text)));
+        sentences.extend(self.doubts(lang));
         let quorum_error = self.model.paste.quorum_error;
         sentences.extend(quorum_error.map(|line| text::quorum_failed(lang, line)));
         sentences.extend(lists::about(lang, &self.model.unreachable(), text::unreachable));
@@ -77,6 +81,15 @@ impl Analysis {
             }
             sentences.extend(self.other_topics(lang).filter(|_| broker.restart == Risk::Safe));
             self.unknowns_of(findings)
+        } else if let Some(id) = self.restart {
+            let risk = self.quorum.restart_risk(&self.model, id);
+            sentences.push(match risk {
+                Risk::Safe => text::can_restart_controller(lang, id),
+                Risk::Unknown => text::controller_restart_unknown(lang, id),
+                _ => text::do_not_restart_controller(lang, id),
+            });
+            sentences.extend(self.lagging_voters(lang));
+            Default::default()
         } else if self.change.is_some() {
             match self.groups(Question::Change).next() {
                 Some(group) => sentences.push(say(group)),
@@ -139,13 +152,11 @@ impl Analysis {
     }
 
     fn open_question(&self, unknown: Unknown, lang: Lang) -> OpenQuestion {
-        let features = format!("kafka-features.sh {SERVER} describe");
-        let topics = format!("kafka-topics.sh {SERVER} --describe");
-        let mut configs =
-            format!("kafka-configs.sh {SERVER} --describe --all --entity-type topics");
-        if let [only] = &self.model.topics[..] {
-            configs += &format!(" --entity-name {}", shell_quote(&only.name));
-        }
+        let tools = self.tools();
+        let (features, topics) = (tools.describe_version(), tools.describe_topics());
+        let only =
+            if let [only] = &self.model.topics[..] { Some(only.name.as_str()) } else { None };
+        let configs = tools.describe_configs(only);
         let needs_members =
             self.groups.iter().any(|group| !group.claim.condition.stale_elr.is_empty());
         let (text, command) = match unknown {
@@ -153,14 +164,15 @@ impl Analysis {
             Unknown::Elr if needs_members => (text::unknown_elr_members(lang), topics),
             Unknown::Elr => (text::unknown_elr(lang), features),
             Unknown::MinIsr => ("min.insync.replicas".to_owned(), configs),
+            Unknown::Unclean if self.model.has_separate_controllers => (
+                text::unknown_controller_unclean(lang),
+                tools.describe_controller(self.model.paste.controller),
+            ),
             Unknown::Unclean => ("unclean.leader.election.enable".to_owned(), configs),
             Unknown::Unflushed => {
                 (text::unknown_shutdown(lang), "ls LOG_DIR/.kafka_cleanshutdown".to_owned())
             }
-            Unknown::Quorum => (
-                text::unknown_quorum(lang),
-                format!("kafka-metadata-quorum.sh {SERVER} describe --replication"),
-            ),
+            Unknown::Quorum => (text::unknown_quorum(lang), tools.describe_quorum()),
             Unknown::Partitions => (text::unknown_partitions(lang), topics),
         };
         OpenQuestion { unknown, text, command }

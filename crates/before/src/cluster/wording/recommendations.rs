@@ -1,10 +1,8 @@
 //! The recommended changes, with their commands and plans.
 
-use highwater_kafka_text::commands::shell_quote;
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, before as text};
 
-use super::SERVER;
 use super::lists::first_few;
 use crate::cluster::advice::{Readiness, TopicAdvice};
 use crate::cluster::{Analysis, Effect, PlanFile, Recommendation, Risk};
@@ -55,25 +53,15 @@ impl Analysis {
             let unclean = disables_unclean.then(|| format!("{UNCLEAN}=false"));
             Vec::from_iter(min_isr.into_iter().chain(unclean)).join(",")
         });
-        let alter = |topic: &String| {
-            let (name, setting) = (shell_quote(topic), setting.as_ref()?);
-            Some(format!(
-                "kafka-configs.sh {SERVER} --alter --entity-type topics --entity-name {name} --add-config {setting}"
-            ))
-        };
+        let tools = self.tools();
+        let alter = |topic: &String| Some(tools.alter(topic, setting.as_ref()?));
         let mut commands: Vec<String> = topics.iter().filter_map(alter).collect();
         let mut plan = None;
         if matches!(readiness, Readiness::Ready | Readiness::After(_)) && !targets.is_empty() {
             *plans += 1;
             let name = format!("plan-{plans}.json");
-            let tool =
-                format!("kafka-reassign-partitions.sh {SERVER} --reassignment-json-file {name}");
             let is_busy = self.groups.iter().any(|group| group.claim.effect == Effect::Reassigning);
-            commands.push(format!(
-                "{tool} --throttle {THROTTLE} --execute{}",
-                if is_busy { " --additional" } else { "" }
-            ));
-            commands.push(format!("{tool} --verify"));
+            commands.extend(tools.reassign(&name, THROTTLE, is_busy));
             plan = Some(PlanFile { name, json: self.plan_json(members) });
         }
         Recommendation {
@@ -132,6 +120,7 @@ impl Analysis {
             Readiness::Reassigning => text::wait_for_replicas(lang),
             Readiness::BrokerDown => text::wait_broker(lang),
             Readiness::TooFewBrokers => text::wait_more_brokers(lang),
+            Readiness::UnknownMinimum => text::wait_minimum(lang),
             Readiness::AfterPlan => text::wait_plan(lang),
             Readiness::Risky(Risk::StopsWrites) => text::wait_outage(lang),
             Readiness::Risky(Risk::LosesData) => text::wait_loss(lang),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::VOTERS;
-use highwater_kafka_text::paste::blocks::compose::{Service, Vendor};
+use highwater_kafka_text::paste::blocks::compose::{File, Format, RF, Service, Vendor};
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
@@ -11,6 +11,9 @@ use highwater_protocol::version::{MetadataMode, Release};
 
 use super::values::{expected, number};
 use crate::files::view::{Error, Parsed, Section, list};
+use crate::own_cluster::{OwnBroker, OwnCluster};
+
+pub(super) const OFFSETS_RF: &str = "offsets.topic.replication.factor";
 
 pub(super) const ZOOKEEPER: &str = "zookeeper.connect";
 const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
@@ -44,7 +47,13 @@ pub(super) fn split(services: &[Service]) -> Vec<Vec<&Service>> {
             server.list(VOTERS).chain(server.list(BOOTSTRAP)).chain(server.list(ZOOKEEPER));
         let hosts =
             addresses.chain(ensemble(server, services)).map(host).filter(|it| *it != "0.0.0.0");
-        let hosts = hosts.map(|host| find(host, services).map_or(host, |service| &service.name));
+        // Each container has its own loopback address.
+        let is_own = |host| ["localhost", "127.0.0.1"].contains(&host) && is_only_voter(server);
+        let hosts = hosts.map(|host| match find(host, services) {
+            Some(service) => &service.name,
+            None if is_own(host) => &server.name,
+            None => host,
+        });
         let mut peers: BTreeSet<_> = hosts.map(|host| (host, chroot)).collect();
         if !peers.is_empty() {
             peers.insert((&server.name, chroot));
@@ -61,6 +70,11 @@ pub(super) fn split(services: &[Service]) -> Vec<Vec<&Service>> {
         }
     }
     clusters.into_iter().map(|(_, servers)| servers).collect()
+}
+
+fn is_only_voter(server: &Service) -> bool {
+    let id = server.get("node.id").or(server.get("broker.id")).map(|id| id.text.as_str());
+    server.list(VOTERS).map(|voter| voter.split('@').next()).eq([id])
 }
 
 /// The host in `1@host:9093`, `server.1=host:2888:3888` or `host:2181/chroot`.
@@ -86,10 +100,11 @@ fn ensemble<'a>(broker: &'a Service, services: &'a [Service]) -> Vec<&'a str> {
 impl<'a> Cluster<'a> {
     pub(super) fn read(
         servers: &[&'a Service],
-        services: &[Service],
+        file: &File,
         section: &mut Section,
         lang: Lang,
     ) -> Parsed<Self> {
+        let services = &file.services;
         let any_has = |setting| servers.iter().any(|server| server.settings.contains_key(setting));
         let releases: BTreeSet<_> =
             servers.iter().filter_map(|server| server.image.release).collect();
@@ -114,16 +129,23 @@ impl<'a> Cluster<'a> {
             section.warn(text::zookeeper_removed(lang));
         }
 
-        let nodes = nodes(servers, uses_zookeeper, section, lang)?;
+        let mut nodes = nodes(servers, uses_zookeeper, section, lang)?;
+        if !file.has_all_nodes {
+            add_unlisted(&mut nodes, section, lang);
+        }
         let controllers = nodes.iter().filter(|node| node.is_controller).count();
         let listed = servers.iter().filter_map(|server| match server.get(VOTERS) {
             _ if uses_zookeeper => Some(ensemble(server, services).len()),
             voters => voters.map(|_| server.list(VOTERS).count()),
         });
         let voters = listed.max().unwrap_or(controllers).max(1);
-        if !uses_zookeeper && voters != controllers {
+        if !uses_zookeeper && voters != controllers && file.has_all_nodes {
             section.warn(text::voters_differ(lang, voters, controllers));
-        } else if !uses_zookeeper && voters > 1 && !any_has(VOTERS) {
+        } else if !uses_zookeeper
+            && voters > 1
+            && !any_has(VOTERS)
+            && file.format != Format::Strimzi
+        {
             section.assumptions.push(text::assumed_voters(lang));
         }
         let cluster = Cluster { nodes, uses_zookeeper, voters, release, kafka };
@@ -137,6 +159,53 @@ impl<'a> Cluster<'a> {
     pub(super) fn brokers(&self) -> impl Iterator<Item = &Node<'a>> {
         self.nodes.iter().filter(|node| node.is_broker)
     }
+
+    pub(super) fn for_playground(&self) -> OwnCluster<'_> {
+        let broker = |node: &Node<'a>| OwnBroker {
+            id: node.id,
+            rack: node.service.get("broker.rack").map(|rack| rack.text.as_str()),
+            is_controller: node.is_controller,
+        };
+        OwnCluster {
+            brokers: self.brokers().map(broker).collect(),
+            voters: self.voters,
+            has_static_voters: !self.uses_zookeeper
+                && self.brokers().any(|it| it.service.settings.contains_key(VOTERS)),
+            kafka: self.kafka,
+        }
+    }
+}
+
+/// A server's own file doesn't list the other nodes. Adds its voters, and the brokers that its replication factors need.
+fn add_unlisted(nodes: &mut Vec<Node<'_>>, section: &mut Section, lang: Lang) {
+    let Some(model) = nodes.iter().find(|node| node.is_broker).or(nodes.first()) else { return };
+    let (service, is_combined, listed) =
+        (model.service, model.is_broker && model.is_controller, nodes.len());
+    let is_free = |nodes: &[Node<'_>], id| nodes.iter().all(|node| node.id != id);
+    let voters = service.list(VOTERS).filter_map(|voter| voter.split_once('@')?.0.parse().ok());
+    for id in voters.filter(|id| *id <= NodeIds::MAX).take(MAX_BROKERS as usize) {
+        if is_free(nodes, id) {
+            nodes.push(Node { service, id, is_broker: is_combined, is_controller: true });
+        }
+    }
+    let factors =
+        [RF, OFFSETS_RF].into_iter().filter_map(|name| service.get(name)?.text.parse().ok());
+    let needed = factors.max().unwrap_or(1).clamp(1, MAX_BROKERS) as usize;
+    for id in 1.. {
+        if nodes.iter().filter(|node| node.is_broker).count() >= needed {
+            break;
+        }
+        if is_free(nodes, id) {
+            nodes.push(Node { service, id, is_broker: true, is_controller: false });
+        }
+    }
+    let added = list(nodes[listed..].iter().map(|node| node.id), lang);
+    section.assumptions.push(if added.is_empty() {
+        text::no_other_nodes(lang)
+    } else {
+        text::assumed_nodes(lang, added)
+    });
+    nodes.sort_by_key(|node| node.id);
 }
 
 fn nodes<'a>(

@@ -1,13 +1,12 @@
-//! Explains the Kafka clusters in a Docker Compose file.
+//! Explains the Kafka clusters in a Docker Compose file, Strimzi's resources or `server.properties`.
 
 mod cluster;
-mod scenario;
 mod topic;
 mod values;
 
 use std::collections::BTreeSet;
 
-use highwater_kafka_text::paste::blocks::compose::{File, RF, Service, Vendor};
+use highwater_kafka_text::paste::blocks::compose::{BaseConfig, File, Format, RF, Service};
 use highwater_kafka_text::paste::blocks::excerpt;
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN, VOTERS};
 use highwater_phrase::{Lang, files as text};
@@ -15,11 +14,10 @@ use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
 use crate::files::view::{Error, Kind, NodeCard, Parsed, Section, list};
-use cluster::{Cluster, Node, ZOOKEEPER};
-use topic::Topic;
+use crate::own_cluster::OwnTopic as Topic;
+use cluster::{Cluster, Node, OFFSETS_RF, ZOOKEEPER};
 use values::number;
 
-const OFFSETS_RF: &str = "offsets.topic.replication.factor";
 const RELATED: [&str; 3] = ["acks-min-isr", "quorum-sizing", "combined-nodes"];
 
 /// The settings that are read.
@@ -46,15 +44,25 @@ pub(crate) fn sections(
     lang: Lang,
 ) -> Parsed<Vec<Section>> {
     let services = &file.services;
-    let clusters = cluster::split(services);
+    let (kind, source, clusters) = match file.format {
+        Format::Compose => (Kind::Compose, "docker-compose", cluster::split(services)),
+        Format::Strimzi => (
+            Kind::Strimzi,
+            "Strimzi",
+            Vec::from_iter((!services.is_empty()).then(|| services.iter().collect())),
+        ),
+        Format::Properties => {
+            (Kind::ServerProperties, "server.properties", vec![services.iter().collect()])
+        }
+    };
     if clusters.is_empty() {
         return Err(Error::new(file.first_line, text::no_broker(lang)));
     }
     let others: Vec<_> = services.iter().filter(|service| !service.is_server()).collect();
     let sections = clusters.iter().map(|servers| {
-        let mut section = Section::new(Kind::Compose, "docker-compose".into(), &RELATED, lang);
+        let mut section = Section::new(kind, source.into(), &RELATED, lang);
         section.assumptions.extend(file.was_flat.then(|| text::was_flat(lang)));
-        let cluster = Cluster::read(servers, services, &mut section, lang)?;
+        let cluster = Cluster::read(servers, file, &mut section, lang)?;
         let is_client = |other: &&&Service| {
             clusters.len() == 1
                 || servers.iter().any(|it| other.command.text.contains(&format!("{}:", it.name)))
@@ -65,7 +73,13 @@ pub(crate) fn sections(
         broker_settings.extend(settings_for_check(&cluster));
         describe(&cluster, &mut section, lang);
         check(&cluster, &topic, &mut section, lang)?;
-        section.scenario = scenario::write(&cluster, &topic, &mut section.assumptions, lang);
+        section.scenario =
+            cluster.for_playground().scenario(&topic, &mut section.assumptions, lang);
+        check_start(&cluster, &mut section, lang);
+        section.background = match file.format {
+            Format::Compose => vec![text::compose_limits(lang), text::compose_one_host(lang)],
+            Format::Strimzi | Format::Properties => vec![text::configuration_limits(lang)],
+        };
         list_unread(servers, &others, file.has_include, &mut section, lang);
         section.findings.sort_by_key(|finding| finding.warning);
         Ok(section)
@@ -88,7 +102,57 @@ fn settings_for_check(cluster: &Cluster<'_>) -> Vec<(u32, String, String)> {
             settings.extend(value.map(|value| (*id, name.to_owned(), value)));
         }
     }
+    let controllers = cluster.nodes.iter().filter(|node| !node.is_broker);
+    settings.extend(
+        controllers.filter_map(|it| {
+            Some((it.id, UNCLEAN.to_owned(), it.service.get(UNCLEAN)?.text.clone()))
+        }),
+    );
     settings
+}
+
+/// The same for `server.properties`, each of which speaks only for the node whose id it has.
+pub(crate) fn settings_of_servers(file: &File, lang: Lang) -> Parsed<Vec<(u32, String, String)>> {
+    let mut settings = Vec::new();
+    for server in &file.services {
+        let given = [MIN_ISR, UNCLEAN, VOTERS]
+            .into_iter()
+            .filter_map(|name| Some((name, server.get(name)?)));
+        for (name, value) in given {
+            let id = server.get("node.id").or(server.get("broker.id"));
+            let id = id.ok_or_else(|| Error::new(server.line, text::needs_id(lang)))?;
+            settings.push((
+                number(id, "node.id", 0..=i32::MAX as u32, lang)?,
+                name.to_owned(),
+                value.text.clone(),
+            ));
+        }
+    }
+    Ok(settings)
+}
+
+/// Apache's image takes its whole configuration from the variables once one is set, and always formats for KRaft.
+/// Source: `KafkaDockerWrapper`, `docker/jvm/launch`.
+fn check_start(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
+    let fails = |service: &&Service| {
+        service.image.base == BaseConfig::SingleBrokerUnlessConfigured
+            && service.external.is_empty()
+            && service.command.text.is_empty()
+            && !service.settings.is_empty()
+            && !service.settings.contains_key("process.roles")
+    };
+    let failing: BTreeSet<_> =
+        cluster.nodes.iter().map(|node| node.service).filter(fails).map(|it| &it.name).collect();
+    if !failing.is_empty() {
+        section.headline = text::does_not_start(lang, list(failing, lang));
+        section.findings.clear();
+        section.warn(if cluster.uses_zookeeper {
+            text::image_needs_kraft(lang)
+        } else {
+            text::image_needs_all_settings(lang)
+        });
+        section.scenario = None;
+    }
 }
 
 fn describe(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
@@ -114,7 +178,6 @@ fn describe(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
         }
     };
     section.nodes = cluster.nodes.iter().map(card).collect();
-    section.background = vec![text::compose_limits(lang), text::compose_one_host(lang)];
 }
 
 /// Points out what the settings alone rule out. What a failure does is left to the playground.
@@ -137,16 +200,27 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
         section.warn(text::small_quorum(lang, cluster.voters));
     }
     let Some(Node { service, .. }) = cluster.brokers().next() else { return Ok(()) };
-    // These images write the configuration from the variables alone. Others start from a file that sets 1.
-    let has_default = matches!(service.image.vendor, Vendor::Apache | Vendor::Confluent)
-        && service.external.is_empty()
-        && !service.settings.is_empty()
-        && !service.settings.contains_key(OFFSETS_RF);
+    let default = match service.image.base {
+        _ if !service.external.is_empty() || service.settings.contains_key(OFFSETS_RF) => None,
+        BaseConfig::SingleBrokerUnlessConfigured if service.settings.is_empty() => Some(1),
+        BaseConfig::SingleBroker => Some(1),
+        BaseConfig::Empty | BaseConfig::SingleBrokerUnlessConfigured => Some(3),
+        BaseConfig::Unknown => None,
+    };
+    // The offsets topic inherits the brokers' minimum, whatever the created topic has.
+    let inherited = cluster
+        .brokers()
+        .filter_map(|it| it.service.get(MIN_ISR)?.text.parse().ok())
+        .max()
+        .unwrap_or(1);
     let given = service.get(OFFSETS_RF).map(|it| number(it, OFFSETS_RF, 1..=i16::MAX as u32, lang));
     let is_enforced = cluster.release.is_none_or(Release::enforces_offsets_replication_factor);
-    match given.transpose()?.or(has_default.then_some(3)) {
+    match given.transpose()?.or(default) {
         Some(rf) if rf > brokers && is_enforced => {
             section.warn(text::offsets_rf_above_brokers(lang, rf));
+        }
+        Some(rf) if effective_min_isr(inherited, rf as usize, cluster.kafka) > rf as usize => {
+            section.warn(text::offsets_min_above_rf(lang, rf, inherited));
         }
         Some(1) if brokers > 1 => section.warn(text::offsets_rf_one(lang)),
         _ => {}

@@ -10,13 +10,7 @@ use highwater_phrase::{Lang, files as text};
 use super::cluster::{Cluster, MAX_BROKERS, Node};
 use super::values::{expected, number};
 use crate::files::view::{Parsed, Section};
-
-pub(super) struct Topic {
-    pub(super) name: String,
-    pub(super) rf: u32,
-    pub(super) min_isr: u32,
-    pub(super) unclean: bool,
-}
+use crate::own_cluster::OwnTopic as Topic;
 
 impl Topic {
     pub(super) fn read(

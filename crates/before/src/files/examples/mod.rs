@@ -11,3 +11,6 @@ pub const COMPOSE: &str = include_str!("compose.yaml");
 
 /// The output of `kafka-consumer-groups.sh --describe`.
 pub const CONSUMER_GROUP: &str = include_str!("consumer-group.txt");
+
+/// The logs of a broker and a producer, while two followers fall behind.
+pub const LOG: &str = include_str!("log.txt");

@@ -1,4 +1,4 @@
-//! Divides the inputs into typed blocks: checkpoints, Docker Compose files, consumer groups, and the description of the topics.
+//! Divides the inputs into typed blocks: checkpoints, definitions of clusters, consumer groups, logs, and the description of the topics.
 //!
 //! They can be separate inputs or parts of one paste. Each line is in a block, is noise, or is an error.
 
@@ -7,13 +7,16 @@ pub mod compose;
 mod error;
 pub mod group;
 mod lines;
+pub mod log;
+mod properties;
 
 use std::borrow::Cow;
 
 use highwater_input::{clean, is_noise, strip_markup};
 
-use super::{Paste, has_topic_data};
-use crate::described::DescriptionError;
+use super::{Paste, has_topic_data, reader, with_topics};
+use crate::described::{DescriptionError, Wanted};
+use compose::Format;
 use error::Parsed;
 pub use error::{Expected, FileError, Problem};
 use lines::Line;
@@ -39,7 +42,12 @@ impl<'a> Input<'a> {
     /// Whether it may have more than topics. A large description is not copied and searched line by line.
     fn may_have_files(&self) -> bool {
         let text = self.text.trim_start_matches('\u{feff}');
-        text.len() <= MAX_BYTES && (!has_topic_data(text) || checkpoint::has_path(text))
+        let has_marks =
+            || checkpoint::has_path(text) || properties::has_keys(text) || log::has_message(text);
+        text.len() <= MAX_BYTES && (!has_topic_data(text) || has_marks())
+            || text.len() > MAX_BYTES
+                && log::has_message(&text[..text.floor_char_boundary(MAX_BYTES)])
+                && !has_topic_data(text)
             || group::has_header(text)
             || compose::has_keys(text)
             || checkpoint::has_first_line(text)
@@ -48,10 +56,13 @@ impl<'a> Input<'a> {
 
 /// A part of the inputs. `input` is the name of the one that it is in.
 pub enum Block<'a> {
-    Compose {
+    /// A Compose file, a Strimzi cluster, or every `server.properties`.
+    Cluster {
         input: &'a str,
         file: compose::File,
     },
+    /// The log lines of all inputs.
+    Log(log::Log),
     Checkpoint(checkpoint::File),
     ConsumerGroup(group::Table),
     /// A line that was not recognized, in inputs without topics.
@@ -89,11 +100,34 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
             }
         }
     }
-    let Reader { mut blocks, skipped, .. } = reader;
+    let Reader { mut blocks, mut skipped, log, properties, .. } = reader;
+    blocks.extend(properties.map(|(input, file)| Block::Cluster { input, file }));
+    blocks.extend(log.has_entries().then_some(Block::Log(log)));
     if blocks.is_empty() {
         texts = inputs.iter().map(|input| input.text.into()).collect();
     }
-    let paste = super::read(&texts.join("\n"));
+    let mut paste = reader::Reader::read(&texts.join("\n")).and_then(|read| {
+        let count = blocks.len();
+        if read.paste.topics.is_empty() {
+            let input = if let [only] = inputs { only.name } else { "" };
+            blocks.extend(read.strimzi.files().map(|file| Block::Cluster { input, file }));
+        }
+        if blocks.len() > count {
+            let unread =
+                read.paste.skipped.iter().filter(|it| it.reason != super::SkipReason::Noise);
+            skipped = unread
+                .map(|it| Block::Skipped { input: "", line: it.line, text: it.text.clone() })
+                .collect();
+        }
+        with_topics(read.paste)
+    });
+    if let Err(DescriptionError {
+        wanted: wanted @ (Wanted::DescribedLine | Wanted::Topics), ..
+    }) = &mut paste
+        && !texts.iter().any(|text| has_topic_data(text))
+    {
+        *wanted = Wanted::KnownFormat;
+    }
     // Beside a file, lines that can't be read are only listed, unless they are damaged topics or too many to list.
     let is_description = |text: &Cow<'_, str>| text.len() > MAX_BYTES || has_topic_data(text);
     if paste.is_ok() || blocks.is_empty() || texts.iter().any(is_description) {
@@ -108,6 +142,9 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
 struct Reader<'a> {
     blocks: Vec<Block<'a>>,
     skipped: Vec<Block<'a>>,
+    log: log::Log,
+    /// With the name of the first input that has one.
+    properties: Option<(&'a str, compose::File)>,
     /// The size of `blocks` in the inputs.
     bytes: usize,
 }
@@ -121,6 +158,8 @@ impl<'a> Reader<'a> {
         let cleaned: String = clean(input.text).split_inclusive('\n').map(strip_markup).collect();
         let lines = Line::all(&cleaned);
         let mut compose = compose::Finder::default();
+        let mut properties = properties::Finder::default();
+        let mut log = log::Reader::new(&mut self.log, &lines);
         let mut checkpoints = checkpoint::Reader::new(input.name, has_topic_data(&cleaned));
         let mut groups = group::Reader::default();
         let mut remainder = vec![""; cleaned.split('\n').count()];
@@ -128,17 +167,34 @@ impl<'a> Reader<'a> {
         while let Some(line) = rest.first() {
             let length = if let Some(document) = compose.find(rest) {
                 let file = compose::File::read(&document)?;
-                self.blocks.push(Block::Compose { input: input.name, file });
+                self.blocks.push(Block::Cluster { input: input.name, file });
                 document.length
+            } else if !log.is_listing_settings()
+                && let Some((service, length)) = properties.find(rest, input.name)
+            {
+                let new = || {
+                    (input.name, compose::File::new(Format::Properties, line.number, Vec::new()))
+                };
+                let services = &mut self.properties.get_or_insert_with(new).1.services;
+                // A broker logs its settings more than once.
+                services.retain(|known| !known.has_same_settings(&service));
+                services.push(service);
+                if services.len() > compose::MAX_SERVICES {
+                    return Err(Problem::TooManyServices.at(line.number));
+                }
+                length
             } else if let Some(length) = groups.read(rest)? {
                 length
             } else if let Some((file, length)) = checkpoints.read(rest)? {
                 self.blocks.push(Block::Checkpoint(file));
                 length
             } else {
-                if !checkpoints.note_source(line.text) {
+                if log.read(line) {
+                    // Beside topics, an error in it can mean that some are missing.
+                    remainder[line.number - 1] = if log.is_alone() { "" } else { line.raw };
+                } else if !checkpoints.note_source(line.text) {
                     remainder[line.number - 1] = line.raw;
-                    self.skip(input.name, line);
+                    self.skipped.extend(skipped(input.name, line));
                 }
                 rest = &rest[1..];
                 continue;
@@ -149,15 +205,11 @@ impl<'a> Reader<'a> {
         self.blocks.extend(groups.finish()?.into_iter().map(Block::ConsumerGroup));
         if self.bytes > MAX_BYTES { Err(Problem::TooLarge.at(0)) } else { Ok(remainder.join("\n")) }
     }
+}
 
-    fn skip(&mut self, input: &'a str, line: &Line<'_>) {
-        let is_error = line.text.contains("ERROR");
-        if is_error || !(is_noise(line.text) || ["", "---", "EOF"].contains(&line.text)) {
-            self.skipped.push(Block::Skipped {
-                input,
-                line: line.number,
-                text: excerpt(line.text),
-            });
-        }
-    }
+/// A line that is worth listing as not read.
+fn skipped<'a>(input: &'a str, line: &Line<'_>) -> Option<Block<'a>> {
+    let is_listed = line.text.contains("ERROR")
+        || !(is_noise(line.text) || ["", "---", "EOF"].contains(&line.text));
+    is_listed.then(|| Block::Skipped { input, line: line.number, text: excerpt(line.text) })
 }

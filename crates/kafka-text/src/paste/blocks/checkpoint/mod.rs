@@ -61,13 +61,22 @@ pub(crate) struct Reader<'a> {
     broker: Option<&'a str>,
     /// Wrapped topic descriptions and typed racks have lines of numbers too.
     beside_topics: bool,
+    /// Whether the lines are rows of a table of partitions, whose first columns look like entries.
+    in_table: bool,
     files: usize,
 }
 
 impl<'a> Reader<'a> {
     pub(crate) fn new(name: &'a str, beside_topics: bool) -> Self {
         let paths = source::paths(name).first().map(|_| name).into_iter().collect();
-        Reader { source: Source::of_input(name), paths, broker: None, beside_topics, files: 0 }
+        Reader {
+            source: Source::of_input(name),
+            paths,
+            broker: None,
+            beside_topics,
+            in_table: false,
+            files: 0,
+        }
     }
 
     /// Remembers what a line says about the next file, and returns whether it has no other use.
@@ -76,6 +85,8 @@ impl<'a> Reader<'a> {
             return false;
         }
         let (paths, broker) = (source::paths(line), source::broker(line));
+        self.in_table =
+            is_table_heading(line) || self.in_table && paths.is_empty() && !is_noise(line);
         if line.contains("No such file") || line.contains("Permission denied") {
             self.paths.retain(|path| !line.contains(path));
             return false;
@@ -92,7 +103,7 @@ impl<'a> Reader<'a> {
 
     /// The file that begins at the first line, and its number of lines.
     pub(crate) fn read(&mut self, lines: &[Line<'_>]) -> Parsed<Option<(File, usize)>> {
-        if number(&lines[0]).is_none() && !resembles_entry(&lines[0]) {
+        if number(&lines[0]).is_none() && (self.in_table || !resembles_entry(&lines[0])) {
             return Ok(None);
         }
         let data = lines
@@ -144,6 +155,11 @@ impl<'a> Reader<'a> {
     }
 }
 
+fn is_table_heading(line: &str) -> bool {
+    let has = |names: &[&str]| line.split_whitespace().any(|word| names.contains(&word));
+    has(&["PARTITION", "Partition"]) && has(&["LEADER", "REPLICAS", "ISR", "Leader", "Replicas"])
+}
+
 /// Whether a text may name a checkpoint file.
 pub(super) fn has_path(text: &str) -> bool {
     text.contains("-checkpoint")
@@ -162,7 +178,11 @@ fn fields<'a>(line: &Line<'a>) -> Vec<&'a str> {
     let text = line.text.strip_prefix("- ").unwrap_or(line.text);
     let words = text.split("//").next().unwrap_or("").split_whitespace();
     let is_field = |word: &&str| {
+        // `[1 2 3]` is a list of brokers.
         word.trim_start_matches(['-', '.', '_']).starts_with(|c: char| c.is_ascii_alphanumeric())
+            || word
+                .strip_prefix('[')
+                .is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
     };
     words.take_while(is_field).take(5).collect()
 }

@@ -14,6 +14,21 @@ const BITNAMI_ALIASES: [&str; 8] = [
     "num.partitions",
 ];
 
+/// The variables that configure the JVM, or logging. Source: `KafkaDockerWrapper.ExcludeServerPropsEnv`.
+const NOT_SETTINGS: [&str; 11] = [
+    "VERSION",
+    "HEAP_OPTS",
+    "LOG4J_OPTS",
+    "OPTS",
+    "JMX_OPTS",
+    "JVM_PERFORMANCE_OPTS",
+    "GC_LOG_OPTS",
+    "LOG4J_ROOT_LOGLEVEL",
+    "LOG4J_LOGGERS",
+    "TOOLS_LOG4J_LOGLEVEL",
+    "JMX_HOSTNAME",
+];
+
 const BROKER_IMAGES: [&str; 6] =
     ["kafka", "kafka-native", "cp-kafka", "cp-server", "cp-enterprise-kafka", "confluent-local"];
 
@@ -30,6 +45,19 @@ pub struct Image {
     pub vendor: Vendor,
     pub(super) is_kafka: bool,
     pub release: Option<Release>,
+    pub base: BaseConfig,
+}
+
+/// The configuration that the variables are added to.
+#[derive(Clone, Copy, PartialEq)]
+pub enum BaseConfig {
+    /// None, so Kafka's defaults apply.
+    Empty,
+    /// A file for a single broker, like Kafka's `config/server.properties`, which gives internal topics one replica.
+    SingleBroker,
+    /// Such a file, but one setting replaces all of it. Source: `KafkaDockerWrapper.prepareServerConfigs`.
+    SingleBrokerUnlessConfigured,
+    Unknown,
 }
 
 impl Image {
@@ -58,13 +86,25 @@ impl Image {
             // Other tags are often the version of another product: 0.45.0-kafka-3.9.0.
             _ => reference.rsplit_once("kafka-").and_then(|(_, rest)| version(rest)),
         };
-        Image { vendor, is_kafka: BROKER_IMAGES.contains(&name), release }
+        let base = match vendor {
+            Vendor::Apache => BaseConfig::SingleBrokerUnlessConfigured,
+            Vendor::Confluent => BaseConfig::Empty,
+            Vendor::Bitnami | Vendor::Wurstmeister => BaseConfig::SingleBroker,
+            Vendor::Other if name == "confluent-local" => BaseConfig::SingleBroker,
+            Vendor::Other => BaseConfig::Unknown,
+        };
+        Image { vendor, is_kafka: BROKER_IMAGES.contains(&name), release, base }
+    }
+
+    /// Kafka without a configuration of its own.
+    pub(super) fn unconfigured(release: Option<Release>) -> Image {
+        Image { vendor: Vendor::Other, is_kafka: true, release, base: BaseConfig::Empty }
     }
 
     /// The setting that a variable is meant for, and whether the image applies it.
     #[must_use]
     pub fn setting(&self, variable: &str) -> Option<(String, bool)> {
-        let name = variable.strip_prefix("KAFKA_")?;
+        let name = variable.strip_prefix("KAFKA_").filter(|name| !NOT_SETTINGS.contains(name))?;
         let has_cfg = name.starts_with("CFG_");
         let setting = name.trim_start_matches("CFG_").to_ascii_lowercase().replace('_', ".");
         let applies = match self.vendor {

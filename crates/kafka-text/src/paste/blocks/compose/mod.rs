@@ -1,4 +1,4 @@
-//! Reads the services of a Docker Compose file.
+//! Reads the services of a Docker Compose file. Strimzi's pods and `server.properties` are given the same form.
 
 mod finder;
 mod image;
@@ -8,13 +8,24 @@ mod yaml;
 use super::error::{Parsed, Problem};
 use finder::Document;
 pub(crate) use finder::{Finder, has_keys};
-pub use image::{Image, Vendor};
+pub use image::{BaseConfig, Image, Vendor};
 pub use service::{CreatedTopic, RF, Service, Value};
 use yaml::Yaml;
 
 pub const MAX_SERVICES: usize = 200;
 
+/// What defines a cluster.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Format {
+    Compose,
+    Strimzi,
+    Properties,
+}
+
 pub struct File {
+    pub format: Format,
+    /// Whether the cluster has no other brokers.
+    pub has_all_nodes: bool,
     pub first_line: usize,
     pub services: Vec<Service>,
     /// Whether its indentation was missing, and was inferred from the keys.
@@ -24,6 +35,11 @@ pub struct File {
 }
 
 impl File {
+    pub(crate) fn new(format: Format, first_line: usize, services: Vec<Service>) -> File {
+        let has_all_nodes = format != Format::Properties;
+        File { format, has_all_nodes, first_line, services, was_flat: false, has_include: false }
+    }
+
     pub(crate) fn read(document: &Document) -> Parsed<File> {
         let Document { first_line, was_flat, .. } = *document;
         let root = Yaml::load(&document.yaml, first_line).map_err(|error| {
@@ -42,6 +58,7 @@ impl File {
         }
         let services = all.entries.keys().map(|name| Service::read(name, all));
         let services = services.collect::<Parsed<_>>()?;
-        Ok(File { first_line, services, was_flat, has_include: root.get("include").is_some() })
+        let has_include = root.get("include").is_some();
+        Ok(File { was_flat, has_include, ..File::new(Format::Compose, first_line, services) })
     }
 }

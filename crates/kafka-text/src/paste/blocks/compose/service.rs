@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::iter::successors;
 
+use highwater_protocol::version::Release;
+
 use super::image::{Image, Vendor};
 use super::yaml::Yaml;
 use crate::paste::blocks::error::{Parsed, Problem};
@@ -25,6 +27,11 @@ pub struct Value {
 impl Value {
     fn new(line: usize, raw: &str) -> Value {
         Value { line, text: interpolate(raw).trim().into(), has_variable: raw.contains('$') }
+    }
+
+    /// A value in a format without variables.
+    pub(crate) fn plain(line: usize, text: String) -> Value {
+        Value { line, text, has_variable: false }
     }
 
     fn part(&self, text: &str) -> Value {
@@ -58,6 +65,27 @@ pub struct Service {
 pub type CreatedTopic<'a> = (&'a str, BTreeMap<&'a str, Value>);
 
 impl Service {
+    /// A server with exactly these settings.
+    pub(crate) fn with_settings(
+        name: String,
+        line: usize,
+        release: Option<Release>,
+        settings: BTreeMap<String, Value>,
+    ) -> Service {
+        Service {
+            name,
+            line,
+            hosts: Default::default(),
+            reference: Value::default(),
+            image: Image::unconfigured(release),
+            command: Value::default(),
+            replicas: Value::default(),
+            environment: BTreeMap::new(),
+            settings,
+            external: Vec::new(),
+        }
+    }
+
     pub(super) fn read(name: &str, services: &Yaml) -> Parsed<Service> {
         let layers = successors(services.get(name), |service| {
             let extends = service.get("extends").filter(|it| it.get("file").is_none())?;
@@ -126,6 +154,12 @@ impl Service {
     #[must_use]
     pub fn get(&self, setting: &str) -> Option<&Value> {
         self.settings.get(setting).filter(|value| value.is_known())
+    }
+
+    pub(crate) fn has_same_settings(&self, other: &Service) -> bool {
+        let [own, other] =
+            [self, other].map(|it| it.settings.iter().map(|(name, value)| (name, &value.text)));
+        own.eq(other)
     }
 
     /// The items of a setting that is a list.

@@ -1,0 +1,41 @@
+//! What a snapshot could not establish.
+
+use highwater_kafka_text::paste::Doubt;
+use highwater_kafka_text::snapshot::Absence;
+use highwater_phrase::{Lang, before as text, grouped, snapshot};
+
+use super::lists::{first_few, ranges};
+use crate::cluster::Analysis;
+
+/// Why a fact is unknown, in a word or two.
+#[must_use]
+pub fn absence_text(why: Absence, lang: Lang) -> String {
+    match why {
+        Absence::Refused => snapshot::refused(lang),
+        Absence::Unsupported => snapshot::not_offered(lang),
+        Absence::TimedOut => snapshot::no_answer(lang),
+        Absence::Unreachable => snapshot::unreachable(lang),
+        Absence::Failed => snapshot::failed(lang),
+    }
+}
+
+impl Analysis {
+    pub(super) fn doubts(&self, lang: Lang) -> impl Iterator<Item = String> {
+        self.model.paste.doubts.iter().map(move |doubt| match doubt {
+            Doubt::HiddenPartitions(count) => text::hidden_partitions(lang, grouped(*count as u64)),
+            Doubt::MayHideTopics(request, why) => {
+                text::may_hide_topics(lang, request, absence_text(*why, lang))
+            }
+            Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
+            Doubt::Behind => text::metadata_behind(lang),
+            Doubt::Differs => text::metadata_differs(lang),
+            Doubt::Unconfirmed => text::metadata_unconfirmed(lang),
+            Doubt::NoQuorum(why) => text::quorum_not_read(lang, absence_text(*why, lang)),
+            Doubt::NoController => text::no_controller(lang),
+            Doubt::NotFetching(ids) => text::not_fetching(lang, first_few(lang, &ranges(ids), 8)),
+            Doubt::NoReassignments(why) => {
+                text::reassignments_not_read(lang, absence_text(*why, lang))
+            }
+        })
+    }
+}

@@ -1,0 +1,98 @@
+//! The commands of Kafka's tools, in the form that the cluster's release accepts.
+
+use highwater_kafka_text::commands::{BOOTSTRAP_SERVER, address, release_of, shell_quote};
+use highwater_kafka_text::paste::{Hint, MIN_ISR, UNCLEAN};
+use highwater_protocol::version::Release;
+
+use crate::cluster::Analysis;
+
+pub(super) struct Tools {
+    release: Release,
+    /// Whether `kafka-features.sh` and `kafka-metadata-quorum.sh` can answer.
+    has_kraft: bool,
+}
+
+impl Analysis {
+    /// Of a range of releases, the newest. The output of an early tool shows that the user's tools are early ones.
+    pub(super) fn tools(&self) -> Tools {
+        let versions = &self.simulator.versions;
+        let is_named = versions.iter().all(|kafka| kafka.release().is_some());
+        let mut release = versions.iter().copied().map(release_of).max().unwrap_or(Release::LATEST);
+        if !is_named && self.model.paste.hints.contains(&Hint::EarlyTool) {
+            release = release.min(Release(2, 1));
+        }
+        let may_use_kraft = !is_named || versions.iter().any(|kafka| !kafka.uses_zookeeper());
+        Tools { release, has_kraft: may_use_kraft && release >= Release::FIRST_WITH_KRAFT_TOOLS }
+    }
+}
+
+impl Tools {
+    pub(super) fn describe_topics(&self) -> String {
+        format!(
+            "kafka-topics.sh {} --describe",
+            address(self.release, Release::FIRST_WITH_TOPICS_BY_BROKER)
+        )
+    }
+
+    fn configs(&self) -> String {
+        format!("kafka-configs.sh {}", address(self.release, Release::FIRST_WITH_CONFIGS_BY_BROKER))
+    }
+
+    /// Without `--all`, the tool does not show inherited values.
+    pub(super) fn describe_configs(&self, topic: Option<&str>) -> String {
+        let name =
+            topic.map(|name| format!(" --entity-name {}", shell_quote(name))).unwrap_or_default();
+        if self.release >= Release::FIRST_WITH_CONFIGS_BY_BROKER {
+            format!("{} --describe --all --entity-type topics{name}", self.configs())
+        } else {
+            let settings =
+                format!("grep -E '^(broker.id|{MIN_ISR}|{UNCLEAN})' config/server.properties");
+            format!("{} --describe --entity-type topics{name}; {settings}", self.configs())
+        }
+    }
+
+    /// Brokers don't forward a request for a controller's settings.
+    pub(super) fn describe_controller(&self, id: Option<u32>) -> String {
+        if self.release >= Release::FIRST_WITH_CONFIGS_BY_CONTROLLER {
+            let id = id.map_or("ID".to_owned(), |id| id.to_string());
+            format!(
+                "kafka-configs.sh --bootstrap-controller localhost:9093 --describe --all --entity-type brokers --entity-name {id}"
+            )
+        } else {
+            format!("grep -E '^(node.id|{UNCLEAN})' config/kraft/controller.properties")
+        }
+    }
+
+    pub(super) fn alter(&self, topic: &str, setting: &str) -> String {
+        let topic = shell_quote(topic);
+        format!(
+            "{} --alter --entity-type topics --entity-name {topic} --add-config {setting}",
+            self.configs()
+        )
+    }
+
+    /// The commands that start and verify a plan. Earlier tools refuse to start one while another is in progress.
+    pub(super) fn reassign(&self, file: &str, throttle: u32, is_busy: bool) -> [String; 2] {
+        let first = Release::FIRST_WITH_REASSIGN_BY_BROKER;
+        let tool = format!(
+            "kafka-reassign-partitions.sh {} --reassignment-json-file {file}",
+            address(self.release, first)
+        );
+        let additional = if is_busy && self.release >= first { " --additional" } else { "" };
+        [format!("{tool} --throttle {throttle} --execute{additional}"), format!("{tool} --verify")]
+    }
+
+    pub(super) fn describe_version(&self) -> String {
+        match self.has_kraft {
+            true => format!("kafka-features.sh {BOOTSTRAP_SERVER} describe"),
+            false => "ls libs/kafka-clients-*.jar".to_owned(),
+        }
+    }
+
+    pub(super) fn describe_quorum(&self) -> String {
+        match self.has_kraft {
+            true => format!("kafka-metadata-quorum.sh {BOOTSTRAP_SERVER} describe --replication"),
+            false => "grep '^controller.quorum.voters' config/kraft/server.properties".to_owned(),
+        }
+    }
+}

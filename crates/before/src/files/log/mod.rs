@@ -1,0 +1,145 @@
+//! Explains the messages of a log: a summary, and a timeline for each partition. It never says that all is well.
+
+mod meaning;
+
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
+
+use highwater_kafka_text::paste::blocks::log::{Entry, Log, Message};
+use highwater_phrase::{Lang, grouped, logs as text};
+
+use super::view::{Kind, Section};
+use meaning::{Subject, event};
+
+/// The length of `2025-03-04 09:12:40`.
+const WITH_DATE: usize = 19;
+
+pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
+    let mut entries: Vec<&Entry> = log.entries.iter().collect();
+    // The KRaft controller logs an unclean election twice, once with only the topic's id.
+    let is_unclean = |entry: &Entry| entry.message == Message::UncleanElection;
+    let names_partition =
+        entries.iter().any(|entry| is_unclean(entry) && entry.partition.is_some());
+    entries.retain(|it| {
+        Subject::of(&it.message).is_some()
+            && !(names_partition && is_unclean(it) && it.partition.is_none())
+    });
+    let entries = in_order(entries);
+    let mut partitions: BTreeMap<Option<&str>, Vec<&Entry>> = BTreeMap::new();
+    for entry in &entries {
+        partitions.entry(entry.partition.as_deref()).or_default().push(entry);
+    }
+    let mut partitions = Vec::from_iter(partitions);
+    partitions.sort_by_key(|(name, entries)| {
+        (
+            Reverse(worst(entries).map(|(subject, _)| subject)),
+            name.is_some_and(|it| it.starts_with('_')),
+        )
+    });
+
+    let mut explained = BTreeSet::new();
+    let mut sections: Vec<Section> = partitions
+        .iter()
+        .map(|(name, entries)| section(*name, entries, &mut explained, lang))
+        .collect();
+    if sections.is_empty() {
+        sections.push(Section {
+            headline: text::only_routine(lang),
+            ..Section::new(Kind::Log, text::source_other(lang), &[], lang)
+        });
+    }
+    let [lines, unrecognized] = [log.lines, log.unrecognized].map(|count| grouped(count as u64));
+    sections[0].assumptions.push(text::unrecognized(lang, unrecognized, lines));
+    sections[0].background.push(text::no_all_clear(lang));
+    sections
+}
+
+/// Merges the logs of several nodes, if their times have dates. A line without a time stays below the one before it.
+fn in_order(entries: Vec<&Entry>) -> Vec<&Entry> {
+    if entries.iter().filter_map(|entry| entry.time.as_ref()).any(|time| time.len() < WITH_DATE) {
+        return entries;
+    }
+    let mut time = None;
+    let timed = entries.into_iter().map(|entry| {
+        time = entry.time.as_deref().or(time);
+        (time, entry)
+    });
+    let mut timed = Vec::from_iter(timed);
+    timed.sort_by_key(|(time, _)| *time);
+    timed.into_iter().map(|(_, entry)| entry).collect()
+}
+
+/// The most serious entry; of several, the first that has the most details.
+fn worst<'a>(entries: &[&'a Entry]) -> Option<(Subject, &'a Entry)> {
+    let has_details =
+        |entry: &Entry| matches!(entry.message, Message::NotEnoughReplicas { min: Some(_), .. });
+    let all = entries.iter().rev().filter_map(|entry| Some((Subject::of(&entry.message)?, *entry)));
+    all.max_by_key(|(subject, entry)| (*subject, has_details(entry)))
+}
+
+/// Each kind of message is explained where it first appears.
+fn section(
+    partition: Option<&str>,
+    entries: &[&Entry],
+    explained: &mut BTreeSet<Subject>,
+    lang: Lang,
+) -> Section {
+    let mut subjects = Vec::from_iter(BTreeSet::from_iter(
+        entries.iter().filter_map(|it| Subject::of(&it.message)),
+    ));
+    subjects.reverse();
+    let source = partition
+        .map_or_else(|| text::source_other(lang), |name| text::source_partition(lang, name));
+    let mut section = Section::new(Kind::Log, source, &[], lang);
+    for subject in &subjects {
+        section.relate(subject.scenario(), lang);
+    }
+    if let Some((_, entry)) = worst(entries) {
+        let sentence = event(&entry.message, lang);
+        section.headline = partition.map_or(sentence.clone(), |name| format!("{name}: {sentence}"));
+    }
+    section.timeline = timeline(entries, lang);
+    for subject in subjects.into_iter().filter(|subject| explained.insert(*subject)) {
+        match subject.needs_attention() {
+            false => section.note(subject.explain(lang)),
+            true => section.warn(subject.explain(lang)),
+        }
+    }
+    section
+}
+
+/// A message that is repeated before anything else changes has one line. Retries alternate between a few messages.
+fn timeline(entries: &[&Entry], lang: Lang) -> Vec<String> {
+    let mut runs: Vec<(&Entry, &Entry, u64)> = Vec::new();
+    for &entry in entries {
+        let is_error =
+            |entry: &Entry| Subject::of(&entry.message).is_some_and(Subject::is_repeated);
+        let is_same =
+            |first: &Entry| (&first.message, first.broker) == (&entry.message, entry.broker);
+        let errors = runs.iter().rev().take(8).take_while(|(first, ..)| is_error(first)).count();
+        let start = runs.len().saturating_sub(if is_error(entry) { errors } else { 1 });
+        match runs[start..].iter_mut().find(|(first, ..)| is_same(first)) {
+            Some((_, last, count)) => (*last, *count) = (entry, *count + 1),
+            None => runs.push((entry, entry, 1)),
+        }
+    }
+    let mut date = None;
+    let line = |(first, last, count): (&'_ Entry, &'_ Entry, u64)| {
+        // The date is shown when it changes.
+        let mut time = |entry: &Entry| match entry.time.as_deref()?.split_once(' ') {
+            Some((day, clock)) if date.replace(day.to_owned()).as_deref() == Some(day) => {
+                Some(clock.to_owned())
+            }
+            _ => entry.time.clone(),
+        };
+        let broker = first.broker.map(|id| text::on_broker(lang, id));
+        let mut parts: Vec<String> =
+            time(first).into_iter().chain(broker).chain([event(&first.message, lang)]).collect();
+        parts.extend((count > 1).then(|| match time(last) {
+            Some(until) => text::repeated_until(lang, grouped(count), until),
+            None => text::repeated(lang, grouped(count)),
+        }));
+        parts.join(" ")
+    };
+    runs.into_iter().map(line).collect()
+}

@@ -1,0 +1,83 @@
+//! The logs of brokers and clients.
+
+use serde_json::json;
+
+use crate::{answer, assert_answer, read, topic};
+
+#[test]
+fn too_few_replicas_name_the_isr_and_the_minimum() {
+    let expected = "tickets-1: The ISR has size 1 (broker 2) and needs 2, so writes with acks=all fail.\
+        |09:12:40.118 [broker 2] The leader shrinks the ISR from 2,3,1 to 2.|run minimum-in-sync|0 of 2|can't show that no record was lost";
+    assert_answer(&read("cases/broker-log.txt"), json!({}), None, expected);
+}
+
+/// Each line is followed by the headline that it gives, and the scenario that is offered first.
+#[test]
+fn each_wording_is_recognized() {
+    let text = read("logs/wordings.txt");
+    for pair in Vec::from_iter(text.lines()).chunks(2) {
+        let (headline, scenario) = pair[1].trim_start_matches("= ").split_once(" | ").unwrap();
+        let (said, passes) = answer(&[pair[0]], json!({}));
+        assert!(
+            passes.is_none() && said.lines().nth(1).is_some_and(|line| line.starts_with(headline)),
+            "{}\n{said}",
+            pair[0]
+        );
+        assert!(said.contains(&format!("(highwater run {scenario})")), "{scenario}\n{said}");
+    }
+}
+
+#[test]
+fn logs_are_merged_by_time_and_repetitions_are_counted() {
+    let retry = |second| {
+        format!(
+            "2026-01-01T10:00:{second},000 WARN Got error produce response with correlation id 7 on topic-partition a-0, retrying (9 attempts left). Error: NOT_ENOUGH_REPLICAS\n"
+        )
+    };
+    let producer =
+        retry(11) + "\tat a.B.c(B.java:1)\n2026-01-01 10:00:12,000 INFO Other news\n" + &retry(13);
+    let broker =
+        "[2026-01-01 10:00:10,000] INFO [Partition a-0 broker=1] Shrinking ISR from 1,2 to 1.";
+    let (said, _) = answer(&[&producer, broker], json!({}));
+    let timeline = "- 2026-01-01 10:00:10.000 [broker 1] The leader shrinks the ISR from 1,2 to 1.\n\
+        - 10:00:11.000 The ISR is below min.insync.replicas, so writes with acks=all fail. (2 times, until 10:00:13.000)\n";
+    assert!(said.contains(timeline) && said.contains("not recognized: 1 of 4"), "{said}");
+}
+
+#[test]
+fn the_settings_that_a_broker_logs_are_no_second_cluster() {
+    let start = "[2026-01-01 10:00:00,000] INFO KafkaConfig values: \n\tmetrics.recording.level = INFO\n\tnode.id = 1\n (kafka.server.KafkaConfig)\n";
+    let log = start.repeat(2) + &read("cases/broker-log.txt");
+    assert_answer(&log, json!({}), None, "Log messages about tickets-1|!server.properties");
+    assert_answer(
+        &(log + "broker.id=2\nmin.insync.replicas=2\n"),
+        json!({}),
+        None,
+        "Log messages about|server.properties",
+    );
+    assert_answer(&start.repeat(2), json!({}), None, "A 1-broker");
+}
+
+#[test]
+fn a_log_never_gives_an_all_clear() {
+    let recovered = "[2026-01-01 10:00:10,000] INFO [Partition a-0 broker=1] ISR updated to 1,2,3 and version updated to 5\n";
+    assert_answer(
+        recovered,
+        json!({"restart": 1}),
+        None,
+        "can't show that no record was lost|!can be restarted",
+    );
+    assert_answer(
+        "[2026-01-01 10:00:10,000] INFO Kafka Server started\n",
+        json!({}),
+        None,
+        "no known log message",
+    );
+    let beside_topics = topic("orders", 2, &["1,2,3/1,2,3"]) + &read("cases/broker-log.txt");
+    assert_answer(
+        &beside_topics,
+        json!({"restart": 1}),
+        Some(false),
+        "not known to be safe|Log messages about tickets-1",
+    );
+}

@@ -1,0 +1,244 @@
+//! Inherited settings, controllers, definitions of clusters, and formats that are refused.
+
+use serde_json::json;
+
+use crate::{answer, assert_answer, read, topic};
+
+fn case(name: &str) -> String {
+    read(&format!("cases/{name}"))
+}
+
+#[test]
+fn a_header_without_a_minimum_shows_the_default_only_if_the_tool_lists_inherited_values() {
+    let (text, restart) = (case("default-minimum.txt"), || json!({"restart": 1}));
+    let without_elr = text.replace("\tElr: \tLastKnownElr: ", "");
+    for text in
+        [&text, &without_elr, text.split_once('\n').unwrap().1, &case("default-min-isr.txt")]
+    {
+        assert_answer(text, restart(), Some(true), "assumed to have the same min.insync.replicas");
+    }
+    assert_answer(
+        &without_elr.replace("--bootstrap-server", "--zookeeper"),
+        restart(),
+        Some(false),
+        "if min.insync.replicas=3",
+    );
+    assert_answer(&text, json!({"restart": 1, "minIsr": 3}), Some(false), "Do not restart");
+    assert_answer(
+        &format!("{text}broker.id=2\nmin.insync.replicas=3\n"),
+        restart(),
+        Some(false),
+        "min.insync.replicas=3",
+    );
+}
+
+#[test]
+fn a_separate_controller_can_be_restarted_while_a_majority_is_left() {
+    let text = case("controller.txt");
+    assert_answer(
+        &text,
+        json!({"restart": 8}),
+        Some(false),
+        "Do not restart controller 8|Not fetching metadata: controller 9",
+    );
+    assert_answer(&text, json!({"restart": 9}), Some(true), "Controller 9 can be restarted");
+    assert_answer(
+        &text.replace("1789999400000", "1789999999900"),
+        json!({"restart": 8}),
+        Some(true),
+        "can be restarted",
+    );
+    assert_answer(&text, json!({"restart": 10}), None, "10 is not in the input");
+    let unobserved = topic("orders", 2, &["1,2,3/1,2,3"]);
+    assert_answer(
+        &unobserved,
+        json!({"restart": 8, "controllers": [7, 8, 9]}),
+        Some(false),
+        "not known to be safe",
+    );
+}
+
+#[test]
+fn a_separate_controller_decides_on_unclean_elections() {
+    let (text, options) = (
+        case("controller-unclean.txt"),
+        || json!({"kafka": "4.4", "elr": true, "controllers": []}),
+    );
+    assert_answer(
+        &text,
+        options(),
+        Some(false),
+        "unclean.leader.election.enable on the controllers|--bootstrap-controller",
+    );
+    let own = text.replace("{DEFAULT_CONFIG:unclean", "{DYNAMIC_TOPIC_CONFIG:unclean");
+    assert_answer(&own, options(), Some(false), "!on the controllers");
+    let controller = format!(
+        "{text}All configs for broker 9 are:\n  unclean.leader.election.enable=true sensitive=false synonyms={{}}\n"
+    );
+    assert_answer(
+        &controller,
+        options(),
+        Some(false),
+        "!on the controllers|set unclean.leader.election.enable to false",
+    );
+    assert_answer(
+        &text,
+        json!({"kafka": "3.9 zookeeper", "controllers": []}),
+        Some(false),
+        "!on the controllers",
+    );
+    assert_answer(
+        &case("kraft-3.6-offline.txt"),
+        json!({"kafka": "3.6", "controllers": [1]}),
+        Some(false),
+        "no leader for orders-0|!transient",
+    );
+}
+
+#[test]
+fn an_unknown_minimum_is_not_overwritten_where_a_higher_one_is_right() {
+    assert_answer(
+        &case("five-replicas.txt"),
+        json!({}),
+        Some(true),
+        "check the current value first|!--alter",
+    );
+    assert_answer(
+        &case("five-replicas.txt"),
+        json!({"minIsr": 1}),
+        Some(true),
+        "--add-config min.insync.replicas=2",
+    );
+}
+
+#[test]
+fn commands_are_those_of_the_release() {
+    for (kafka, expected) in [
+        (
+            "2.4",
+            "kafka-configs.sh --zookeeper localhost:2181 --alter|partitions.sh --zookeeper|!--describe --all",
+        ),
+        (
+            "2.5",
+            "kafka-configs.sh --bootstrap-server localhost:9092 --alter|partitions.sh --zookeeper|--describe --all",
+        ),
+        ("2.6", "!--zookeeper"),
+    ] {
+        let (said, passes) =
+            answer(&[&case("commands-2.4.txt")], json!({"kafka": kafka, "minIsr": 1}));
+        assert!(passes.is_some(), "{said}");
+        assert_answer(
+            &case("commands-2.4.txt"),
+            json!({"kafka": kafka, "minIsr": 1}),
+            passes,
+            expected,
+        );
+    }
+}
+
+#[test]
+fn server_properties_speak_for_their_own_broker() {
+    let text = case("properties.txt");
+    assert_answer(
+        &text,
+        json!({"restart": 1}),
+        Some(false),
+        "server.properties|if min.insync.replicas=3",
+    );
+    let shown = topic("orders", 2, &["1,2,3/1,2,3"]);
+    let files = "# broker 1\nbroker.id=1\nmin.insync.replicas=2\nbroker.id = 2\n\n# stricter\nmin.insync.replicas = 3\n";
+    assert_answer(
+        &format!("{shown}{files}"),
+        json!({"restart": 1}),
+        Some(false),
+        "Broker 2 has min.insync.replicas=3",
+    );
+    assert_answer(
+        &format!("{shown}log.dirs=/data\nmin.insync.replicas=3\n"),
+        json!({}),
+        None,
+        "line 3|no broker.id",
+    );
+    let alone = "node.id=1\nprocess.roles=broker,controller\ncontroller.quorum.voters=1@a:9093,\\\n  2@b:9093,3@c:9093\n\
+        default.replication.factor=3\nmin.insync.replicas=3\nssl.key.password=secret\n";
+    assert_answer(
+        alone,
+        json!({}),
+        None,
+        "A 3-broker|combined|Node 2, 3 is assumed|min.insync.replicas=3|!secret",
+    );
+}
+
+#[test]
+fn strimzi_defines_a_cluster_and_the_defaults_of_topics() {
+    let text = case("strimzi.yaml");
+    assert_answer(
+        &text,
+        json!({}),
+        None,
+        "A 3-broker Kafka 4.0|combined mode|replication factor 3, min.insync.replicas=2",
+    );
+    let degraded = format!("{text}---\n{}", topic("orders", 1, &["0,1,2/0,1"]));
+    assert_answer(
+        &degraded,
+        json!({"restart": 1}),
+        Some(false),
+        "Do not restart broker 1|without a majority",
+    );
+    let old = "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec:\n  kafka:\n    version: 3.6.1\n    replicas: 2\n  zookeeper:\n    replicas: 3\n";
+    assert_answer(old, json!({}), None, "A 2-broker Kafka 3.6|3-node ZooKeeper");
+    assert_answer(
+        &case("strimzi-default-replicas.yaml"),
+        json!({}),
+        Some(false),
+        "partitions 3, replicas 1",
+    );
+}
+
+#[test]
+fn compose_files_follow_their_images() {
+    for (name, expected) in [
+        ("offsets-minimum.yaml", "Consumer groups never work"),
+        ("offsets-below-min-isr.yml", "Consumer groups never work"),
+        ("bitnami-offsets-default.yml", "coordinator"),
+        ("apache-heap-only.yml", "A 1-broker|!__consumer_offsets|!does not start"),
+        ("apache-one-variable.yml", "Kafka does not start in kafka.|replaces the whole default"),
+        ("apache-with-zookeeper.yml", "Kafka does not start in k1.|can't use ZooKeeper"),
+        ("two-single-nodes.yml", "source  broker 1|target  broker 1"),
+    ] {
+        assert_answer(&case(name), json!({}), None, expected);
+    }
+    assert_answer(
+        &case("offsets-minimum.yaml").replace("7.4.0", "7.7.0"),
+        json!({}),
+        None,
+        "!never work",
+    );
+}
+
+#[test]
+fn two_states_of_a_partition_name_both_lines() {
+    let text = case("before-after.txt");
+    assert_answer(&text, json!({}), None, "line 7: tickets-0 is in another state than on line 2;");
+    let (first, second) = text.split_once("$ docker stop node3\n").unwrap();
+    assert!(
+        answer(&[first, second], json!({}))
+            .0
+            .contains("line 2: tickets-0 is in another state than on line 2 of an earlier input")
+    );
+}
+
+#[test]
+fn an_unknown_format_gets_the_list_of_known_ones() {
+    let rows = case("table.txt").split_once('\n').unwrap().1.to_owned();
+    for text in [
+        case("table.txt"),
+        case("table-epoch.txt"),
+        rows,
+        "PARTITION LEADER\n0 1\n1 2\n".into(),
+        "hello".into(),
+        String::new(),
+    ] {
+        assert_answer(&text, json!({}), None, "Highwater reads kafka-topics.sh --describe");
+    }
+}

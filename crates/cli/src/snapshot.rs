@@ -1,0 +1,164 @@
+//! `highwater snapshot`: reads a running cluster, and writes the file.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::io::{self, Read, Write};
+use std::path::{Path, PathBuf};
+
+use highwater_before::cluster::absence_text;
+use highwater_kafka_text::commands::shell_quote;
+use highwater_kafka_text::snapshot::{Absence, Fact, Snapshot};
+use highwater_phrase::{Lang, grouped, snapshot as text};
+use highwater_snapshot::{Address, ClientConfig, ConfigError};
+
+use crate::args::LangArgs;
+use crate::outcome::CommandResult;
+
+/// A properties file with a long chain of certificates has a few dozen kB.
+const MAX_CONFIG_BYTES: u64 = 4 << 20;
+
+#[derive(clap::Args)]
+#[command(mut_arg("bootstrap_server", |arg| arg.required(true)))]
+pub(crate) struct SnapshotArgs {
+    #[command(flatten)]
+    cluster: ClusterArgs,
+    /// Write to this file instead of stdout. It is replaced only by a whole snapshot
+    #[arg(short, long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    #[command(flatten)]
+    lang: LangArgs,
+}
+
+/// How to reach a cluster. There is no default address.
+#[derive(clap::Args)]
+pub(crate) struct ClusterArgs {
+    /// Read the cluster of this broker; with several, of the first that answers
+    #[arg(long, value_name = "HOST:PORT", value_delimiter = ',')]
+    bootstrap_server: Vec<Address>,
+    /// Kafka's client.properties, for TLS and SASL
+    #[arg(long, value_name = "FILE", requires = "bootstrap_server")]
+    command_config: Option<PathBuf>,
+}
+
+impl ClusterArgs {
+    /// The address as given, if there is one.
+    pub(crate) fn name(&self) -> Option<String> {
+        self.bootstrap_server
+            .iter()
+            .map(Address::to_string)
+            .reduce(|all, next| format!("{all},{next}"))
+    }
+
+    pub(crate) fn take(&self, lang: Lang) -> Result<Snapshot, CommandResult> {
+        let config = self.command_config.as_deref().map(|path| self.config(path, lang)).transpose();
+        let config = config.map_err(CommandResult::bad_input)?.unwrap_or_default();
+        highwater_snapshot::take(&self.bootstrap_server, &config)
+            .map_err(|error| CommandResult::bad_input(error.say(lang)))
+    }
+
+    fn config(&self, path: &Path, lang: Lang) -> Result<ClientConfig, String> {
+        let (name, mut bytes) = (path.display(), Vec::new());
+        match File::open(path)
+            .and_then(|file| file.take(MAX_CONFIG_BYTES + 1).read_to_end(&mut bytes))
+        {
+            Ok(length) if length as u64 <= MAX_CONFIG_BYTES => {}
+            Ok(_) => return Err(format!("{name}: larger than {} MiB", MAX_CONFIG_BYTES >> 20)),
+            Err(error) => return Err(format!("{name}: {error}")),
+        }
+        ClientConfig::parse(&bytes).map_err(|error| match error {
+            ConfigError::Unsupported(_) => {
+                format!("{name}: {}\n\n{}", error.say(lang), self.kafka_commands(path, lang))
+            }
+            _ => format!("{name}: {}", error.say(lang)),
+        })
+    }
+
+    /// The commands that give nearly the same facts. Their errors go into the file too, where they prevent an all-clear.
+    fn kafka_commands(&self, config: &Path, lang: Lang) -> String {
+        let (server, config) =
+            (shell_quote(&self.name().unwrap_or_default()), shell_quote(&config.to_string_lossy()));
+        let to = format!("--bootstrap-server {server} --command-config {config}");
+        [
+            format!("kafka-topics.sh {to} --describe > cluster.txt 2>&1"),
+            format!(
+                "kafka-configs.sh {to} --describe --all --entity-type brokers >> cluster.txt 2>&1"
+            ),
+            format!("kafka-broker-api-versions.sh {to} >> cluster.txt 2>&1"),
+            format!("# {}", text::kraft_only(lang)),
+            format!("kafka-features.sh {to} describe >> cluster.txt 2>&1"),
+            format!("kafka-metadata-quorum.sh {to} describe --replication >> cluster.txt 2>&1"),
+            "\nhighwater before --describe cluster.txt".to_owned(),
+        ]
+        .join("\n")
+    }
+}
+
+pub(crate) fn snapshot(args: &SnapshotArgs) -> Result<CommandResult, CommandResult> {
+    let lang = args.lang.get();
+    let Some(out) = args.out.as_deref().filter(|path| *path != Path::new("-")) else {
+        return Ok(CommandResult::fine(args.cluster.take(lang)?.to_json()));
+    };
+    // A symbolic link stays one.
+    let target = fs::canonicalize(out).unwrap_or_else(|_| out.to_owned());
+    if args
+        .cluster
+        .command_config
+        .as_ref()
+        .is_some_and(|config| fs::canonicalize(config).is_ok_and(|it| it == target))
+    {
+        return Err(CommandResult::bad_input(text::same_file(lang, out.display())));
+    }
+    let snapshot = args.cluster.take(lang)?;
+    replace(&target, &snapshot.to_json())
+        .map_err(|error| CommandResult::not_written(format!("{}: {error}", out.display())))?;
+    Ok(CommandResult::fine(summary(&snapshot, &out.to_string_lossy(), lang)))
+}
+
+/// Writes a file whole or not at all.
+fn replace(path: &Path, content: &str) -> io::Result<()> {
+    let existing = fs::metadata(path).ok();
+    if existing.as_ref().is_some_and(|it| !it.is_file()) {
+        return fs::write(path, content);
+    }
+    let draft = path.with_added_extension(format!("{}.tmp", std::process::id()));
+    let mut file = File::create_new(&draft)?;
+    let written = (existing.map_or(Ok(()), |it| file.set_permissions(it.permissions())))
+        .and_then(|()| file.write_all(content.as_bytes()))
+        .and_then(|()| file.sync_all())
+        .and_then(|()| fs::rename(&draft, path));
+    written.inspect_err(|_| drop(fs::remove_file(&draft)))
+}
+
+fn summary(snapshot: &Snapshot, file: &str, lang: Lang) -> String {
+    /// A request that the release lacks is no news.
+    fn failure<T>(fact: &Fact<T>) -> Option<(&str, Absence)> {
+        fact.get()
+            .err()
+            .filter(|why| *why != Absence::Unsupported)
+            .map(|why| (fact.request.as_str(), why))
+    }
+    let topics = snapshot.topics.get().map_or(&[][..], Vec::as_slice);
+    let brokers = snapshot.brokers.get().map_or(&[][..], Vec::as_slice);
+    let settings =
+        topics.iter().map(|it| &it.settings).chain(brokers.iter().map(|it| &it.settings));
+    let Snapshot { quorum, hidden_partitions, fenced_brokers, elr, reassignments, .. } = snapshot;
+    let others = [
+        failure(quorum),
+        failure(hidden_partitions),
+        failure(fenced_brokers),
+        failure(elr),
+        failure(reassignments),
+    ];
+    let failures: BTreeSet<_> = settings.map(failure).chain(others).flatten().collect();
+    let failures: Vec<_> = failures
+        .into_iter()
+        .map(|(request, why)| format!("{request} ({})", absence_text(why, lang)))
+        .collect();
+
+    let partitions: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
+    let [topics, partitions] = [topics.len(), partitions].map(|count| grouped(count as u64));
+    let mut lines = vec![text::saved(lang, file, topics, partitions, brokers.len())];
+    lines.extend((!failures.is_empty()).then(|| text::not_read(lang, failures.join(", "))));
+    lines.push(text::next(lang, format!("highwater before --describe {}", shell_quote(file))));
+    lines.join("\n") + "\n"
+}

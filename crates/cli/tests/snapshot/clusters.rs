@@ -1,0 +1,169 @@
+//! The snapshots of recorded clusters. Beside each recording is what `kafka-topics.sh --describe` printed then.
+
+use std::collections::BTreeSet;
+
+use highwater_kafka_text::paste;
+use serde_json::{Value, json};
+
+use crate::recording::replay;
+use crate::server::{API_VERSIONS, Cluster, DESCRIBE_QUORUM, METADATA, Reply, Request};
+use crate::{FOLDER, file, highwater};
+
+fn unchanged(name: &str) -> Cluster {
+    replay(name, |_, reply| reply)
+}
+
+fn snapshot(cluster: &Cluster) -> Value {
+    let (code, text, errors) = highwater(&["snapshot", "--bootstrap-server", &cluster.address(1)]);
+    assert_eq!(code, 0, "{errors}");
+    serde_json::from_str(&text).unwrap()
+}
+
+#[track_caller]
+fn assert_restart(cluster: &Cluster, code: i32, expected: &str) {
+    let config = file("request.timeout.ms=3000");
+    let result = highwater(&[
+        "before",
+        "--bootstrap-server",
+        &cluster.address(1),
+        "--command-config",
+        &config,
+        "--restart",
+        "4",
+    ]);
+    assert!(result.0 == code && result.1.contains(expected), "{result:?}");
+}
+
+#[test]
+fn a_snapshot_agrees_with_kafkas_tool() {
+    for (release, mode) in [("2.8", "zookeeper"), ("3.9", "kraft"), ("4.4", "kraft")] {
+        for name in ["healthy", "broker-down"].map(|state| format!("{release}-{state}")) {
+            let taken = snapshot(&unchanged(&name));
+            assert_eq!(taken["release"]["value"], json!({"oldest": release, "newest": release}));
+            assert_eq!(taken["metadataMode"]["value"], mode);
+            let described =
+                std::fs::read_to_string(format!("{FOLDER}/recordings/{name}.txt")).unwrap();
+            let [ours, theirs] = [taken.to_string(), described].map(|text| {
+                let mut topics = paste::read(&text).unwrap().topics;
+                topics.sort_by(|a, b| a.described.name.cmp(&b.described.name));
+                Vec::from_iter(topics.into_iter().map(|it| {
+                    (
+                        it.described.config(paste::MIN_ISR).map(str::to_owned),
+                        it.described.name,
+                        it.described.partitions,
+                    )
+                }))
+            });
+            assert_eq!(ours, theirs, "{name}");
+        }
+    }
+}
+
+#[test]
+fn the_file_has_no_host_names_and_opens() {
+    let (cluster, out) = (unchanged("4.4-healthy"), file("earlier"));
+    let (code, text, _) =
+        highwater(&["snapshot", "--bootstrap-server", &cluster.address(1), "-o", &out]);
+    assert!(code == 0 && text.contains("topics 2, partitions 8, running brokers 4"), "{text}");
+    let written = std::fs::read_to_string(&out).unwrap();
+    assert!(["127.0.0.1", "localhost", "/"].iter().all(|it| !written.contains(it)), "{written}");
+    assert_eq!(highwater(&["before", "--describe", &out, "--restart", "4"]).0, 0);
+    assert_eq!(
+        highwater(&[
+            "snapshot",
+            "--bootstrap-server",
+            &cluster.address(1),
+            "-o",
+            &format!("{out}/x")
+        ])
+        .0,
+        3
+    );
+}
+
+#[test]
+fn only_read_requests_are_sent_and_none_can_create_a_topic() {
+    use kacrab_protocol::generated::MetadataRequestData;
+    let cluster = unchanged("4.4-healthy");
+    snapshot(&cluster);
+    let requests = cluster.requests.lock().unwrap();
+    assert_eq!(
+        BTreeSet::from_iter(requests.iter().map(|it| it.key)),
+        [3, 18, 32, 35, 46, 55, 60, 75].into()
+    );
+    assert!(
+        requests.iter().filter(|it| it.key == 75).count() > 1,
+        "the recording has several pages"
+    );
+    for Request { body, version, .. } in requests.iter().filter(|it| it.key == METADATA) {
+        let request = MetadataRequestData::read(&mut body.clone(), *version).unwrap();
+        assert!(
+            !request.allow_auto_topic_creation && request.topics.is_none_or(|it| it.is_empty())
+        );
+    }
+}
+
+#[test]
+fn a_healthy_cluster_allows_a_restart() {
+    for name in ["2.8-healthy", "3.9-healthy", "4.4-healthy"] {
+        assert_restart(&unchanged(name), 0, "Broker 4 can be restarted now.");
+    }
+}
+
+#[test]
+fn acls_leave_facts_unknown() {
+    assert_restart(&unchanged("4.4-hidden-topic"), 1, "hide from this user: 4.");
+    let refused = unchanged("4.4-refused");
+    assert_restart(&refused, 1, "ACLs may hide topics");
+    let taken = snapshot(&refused);
+    for pointer in
+        ["/quorum", "/topics/value/0/settings", "/brokers/value/0/settings", "/hiddenPartitions"]
+    {
+        let fact = taken.pointer(pointer).unwrap();
+        assert!(fact["absent"] == "refused" && fact.get("value").is_none(), "{pointer}: {fact}");
+    }
+}
+
+#[test]
+fn stale_metadata_is_noticed() {
+    use crate::recording::Recording;
+    // These answers are from a later moment than the others.
+    let mixed = |name: &str, later: &str, is_later: fn(&Request) -> bool| {
+        let later = Recording::load(later);
+        replay(
+            name,
+            move |request, reply| if is_later(request) { later.reply(request) } else { reply },
+        )
+    };
+    assert_restart(
+        &mixed("4.4-healthy", "4.4-broker-down", |it| it.key == DESCRIBE_QUORUM),
+        1,
+        "behind the controller quorum",
+    );
+    assert_restart(
+        &mixed("2.8-healthy", "2.8-broker-down", |it| it.key == METADATA && it.node == 1),
+        1,
+        "differed",
+    );
+    let silent =
+        replay(
+            "4.4-healthy",
+            |it, reply| if it.key == DESCRIBE_QUORUM { Reply::Silence } else { reply },
+        );
+    assert_restart(&silent, 1, "quorum could not be read (timed out)");
+}
+
+#[test]
+fn unreachable_brokers_count_as_down_except_behind_a_tunnel() {
+    let without = |name, is_closed: fn(i32) -> bool| {
+        replay(name, move |it, reply| {
+            if it.key == API_VERSIONS && is_closed(it.node) {
+                Reply::Raw(Vec::new())
+            } else {
+                reply
+            }
+        })
+    };
+    assert_restart(&without("3.9-healthy", |node| node == 3), 1, "Broker 3 did not answer");
+    assert_restart(&without("3.9-healthy", |node| node != 1), 0, "are assumed to have the same");
+}

@@ -1,0 +1,199 @@
+//! TLS, stores and SASL. `stores/make.sh` makes the certificates. SCRAM has unit tests.
+
+use std::sync::Arc;
+
+use bytes::BytesMut;
+use kacrab_protocol::generated::{SaslAuthenticateResponseData, SaslHandshakeResponseData};
+use rustls::pki_types::pem::PemObject;
+use rustls::pki_types::{CertificateDer, PrivateKeyDer};
+use rustls::server::WebPkiClientVerifier;
+use rustls::{RootCertStore, ServerConfig};
+
+use crate::recording::{Recording, replay};
+use crate::server::{API_VERSIONS, Cluster, Reply, SASL_AUTHENTICATE, SASL_HANDSHAKE};
+use crate::{FOLDER, assert_fails, file, highwater};
+
+fn store(name: &str) -> String {
+    format!("{FOLDER}/stores/{name}").replace('\\', "/")
+}
+
+fn tls(needs_client_certificate: bool) -> ServerConfig {
+    let certificate = |name| CertificateDer::from_pem_file(store(name)).unwrap();
+    let mut roots = RootCertStore::empty();
+    roots.add(certificate("ca.pem")).unwrap();
+    let builder = match needs_client_certificate {
+        true => ServerConfig::builder().with_client_cert_verifier(
+            WebPkiClientVerifier::builder(roots.into()).build().unwrap(),
+        ),
+        false => ServerConfig::builder().with_no_client_auth(),
+    };
+    builder
+        .with_single_cert(
+            vec![certificate("broker.pem")],
+            PrivateKeyDer::from_pem_file(store("broker-key.pem")).unwrap(),
+        )
+        .unwrap()
+}
+
+/// With a password, it requires PLAIN for the user `highwater`.
+fn cluster(tls: Option<ServerConfig>, password: Option<&'static str>) -> Cluster {
+    let recording = Arc::new(Recording::load("4.4-healthy"));
+    Cluster::start(tls, move || {
+        let (recording, mut is_authenticated) = (recording.clone(), password.is_none());
+        Box::new(move |request| {
+            let mut response = BytesMut::new();
+            match request.key {
+                SASL_HANDSHAKE => {
+                    let error_code = if password.is_none() {
+                        34
+                    } else if request.body.ends_with(b"PLAIN") {
+                        0
+                    } else {
+                        33
+                    };
+                    let body = SaslHandshakeResponseData {
+                        error_code,
+                        mechanisms: vec!["PLAIN".to_owned().into()],
+                        ..Default::default()
+                    };
+                    body.write(&mut response, request.version).unwrap();
+                }
+                SASL_AUTHENTICATE => {
+                    is_authenticated = request
+                        .body
+                        .ends_with(format!("\0highwater\0{}\0", password.unwrap()).as_bytes());
+                    response.extend([0]);
+                    let body = SaslAuthenticateResponseData {
+                        error_code: if is_authenticated { 0 } else { 58 },
+                        ..Default::default()
+                    };
+                    body.write(&mut response, request.version).unwrap();
+                }
+                key if key == API_VERSIONS || is_authenticated => return recording.reply(request),
+                _ => return Reply::Raw(Vec::new()),
+            }
+            Reply::Response(response.to_vec())
+        })
+    })
+}
+
+fn by_name(cluster: &Cluster) -> String {
+    format!("localhost:{}", cluster.ports[&1])
+}
+
+#[track_caller]
+fn assert_connects(address: &str, config: &str) {
+    let (code, text, errors) =
+        highwater(&["snapshot", "--bootstrap-server", address, "--command-config", &file(config)]);
+    assert!(
+        code == 0 && !text.contains("absent\":\"unreachable") && !text.contains("secret"),
+        "{config}\n{errors}{text}"
+    );
+}
+
+fn trusting(name: &str) -> String {
+    format!("security.protocol=SSL\nssl.truststore.location={}\n", store(name))
+}
+
+/// The content of a PEM file as the value of a property.
+fn inline(name: &str) -> String {
+    std::fs::read_to_string(store(name)).unwrap().trim().replace('\n', " \\\n  ")
+}
+
+#[test]
+fn each_kind_of_trust_store_is_read() {
+    let address = by_name(&cluster(Some(tls(false)), None));
+    let password = "ssl.truststore.password=store-secret";
+    for config in [
+        trusting("ca.pem"),
+        trusting("broker.pem"),
+        trusting("trust.jks"),
+        trusting("trust.jks") + password,
+        trusting("trust.p12") + password,
+        format!("security.protocol=ssl\nssl.truststore.certificates={}", inline("ca.pem")),
+    ] {
+        assert_connects(&address, &config);
+    }
+    for name in ["trust.jks", "trust.p12"] {
+        assert_fails(
+            &address,
+            &(trusting(name) + password + "x"),
+            "ssl.truststore.password is wrong",
+        );
+    }
+    assert_fails(&address, &trusting("trust.p12"), "ssl.truststore.password is missing");
+    assert_fails(&address, &trusting("make.sh"), "has no certificate");
+    assert_fails(&address, &trusting("absent"), "ssl.truststore.location can't be used");
+}
+
+#[test]
+fn each_kind_of_key_store_is_read() {
+    let address = by_name(&cluster(Some(tls(true)), None));
+    let with = |name: &str, more: &str| {
+        format!("{}ssl.keystore.location={}\n{more}", trusting("ca.pem"), store(name))
+    };
+    for config in [
+        with("client.p12", "ssl.keystore.password=store-secret"),
+        with("client.jks", "ssl.keystore.password=store-secret\nssl.key.password=key-secret"),
+        with("client-encrypted.pem", "ssl.key.password=key-secret"),
+        format!(
+            "{}ssl.keystore.key={}\nssl.keystore.certificate.chain={}",
+            trusting("ca.pem"),
+            inline("broker-key.pem"),
+            inline("broker.pem")
+        ),
+    ] {
+        assert_connects(&address, &config);
+    }
+    assert_fails(&address, &trusting("ca.pem"), "client certificate");
+    assert_fails(
+        &address,
+        &with("client.jks", "ssl.keystore.password=store-secret"),
+        "ssl.key.password is wrong",
+    );
+    assert_fails(
+        &address,
+        &with("client-encrypted.pem", "ssl.key.password=x"),
+        "ssl.key.password is wrong",
+    );
+    assert_fails(&address, &with("client.pem", ""), "has no private key");
+}
+
+#[test]
+fn the_certificate_is_checked_even_without_the_host_name() {
+    let cluster = cluster(Some(tls(false)), None);
+    let any_name = "ssl.endpoint.identification.algorithm=\n";
+    assert_fails(&cluster.address(1), &trusting("ca.pem"), "not valid for this host name");
+    assert_connects(&cluster.address(1), &(trusting("ca.pem") + any_name));
+    assert_fails(&by_name(&cluster), &trusting("other-ca.pem"), "not trusted");
+    assert_fails(&by_name(&cluster), &(trusting("other-ca.pem") + any_name), "not trusted");
+}
+
+#[test]
+fn a_tls_mismatch_is_named() {
+    assert_fails(&by_name(&cluster(Some(tls(false)), None)), "", "needs TLS");
+    assert_fails(
+        &by_name(&replay("4.4-healthy", |_, reply| reply)),
+        &trusting("ca.pem"),
+        "did not answer the TLS handshake",
+    );
+}
+
+#[test]
+fn sasl_works_as_in_the_manual() {
+    let manual = include_str!("../../../../docs/snapshot.md");
+    let example = manual.split_once("```properties\n").unwrap().1.split_once("```").unwrap().0;
+    let config = example.replace("/etc/kafka/truststore.jks", &store("trust.jks"));
+    let address = by_name(&cluster(Some(tls(false)), Some("my-secret")));
+    assert_connects(&address, &config);
+    assert_fails(&address, &config.replace("my-secret", "old-secret"), "authentication failed");
+    assert_fails(
+        &address,
+        &config.replace("mechanism=PLAIN", "mechanism=SCRAM-SHA-512"),
+        "It offers: PLAIN",
+    );
+    assert_fails(&address, &trusting("ca.pem"), "probably needs SASL");
+    assert_fails(&by_name(&cluster(Some(tls(false)), None)), &config, "does not use SASL");
+    let command = format!("kafka-topics.sh --bootstrap-server '{address}' --command-config");
+    assert_fails(&address, &config.replace("mechanism=PLAIN", "mechanism=OAUTHBEARER"), &command);
+}

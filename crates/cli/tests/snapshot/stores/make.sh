@@ -1,0 +1,19 @@
+#!/bin/sh
+# Makes the test certificates and stores with OpenSSL 3 and keytool. They protect nothing.
+set -eu
+cd "$(dirname "$0")"
+rm -f ./*.pem ./*.p12 ./*.jks
+new() { name=$1 && shift && openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 36500 -subj "/CN=$name" -keyout "$name-key.pem" -out "$name.pem" "$@"; }
+new ca
+new other-ca
+new broker -CA ca.pem -CAkey ca-key.pem -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:localhost
+new client -CA ca.pem -CAkey ca-key.pem -addext basicConstraints=CA:FALSE
+for name in broker client; do
+  openssl pkcs12 -export -name "$name" -in "$name.pem" -inkey "$name-key.pem" -certfile ca.pem -passout pass:store-secret -out "$name.p12"
+done
+openssl pkcs8 -topk8 -in client-key.pem -passout pass:key-secret | cat - client.pem >client-encrypted.pem
+keytool -importkeystore -noprompt -srckeystore client.p12 -srcstorepass store-secret -srcalias client \
+  -destkeystore client.jks -deststoretype JKS -deststorepass store-secret -destkeypass key-secret
+keytool -importcert -noprompt -file ca.pem -keystore trust.jks -storetype JKS -storepass store-secret
+keytool -importcert -noprompt -file ca.pem -keystore trust.p12 -storetype PKCS12 -storepass store-secret
+rm ca-key.pem other-ca-key.pem client-key.pem

@@ -1,0 +1,255 @@
+//! Reads the file of `highwater snapshot`. An absent fact stays unknown.
+
+use std::collections::BTreeMap;
+
+use highwater_protocol::quorum::FETCH_TIMEOUT;
+use highwater_protocol::version::{MetadataMode, Release};
+use serde::Deserialize;
+
+use super::quorum::Lag;
+use super::reader::Reader;
+use super::{MIN_ISR, Parsed, UNCLEAN, error, excerpt};
+use crate::described::{DescribedPartition, Wanted};
+use crate::snapshot::{
+    Absence, Broker, ELR_FEATURE, FORMAT, Fact, Freshness, Mode, Quorum, QuorumMember, Setting,
+    Settings, Snapshot, Source, VERSION,
+};
+
+/// Why a snapshot can't support an all-clear.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Doubt {
+    /// ACLs hide this many partitions.
+    HiddenPartitions(usize),
+    /// ACLs may hide topics: this request, which would tell, has no answer.
+    MayHideTopics(String, Absence),
+    /// The leaders of this many partitions lack the listener that was used.
+    MissingListener(usize),
+    /// The broker that answered is behind the quorum.
+    Behind,
+    /// Reads did not agree.
+    Differs,
+    /// Neither the quorum nor a second broker confirmed the metadata.
+    Unconfirmed,
+    /// The cluster has a quorum, which could not be described.
+    NoQuorum(Absence),
+    /// There is no active controller.
+    NoController,
+    /// These brokers are listed as running, but don't fetch metadata.
+    NotFetching(Vec<u32>),
+    /// Reassignments may be in progress.
+    NoReassignments(Absence),
+}
+
+impl Doubt {
+    /// Whether partitions may be missing.
+    #[must_use]
+    pub fn is_gap(&self) -> bool {
+        matches!(self, Doubt::HiddenPartitions(_) | Doubt::MayHideTopics(..))
+    }
+}
+
+/// Whether a text has a snapshot's first field.
+pub(super) fn is_in(text: &str) -> bool {
+    let is_value = |(start, _): (usize, &str)| {
+        let key = text[..start].strip_suffix('"').and_then(|it| it.trim_end().strip_suffix(':'));
+        key.is_some_and(|key| key.trim_end().ends_with("\"format\""))
+    };
+    text.match_indices(FORMAT).any(is_value)
+}
+
+impl Reader {
+    pub(super) fn snapshot(&mut self, json: &str) -> Parsed<()> {
+        #[derive(Deserialize)]
+        struct Header {
+            version: u32,
+        }
+        self.end_record()?;
+        let Header { version } = serde_json::from_str(json).map_err(|it| self.invalid_json(&it))?;
+        if version != VERSION {
+            return Err(error(self.line, &version.to_string(), Wanted::SnapshotVersion));
+        }
+        let snapshot: Snapshot = serde_json::from_str(json).map_err(|it| self.invalid_json(&it))?;
+        if self.paste.taken_at.replace(excerpt(&snapshot.taken_at)).is_some() {
+            return Err(error(self.line, &snapshot.taken_at, Wanted::OneSnapshot));
+        }
+        self.paste.sources.insert("highwater snapshot");
+        self.snapshot_version(&snapshot)?;
+        self.snapshot_brokers(&snapshot)?;
+        self.snapshot_topics(&snapshot)?;
+        self.paste.doubts.extend(doubts(&snapshot));
+        Ok(())
+    }
+
+    fn snapshot_version(&mut self, snapshot: &Snapshot) -> Parsed<()> {
+        if let Ok(releases) = snapshot.release.get() {
+            // A newer Highwater may have written a release that this one lacks.
+            let parse = |name: &str| {
+                let numbers = name.split_once('.');
+                let release =
+                    numbers.and_then(|it| Some(Release(it.0.parse().ok()?, it.1.parse().ok()?)));
+                release
+                    .map(Release::nearest)
+                    .ok_or_else(|| error(self.line, name, Wanted::Number("release")))
+            };
+            let (oldest, newest) = (parse(&releases.oldest)?, parse(&releases.newest)?);
+            self.paste.releases = Some(oldest.min(newest)..=newest.max(oldest));
+        }
+        self.paste.mode = snapshot.metadata_mode.get().ok().map(|mode| match mode {
+            Mode::ZooKeeper => MetadataMode::ZooKeeper,
+            Mode::KRaft => MetadataMode::KRaft,
+        });
+        let features = snapshot.features.get().ok();
+        self.paste.elr = features.map(|all| all.get(ELR_FEATURE).is_some_and(|level| *level > 0));
+        Ok(())
+    }
+
+    fn snapshot_brokers(&mut self, snapshot: &Snapshot) -> Parsed<()> {
+        let brokers = self.required(&snapshot.brokers, "brokers")?;
+        self.paste.lists_running_brokers = true;
+        let fenced = snapshot.fenced_brokers.get().into_iter().flatten();
+        let all = fenced.map(|it| (it.id, &it.rack, false));
+        for (id, rack, is_running) in all.chain(brokers.iter().map(|it| (it.id, &it.rack, true))) {
+            self.paste.brokers.entry(id).or_default().is_running = Some(is_running);
+            self.set_rack(id, &excerpt(rack.as_deref().unwrap_or_default()));
+        }
+        for broker in brokers {
+            for (name, Setting { value, source }) in relevant(&broker.settings) {
+                let owner = (*source != Source::DynamicDefaultBrokerConfig).then_some(broker.id);
+                self.paste.add_default(owner, name.clone(), excerpt(value));
+            }
+        }
+        self.paste.controller = snapshot.controller.get().ok().and_then(|id| (*id).try_into().ok());
+        let silent = snapshot.quorum.get().map(|it| self.snapshot_quorum(it, brokers));
+        let mut silent = silent.unwrap_or_default();
+
+        let is_unreachable = |broker: &&Broker| {
+            matches!(broker.settings.get(), Err(Absence::Unreachable | Absence::TimedOut))
+        };
+        let mut unreachable: Vec<u32> =
+            brokers.iter().filter(is_unreachable).map(|it| it.id).collect();
+        // Through a tunnel only one broker can be reached, so that says nothing about the others.
+        if brokers.len() - unreachable.len() <= 1 {
+            unreachable.retain(|id| silent.contains(id));
+        }
+        silent.retain(|id| !unreachable.contains(id));
+        self.paste.unreachable.extend(unreachable);
+        self.paste.doubts.extend((!silent.is_empty()).then_some(Doubt::NotFetching(silent)));
+        Ok(())
+    }
+
+    /// Returns the brokers that don't fetch from the quorum's leader.
+    fn snapshot_quorum(&mut self, quorum: &Quorum, brokers: &[Broker]) -> Vec<u32> {
+        self.paste.voters.extend(quorum.voters.iter().map(|voter| voter.id));
+        self.paste.controller = quorum.leader.try_into().ok();
+        let Some(leader) = quorum.voters.iter().find(|it| Some(it.id) == self.paste.controller)
+        else {
+            self.paste.doubts.insert(Doubt::NoController);
+            return Vec::new();
+        };
+        // Before 3.3 the response has no times.
+        let has_times = leader.last_fetch_timestamp >= 0;
+        let fetches = |node: &QuorumMember| {
+            !has_times
+                || node.last_fetch_timestamp.abs_diff(leader.last_fetch_timestamp) <= FETCH_TIMEOUT
+        };
+        for voter in &quorum.voters {
+            let lag = Lag::new(
+                leader.log_end_offset.saturating_sub(voter.log_end_offset),
+                voter.last_caught_up_timestamp,
+                leader.last_caught_up_timestamp,
+            );
+            self.paste.add_voter(voter.id, fetches(voter), lag);
+        }
+        let members = || quorum.voters.iter().chain(&quorum.observers);
+        let ids = brokers.iter().map(|broker| broker.id);
+        ids.filter(|id| !members().any(|node| node.id == *id && fetches(node))).collect()
+    }
+
+    fn snapshot_topics(&mut self, snapshot: &Snapshot) -> Parsed<()> {
+        let elr: Option<BTreeMap<_, _>> = (snapshot.elr.get().ok())
+            .map(|all| all.iter().map(|it| ((&it.topic, it.partition), it)).collect());
+        let moves = snapshot.reassignments.get().into_iter().flatten();
+        let moves: BTreeMap<_, _> = moves.map(|it| ((&it.topic, it.partition), it)).collect();
+        let topics = self.required(&snapshot.topics, "topics")?;
+        for topic in topics {
+            let index = self.topic(&topic.name, self.line)?;
+            let pasted = &mut self.paste.topics[index];
+            pasted.partition_count = topic.partitions.len().try_into().ok();
+            for (name, Setting { value, source }) in relevant(&topic.settings) {
+                pasted.described.settings.push((name.clone(), excerpt(value)));
+                pasted.note_source(name, *source);
+            }
+            for partition in &topic.partitions {
+                let key = (&topic.name, partition.partition);
+                let (eligible, moving) = (elr.as_ref().map(|all| all.get(&key)), moves.get(&key));
+                let described = DescribedPartition {
+                    number: partition.partition,
+                    leader: partition.leader.try_into().ok(),
+                    replicas: partition.replicas.clone(),
+                    isr: partition.isr.clone(),
+                    adding: moving.map(|it| it.adding.clone()).unwrap_or_default(),
+                    removing: moving.map(|it| it.removing.clone()).unwrap_or_default(),
+                    elr: eligible.map(|it| it.map(|it| it.elr.clone()).unwrap_or_default()),
+                    last_known_elr: eligible
+                        .flatten()
+                        .and_then(|it| it.last_known_elr.first())
+                        .map(|id| (*id).into()),
+                };
+                self.partition(index, described, self.line).map_err(|mut cause| {
+                    cause.found =
+                        format!("{}-{}: {}", topic.name, partition.partition, cause.found);
+                    cause
+                })?;
+            }
+        }
+        if topics.is_empty() {
+            Err(error(self.line, "topics: []", Wanted::VisibleTopics))
+        } else {
+            Ok(())
+        }
+    }
+
+    fn required<'a, T>(&self, fact: &'a Fact<T>, name: &str) -> Parsed<&'a T> {
+        fact.get().map_err(|_| error(self.line, name, Wanted::Field("value")))
+    }
+}
+
+fn relevant(settings: &Fact<Settings>) -> impl Iterator<Item = (&String, &Setting)> {
+    settings
+        .get()
+        .into_iter()
+        .flatten()
+        .filter(|(name, _)| matches!(name.as_str(), MIN_ISR | UNCLEAN))
+}
+
+fn doubts(snapshot: &Snapshot) -> impl Iterator<Item = Doubt> {
+    let hidden = match snapshot.hidden_partitions.get() {
+        Ok(0) => None,
+        Ok(count) => Some(Doubt::HiddenPartitions(*count)),
+        Err(why) => Some(Doubt::MayHideTopics(excerpt(&snapshot.hidden_partitions.request), why)),
+    };
+    let freshness = match snapshot.freshness.get() {
+        Ok(Freshness::CaughtUp | Freshness::Confirmed | Freshness::OnlyBroker) => None,
+        Ok(Freshness::Behind) => Some(Doubt::Behind),
+        Ok(Freshness::Differs) => Some(Doubt::Differs),
+        Err(_) => Some(Doubt::Unconfirmed),
+    };
+    let controller = match snapshot.metadata_mode.get() {
+        Ok(Mode::ZooKeeper) => {
+            snapshot.controller.get().is_ok_and(|id| *id < 0).then_some(Doubt::NoController)
+        }
+        _ => snapshot.quorum.get().err().map(Doubt::NoQuorum),
+    };
+    let listener = snapshot.partitions_without_listener.get().ok().filter(|count| **count > 0);
+    // Before 2.4 they can't be listed, and look like replicas that are out of sync.
+    let moves = snapshot.reassignments.get().err().filter(|why| *why != Absence::Unsupported);
+    [
+        hidden,
+        freshness,
+        controller,
+        listener.copied().map(Doubt::MissingListener),
+        moves.map(Doubt::NoReassignments),
+    ]
+    .into_iter()
+    .flatten()
+}

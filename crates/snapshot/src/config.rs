@@ -1,0 +1,188 @@
+//! Kafka's `client.properties`, as far as it concerns the connection.
+
+mod jaas;
+mod stores;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use java_properties::PropertiesIter;
+
+use crate::error::ConfigError;
+use crate::sasl::{Credentials, Mechanism};
+use crate::tls;
+
+const PROTOCOL: &str = "security.protocol";
+const MECHANISM: &str = "sasl.mechanism";
+const JAAS: &str = "sasl.jaas.config";
+const TIMEOUT: &str = "request.timeout.ms";
+
+/// With these, ignoring the setting would end in a misleading error.
+const LIBRDKAFKA: [&str; 4] =
+    ["sasl.username", "sasl.mechanisms", "ssl.ca.location", "ssl.certificate.location"];
+
+/// How to connect. The default is `PLAINTEXT`.
+#[derive(Clone)]
+pub struct ClientConfig {
+    pub(crate) tls: Option<Arc<rustls::ClientConfig>>,
+    pub(crate) sasl: Option<Credentials>,
+    /// For connecting, and for each request.
+    pub(crate) timeout: Duration,
+}
+
+impl Default for ClientConfig {
+    fn default() -> ClientConfig {
+        ClientConfig { tls: None, sasl: None, timeout: Duration::from_secs(10) }
+    }
+}
+
+impl ClientConfig {
+    /// Reads the content of a properties file, and the stores that it names.
+    ///
+    /// # Errors
+    /// A setting is missing, invalid or not supported, or a store can't be opened.
+    pub fn parse(bytes: &[u8]) -> Result<ClientConfig, ConfigError> {
+        let properties = Properties::parse(bytes)?;
+        let protocol = properties.get(PROTOCOL)?.unwrap_or("PLAINTEXT").to_ascii_uppercase();
+        let (has_sasl, has_tls) = match protocol.as_str() {
+            "PLAINTEXT" => (false, false),
+            "SSL" => (false, true),
+            "SASL_PLAINTEXT" => (true, false),
+            "SASL_SSL" => (true, true),
+            _ => {
+                return Err(ConfigError::Invalid(
+                    PROTOCOL,
+                    "PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL",
+                ));
+            }
+        };
+        let has = |name: &str| properties.0.contains_key(name);
+        let is_java =
+            has(JAAS) || properties.0.keys().any(|name| name.starts_with("ssl.truststore."));
+        if let Some(name) = LIBRDKAFKA.into_iter().find(|name| has(name) && !is_java) {
+            return Err(ConfigError::NotJava(name));
+        }
+        let mut config = ClientConfig::default();
+        if let Some(millis) = properties.get(TIMEOUT)? {
+            let millis = millis.parse::<i32>().ok().filter(|millis| *millis > 0);
+            let millis = millis.ok_or(ConfigError::Invalid(TIMEOUT, "1 – 2147483647"))?;
+            config.timeout = Duration::from_millis(millis.unsigned_abs().into());
+        }
+        config.sasl = has_sasl.then(|| properties.credentials()).transpose()?;
+        config.tls = has_tls.then(|| properties.tls()).transpose()?;
+        Ok(config)
+    }
+}
+
+struct Properties(BTreeMap<String, String>);
+
+impl Properties {
+    fn parse(bytes: &[u8]) -> Result<Properties, ConfigError> {
+        // Java reads ISO 8859-1, but editors save UTF-8 or UTF-16.
+        let text = highwater_input::decode(bytes)
+            .unwrap_or_else(|_| bytes.iter().copied().map(char::from).collect());
+        let mut all = BTreeMap::new();
+        PropertiesIter::new_with_encoding(text.as_bytes(), encoding_rs::UTF_8)
+            .read_into(|name, value| drop(all.insert(name, value.trim().to_owned())))
+            .map_err(|error| ConfigError::Syntax(error.line_number().unwrap_or(1)))?;
+        Ok(Properties(all))
+    }
+
+    /// A value that is not empty.
+    fn get(&self, name: &str) -> Result<Option<&str>, ConfigError> {
+        match self.0.get(name).filter(|value| !value.is_empty()) {
+            Some(value) if value.contains("${") && self.0.contains_key("config.providers") => {
+                Err(ConfigError::Unsupported(format!("config.providers ({name})")))
+            }
+            value => Ok(value.map(String::as_str)),
+        }
+    }
+
+    fn credentials(&self) -> Result<Credentials, ConfigError> {
+        let Some(name) = self.get(MECHANISM)? else {
+            // Kafka's default is Kerberos.
+            let has_password = self.get(JAAS)?.is_some_and(|jaas| jaas.contains("password"));
+            return Err(match has_password {
+                true => ConfigError::Missing(MECHANISM),
+                false => ConfigError::Unsupported(format!("{MECHANISM}=GSSAPI")),
+            });
+        };
+        let mechanism = Mechanism::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name));
+        // A stray backslash can join the next line, which may hold a password.
+        let name = name
+            .split(|c: char| !c.is_ascii_uppercase() && !c.is_ascii_digit() && !"-_".contains(c))
+            .next();
+        let unsupported =
+            || ConfigError::Unsupported(format!("{MECHANISM}={}", name.unwrap_or_default()));
+        let mechanism = mechanism.ok_or_else(unsupported)?;
+        let invalid =
+            || ConfigError::Invalid(JAAS, "…LoginModule required username=\"…\" password=\"…\";");
+        let mut options = jaas::options(self.get(JAAS)?.ok_or(ConfigError::Missing(JAAS))?)
+            .ok_or_else(invalid)?;
+        if options.get("tokenauth").is_some_and(|value| value.eq_ignore_ascii_case("true")) {
+            return Err(ConfigError::Unsupported("tokenauth=true".to_owned()));
+        }
+        let mut option = |name| options.remove(name).ok_or_else(invalid);
+        Ok(Credentials { mechanism, username: option("username")?, password: option("password")? })
+    }
+
+    fn tls(&self) -> Result<Arc<rustls::ClientConfig>, ConfigError> {
+        let checks_name =
+            self.0.get("ssl.endpoint.identification.algorithm").is_none_or(|it| !it.is_empty());
+        tls::config(self.trusted()?, self.identity()?, checks_name)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PLAIN: &str = "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n";
+
+    fn error(text: &str) -> ConfigError {
+        ClientConfig::parse(text.as_bytes()).err().expect(text)
+    }
+
+    #[test]
+    fn a_file_is_read_however_it_is_saved() {
+        let text = format!(
+            "# 클라이언트\n{PLAIN}sasl.jaas.config = a.PlainLoginModule required \\\n  username='al' \\\n  password=\"p=; é\";  \n"
+        );
+        let utf16 = format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let latin1 = text.chars().filter_map(|c| u8::try_from(c).ok()).collect();
+        for bytes in [
+            text.clone().into_bytes(),
+            format!("\u{feff}{}", text.replace('\n', "\r\n")).into_bytes(),
+            utf16,
+            latin1,
+        ] {
+            let sasl = ClientConfig::parse(&bytes).unwrap().sasl.unwrap();
+            assert_eq!((&*sasl.username, &*sasl.password), ("al", "p=; é"));
+        }
+    }
+
+    #[test]
+    fn an_error_names_the_setting() {
+        let unsupported = |what: &str| ConfigError::Unsupported(what.to_owned());
+        assert!(matches!(error("security.protocol=TLS"), ConfigError::Invalid(PROTOCOL, _)));
+        assert!(matches!(error("request.timeout.ms=0"), ConfigError::Invalid(TIMEOUT, _)));
+        assert_eq!(error("a=b\nc=\\u12"), ConfigError::Syntax(2));
+        assert_eq!(error(PLAIN), ConfigError::Missing(JAAS));
+        assert_eq!(
+            error(&format!("{PLAIN}sasl.username=a")),
+            ConfigError::NotJava("sasl.username")
+        );
+        assert_eq!(error("security.protocol=SASL_SSL"), unsupported("sasl.mechanism=GSSAPI"));
+        assert_eq!(
+            error(&PLAIN.replace("=PLAIN", "=AWS_MSK_IAM")),
+            unsupported("sasl.mechanism=AWS_MSK_IAM")
+        );
+        let provided = format!("{PLAIN}config.providers=env\nsasl.jaas.config=${{env:JAAS}}");
+        assert_eq!(error(&provided), unsupported("config.providers (sasl.jaas.config)"));
+        assert!(matches!(
+            error(&format!("{PLAIN}{JAAS}=M required username=a;")),
+            ConfigError::Invalid(JAAS, _)
+        ));
+    }
+}

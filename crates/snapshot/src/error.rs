@@ -1,0 +1,120 @@
+//! Why there is no snapshot. No message contains a password or a key.
+
+use std::time::Duration;
+
+use highwater_kafka_text::paste::{MAX_BROKERS, MAX_PARTITIONS};
+use highwater_phrase::{Lang, grouped, snapshot as text};
+
+use crate::Address;
+
+/// A broker did not give what a snapshot needs.
+#[derive(Debug)]
+pub struct Error {
+    pub(crate) address: Address,
+    pub(crate) cause: Cause,
+}
+
+#[derive(Debug)]
+pub(crate) enum Cause {
+    UnknownHost,
+    /// The operating system's reason.
+    NoConnection(String),
+    TimedOut(&'static str, Duration),
+    /// The peer closed the connection instead of answering this request.
+    Closed(&'static str),
+    ClosedAtFirstRequest,
+    ClosedWithoutSasl,
+    NotKafka,
+    ExpectsTls,
+    LacksTls,
+    Untrusted,
+    WrongHostName,
+    ClientCertificate(String),
+    Tls(String),
+    LacksSasl,
+    /// The mechanisms that the broker offers.
+    Mechanism(String),
+    Authentication(String),
+    /// The server did not prove that it knows the SCRAM credentials.
+    ServerProof,
+    Unsupported(&'static str),
+    ControllerListener,
+    TooOld,
+    TooLarge,
+    /// A request, and what is wrong with its response.
+    Damaged(&'static str, String),
+    /// A request, and the error in its response.
+    Rejected(&'static str, String),
+}
+
+impl Error {
+    /// The address and the cause.
+    #[must_use]
+    pub fn say(&self, lang: Lang) -> String {
+        let cause = match &self.cause {
+            Cause::UnknownHost => text::unknown_host(lang),
+            Cause::NoConnection(reason) => text::no_connection(lang, reason),
+            Cause::TimedOut(request, limit) => text::timed_out(lang, request, limit.as_millis()),
+            Cause::Closed(request) => text::closed(lang, request),
+            Cause::ClosedAtFirstRequest => text::closed_at_first(lang),
+            Cause::ClosedWithoutSasl => text::closed_without_sasl(lang),
+            Cause::NotKafka => text::not_kafka(lang),
+            Cause::ExpectsTls => text::expects_tls(lang),
+            Cause::LacksTls => text::lacks_tls(lang),
+            Cause::Untrusted => text::untrusted(lang),
+            Cause::WrongHostName => text::wrong_host_name(lang),
+            Cause::ClientCertificate(alert) => text::client_certificate(lang, alert),
+            Cause::Tls(reason) => text::tls(lang, reason),
+            Cause::LacksSasl => text::lacks_sasl(lang),
+            Cause::Mechanism(offered) => text::mechanism(lang, offered),
+            Cause::Authentication(message) => text::authentication(lang, message),
+            Cause::ServerProof => text::server_proof(lang),
+            Cause::Unsupported(request) => text::unsupported(lang, request),
+            Cause::ControllerListener => text::controller_listener(lang),
+            Cause::TooOld => text::too_old(lang),
+            Cause::TooLarge => {
+                text::too_large(lang, grouped(MAX_PARTITIONS as u64), grouped(MAX_BROKERS as u64))
+            }
+            Cause::Damaged(request, reason) => text::damaged(lang, request, reason),
+            Cause::Rejected(request, error) => text::rejected(lang, request, error),
+        };
+        format!("{}: {cause}", self.address)
+    }
+}
+
+/// What is wrong with `client.properties`, or with a file that it names.
+#[derive(Debug, PartialEq)]
+pub enum ConfigError {
+    /// The number of the line.
+    Syntax(usize),
+    Missing(&'static str),
+    /// A setting, and the values that it can have.
+    Invalid(&'static str, &'static str),
+    /// A setting that Kafka's own tools support.
+    Unsupported(String),
+    /// A setting of librdkafka.
+    NotJava(&'static str),
+    /// A setting, and why its file or text can't be used.
+    Store(&'static str, String),
+    WrongPassword(&'static str),
+    NoCertificate(&'static str),
+    NoKey(&'static str),
+}
+
+impl ConfigError {
+    /// The setting and the cause.
+    #[must_use]
+    pub fn say(&self, lang: Lang) -> String {
+        match self {
+            ConfigError::Syntax(line) => text::config_syntax(lang, line),
+            ConfigError::Missing(name) => text::config_missing(lang, name),
+            ConfigError::Invalid(name, values) => text::config_invalid(lang, name, values),
+            ConfigError::Unsupported(what) => text::config_unsupported(lang, what),
+            ConfigError::NotJava(name) => text::config_not_java(lang, name),
+            ConfigError::Store(name, reason) => text::config_store(lang, name, reason),
+            ConfigError::WrongPassword(name) => text::config_password(lang, name),
+            ConfigError::NoCertificate(name) => text::config_no_certificate(lang, name),
+            ConfigError::NoKey(name) => text::config_no_key(lang, name),
+        }
+    }
+}

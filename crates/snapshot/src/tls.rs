@@ -1,0 +1,129 @@
+//! TLS with the checks of Kafka's Java client.
+
+use std::sync::Arc;
+
+use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
+use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
+use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
+use rustls::server::ParsedCertificate;
+use rustls::{
+    AlertDescription, CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore,
+    SignatureScheme,
+};
+
+use crate::error::{Cause, ConfigError};
+
+/// What the client presents in mutual TLS.
+pub(crate) struct Identity {
+    /// The setting that it comes from.
+    pub(crate) setting: &'static str,
+    pub(crate) chain: Vec<CertificateDer<'static>>,
+    pub(crate) key: PrivateKeyDer<'static>,
+}
+
+pub(crate) fn config(
+    trusted: Vec<CertificateDer<'static>>,
+    identity: Option<Identity>,
+    checks_name: bool,
+) -> Result<Arc<ClientConfig>, ConfigError> {
+    #[allow(
+        deprecated,
+        reason = "the other provider adds post-quantum key exchange, but also a large C library to every build"
+    )]
+    let provider = rustls::crypto::ring::default_provider();
+    let mut roots = RootCertStore::empty();
+    roots.add_parsable_certificates(trusted.iter().cloned());
+    let verifier = Verifier {
+        trusted,
+        roots,
+        checks_name,
+        algorithms: provider.signature_verification_algorithms,
+    };
+    let builder = ClientConfig::builder_with_provider(provider.into())
+        .with_safe_default_protocol_versions()
+        .expect("ring supports TLS 1.2 and 1.3")
+        .dangerous()
+        .with_custom_certificate_verifier(Arc::new(verifier));
+    Ok(Arc::new(match identity {
+        Some(Identity { setting, chain, key }) => builder
+            .with_client_auth_cert(chain, key)
+            .map_err(|error| ConfigError::Store(setting, error.to_string()))?,
+        None => builder.with_no_client_auth(),
+    }))
+}
+
+/// What a TLS error means to an operator.
+pub(crate) fn cause(error: &Error) -> Cause {
+    use AlertDescription::{BadCertificate, CertificateRequired, CertificateUnknown, UnknownCA};
+    use CertificateError::{BadSignature, NotValidForName, NotValidForNameContext, UnknownIssuer};
+    match error {
+        Error::InvalidCertificate(UnknownIssuer | BadSignature) => Cause::Untrusted,
+        Error::InvalidCertificate(NotValidForName | NotValidForNameContext { .. }) => {
+            Cause::WrongHostName
+        }
+        Error::AlertReceived(
+            alert @ (BadCertificate | CertificateRequired | CertificateUnknown | UnknownCA),
+        ) => Cause::ClientCertificate(format!("{alert:?}")),
+        Error::InvalidMessage(_) => Cause::LacksTls,
+        other => Cause::Tls(other.to_string()),
+    }
+}
+
+/// It differs from that of rustls in two ways: a broker's own certificate can be in the trust store, and the check of the
+/// host name can be turned off. The certificate must always be trusted.
+#[derive(Debug)]
+struct Verifier {
+    trusted: Vec<CertificateDer<'static>>,
+    roots: RootCertStore,
+    checks_name: bool,
+    algorithms: WebPkiSupportedAlgorithms,
+}
+
+impl ServerCertVerifier for Verifier {
+    fn verify_server_cert(
+        &self,
+        end_entity: &CertificateDer<'_>,
+        intermediates: &[CertificateDer<'_>],
+        server_name: &ServerName<'_>,
+        _ocsp_response: &[u8],
+        now: UnixTime,
+    ) -> Result<ServerCertVerified, Error> {
+        let certificate = ParsedCertificate::try_from(end_entity)?;
+        if !self.trusted.iter().any(|trusted| trusted.as_ref() == end_entity.as_ref()) {
+            verify_server_cert_signed_by_trust_anchor(
+                &certificate,
+                &self.roots,
+                intermediates,
+                now,
+                self.algorithms.all,
+            )?;
+        }
+        if self.checks_name {
+            verify_server_name(&certificate, server_name)?;
+        }
+        Ok(ServerCertVerified::assertion())
+    }
+
+    fn verify_tls12_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        verify_tls12_signature(message, certificate, signature, &self.algorithms)
+    }
+
+    fn verify_tls13_signature(
+        &self,
+        message: &[u8],
+        certificate: &CertificateDer<'_>,
+        signature: &DigitallySignedStruct,
+    ) -> Result<HandshakeSignatureValid, Error> {
+        verify_tls13_signature(message, certificate, signature, &self.algorithms)
+    }
+
+    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
+        self.algorithms.supported_schemes()
+    }
+}
