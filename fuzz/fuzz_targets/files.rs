@@ -1,4 +1,4 @@
-//! Any bytes as checkpoints, a Docker Compose file or a consumer group's description.
+//! Any bytes as a log, checkpoints, a cluster's definition or a consumer group's description.
 
 #![no_main]
 

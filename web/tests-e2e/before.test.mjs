@@ -227,3 +227,25 @@ for (const lang of ["ko", "en"]) {
     });
   }
 }
+
+test("a snapshot opens, and its topic gets the table of failures with the cluster's ids and settings", async (t) => {
+  const page = await before(t);
+  await page.locator("input[type=file]").setInputFiles(fixture("cases/snapshot-v1.json"));
+  await page.getByTestId("read").filter({ hasText: "partitions 16, brokers 4 (highwater snapshot)" }).waitFor();
+  const section = page.locator("[data-question=Playground]");
+  assert.match(await section.textContent(), /The playground runs Kafka 4\.4/);
+  const [playground] = await Promise.all([page.context().waitForEvent("page"), section.getByRole("link", { name: "pair" }).click()]);
+  await playground.getByTestId("diagram").filter({ hasText: "pair" }).waitFor();
+  await playground.getByTestId("failures").waitFor();
+  assert.deepEqual([await playground.getByTestId("rf").inputValue(), await playground.getByTestId("min").inputValue()], ["2", "2"]);
+  assert.equal(await playground.locator("[data-broker='4']").count(), 1);
+});
+
+test("a log gets a timeline, and leads to the scenario that plays it", async (t) => {
+  const page = await before(t);
+  await press(page, "Broker log");
+  const explanation = page.getByTestId("explanation");
+  await explanation.getByText("The leader shrinks the ISR from 2,1 to 2.").waitFor();
+  assert.match(await explanation.getByRole("link").first().getAttribute("href"), /#minimum-in-sync$/);
+  await assertAccessible(page);
+});

@@ -331,4 +331,10 @@ messages! {
     controller_restart_unknown(id) = BeforeControllerRestartUnknown;
     #[doc(hidden)]
     do_not_restart_controller(id) = BeforeDoNotRestartController;
+
+    // Other reasons against an all-clear
+    #[doc(hidden)]
+    unknown_voters() = BeforeUnknownVoters;
+    #[doc(hidden)]
+    logged_fault() = BeforeLoggedFault;
 }

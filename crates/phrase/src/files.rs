@@ -174,4 +174,10 @@ messages! {
     image_needs_all_settings() = FilesImageNeedsAllSettings;
     #[doc(hidden)]
     offsets_min_above_rf(rf, min) = FilesOffsetsMinAboveRf;
+
+    // Assumptions about Strimzi and server.properties
+    #[doc(hidden)]
+    no_version(release) = FilesNoVersion;
+    #[doc(hidden)]
+    strimzi_ids() = FilesStrimziIds;
 }

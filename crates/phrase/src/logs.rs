@@ -60,4 +60,9 @@ messages! {
     about_truncated() = LogsAboutTruncated;
     about_consumer_truncation() = LogsAboutConsumerTruncation;
     about_unclean() = LogsAboutUnclean;
+
+    // Committed records that the leader lacks
+    truncated_committed(offset, hw) = LogsTruncatedCommitted;
+    truncation_refused() = LogsTruncationRefused;
+    about_committed_lost() = LogsAboutCommittedLost;
 }

@@ -105,7 +105,7 @@ impl Properties {
             let has_password = self.get(JAAS)?.is_some_and(|jaas| jaas.contains("password"));
             return Err(match has_password {
                 true => ConfigError::Missing(MECHANISM),
-                false => ConfigError::Unsupported(format!("{MECHANISM}=GSSAPI")),
+                false => ConfigError::Unsupported(format!("GSSAPI (default {MECHANISM})")),
             });
         };
         let mechanism = Mechanism::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name));
@@ -173,7 +173,10 @@ mod tests {
             error(&format!("{PLAIN}sasl.username=a")),
             ConfigError::NotJava("sasl.username")
         );
-        assert_eq!(error("security.protocol=SASL_SSL"), unsupported("sasl.mechanism=GSSAPI"));
+        assert_eq!(
+            error("security.protocol=SASL_SSL"),
+            unsupported("GSSAPI (default sasl.mechanism)")
+        );
         assert_eq!(
             error(&PLAIN.replace("=PLAIN", "=AWS_MSK_IAM")),
             unsupported("sasl.mechanism=AWS_MSK_IAM")

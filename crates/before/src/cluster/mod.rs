@@ -103,7 +103,7 @@ impl Analysis {
         let mut model = Model::new(paste, broker_settings, options, &versions)?;
         model.set_racks(&options.racks)?;
         model.take_down(&options.down);
-        let voters = quorum::known_voters(&model, options.controllers.as_deref());
+        let voters = model.voters(options.controllers.as_deref());
         let restarted = options.restart.filter(|id| !voters.contains(id));
         if let Some(id) =
             options.down.iter().chain(&restarted).find(|id| !model.brokers.contains_key(id))

@@ -13,7 +13,6 @@ use highwater_protocol::{BrokerSet, KafkaVersion};
 
 use super::inherited::Inherited;
 use super::possibilities::Settings;
-use super::quorum::known_voters;
 use super::{BrokerState, Options};
 use crate::objection::{MAX_CLUSTER_SIZE, Objection};
 use crate::shape::{Layout, MAX_BROKERS, Size, intersection, slots_where};
@@ -140,7 +139,12 @@ impl Model {
         {
             model.paste.add_broker_setting(*id, name, value);
         }
-        let mut separate = known_voters(&model, options.controllers.as_deref());
+        let mut separate = model.voters(options.controllers.as_deref());
+        let lacks_voters =
+            separate.is_empty() && options.controllers.is_none() && !model.brokers.is_empty();
+        model.paste.doubts.extend(
+            (lacks_voters && model.paste.has_combined_nodes).then_some(Doubt::UnknownVoters),
+        );
         separate.retain(|id| !model.brokers.contains_key(id));
         for (id, name, value) in
             broker_settings.iter().filter(|(id, name, _)| separate.contains(id) && name == UNCLEAN)
@@ -311,6 +315,17 @@ impl Model {
 
     pub(super) fn is_whole(&self) -> bool {
         !self.has_gap() && self.topics.iter().all(|topic| topic.coverage == Coverage::Whole)
+    }
+
+    /// The voters that were typed, or that the input gives. Of static lists that differ, the shortest with a broker in it counts.
+    pub(super) fn voters(&self, typed: Option<&[u32]>) -> BTreeSet<u32> {
+        if let Some(ids) = typed {
+            return ids.iter().copied().collect();
+        }
+        let paste = &self.paste;
+        let has_broker = |ids: &BTreeSet<u32>| ids.iter().any(|id| self.brokers.contains_key(id));
+        let fewest = paste.static_voters.iter().min_by_key(|ids| (!has_broker(ids), ids.len()));
+        fewest.filter(|_| !paste.has_current_voters).unwrap_or(&paste.voters).clone()
     }
 
     pub(super) fn rack(&self, id: u32) -> Option<&Rc<str>> {

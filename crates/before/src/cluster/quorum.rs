@@ -30,7 +30,7 @@ pub(super) struct Quorum {
 impl Quorum {
     pub(super) fn new(model: &Model, typed: Option<&[u32]>, versions: &[KafkaVersion]) -> Quorum {
         let paste = &model.paste;
-        let voters = known_voters(model, typed);
+        let voters = model.voters(typed);
         let is_known = typed.is_some() || !voters.is_empty();
         let down: BTreeSet<u32> = model
             .ids(|node| !node.is_running())
@@ -77,11 +77,7 @@ impl Quorum {
             && !self.survives(&Vec::from_iter(self.down.iter().copied().chain([id])))
         {
             Risk::StopsWrites
-        } else if is_observed
-            && !self.may_need(model, id)
-            && !model.may_be_stale()
-            && !model.is_cut_short()
-        {
+        } else if is_observed && !self.may_need(model, id) && model.is_reliable() {
             Risk::Safe
         } else {
             Risk::Unknown
@@ -143,15 +139,4 @@ impl Quorum {
         }
         found
     }
-}
-
-/// The voters that were typed, or that the input gives. Of static lists that differ, the shortest with a broker in it counts.
-pub(super) fn known_voters(model: &Model, typed: Option<&[u32]>) -> BTreeSet<u32> {
-    if let Some(ids) = typed {
-        return ids.iter().copied().collect();
-    }
-    let paste = &model.paste;
-    let has_broker = |ids: &BTreeSet<u32>| ids.iter().any(|id| model.brokers.contains_key(id));
-    let fewest = paste.static_voters.iter().min_by_key(|ids| (!has_broker(ids), ids.len()));
-    fewest.filter(|_| !paste.has_current_voters).unwrap_or(&paste.voters).clone()
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_explorer::map::Fewest;
-use highwater_kafka_text::paste::Hint;
+use highwater_kafka_text::paste::{Doubt, Hint};
 use highwater_protocol::BrokerSet;
 
 use super::advice::Readiness;
@@ -180,7 +180,9 @@ impl Analysis {
     ) -> BTreeSet<Unknown> {
         let mut unknowns: BTreeSet<Unknown> =
             groups.flat_map(|group| &group.claim.condition.unknowns).copied().collect();
-        let is_in_doubt = self.quorum.is_in_doubt || self.model.paste.quorum_error.is_some();
+        let is_in_doubt = self.quorum.is_in_doubt
+            || self.model.paste.doubts.contains(&Doubt::UnknownVoters)
+            || self.model.paste.quorum_error.is_some();
         unknowns.extend(is_in_doubt.then_some(Unknown::Quorum));
         unknowns.extend((!self.model.is_whole()).then_some(Unknown::Partitions));
         unknowns

@@ -55,7 +55,7 @@ fn the_settings_that_a_broker_logs_are_no_second_cluster() {
         None,
         "Log messages about|server.properties",
     );
-    assert_answer(&start.repeat(2), json!({}), None, "A 1-broker");
+    assert_answer(&start.repeat(2), json!({}), None, "server.properties|!two nodes");
 }
 
 #[test]

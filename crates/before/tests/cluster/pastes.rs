@@ -242,3 +242,35 @@ fn an_unknown_format_gets_the_list_of_known_ones() {
         assert_answer(&text, json!({}), None, "Highwater reads kafka-topics.sh --describe");
     }
 }
+
+#[test]
+fn other_evidence_in_the_input_prevents_an_all_clear() {
+    let healthy = topic("orders", 2, &["1,2,3/1,2,3"]);
+    assert_answer(&healthy, json!({"restart": 2}), Some(true), "can be restarted now");
+    let pool = |name, roles, count| {
+        format!(
+            "---\napiVersion: v1\nkind: KafkaNodePool\nmetadata:\n  name: {name}\nspec:\n  replicas: {count}\n  roles: [{roles}]\n"
+        )
+    };
+    for (more, expected) in [
+        (pool("a", "controller, broker", 1) + &pool("b", "broker", 2), "doesn't list the voters|kafka-metadata-quorum.sh"),
+        ("node.id=1\nprocess.roles=broker,controller\n".into(), "doesn't list the voters"),
+        ("broker.id=1\nmin.insync.replicas: 3\n".into(), "Broker 1 has min.insync.replicas=3"),
+        ("[2026-01-01 10:00:10,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.".into(), "reports a fault"),
+        ("PARTITION  LEADER  REPLICAS\n0  2  [2]\n".into(), "The input is incomplete"),
+    ] {
+        assert_answer(&(healthy.clone() + &more), json!({"restart": 2}), Some(false), expected);
+    }
+}
+
+#[test]
+fn one_servers_file_is_not_taken_for_the_whole_cluster() {
+    assert_answer(
+        "broker.id=7\nzookeeper.connect=a:1,b:1,c:1\n",
+        json!({}),
+        None,
+        "A 3-broker|!more than there are brokers|!image",
+    );
+    let dynamic = "node.id=1\nprocess.roles=broker,controller\ncontroller.quorum.bootstrap.servers=a:1,b:1,c:1\n";
+    assert_answer(dynamic, json!({}), None, "3-node controller quorum in combined mode");
+}

@@ -68,6 +68,17 @@ fn what_is_not_established_prevents_an_all_clear() {
 }
 
 #[test]
+fn a_lost_quorum_is_not_taken_for_a_tunnel() {
+    let text = calm(|snapshot| {
+        snapshot["quorum"] = absent("timed-out");
+        (1..3).for_each(|index| {
+            snapshot["brokers"]["value"][index]["settings"] = absent("unreachable")
+        });
+    });
+    assert_answer(&text, json!({"restart": 1}), Some(false), "Broker 2, 3 did not answer");
+}
+
+#[test]
 fn a_damaged_snapshot_is_an_error() {
     let text = stored();
     for (damaged, expected) in [

@@ -64,7 +64,7 @@ fn the_file_has_no_host_names_and_opens() {
     let (cluster, out) = (unchanged("4.4-healthy"), file("earlier"));
     let (code, text, _) =
         highwater(&["snapshot", "--bootstrap-server", &cluster.address(1), "-o", &out]);
-    assert!(code == 0 && text.contains("topics 2, partitions 8, running brokers 4"), "{text}");
+    assert!(code == 0 && text.contains("topics 2, partitions 8, brokers 4"), "{text}");
     let written = std::fs::read_to_string(&out).unwrap();
     assert!(["127.0.0.1", "localhost", "/"].iter().all(|it| !written.contains(it)), "{written}");
     assert_eq!(highwater(&["before", "--describe", &out, "--restart", "4"]).0, 0);

@@ -1,6 +1,7 @@
 //! `highwater snapshot`, against servers that these tests start on loopback.
 
 mod clusters;
+mod exchange;
 mod failures;
 mod recording;
 mod security;

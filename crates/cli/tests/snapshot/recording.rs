@@ -1,33 +1,15 @@
-//! The responses of real clusters, in `recordings/`. `docs/snapshot.md` says how to record them.
+//! Replays the responses of real clusters, which `examples/record.rs` writes to `recordings/`.
 
-use std::io::Write;
-use std::net::TcpStream;
-use std::sync::{Arc, Mutex};
+use std::sync::Arc;
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use serde::{Deserialize, Serialize};
 
-use crate::server::{
-    API_VERSIONS, Cluster, Reply, Request, SASL_AUTHENTICATE, SASL_HANDSHAKE, Session, read_frame,
-};
-use crate::{FOLDER, highwater};
-
-#[derive(Serialize, Deserialize)]
-struct Exchange {
-    node: i32,
-    key: i16,
-    version: i16,
-    request: String,
-    response: String,
-}
+use crate::FOLDER;
+use crate::exchange::{Exchange, body};
+use crate::server::{Cluster, Reply, Request};
 
 pub(crate) struct Recording(Vec<Exchange>);
-
-/// The body of ApiVersions has the version of Highwater.
-fn body(request: &Request) -> String {
-    BASE64.encode(if request.key == API_VERSIONS { &[][..] } else { &request.body })
-}
 
 impl Recording {
     pub(crate) fn load(name: &str) -> Recording {
@@ -56,43 +38,4 @@ pub(crate) fn replay(
         let shared = shared.clone();
         Box::new(move |request| shared.1(request, shared.0.reply(request)))
     })
-}
-
-/// `RECORD` has a name, the loopback port before that of broker 1, and further arguments of `highwater snapshot`.
-#[test]
-#[ignore = "needs a cluster"]
-fn record() {
-    let given = std::env::var("RECORD").expect("RECORD");
-    let words: Vec<&str> = given.split(' ').collect();
-    let (name, base) = (words[0], words[1].parse::<u16>().unwrap());
-    let lines = Arc::new(Mutex::new(String::new()));
-    let recorded = lines.clone();
-    let cluster = Cluster::start(None, move || -> Session {
-        let (lines, mut upstream) = (lines.clone(), None);
-        Box::new(move |request| {
-            let Request { node, key, version, .. } = *request;
-            let broker = upstream.get_or_insert_with(|| {
-                TcpStream::connect(("127.0.0.1", base + node as u16)).unwrap()
-            });
-            broker.write_all(&request.frame).unwrap();
-            let response = read_frame(broker).unwrap().split_off(8);
-            if ![SASL_HANDSHAKE, SASL_AUTHENTICATE].contains(&key) {
-                let exchange = Exchange {
-                    node,
-                    key,
-                    version,
-                    request: body(request),
-                    response: BASE64.encode(&response),
-                };
-                *lines.lock().unwrap() += &(serde_json::to_string(&exchange).unwrap() + "\n");
-            }
-            Reply::Response(response)
-        })
-    });
-    let (code, _, errors) = highwater(
-        &[&["snapshot", "--bootstrap-server", &cluster.address(1)], &words[2..]].concat(),
-    );
-    assert_eq!(code, 0, "{errors}");
-    std::fs::write(format!("{FOLDER}/recordings/{name}.jsonl"), &*recorded.lock().unwrap())
-        .unwrap();
 }

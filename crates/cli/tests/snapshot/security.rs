@@ -17,6 +17,7 @@ fn store(name: &str) -> String {
     format!("{FOLDER}/stores/{name}").replace('\\', "/")
 }
 
+#[allow(deprecated, reason = "ring is the only provider, as in the product")]
 fn tls(needs_client_certificate: bool) -> ServerConfig {
     let certificate = |name| CertificateDer::from_pem_file(store(name)).unwrap();
     let mut roots = RootCertStore::empty();

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::reader::{Context, Reader};
-use super::{MIN_ISR, Parsed, Paste, UNCLEAN, VOTERS, error};
+use super::{MIN_ISR, Parsed, Paste, ROLES, UNCLEAN, VOTERS, error};
 use crate::described::Wanted;
 use crate::snapshot::Source;
 
@@ -217,6 +217,9 @@ impl Paste {
             MIN_ISR | UNCLEAN => {
                 self.broker_overrides.insert((name.to_owned(), value.to_owned()));
                 self.broker_settings.insert((Some(id), name.to_owned(), value.to_owned()));
+            }
+            ROLES => {
+                self.has_combined_nodes |= value.contains("broker") && value.contains("controller")
             }
             VOTERS => drop(self.add_static_voters(value)),
             _ => {}

@@ -53,6 +53,20 @@ fn is_abnormal_exit(line: &str) -> bool {
         || CODES.iter().any(has_code)
 }
 
+/// Whether a line heads another tool's table of partitions, whose rows are not read.
+pub(super) fn is_table_heading(line: &str) -> bool {
+    let is_column = |word: &str, name: &&str| {
+        word.eq_ignore_ascii_case(name)
+            && (line.contains('|') || word.starts_with(char::is_uppercase))
+    };
+    let has = |names: &[&str]| {
+        line.split([' ', '\t', '|']).any(|word| names.iter().any(|name| is_column(word, name)))
+    };
+    has(&["partition"])
+        && has(&["leader", "replicas", "isr"])
+        && !line.contains(|c: char| c.is_ascii_digit())
+}
+
 /// Whether a line stands for lines that were left out.
 pub(super) fn is_omission(line: &str) -> bool {
     const STARTS: [&str; 7] = ["...", "…", "⋮", "⋯", "··", "。。", ". . ."];

@@ -7,6 +7,7 @@
 #[doc(hidden)]
 pub mod blocks;
 mod configs;
+mod doubt;
 mod fields;
 mod gaps;
 mod json;
@@ -28,7 +29,7 @@ use crate::snapshot::Source;
 use blocks::compose::Format;
 use blocks::{Block, Input};
 #[doc(hidden)]
-pub use snapshot::Doubt;
+pub use doubt::Doubt;
 
 /// The most partitions of a paste.
 pub const MAX_PARTITIONS: usize = 500_000;
@@ -50,6 +51,10 @@ pub const UNCLEAN: &str = "unclean.leader.election.enable";
 /// The name of the setting.
 #[doc(hidden)]
 pub const VOTERS: &str = "controller.quorum.voters";
+
+/// The name of the setting.
+#[doc(hidden)]
+pub const ROLES: &str = "process.roles";
 
 /// Everything that a paste says.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -116,7 +121,10 @@ pub struct Paste {
     /// Where the metadata is.
     #[doc(hidden)]
     pub mode: Option<MetadataMode>,
-    /// What a snapshot could not establish.
+    /// Whether some broker is known to be a controller too.
+    #[doc(hidden)]
+    pub has_combined_nodes: bool,
+    /// Why the input supports no all-clear.
     #[doc(hidden)]
     pub doubts: BTreeSet<Doubt>,
 }

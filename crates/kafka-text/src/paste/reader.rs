@@ -13,7 +13,7 @@ use super::{
     MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
     excerpt,
 };
-use crate::described::{DescribedPartition, DescribedTopic, DescriptionError, Wanted};
+use crate::described::{DescribedPartition, DescribedTopic, Wanted};
 
 /// The heading that the following lines belong to.
 #[derive(Clone, Copy, Default)]
@@ -139,7 +139,8 @@ impl Reader {
             self.skip(text, SkipReason::Noise);
         } else if is_failure && self.quorum_failure(text) {
             return Ok(());
-        } else if is_failure || gaps::is_omission(text) {
+        } else if is_failure || gaps::is_omission(text) || !is_noise && gaps::is_table_heading(text)
+        {
             self.skip(text, SkipReason::Gap);
         } else if is_noise && !is_logged_output(text) {
             self.skip(text, SkipReason::Noise);
@@ -246,7 +247,7 @@ impl Reader {
             || known.elr.is_some() && new.elr.is_some() && known.elr != new.elr
         {
             let wanted = Wanted::SameState { earlier_line, is_in_earlier_input: false };
-            return Err(DescriptionError { line, found: format!("{name}-{}", new.number), wanted });
+            return Err(error(line, &format!("{name}-{}", new.number), wanted));
         }
         if new.elr.is_some() || !new.adding.is_empty() || !new.removing.is_empty() {
             *known = new;

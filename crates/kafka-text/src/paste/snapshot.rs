@@ -8,45 +8,12 @@ use serde::Deserialize;
 
 use super::quorum::Lag;
 use super::reader::Reader;
-use super::{MIN_ISR, Parsed, UNCLEAN, error, excerpt};
+use super::{Doubt, MIN_ISR, Parsed, UNCLEAN, error, excerpt};
 use crate::described::{DescribedPartition, Wanted};
 use crate::snapshot::{
     Absence, Broker, ELR_FEATURE, FORMAT, Fact, Freshness, Mode, Quorum, QuorumMember, Setting,
     Settings, Snapshot, Source, VERSION,
 };
-
-/// Why a snapshot can't support an all-clear.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum Doubt {
-    /// ACLs hide this many partitions.
-    HiddenPartitions(usize),
-    /// ACLs may hide topics: this request, which would tell, has no answer.
-    MayHideTopics(String, Absence),
-    /// The leaders of this many partitions lack the listener that was used.
-    MissingListener(usize),
-    /// The broker that answered is behind the quorum.
-    Behind,
-    /// Reads did not agree.
-    Differs,
-    /// Neither the quorum nor a second broker confirmed the metadata.
-    Unconfirmed,
-    /// The cluster has a quorum, which could not be described.
-    NoQuorum(Absence),
-    /// There is no active controller.
-    NoController,
-    /// These brokers are listed as running, but don't fetch metadata.
-    NotFetching(Vec<u32>),
-    /// Reassignments may be in progress.
-    NoReassignments(Absence),
-}
-
-impl Doubt {
-    /// Whether partitions may be missing.
-    #[must_use]
-    pub fn is_gap(&self) -> bool {
-        matches!(self, Doubt::HiddenPartitions(_) | Doubt::MayHideTopics(..))
-    }
-}
 
 /// Whether a text has a snapshot's first field.
 pub(super) fn is_in(text: &str) -> bool {
@@ -128,7 +95,9 @@ impl Reader {
         let mut unreachable: Vec<u32> =
             brokers.iter().filter(is_unreachable).map(|it| it.id).collect();
         // Through a tunnel only one broker can be reached, so that says nothing about the others.
-        if brokers.len() - unreachable.len() <= 1 {
+        // A quorum that fails to answer is a better explanation.
+        let has_failed = matches!(snapshot.quorum.get(), Err(Absence::TimedOut | Absence::Failed));
+        if brokers.len() - unreachable.len() <= 1 && !has_failed {
             unreachable.retain(|id| silent.contains(id));
         }
         silent.retain(|id| !unreachable.contains(id));
@@ -196,8 +165,10 @@ impl Reader {
                         .map(|id| (*id).into()),
                 };
                 self.partition(index, described, self.line).map_err(|mut cause| {
-                    cause.found =
-                        format!("{}-{}: {}", topic.name, partition.partition, cause.found);
+                    cause.found = excerpt(&format!(
+                        "{}-{}: {}",
+                        topic.name, partition.partition, cause.found
+                    ));
                     cause
                 })?;
             }

@@ -1,12 +1,12 @@
 //! Puts an analysis into words. It decides nothing.
 
 mod document;
+mod doubts;
 mod findings;
 mod input;
 mod lists;
 mod recommendations;
 mod sections;
-mod snapshot;
 mod tools;
 
 use highwater_kafka_text::commands::BOOTSTRAP_SERVER as SERVER;
@@ -14,7 +14,7 @@ use highwater_phrase::{Lang, before as text};
 
 use super::groups::Group;
 use super::{Analysis, Broker, BrokerState, Effect, OpenQuestion, Question, Report, Risk, Unknown};
-pub use snapshot::absence_text;
+pub use doubts::absence_text;
 
 impl Analysis {
     /// The answer in a language.
@@ -89,6 +89,7 @@ impl Analysis {
                 _ => text::do_not_restart_controller(lang, id),
             });
             sentences.extend(self.lagging_voters(lang));
+            sentences.extend(self.other_topics(lang).filter(|_| risk == Risk::Safe));
             Default::default()
         } else if self.change.is_some() {
             match self.groups(Question::Change).next() {

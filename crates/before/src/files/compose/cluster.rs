@@ -14,6 +14,7 @@ use crate::files::view::{Error, Parsed, Section, list};
 use crate::own_cluster::{OwnBroker, OwnCluster};
 
 pub(super) const OFFSETS_RF: &str = "offsets.topic.replication.factor";
+pub(super) const DEFAULT_OFFSETS_RF: u32 = 3;
 
 pub(super) const ZOOKEEPER: &str = "zookeeper.connect";
 const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";
@@ -120,7 +121,12 @@ impl<'a> Cluster<'a> {
         let kafka = KafkaVersion::new(release.unwrap_or(newest).nearest(), Some(mode), None)
             .unwrap_or(KafkaVersion::latest());
         if release.is_none() {
-            section.assumptions.push(text::assumed_version(lang, kafka));
+            let sentence = if file.format == Format::Compose {
+                text::assumed_version
+            } else {
+                text::no_version
+            };
+            section.assumptions.push(sentence(lang, kafka));
         } else if servers.iter().any(|server| server.image.release != release) {
             section.assumptions.push(text::mixed_versions(lang));
         }
@@ -130,6 +136,9 @@ impl<'a> Cluster<'a> {
         }
 
         let mut nodes = nodes(servers, uses_zookeeper, section, lang)?;
+        section
+            .assumptions
+            .extend((file.format == Format::Strimzi).then(|| text::strimzi_ids(lang)));
         if !file.has_all_nodes {
             add_unlisted(&mut nodes, section, lang);
         }
@@ -188,15 +197,23 @@ fn add_unlisted(nodes: &mut Vec<Node<'_>>, section: &mut Section, lang: Lang) {
             nodes.push(Node { service, id, is_broker: is_combined, is_controller: true });
         }
     }
-    let factors =
-        [RF, OFFSETS_RF].into_iter().filter_map(|name| service.get(name)?.text.parse().ok());
-    let needed = factors.max().unwrap_or(1).clamp(1, MAX_BROKERS) as usize;
+    let factor =
+        |name, default| service.get(name).and_then(|it| it.text.parse().ok()).unwrap_or(default);
+    let brokers =
+        factor(RF, 1).max(factor(OFFSETS_RF, DEFAULT_OFFSETS_RF)).clamp(1, MAX_BROKERS) as usize;
+    let controllers = service.list(BOOTSTRAP).take(MAX_BROKERS as usize).count();
     for id in 1.. {
-        if nodes.iter().filter(|node| node.is_broker).count() >= needed {
+        let is_controller = nodes.iter().filter(|node| node.is_controller).count() < controllers;
+        if !is_controller && nodes.iter().filter(|node| node.is_broker).count() >= brokers {
             break;
         }
         if is_free(nodes, id) {
-            nodes.push(Node { service, id, is_broker: true, is_controller: false });
+            nodes.push(Node {
+                service,
+                id,
+                is_broker: is_combined || !is_controller,
+                is_controller,
+            });
         }
     }
     let added = list(nodes[listed..].iter().map(|node| node.id), lang);

@@ -8,14 +8,14 @@ use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::blocks::compose::{BaseConfig, File, Format, RF, Service};
 use highwater_kafka_text::paste::blocks::excerpt;
-use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN, VOTERS};
+use highwater_kafka_text::paste::{MIN_ISR, ROLES, UNCLEAN, VOTERS};
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
 use crate::files::view::{Error, Kind, NodeCard, Parsed, Section, list};
 use crate::own_cluster::OwnTopic as Topic;
-use cluster::{Cluster, Node, OFFSETS_RF, ZOOKEEPER};
+use cluster::{Cluster, DEFAULT_OFFSETS_RF, Node, OFFSETS_RF, ZOOKEEPER};
 use values::number;
 
 const RELATED: [&str; 3] = ["acks-min-isr", "quorum-sizing", "combined-nodes"];
@@ -115,7 +115,7 @@ fn settings_for_check(cluster: &Cluster<'_>) -> Vec<(u32, String, String)> {
 pub(crate) fn settings_of_servers(file: &File, lang: Lang) -> Parsed<Vec<(u32, String, String)>> {
     let mut settings = Vec::new();
     for server in &file.services {
-        let given = [MIN_ISR, UNCLEAN, VOTERS]
+        let given = [MIN_ISR, UNCLEAN, VOTERS, ROLES]
             .into_iter()
             .filter_map(|name| Some((name, server.get(name)?)));
         for (name, value) in given {
@@ -204,7 +204,7 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
         _ if !service.external.is_empty() || service.settings.contains_key(OFFSETS_RF) => None,
         BaseConfig::SingleBrokerUnlessConfigured if service.settings.is_empty() => Some(1),
         BaseConfig::SingleBroker => Some(1),
-        BaseConfig::Empty | BaseConfig::SingleBrokerUnlessConfigured => Some(3),
+        BaseConfig::Empty | BaseConfig::SingleBrokerUnlessConfigured => Some(DEFAULT_OFFSETS_RF),
         BaseConfig::Unknown => None,
     };
     // The offsets topic inherits the brokers' minimum, whatever the created topic has.

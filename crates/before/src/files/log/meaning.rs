@@ -25,6 +25,7 @@ pub(super) enum Subject {
     Truncated,
     ConsumerSawTruncation,
     UncleanElection,
+    CommittedLost,
 }
 
 impl Subject {
@@ -37,6 +38,9 @@ impl Subject {
             Message::IsrExpanded { .. } | Message::IsrUpdated { .. } => Subject::IsrChanged,
             Message::IsrUpdateRejected => Subject::IsrUpdateRejected,
             Message::Truncated { .. } => Subject::Truncated,
+            Message::TruncatedCommitted { .. } | Message::TruncationRefused => {
+                Subject::CommittedLost
+            }
             Message::Fenced { .. } => Subject::Fenced,
             Message::ControlledShutdown { .. } => Subject::ControlledShutdown,
             Message::LogDirFailed => Subject::LogDirFailed,
@@ -101,6 +105,7 @@ impl Subject {
             Subject::OutOfRange => (text::about_out_of_range, "deleted-unread"),
             Subject::Truncated => (text::about_truncated, "uncommitted-tail"),
             Subject::ConsumerSawTruncation => (text::about_consumer_truncation, "unclean-election"),
+            Subject::CommittedLost => (text::about_committed_lost, "unclean-election"),
             Subject::UncleanElection => (text::about_unclean, "unclean-election"),
         }
     }
@@ -115,6 +120,10 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::IsrUpdated { isr, .. } => text::isr_updated(lang, isr),
         Message::IsrUpdateRejected => text::isr_rejected(lang),
         Message::Truncated { offset } => text::truncated(lang, offset),
+        Message::TruncatedCommitted { offset, high_watermark } => {
+            text::truncated_committed(lang, offset, high_watermark)
+        }
+        Message::TruncationRefused => text::truncation_refused(lang),
         Message::Fenced { brokers } => text::fenced(lang, brokers),
         Message::ControlledShutdown { broker } => text::shutdown(lang, broker),
         Message::LogDirFailed => text::log_dir(lang),

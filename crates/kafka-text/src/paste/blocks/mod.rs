@@ -14,7 +14,7 @@ use std::borrow::Cow;
 
 use highwater_input::{clean, is_noise, strip_markup};
 
-use super::{Paste, has_topic_data, reader, with_topics};
+use super::{Doubt, Paste, has_topic_data, reader, with_topics};
 use crate::described::{DescriptionError, Wanted};
 use compose::Format;
 use error::Parsed;
@@ -102,13 +102,16 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
     }
     let Reader { mut blocks, mut skipped, log, properties, .. } = reader;
     blocks.extend(properties.map(|(input, file)| Block::Cluster { input, file }));
+    let has_fault = log.has_fault();
     blocks.extend(log.has_entries().then_some(Block::Log(log)));
     if blocks.is_empty() {
         texts = inputs.iter().map(|input| input.text.into()).collect();
     }
-    let mut paste = reader::Reader::read(&texts.join("\n")).and_then(|read| {
+    let mut paste = reader::Reader::read(&texts.join("\n")).and_then(|mut read| {
+        read.paste.doubts.extend(has_fault.then_some(Doubt::LoggedFault));
         let count = blocks.len();
-        if read.paste.topics.is_empty() {
+        // Described partitions show the real brokers.
+        if read.paste.topics.iter().all(|topic| topic.described.partitions.is_empty()) {
             let input = if let [only] = inputs { only.name } else { "" };
             blocks.extend(read.strimzi.files().map(|file| Block::Cluster { input, file }));
         }

@@ -30,7 +30,16 @@ fn is_server_setting(line: &Line<'_>) -> bool {
 
 /// The output of `kafka-configs.sh` looks the same, but for its `sensitive=`.
 fn entry(text: &str) -> Option<(&str, &str)> {
-    let (key, value) = text.split_once('=').filter(|_| !text.contains(" sensitive="))?;
+    split(text, '=').filter(|_| !text.contains(" sensitive="))
+}
+
+/// It looks like YAML, so it only continues a file.
+fn entry_with_colon(text: &str) -> Option<(&str, &str)> {
+    split(text, ':').filter(|(key, _)| key.contains('.') && !key.contains(char::is_uppercase))
+}
+
+fn split(text: &str, separator: char) -> Option<(&str, &str)> {
+    let (key, value) = text.split_once(separator)?;
     let key = key.trim_end();
     let is_key = key.starts_with(|c: char| c.is_ascii_lowercase())
         && key.chars().all(|c| c.is_ascii_alphanumeric() || "._-".contains(c));
@@ -61,7 +70,8 @@ impl Finder {
         let (mut settings, mut length) = (BTreeMap::<String, Value>::new(), 0);
         let mut rest = lines.iter().enumerate();
         while let Some((index, line)) = rest.next() {
-            let Some((key, value)) = entry(line.text) else {
+            let Some((key, value)) = entry(line.text).or_else(|| entry_with_colon(line.text))
+            else {
                 if is_comment(line.text) { continue } else { break }
             };
             // Another id is another broker's file.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_protocol::version::Release;
+use highwater_protocol::version::{MetadataMode, Release};
 use yaml_rust2::Yaml;
 
 use super::{count, scalar};
@@ -167,6 +167,12 @@ impl Reader {
             return;
         }
         let controllers = || pools.iter().filter(|pool| pool.has_role("controller"));
+        self.paste.has_combined_nodes |= controllers().any(|pool| pool.has_role("broker"));
+        if controllers().next().is_some()
+            && self.strimzi.clusters.iter().all(|it| it.zookeepers.is_none())
+        {
+            self.paste.mode.get_or_insert(MetadataMode::KRaft);
+        }
         let mut voters: BTreeSet<u32> = controllers().flat_map(|pool| &pool.ids).copied().collect();
         if voters.is_empty() && pools.len() == 1 && pools[0].has_role("broker") {
             let partitions = self.paste.topics.iter().flat_map(|topic| &topic.described.partitions);

@@ -11,6 +11,7 @@ use highwater_input::{is_log, is_noise, is_prompt};
 use super::error::{Expected, Parsed, Problem};
 use super::lines::{Line, excerpt, is_name};
 use crate::checkpoint::Entry;
+use crate::paste::gaps::is_table_heading;
 use crate::paste::has_topic_data;
 pub use source::{CLEANER, EPOCHS, HIGH_WATERMARKS, LOG_STARTS, RECOVERY_POINTS, Source};
 
@@ -153,11 +154,6 @@ impl<'a> Reader<'a> {
         }
         self.source.clone()
     }
-}
-
-fn is_table_heading(line: &str) -> bool {
-    let has = |names: &[&str]| line.split_whitespace().any(|word| names.contains(&word));
-    has(&["PARTITION", "Partition"]) && has(&["LEADER", "REPLICAS", "ISR", "Leader", "Replicas"])
 }
 
 /// Whether a text may name a checkpoint file.

@@ -24,6 +24,12 @@ pub enum Message {
     Truncated {
         offset: String,
     },
+    TruncatedCommitted {
+        offset: String,
+        high_watermark: String,
+    },
+    /// Up to 1.1, a follower exits rather than truncate to a leader with a shorter log.
+    TruncationRefused,
     /// A broker's session ended.
     Fenced {
         brokers: String,
@@ -99,6 +105,12 @@ const ROWS: &[Row] = &[
         not_enough,
     ),
     // `UnifiedLog`, `Log` and `AbstractFetcherThread`
+    (
+        "below high watermark",
+        r"Truncating {P} to offset (?<a>\d+) below high watermark (?<b>\d+)",
+        |it| Message::TruncatedCommitted { offset: it.list("a"), high_watermark: it.list("b") },
+    ),
+    ("because log truncation is not allowed", "", |_| Message::TruncationRefused),
     ("has no effect as the largest offset", "", |_| Message::Routine),
     ("Truncating partition", r"Truncating partition {P} ", |_| Message::Routine),
     ("Truncating to offset", r"Truncating to offset (?<a>\d+)", truncated),
@@ -164,6 +176,8 @@ const ROWS: &[Row] = &[
         Message::NotEnoughReplicasAfterAppend
     }),
     ("Broker: Not leader for partition", "", |_| Message::LeaderChanged),
+    ("Timed out ProduceRequest", "", |_| Message::NoProduceResponse),
+    ("Broker: Offset out of range", "", |_| Message::OffsetOutOfRange),
     ("Local: Message timed out", "", |_| Message::BatchExpired),
     ("Application maximum poll interval", "", |_| Message::PollTimeout),
 ];

@@ -37,6 +37,27 @@ impl Log {
         !self.entries.is_empty()
     }
 
+    /// Whether it shows that a replica or a broker has dropped out.
+    pub(super) fn has_fault(&self) -> bool {
+        use Message::{
+            ControlledShutdown, Fenced, IsrShrank, IsrUpdated, LogDirFailed, NotEnoughReplicas,
+            NotEnoughReplicasAfterAppend, TruncationRefused,
+        };
+        self.entries.iter().any(|entry| {
+            matches!(
+                entry.message,
+                IsrShrank { .. }
+                    | IsrUpdated { is_under_min: true, .. }
+                    | Fenced { .. }
+                    | ControlledShutdown { .. }
+                    | LogDirFailed
+                    | TruncationRefused
+                    | NotEnoughReplicas { .. }
+                    | NotEnoughReplicasAfterAppend
+            )
+        })
+    }
+
     fn patterns(&mut self) -> &Patterns {
         self.patterns.get_or_insert_with(Patterns::new)
     }

@@ -1,4 +1,4 @@
-//! What a snapshot could not establish.
+//! Why an input supports no all-clear.
 
 use highwater_kafka_text::paste::Doubt;
 use highwater_kafka_text::snapshot::Absence;
@@ -27,6 +27,8 @@ impl Analysis {
                 text::may_hide_topics(lang, request, absence_text(*why, lang))
             }
             Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
+            Doubt::UnknownVoters => text::unknown_voters(lang),
+            Doubt::LoggedFault => text::logged_fault(lang),
             Doubt::Behind => text::metadata_behind(lang),
             Doubt::Differs => text::metadata_differs(lang),
             Doubt::Unconfirmed => text::metadata_unconfirmed(lang),

@@ -1,0 +1,40 @@
+//! What keeps an input from supporting an all-clear, although its partitions look whole.
+
+use crate::snapshot::Absence;
+
+/// One reason.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Doubt {
+    /// ACLs hide this many partitions.
+    HiddenPartitions(usize),
+    /// ACLs may hide topics: this request, which would tell, has no answer.
+    MayHideTopics(String, Absence),
+    /// The leaders of this many partitions lack the listener that was used.
+    MissingListener(usize),
+    /// The broker that answered is behind the quorum.
+    Behind,
+    /// Reads did not agree.
+    Differs,
+    /// Neither the quorum nor a second broker confirmed the metadata.
+    Unconfirmed,
+    /// The cluster has a quorum, which could not be described.
+    NoQuorum(Absence),
+    /// There is no active controller.
+    NoController,
+    /// These brokers are listed as running, but don't fetch metadata.
+    NotFetching(Vec<u32>),
+    /// Reassignments may be in progress.
+    NoReassignments(Absence),
+    /// Some brokers are voters, and the input doesn't say which.
+    UnknownVoters,
+    /// A log in the input reports a fault, which may be newer than the partitions.
+    LoggedFault,
+}
+
+impl Doubt {
+    /// Whether partitions may be missing.
+    #[must_use]
+    pub fn is_gap(&self) -> bool {
+        matches!(self, Doubt::HiddenPartitions(_) | Doubt::MayHideTopics(..))
+    }
+}
