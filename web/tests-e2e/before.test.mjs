@@ -236,8 +236,8 @@ test("a snapshot opens, and its topic gets the table of failures with the cluste
   assert.match(await section.textContent(), /The playground runs Kafka 4\.4/);
   const [playground] = await Promise.all([page.context().waitForEvent("page"), section.getByRole("link", { name: "pair" }).click()]);
   await playground.getByTestId("diagram").filter({ hasText: "pair" }).waitFor();
-  await playground.getByTestId("failures").waitFor();
-  assert.deepEqual([await playground.getByTestId("rf").inputValue(), await playground.getByTestId("min").inputValue()], ["2", "2"]);
+  await playground.getByTestId("tradeoff").waitFor();
+  assert.deepEqual([await playground.getByTestId("rf").inputValue(), await playground.getByTestId("min-isr").inputValue()], ["2", "2"]);
   assert.equal(await playground.locator("[data-broker='4']").count(), 1);
 });
 
@@ -247,5 +247,5 @@ test("a log gets a timeline, and leads to the scenario that plays it", async (t)
   const explanation = page.getByTestId("explanation");
   await explanation.getByText("The leader shrinks the ISR from 2,1 to 2.").waitFor();
   assert.match(await explanation.getByRole("link").first().getAttribute("href"), /#minimum-in-sync$/);
-  await assertAccessible(page);
+  await assertAccessible(page, "a log");
 });

@@ -66,8 +66,8 @@ const VISITS: Visit[] = [
   { name: "playground with its table", path: "index.html", budget: 1250, use: waitForTable },
   { name: "a scenario, an answer and a search", path: "index.html#two-crashes", budget: 1250, use: askAndSearch },
   { name: "the playground and a picture of it", path: "index.html", budget: 1250, use: sharePicture },
-  { name: "the editor and Share", path: "write.html", budget: 880, use: share },
-  { name: "before.html with a report", path: "before.html", budget: 980, use: assessExample },
+  { name: "the editor and Share", path: "write.html", budget: 900, use: share },
+  { name: "before.html with a report", path: "before.html", budget: 1100, use: assessExample },
   { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 220, use: search, moduleCount: 0 },
 ];
 

@@ -55,7 +55,11 @@ fn the_settings_that_a_broker_logs_are_no_second_cluster() {
         None,
         "Log messages about|server.properties",
     );
-    assert_answer(&start.repeat(2), json!({}), None, "server.properties|!two nodes");
+    let (said, _) = answer(&[start, &read("cases/broker-log.txt")], json!({}));
+    assert!(
+        said.starts_with("Log messages about") && said.contains("recognized: 4 of 6"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -80,4 +84,16 @@ fn a_log_never_gives_an_all_clear() {
         Some(false),
         "not known to be safe|Log messages about tickets-1",
     );
+}
+
+#[test]
+fn a_log_line_does_not_hide_the_rest_of_its_input() {
+    let warning =
+        "[2026-01-01 10:00:10,000] WARN Error while fetching metadata: {a=LEADER_NOT_AVAILABLE}\n";
+    let quorum = format!(
+        "{warning}INFO User:a is Denied on resource = Topic:LITERAL:b for request = Metadata\nLeaderId: 1\nCurrentVoters: [1]\n"
+    );
+    let (said, passes) =
+        answer(&[&topic("orders", 2, &["1,2,3/1,2,3"]), &quorum], json!({"restart": 1}));
+    assert!(passes == Some(false) && said.contains("the only voter"), "{said}");
 }

@@ -88,7 +88,7 @@ pub enum Block<'a> {
 /// The blocks of all inputs.
 #[must_use]
 pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
-    let mut reader = Reader::default();
+    let mut reader = Reader { log: log::Log::of(inputs), ..Reader::default() };
     let mut texts: Vec<Cow<'a, str>> = Vec::new();
     for input in inputs {
         match input.may_have_files().then(|| reader.read(input)) {
@@ -179,8 +179,6 @@ impl<'a> Reader<'a> {
                     (input.name, compose::File::new(Format::Properties, line.number, Vec::new()))
                 };
                 let services = &mut self.properties.get_or_insert_with(new).1.services;
-                // A broker logs its settings more than once.
-                services.retain(|known| !known.has_same_settings(&service));
                 services.push(service);
                 if services.len() > compose::MAX_SERVICES {
                     return Err(Problem::TooManyServices.at(line.number));
@@ -193,8 +191,8 @@ impl<'a> Reader<'a> {
                 length
             } else {
                 if log.read(line) {
-                    // Beside topics, an error in it can mean that some are missing.
-                    remainder[line.number - 1] = if log.is_alone() { "" } else { line.raw };
+                    remainder[line.number - 1] =
+                        if log.concerns_topics(line.text) { line.raw } else { "" };
                 } else if !checkpoints.note_source(line.text) {
                     remainder[line.number - 1] = line.raw;
                     self.skipped.extend(skipped(input.name, line));

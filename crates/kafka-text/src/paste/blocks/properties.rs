@@ -1,4 +1,4 @@
-//! Finds `server.properties` in a paste, also as the list of settings that a broker logs when it starts.
+//! Finds `server.properties` in a paste.
 
 use std::collections::BTreeMap;
 
@@ -87,17 +87,14 @@ impl Finder {
                 value.push_str(next.text);
                 length = index + 1;
             }
-            // The log prints lists in brackets.
-            let value =
-                value.strip_prefix('[').and_then(|it| it.strip_suffix(']')).unwrap_or(&value);
-            settings.insert(key.to_owned(), Value::plain(line.number, value.to_owned()));
+            settings.insert(key.to_owned(), Value::plain(line.number, value));
         }
         self.checked_until = lines[length - 1].number;
         if !lines[..length].iter().any(is_server_setting) {
             return None;
         }
         settings.retain(|key, value| {
-            !(["", "null"].contains(&&*value.text) || IDS.contains(&&**key) && value.text == "-1")
+            !(value.text.is_empty() || IDS.contains(&&**key) && value.text == "-1")
         });
         let name = name.rsplit(['/', '\\']).next().filter(|name| name.ends_with(".properties"));
         let name = excerpt(name.unwrap_or("server.properties"));

@@ -156,12 +156,6 @@ impl Service {
         self.settings.get(setting).filter(|value| value.is_known())
     }
 
-    pub(crate) fn has_same_settings(&self, other: &Service) -> bool {
-        let [own, other] =
-            [self, other].map(|it| it.settings.iter().map(|(name, value)| (name, &value.text)));
-        own.eq(other)
-    }
-
     /// The items of a setting that is a list.
     pub fn list(&self, setting: &str) -> impl Iterator<Item = &str> {
         let items = self.settings.get(setting).map_or("", |value| &value.text).split(',');

@@ -83,6 +83,7 @@ const ROWS: &[Row] = &[
     ("not equal to that in zookeeper", "", |_| Message::IsrUpdateRejected),
     ("Failed to alter partition to", "", |_| Message::IsrUpdateRejected),
     ("Failed to update ISR to", "", |_| Message::IsrUpdateRejected),
+    ("Current leader is -1", r"Follower {P} starts", |_| Message::NoLeader),
     ("starts at leader epoch", r"Follower {P} starts", |_| Message::Routine),
     (
         "starts at leader epoch",

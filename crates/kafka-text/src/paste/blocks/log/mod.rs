@@ -2,9 +2,10 @@
 
 mod messages;
 
-use highwater_input::{is_fence, is_log, is_prompt};
+use highwater_input::{clean, is_fence, is_log, is_prompt};
 
 use super::lines::Line;
+use super::{Input, MAX_BYTES};
 use crate::paste::{has_topic_data, topics};
 pub use messages::Message;
 use messages::{Patterns, may_be_message};
@@ -17,6 +18,10 @@ pub struct Log {
     pub lines: usize,
     /// How many of them have no known message.
     pub unrecognized: usize,
+    /// Whether some input has a known message.
+    is_expected: bool,
+    /// Whether, beyond that, no input describes topics.
+    is_alone: bool,
     /// Compiled when a line first needs them.
     patterns: Option<Patterns>,
 }
@@ -33,6 +38,22 @@ pub struct Entry {
 }
 
 impl Log {
+    /// An empty log that is about to read these inputs.
+    pub(super) fn of(inputs: &[Input<'_>]) -> Log {
+        let mut log = Log::default();
+        let texts = inputs.iter().map(|input| input.text);
+        let candidates =
+            texts.clone().filter(|text| text.len() <= MAX_BYTES && may_be_message(text));
+        let mut lines = candidates.flat_map(str::lines).filter(|line| may_be_message(line));
+        log.is_expected = lines.any(|line| log.patterns().entry(&clean(line)).is_some());
+        let is_data = |line| {
+            topics::is_output(line)
+                || !is_log(line) && !may_be_message(line) && has_topic_data(line)
+        };
+        log.is_alone = log.is_expected && !texts.flat_map(str::lines).any(is_data);
+        log
+    }
+
     pub(super) fn has_entries(&self) -> bool {
         !self.entries.is_empty()
     }
@@ -71,9 +92,8 @@ pub(super) fn has_message(text: &str) -> bool {
 /// Reads one input.
 pub(super) struct Reader<'a> {
     log: &'a mut Log,
-    /// Whether the input has a known message. Otherwise its log lines are noise.
+    /// Whether the input has log lines, and some input has a known message. Otherwise log lines are noise.
     is_log: bool,
-    is_alone: bool,
     /// The latest line with a log level, unless it is a message by itself. An exception below it has its time and partition.
     above: String,
     is_listing_settings: bool,
@@ -81,25 +101,16 @@ pub(super) struct Reader<'a> {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(log: &'a mut Log, lines: &[Line<'_>]) -> Reader<'a> {
-        let mut candidates = lines.iter().filter(|line| may_be_message(line.text));
-        let has_message = candidates.any(|line| log.patterns().entry(line.text).is_some());
-        let is_data = |text| {
-            topics::is_output(text)
-                || !is_log(text) && !may_be_message(text) && has_topic_data(text)
-        };
-        let is_alone = has_message && !lines.iter().any(|line| is_data(line.text));
-        Reader {
-            log,
-            is_log: has_message,
-            is_alone,
-            above: String::new(),
-            is_listing_settings: false,
-        }
+        let is_log_line = |line: &Line<'_>| is_log(line.text) || may_be_message(line.text);
+        let has_log = log.is_expected && lines.iter().any(is_log_line);
+        Reader { log, is_log: has_log, above: String::new(), is_listing_settings: false }
     }
 
-    /// Whether the input describes no topics.
-    pub(super) fn is_alone(&self) -> bool {
-        self.is_alone
+    /// Whether the reader of topics must see the latest line too: an error in it can mean that some are missing.
+    pub(super) fn concerns_topics(&self, text: &str) -> bool {
+        let is_info = text.split_whitespace().take(5).any(|word| word == "INFO");
+        let is_routine = is_info && !has_topic_data(text) && !text.contains(" sensitive=");
+        !self.log.is_alone && !self.is_listing_settings && !is_routine
     }
 
     /// Whether the next line may belong to the settings that a broker or a client logs whenever it starts.
@@ -110,17 +121,18 @@ impl<'a> Reader<'a> {
     /// Returns whether the line belongs to the log.
     pub(super) fn read(&mut self, line: &Line<'_>) -> bool {
         let text = line.text;
+        self.is_listing_settings =
+            text.ends_with("Config values:") || self.is_listing_settings && text.contains(" =");
         if !self.is_log || is_fence(text) {
             return false;
         }
-        self.is_listing_settings =
-            text.ends_with("Config values:") || self.is_listing_settings && text.contains(" =");
         if text.starts_with("at ") || text.starts_with("... ") {
             return true;
         }
+        let may_be_other_output = self.concerns_topics(text);
         let (patterns, has_level) = (self.log.patterns(), is_log(text));
         let mut entry = may_be_message(text).then(|| patterns.entry(text)).flatten();
-        if entry.is_none() && !has_level && (is_prompt(text) || !self.is_alone) {
+        if entry.is_none() && !has_level && (is_prompt(text) || may_be_other_output) {
             return false;
         }
         if has_level {
