@@ -25,6 +25,7 @@ pub(crate) struct Request {
     pub(crate) version: i16,
     pub(crate) body: Bytes,
     /// With its size and header.
+    #[allow(dead_code, reason = "`examples/record.rs` forwards it")]
     pub(crate) frame: Vec<u8>,
 }
 

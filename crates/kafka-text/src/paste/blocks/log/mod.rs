@@ -42,9 +42,7 @@ impl Log {
     pub(super) fn of(inputs: &[Input<'_>]) -> Log {
         let mut log = Log::default();
         let texts = inputs.iter().map(|input| input.text);
-        let candidates =
-            texts.clone().filter(|text| text.len() <= MAX_BYTES && may_be_message(text));
-        let mut lines = candidates.flat_map(str::lines).filter(|line| may_be_message(line));
+        let mut lines = texts.clone().filter(|text| text.len() <= MAX_BYTES).flat_map(candidates);
         log.is_expected = lines.any(|line| log.patterns().entry(&clean(line)).is_some());
         let is_data = |line| {
             topics::is_output(line)
@@ -86,7 +84,14 @@ impl Log {
 
 /// Whether a text may have a known message.
 pub(super) fn has_message(text: &str) -> bool {
-    may_be_message(text)
+    candidates(text).next().is_some()
+}
+
+/// The lines that may have a known message. Those of partitions, which can be very many, are not searched.
+fn candidates(text: &str) -> impl Iterator<Item = &str> {
+    const PARTITIONS: [&str; 3] = ["Topic:", "partition ", "{\"partition\":"];
+    let is_partition = |line: &str| PARTITIONS.iter().any(|start| line.starts_with(start));
+    text.lines().filter(move |line| !is_partition(line.trim_start()) && may_be_message(line))
 }
 
 /// Reads one input.
