@@ -137,7 +137,7 @@ test("an error names its field and line, and replaces the answer", async (t) => 
   for (const [id, value, message] of [
     ["racks", "0=a,1", 'found "1"'],
     ["plan", '{"partitions": [\n  {"topic": "orders" "partition": 1}\n]}', "In the plan, line 2, column 22: expected a comma or `}`"],
-    ["description", "Error while executing topic command", "In the input, line 1: expected a line of"],
+    ["description", "Error while executing topic command", 'In the input, line 1: the format of "Error while executing topic command" is not recognized. Highwater reads'],
   ]) {
     await page.locator(`#${id}`).fill(value);
     await press(page, "Check");
