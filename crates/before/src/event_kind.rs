@@ -3,7 +3,7 @@
 use highwater_explorer::kafka::Disturbance;
 
 /// What can happen to a broker.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum EventKind {
     /// It is restarted in order.
     Restart,

@@ -1,7 +1,9 @@
 //! A cluster of the engine with one partition of interest, and what is done to it. The engine's verdicts say what is lost.
 
+mod outcomes;
 mod setup;
 
+pub(crate) use outcomes::{Outcomes, StableIsr};
 pub(crate) use setup::deployment;
 
 use highwater_answers::danger::{FaultInjector, Writes};
@@ -46,7 +48,7 @@ impl Event {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) struct Outcome {
     pub(crate) writes: Writes,
-    pub(crate) isr: BrokerSet,
+    pub(crate) isr_size: usize,
     pub(crate) toll: Toll,
     pub(crate) loses_new_write: bool,
 }
@@ -212,7 +214,7 @@ impl<'s> Play<'s> {
     pub(crate) fn outcome(&self, event: Event) -> Outcome {
         let mut play = self.clone();
         play.inject(event);
-        let (writes, isr) = (play.writes(), play.isr());
+        let (writes, isr_size) = (play.writes(), play.isr().len());
         play.recover(event);
         let is_leaderless = play.writes() == Writes::Offline;
         play.elect_only_replica();
@@ -225,7 +227,7 @@ impl<'s> Play<'s> {
                 .any(|verdict| matches!(verdict, Verdict::Diverged { .. })),
             is_unsettled: play.injector.hit_step_limit(),
         };
-        Outcome { writes, isr, toll, loses_new_write: play.lost().any(|name| name == NEW) }
+        Outcome { writes, isr_size, toll, loses_new_write: play.lost().any(|name| name == NEW) }
     }
 
     pub(crate) fn inject(&mut self, event: Event) {
@@ -274,6 +276,11 @@ impl<'s> Play<'s> {
         }
         self.start(self.shape.layout.complete());
         self.start(slots(0..self.injector.cluster.brokers().len()));
+    }
+
+    pub(crate) fn healed(mut self) -> Play<'s> {
+        self.heal();
+        self
     }
 
     pub(crate) fn writes(&self) -> Writes {

@@ -223,4 +223,20 @@ impl Shape {
         let unclean_shutdown = rules.unclean_shutdown && has_elr;
         Shape { layout, rules: Possibility { stale_elr: false, unclean_shutdown, ..rules } }
     }
+
+    /// A shape on which the fault of one broker has the same effects. Unclean election and the ELR matter only once the
+    /// ISR is gone, which can't happen if two of its members keep running and stay replicas.
+    pub(crate) fn for_single_faults(&self) -> Shape {
+        let Shape { layout, rules } = self;
+        let target =
+            layout.target.as_ref().map_or(layout.replicas, |ids| ids.iter().copied().collect());
+        let staying = intersection(layout.isr, target).minus(layout.removing).minus(layout.stopped);
+        if layout.leader.is_none() || staying.len() < 2 {
+            return self.clone();
+        }
+        Shape {
+            layout: Layout { first: None, ..layout.clone() },
+            rules: Possibility { unclean: false, ..*rules },
+        }
+    }
 }

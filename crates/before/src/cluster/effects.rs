@@ -1,11 +1,16 @@
 //! Simulates every single event on one shape, and names the effects.
 
+#[cfg(test)]
+mod tests;
+
+use std::cell::LazyCell;
+
 use highwater_answers::danger::Writes;
 use highwater_protocol::BrokerSet;
 
 use super::{Effect, Risk};
 use crate::event_kind::EventKind;
-use crate::play::{Event, Outcome, Play};
+use crate::play::{Event, Outcome, Outcomes, Play, StableIsr};
 use crate::shape::Shape;
 use crate::{LostShare, Toll};
 
@@ -58,7 +63,7 @@ impl Outcome {
             (_, Writes::Taken) | (Writes::Offline, _) => None,
             (Writes::Taken, _) => Some(Effect::StopsWrites),
             (_, Writes::Offline) => Some(Effect::StopsReads),
-            _ => (self.isr.len() < baseline.isr.len()).then_some(Effect::ShrinksIsr),
+            _ => (self.isr_size < baseline.isr_size).then_some(Effect::ShrinksIsr),
         }
     }
 
@@ -80,24 +85,25 @@ pub(super) struct State {
     pub(super) events: Vec<(Event, Outcome)>,
     /// The brokers that can't be restarted even when every replica is in sync.
     pub(super) never_restartable: BrokerSet,
+    isr: BrokerSet,
+    stable_isr: Option<StableIsr>,
 }
 
 impl State {
-    pub(super) fn of(shape: &Shape) -> Option<State> {
-        let mut play = Play::begin(shape)?.written();
-        let now = play.outcome(Event::NONE);
+    pub(super) fn of(shape: &Shape, outcomes: &mut Outcomes) -> Option<State> {
+        let play = Play::begin(shape)?.written();
+        let (isr, stable_isr) = (play.isr(), play.stable_isr());
+        let now = outcomes.of(&play, Event::NONE);
         let events: Vec<_> =
-            play.events().into_iter().map(|event| (event, play.outcome(event))).collect();
-        play.heal();
+            play.events().into_iter().map(|event| (event, outcomes.of(&play, event))).collect();
+        let play = play.healed();
         let blocks = |restart: &Event| {
-            let known =
-                events.iter().find(|(event, _)| event == restart && !shape.layout.is_degraded());
-            let outcome = known.map_or_else(|| play.outcome(*restart), |(_, outcome)| *outcome);
+            let outcome = outcomes.of(&play, *restart);
             !outcome.takes_writes() || outcome.damage(now).is_some()
         };
         let blocking = Event::each(&[EventKind::Restart], play.replicas()).filter(blocks);
         let never_restartable = blocking.flat_map(|event| event.brokers.iter()).collect();
-        Some(State { now, events, never_restartable })
+        Some(State { now, events, never_restartable, isr, stable_isr })
     }
 
     /// What is wrong now, and what restarts and these faults would add.
@@ -113,7 +119,7 @@ impl State {
             add(Event { kind: None, brokers: to_start }, Some(Effect::Offline));
         } else {
             let is_missing_replicas =
-                !layout.replicas.minus(layout.adding).minus(self.now.isr).is_empty();
+                !layout.replicas.minus(layout.adding).minus(self.isr).is_empty();
             add(Event::NONE, is_missing_replicas.then_some(Effect::UnderReplicated));
             add(Event::NONE, (!self.now.takes_writes()).then_some(Effect::StopsWrites));
         }
@@ -139,13 +145,21 @@ impl State {
     }
 
     /// What a power loss on these brokers would add.
-    pub(super) fn rack_effects(&self, shape: &Shape, rack: BrokerSet) -> Option<Effects> {
+    pub(super) fn rack_effects(
+        &self,
+        shape: &Shape,
+        rack: BrokerSet,
+        outcomes: &mut Outcomes,
+    ) -> Option<Effects> {
         let brokers = rack.minus(shape.layout.down).minus(shape.layout.stopped);
         let event = Event { kind: Some(EventKind::PowerFails), brokers };
         let outcome = match self.events.iter().find(|(known, _)| *known == event) {
             Some((_, outcome)) => *outcome,
             None if brokers.is_empty() => self.now,
-            None => Play::begin(shape)?.written().outcome(event),
+            None => match outcomes.known(self.stable_isr, event) {
+                Some(outcome) => outcome,
+                None => outcomes.of(&Play::begin(shape)?.written(), event),
+            },
         };
         let effects = outcome.outage(self.now).into_iter().chain(outcome.damage(self.now));
         Some(effects.map(|effect| (Stage::Current, event, effect)).collect())
@@ -153,8 +167,8 @@ impl State {
 }
 
 /// What the shape's change makes worse, while it is in progress and once it is complete.
-pub(super) fn of_change(shape: &Shape) -> Option<Effects> {
-    let mut unchanged = Play::begin(shape)?;
+pub(super) fn of_change(shape: &Shape, outcomes: &mut Outcomes) -> Option<Effects> {
+    let unchanged = Play::begin(shape)?;
     let mut changed = unchanged.clone();
     if changed.change().is_err() {
         return Some(vec![(Stage::Changing, Event::NONE, Effect::Rejected)]);
@@ -166,11 +180,13 @@ pub(super) fn of_change(shape: &Shape) -> Option<Effects> {
     } else {
         vec![Event::NONE]
     };
-    let mut found = compare(Stage::Changing, &changed, &unchanged, &events);
-    changed.heal();
-    unchanged.heal();
+    let mut found =
+        compare(Stage::Changing, changed.clone(), || unchanged.clone(), &events, outcomes);
+    let changed = changed.healed();
     let events = [vec![Event::NONE], changed.events()].concat();
-    for (stage, event, effect) in compare(Stage::Changed, &changed, &unchanged, &events) {
+    for (stage, event, effect) in
+        compare(Stage::Changed, changed, || unchanged.healed(), &events, outcomes)
+    {
         if event != Event::NONE || !found.contains(&(Stage::Changing, event, effect)) {
             found.push((stage, event, effect));
         }
@@ -181,20 +197,27 @@ pub(super) fn of_change(shape: &Shape) -> Option<Effects> {
     Some(found)
 }
 
-fn compare(stage: Stage, changed: &Play<'_>, unchanged: &Play<'_>, events: &[Event]) -> Effects {
-    let (changed, unchanged) = (changed.clone().written(), unchanged.clone().written());
+/// The unchanged cluster is needed only if an event does harm.
+fn compare<'s>(
+    stage: Stage,
+    changed: Play<'s>,
+    unchanged: impl FnOnce() -> Play<'s>,
+    events: &[Event],
+    outcomes: &mut Outcomes,
+) -> Effects {
+    let (changed, unchanged) = (changed.written(), LazyCell::new(|| unchanged().written()));
     let mut found = Effects::new();
     for event in events {
-        let outcome = changed.outcome(*event);
+        let outcome = outcomes.of(&changed, *event);
         if outcome.is_harmless() {
             continue;
         }
         // A risk that merely moves to another broker is not added.
         let baselines: Vec<Outcome> = match (stage, event.kind) {
             (Stage::Changed, Some(kind)) => Event::each(&[kind], unchanged.replicas())
-                .map(|event| unchanged.outcome(event))
+                .map(|event| outcomes.of(&unchanged, event))
                 .collect(),
-            _ => vec![unchanged.outcome(*event)],
+            _ => vec![outcomes.of(&unchanged, *event)],
         };
         let added = |effect: fn(Outcome, Outcome) -> Option<Effect>| {
             baselines.iter().map(|baseline| effect(outcome, *baseline)).min().flatten()

@@ -1,30 +1,36 @@
 //! Chooses brokers for new replicas: running ones, in the least used rack, with the fewest replicas.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::model::Model;
 
+/// Ordered by preference.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Candidate {
-    id: u32,
-    rack: Option<usize>,
     replicas: usize,
     rank: usize,
+    id: u32,
+    rack: Option<usize>,
 }
 
 pub(super) struct Placer<'a> {
     model: &'a Model,
     racks: Vec<Rc<str>>,
-    candidates: Vec<Candidate>,
+    candidates: BTreeSet<Candidate>,
 }
 
 impl<'a> Placer<'a> {
     pub(super) fn new(model: &'a Model) -> Placer<'a> {
-        let mut placer =
-            Placer { model, racks: model.racks().into_keys().collect(), candidates: Vec::new() };
+        let mut placer = Placer {
+            model,
+            racks: model.racks().into_keys().collect(),
+            candidates: BTreeSet::new(),
+        };
         for (&id, node) in
             model.brokers.iter().filter(|(_, node)| node.is_seen && node.is_running())
         {
-            placer.candidates.push(Candidate {
+            placer.candidates.insert(Candidate {
                 id,
                 rack: placer.rack(id),
                 replicas: node.replicas,
@@ -60,12 +66,15 @@ impl<'a> Placer<'a> {
         let sharing = |rack: Option<usize>| {
             used.iter().filter(|used| rack.is_none() || **used == rack).count()
         };
-        let others =
-            self.candidates.iter_mut().filter(|candidate| !replicas.contains(&candidate.id));
-        let best = others
-            .min_by_key(|candidate| (sharing(candidate.rack), candidate.replicas, candidate.rank));
-        let best = best.filter(|candidate| sharing(candidate.rack) <= most)?;
-        best.replicas += 1;
+        // Of more racks than replicas, one is unused. Usually one of the first candidates is in a least used rack.
+        let racks = (0..self.racks.len()).take(replicas.len() + 1);
+        let least = racks.map(|rack| sharing(Some(rack))).min().unwrap_or(replicas.len());
+        let others = self.candidates.iter().filter(|candidate| !replicas.contains(&candidate.id));
+        let best = others.clone().find(|candidate| sharing(candidate.rack) == least);
+        let best = best.or_else(|| others.min_by_key(|candidate| sharing(candidate.rack)));
+        let best = *best.filter(|candidate| sharing(candidate.rack) <= most)?;
+        self.candidates.remove(&best);
+        self.candidates.insert(Candidate { replicas: best.replicas + 1, ..best });
         Some(best.id)
     }
 }

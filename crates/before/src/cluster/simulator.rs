@@ -13,7 +13,7 @@ use super::possibilities::{Condition, Settings};
 use super::{Effect, Risk, versions};
 use crate::Objection;
 use crate::event_kind::EventKind;
-use crate::play::Event;
+use crate::play::{Event, Outcomes};
 use crate::shape::{Layout, Possibility, Setting, Shape};
 
 /// The most work of an analysis. A possibility of a case costs the square of its number of brokers.
@@ -63,6 +63,7 @@ pub(super) struct Simulator {
     states: HashMap<Shape, Option<State>>,
     changes: HashMap<Shape, Option<Effects>>,
     impacts: HashMap<(usize, Query), Rc<[Impact]>>,
+    outcomes: Outcomes,
     work: usize,
 }
 
@@ -139,25 +140,30 @@ impl Simulator {
 
     /// The state of a shape that was simulated.
     pub(super) fn state(&self, shape: &Shape) -> Option<&State> {
-        self.states.get(shape)?.as_ref()
+        self.states.get(&shape.for_single_faults())?.as_ref()
     }
 
     /// The effects of a change that was simulated.
     pub(super) fn change(&self, shape: &Shape) -> Option<&Effects> {
-        self.changes.get(shape)?.as_ref()
+        self.changes.get(&shape.for_single_faults())?.as_ref()
     }
 
     fn effects(&mut self, shape: &Shape, query: Query) -> Option<Effects> {
+        let (key, outcomes) = (shape.for_single_faults(), &mut self.outcomes);
         if query == Query::Change {
             return self
                 .changes
-                .entry(shape.clone())
-                .or_insert_with_key(effects::of_change)
+                .entry(key)
+                .or_insert_with_key(|shape| effects::of_change(shape, outcomes))
                 .clone();
         }
-        let state = self.states.entry(shape.clone()).or_insert_with_key(State::of).as_ref()?;
+        let state = self
+            .states
+            .entry(key)
+            .or_insert_with_key(|shape| State::of(shape, outcomes))
+            .as_ref()?;
         match query {
-            Query::Rack(brokers) => state.rack_effects(shape, brokers),
+            Query::Rack(brokers) => state.rack_effects(shape, brokers, outcomes),
             _ => Some(state.effects(shape, &self.faults)),
         }
     }
