@@ -16,7 +16,10 @@ pub(crate) fn any(bytes: &[u8]) {
                         .all(|id| partition.replicas.contains(id))
                 );
             }
-            assert!(paste.skipped.iter().all(|line| !line.text.starts_with("Topic:")));
+            // A line with an omission in it is read, and also listed as a gap.
+            let mut unread =
+                paste.skipped.iter().filter(|line| line.reason != paste::SkipReason::Gap);
+            assert!(unread.all(|line| !line.text.starts_with("Topic:")));
             assert_eq!(paste::read(&text.replace('\n', "\r\n")), Ok(paste));
         }
         Err(error) => {

@@ -274,3 +274,13 @@ fn one_servers_file_is_not_taken_for_the_whole_cluster() {
     let dynamic = "node.id=1\nprocess.roles=broker,controller\ncontroller.quorum.bootstrap.servers=a:1,b:1,c:1\n";
     assert_answer(dynamic, json!({}), None, "3-node controller quorum in combined mode");
 }
+
+#[test]
+fn a_flood_of_other_text_is_refused_or_leaves_a_gap() {
+    let healthy = topic("orders", 2, &["1,2,3/1,2,3"]);
+    let lines = healthy.clone() + &"a\n".repeat(1_000_001);
+    let error = crate::analysis(&lines, json!({})).err().unwrap().say(highwater_phrase::Lang::En);
+    assert!(error.starts_with("line 1000003: more than 1,000,000 lines"), "{error}");
+    let words = healthy + &"a ".repeat(17 << 20);
+    assert!(!crate::report(&words, json!({"restart": 1})).passes);
+}

@@ -15,6 +15,9 @@ use super::{
 };
 use crate::described::{DescribedPartition, DescribedTopic, Wanted};
 
+/// A longer line is not split into words. kcat's output for the most partitions fits, also if its lines are joined.
+const MAX_LINE_BYTES: usize = 32 << 20;
+
 /// The heading that the following lines belong to.
 #[derive(Clone, Copy, Default)]
 pub(super) enum Context {
@@ -60,7 +63,9 @@ impl Reader {
         let mut rest = text.as_str();
         while !rest.is_empty() {
             let line = rest.split_inclusive('\n').next().unwrap_or(rest);
-            let length = if let Some(length) = reader.json(line, rest)? {
+            let length = if line.trim_ascii().is_empty() {
+                line.len()
+            } else if let Some(length) = reader.json(line, rest)? {
                 length
             } else if let Some(length) = reader.yaml(line, rest)? {
                 length
@@ -98,6 +103,10 @@ impl Reader {
             self.quorum.is_awaited = false;
             self.check_end(text);
             return self.topics_line(text);
+        }
+        if text.len() > MAX_LINE_BYTES {
+            self.skip(text, SkipReason::Gap);
+            return self.end_record();
         }
         if continues || is_command(text) {
             self.command_continues = text.ends_with('\\') || text.ends_with(" ^");
