@@ -1,18 +1,24 @@
 //! TLS with the checks of Kafka's Java client.
 
+mod legacy;
+
 use std::sync::Arc;
 
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::client::{verify_server_cert_signed_by_trust_anchor, verify_server_name};
-use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature};
+use rustls::crypto::{
+    CryptoProvider, WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature,
+};
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
+use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::{
     AlertDescription, CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore,
     SignatureScheme,
 };
 
 use crate::error::{Cause, ConfigError};
+use legacy::Version1;
 
 /// What the client presents in mutual TLS.
 pub(crate) struct Identity {
@@ -20,6 +26,19 @@ pub(crate) struct Identity {
     pub(crate) setting: &'static str,
     pub(crate) chain: Vec<CertificateDer<'static>>,
     pub(crate) key: PrivateKeyDer<'static>,
+}
+
+impl Identity {
+    fn load(self, provider: &CryptoProvider) -> Result<SingleCertAndKey, ConfigError> {
+        let Identity { setting, chain, key } = self;
+        // rustls can't compare such a certificate with its key. The broker still does.
+        let certified = if chain.first().and_then(Version1::of).is_some() {
+            provider.key_provider.load_private_key(key).map(|key| CertifiedKey::new(chain, key))
+        } else {
+            CertifiedKey::from_der(chain, key, provider)
+        };
+        certified.map(Into::into).map_err(|error| ConfigError::Store(setting, error.to_string()))
+    }
 }
 
 pub(crate) fn config(
@@ -32,6 +51,7 @@ pub(crate) fn config(
         reason = "the other provider adds post-quantum key exchange, but also a large C library to every build"
     )]
     let provider = rustls::crypto::ring::default_provider();
+    let identity = identity.map(|identity| identity.load(&provider)).transpose()?;
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(trusted.iter().cloned());
     let verifier = Verifier {
@@ -46,9 +66,7 @@ pub(crate) fn config(
         .dangerous()
         .with_custom_certificate_verifier(Arc::new(verifier));
     Ok(Arc::new(match identity {
-        Some(Identity { setting, chain, key }) => builder
-            .with_client_auth_cert(chain, key)
-            .map_err(|error| ConfigError::Store(setting, error.to_string()))?,
+        Some(identity) => builder.with_client_cert_resolver(Arc::new(identity)),
         None => builder.with_no_client_auth(),
     }))
 }
@@ -70,8 +88,8 @@ pub(crate) fn cause(error: &Error) -> Cause {
     }
 }
 
-/// It differs from that of rustls in two ways: a broker's own certificate can be in the trust store, and the check of the
-/// host name can be turned off. The certificate must always be trusted.
+/// It differs from that of rustls: a broker's own certificate can be in the trust store, the check of the host name can
+/// be turned off, and those of [`legacy`] are accepted. The certificate must always be trusted.
 #[derive(Debug)]
 struct Verifier {
     trusted: Vec<CertificateDer<'static>>,
@@ -89,18 +107,30 @@ impl ServerCertVerifier for Verifier {
         _ocsp_response: &[u8],
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
-        let certificate = ParsedCertificate::try_from(end_entity)?;
-        if !self.trusted.iter().any(|trusted| trusted.as_ref() == end_entity.as_ref()) {
-            verify_server_cert_signed_by_trust_anchor(
-                &certificate,
-                &self.roots,
-                intermediates,
-                now,
-                self.algorithms.all,
-            )?;
-        }
-        if self.checks_name {
-            verify_server_name(&certificate, server_name)?;
+        let is_trusted = self.trusted.iter().any(|trusted| trusted.as_ref() == end_entity.as_ref());
+        let checks_name = self.checks_name && !legacy::has_common_name(end_entity, server_name);
+        if let Some(certificate) = Version1::of(end_entity) {
+            if !is_trusted {
+                certificate.verify(&self.trusted, now)?;
+            }
+            if checks_name {
+                return Err(CertificateError::NotValidForName.into());
+            }
+        } else {
+            let certificate = ParsedCertificate::try_from(end_entity)?;
+            if !is_trusted {
+                let (roots, algorithms) = (&self.roots, self.algorithms.all);
+                verify_server_cert_signed_by_trust_anchor(
+                    &certificate,
+                    roots,
+                    intermediates,
+                    now,
+                    algorithms,
+                )?;
+            }
+            if checks_name {
+                verify_server_name(&certificate, server_name)?;
+            }
         }
         Ok(ServerCertVerified::assertion())
     }
@@ -111,7 +141,12 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        verify_tls12_signature(message, certificate, signature, &self.algorithms)
+        match Version1::of(certificate) {
+            Some(certificate) => {
+                certificate.verify_tls12_signature(message, signature, &self.algorithms)
+            }
+            None => verify_tls12_signature(message, certificate, signature, &self.algorithms),
+        }
     }
 
     fn verify_tls13_signature(
@@ -120,7 +155,12 @@ impl ServerCertVerifier for Verifier {
         certificate: &CertificateDer<'_>,
         signature: &DigitallySignedStruct,
     ) -> Result<HandshakeSignatureValid, Error> {
-        verify_tls13_signature(message, certificate, signature, &self.algorithms)
+        match Version1::of(certificate) {
+            Some(certificate) => {
+                certificate.verify_tls13_signature(message, signature, &self.algorithms)
+            }
+            None => verify_tls13_signature(message, certificate, signature, &self.algorithms),
+        }
     }
 
     fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {

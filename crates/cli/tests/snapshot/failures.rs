@@ -2,14 +2,11 @@
 
 use std::io::Write;
 use std::net::TcpListener;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 
-use highwater_snapshot::{ClientConfig, take};
-
+use crate::any_response::Damaged;
 use crate::recording::replay;
 use crate::server::{DESCRIBE_CONFIGS, METADATA, Reply};
-use crate::{assert_fails, highwater};
+use crate::{FOLDER, any_config, assert_fails, file, highwater};
 
 /// A server that sends this at once, and keeps the connection open.
 fn greeting(bytes: &'static [u8]) -> String {
@@ -80,29 +77,30 @@ fn a_damaged_response_is_an_error() {
 /// Each run changes one byte of the responses to one kind of request.
 #[test]
 fn no_changed_byte_causes_a_panic() {
-    let seed = Arc::new(AtomicU64::new(0));
-    let current = seed.clone();
-    let cluster = replay("4.4-broker-down", move |request, reply| {
-        let seed = current.load(Ordering::Relaxed);
-        let random = seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 20;
-        match reply {
-            Reply::Response(mut bytes)
-                if request.key == [3, 18, 32, 35, 46, 55, 60, 75][seed as usize % 8] =>
-            {
-                let at = (random >> 8) as usize % bytes.len();
-                bytes[at] ^= random as u8 | 1;
-                Reply::Response(bytes)
-            }
-            other => other,
-        }
-    });
-    let (addresses, mut errors) = ([cluster.address(1).parse().unwrap()], 0);
-    for run in 0..80 {
-        seed.store(run, Ordering::Relaxed);
-        match take(&addresses, &ClientConfig::default()) {
-            Ok(snapshot) => drop(highwater_kafka_text::paste::read(&snapshot.to_json())),
-            Err(_) => errors += 1,
+    let clusters = Damaged::start();
+    let fails = |seed: &u8| {
+        let [.., high, low, kind, value] =
+            (u64::from(*seed).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 20).to_be_bytes();
+        !clusters.any(&[*seed, high, low, kind, value])
+    };
+    let errors = (0..80).filter(fails).count();
+    assert!((5..75).contains(&errors), "{errors}");
+}
+
+#[test]
+fn a_store_that_is_cut_short_is_an_error() {
+    let copy = std::path::PathBuf::from(file(""));
+    for (name, is_key_store) in
+        [("trust.jks", false), ("trust.p12", false), ("client.jks", true), ("client.p12", true)]
+    {
+        let bytes = std::fs::read(format!("{FOLDER}/stores/{name}")).unwrap();
+        assert_eq!(any_config::any(&bytes, &copy)[1..], [true, is_key_store], "{name}");
+        for length in (0..bytes.len()).step_by(41) {
+            assert_eq!(
+                any_config::any(&bytes[..length], &copy)[1..],
+                [false; 2],
+                "{name} {length}"
+            );
         }
     }
-    assert!((5..75).contains(&errors), "{errors}");
 }

@@ -1,5 +1,7 @@
 //! `highwater snapshot`, against servers that these tests start on loopback.
 
+mod any_config;
+mod any_response;
 mod clusters;
 mod exchange;
 mod failures;

@@ -7,7 +7,9 @@ use kacrab_protocol::generated::{SaslAuthenticateResponseData, SaslHandshakeResp
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use rustls::server::WebPkiClientVerifier;
-use rustls::{RootCertStore, ServerConfig};
+use rustls::sign::{CertifiedKey, SingleCertAndKey};
+use rustls::version::{TLS12, TLS13};
+use rustls::{RootCertStore, ServerConfig, SupportedProtocolVersion};
 
 use crate::recording::{Recording, replay};
 use crate::server::{API_VERSIONS, Cluster, Reply, SASL_AUTHENTICATE, SASL_HANDSHAKE};
@@ -34,6 +36,20 @@ fn tls(needs_client_certificate: bool) -> ServerConfig {
             PrivateKeyDer::from_pem_file(store("broker-key.pem")).unwrap(),
         )
         .unwrap()
+}
+
+/// The address of a broker that presents a certificate, whether or not it has the key.
+#[allow(deprecated, reason = "ring is the only provider, as in the product")]
+fn presenting(certificate: &str, key: &str, version: &'static SupportedProtocolVersion) -> String {
+    let key = PrivateKeyDer::from_pem_file(store(key)).unwrap();
+    let key = rustls::crypto::ring::default_provider().key_provider.load_private_key(key).unwrap();
+    let certified =
+        CertifiedKey::new(vec![CertificateDer::from_pem_file(store(certificate)).unwrap()], key);
+    let config = ServerConfig::builder_with_protocol_versions(&[version]).with_no_client_auth();
+    by_name(&cluster(
+        Some(config.with_cert_resolver(Arc::new(SingleCertAndKey::from(certified)))),
+        None,
+    ))
 }
 
 /// With a password, it requires PLAIN for the user `highwater`.
@@ -168,6 +184,34 @@ fn the_certificate_is_checked_even_without_the_host_name() {
     assert_connects(&cluster.address(1), &(trusting("ca.pem") + any_name));
     assert_fails(&by_name(&cluster), &trusting("other-ca.pem"), "not trusted");
     assert_fails(&by_name(&cluster), &(trusting("other-ca.pem") + any_name), "not trusted");
+}
+
+#[test]
+fn old_kinds_of_certificate_are_checked_as_in_java() {
+    let ca = trusting("ca.pem");
+    for version in [&TLS12, &TLS13] {
+        for name in ["version-1.pem", "common-name.pem"] {
+            let address = presenting(name, "broker-key.pem", version);
+            assert_connects(&address, &ca);
+            assert_connects(&address, &trusting(name));
+            assert_fails(&address, &trusting("other-ca.pem"), "not trusted");
+            assert_fails(&address, &trusting("same-name-ca.pem"), "not trusted");
+            assert_fails(
+                &address.replace("localhost", "127.0.0.1"),
+                &ca,
+                "not valid for this host name",
+            );
+            assert_fails(&presenting(name, "other-ca-key.pem", version), &ca, "not trusted");
+        }
+    }
+    let of = |name| presenting(name, "broker-key.pem", &TLS13);
+    assert_fails(&of("version-1-expired.pem"), &ca, "Expired");
+    assert_fails(&of("other-name.pem"), &ca, "not valid for this host name");
+    let (key, chain) = (inline("broker-key.pem"), inline("version-1.pem"));
+    assert_connects(
+        &of("broker.pem"),
+        &format!("{ca}ssl.keystore.key={key}\nssl.keystore.certificate.chain={chain}"),
+    );
 }
 
 #[test]

@@ -8,6 +8,17 @@ new ca
 new other-ca
 new broker -CA ca.pem -CAkey ca-key.pem -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:localhost
 new client -CA ca.pem -CAkey ca-key.pem -addext basicConstraints=CA:FALSE
+# Without extensions, OpenSSL 3.0 writes X.509 version 1. These have the broker's key, and a name only in the CN.
+sign() {
+  openssl req -new -key broker-key.pem -subj /CN=localhost |
+    openssl x509 -req -CA "$2.pem" -CAkey "$2-key.pem" -set_serial 1 -days "$3" ${4:+-extfile "$4"} -out "$1.pem"
+}
+sign version-1 ca 36500
+sign version-1-expired ca -1
+echo basicConstraints=CA:FALSE >extensions && sign common-name ca 36500 extensions
+echo subjectAltName=DNS:other >extensions && sign other-name ca 36500 extensions
+# This has the name of the CA, but another key.
+openssl req -x509 -key other-ca-key.pem -days 36500 -subj /CN=ca -out same-name-ca.pem
 for name in broker client; do
   openssl pkcs12 -export -name "$name" -in "$name.pem" -inkey "$name-key.pem" -certfile ca.pem -passout pass:store-secret -out "$name.p12"
 done
@@ -16,4 +27,4 @@ keytool -importkeystore -noprompt -srckeystore client.p12 -srcstorepass store-se
   -destkeystore client.jks -deststoretype JKS -deststorepass store-secret -destkeypass key-secret
 keytool -importcert -noprompt -file ca.pem -keystore trust.jks -storetype JKS -storepass store-secret
 keytool -importcert -noprompt -file ca.pem -keystore trust.p12 -storetype PKCS12 -storepass store-secret
-rm ca-key.pem other-ca-key.pem client-key.pem
+rm extensions ca-key.pem client-key.pem
