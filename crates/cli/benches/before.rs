@@ -3,64 +3,69 @@
 //! `cargo bench -p highwater-cli --bench before -- ABSOLUTE_PATH_OF_OLD_BINARY`
 #![allow(clippy::print_stdout, clippy::float_arithmetic)]
 
-use std::collections::BTreeSet;
-use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, fs, io, thread};
 
-const BROKERS: usize = 100;
-const DOWN: usize = 7;
-const PARTITIONS_PER_TOPIC: usize = 10;
+use fastrand::Rng;
 
-/// An old binary simulates each list of replicas once, so its time depends on how many lists there are.
-#[derive(Clone, Copy, Debug)]
-enum Placement {
-    /// The partitions of a topic are on consecutive brokers.
-    Striped,
-    /// Nearly every partition has its own list.
-    Random,
+const PARTITIONS_PER_TOPIC: usize = 20;
+
+/// Values with their share of the topics, in percent.
+const REPLICATION_FACTORS: [(usize, usize); 6] = [(1, 2), (2, 12), (3, 70), (4, 8), (5, 6), (6, 2)];
+const MINIMUMS: [(usize, usize); 3] = [(1, 25), (2, 70), (3, 5)];
+
+fn choose(rng: &mut Rng, shares: &[(usize, usize)]) -> usize {
+    let mut all = shares.iter().flat_map(|(value, percent)| vec![*value; *percent]);
+    all.nth(rng.usize(..100)).expect("the shares add up to 100")
 }
 
-impl Placement {
-    fn replicas(self, topic: usize, number: usize, size: usize) -> Vec<usize> {
-        let broker = |index: usize| match self {
-            Placement::Striped => topic * 37 + number + index * (1 + topic % 47),
-            Placement::Random => {
-                BuildHasherDefault::<DefaultHasher>::new().hash_one((topic, number, index)) as usize
-            }
-        };
-        let mut seen = BTreeSet::new();
-        (0..)
-            .map(|index| broker(index) % BROKERS)
-            .filter(|id| seen.insert(*id))
-            .take(size)
-            .collect()
-    }
+fn header(topic: usize, partitions: usize, replicas: usize, min_isr: usize) -> String {
+    format!(
+        "Topic: t{topic}\tTopicId: {topic:022}\tPartitionCount: {partitions}\tReplicationFactor: {replicas}\t\
+         Configs: min.insync.replicas={min_isr}\n"
+    )
 }
 
-/// One broker is down. A tenth of the topics have `min.insync.replicas=1`, and another tenth also have only two replicas.
-fn describe(partitions: usize, placement: Placement) -> io::Result<PathBuf> {
-    let list = |ids: &[usize]| ids.iter().map(usize::to_string).collect::<Vec<_>>().join(",");
-    let mut text = String::new();
+fn partition(topic: usize, number: usize, replicas: &[usize], isr: &[usize]) -> String {
+    let list = |ids: &[usize]| Vec::from_iter(ids.iter().map(usize::to_string)).join(",");
+    let (leader, replicas, isr) = (isr[0], list(replicas), list(isr));
+    format!(
+        "\tTopic: t{topic}\tPartition: {number}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}\tElr: \tLastKnownElr: \n"
+    )
+}
+
+/// 30 brokers in three racks, with mixed settings. Broker 1 is down, and 40% of the replicas on brokers 2 to 5 lag.
+fn mixed(partitions: usize) -> String {
+    let (mut rng, mut brokers, mut text) =
+        (Rng::with_seed(7), Vec::from_iter(1..=30), String::new());
     for topic in 0..partitions / PARTITIONS_PER_TOPIC {
-        let (size, min_isr) = [(2, 1), (3, 1)].get(topic % 10).copied().unwrap_or((3, 2));
-        text += &format!(
-            "Topic: topic-{topic}\tTopicId: {topic:A>22}\tPartitionCount: {PARTITIONS_PER_TOPIC}\t\
-             ReplicationFactor: {size}\tConfigs: min.insync.replicas={min_isr}\n"
-        );
+        let size = choose(&mut rng, &REPLICATION_FACTORS);
+        text += &header(topic, PARTITIONS_PER_TOPIC, size, choose(&mut rng, &MINIMUMS).min(size));
         for number in 0..PARTITIONS_PER_TOPIC {
-            let replicas = placement.replicas(topic, number, size);
-            let isr: Vec<usize> = replicas.iter().copied().filter(|id| *id != DOWN).collect();
-            let (leader, replicas, isr) = (isr[0], list(&replicas), list(&isr));
-            text += &format!(
-                "\tTopic: topic-{topic}\tPartition: {number}\tLeader: {leader}\tReplicas: {replicas}\tIsr: {isr}\tElr: \tLastKnownElr: \n"
-            );
+            let mut isr = Vec::new();
+            while isr.is_empty() {
+                rng.shuffle(&mut brokers);
+                isr.extend(
+                    brokers[..size].iter().filter(|id| **id > 5 || **id > 1 && rng.f64() < 0.6),
+                );
+            }
+            // Then the leader may not be the preferred one.
+            if rng.f64() < 0.3 {
+                rng.shuffle(&mut isr);
+            }
+            text += &partition(topic, number, &brokers[..size], &isr);
         }
     }
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR"))
-        .join(format!("{placement:?}-{partitions}.txt").to_lowercase());
+    text.extend(
+        (2..=30).map(|id| format!("node{id}:9092 (id: {id} rack: zone{}) -> (\n)\n", id % 3)),
+    );
+    text
+}
+
+fn save(name: &str, text: &str) -> io::Result<PathBuf> {
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     fs::write(&path, text).map(|()| path)
 }
 
@@ -70,28 +75,41 @@ fn peak_kilobytes(process: u32) -> Option<u64> {
     status.split_once("VmHWM:")?.1.split_whitespace().next()?.parse().ok()
 }
 
-/// Prints and returns the median of three runs.
-fn measure(label: &str, binary: &str, input: &Path, flags: &[&str]) -> io::Result<Duration> {
-    let (mut times, mut peak) = (Vec::new(), None);
-    for _ in 0..3 {
-        let start = Instant::now();
-        let mut child = Command::new(binary)
+/// A command line, and what its runs took.
+struct Case {
+    label: &'static str,
+    command: Command,
+    exit_code: i32,
+    times: Vec<Duration>,
+    peak: Option<u64>,
+}
+
+impl Case {
+    fn new(label: &'static str, binary: &str, input: &Path) -> Case {
+        let mut command = Command::new(binary);
+        command
             .args(["before", "--describe"])
             .arg(input)
-            .args(flags)
             .stdout(Stdio::null())
-            .spawn()?;
+            .stderr(Stdio::null());
+        Case { label, command, exit_code: 0, times: Vec::new(), peak: None }
+    }
+
+    fn run(&mut self) -> io::Result<()> {
+        let (start, mut child) = (Instant::now(), self.command.spawn()?);
         while child.try_wait()?.is_none() {
-            peak = peak.max(peak_kilobytes(child.id()));
+            self.peak = self.peak.max(peak_kilobytes(child.id()));
             thread::sleep(Duration::from_millis(1));
         }
-        times.push(start.elapsed());
-        assert!(child.wait()?.success(), "{label} failed");
+        self.times.push(start.elapsed());
+        self.times.sort();
+        assert_eq!(child.wait()?.code(), Some(self.exit_code), "{}", self.label);
+        Ok(())
     }
-    times.sort();
-    let memory = peak.map(|kilobytes| format!("{} MiB", kilobytes / 1024)).unwrap_or_default();
-    println!("{label:<28} {:>8} ms {memory:>9}", times[1].as_millis());
-    Ok(times[1])
+
+    fn median(&self) -> Duration {
+        self.times[self.times.len() / 2]
+    }
 }
 
 fn main() -> io::Result<()> {
@@ -99,20 +117,37 @@ fn main() -> io::Result<()> {
     if !env::args().any(|argument| argument == "--bench") {
         return Ok(());
     }
-    [Placement::Striped, Placement::Random].into_iter().try_for_each(compare)
-}
+    let (small, large) =
+        (save("mixed-20000.txt", &mixed(20_000))?, save("mixed-200000.txt", &mixed(200_000))?);
+    let all = Vec::from_iter(0..31);
+    let wide = save("wide.txt", &(header(0, 1, all.len(), 2) + &partition(0, 0, &all, &all)))?;
+    let letters = save("letters.txt", &"a\n".repeat(60 << 20))?;
 
-fn compare(placement: Placement) -> io::Result<()> {
-    println!("{placement:?} placement");
     let current = env!("CARGO_BIN_EXE_highwater");
-    let (small, large) = (describe(20_000, placement)?, describe(200_000, placement)?);
-    let base = measure("20,000 partitions", current, &small, &[])?;
-    let tenfold = measure("200,000 partitions", current, &large, &[])?;
-    measure("200,000 partitions, --json", current, &large, &["--json"])?;
-    println!("ten times the partitions take {:.1} times as long", tenfold.div_duration_f64(base));
-    if let Some(old) = env::args().skip(1).find(|argument| !argument.starts_with("--")) {
-        let old = measure("20,000 partitions, old", &old, &small, &[])?;
-        println!("{:.0} times as fast as the old binary", old.div_duration_f64(base));
+    let mut json = Case::new("200,000 partitions, --json", current, &large);
+    json.command.arg("--json");
+    let mut cases = vec![
+        Case::new("20,000 partitions", current, &small),
+        Case::new("200,000 partitions", current, &large),
+        json,
+        Case::new("31 replicas", current, &wide),
+        Case { exit_code: 2, ..Case::new("120 MiB of short lines", current, &letters) },
+    ];
+    let old = env::args().skip(1).find(|argument| !argument.starts_with("--"));
+    cases.extend(old.as_ref().map(|old| Case::new("20,000 partitions, old", old, &small)));
+    // The cases alternate, so that a slow period of the machine affects them all.
+    for _ in 0..5 {
+        cases.iter_mut().try_for_each(Case::run)?;
+    }
+    for case in &cases {
+        let memory =
+            case.peak.map(|kilobytes| format!("{} MiB", kilobytes / 1024)).unwrap_or_default();
+        println!("{:<28} {:>8} ms {memory:>9}", case.label, case.median().as_millis());
+    }
+    let ratio = |case: &Case| case.median().div_duration_f64(cases[0].median());
+    println!("ten times the partitions take {:.1} times as long", ratio(&cases[1]));
+    if let Some(old) = old.and(cases.last()) {
+        println!("{:.1} times as fast as the old binary", ratio(old));
     }
     Ok(())
 }
