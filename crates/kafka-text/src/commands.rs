@@ -30,8 +30,37 @@ pub fn release_of(kafka: KafkaVersion) -> Release {
 /// The command that describes every topic.
 #[must_use]
 pub fn describe(kafka: KafkaVersion, topic: &str) -> String {
-    let address = address(release_of(kafka), Release::FIRST_WITH_TOPICS_BY_BROKER);
-    format!("kafka-topics.sh {address} --describe --topic {}", shell_quote(topic))
+    format!("{} --describe --topic {}", topics_tool(release_of(kafka)), shell_quote(topic))
+}
+
+/// `kafka-topics.sh` with the cluster's address.
+#[doc(hidden)]
+#[must_use]
+pub fn topics_tool(release: Release) -> String {
+    format!("kafka-topics.sh {}", address(release, Release::FIRST_WITH_TOPICS_BY_BROKER))
+}
+
+/// `kafka-configs.sh` with the cluster's address.
+#[doc(hidden)]
+#[must_use]
+pub fn configs_tool(release: Release) -> String {
+    format!("kafka-configs.sh {}", address(release, Release::FIRST_WITH_CONFIGS_BY_BROKER))
+}
+
+/// `kafka-reassign-partitions.sh` with the cluster's address and a plan.
+#[doc(hidden)]
+#[must_use]
+pub fn reassign_tool(release: Release, file: &str) -> String {
+    let address = address(release, Release::FIRST_WITH_REASSIGN_BY_BROKER);
+    format!("kafka-reassign-partitions.sh {address} --reassignment-json-file {file}")
+}
+
+/// The command that gives a topic a setting, written as `name=value`.
+#[doc(hidden)]
+#[must_use]
+pub fn alter_topic(release: Release, topic: &str, setting: &str) -> String {
+    let (tool, topic) = (configs_tool(release), shell_quote(topic));
+    format!("{tool} --alter --entity-type topics --entity-name {topic} --add-config {setting}")
 }
 
 /// The lines for an administrator's command; `None` if the release's tools can't do it.
@@ -40,21 +69,12 @@ pub fn of(cluster: &Cluster, command: &Command) -> Option<String> {
     let release = release_of(cluster.kafka());
     let name =
         |id: &PartitionId| cluster.config().partition(*id).map(|(it, number)| (&*it.name, number));
-    let configure = |id, setting: String| {
-        let address = address(release, Release::FIRST_WITH_CONFIGS_BY_BROKER);
-        let topic = shell_quote(name(id)?.0);
-        Some(format!(
-            "kafka-configs.sh {address} --alter --entity-type topics --entity-name {topic} --add-config {setting}"
-        ))
-    };
+    let configure = |id, setting: String| Some(alter_topic(release, name(id)?.0, &setting));
     let reassign = |id, replicas: &[_], action: &str| {
-        let address = address(release, Release::FIRST_WITH_REASSIGN_BY_BROKER);
         let replicas =
             format!(r#","replicas":[{}]"#, cluster.node_ids().join(replicas.iter().copied()));
         let file = write_file("plan.json", name(id)?, &replicas);
-        Some(format!(
-            "{file}\nkafka-reassign-partitions.sh {address} --reassignment-json-file plan.json {action}"
-        ))
+        Some(format!("{file}\n{} {action}", reassign_tool(release, "plan.json")))
     };
     let has_new_reassign_tool = release >= Release::FIRST_WITH_REASSIGN_BY_BROKER;
     match command {
@@ -66,9 +86,8 @@ pub fn of(cluster: &Cluster, command: &Command) -> Option<String> {
             format!("unclean.leader.election.enable={}", *value == UncleanElection::Enabled),
         ),
         Command::Grow(id, count) => {
-            let address = address(release, Release::FIRST_WITH_TOPICS_BY_BROKER);
-            let topic = shell_quote(name(id)?.0);
-            Some(format!("kafka-topics.sh {address} --alter --topic {topic} --partitions {count}"))
+            let (tool, topic) = (topics_tool(release), shell_quote(name(id)?.0));
+            Some(format!("{tool} --alter --topic {topic} --partitions {count}"))
         }
         Command::Elect(id, election) => elect(release, name(id)?, *election),
         Command::Reassign(id, replicas)

@@ -312,6 +312,10 @@ messages! {
     #[doc(hidden)]
     playground_assumed(value) = BeforePlaygroundAssumed;
     #[doc(hidden)]
+    on() = SwitchedOn;
+    #[doc(hidden)]
+    off() = SwitchedOff;
+    #[doc(hidden)]
     playground_impossible() = BeforePlaygroundImpossible;
     #[doc(hidden)]
     playground_release(release) = BeforePlaygroundRelease;

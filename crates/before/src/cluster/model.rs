@@ -9,6 +9,7 @@ use highwater_kafka_text::paste::{
     Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, SkipReason, SkippedLine, UNCLEAN,
 };
 use highwater_kafka_text::{DescribedPartition, DescriptionError, Wanted};
+use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::{BrokerSet, KafkaVersion};
 
 use super::inherited::Inherited;
@@ -163,7 +164,7 @@ impl Model {
         let inherited = [min_isr, unclean];
         for mut topic in topics {
             if options.min_isr.is_none() {
-                inherited[0].imply_default(&mut topic, "1");
+                inherited[0].imply_default(&mut topic, &DEFAULT_MIN_ISR.to_string());
             }
             model.assumes_agreement |= inherited[0].is_assumed_for(&topic);
             for setting in &inherited {

@@ -90,7 +90,7 @@ impl Analysis {
         };
         let (min_isr, unclean) = (
             shown(own.min_isr.to_string(), min_isr.len()),
-            shown(own.unclean.to_string(), unclean.len()),
+            shown(if own.unclean { text::on(lang) } else { text::off(lang) }, unclean.len()),
         );
         Topic {
             settings: text::playground_settings(lang, own.rf, min_isr, unclean),

@@ -1,6 +1,9 @@
 //! The commands of Kafka's tools, in the form that the cluster's release accepts.
 
-use highwater_kafka_text::commands::{BOOTSTRAP_SERVER, address, release_of, shell_quote};
+use highwater_kafka_text::commands::{
+    BOOTSTRAP_SERVER, alter_topic, configs_tool, reassign_tool, release_of, shell_quote,
+    topics_tool,
+};
 use highwater_kafka_text::paste::{Hint, MIN_ISR, UNCLEAN};
 use highwater_protocol::version::Release;
 
@@ -28,26 +31,20 @@ impl Analysis {
 
 impl Tools {
     pub(super) fn describe_topics(&self) -> String {
-        format!(
-            "kafka-topics.sh {} --describe",
-            address(self.release, Release::FIRST_WITH_TOPICS_BY_BROKER)
-        )
-    }
-
-    fn configs(&self) -> String {
-        format!("kafka-configs.sh {}", address(self.release, Release::FIRST_WITH_CONFIGS_BY_BROKER))
+        format!("{} --describe", topics_tool(self.release))
     }
 
     /// Without `--all`, the tool does not show inherited values.
     pub(super) fn describe_configs(&self, topic: Option<&str>) -> String {
         let name =
             topic.map(|name| format!(" --entity-name {}", shell_quote(name))).unwrap_or_default();
+        let tool = configs_tool(self.release);
         if self.release >= Release::FIRST_WITH_CONFIGS_BY_BROKER {
-            format!("{} --describe --all --entity-type topics{name}", self.configs())
+            format!("{tool} --describe --all --entity-type topics{name}")
         } else {
             let settings =
                 format!("grep -E '^(broker.id|{MIN_ISR}|{UNCLEAN})' config/server.properties");
-            format!("{} --describe --entity-type topics{name}; {settings}", self.configs())
+            format!("{tool} --describe --entity-type topics{name}; {settings}")
         }
     }
 
@@ -64,21 +61,14 @@ impl Tools {
     }
 
     pub(super) fn alter(&self, topic: &str, setting: &str) -> String {
-        let topic = shell_quote(topic);
-        format!(
-            "{} --alter --entity-type topics --entity-name {topic} --add-config {setting}",
-            self.configs()
-        )
+        alter_topic(self.release, topic, setting)
     }
 
     /// The commands that start and verify a plan. Earlier tools refuse to start one while another is in progress.
     pub(super) fn reassign(&self, file: &str, throttle: u32, is_busy: bool) -> [String; 2] {
-        let first = Release::FIRST_WITH_REASSIGN_BY_BROKER;
-        let tool = format!(
-            "kafka-reassign-partitions.sh {} --reassignment-json-file {file}",
-            address(self.release, first)
-        );
-        let additional = if is_busy && self.release >= first { " --additional" } else { "" };
+        let tool = reassign_tool(self.release, file);
+        let can_add = self.release >= Release::FIRST_WITH_REASSIGN_BY_BROKER;
+        let additional = if is_busy && can_add { " --additional" } else { "" };
         [format!("{tool} --throttle {throttle} --execute{additional}"), format!("{tool} --verify")]
     }
 

@@ -14,7 +14,8 @@ use crate::files::view::{Error, Parsed, Section, list};
 use crate::own_cluster::{OwnBroker, OwnCluster};
 
 pub(super) const OFFSETS_RF: &str = "offsets.topic.replication.factor";
-pub(super) const DEFAULT_OFFSETS_RF: u32 = 3;
+pub(super) const DEFAULT_OFFSETS_RF: u32 =
+    highwater_protocol::internal_topics::REPLICATION_FACTOR as u32;
 
 pub(super) const ZOOKEEPER: &str = "zookeeper.connect";
 const BOOTSTRAP: &str = "controller.quorum.bootstrap.servers";

@@ -10,6 +10,7 @@ use highwater_kafka_text::paste::blocks::compose::{BaseConfig, File, Format, RF,
 use highwater_kafka_text::paste::blocks::excerpt;
 use highwater_kafka_text::paste::{MIN_ISR, ROLES, UNCLEAN, VOTERS};
 use highwater_phrase::{Lang, files as text};
+use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
 
@@ -212,7 +213,7 @@ fn check(cluster: &Cluster<'_>, topic: &Topic, section: &mut Section, lang: Lang
         .brokers()
         .filter_map(|it| it.service.get(MIN_ISR)?.text.parse().ok())
         .max()
-        .unwrap_or(1);
+        .unwrap_or(DEFAULT_MIN_ISR as usize);
     let given = service.get(OFFSETS_RF).map(|it| number(it, OFFSETS_RF, 1..=i16::MAX as u32, lang));
     let is_enforced = cluster.release.is_none_or(Release::enforces_offsets_replication_factor);
     match given.transpose()?.or(default) {

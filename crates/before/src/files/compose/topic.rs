@@ -6,6 +6,7 @@ use highwater_kafka_text::paste::blocks::compose::{RF, Service, Value};
 use highwater_kafka_text::paste::blocks::{excerpt, is_name};
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, files as text};
+use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 
 use super::cluster::{Cluster, MAX_BROKERS, Node};
 use super::values::{expected, number};
@@ -63,7 +64,7 @@ impl Topic {
         let topic = Topic {
             name: name.into(),
             rf: setting(RF, 1, true)?,
-            min_isr: setting(MIN_ISR, 1, kafka.has_elr())?,
+            min_isr: setting(MIN_ISR, DEFAULT_MIN_ISR, kafka.has_elr())?,
             unclean: setting(UNCLEAN, kafka.unclean_election_default().into(), true)? == 1,
         };
         section
