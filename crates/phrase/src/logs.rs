@@ -23,6 +23,7 @@ messages! {
     truncated(offset) = LogsTruncated;
     fenced(ids) = LogsFenced;
     shutdown(id) = LogsShutdown;
+    stopped(id) = LogsStopped;
     log_dir() = LogsLogDir;
     became_leader(epoch, offset) = LogsBecameLeader;
     unclean() = LogsUnclean;

@@ -97,3 +97,47 @@ fn a_log_line_does_not_hide_the_rest_of_its_input() {
         answer(&[&topic("orders", 2, &["1,2,3/1,2,3"]), &quorum], json!({"restart": 1}));
     assert!(passes == Some(false) && said.contains("the only voter"), "{said}");
 }
+
+#[test]
+fn a_log_that_may_be_newer_than_the_isrs_prevents_an_all_clear() {
+    for (message, passes) in [
+        ("[BrokerServer id=3] shutting down", false),
+        ("[KafkaServer id=3] shut down completed", false),
+        ("Terminating process due to signal SIGTERM", false),
+        (
+            "[Controller id=1] Newly added brokers: , deleted brokers: 3, all live brokers: 1,2",
+            false,
+        ),
+        (
+            "[Controller id=1] Newly added brokers: 3, deleted brokers: , all live brokers: 1,2,3",
+            true,
+        ),
+        ("[Partition orders-0 broker=1] ISR updated to 1,2  and version updated to 7", false),
+        ("[Partition orders-0 broker=1] ISR updated to 3,1,2  and version updated to 7", true),
+        ("[Partition orders-0 broker=1] Expanding ISR from 1 to 1,2", false),
+        ("[ReplicaFetcherManager on broker 3] shutting down", true),
+    ] {
+        let text = format!(
+            "{}[2026-01-01 10:00:10,000] INFO {message}\n",
+            topic("orders", 2, &["1,2,3/1,2,3"])
+        );
+        assert_eq!(answer(&[&text], json!({"restart": 2})).1, Some(passes), "{message}");
+    }
+}
+
+#[test]
+fn a_shutdown_is_not_hidden_behind_many_partitions() {
+    let shrink = |number| {
+        format!(
+            "[2026-01-01 10:00:11,000] INFO [Partition a-{number} broker=1] Shrinking ISR from 1,3 to 1.\n"
+        )
+    };
+    let log = String::from_iter((0..9).map(shrink))
+        + "[2026-01-01 10:00:12,000] INFO [BrokerServer id=3] shut down completed\n";
+    let (said, _) = answer(&[&log], json!({}));
+    assert!(
+        said.find("a-0: ") < said.find("Broker 3 has shut down")
+            && said.find("Broker 3 has shut down") < said.find("a-1: "),
+        "{said}"
+    );
+}

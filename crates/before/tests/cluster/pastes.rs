@@ -284,3 +284,19 @@ fn a_flood_of_other_text_is_refused_or_leaves_a_gap() {
     let words = healthy + &"a ".repeat(17 << 20);
     assert!(!crate::report(&words, json!({"restart": 1})).passes);
 }
+
+#[test]
+fn a_command_or_a_remark_can_show_that_something_is_missing() {
+    for (line, passes) in [
+        ("$ kafka-topics.sh --bootstrap-server a:9092 --describe | head -3", false),
+        ("$ kafka-topics.sh --bootstrap-server a:9092 \\\n  --describe | tail -n 3", false),
+        ("$ kafka-topics.sh --bootstrap-server a:9092 --describe | tee topics.txt", true),
+        ("Show more (412 lines)", false),
+        ("나머지 토픽은 너무 길어서 뺐습니다", false),
+        ("kafka.service: Main process exited, code=killed, status=9/KILL", false),
+        ("kafka-3 0/1 CrashLoopBackOff 5 3d", false),
+    ] {
+        let text = format!("{line}\n{}", topic("orders", 2, &["1,2,3/1,2,3"]));
+        assert_eq!(crate::report(&text, json!({"restart": 2})).passes, passes, "{line}");
+    }
+}

@@ -21,12 +21,15 @@ fn is_exception(line: &str) -> bool {
     !is_prompt(line) && line.split_whitespace().enumerate().any(is_class)
 }
 
-/// What shells, `kubectl`, Docker, `ssh` and the JVM print when a command does not finish.
+/// What shells, `kubectl`, Docker, systemd, `ssh` and the JVM print when a command does not finish.
 fn is_abnormal_exit(line: &str) -> bool {
     const SIGNALS: [&str; 5] = ["Killed", "Terminated", "Aborted", "Hangup", "OOMKilled"];
     const TRANSLATED: [&str; 7] =
         ["죽었음", "종료됨", "強制終了", "已杀死", "已终止", "Getötet", "Processus arrêté"];
-    const PHRASES: [&str; 12] = [
+    const PHRASES: [&str; 15] = [
+        "code=killed",
+        "code=dumped",
+        "crashloopbackoff",
         ": killed",
         ": terminated",
         "command terminated",
@@ -53,6 +56,14 @@ fn is_abnormal_exit(line: &str) -> bool {
         || CODES.iter().any(has_code)
 }
 
+/// Whether a command keeps only the first or the last lines of a description of topics.
+pub(super) fn cuts_output(command: &str) -> bool {
+    let mut programs = command.split('|');
+    let is_cut = |program: &str| matches!(program.split_whitespace().next(), Some("head" | "tail"));
+    programs.any(|it| ["kafka-topics", "kcat", "kafkacat"].iter().any(|tool| it.contains(tool)))
+        && programs.any(is_cut)
+}
+
 /// Whether a line heads another tool's table of partitions, whose rows are not read.
 pub(super) fn is_table_heading(line: &str) -> bool {
     let is_column = |word: &str, name: &&str| {
@@ -72,7 +83,8 @@ pub(super) fn is_omission(line: &str) -> bool {
     const STARTS: [&str; 7] = ["...", "…", "⋮", "⋯", "··", "。。", ". . ."];
     const WORDS: [&str; 8] =
         ["truncated", "omitted", "snip", "snipped", "elided", "abridged", "trimmed", "etc"];
-    const PHRASES: [&str; 9] = [
+    const PHRASES: [&str; 10] = [
+        "show more",
         "--more",
         "and so on",
         "cut off",
@@ -102,7 +114,9 @@ fn is_punctuation(c: char) -> bool {
 }
 
 fn has_cjk_omission(line: &str) -> bool {
-    const WORDS: [&str; 15] = [
+    const WORDS: [&str; 17] = [
+        "뺐습니다",
+        "일부만",
         "생략",
         "중략",
         "후략",

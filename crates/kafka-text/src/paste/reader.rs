@@ -116,7 +116,8 @@ impl Reader {
             self.command.extend([text, " "]);
             self.quorum.is_awaited = self.command.contains("kafka-metadata-quorum");
             self.context = Context::None;
-            self.skip(text, SkipReason::Noise);
+            let is_cut = !self.command_continues && gaps::cuts_output(&self.command);
+            self.skip(text, if is_cut { SkipReason::Gap } else { SkipReason::Noise });
             return self.end_record();
         }
         let is_log = is_log(text) && !is_logged_output(text);

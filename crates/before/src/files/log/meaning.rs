@@ -42,7 +42,9 @@ impl Subject {
                 Subject::CommittedLost
             }
             Message::Fenced { .. } => Subject::Fenced,
-            Message::ControlledShutdown { .. } => Subject::ControlledShutdown,
+            Message::ControlledShutdown { .. } | Message::Stopped { .. } => {
+                Subject::ControlledShutdown
+            }
             Message::LogDirFailed => Subject::LogDirFailed,
             Message::BecameLeader { .. } => Subject::Election,
             Message::UncleanElection => Subject::UncleanElection,
@@ -56,7 +58,7 @@ impl Subject {
             Message::CommitFailed => Subject::CommitFailed,
             Message::ConsumerSawTruncation => Subject::ConsumerSawTruncation,
             Message::OffsetOutOfRange => Subject::OutOfRange,
-            Message::Routine => return None,
+            Message::Routine | Message::BrokerLeaving => return None,
         })
     }
 
@@ -126,6 +128,7 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::TruncationRefused => text::truncation_refused(lang),
         Message::Fenced { brokers } => text::fenced(lang, brokers),
         Message::ControlledShutdown { broker } => text::shutdown(lang, broker),
+        Message::Stopped { broker } => text::stopped(lang, broker),
         Message::LogDirFailed => text::log_dir(lang),
         Message::BecameLeader { epoch, offset } => text::became_leader(lang, epoch, offset),
         Message::UncleanElection => text::unclean(lang),
@@ -146,6 +149,6 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::PollTimeout => text::poll_timeout(lang),
         Message::ConsumerSawTruncation => text::consumer_truncation(lang),
         Message::OffsetOutOfRange => text::out_of_range(lang),
-        Message::Routine => text::only_routine(lang),
+        Message::Routine | Message::BrokerLeaving => text::only_routine(lang),
     }
 }

@@ -37,6 +37,11 @@ pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
         )
     });
 
+    // What happens to brokers is often the cause of the rest, so it must not be cut off.
+    if let Some(index @ 2..) = partitions.iter().position(|(name, _)| name.is_none()) {
+        partitions[1..=index].rotate_right(1);
+    }
+
     let mut explained = BTreeSet::new();
     let mut sections: Vec<Section> = partitions
         .iter()

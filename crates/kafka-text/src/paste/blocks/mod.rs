@@ -102,12 +102,14 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
     }
     let Reader { mut blocks, mut skipped, log, properties, .. } = reader;
     blocks.extend(properties.map(|(input, file)| Block::Cluster { input, file }));
-    let has_fault = log.has_fault();
     blocks.extend(log.has_entries().then_some(Block::Log(log)));
     if blocks.is_empty() {
         texts = inputs.iter().map(|input| input.text.into()).collect();
     }
     let mut paste = reader::Reader::read(&texts.join("\n")).and_then(|mut read| {
+        let has_fault = blocks
+            .iter()
+            .any(|it| matches!(it, Block::Log(log) if log.has_fault(&read.paste.topics)));
         read.paste.doubts.extend(has_fault.then_some(Doubt::LoggedFault));
         let count = blocks.len();
         // Described partitions show the real brokers.

@@ -37,6 +37,11 @@ pub enum Message {
     ControlledShutdown {
         broker: String,
     },
+    Stopped {
+        broker: String,
+    },
+    /// A step of a broker's shutdown or failure, which another line reports.
+    BrokerLeaving,
     LogDirFailed,
     BecameLeader {
         epoch: String,
@@ -66,7 +71,7 @@ pub enum Message {
 }
 
 /// Words of the line, a pattern that must match too, and the message. The first row that matches counts.
-/// `{P}` is a partition, and `{L}` a list of brokers.
+/// `{P}` is a partition, `{L}` a list of brokers, and `{S}` the prefix of a broker's own messages.
 type Row = (&'static str, &'static str, fn(&Groups<'_>) -> Message);
 
 const ROWS: &[Row] = &[
@@ -125,7 +130,19 @@ const ROWS: &[Row] = &[
     // `ReplicaManager` and `LogManager`
     ("Stopping serving replicas in dir", "", |_| Message::LogDirFailed),
     ("Shutdown broker because all log dirs", "", |_| Message::LogDirFailed),
+    // `KafkaServer`, `BrokerServer`, `BrokerLifecycleManager` and `LoggingSignalHandler`
+    (
+        "ing controlled shutdown",
+        r"(?:id=|Server )(?<a>\d+)\],? (?:Starting|Beginning) controlled",
+        shutdown,
+    ),
+    ("shut down completed", r"{S} shut down completed", |it| Message::Stopped {
+        broker: it.list("a"),
+    }),
+    ("shutting down", r"{S} shutting down", |_| Message::BrokerLeaving),
+    ("Terminating process due to signal", "", |_| Message::BrokerLeaving),
     // The controllers
+    ("deleted brokers: ", r"deleted brokers: \d", |_| Message::BrokerLeaving),
     ("because its session has timed out", r"Fencing broker (?<a>\d+)", |it| Message::Fenced {
         brokers: it.list("a"),
     }),
@@ -185,6 +202,7 @@ const ROWS: &[Row] = &[
 
 /// `orders-0`, or `[orders,0]` up to 0.11.
 const PARTITION: &str = r"\[?(?<topic>[\w.-]{1,249})[-,](?<number>\d{1,10})\b\]?";
+const SERVER: &str = r"\[(?:KafkaServer id=|BrokerServer id=|Kafka Server )(?<a>\d+)\],?";
 const LIST: &str = r"\d+(?:, ?\d+)*";
 
 /// Kafka's messages have their facts early, and can go on for very long.
@@ -242,8 +260,10 @@ pub(super) struct Patterns {
 impl Patterns {
     pub(super) fn new() -> Patterns {
         let compile = |pattern: &str| {
-            Regex::new(&pattern.replace("{P}", PARTITION).replace("{L}", LIST))
-                .expect("tests compile each pattern")
+            Regex::new(
+                &pattern.replace("{P}", PARTITION).replace("{L}", LIST).replace("{S}", SERVER),
+            )
+            .expect("tests compile each pattern")
         };
         Patterns {
             rows: ROWS.iter().map(|(_, pattern, _)| compile(pattern)).collect(),

@@ -2,11 +2,13 @@
 
 mod messages;
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use highwater_input::{clean, is_fence, is_log, is_prompt};
 
 use super::lines::Line;
 use super::{Input, MAX_BYTES};
-use crate::paste::{has_topic_data, topics};
+use crate::paste::{PastedTopic, has_topic_data, topics};
 pub use messages::Message;
 use messages::{Patterns, may_be_message};
 
@@ -56,24 +58,45 @@ impl Log {
         !self.entries.is_empty()
     }
 
-    /// Whether it shows that a replica or a broker has dropped out.
-    pub(super) fn has_fault(&self) -> bool {
+    /// Whether it shows that a replica or a broker has dropped out, or an ISR without a member of the described one.
+    pub(super) fn has_fault(&self, topics: &[PastedTopic]) -> bool {
         use Message::{
-            ControlledShutdown, Fenced, IsrShrank, IsrUpdated, LogDirFailed, NotEnoughReplicas,
-            NotEnoughReplicasAfterAppend, TruncationRefused,
+            BrokerLeaving, ControlledShutdown, Fenced, IsrExpanded, IsrShrank, IsrUpdated,
+            LogDirFailed, NoLeader, NotEnoughReplicas, NotEnoughReplicasAfterAppend, Stopped,
+            TruncatedCommitted, TruncationRefused, UncleanElection,
         };
-        self.entries.iter().any(|entry| {
-            matches!(
-                entry.message,
+        let mut logged: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+        for entry in &self.entries {
+            match &entry.message {
                 IsrShrank { .. }
-                    | IsrUpdated { is_under_min: true, .. }
-                    | Fenced { .. }
-                    | ControlledShutdown { .. }
-                    | LogDirFailed
-                    | TruncationRefused
-                    | NotEnoughReplicas { .. }
-                    | NotEnoughReplicasAfterAppend
-            )
+                | IsrUpdated { is_under_min: true, .. }
+                | Fenced { .. }
+                | ControlledShutdown { .. }
+                | Stopped { .. }
+                | BrokerLeaving
+                | LogDirFailed
+                | NoLeader
+                | UncleanElection
+                | TruncatedCommitted { .. }
+                | TruncationRefused
+                | NotEnoughReplicas { .. }
+                | NotEnoughReplicasAfterAppend => return true,
+                IsrUpdated { isr, .. } | IsrExpanded { to: isr, .. }
+                    if let Some(name) = &entry.partition =>
+                {
+                    logged.entry(name).or_default().insert(isr);
+                }
+                _ => {}
+            }
+        }
+        topics.iter().map(|topic| &topic.described).any(|topic| {
+            topic.partitions.iter().any(|partition| {
+                let is_whole = |isr: &&str| {
+                    partition.isr.iter().all(|id| isr.split(',').any(|it| it.parse() == Ok(*id)))
+                };
+                let isrs = logged.get(&*format!("{}-{}", topic.name, partition.number));
+                isrs.is_some_and(|isrs| !isrs.iter().all(is_whole))
+            })
         })
     }
 
