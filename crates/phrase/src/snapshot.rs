@@ -45,6 +45,7 @@ messages! {
     config_unsupported(what) = SnapshotConfigUnsupported;
     config_not_java(name) = SnapshotConfigNotJava;
     config_store(name, reason) = SnapshotConfigStore;
+    config_damaged(name, path) = SnapshotConfigDamaged;
     config_password(name) = SnapshotConfigPassword;
     config_no_certificate(name) = SnapshotConfigNoCertificate;
     config_no_key(name) = SnapshotConfigNoKey;

@@ -1,6 +1,7 @@
 //! Kafka's `client.properties`, as far as it concerns the connection.
 
 mod jaas;
+mod jks_checks;
 mod stores;
 
 use std::collections::BTreeMap;

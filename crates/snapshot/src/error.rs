@@ -96,6 +96,8 @@ pub enum ConfigError {
     NotJava(&'static str),
     /// A setting, and why its file or text can't be used.
     Store(&'static str, String),
+    /// The setting, and the path that it names.
+    Damaged(&'static str, String),
     WrongPassword(&'static str),
     NoCertificate(&'static str),
     NoKey(&'static str),
@@ -112,6 +114,7 @@ impl ConfigError {
             ConfigError::Unsupported(what) => text::config_unsupported(lang, what),
             ConfigError::NotJava(name) => text::config_not_java(lang, name),
             ConfigError::Store(name, reason) => text::config_store(lang, name, reason),
+            ConfigError::Damaged(name, path) => text::config_damaged(lang, name, path),
             ConfigError::WrongPassword(name) => text::config_password(lang, name),
             ConfigError::NoCertificate(name) => text::config_no_certificate(lang, name),
             ConfigError::NoKey(name) => text::config_no_key(lang, name),

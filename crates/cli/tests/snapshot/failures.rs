@@ -104,3 +104,19 @@ fn a_store_that_is_cut_short_is_an_error() {
         }
     }
 }
+
+#[test]
+fn a_damaged_length_in_a_jks_store_is_an_error() {
+    let copy = std::path::PathBuf::from(file(""));
+    let bytes = std::fs::read(format!("{FOLDER}/stores/client.jks")).unwrap();
+    let damaged = |at: usize| [&bytes[..at], &[!bytes[at]], &bytes[at + 1..]].concat();
+    for at in 4..bytes.len() {
+        assert_eq!(any_config::any(&damaged(at), &copy)[1..], [false; 2], "{at}");
+    }
+    // The number of certificates is before the first one's type. Without a password, no digest is checked.
+    let count = bytes.windows(5).position(|it| it == b"X.509").unwrap() - 6;
+    std::fs::write(&copy, damaged(count)).unwrap();
+    let path = copy.display().to_string().replace('\\', "/");
+    let config = format!("security.protocol=SSL\nssl.truststore.location={path}");
+    assert_fails(&greeting(b""), &config, "is truncated or damaged");
+}

@@ -152,6 +152,10 @@ fn each_kind_of_key_store_is_read() {
     for config in [
         with("client.p12", "ssl.keystore.password=store-secret"),
         with("client.jks", "ssl.keystore.password=store-secret\nssl.key.password=key-secret"),
+        with(
+            "korean-password.jks",
+            "ssl.keystore.password=\\uC800\\uC7A5\\uC18C-secret\nssl.key.password=개인키-secret",
+        ),
         with("client-encrypted.pem", "ssl.key.password=key-secret"),
         format!(
             "{}ssl.keystore.key={}\nssl.keystore.certificate.chain={}",

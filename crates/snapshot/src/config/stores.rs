@@ -7,7 +7,7 @@ use jks::{KeyStoreError, KeyStoreOptions};
 use p12_keystore::Pkcs12Archive;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 
-use super::Properties;
+use super::{Properties, jks_checks};
 use crate::error::ConfigError;
 use crate::tls::Identity;
 
@@ -86,17 +86,23 @@ impl Properties {
         };
         match bytes[..] {
             [0xfe, 0xed, 0xfe, 0xed, ..] => {
-                let options =
-                    KeyStoreOptions { password_bytes: utf16, ..KeyStoreOptions::default() };
-                let mut store = jks::KeyStore::with_options(options);
-                match store.load(&bytes[..], password.unwrap_or_default().as_bytes()) {
-                    // Like Java, it skips the integrity check of a trust store without a password.
-                    Err(KeyStoreError::InvalidDigest)
-                        if password.is_none() && name == TRUST_STORE => {}
-                    Err(KeyStoreError::InvalidDigest) => return Err(wrong_password()),
-                    loaded => loaded.map_err(|it| invalid(&it))?,
+                if !jks_checks::is_complete(&bytes) {
+                    return Err(ConfigError::Damaged(name, path.to_owned()));
                 }
-                Ok(Store::Jks(store))
+                // Like Java, it skips the integrity check of a trust store without a password.
+                let is_checked = password.is_some() || name != TRUST_STORE;
+                if is_checked && !jks_checks::has_password(&bytes, password.unwrap_or_default()) {
+                    return Err(wrong_password());
+                }
+                let mut store = jks::KeyStore::with_options(KeyStoreOptions {
+                    password_bytes: jks_checks::utf16,
+                    ..KeyStoreOptions::default()
+                });
+                match store.load(&bytes[..], b"") {
+                    // The digest has been checked above.
+                    Ok(()) | Err(KeyStoreError::InvalidDigest) => Ok(Store::Jks(store)),
+                    Err(error) => Err(invalid(&error)),
+                }
             }
             [0xce, 0xce, 0xce, 0xce, ..] => {
                 Err(ConfigError::Unsupported(format!("JCEKS ({name})")))
@@ -113,11 +119,6 @@ impl Properties {
             _ => Store::pem(name, highwater_input::decode_lossy(&bytes).as_bytes()),
         }
     }
-}
-
-/// JKS takes a password as Java's characters.
-fn utf16(password: &[u8]) -> Vec<u8> {
-    String::from_utf8_lossy(password).encode_utf16().flat_map(u16::to_be_bytes).collect()
 }
 
 impl Store {

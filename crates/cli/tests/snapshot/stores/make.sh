@@ -25,6 +25,8 @@ done
 openssl pkcs8 -topk8 -in client-key.pem -passout pass:key-secret | cat - client.pem >client-encrypted.pem
 keytool -importkeystore -noprompt -srckeystore client.p12 -srcstorepass store-secret -srcalias client \
   -destkeystore client.jks -deststoretype JKS -deststorepass store-secret -destkeypass key-secret
+LC_ALL=C.UTF-8 keytool -importkeystore -noprompt -srckeystore client.p12 -srcstorepass store-secret -srcalias client \
+  -destkeystore korean-password.jks -deststoretype JKS -deststorepass 저장소-secret -destkeypass 개인키-secret
 keytool -importcert -noprompt -file ca.pem -keystore trust.jks -storetype JKS -storepass store-secret
 keytool -importcert -noprompt -file ca.pem -keystore trust.p12 -storetype PKCS12 -storepass store-secret
 rm extensions ca-key.pem client-key.pem
