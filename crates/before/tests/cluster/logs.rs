@@ -103,6 +103,9 @@ fn a_log_that_may_be_newer_than_the_isrs_prevents_an_all_clear() {
     for (message, passes) in [
         ("[BrokerServer id=3] shutting down", false),
         ("[KafkaServer id=3] shut down completed", false),
+        ("[BrokerServer id=3] Transition from STARTED to SHUTTING_DOWN", false),
+        ("[BrokerServer id=3] Transition from SHUTTING_DOWN to SHUTDOWN", false),
+        ("[BrokerServer id=3] Transition from SHUTDOWN to STARTING", true),
         ("Terminating process due to signal SIGTERM", false),
         (
             "[Controller id=1] Newly added brokers: , deleted brokers: 3, all live brokers: 1,2",

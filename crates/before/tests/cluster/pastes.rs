@@ -300,3 +300,22 @@ fn a_command_or_a_remark_can_show_that_something_is_missing() {
         assert_eq!(crate::report(&text, json!({"restart": 2})).passes, passes, "{line}");
     }
 }
+
+#[test]
+fn a_broker_that_zookeeper_does_not_list_is_down() {
+    let shell = "$ zookeeper-shell.sh localhost:2181 ls /brokers/ids\nConnecting to localhost:2181\n\nWATCHER::\n";
+    for (lines, passes) in [
+        (format!("{shell}[1, 2, 3]"), true),
+        (format!("{shell}[1, 2]"), false),
+        (format!("{shell}[1, 2, 3]\n{shell}[1, 2]"), false),
+        ("[zk: localhost:2181(CONNECTED) 0] ls /brokers/ids\n[2, 1]".to_owned(), false),
+        (
+            "$ zookeeper-shell.sh localhost:2181 ls /brokers/topics/orders/partitions\n[0]"
+                .to_owned(),
+            true,
+        ),
+    ] {
+        let text = format!("{}{lines}\n", topic("orders", 2, &["1,2,3/1,2,3"]));
+        assert_eq!(crate::report(&text, json!({"restart": 2})).passes, passes, "{lines}");
+    }
+}

@@ -1,8 +1,11 @@
-//! Reads racks, features and running brokers (`ClusterTool`, `BrokerApiVersionsCommand`, `FeatureCommand`).
+//! Reads racks, features and running brokers (`ClusterTool`, `BrokerApiVersionsCommand`, `FeatureCommand`, ZooKeeper's shell).
 
 use super::reader::{Context, Reader};
 use super::{Parsed, error, gaps};
 use crate::described::Wanted;
+
+/// The command in ZooKeeper's shell that lists the running brokers.
+pub(super) const LIST_BROKERS: &str = "ls /brokers/ids";
 
 impl Reader {
     pub(super) fn nodes_line(&mut self, text: &str) -> Parsed<bool> {
@@ -11,6 +14,8 @@ impl Reader {
             "kafka-cluster.sh"
         } else if self.api_versions(text) {
             "kafka-broker-api-versions.sh"
+        } else if self.registered_brokers(text) {
+            "zookeeper-shell.sh"
         } else if self.feature(&words) {
             "kafka-features.sh"
         } else if self.quorum_status(text)? || self.replication(&words) {
@@ -65,6 +70,23 @@ impl Reader {
         }
         matches!(self.context, Context::ApiVersions)
             && (text == ")" || text.contains("): ") && !gaps::is_failure(text))
+    }
+
+    /// `[1, 2, 3]`, which replaces what earlier lines say about running brokers.
+    fn registered_brokers(&mut self, text: &str) -> bool {
+        let is_expected = self.command.trim_end().ends_with(LIST_BROKERS);
+        let Some(Ok(ids)) = is_expected.then(|| serde_json::from_str::<Vec<u32>>(text)) else {
+            return false;
+        };
+        for broker in self.paste.brokers.values_mut() {
+            broker.is_running = Some(false);
+        }
+        for id in ids {
+            self.paste.brokers.entry(id).or_default().is_running = Some(true);
+        }
+        self.paste.lists_running_brokers = true;
+        self.command.clear();
+        true
     }
 
     fn feature(&mut self, words: &[&str]) -> bool {

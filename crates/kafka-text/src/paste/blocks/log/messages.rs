@@ -140,6 +140,8 @@ const ROWS: &[Row] = &[
         broker: it.list("a"),
     }),
     ("shutting down", r"{S} shutting down", |_| Message::BrokerLeaving),
+    ("to SHUTTING_DOWN", r"{S} Transition from \w+ to SHUTTING_DOWN", |_| Message::BrokerLeaving),
+    ("to SHUTDOWN", r"{S} Transition from \w+ to SHUTDOWN", |_| Message::BrokerLeaving),
     ("Terminating process due to signal", "", |_| Message::BrokerLeaving),
     // The controllers
     ("deleted brokers: ", r"deleted brokers: \d", |_| Message::BrokerLeaving),
