@@ -307,6 +307,9 @@ fn a_broker_that_zookeeper_does_not_list_is_down() {
     for (lines, passes) in [
         (format!("{shell}[1, 2, 3]"), true),
         (format!("{shell}[1, 2]"), false),
+        ("$ zookeeper-shell.sh zk:2181 ls /brokers/ids | tail -1\n[1, 2]".to_owned(), false),
+        ("$ echo 'ls /brokers/ids' | zookeeper-shell.sh zk:2181\n[1, 2]".to_owned(), false),
+        ("$ zookeeper-shell.sh zk:2181 ls /brokers/ids/3\n[]".to_owned(), true),
         (format!("{shell}[1, 2, 3]\n{shell}[1, 2]"), false),
         ("[zk: localhost:2181(CONNECTED) 0] ls /brokers/ids\n[2, 1]".to_owned(), false),
         (

@@ -4,8 +4,10 @@ use super::reader::{Context, Reader};
 use super::{Parsed, error, gaps};
 use crate::described::Wanted;
 
-/// The command in ZooKeeper's shell that lists the running brokers.
-pub(super) const LIST_BROKERS: &str = "ls /brokers/ids";
+/// Whether a command line has ZooKeeper's shell list the running brokers, also in quotes or before a pipe.
+pub(super) fn lists_brokers(command: &str) -> bool {
+    command.split_once("ls /brokers/ids").is_some_and(|(_, rest)| !rest.starts_with('/'))
+}
 
 impl Reader {
     pub(super) fn nodes_line(&mut self, text: &str) -> Parsed<bool> {
@@ -74,7 +76,7 @@ impl Reader {
 
     /// `[1, 2, 3]`, which replaces what earlier lines say about running brokers.
     fn registered_brokers(&mut self, text: &str) -> bool {
-        let is_expected = self.command.trim_end().ends_with(LIST_BROKERS);
+        let is_expected = lists_brokers(&self.command);
         let Some(Ok(ids)) = is_expected.then(|| serde_json::from_str::<Vec<u32>>(text)) else {
             return false;
         };

@@ -6,7 +6,7 @@ use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
 use super::configs::{self, Owner};
 use super::gaps;
-use super::nodes::LIST_BROKERS;
+use super::nodes::lists_brokers;
 use super::quorum::{QuorumOutput, Table};
 use super::strimzi::Resources;
 use super::topics::{self, Record};
@@ -298,7 +298,7 @@ fn is_command(line: &str) -> bool {
     };
     let mut words = line.split_whitespace();
     line.starts_with("--") && line.contains(char::is_alphabetic) && !gaps::is_omission(line)
-        || line.ends_with(LIST_BROKERS)
+        || lists_brokers(line)
         || words.find(is_tool).is_some() && words.any(|word| word == "\\" || is_option(word))
 }
 
