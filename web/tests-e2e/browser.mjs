@@ -19,8 +19,7 @@ export const DIST = process.env.HIGHWATER_DIST ?? fileURLToPath(new URL("../../d
 
 /** What a page may report without failing a test: `{ pattern: RegExp, reason: string }`. */
 const ALLOWED = [
-  { pattern: /-card\.svg net::ERR_ABORTED$/, reason: "leaving the library cancels the thumbnails that are still loading" },
-  { pattern: /icon\.svg net::ERR_ABORTED$/, reason: "leaving a page at once cancels the request for its icon" },
+  { pattern: /^failed: .* net::ERR_ABORTED$/, reason: "leaving a page cancels its open requests; a missing file is still an error in the console" },
 ];
 
 /** Nothing but the page itself shall use the network, the processor or the profile folder. */

@@ -1,7 +1,9 @@
 // The helpers themselves: a watcher that sees nothing would let every other test pass.
 
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -40,6 +42,11 @@ test("console errors, exceptions, missing files and other hosts are problems", a
     [`<script>console.error("written")</script>`, /console: written/],
     [`<script>throw new Error("thrown by the page")</script>`, /thrown: .*thrown by the page/],
     [`<img src="missing.png" alt="" />`, /console: .*404/],
+    [`<script src="missing.js"></script>`, /console: .*404.*missing\.js/],
+    [`<script type="module">import("./missing.js").catch(() => {})</script>`, /console: .*404.*missing\.js/],
+    [`<link rel="stylesheet" href="missing.css" />`, /console: .*missing\.css/],
+    [`<script>fetch("missing.wasm")</script>`, /console: .*404.*missing\.wasm/],
+    [`<script>new Worker("missing.js")</script>`, /missing\.js/],
     [`<img src="http://127.0.0.1:9/x.png" alt="" />`, /another host: http:\/\/127\.0\.0\.1:9/],
   ];
   for (const [body, expected] of cases) {
@@ -51,6 +58,41 @@ test("console errors, exceptions, missing files and other hosts are problems", a
 test("a clean page has no problems", async (t) => {
   const { problems } = await problemsOf(t, `<p>fine</p><script>console.log("fine")</script>`);
   assert.deepEqual(problems, []);
+});
+
+/** Opens `/` on a server whose responses `respond` writes. */
+async function openServed(t, respond) {
+  const own = createServer((request, response) => {
+    response.writeHead(200, { "content-type": "text/html; charset=utf-8" });
+    response.write(`<!doctype html><title>x</title><link rel="icon" href="data:," />`);
+    respond(request.url, response);
+  });
+  await once(own.listen(0, "127.0.0.1"), "listening");
+  t.after(() => own.close().closeAllConnections());
+  const failed = [];
+  const prepare = (page) => page.on("requestfailed", (request) => failed.push(request.failure().errorText));
+  const opened = await openPage(browser, `http://127.0.0.1:${own.address().port}`, { path: "", started: false, prepare });
+  t.after(opened.close);
+  return { ...opened, failed };
+}
+
+test("a page that redirects before it has been downloaded has no problems", async (t) => {
+  const { page, problems, failed } = await openServed(t, (path, response) => {
+    if (path === "/") response.write(`<script>location.replace("translation")</script>`);
+    else response.end("<h1>translation</h1>");
+  });
+  await page.getByRole("heading").waitFor();
+  assert.deepEqual(failed, ["net::ERR_ABORTED"]);
+  assert.deepEqual(problems, []);
+});
+
+test("a response that the server cuts off is a problem", async (t) => {
+  const { page, problems } = await openServed(t, (path, response) => {
+    if (path === "/") response.end();
+    else response.write("", () => response.destroy());
+  });
+  await Promise.all([page.waitForEvent("requestfailed"), page.evaluate(() => fetch("part").then((part) => part.text()).catch(() => {}))]);
+  assert.ok(problems.some((line) => /^failed: .*\/part net::/.test(line)), JSON.stringify(problems));
 });
 
 test("axe names a button without a name", async (t) => {

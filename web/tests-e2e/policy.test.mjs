@@ -76,7 +76,6 @@ test("every other page starts", async (t) => {
       });
       assert.ok(scene >= 1, path);
     }
-    // Leaving a page cancels its open requests.
-    assert.deepEqual(problems.filter((problem) => !problem.endsWith("ERR_ABORTED")), [], path);
+    assert.deepEqual(problems, [], path);
   }
 });

@@ -8,8 +8,7 @@ import { useBrowser } from "./browser.mjs";
 
 const { open } = useBrowser({ prefix: "/notes/highwater/" });
 
-// Leaving a page cancels its requests, which would count as problems.
-const visit = async (t, path, options) => (await open(t, { path, started: false, expectProblems: true, ...options })).page;
+const visit = async (t, path, options) => (await open(t, { path, started: false, ...options })).page;
 
 for (const [lang, locale, names] of [
   ["en", "ko-KR", ["Playground", "Learn", "Library", "My cluster", "Write", "Manual"]],
