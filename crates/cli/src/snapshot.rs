@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use highwater_before::cluster::absence_text;
 use highwater_kafka_text::commands::shell_quote;
 use highwater_kafka_text::snapshot::{Absence, Fact, Snapshot};
-use highwater_phrase::{Lang, grouped, snapshot as text};
+use highwater_phrase::{Lang, before, grouped, snapshot as text};
 use highwater_snapshot::{Address, ClientConfig, ConfigError};
 
 use crate::args::LangArgs;
@@ -158,6 +158,8 @@ fn summary(snapshot: &Snapshot, file: &str, lang: Lang) -> String {
     let partitions: usize = topics.iter().map(|topic| topic.partitions.len()).sum();
     let [topics, partitions] = [topics.len(), partitions].map(|count| grouped(count as u64));
     let mut lines = vec![text::saved(lang, file, topics, partitions, brokers.len())];
+    let hidden = hidden_partitions.get().ok().filter(|count| **count > 0);
+    lines.extend(hidden.map(|count| before::hidden_partitions(lang, grouped(*count as u64))));
     lines.extend((!failures.is_empty()).then(|| text::not_read(lang, failures.join(", "))));
     lines.push(text::next(lang, format!("highwater before --describe {}", shell_quote(file))));
     lines.join("\n") + "\n"

@@ -51,4 +51,5 @@ messages! {
     config_no_key(name) = SnapshotConfigNoKey;
     kraft_only() = SnapshotKraftOnly;
     same_file(file) = SnapshotSameFile;
+    sees_no_topic() = SnapshotSeesNoTopic;
 }

@@ -10,7 +10,7 @@ use highwater_kafka_text::snapshot::{
     Absence, Broker, FORMAT, Fact, Mode, Releases, Snapshot, Topic, VERSION,
 };
 
-use crate::error::Error;
+use crate::error::{Cause, Error};
 use crate::node::{Node, View, optional};
 use crate::requests::{
     ApiVersions, DescribeCluster, DescribeConfigs, DescribeLogDirs, DescribeQuorum, Metadata,
@@ -23,7 +23,7 @@ use state::State;
 /// Reads the cluster behind the first of these addresses that answers.
 ///
 /// # Errors
-/// No address gives the list of partitions, or a response is damaged.
+/// No address gives the list of partitions, ACLs may hide all of them, or a response is damaged.
 ///
 /// # Panics
 /// If there is no address.
@@ -35,6 +35,9 @@ pub fn take(addresses: &[Address], config: &ClientConfig) -> Result<Snapshot, Er
     let taken_at = humantime::format_rfc3339_seconds(SystemTime::now()).to_string();
     let State { view, freshness, elr, reassignments } = State::read(&mut nodes, &quorum)?;
     let hidden_partitions = hidden_partitions(&mut nodes, &view)?;
+    if view.topics.is_empty() && hidden_partitions.get() != Ok(&0) {
+        return Err(nodes.first().error(Cause::SeesNoTopic));
+    }
     let release = Fact::new(ApiVersions::NAME, None, releases(&nodes));
     let brokers = view.brokers.iter().map(|(id, listed)| {
         let settings = nodes.config_of(*id).map(|config| config.settings.clone());

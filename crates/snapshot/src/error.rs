@@ -41,6 +41,8 @@ pub(crate) enum Cause {
     ControllerListener,
     TooOld,
     TooLarge,
+    /// The user sees no topic, and the cluster is not known to have none.
+    SeesNoTopic,
     /// A request, and what is wrong with its response.
     Damaged(&'static str, String),
     /// A request, and the error in its response.
@@ -75,6 +77,7 @@ impl Error {
             Cause::TooLarge => {
                 text::too_large(lang, grouped(MAX_PARTITIONS as u64), grouped(MAX_BROKERS as u64))
             }
+            Cause::SeesNoTopic => text::sees_no_topic(lang),
             Cause::Damaged(request, reason) => text::damaged(lang, request, reason),
             Cause::Rejected(request, error) => text::rejected(lang, request, error),
         };

@@ -80,7 +80,7 @@ impl<'a> Node<'a> {
         Ok(Fact::new(R::NAME, self.id, value))
     }
 
-    fn error(&self, cause: Cause) -> Error {
+    pub(crate) fn error(&self, cause: Cause) -> Error {
         Error { address: self.address.clone(), cause }
     }
 

@@ -6,8 +6,10 @@ use highwater_kafka_text::paste;
 use serde_json::{Value, json};
 
 use crate::recording::replay;
-use crate::server::{API_VERSIONS, Cluster, DESCRIBE_QUORUM, METADATA, Reply, Request};
-use crate::{FOLDER, file, highwater};
+use crate::server::{
+    API_VERSIONS, Cluster, DESCRIBE_QUORUM, METADATA, Reply, Request, edit_metadata,
+};
+use crate::{FOLDER, assert_fails, file, highwater};
 
 fn unchanged(name: &str) -> Cluster {
     replay(name, |_, reply| reply)
@@ -121,6 +123,28 @@ fn acls_leave_facts_unknown() {
     {
         let fact = taken.pointer(pointer).unwrap();
         assert!(fact["absent"] == "refused" && fact.get("value").is_none(), "{pointer}: {fact}");
+    }
+}
+
+#[test]
+fn saving_a_snapshot_mentions_hidden_partitions() {
+    let address = unchanged("4.4-hidden-topic").address(1);
+    let (code, text, _) = highwater(&["snapshot", "--bootstrap-server", &address, "-o", &file("")]);
+    assert!(code == 0 && text.contains("hide from this user: 4."), "{text}");
+}
+
+#[test]
+fn a_user_who_sees_no_topic_does_not_replace_the_file() {
+    for name in ["4.4-refused", "4.4-hidden-topic"] {
+        let cluster = replay(name, |request, reply| match reply {
+            Reply::Response(bytes) if request.key == METADATA => {
+                let response = [&[0; 4], &bytes[..]].concat();
+                let edited = edit_metadata(&response, request.version, |it| it.topics.clear());
+                Reply::Response(edited.unwrap().split_off(4))
+            }
+            other => other,
+        });
+        assert_fails(&cluster.address(1), "", "this user sees no topic");
     }
 }
 

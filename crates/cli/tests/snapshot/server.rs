@@ -119,22 +119,32 @@ impl Cluster {
         }
     }
 
-    /// `None` if the client can't decode the response either.
     fn advertise(&self, response: &[u8], version: i16, host: &str) -> Option<Vec<u8>> {
-        let (mut rest, header_version) =
-            (Bytes::copy_from_slice(response), response_header_version(METADATA, version));
-        let header = ResponseHeaderData::read(&mut rest, header_version).ok()?;
-        let mut metadata =
-            MetadataResponseData::read(&mut rest, version).ok().filter(|_| rest.is_empty())?;
-        for broker in &mut metadata.brokers {
-            broker.host = host.to_owned().into();
-            broker.port = (*self.ports.get(&broker.node_id).unwrap_or(&self.ports[&0])).into();
-        }
-        let mut bytes = BytesMut::new();
-        header.write(&mut bytes, header_version).unwrap();
-        metadata.write(&mut bytes, version).unwrap();
-        Some(bytes.to_vec())
+        edit_metadata(response, version, |metadata| {
+            for broker in &mut metadata.brokers {
+                broker.host = host.to_owned().into();
+                broker.port = (*self.ports.get(&broker.node_id).unwrap_or(&self.ports[&0])).into();
+            }
+        })
     }
+}
+
+/// The response begins with its correlation id. `None` if the client can't decode it either.
+pub(crate) fn edit_metadata(
+    response: &[u8],
+    version: i16,
+    edit: impl FnOnce(&mut MetadataResponseData),
+) -> Option<Vec<u8>> {
+    let (mut rest, header_version) =
+        (Bytes::copy_from_slice(response), response_header_version(METADATA, version));
+    let header = ResponseHeaderData::read(&mut rest, header_version).ok()?;
+    let mut metadata =
+        MetadataResponseData::read(&mut rest, version).ok().filter(|_| rest.is_empty())?;
+    edit(&mut metadata);
+    let mut bytes = BytesMut::new();
+    header.write(&mut bytes, header_version).unwrap();
+    metadata.write(&mut bytes, version).unwrap();
+    Some(bytes.to_vec())
 }
 
 /// With its size. Like a broker, it gives up on a size that is too large, such as the start of a TLS handshake.
