@@ -341,4 +341,6 @@ messages! {
     unknown_voters() = BeforeUnknownVoters;
     #[doc(hidden)]
     logged_fault() = BeforeLoggedFault;
+    #[doc(hidden)]
+    may_list_brokers(line, ids) = BeforeMayListBrokers;
 }

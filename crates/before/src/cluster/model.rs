@@ -97,6 +97,16 @@ fn healthy(number: u32, replicas: Vec<u32>) -> DescribedPartition {
     }
 }
 
+/// The first list of unknown origin that names some of the brokers that seem to run, but not all.
+fn may_list_brokers(paste: &Paste, running: &[u32]) -> Option<Doubt> {
+    let (line, ids) = paste.unexplained_lists.iter().find(|(_, ids)| {
+        let named = ids.iter().filter(|id| running.binary_search(id).is_ok()).count();
+        (1..running.len()).contains(&named)
+    })?;
+    let lacking = running.iter().copied().filter(|id| !ids.contains(id));
+    Some(Doubt::MayListBrokers(*line, lacking.collect()))
+}
+
 impl Model {
     pub(super) fn new(
         mut paste: Paste,
@@ -155,6 +165,7 @@ impl Model {
         model.has_separate_controllers = versions.iter().any(|kafka| !kafka.uses_zookeeper())
             && (!separate.is_empty() || options.controllers.as_ref().is_some_and(Vec::is_empty));
         let running = model.ids(Node::is_running);
+        model.paste.doubts.extend(may_list_brokers(&model.paste, &running));
         let [min_isr, unclean] =
             [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.paste, &running));
         let unclean = match model.has_separate_controllers {

@@ -312,6 +312,7 @@ fn a_broker_that_zookeeper_does_not_list_is_down() {
         ("$ zookeeper-shell.sh zk:2181 ls /brokers/ids/3\n[]".to_owned(), true),
         (format!("{shell}[1, 2, 3]\n{shell}[1, 2]"), false),
         ("[zk: localhost:2181(CONNECTED) 0] ls /brokers/ids\n[2, 1]".to_owned(), false),
+        ("ls /brokers/ids\n[1, 2]".to_owned(), false),
         (
             "$ zookeeper-shell.sh localhost:2181 ls /brokers/topics/orders/partitions\n[0]"
                 .to_owned(),
@@ -320,5 +321,20 @@ fn a_broker_that_zookeeper_does_not_list_is_down() {
     ] {
         let text = format!("{}{lines}\n", topic("orders", 2, &["1,2,3/1,2,3"]));
         assert_eq!(crate::report(&text, json!({"restart": 2})).passes, passes, "{lines}");
+    }
+}
+
+#[test]
+fn a_list_without_its_command_that_lacks_a_broker_prevents_an_all_clear() {
+    let report = |list: &str| {
+        let text = format!("{list}\n{}", topic("orders", 2, &["1,2,3/1,2,3"]));
+        crate::report(&text, json!({"restart": 2}))
+    };
+    let doubtful = report("Connecting to localhost:2181\n[1, 2]");
+    assert!(!doubtful.passes);
+    let expected = "Line 2 may be ZooKeeper's list of running brokers, and lacks broker 3.";
+    assert!(doubtful.headline.starts_with(expected), "{}", doubtful.headline);
+    for list in ["[1, 2, 3]", "[3,2,1,7]", "[7]", "[]"] {
+        assert!(report(list).passes, "{list}");
     }
 }

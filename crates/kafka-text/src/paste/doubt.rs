@@ -29,6 +29,8 @@ pub enum Doubt {
     UnknownVoters,
     /// A log in the input reports a fault, which may be newer than the partitions.
     LoggedFault,
+    /// This line may list the running brokers, and lacks these, which seem to run.
+    MayListBrokers(usize, Vec<u32>),
 }
 
 impl Doubt {

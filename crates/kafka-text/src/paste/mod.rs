@@ -112,6 +112,9 @@ pub struct Paste {
     /// The nodes that a tool could not reach.
     #[doc(hidden)]
     pub unreachable: BTreeSet<u32>,
+    /// The line and the numbers of each list like `[1, 2]` whose command is not known.
+    #[doc(hidden)]
+    pub unexplained_lists: Vec<(usize, BTreeSet<u32>)>,
     /// When the snapshot was taken, if there is one.
     #[doc(hidden)]
     pub taken_at: Option<String>,

@@ -74,12 +74,15 @@ impl Reader {
             && (text == ")" || text.contains("): ") && !gaps::is_failure(text))
     }
 
-    /// `[1, 2, 3]`, which replaces what earlier lines say about running brokers.
+    /// `[1, 2, 3]`, which replaces what earlier lines say about running brokers. Without its command it is only noted.
     fn registered_brokers(&mut self, text: &str) -> bool {
-        let is_expected = lists_brokers(&self.command);
-        let Some(Ok(ids)) = is_expected.then(|| serde_json::from_str::<Vec<u32>>(text)) else {
+        let Some(Ok(ids)) = text.starts_with('[').then(|| serde_json::from_str(text)) else {
             return false;
         };
+        if !lists_brokers(&self.command) {
+            self.paste.unexplained_lists.push((self.line, ids));
+            return false;
+        }
         for broker in self.paste.brokers.values_mut() {
             broker.is_running = Some(false);
         }

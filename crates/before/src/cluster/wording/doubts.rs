@@ -29,6 +29,9 @@ impl Analysis {
             Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
             Doubt::UnknownVoters => text::unknown_voters(lang),
             Doubt::LoggedFault => text::logged_fault(lang),
+            Doubt::MayListBrokers(line, ids) => {
+                text::may_list_brokers(lang, line, first_few(lang, &ranges(ids), 8))
+            }
             Doubt::Behind => text::metadata_behind(lang),
             Doubt::Differs => text::metadata_differs(lang),
             Doubt::Unconfirmed => text::metadata_unconfirmed(lang),
