@@ -77,6 +77,17 @@ impl Change {
         Ok(Change { instances, targets, ruled_out, precautions: BTreeMap::new(), down, absent })
     }
 
+    /// Adds the cases for the racks, so that too much work is refused before any of it is done.
+    pub(super) fn add_rack_cases(
+        &self,
+        model: &Model,
+        simulator: &mut Simulator,
+    ) -> Result<(), Objection> {
+        self.instances
+            .iter()
+            .try_for_each(|instance| before_and_after(model, simulator, instance).map(drop))
+    }
+
     pub(super) fn collect(
         &mut self,
         model: &Model,
@@ -160,16 +171,15 @@ fn precautions(case: &Case) -> Vec<Precaution> {
     each.reduce(|a, b| &a & &b).into_iter().flatten().collect()
 }
 
-/// Adds what a rack's loss does after the change, if that is worse than any rack's loss before it.
-fn collect_rack_risks(
+/// A partition with a full ISR, before and after the change. `None` if its racks are unknown.
+fn before_and_after(
     model: &Model,
     simulator: &mut Simulator,
     instance: &Instance,
-    collector: &mut Collector,
-) -> Result<(), Objection> {
+) -> Result<Option<[Instance; 2]>, Objection> {
     let topic = &model.topics[instance.topic];
     if !topic.has_state() || model.racks_among(&instance.ids).is_empty() {
-        return Ok(());
+        return Ok(None);
     }
     let layout = &simulator.cases[instance.case].layout;
     let before = instance.ids[..layout.replicas.len()].to_vec();
@@ -181,19 +191,33 @@ fn collect_rack_risks(
     if let Some(Setting { min_isr: Some(value), .. }) = layout.setting {
         std::rc::Rc::make_mut(&mut settings).min_isr = vec![value];
     }
-    let case = simulator.case(Layout::healthy(before.len() as u8), &topic.settings)?;
+    let mut healthy = |ids: Vec<u32>, settings| {
+        let case = simulator.case(Layout::healthy(ids.len() as u8), settings);
+        case.map(|case| Instance { case, ids, ..*instance })
+    };
+    Ok(Some([healthy(before, &topic.settings)?, healthy(after, &settings)?]))
+}
+
+/// Adds what a rack's loss does after the change, if that is worse than any rack's loss before it.
+fn collect_rack_risks(
+    model: &Model,
+    simulator: &mut Simulator,
+    instance: &Instance,
+    collector: &mut Collector,
+) -> Result<(), Objection> {
+    let Some([before, moved]) = before_and_after(model, simulator, instance)? else {
+        return Ok(());
+    };
     let known: Vec<_> = model
-        .racks_among(&before)
+        .racks_among(&before.ids)
         .into_iter()
-        .map(|(_, members)| simulator.impacts(case, Query::Rack(members)))
+        .map(|(_, members)| simulator.impacts(before.case, Query::Rack(members)))
         .collect();
-    let case = simulator.case(Layout::healthy(after.len() as u8), &settings)?;
-    let moved = Instance { case, ids: after, ..*instance };
     // The loss of a single broker is reported as such.
     for (rack, members) in
         model.racks_among(&moved.ids).into_iter().filter(|(_, members)| members.len() > 1)
     {
-        for impact in simulator.impacts(case, Query::Rack(members)).iter() {
+        for impact in simulator.impacts(moved.case, Query::Rack(members)).iter() {
             let mut known = known.iter().flat_map(|impacts| impacts.iter());
             if !known.any(|old| {
                 old.effect >= impact.effect && (old.is_certain || old.condition == impact.condition)

@@ -161,10 +161,14 @@ impl Analysis {
         let current_cases = simulator.cases.len();
         let mut change =
             change.map(|change| Change::new(&model, &mut simulator, change)).transpose()?;
-        for case in 0..simulator.cases.len() {
+        let cases = simulator.cases.len();
+        if let Some(change) = &change {
+            change.add_rack_cases(&model, &mut simulator)?;
+        }
+        for case in 0..cases {
             simulator
                 .impacts(case, if case < current_cases { Query::State } else { Query::Change });
-            advance((0, 55), case, simulator.cases.len());
+            advance((0, 55), case, cases);
         }
 
         let mut collector = Collector::default();

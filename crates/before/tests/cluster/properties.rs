@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_before::cluster::{Finding, Question, Report, Risk};
 use highwater_input::decode_lossy;
+use highwater_phrase::Lang;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -158,4 +159,20 @@ proptest! {
             prop_assert!(known.loss == Risk::Safe || broker.loss != Risk::Safe);
         }
     }
+}
+
+#[test]
+fn too_much_work_is_refused_before_any_is_done() {
+    let ids = Vec::from_iter((1..=31).map(|id| id.to_string())).join(",");
+    let mut text = format!(
+        "Topic: t\tTopicId: c2FtcGxlLXRvcGljLWlkMQ\tPartitionCount: 1\tReplicationFactor: 31\tConfigs: \n\
+         \tTopic: t\tPartition: 0\tLeader: 1\tReplicas: {ids}\tIsr: 1\n"
+    );
+    text.extend(
+        (1..=31).map(|id| format!("node{id}:9092 (id: {id} rack: zone{}) -> (\n)\n", id % 3)),
+    );
+    let plan = r#"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[31,30,29]}]}"#;
+    let options = serde_json::from_value(serde_json::json!({"plan": plan})).unwrap();
+    let result = crate::analyze(&text, &options, &mut |_| panic!("the simulation began"));
+    assert!(result.err().unwrap().say(Lang::En).contains("too many different partition states"));
 }
