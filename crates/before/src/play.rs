@@ -2,8 +2,9 @@
 
 mod outcomes;
 mod setup;
+mod symmetry;
 
-pub(crate) use outcomes::{Outcomes, StableIsr};
+pub(crate) use outcomes::{Outcomes, StableIsr, Trial};
 pub(crate) use setup::deployment;
 
 use highwater_answers::danger::{FaultInjector, Writes};
@@ -27,7 +28,7 @@ const UNFLUSHED: &str = "recent";
 const NEW: &str = "new";
 
 /// A fault that strikes some brokers at once, or none.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub(crate) struct Event {
     pub(crate) kind: Option<EventKind>,
     pub(crate) brokers: BrokerSet,

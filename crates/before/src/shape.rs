@@ -1,5 +1,7 @@
 //! A partition without its names. Brokers are numbered in replica order, so partitions that differ only in broker ids are equal.
 
+mod simplified;
+
 use highwater_kafka_text::DescribedPartition;
 use highwater_protocol::control::LastKnownElr;
 use highwater_protocol::{BrokerId, BrokerList, BrokerSet, KafkaVersion};
@@ -158,6 +160,11 @@ impl Layout {
         self.replicas.iter().find(|id| self.last_known_elr == LastKnownElr::of(Some(*id)))
     }
 
+    /// The replica that is assumed to have been the last leader of an offline partition.
+    pub(crate) fn last_to_stop(&self) -> Option<BrokerId> {
+        self.last_leader().or(self.complete().iter().next())
+    }
+
     /// The replicas that have every committed record. If none is known to, all are assumed to.
     pub(crate) fn complete(&self) -> BrokerSet {
         let original = self.replicas.minus(self.adding);
@@ -222,21 +229,5 @@ impl Shape {
         layout.is_elr_hidden = false;
         let unclean_shutdown = rules.unclean_shutdown && has_elr;
         Shape { layout, rules: Possibility { stale_elr: false, unclean_shutdown, ..rules } }
-    }
-
-    /// A shape on which the fault of one broker has the same effects. Unclean election and the ELR matter only once the
-    /// ISR is gone, which can't happen if two of its members keep running and stay replicas.
-    pub(crate) fn for_single_faults(&self) -> Shape {
-        let Shape { layout, rules } = self;
-        let target =
-            layout.target.as_ref().map_or(layout.replicas, |ids| ids.iter().copied().collect());
-        let staying = intersection(layout.isr, target).minus(layout.removing).minus(layout.stopped);
-        if layout.leader.is_none() || staying.len() < 2 {
-            return self.clone();
-        }
-        Shape {
-            layout: Layout { first: None, ..layout.clone() },
-            rules: Possibility { unclean: false, ..*rules },
-        }
     }
 }

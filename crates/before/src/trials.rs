@@ -7,7 +7,7 @@ use highwater_protocol::{BrokerId, ErrorCode};
 
 use crate::event_kind::EventKind;
 use crate::harm::Toll;
-use crate::play::{Event, Play};
+use crate::play::{Event, Play, Trial};
 use crate::shape::Shape;
 
 /// A single thing that happens while the change is under way.
@@ -120,7 +120,7 @@ impl Forecast {
         if let Err(error) = changed.change() {
             return Forecast::Refused(error);
         }
-        let unchanged = start.clone().written();
+        let unchanged = Trial::on(start.clone().written());
         let prospects = changed.written().prospects(&unchanged);
         let mut helpful: Vec<Help> = Vec::new();
         for precaution in Precaution::against(&prospects) {
@@ -164,15 +164,16 @@ impl<'s> Play<'s> {
     }
 
     /// The result of each incident, with the change and without.
-    fn prospects(&self, unchanged: &Play<'_>) -> Vec<Prospect> {
+    fn prospects(self, unchanged: &Trial<'_>) -> Vec<Prospect> {
+        let (events, changed) = (self.events_during_change(), Trial::on(self));
         let prospect = |event: Event| Prospect {
             incident: event
                 .kind
                 .zip(event.brokers.iter().next())
                 .map_or(Incident::Nothing, |(kind, id)| kind.incident(id)),
-            toll: self.outcome(event).toll,
+            toll: changed.outcome(event).toll,
             otherwise: unchanged.outcome(event).toll,
         };
-        self.events_during_change().into_iter().map(prospect).collect()
+        events.into_iter().map(prospect).collect()
     }
 }

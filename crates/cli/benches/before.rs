@@ -121,6 +121,12 @@ fn main() -> io::Result<()> {
         (save("mixed-20000.txt", &mixed(20_000))?, save("mixed-200000.txt", &mixed(200_000))?);
     let all = Vec::from_iter(0..31);
     let wide = save("wide.txt", &(header(0, 1, all.len(), 2) + &partition(0, 0, &all, &all)))?;
+    // Only the first replica runs, or none, and the minimum is unknown.
+    let last_copy = header(0, 1, all.len(), 2).replace("min.insync.replicas=2", "")
+        + &partition(0, 0, &all, &[0]);
+    let last_copy = last_copy.replace("\tElr: \tLastKnownElr: ", "");
+    let offline = save("offline.txt", &last_copy.replace("Leader: 0", "Leader: none"))?;
+    let last_copy = save("last-copy.txt", &last_copy)?;
     let letters = save("letters.txt", &"a\n".repeat(60 << 20))?;
 
     let current = env!("CARGO_BIN_EXE_highwater");
@@ -131,6 +137,8 @@ fn main() -> io::Result<()> {
         Case::new("200,000 partitions", current, &large),
         json,
         Case::new("31 replicas", current, &wide),
+        Case::new("31 replicas, ISR of one", current, &last_copy),
+        Case::new("31 replicas, offline", current, &offline),
         Case { exit_code: 2, ..Case::new("120 MiB of short lines", current, &letters) },
     ];
     let old = env::args().skip(1).find(|argument| !argument.starts_with("--"));

@@ -37,8 +37,8 @@ impl Cluster {
                 (!waits || self.is_frozen()) && !broker.starts_again
             })
             && self.outbox_is_quiet()
-            && self.agenda.timers().all(|timer| self.is_idle_timer(timer))
             && self.network.in_flight.values().all(|message| self.is_idle_message(message))
+            && self.agenda.timers().all(|timer| self.is_idle_timer(timer))
             && self.partitions().all(|partition| self.is_settled(partition))
     }
 

@@ -5,12 +5,13 @@ mod tests;
 
 use std::cell::LazyCell;
 
+use foldhash::HashMap;
 use highwater_answers::danger::Writes;
 use highwater_protocol::BrokerSet;
 
 use super::{Effect, Risk};
 use crate::event_kind::EventKind;
-use crate::play::{Event, Outcome, Outcomes, Play, StableIsr};
+use crate::play::{Event, Outcome, Outcomes, Play, StableIsr, Trial};
 use crate::shape::Shape;
 use crate::{LostShare, Toll};
 
@@ -87,23 +88,26 @@ pub(super) struct State {
     pub(super) never_restartable: BrokerSet,
     isr: BrokerSet,
     stable_isr: Option<StableIsr>,
+    /// A rack's failure can tell apart the shapes that share this state.
+    racks: HashMap<(Shape, Event), Option<Outcome>>,
 }
 
 impl State {
     pub(super) fn of(shape: &Shape, outcomes: &mut Outcomes) -> Option<State> {
         let play = Play::begin(shape)?.written();
         let (isr, stable_isr) = (play.isr(), play.stable_isr());
-        let now = outcomes.of(&play, Event::NONE);
+        let (events, trial) = (play.events(), Trial::on(play));
+        let now = outcomes.of(&trial, Event::NONE);
         let events: Vec<_> =
-            play.events().into_iter().map(|event| (event, outcomes.of(&play, event))).collect();
-        let play = play.healed();
+            events.into_iter().map(|event| (event, outcomes.of(&trial, event))).collect();
+        let healed = Trial::on(trial.into_play().healed());
         let blocks = |restart: &Event| {
-            let outcome = outcomes.of(&play, *restart);
+            let outcome = outcomes.of(&healed, *restart);
             !outcome.takes_writes() || outcome.damage(now).is_some()
         };
-        let blocking = Event::each(&[EventKind::Restart], play.replicas()).filter(blocks);
+        let blocking = Event::each(&[EventKind::Restart], healed.play().replicas()).filter(blocks);
         let never_restartable = blocking.flat_map(|event| event.brokers.iter()).collect();
-        Some(State { now, events, never_restartable, isr, stable_isr })
+        Some(State { now, events, never_restartable, isr, stable_isr, racks: HashMap::default() })
     }
 
     /// What is wrong now, and what restarts and these faults would add.
@@ -146,20 +150,25 @@ impl State {
 
     /// What a power loss on these brokers would add.
     pub(super) fn rack_effects(
-        &self,
+        &mut self,
         shape: &Shape,
         rack: BrokerSet,
         outcomes: &mut Outcomes,
     ) -> Option<Effects> {
         let brokers = rack.minus(shape.layout.down).minus(shape.layout.stopped);
         let event = Event { kind: Some(EventKind::PowerFails), brokers };
-        let outcome = match self.events.iter().find(|(known, _)| *known == event) {
-            Some((_, outcome)) => *outcome,
-            None if brokers.is_empty() => self.now,
-            None => match outcomes.known(self.stable_isr, event) {
-                Some(outcome) => outcome,
-                None => outcomes.of(&Play::begin(shape)?.written(), event),
-            },
+        let isr = self.stable_isr.map(|isr| isr.with_min_isr(shape.rules.min_isr));
+        let single =
+            self.events.iter().find(|(known, _)| *known == event).map(|(_, outcome)| *outcome);
+        let outcome = match single.or_else(|| outcomes.known(isr, event)) {
+            _ if brokers.is_empty() => self.now,
+            Some(outcome) => outcome,
+            None => {
+                let play = |(shape, event): &(Shape, Event)| {
+                    Some(outcomes.of(&Trial::on(Play::begin(shape)?.written()), *event))
+                };
+                (*self.racks.entry((shape.for_faults_of(brokers), event)).or_insert_with_key(play))?
+            }
         };
         let effects = outcome.outage(self.now).into_iter().chain(outcome.damage(self.now));
         Some(effects.map(|effect| (Stage::Current, event, effect)).collect())
@@ -205,7 +214,8 @@ fn compare<'s>(
     events: &[Event],
     outcomes: &mut Outcomes,
 ) -> Effects {
-    let (changed, unchanged) = (changed.written(), LazyCell::new(|| unchanged().written()));
+    let changed = Trial::on(changed.written());
+    let unchanged = LazyCell::new(|| Trial::on(unchanged().written()));
     let mut found = Effects::new();
     for event in events {
         let outcome = outcomes.of(&changed, *event);
@@ -214,7 +224,7 @@ fn compare<'s>(
         }
         // A risk that merely moves to another broker is not added.
         let baselines: Vec<Outcome> = match (stage, event.kind) {
-            (Stage::Changed, Some(kind)) => Event::each(&[kind], unchanged.replicas())
+            (Stage::Changed, Some(kind)) => Event::each(&[kind], unchanged.play().replicas())
                 .map(|event| outcomes.of(&unchanged, event))
                 .collect(),
             _ => vec![outcomes.of(&unchanged, *event)],

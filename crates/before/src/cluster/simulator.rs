@@ -161,7 +161,7 @@ impl Simulator {
             .states
             .entry(key)
             .or_insert_with_key(|shape| State::of(shape, outcomes))
-            .as_ref()?;
+            .as_mut()?;
         match query {
             Query::Rack(brokers) => state.rack_effects(shape, brokers, outcomes),
             _ => Some(state.effects(shape, &self.faults)),

@@ -2,7 +2,10 @@
 //!
 //! If an in-sync replica survives an event, every election chooses from the ISR, whose members have the same records.
 //! The order of the replicas, those outside the ISR, the ELR and unclean election then make no difference.
-//! An event without such a survivor, which is how records get lost, is played each time.
+//! An event without such a survivor, which is how records get lost, is played on each cluster.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 
 use foldhash::HashMap;
 use highwater_engine::PartitionId;
@@ -15,6 +18,13 @@ use crate::event_kind::EventKind;
 /// The outcomes that are known so far.
 #[derive(Default)]
 pub(crate) struct Outcomes(HashMap<Class, Outcome>);
+
+/// A cluster on whose copies events are played, each once for all interchangeable brokers.
+pub(crate) struct Trial<'s> {
+    play: Play<'s>,
+    stable_isr: Option<StableIsr>,
+    played: RefCell<BTreeMap<Event, Outcome>>,
+}
 
 /// An event with a survivor, without broker ids.
 #[derive(PartialEq, Eq, Hash)]
@@ -32,17 +42,19 @@ struct Class {
 #[derive(Clone, Copy)]
 pub(crate) struct StableIsr {
     kafka: KafkaVersion,
-    min_isr: usize,
+    /// As configured.
+    min_isr: u8,
+    replicas: usize,
     leader: BrokerId,
     members: BrokerSet,
 }
 
 impl Outcomes {
     /// The outcome of an event on a cluster.
-    pub(crate) fn of(&mut self, play: &Play<'_>, event: Event) -> Outcome {
-        match play.stable_isr().and_then(|isr| isr.class(event)) {
-            Some(class) => *self.0.entry(class).or_insert_with(|| play.outcome(event)),
-            None => play.outcome(event),
+    pub(crate) fn of(&mut self, trial: &Trial<'_>, event: Event) -> Outcome {
+        match trial.stable_isr.and_then(|isr| isr.class(event)) {
+            Some(class) => *self.0.entry(class).or_insert_with(|| trial.play.outcome(event)),
+            None => trial.outcome(event),
         }
     }
 
@@ -52,13 +64,38 @@ impl Outcomes {
     }
 }
 
+impl<'s> Trial<'s> {
+    pub(crate) fn on(play: Play<'s>) -> Trial<'s> {
+        Trial { stable_isr: play.stable_isr(), play, played: RefCell::default() }
+    }
+
+    pub(crate) fn play(&self) -> &Play<'s> {
+        &self.play
+    }
+
+    pub(crate) fn into_play(self) -> Play<'s> {
+        self.play
+    }
+
+    pub(crate) fn outcome(&self, event: Event) -> Outcome {
+        let event = self.play.representative(event);
+        *self.played.borrow_mut().entry(event).or_insert_with(|| self.play.outcome(event))
+    }
+}
+
 impl StableIsr {
+    /// The same ISR with another configured minimum.
+    pub(crate) fn with_min_isr(self, min_isr: u8) -> StableIsr {
+        StableIsr { min_isr, ..self }
+    }
+
     /// `None` without a survivor, and for a broker that returns, since that can join the ISR.
     fn class(self, Event { kind, brokers }: Event) -> Option<Class> {
         let (isr_size, survivors) = (self.members.len(), self.members.minus(brokers).len());
+        let min_isr = effective_min_isr(self.min_isr.into(), self.replicas, self.kafka);
         (survivors > 0 && kind != Some(EventKind::Returns)).then_some(Class {
             kafka: self.kafka,
-            is_below_min_isr: [isr_size, survivors].map(|size| size < self.min_isr),
+            is_below_min_isr: [isr_size, survivors].map(|size| size < min_isr),
             isr_size,
             kind,
             survivors,
@@ -81,11 +118,10 @@ impl Play<'_> {
         let may_complete = cluster.is_reassigning(partition)
             && known.adding.iter().all(|id| members.contains(*id));
         let is_harmed = self.injector.hit_step_limit() || self.violations().next().is_some();
-        let configured = cluster.min_insync_replicas(PartitionId(0)).into();
-        let min_isr = effective_min_isr(configured, known.replicas.len(), kafka);
         (members.iter().all(is_complete) && !may_complete && !is_harmed).then_some(StableIsr {
             kafka,
-            min_isr,
+            min_isr: cluster.min_insync_replicas(PartitionId(0)),
+            replicas: known.replicas.len(),
             leader: leader.broker,
             members,
         })

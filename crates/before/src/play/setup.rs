@@ -134,7 +134,7 @@ impl<'s> Play<'s> {
     fn go_offline(&mut self) {
         let Shape { layout, rules } = self.shape;
         let complete = layout.complete();
-        let Some(last) = layout.last_leader().or(complete.iter().next()) else { return };
+        let Some(last) = layout.last_to_stop() else { return };
         self.shut_down(complete.without(last));
         // A leader leaves the ELR when it registers after an unclean shutdown.
         let crashed = layout.last_leader().is_some() && !layout.elr.contains(last);

@@ -1,5 +1,7 @@
 //! Sharing outcomes between partitions must not change any of them.
 
+use std::collections::HashSet;
+
 use highwater_kafka_text::DescribedPartition;
 use highwater_protocol::{Generation, KafkaVersion};
 use proptest::prelude::*;
@@ -7,7 +9,7 @@ use proptest::sample::{select, subsequence};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use super::*;
-use crate::shape::{Layout, Possibility, Setting, Size, intersection, slots_where};
+use crate::shape::{Layout, Possibility, Setting, Size, intersection, slots, slots_where};
 
 /// A partition with a leader on up to five brokers, in any state and with any change.
 fn shapes(kafka: KafkaVersion) -> impl Strategy<Value = Shape> {
@@ -60,18 +62,80 @@ fn shapes(kafka: KafkaVersion) -> impl Strategy<Value = Shape> {
     )
 }
 
+/// A partition on up to nine brokers, with or without a leader. Few of its replicas are in sync, or nearly all.
+fn wide_shapes(kafka: KafkaVersion) -> impl Strategy<Value = Shape> {
+    let some = |sizes| subsequence(Vec::from_iter(0..9_u32), sizes).prop_shuffle();
+    let few_or_most = move || prop_oneof![some(0..=2), some(7..=9)];
+    let rarely = move |sizes| prop_oneof![3 => Just(Vec::new()), 1 => some(sizes)];
+    let lists = (some(6..=9), few_or_most(), rarely(1..=4), few_or_most(), rarely(1..=3));
+    let moves =
+        (rarely(1..=2), rarely(1..=4), rarely(1..=9), prop::option::weighted(0.3, 1..=9_u8));
+    (lists, moves, (1..=10_u8, 1..=9_usize), any::<[bool; 6]>()).prop_filter_map(
+        "no replica is in sync",
+        move |(lists, (adding, removing, target, new_min_isr), (min_isr, first), flags)| {
+            let (replicas, isr, elr, down, stopped) = lists;
+            let [has_leader, is_elr_hidden, has_last, unclean, lost_power, unclean_shutdown] =
+                flags;
+            let among = |ids: &[u32], except: &[u32]| {
+                Vec::from_iter(
+                    ids.iter().copied().filter(|id| replicas.contains(id) && !except.contains(id)),
+                )
+            };
+            let mut isr = among(&isr, &[]);
+            if !has_leader {
+                isr.truncate(usize::from(!kafka.has_elr()));
+            }
+            let partition = DescribedPartition {
+                number: 1,
+                leader: if has_leader { Some(*isr.first()?) } else { None },
+                elr: (!is_elr_hidden).then(|| among(&elr, &isr)),
+                last_known_elr: (has_last && !has_leader && !is_elr_hidden)
+                    .then(|| replicas[2] as _),
+                removing: among(&removing, &adding),
+                adding: among(&adding, &isr),
+                isr,
+                replicas,
+                ..DescribedPartition::default()
+            };
+            let first = Size { replicas: first, kept: first, added: 0 };
+            let target = Some(&target[..]).filter(|ids| !ids.is_empty());
+            let (mut layout, ids) = Layout::of(&partition, target, Some(first)).ok()?;
+            let down = slots_where(&ids, |id| down.contains(&id));
+            layout.down = if has_leader {
+                down.minus(layout.isr)
+            } else {
+                down.union(layout.isr).union(layout.elr)
+            };
+            layout.stopped = slots_where(&ids, |id| stopped.contains(&id)).minus(layout.down);
+            layout.setting = new_min_isr.map(Setting::min_isr);
+            let lost_power = lost_power && !has_leader;
+            let rules = Possibility {
+                kafka,
+                min_isr,
+                unclean,
+                lost_power,
+                unclean_shutdown,
+                stale_elr: is_elr_hidden && has_last,
+            };
+            Some(Shape::new(&layout, rules))
+        },
+    )
+}
+
 /// Runs a test on several versions, each with a sequence of shapes.
 fn check(test: impl Fn(&[Shape])) {
     let all = Vec::from_iter(KafkaVersion::all_releases().chain(Generation::ALL.map(Into::into)));
-    let sequences = select(all).prop_flat_map(|kafka| prop::collection::vec(shapes(kafka), 20));
+    let sequences = select(all).prop_flat_map(|kafka| {
+        (prop::collection::vec(shapes(kafka), 20), prop::collection::vec(wide_shapes(kafka), 5))
+    });
     let config = Config {
-        rng_seed: RngSeed::Fixed(1),
+        rng_seed: RngSeed::Fixed(15),
         max_shrink_iters: 0,
         failure_persistence: None,
         ..Config::with_cases(8)
     };
-    let run = |shapes: Vec<Shape>| {
-        test(&shapes);
+    let run = |(narrow, wide): (Vec<Shape>, Vec<Shape>)| {
+        test(&[narrow, wide].concat());
         Ok(())
     };
     TestRunner::new(config).run(&sequences, run).unwrap();
@@ -89,11 +153,12 @@ fn a_shared_outcome_is_the_one_that_would_be_played() {
                     kind: Some(EventKind::PowerFails),
                     brokers: intersection(play.replicas(), play.running()).without(spared),
                 });
+                let trial = Trial::on(play.clone());
                 for event in
                     play.events().into_iter().chain(play.events_during_change()).chain(racks)
                 {
                     assert_eq!(
-                        outcomes.of(&play, event),
+                        outcomes.of(&trial, event),
                         play.outcome(event),
                         "{event:?} {:?}",
                         play.shape
@@ -117,4 +182,59 @@ fn a_simplified_shape_has_the_same_effects() {
             assert_eq!(effects(&shape.for_single_faults()), effects(shape), "{shape:?}");
         }
     });
+}
+
+#[test]
+fn a_shared_state_gives_the_effects_of_a_racks_failure() {
+    check(|shapes| {
+        for shape in shapes {
+            let (Some(play), outcomes) = (Play::begin(shape), &mut Outcomes::default()) else {
+                continue;
+            };
+            let play = play.written();
+            let now = play.outcome(Event::NONE);
+            let simplified = shape.for_single_faults();
+            let mut state = State::of(&simplified, outcomes).unwrap();
+            for rack in [slots((0..9).step_by(2)), slots(0..4), slots(1..9)] {
+                let brokers =
+                    intersection(intersection(rack, shape.layout.replicas), play.running());
+                let outcome = play.outcome(Event { kind: Some(EventKind::PowerFails), brokers });
+                let played =
+                    Vec::from_iter(outcome.outage(now).into_iter().chain(outcome.damage(now)));
+                state.rack_effects(&simplified, brokers, outcomes);
+                let shared = state.rack_effects(shape, brokers, outcomes).unwrap();
+                assert_eq!(
+                    Vec::from_iter(shared.iter().map(|(.., effect)| *effect)),
+                    played,
+                    "{brokers:?} {shape:?}"
+                );
+            }
+        }
+    });
+}
+
+#[test]
+fn a_wide_partition_needs_as_few_simulations_as_a_narrow_one() {
+    let count = |brokers: u8| {
+        let healthy = Layout::healthy(brokers);
+        let layout = Layout { leader: None, isr: slots([0]), down: healthy.replicas, ..healthy };
+        let shape = |min_isr| {
+            let kafka = Generation::Strict.into();
+            let rules = Possibility {
+                kafka,
+                min_isr,
+                unclean: false,
+                lost_power: false,
+                unclean_shutdown: false,
+                stale_elr: false,
+            };
+            Shape::new(&layout, rules).for_single_faults()
+        };
+        let shapes = HashSet::<Shape>::from_iter((1..=brokers).map(shape));
+        let shape = shape(2);
+        let play = Play::begin(&shape).unwrap();
+        let events = play.events().into_iter().map(|event| play.representative(event));
+        (shapes.len(), HashSet::<Event>::from_iter(events).len())
+    };
+    assert_eq!(count(31), count(8));
 }
