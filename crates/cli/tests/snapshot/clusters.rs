@@ -39,7 +39,10 @@ fn assert_restart(cluster: &Cluster, code: i32, expected: &str) {
 #[test]
 fn a_snapshot_agrees_with_kafkas_tool() {
     for (release, mode) in [("2.8", "zookeeper"), ("3.9", "kraft"), ("4.4", "kraft")] {
-        for name in ["healthy", "broker-down"].map(|state| format!("{release}-{state}")) {
+        let states = ["healthy", "broker-down"]
+            .into_iter()
+            .chain((release != "3.9").then_some("reassigning"));
+        for name in states.map(|state| format!("{release}-{state}")) {
             let taken = snapshot(&unchanged(&name));
             assert_eq!(taken["release"]["value"], json!({"oldest": release, "newest": release}));
             assert_eq!(taken["metadataMode"]["value"], mode);
@@ -113,6 +116,15 @@ fn a_healthy_cluster_allows_a_restart() {
 }
 
 #[test]
+fn a_reassignment_in_progress_is_reported() {
+    for name in ["2.8-reassigning", "4.4-reassigning"] {
+        let cluster = unchanged(name);
+        let (_, text, _) = highwater(&["before", "--bootstrap-server", &cluster.address(1)]);
+        assert!(text.contains("Being reassigned: orders-0, orders-1."), "{name}: {text}");
+    }
+}
+
+#[test]
 fn acls_leave_facts_unknown() {
     assert_restart(&unchanged("4.4-hidden-topic"), 1, "hide from this user: 4.");
     let refused = unchanged("4.4-refused");
@@ -135,6 +147,7 @@ fn saving_a_snapshot_mentions_hidden_partitions() {
 
 #[test]
 fn a_user_who_sees_no_topic_does_not_replace_the_file() {
+    assert_fails(&unchanged("4.4-no-acls").address(1), "", "this user sees no topic");
     for name in ["4.4-refused", "4.4-hidden-topic"] {
         let cluster = replay(name, |request, reply| match reply {
             Reply::Response(bytes) if request.key == METADATA => {
