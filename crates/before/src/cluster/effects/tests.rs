@@ -95,7 +95,6 @@ fn wide_shapes(kafka: KafkaVersion) -> impl Strategy<Value = Shape> {
                 adding: among(&adding, &isr),
                 isr,
                 replicas,
-                ..DescribedPartition::default()
             };
             let first = Size { replicas: first, kept: first, added: 0 };
             let target = Some(&target[..]).filter(|ids| !ids.is_empty());
