@@ -21,7 +21,7 @@ impl Shape {
     }
 
     /// The shape with the lowest `min.insync.replicas` at which a fault of all these brokers, or of any one broker,
-    /// has the same effects. The minimum is only ever compared with the size of the ISR.
+    /// has the same effects. The minimum is compared with the size of the ISR, and capped at a number of replicas.
     pub(crate) fn for_faults_of(&self, brokers: BrokerSet) -> Shape {
         let Shape { layout, rules } = self;
         let sizes = layout.isr_sizes(brokers);

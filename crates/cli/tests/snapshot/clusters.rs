@@ -1,4 +1,4 @@
-//! The snapshots of recorded clusters. Beside each recording is what `kafka-topics.sh --describe` printed then.
+//! The snapshots of recorded clusters. A `.txt` beside a recording is what `kafka-topics.sh --describe` printed then.
 
 use std::collections::BTreeSet;
 
