@@ -10,6 +10,8 @@ use js_sys::futures::JsFuture;
 use wasm_bindgen::JsCast;
 use web_sys::Response;
 
+use crate::texts;
+
 /// A text under way.
 pub(crate) struct TextFetch(Option<Promise>);
 
@@ -27,7 +29,7 @@ pub(crate) fn words(lang: Lang) -> TextFetch {
         return TextFetch(None);
     }
     // Words that a browser has kept from another build would not fit.
-    ask(&format!("words/{}.txt?{:x}", lang.tag(), pack::VERSION))
+    ask(&format!("words/{}.txt?{}", lang.tag(), texts::catalog_version()))
 }
 
 /// Waits for the words of a language and installs them; whether the language has words now.

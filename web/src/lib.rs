@@ -14,8 +14,8 @@ pub mod intent;
 mod keys;
 mod page;
 pub mod prefs;
-pub mod searching;
 pub mod store;
+pub mod texts;
 mod worker;
 
 /// Mounts the page on `#app`.

@@ -25,6 +25,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
+use highwater_answers::searching::Searching;
 use highwater_engine::PartitionId;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang};
@@ -41,7 +42,6 @@ use highwater_scenario::{RunOutcome, Timeline};
 use highwater_scene::diagram::Subject;
 
 use crate::intent::{Menu, Panel, StepMode};
-use crate::searching::Searching;
 
 pub use asking::{Inquiry, Slot, Wish};
 pub use grid::Grid;
@@ -50,7 +50,6 @@ pub use opening::WRITE;
 pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
 pub use runs::Runs;
-pub use settings::explored;
 pub use stepping::{SPEED_NORMAL, SPEEDS};
 pub use stress::Stress;
 

@@ -31,6 +31,8 @@ pub mod question;
 pub mod record;
 #[doc(hidden)]
 pub mod remarks;
+#[doc(hidden)]
+pub mod searching;
 pub mod session;
 mod table;
 mod unmet;

@@ -1,8 +1,6 @@
 //! The recovery advice keeps acknowledged records, and its tempting variants lose them.
 
-mod binary;
-
-use binary::{code, file, highwater};
+use crate::binary::{code, file, highwater};
 
 const CLUSTER: &str = "\
 scenario advice

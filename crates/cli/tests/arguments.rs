@@ -1,8 +1,6 @@
 //! Help, suggestions, completions and the accepted spellings of arguments.
 
-mod binary;
-
-use binary::{code, file, highwater};
+use crate::binary::{code, file, highwater};
 
 fn output(call: &str, exit: i32) -> String {
     let output = highwater(&call.split(' ').collect::<Vec<_>>());

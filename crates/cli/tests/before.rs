@@ -1,13 +1,12 @@
 //! `highwater before`: what real clusters lost is foreseen from what their tools printed.
 
-mod binary;
-
 use std::fs;
 use std::io::Write;
 use std::process::{Output, Stdio};
 
-use binary::{code, command, file, highwater};
 use serde_json::Value;
+
+use crate::binary::{code, command, file, highwater};
 
 const PLAN: &str =
     r#"{"version":1,"partitions":[{"topic":"orders","partition":1,"replicas":[0,1,2]}]}"#;

@@ -1,11 +1,11 @@
 //! The binary as scripts use it: outputs and exit codes.
 
-mod binary;
-
 use std::process::Output;
 
-use binary::{code, file, highwater};
 use serde_json::Value;
+
+use crate::binary;
+use crate::binary::{code, file, highwater};
 
 const GENERATIONS: [&str; 6] = ["hw", "kip101", "kip279", "kip320", "strict", "elr"];
 

@@ -1,12 +1,11 @@
 //! `highwater explore`: its texts letter by letter, its exit codes, and that what it finds can be
 //! played.
 
-mod binary;
-
 use std::process::Output;
 
-use binary::{code, file, highwater};
 use serde_json::Value;
+
+use crate::binary::{code, file, highwater};
 
 fn explore(arguments: &[&str]) -> Output {
     let mut all = vec!["explore"];
@@ -370,7 +369,6 @@ fn the_abstract_model_has_as_many_states_as_tlc_counts() {
     assert_eq!(violated["violation"]["steps"].as_array().map(Vec::len), Some(10));
 }
 
-#[cfg(not(debug_assertions))]
 #[test]
 fn the_usual_bounds_have_as_many_states_as_tlc_counts() {
     let report = json(&["--reference", "kip320", "--json"]);

@@ -1,10 +1,9 @@
 //! `highwater explore --threads` and `--no-reduction`.
 
 #[expect(dead_code, reason = "these tests write no file")]
-mod binary;
-
-use binary::{code, highwater};
 use serde_json::Value;
+
+use crate::binary::{code, highwater};
 
 fn explore(options: &[&str]) -> Value {
     let output =

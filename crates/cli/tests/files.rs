@@ -1,10 +1,9 @@
 //! `highwater before` on checkpoints and Docker Compose files.
 
-mod binary;
-
-use binary::{code, file, highwater};
 use highwater_before::files::examples::{COMPOSE, EPOCHS};
 use serde_json::Value;
+
+use crate::binary::{code, file, highwater};
 
 #[test]
 fn a_compose_file_is_saved_as_a_scenario_that_runs() {

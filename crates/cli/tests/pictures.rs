@@ -1,10 +1,8 @@
 //! `highwater svg` writes the format that the file's name promises, or leaves the file alone.
 
-mod binary;
-
 use std::fs;
 
-use binary::{code, file, highwater};
+use crate::binary::{code, file, highwater};
 
 const HEAD: &str = "scenario mine\ncluster brokers=1 generation=elr\ntopic t rf=1\n";
 

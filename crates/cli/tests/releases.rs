@@ -1,8 +1,6 @@
 //! Choosing a release on the command line, and `highwater upgrade`.
 
-mod binary;
-
-use binary::{code, file, highwater};
+use crate::binary::{code, file, highwater};
 
 fn output(call: &str, exit: i32) -> String {
     let output = highwater(&call.split(' ').collect::<Vec<_>>());

@@ -1,9 +1,8 @@
 //! Settings on the command line, `sweep`, and what a reader is told under them.
 
-mod binary;
-
-use binary::{code, file, highwater};
 use serde_json::Value;
+
+use crate::binary::{code, file, highwater};
 
 fn output(call: &str, exit: i32) -> String {
     let output = highwater(&call.split(' ').collect::<Vec<_>>());

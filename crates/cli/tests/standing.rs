@@ -1,9 +1,8 @@
 //! `highwater before` without a change: what a topic endures as it stands, and what to set.
 
-mod binary;
-
-use binary::{code, file, highwater};
 use serde_json::Value;
+
+use crate::binary::{code, file, highwater};
 
 /// A topic of Kafka with ELR, under these settings.
 fn topic(settings: &str, partitions: &[&str]) -> String {

@@ -1,10 +1,8 @@
 //! The binary, asked about states and futures: brokers, dangers, windows, comparisons.
 
-mod binary;
-
 use std::process::Output;
 
-use binary::{code, file, highwater};
+use crate::binary::{code, file, highwater};
 
 fn stdout(output: &Output) -> &str {
     std::str::from_utf8(&output.stdout).expect("it prints UTF-8")

@@ -3,8 +3,6 @@
 //! Up to three replicas are searched anew here. Those with more take minutes:
 //! `cargo run --profile native -p highwater-cli -- explore --card`.
 
-mod support;
-
 use highwater_explorer::kafka::{Disturbance, Step, usual_budget};
 use highwater_explorer::map::{
     CardFigure, CardQuestion, Fewest, MapError, MapPlace, default_card, fewest_on_card,
@@ -12,6 +10,8 @@ use highwater_explorer::map::{
 use highwater_explorer::search::{Status, Walk};
 use highwater_explorer::session::{SearchAnswer, SearchRequest, SearchSession, Stage};
 use highwater_protocol::BrokerId;
+
+use crate::support;
 
 fn is_small(figure: &CardFigure) -> bool {
     figure.place.replication_factor <= 3

@@ -1,15 +1,14 @@
 //! How many faults it takes, setting by setting, as operators would put it.
 //!
 //! A fault is one broker stopped, killed, without power, cut off from the controller or so slow that
-//! it leaves the ISR. Every counterexample is played in the engine. The larger searches are left to optimized code:
-//! `cargo test --profile native -p highwater-explorer`.
-
-mod support;
+//! it leaves the ISR. Every counterexample is played in the engine.
 
 use highwater_explorer::kafka::{Disturbance, Forbidden, Kafka, Settings, Step, World};
 use highwater_explorer::search::{Budget, FaultLimits, Model, Property, Status, Walk};
 use highwater_protocol::Generation;
 use highwater_protocol::produce::Acks;
+
+use crate::support;
 
 /// What the search says.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -167,7 +166,6 @@ impl Model for Healing {
     }
 }
 
-#[cfg(not(debug_assertions))]
 mod large {
     use highwater_protocol::control::UncleanElection;
 

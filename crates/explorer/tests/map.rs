@@ -1,7 +1,5 @@
-//! The safety map of the build is what the explorer finds. Samples always; the whole map with
-//! optimized code. `cargo run --profile native -p highwater-explorer --example map` writes it.
-
-mod support;
+//! The safety map of the build is what the explorer finds.
+//! `cargo run --profile native -p highwater-explorer --example map` writes it.
 
 use highwater_explorer::kafka::{Disturbance, Kafka, Step};
 use highwater_explorer::map::{
@@ -11,6 +9,8 @@ use highwater_explorer::search::{Status, Walk};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Generation};
+
+use crate::support;
 
 fn compute(place: MapPlace) -> MapCell {
     let mut search = CellSearch::new(place, MapBounds::DEFAULT);
@@ -64,18 +64,12 @@ fn play(cell: &MapCell) {
 }
 
 #[test]
-fn every_figure_of_a_small_cluster_is_played_in_the_engine() {
-    let small = |cell: &MapCell| cell.place.replication_factor == 2;
-    default_map().into_iter().filter(small).for_each(|cell| play(&cell));
-}
-
-#[cfg(not(debug_assertions))]
-#[test]
 fn every_figure_is_played_in_the_engine() {
-    default_map().iter().for_each(play);
+    let map = default_map();
+    assert_eq!(map.len(), 144);
+    map.iter().for_each(play);
 }
 
-#[cfg(not(debug_assertions))]
 #[test]
 fn the_whole_map_is_what_the_explorer_finds() {
     let cells: Vec<MapCell> = MapBounds::DEFAULT.places().into_iter().map(compute).collect();
@@ -86,24 +80,6 @@ fn the_whole_map_is_what_the_explorer_finds() {
 fn the_map_has_a_cell_for_every_place_in_order() {
     let places: Vec<_> = default_map().iter().map(|cell| cell.place).collect();
     assert_eq!(places, MapBounds::DEFAULT.places());
-}
-
-#[test]
-fn small_clusters_are_what_the_explorer_finds() {
-    let small = default_map().into_iter().filter(|cell| cell.place.replication_factor <= 2);
-    let mut count = 0;
-    for cell in small {
-        assert_eq!(compute(cell.place), cell);
-        count += 1;
-    }
-    assert_eq!(count, 72);
-}
-
-/// One cell of three replicas, so that a debug test sees those as well.
-#[test]
-fn a_cell_of_three_replicas_is_what_the_explorer_finds() {
-    let cell = cell(Generation::Hw, UncleanElection::Disabled, Acks::All, (3, 2));
-    assert_eq!(compute(cell.place), cell);
 }
 
 #[test]

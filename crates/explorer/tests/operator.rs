@@ -3,13 +3,13 @@
 //!
 //! All of them come from members of the ELR that are replicas no longer, or from an ELR that is gone.
 
-mod support;
-
 use highwater_explorer::kafka::{
     Disturbance, Forbidden, Kafka, MoveTarget, Settings, Step, usual_budget,
 };
 use highwater_explorer::search::{Budget, FaultLimits, Status, Walk};
 use highwater_protocol::{BrokerId, Generation};
+
+use crate::support;
 
 /// Faults and deeds of a schedule with the fewest, and its steps as words; `None` if there is none within the bounds.
 type Least = Option<(u32, u32, Vec<String>)>;

@@ -6,9 +6,6 @@ use highwater_explorer::kafka::{Guard, Kafka, Step, World};
 use highwater_explorer::search::{Budget, Model, Progress, hash_bytes};
 use highwater_explorer::session::{KafkaRequest, KafkaSearch, SearchAnswer, SearchRequest, Stage};
 
-/// Optimized builds check more.
-const THOROUGH: bool = !cfg!(debug_assertions);
-
 /// A seeded random number generator.
 struct Random(u64);
 
@@ -69,7 +66,7 @@ fn finish(mut search: KafkaSearch) -> (SearchAnswer, Progress) {
 
 #[test]
 fn the_reduced_search_has_the_answer_of_the_unreduced_search() {
-    let (seeds, states) = if THOROUGH { (300, 40_000) } else { (100, 5_000) };
+    let (seeds, states) = (300, 40_000);
     let (mut violated, mut exhausted, mut smaller) = (0, 0, 0);
     for seed in 0..seeds {
         let mut random = Random(seed);
@@ -122,7 +119,7 @@ fn actions(kafka: &Kafka, budget: &Budget, world: &World) -> [Vec<Step>; 2] {
 /// Random walks reach states with five replicas and many faults, where no unreduced search finishes.
 #[test]
 fn a_state_and_its_reduced_form_have_the_same_successors() {
-    let seeds = if THOROUGH { 4_000 } else { 400 };
+    let seeds = 4_000;
     let mut compared = 0;
     for seed in 0..seeds {
         let mut random = Random(seed);
@@ -186,7 +183,6 @@ fn threads_change_neither_the_answer_nor_the_counts() {
     }
 }
 
-#[cfg(not(debug_assertions))]
 #[test]
 fn two_faults_on_five_replicas_are_exhausted_under_the_default_limits() {
     let request = request("generation strict\nrf 5\nmin.insync.replicas 2\nfaults 2");

@@ -1,7 +1,4 @@
 //! The abstract model against what TLC counted.
-//!
-//! The largest row takes seconds where code is optimized and minutes where it isn't, so it is left
-//! to `cargo test --profile native`.
 
 use highwater_explorer::reference::{Bounds, Reference, ReferenceInvariant, Variant};
 use highwater_explorer::search::{Budget, Model, Status, Walk};
@@ -63,7 +60,6 @@ fn kip320_with_three_replicas_has_as_many_states_as_tlc_counts() {
     check(Variant::Kip320, ReferenceInvariant::StrongIsr, [3, 2, 2, 2], expected);
 }
 
-#[cfg(not(debug_assertions))]
 #[test]
 fn kip320_with_logs_of_three_has_as_many_states_as_tlc_counts() {
     let expected = Tlc::Holds { distinct: 4_093_531, levels: 31 };

@@ -1,8 +1,6 @@
 //! What the explorer finds happens in the engine as well: every step leads to the same state, and
 //! the engine pronounces the same verdict.
 
-mod support;
-
 use highwater_explorer::kafka::{
     ControllerContact, Disturbance, Forbidden, Kafka, MoveTarget, ProcessState, Settings, Step,
     World,
@@ -11,10 +9,12 @@ use highwater_explorer::search::{Budget, FaultLimits, Model, Status, Walk};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::{BrokerId, Generation};
-use support::replay;
 
-/// How far is looked for a counterexample. Code that isn't optimized is twenty times as slow.
-const STATES_MAX: u32 = if cfg!(debug_assertions) { 6_000 } else { 250_000 };
+use crate::support;
+use crate::support::replay;
+
+/// The state limit of a search for a counterexample.
+const STATES_MAX: u32 = 250_000;
 
 /// Searches for a counterexample and replays it. Returns whether there was one within the budget.
 #[must_use]
@@ -75,7 +75,6 @@ fn counterexamples_without_lost_power_happen_in_the_engine() {
     check_all(2, 2, faults(2).with(Disturbance::POWER_CUT, 0).with(Disturbance::CRASH, 0), 14);
 }
 
-#[cfg(not(debug_assertions))]
 #[test]
 fn counterexamples_with_three_replicas_happen_in_the_engine() {
     check_all(3, 2, faults(3), 33);
@@ -206,7 +205,7 @@ fn random_schedules_with_an_operator_lead_to_the_same_states_in_the_engine() {
 }
 
 fn play_random_schedules(operator: Operator) {
-    let walks = if cfg!(debug_assertions) { 100 } else { 400 };
+    let walks = 400;
     let (mut taken, mut undecided) = (0, 0);
     for generation in Generation::ALL {
         for seed in 0..walks {

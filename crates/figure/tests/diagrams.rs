@@ -1,9 +1,6 @@
 //! The diagram of every scene in the library can be read, and shows what its caption is about.
 #![allow(deprecated, reason = "these tests also cover the released adapters")]
 
-#[path = "../../scene/tests/shapes/mod.rs"]
-mod shapes;
-
 use highwater_engine::Node;
 use highwater_figure::{Figure, Take};
 use highwater_phrase::{Lang, picture};
@@ -12,7 +9,9 @@ use highwater_scenario::Settings;
 use highwater_scenario::library;
 use highwater_scene::diagram::{Drawing, PictureSize};
 use highwater_scene::draw::{Shape, Style};
-use shapes::{defects, has_label, shapes};
+
+use crate::shapes;
+use crate::shapes::{defects, has_label, shapes};
 
 /// The picture of a figure on screens of 320, 390, 520 and 1366 px.
 const SIZES: [(i32, i32); 4] = [(318, 312), (388, 312), (518, 242), (958, 242)];

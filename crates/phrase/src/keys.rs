@@ -1,4 +1,4 @@
-//! Which texts there are: the keys of `words/en.txt`, as the build script reads them.
+//! Which texts there are: the keys in `words/keys.txt`, as the build script reads them.
 //!
 //! A key has no text here. What is said under it is in `words/`, at the same place in the order.
 

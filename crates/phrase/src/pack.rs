@@ -3,13 +3,14 @@
 //! Words are written in `words/ko.txt` and `words/en.txt`, and packed when this crate is built. With the
 //! feature `embedded` both languages are part of the program and nothing has to be done. Without it, as in
 //! the page, a reader fetches the one language that is wanted and [`install`]s it; until then every text is
-//! `…`. Only the very words of this build are installed, known by their hash. Nothing here panics, and a
+//! `…`. Only a catalog for the keys of this build is installed. Nothing here panics, and a
 //! language once installed stays as it is.
 
 use std::fmt;
 use std::sync::OnceLock;
 
-use crate::keys::Key;
+use highwater_words::catalog::{KEYS_HASH, hash, is_valid};
+
 use crate::lang::Lang;
 
 /// What is said under a key.
@@ -30,49 +31,17 @@ fn index(text: &str) -> Vec<PackedText<'_>> {
     text.lines().map(entry).collect()
 }
 
+#[cfg(feature = "embedded")]
 const KO: &str = include_str!(concat!(env!("OUT_DIR"), "/ko.txt"));
+#[cfg(feature = "embedded")]
 const EN: &str = include_str!(concat!(env!("OUT_DIR"), "/en.txt"));
 
-/// Stands for the words of this build, for the address of their files: words that were kept from
-/// another build are then never given to this one.
-pub const VERSION: u32 = hash(hash_catalog(HASHES[0], EN), LIBRARY);
+/// Identifies the catalogs that fit this build, for the address of their files. It changes with the keys, the library's
+/// list and the crate's version.
+pub const VERSION: u32 = hash(hash(KEYS_HASH, LIBRARY), env!("CARGO_PKG_VERSION").as_bytes());
 
 /// Titles are matched to scenarios by position, so a cached catalog must be for the same list.
 const LIBRARY: &[u8] = include_bytes!(concat!("../", env!("SCENARIOS"), "/library.txt"));
-
-/// The hash of each language's words, in the order of [`Lang::ALL`].
-const HASHES: [u32; 2] = [hash_catalog(START, KO), hash_catalog(START, EN)];
-
-const START: u32 = 0x811C_9DC5;
-
-/// FNV-1a, from where another hash ended.
-const fn hash(start: u32, bytes: &[u8]) -> u32 {
-    let mut hash = start;
-    let mut at = 0;
-    while at < bytes.len() {
-        hash = (hash ^ bytes[at] as u32).wrapping_mul(0x0100_0193);
-        at += 1;
-    }
-    hash
-}
-
-/// Hashes all but the library's titles, which a build without `embedded` does not know.
-const fn hash_catalog(start: u32, catalog: &str) -> u32 {
-    let (before, rest) = split_after_lines(catalog.as_bytes(), Key::LibraryTitles as usize);
-    let (_titles, after) = split_after_lines(rest, 1);
-    hash(hash(start, before), after)
-}
-
-const fn split_after_lines(bytes: &[u8], mut lines: usize) -> (&[u8], &[u8]) {
-    let mut at = 0;
-    while lines > 0 && at < bytes.len() {
-        if bytes[at] == b'\n' {
-            lines -= 1;
-        }
-        at += 1;
-    }
-    bytes.split_at(at)
-}
 
 /// Where the words of each language are kept, in the order of [`Lang::ALL`].
 struct Shelf([OnceLock<Vec<PackedText<'static>>>; 2]);
@@ -92,7 +61,7 @@ impl Shelf {
         if self.words(lang).is_some() {
             return Ok(());
         }
-        if hash_catalog(START, &text) != HASHES[lang as usize] {
+        if !is_valid(lang.tag(), &text) {
             return Err(OtherWords);
         }
         let _ = self.0[lang as usize].set(index(text.leak()));
@@ -139,7 +108,7 @@ pub fn is_partial(lang: Lang) -> bool {
 /// If `text` is not this build's catalog.
 #[deprecated(note = "catalogs are installed whole: use `install`")]
 pub fn install_part(lang: Lang, text: String) -> Result<(), OtherWords> {
-    if hash_catalog(START, &text) != HASHES[lang as usize] {
+    if !is_valid(lang.tag(), &text) {
         return Err(OtherWords);
     }
     install(lang, text)
@@ -188,7 +157,10 @@ impl std::error::Error for OtherWords {}
 
 #[cfg(test)]
 mod tests {
+    use highwater_words::catalog::{KEYS, checksum};
+
     use super::*;
+    use crate::keys::Key;
     use crate::label::Label;
 
     #[test]
@@ -226,22 +198,24 @@ mod tests {
     }
 
     #[test]
-    fn the_version_is_a_hash_of_both_files_and_the_list() {
+    fn the_version_is_a_hash_of_the_keys_and_the_list() {
         let start = hash(0x811C_9DC5, b"");
         assert_eq!(hash(start, b"foobar"), 0xBF9C_F968);
         assert_eq!(hash(hash(start, b"foo"), b"bar"), hash(start, b"foobar"));
-        let [ko, en] = Lang::ALL.map(|lang| {
-            catalog(lang).replace(&format!("{}\n", Label::LibraryTitles.text(lang)), "")
-        });
-        assert_eq!(VERSION, hash(start, &[ko.as_bytes(), en.as_bytes(), LIBRARY].concat()));
+        let parts = [KEYS.as_bytes(), LIBRARY, env!("CARGO_PKG_VERSION").as_bytes()];
+        assert_eq!(VERSION, hash(start, &parts.concat()));
     }
 
     #[test]
-    fn a_catalog_with_edited_titles_fits_the_same_build() {
+    fn a_catalog_with_edited_titles_and_sentences_fits_the_same_build() {
+        let (packed, _checksum) = EN.trim_end().rsplit_once('\n').unwrap();
+        let edited = format!("{packed}\n")
+            .replace(Label::LibraryTitles.text(Lang::En), "A | B")
+            .replace("Language\n", "Locale\n");
         let shelf = Shelf::new();
-        let edited = EN.replace(Label::LibraryTitles.text(Lang::En), "A | B");
-        assert_eq!(shelf.install(Lang::En, edited), Ok(()));
-        let titles = shelf.entry(Lang::En, Label::LibraryTitles as usize);
-        assert_eq!(titles.map(|entry| entry.what), Some("A | B"));
+        assert_eq!(shelf.install(Lang::En, edited.clone()), Err(OtherWords));
+        assert_eq!(shelf.install(Lang::En, edited.clone() + &checksum("en", &edited)), Ok(()));
+        let text = |label| shelf.entry(Lang::En, label as usize).unwrap().what;
+        assert_eq!([Label::LibraryTitles, Label::Language].map(text), ["A | B", "Locale"]);
     }
 }

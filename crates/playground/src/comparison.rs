@@ -36,7 +36,7 @@ impl FailureScenario {
         let title = own.title().clone();
         let scenario = cluster.map_or(own, |cluster| failure.on(cluster));
         let text =
-            if cluster.is_some() { scenario.to_string().into() } else { failure.text.into() };
+            if cluster.is_some() { scenario.to_string().into() } else { failure.text().into() };
         FailureScenario { name: failure.name, title, scenario: Rc::new(scenario), text }
     }
 

@@ -96,7 +96,7 @@ fn a_frozen_leader_is_not_called_healthy_and_its_session_timeout_is_counted_down
 #[test]
 fn only_a_run_without_a_fault_has_no_milestone() {
     for failure in Failure::all() {
-        let found = milestones_of(&mut play(failure.text));
+        let found = milestones_of(&mut play(failure.text()));
         assert_eq!(found.is_empty(), failure.name == failures::HEALTHY, "{}", failure.name);
         // The page opens before the first one.
         assert!(found.iter().all(|it| it.at > 0), "{}", failure.name);

@@ -210,7 +210,7 @@ fn the_single_consumer_becomes_a_group_that_rebalances() {
     let run = play(&Failure::NONE.scenario(), latest(), 5_000);
     for (id, groups) in [("consumer-add", 1), ("consumer-add-group", 2)] {
         let action = find(consumer_menu(run.last(), Node::Consumer, true, Lang::En), id);
-        let (_, run) = after(Failure::NONE.text, &run, action);
+        let (_, run) = after(Failure::NONE.text(), &run, action);
         let state = run.last();
         assert_eq!(state.members().iter().filter(|it| it.is_up).count(), 2);
         assert_eq!((state.groups().count(), state.consumer().is_none()), (groups, true));
@@ -225,7 +225,7 @@ fn an_added_partition_gets_records_once_the_producer_knows_it() {
     let growth = |run: &Timeline| {
         Operations { cluster: run.last(), partition: PartitionId(0), lang: Lang::En }.growth(true)
     };
-    let (_, mut run) = after(Failure::NONE.text, &run, growth(&run).remove(0).action.unwrap());
+    let (_, mut run) = after(Failure::NONE.text(), &run, growth(&run).remove(0).action.unwrap());
     let end = |run: &Timeline| run.last().acting_leader(PartitionId(1)).unwrap().log.end().0;
     assert_eq!(end(&run), 0);
     let refresh = growth(&run).remove(1).action.unwrap().commands(run.last(), run.settings());
@@ -239,7 +239,7 @@ fn an_added_partition_gets_records_once_the_producer_knows_it() {
 fn a_setting_from_now_on_outlasts_a_slider() {
     let mut run = play(&Failure::NONE.scenario(), latest(), 5_000);
     run.act(run.len(), Command::SetMinInsyncReplicas(PartitionId(0), 1)).unwrap();
-    let history = Scenario::parse(&history::write(Failure::NONE.text, &run).unwrap()).unwrap();
+    let history = Scenario::parse(&history::write(Failure::NONE.text(), &run).unwrap()).unwrap();
     let replayed = play(&history, latest().with_min_insync_replicas(Some(3)), 0);
     let minimum = |position| replayed.state_at(position).min_insync_replicas(PartitionId(0));
     assert_eq!((minimum(0), minimum(replayed.len())), (3, 1));

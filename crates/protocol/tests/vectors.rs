@@ -1,13 +1,11 @@
 //! Runs every conformance vector: the files under `tests/vectors/` and those in the folder that the
 //! environment variable `HIGHWATER_VECTORS` names. The format is described in `docs/vectors.md`.
 
-mod harness;
-
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use harness::report::Report;
-use harness::{coverage, files, runner};
+use crate::harness::report::Report;
+use crate::harness::{coverage, files, runner};
 
 /// The vectors that come with the crate.
 fn own_vectors() -> PathBuf {

@@ -1,6 +1,7 @@
 //! The playground's failures: the files of `scenarios/playground/`. Each can be played on any cluster.
 
 use std::rc::Rc;
+use std::sync::OnceLock;
 
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::failures::{OWN_CLUSTER, healthy_with_setup, own_setup, with_setup};
@@ -12,7 +13,10 @@ macro_rules! files {
     ($($name:literal),*) => {
         &[$(Failure {
             name: $name,
-            text: include_str!(concat!("../", env!("SCENARIOS"), "/playground/", $name, ".hw")),
+            embedded: cfg_select! {
+                all(feature = "_external-failures", not(feature = "texts")) => { None }
+                _ => { Some(include_str!(concat!("../", env!("SCENARIOS"), "/playground/", $name, ".hw"))) }
+            },
         }),*]
     };
 }
@@ -26,8 +30,7 @@ pub const HEALTHY: &str = "playground";
 pub struct Failure {
     /// Its name in links and on the command line.
     pub name: &'static str,
-    /// Its file, which plays it on three brokers.
-    pub text: &'static str,
+    embedded: Option<&'static str>,
 }
 
 impl Failure {
@@ -71,13 +74,23 @@ impl Failure {
         Failure::all().find(|failure| failure.name == name)
     }
 
+    /// Its file, which plays it on three brokers.
+    ///
+    /// # Panics
+    /// With `_external-failures`, if [`install`] has not been called.
+    #[must_use]
+    pub fn text(self) -> &'static str {
+        let installed = || Some(&*INSTALLED.get()?.iter().find(|(name, _)| *name == self.name)?.1);
+        self.embedded.or_else(installed).expect("the texts are embedded or installed")
+    }
+
     /// Its file as a scenario.
     ///
     /// # Panics
     /// Never: a test parses every file.
     #[must_use]
     pub fn scenario(self) -> Scenario {
-        Scenario::parse(self.text).expect("the playground's files are valid")
+        Scenario::parse(self.text()).expect("the playground's files are valid")
     }
 
     /// A scenario with the name and setup of `cluster`, and this script. Roles refer to the first partition.
@@ -107,6 +120,14 @@ impl Failure {
     }
 }
 
+static INSTALLED: OnceLock<Vec<(&str, String)>> = OnceLock::new();
+
+/// Supplies the files of a build with `_external-failures`. `read` returns the text for a name.
+#[doc(hidden)]
+pub fn install(read: impl Fn(&str) -> String) {
+    INSTALLED.get_or_init(|| slugs().map(|name| (name, read(name))).collect());
+}
+
 /// The names of the playground's scenarios, in the order of the page.
 pub fn slugs() -> impl Iterator<Item = &'static str> {
     Failure::all().map(|failure| failure.name)
@@ -115,5 +136,5 @@ pub fn slugs() -> impl Iterator<Item = &'static str> {
 /// The text of one of them.
 #[must_use]
 pub fn text(slug: &str) -> Option<&'static str> {
-    Failure::named(slug).map(|failure| failure.text)
+    Failure::named(slug).map(Failure::text)
 }

@@ -155,7 +155,7 @@ fn deeds_that_go_back_in_time_are_no_link_of_ours() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(48))]
+    #![proptest_config(crate::seeded(48, "tests/proptest-regressions/budget.txt"))]
 
     /// Branches that are not kept whole come back as they were.
     #[test]

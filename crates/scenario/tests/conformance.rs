@@ -10,8 +10,6 @@ use highwater_scenario::{Action, Held, ScriptEnd, Timeline, conformance};
 
 use crate::support::made_wrong;
 
-mod support;
-
 fn load(slug: &str) -> Rc<Scenario> {
     let text = conformance::text(slug).expect("there is such a script");
     let scenario = Scenario::parse(text).unwrap_or_else(|errors| {

@@ -7,7 +7,6 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
 use proptest::prelude::*;
-use proptest::test_runner::FileFailurePersistence;
 
 /// Line numbers are not part of what a scenario says.
 fn without_lines(mut scenario: Scenario) -> Scenario {
@@ -143,12 +142,8 @@ preload one-0 name=p records=4 epoch=5
 preload two-1 name=q
 ";
 
-/// Where texts are kept that a test has failed on; they are tried first from then on.
-const FOUND: FileFailurePersistence =
-    FileFailurePersistence::Direct("tests/proptest-regressions/language.txt");
-
 proptest! {
-    #![proptest_config(ProptestConfig { failure_persistence: Some(Box::new(FOUND)), ..ProptestConfig::default() })]
+    #![proptest_config(crate::seeded(256, "tests/proptest-regressions/language.txt"))]
 
     #[test]
     fn any_text_is_read_without_a_panic(text in any::<String>()) {

@@ -9,8 +9,6 @@ use highwater_scenario::{Action, Held, ScriptEnd, Timeline, conformance, library
 
 use crate::support::made_wrong;
 
-mod support;
-
 fn load(slug: &str) -> Scenario {
     let text = library::text(slug).expect("the slug is in the library");
     Scenario::parse(&text).unwrap_or_else(|errors| {

@@ -13,12 +13,9 @@ use highwater_scenario::link::{Link, Note};
 use highwater_scenario::{Timeline, library};
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
-use proptest::test_runner::{FileFailurePersistence, TestRng, TestRunner};
+use proptest::test_runner::{TestRng, TestRunner};
 
-use commands::{any_command, any_group};
-
-#[path = "support/commands.rs"]
-mod commands;
+use crate::commands::{any_command, any_group};
 
 /// Plays what a link says; `None` where it names no scenario, which whoever opens it has to say.
 fn play(link: &mut Link) -> Option<Timeline> {
@@ -83,14 +80,8 @@ fn any_session() -> impl Strategy<Value = (Link, u64)> {
         })
 }
 
-/// Where sessions are kept that a test has failed on; they are tried first from then on.
-const FOUND: FileFailurePersistence =
-    FileFailurePersistence::Direct("tests/proptest-regressions/links.txt");
-
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 96, failure_persistence: Some(Box::new(FOUND)), ..ProptestConfig::default()
-    })]
+    #![proptest_config(crate::seeded(96, "tests/proptest-regressions/links.txt"))]
 
     #[test]
     fn a_link_makes_the_same_run_again((link, digest) in any_session()) {

@@ -45,7 +45,7 @@ fn lost_by_verdicts(run: &Timeline) -> u32 {
 
 #[test]
 fn a_run_has_the_same_summary_with_and_without_a_timeline() {
-    let failures = Failure::all().map(|failure| failure.text.to_owned());
+    let failures = Failure::all().map(|failure| failure.text().to_owned());
     let mut partial = 0;
     for text in library::slugs().filter_map(library::text).chain(failures) {
         let scenario = Rc::new(Scenario::parse(&text).unwrap());
@@ -91,7 +91,7 @@ fn outcome_verdicts_and_missing_agree_after_every_failure() {
     let mut losses = 0;
     for failure in Failure::all() {
         for settings in ["acks=0", "acks=1", "min=1&unclean=on", "rf=2&acks=0&gen=kip279"] {
-            let run = play(failure.text, settings);
+            let run = play(failure.text(), settings);
             let lost = run.outcome().lost;
             let missing = run.last().discrepancies(PartitionId(0), Discrepancy::Missing).unwrap();
             assert_eq!(
@@ -126,7 +126,7 @@ fn gaps_between_acknowledgements(run: &Timeline) -> (u64, u64) {
 fn time_without_writes_is_what_the_producer_experienced() {
     for failure in Failure::all() {
         for settings in ["", "acks=1", "acks=0", "rf=1&min=1", "min=3", "rf=5&unclean=on"] {
-            let run = play(failure.text, settings);
+            let run = play(failure.text(), settings);
             let (gaps, count) = gaps_between_acknowledgements(&run);
             let time = run.outcome().without_writes;
             // A gap includes up to a second before the outage, and short outages leave no gap.

@@ -14,12 +14,8 @@ use highwater_scenario::differences::{BatchFate, Change, Difference, differences
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{BranchId, Direction, FrameCause, ScriptEnd, Timeline, library};
 use proptest::prelude::*;
-use proptest::test_runner::FileFailurePersistence;
 
-use commands::{any_command, any_group};
-
-#[path = "support/commands.rs"]
-mod commands;
+use crate::commands::{any_command, any_group};
 
 fn timeline(slug: &str, overrides: Settings) -> Timeline {
     let scenario = library::scenario(slug).expect("the slug is in the library");
@@ -354,14 +350,8 @@ fn any_overrides() -> impl Strategy<Value = Settings> {
         })
 }
 
-/// Where runs are kept that a test has failed on; they are tried first from then on.
-const FOUND: FileFailurePersistence =
-    FileFailurePersistence::Direct("tests/proptest-regressions/timeline.txt");
-
 proptest! {
-    #![proptest_config(ProptestConfig {
-        cases: 48, failure_persistence: Some(Box::new(FOUND)), ..ProptestConfig::default()
-    })]
+    #![proptest_config(crate::seeded(48, "tests/proptest-regressions/timeline.txt"))]
 
     #[test]
     fn whatever_is_set_the_script_is_played_as_far_as_it_goes(

@@ -1,8 +1,5 @@
 //! The detailed layer of the diagram.
 
-mod long;
-mod shapes;
-
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -12,8 +9,9 @@ use highwater_protocol::{BrokerId, Generation};
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Subject};
 use highwater_scene::{SceneSnapshot, View, course, svg};
-use long::{LONG_LOGS, NINE_BROKERS, text};
-use shapes::{defects, has_label, labels, shapes};
+
+use crate::long::{LONG_LOGS, NINE_BROKERS, text};
+use crate::shapes::{defects, has_label, labels, shapes};
 
 /// The picture's room in a window of 1366 × 768.
 const LAPTOP: PictureSize = PictureSize { width: 866, height: 326 };

@@ -1,8 +1,6 @@
 //! The diagram of a running cluster, as the playground uses it.
 #![allow(deprecated, reason = "these tests also cover the released adapters")]
 
-mod shapes;
-
 use std::rc::Rc;
 
 use highwater_engine::Node;
@@ -15,7 +13,8 @@ use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Subject, TargetKin
 use highwater_scene::draw::{Shape, Style};
 use highwater_scene::layout::Box4;
 use highwater_scene::{Scene, SceneSnapshot, svg};
-use shapes::{defects, has_label, labels, overlap, shapes};
+
+use crate::shapes::{defects, has_label, labels, overlap, shapes};
 
 const LOSS: &str = "traffic 1/s\nwait 40s\ncut 0 1\ncut 0 2\nwait 50s\nstop 0 crash\nwait 60s";
 

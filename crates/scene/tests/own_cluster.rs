@@ -1,8 +1,6 @@
 //! What the playground's diagram shows of groups, racks and log cleanup.
 
 #[expect(dead_code, reason = "shared with other tests")]
-mod shapes;
-
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
@@ -11,7 +9,8 @@ use highwater_scenario::{Settings, Timeline, library};
 use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::{Diagram, Drawing, PictureSize, Subject};
 use highwater_scene::draw::{Shape, Style};
-use shapes::{defects, labels, shapes};
+
+use crate::shapes::{defects, labels, shapes};
 
 fn play(scenario: Scenario) -> Timeline {
     Timeline::run(Rc::new(scenario), Settings::NONE).unwrap()

@@ -4,8 +4,6 @@
 //! the style sheet in it. `UPDATE_EXPECT=1` writes them again; look at them
 //! before they are committed.
 
-mod long;
-
 use std::path::PathBuf;
 use std::rc::Rc;
 use std::{env, fs};
@@ -18,7 +16,8 @@ use highwater_scenario::{Direction, Timeline, library};
 use highwater_scene::diagram::{self, Diagram, PictureSize, Subject};
 use highwater_scene::model::{BatchState, Fate, LaneView, MembershipView, RoleView};
 use highwater_scene::{Scene, SceneSnapshot, View, course, svg};
-use long::{LONG_LOGS, NINE_BROKERS, text};
+
+use crate::long::{LONG_LOGS, NINE_BROKERS, text};
 
 /// What a figure gets on screens 360, 640 and 1280 wide.
 const PHONE: i32 = 334;

@@ -17,6 +17,7 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::sample::select;
+use proptest::test_runner::RngSeed;
 
 /// Any text, with the characters that messages are made of more often than by chance.
 fn text() -> impl Strategy<Value = String> {
@@ -96,6 +97,8 @@ fn from_answers() -> impl Strategy<Value = FromAnswers> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(1), failure_persistence: None, ..ProptestConfig::default() })]
+
     #[test]
     fn the_explorer_reads_what_the_page_writes(message in to_explorer()) {
         prop_assert_eq!(ToExplorer::read(&message.write()), Ok(message));

@@ -15,4 +15,6 @@ pub fn mount(lang: &str, text: String, wants_example: bool) -> Result<(), JsErro
     Ok(())
 }
 
-fn main() {}
+fn main() {
+    highwater_web::texts::install_failures();
+}

@@ -14,10 +14,12 @@ pub mod exports {
 #[global_allocator]
 static ALLOCATOR: rlsf::SmallGlobalTlsf = rlsf::SmallGlobalTlsf::new();
 
-/// Mounts the playground. Its components are in the library, where tests reach them.
+/// Mounts the playground.
 #[wasm_bindgen]
 pub fn mount() {
     highwater_web::start();
 }
 
-fn main() {}
+fn main() {
+    highwater_web::texts::install_failures();
+}

@@ -1,5 +1,6 @@
 //! The explorer: the fewest faults that break a guarantee under the current settings.
 
+use highwater_answers::searching::{FAULTS_MAX, SearchStage, Searching};
 use highwater_explorer::kafka::Forbidden;
 use highwater_phrase::Locale;
 use highwater_phrase::releases;
@@ -10,7 +11,6 @@ use yew::prelude::*;
 use super::controls::Select;
 use super::{Ui, filtered};
 use crate::intent::{Intent, SearchWish};
-use crate::searching::{FAULTS_MAX, SearchStage, Searching};
 
 #[component]
 pub(crate) fn Explorer(ui: &Ui) -> Html {

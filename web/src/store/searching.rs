@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_answers::found::with_captions;
+use highwater_answers::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
 use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
 use highwater_phrase::Locale;
@@ -17,7 +18,6 @@ use highwater_wire::explorer::{Finding, Search};
 
 use super::Store;
 use crate::intent::{Panel, SearchWish};
-use crate::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
 
 impl Store {
     pub(super) fn wish_of_search(&mut self, wish: SearchWish) {

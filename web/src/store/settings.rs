@@ -215,21 +215,6 @@ fn with(settings: Settings, setting: Setting, value: Option<u32>) -> Settings {
     }
 }
 
-/// The settings of a configuration's first topic, as the explorer knows them.
-#[must_use]
-pub fn explored(config: &ClusterConfig, acks: Option<Acks>) -> map::MapPlace {
-    let topic = config.topics.first();
-    let replicas = topic.and_then(|topic| topic.assignments.first()).map_or(1, |r| r.len());
-    map::MapPlace {
-        generation: config.generation,
-        unclean: topic.map_or(UncleanElection::Disabled, |topic| config.unclean(topic)),
-        acks: acks.unwrap_or(Acks::All),
-        // There are no more than there are brokers.
-        replication_factor: replicas as u8,
-        min_insync_replicas: topic.map_or(1, |topic| topic.min_insync_replicas),
-    }
-}
-
 /// A place in the story, which means the same in another run of the same script.
 enum StoryPlace {
     Start,

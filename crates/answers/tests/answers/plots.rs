@@ -4,7 +4,7 @@ use highwater_answers::{Block, Moment, plots};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 
-use crate::runs;
+use super::runs;
 
 /// The names of the plots at a part of the way, with their highest values.
 fn shown(slug: &str, percent: usize) -> String {

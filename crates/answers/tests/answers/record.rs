@@ -1,6 +1,6 @@
 //! What became of records: the same as the engine has it, for every batch of every scenario.
 
-use crate::runs;
+use super::runs;
 use expect_test::expect_file;
 use highwater_answers::{Answer, Block, Moment, Piece, Question, Row, plain, record, session};
 use highwater_engine::verdict::{LostBy, Verdict};

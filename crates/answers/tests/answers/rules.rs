@@ -1,6 +1,6 @@
 //! Which rule is named: one kind of event can be decided by several.
 
-use crate::runs;
+use super::runs;
 use highwater_answers::{Block, Moment, plain, why};
 use highwater_engine::event::IsrChangedBy;
 use highwater_engine::{Command, Fact};

@@ -1,6 +1,6 @@
 //! Why: every event of every scenario has a chain, and some chains as they were read.
 
-use crate::runs;
+use super::runs;
 use expect_test::expect_file;
 use highwater_answers::{Answer, Block, ChainStep, Moment, plain, why};
 use highwater_engine::{Event, Fact, Weight};

@@ -14,7 +14,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
 use highwater_wire::answers::{Answered, FromAnswers, ToAnswers};
 
-use crate::support::{at, positions, run, whole};
+use super::support::{at, positions, run, whole};
 
 fn asked(moment: Moment<'_>, question: &str) -> Answer {
     match Question::parse(question, moment.timeline.last().node_ids()) {

@@ -16,7 +16,7 @@ use highwater_scenario::link::Link;
 use highwater_scenario::{BranchId, FrameCause, Timeline, library};
 use highwater_wire::answers::{FromAnswers, ToAnswers};
 
-use crate::support::{at, everywhere, positions, run, whole, written};
+use super::support::{at, everywhere, positions, run, whole, written};
 
 /// Three replicas that are all in sync, and a minimum of two.
 const SAFE: &str = "\

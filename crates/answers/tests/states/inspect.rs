@@ -8,7 +8,7 @@ use highwater_protocol::{BrokerId, Generation};
 use highwater_scenario::Timeline;
 use highwater_scene::mark::Mark;
 
-use crate::support::{at, everywhere, positions, run, whole};
+use super::support::{at, everywhere, positions, run, whole};
 
 /// The first position at which something has happened.
 fn when(timeline: &Timeline, is: impl Fn(&Fact) -> bool) -> usize {

@@ -9,7 +9,7 @@ use highwater_protocol::Generation;
 use highwater_scenario::library;
 use highwater_scenario::retold::as_scenario;
 
-use crate::support::{positions, run, written};
+use super::support::{positions, run, written};
 
 /// Words of KRaft, in small letters.
 const KRAFT: [&str; 15] = [

@@ -4,7 +4,7 @@ use highwater_before::read_plan;
 use highwater_phrase::Lang;
 use serde_json::json;
 
-use crate::{analysis, played, report, topic};
+use super::{analysis, played, report, topic};
 
 #[test]
 fn a_plan_respects_racks_avoids_stopped_brokers_and_passes_its_own_check() {

@@ -5,7 +5,7 @@ use highwater_before::{PlannedChange, foresee};
 use highwater_phrase::Lang;
 use serde_json::{Value, json};
 
-use crate::{FOLDER, analysis, played, read, report};
+use super::{FOLDER, analysis, played, read, report};
 
 fn case(name: &str) -> String {
     read(&format!("cases/{name}"))
@@ -91,7 +91,7 @@ fn a_stopped_elr_member_may_not_have_shut_down_cleanly() {
     // A member that runs has registered, and is still in the ELR.
     let registered = text(&(running(&[0, 2]) + &case("at-risk.txt")), options.clone());
     assert!(registered.contains("No single failure now loses"), "{registered}");
-    let in_sync = crate::topic("orders", 2, &["0,1,2/0,2"]);
+    let in_sync = super::topic("orders", 2, &["0,1,2/0,2"]);
     let shut_down = text(&in_sync, json!({"kafka": "4.4", "elr": true, "down": [2]}));
     assert!(shut_down.contains("No single failure now loses"), "{shut_down}");
     let fenced = format!("{in_sync}2 host 9092 a fenced broker\n");
@@ -165,7 +165,7 @@ fn the_entry_points_for_partitions_agree() {
 fn every_file_passes_the_fuzz_checks() {
     for entry in std::fs::read_dir(format!("{FOLDER}/cases")).unwrap() {
         let bytes = std::fs::read(entry.unwrap().path()).unwrap();
-        crate::any_paste::any(&bytes);
-        crate::any_plan::any(&bytes);
+        super::any_paste::any(&bytes);
+        super::any_plan::any(&bytes);
     }
 }

@@ -6,7 +6,7 @@ use highwater_kafka_text::paste;
 use highwater_phrase::Lang;
 use serde_json::json;
 
-use crate::{analysis, read, report, topic};
+use super::{analysis, read, report, topic};
 
 #[test]
 fn the_same_partition_in_every_format() {

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::{answer, assert_answer, read, topic};
+use super::{answer, assert_answer, read, topic};
 
 #[test]
 fn too_few_replicas_name_the_isr_and_the_minimum() {

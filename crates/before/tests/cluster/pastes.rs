@@ -2,7 +2,7 @@
 
 use serde_json::json;
 
-use crate::{answer, assert_answer, read, topic};
+use super::{answer, assert_answer, read, topic};
 
 fn case(name: &str) -> String {
     read(&format!("cases/{name}"))
@@ -279,10 +279,10 @@ fn one_servers_file_is_not_taken_for_the_whole_cluster() {
 fn a_flood_of_other_text_is_refused_or_leaves_a_gap() {
     let healthy = topic("orders", 2, &["1,2,3/1,2,3"]);
     let lines = healthy.clone() + &"a\n".repeat(1_000_001);
-    let error = crate::analysis(&lines, json!({})).err().unwrap().say(highwater_phrase::Lang::En);
+    let error = super::analysis(&lines, json!({})).err().unwrap().say(highwater_phrase::Lang::En);
     assert!(error.starts_with("line 1000003: more than 1,000,000 lines"), "{error}");
     let words = healthy + &"a ".repeat(17 << 20);
-    assert!(!crate::report(&words, json!({"restart": 1})).passes);
+    assert!(!super::report(&words, json!({"restart": 1})).passes);
 }
 
 #[test]
@@ -297,7 +297,7 @@ fn a_command_or_a_remark_can_show_that_something_is_missing() {
         ("kafka-3 0/1 CrashLoopBackOff 5 3d", false),
     ] {
         let text = format!("{line}\n{}", topic("orders", 2, &["1,2,3/1,2,3"]));
-        assert_eq!(crate::report(&text, json!({"restart": 2})).passes, passes, "{line}");
+        assert_eq!(super::report(&text, json!({"restart": 2})).passes, passes, "{line}");
     }
 }
 
@@ -320,7 +320,7 @@ fn a_broker_that_zookeeper_does_not_list_is_down() {
         ),
     ] {
         let text = format!("{}{lines}\n", topic("orders", 2, &["1,2,3/1,2,3"]));
-        assert_eq!(crate::report(&text, json!({"restart": 2})).passes, passes, "{lines}");
+        assert_eq!(super::report(&text, json!({"restart": 2})).passes, passes, "{lines}");
     }
 }
 
@@ -328,7 +328,7 @@ fn a_broker_that_zookeeper_does_not_list_is_down() {
 fn a_list_without_its_command_that_lacks_a_broker_prevents_an_all_clear() {
     let report = |list: &str| {
         let text = format!("{list}\n{}", topic("orders", 2, &["1,2,3/1,2,3"]));
-        crate::report(&text, json!({"restart": 2}))
+        super::report(&text, json!({"restart": 2}))
     };
     let doubtful = report("Connecting to localhost:2181\n[1, 2]");
     assert!(!doubtful.passes);

@@ -5,7 +5,7 @@ use highwater_before::medium::Page;
 use highwater_phrase::Lang;
 use serde_json::{Value, json};
 
-use crate::{analysis, read, topic};
+use super::{analysis, read, topic};
 
 /// The section's text, and the scenario of each topic.
 fn offered(text: &str, options: Value) -> (String, Vec<String>) {

@@ -10,8 +10,8 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use serde_json::json;
 
-use crate::real_cluster::predicted;
-use crate::{played, report, topic};
+use super::real_cluster::predicted;
+use super::{played, report, topic};
 
 const IDS: [u32; 5] = [0, 1, 2, 3, 4];
 
@@ -173,6 +173,6 @@ fn too_much_work_is_refused_before_any_is_done() {
     );
     let plan = r#"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[31,30,29]}]}"#;
     let options = serde_json::from_value(serde_json::json!({"plan": plan})).unwrap();
-    let result = crate::analyze(&text, &options, &mut |_| panic!("the simulation began"));
+    let result = super::analyze(&text, &options, &mut |_| panic!("the simulation began"));
     assert!(result.err().unwrap().say(Lang::En).contains("too many different partition states"));
 }

@@ -9,7 +9,7 @@ use highwater_before::cluster::{Effect, Finding, Question, Report};
 use highwater_kafka_text::paste;
 use serde_json::json;
 
-use crate::{played, read, report};
+use super::{played, read, report};
 
 fn output(names: &str) -> String {
     names.split(' ').map(|name| read(&format!("five-brokers/{name}.txt"))).collect()
@@ -78,7 +78,7 @@ fn the_states_of_the_hazards_are_recognized() {
             Effect::LosesAll,
         ),
     ] {
-        let text = crate::topic("h", min_isr, &["0,1,2/0,1,2"]) + "Topic: h Partition: 1 " + state;
+        let text = super::topic("h", min_isr, &["0,1,2/0,1,2"]) + "Topic: h Partition: 1 " + state;
         let findings = played(&text, json!({})).findings;
         assert!(
             findings.iter().any(|one| one.effect == effect && one.question <= Question::Restart),

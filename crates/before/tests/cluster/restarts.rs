@@ -6,7 +6,7 @@ use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 use serde_json::json;
 
-use crate::{played, read, report, topic};
+use super::{played, read, report, topic};
 
 fn healthy() -> String {
     topic("t", 2, &["1,2,3/1,2,3"])
@@ -40,7 +40,7 @@ fn the_headline_names_the_reason() {
         ("sole-voter", "Broker 1 is the only voter", "유일한 voter"),
         ("brokers-disagree", "Broker 2 has min.insync.replicas=3", "브로커 2의 설정은"),
     ] {
-        let analysis = crate::analysis(&read(&format!("cases/{name}.txt")), json!({"restart": 1}));
+        let analysis = super::analysis(&read(&format!("cases/{name}.txt")), json!({"restart": 1}));
         for (lang, reason) in [(Lang::En, english), (Lang::Ko, korean)] {
             let report = analysis.as_ref().unwrap().report(lang);
             assert!(!report.passes && report.headline.contains(reason), "{}", report.headline);

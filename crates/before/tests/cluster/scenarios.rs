@@ -9,7 +9,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{ScriptEnd, Timeline};
 use serde_json::json;
 
-use crate::{analysis, topic};
+use super::{analysis, topic};
 
 #[test]
 fn every_finding_plays_at_every_slider_position() {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::{assert_answer, read, report};
+use super::{assert_answer, read, report};
 
 fn stored() -> String {
     read("cases/snapshot-v1.json")

@@ -3,7 +3,7 @@
 use highwater_before::cluster::{Error, Report};
 use serde_json::{Value, json};
 
-use crate::{analysis, played, topic};
+use super::{analysis, played, topic};
 
 fn assumes(options: Value) -> String {
     played(&topic("orders", 2, &["1,2,3/1,2,3"]), options).assumptions[0].clone()

@@ -4,7 +4,7 @@ use highwater_phrase::Lang;
 use proptest::collection::vec;
 use proptest::prelude::*;
 
-use crate::{assert_fails, assert_says, sections, seeded};
+use super::{assert_fails, assert_says, sections, seeded};
 
 fn files(files: &[&str]) -> String {
     let file = |entries: &&str| {

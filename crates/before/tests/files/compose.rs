@@ -8,7 +8,7 @@ use highwater_scenario::outcome::Completion;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{ScriptEnd, Timeline};
 
-use crate::{assert_fails, assert_says, sections};
+use super::{assert_fails, assert_says, sections};
 
 const SEPARATE: &str = include_str!("cases/separate.yaml");
 const ZOOKEEPER: &str = include_str!("cases/zookeeper.yaml");

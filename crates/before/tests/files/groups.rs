@@ -1,6 +1,6 @@
 use highwater_before::files::examples::CONSUMER_GROUP;
 
-use crate::{assert_fails, assert_says, sections};
+use super::{assert_fails, assert_says, sections};
 
 const HEADER: &str =
     "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";

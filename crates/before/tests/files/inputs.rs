@@ -4,7 +4,7 @@ use highwater_before::files::{Input, MAX_BYTES};
 use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 
-use crate::{assert_fails, sections};
+use super::{assert_fails, sections};
 
 const TOPIC: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1 Isr: 1\n";
 

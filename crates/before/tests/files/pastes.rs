@@ -6,7 +6,7 @@ use highwater_phrase::Lang;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 
-use crate::{any_file, assert_fails, assert_says, read, sections, seeded};
+use super::{any_file, assert_fails, assert_says, read, sections, seeded};
 
 const EXAMPLES: &[&str] = &[COMPOSE, EPOCHS, HIGH_WATERMARKS, CONSUMER_GROUP];
 const TOPIC: &str = "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1\n";

@@ -15,7 +15,7 @@ pub(crate) fn any(bytes: &[u8], store: &Path) -> [bool; 3] {
     let key_store = format!(
         "security.protocol=SSL\nssl.truststore.location={}/stores/ca.pem\nssl.keystore.location={path}\n\
          ssl.keystore.password=store-secret\nssl.key.password=key-secret\n",
-        crate::FOLDER.replace('\\', "/")
+        super::FOLDER.replace('\\', "/")
     );
     // The last lines keep the input from naming a file of its own choice.
     let text = highwater_input::decode_lossy(bytes);

@@ -5,8 +5,8 @@ use std::sync::{Arc, Mutex};
 use highwater_phrase::Lang;
 use highwater_snapshot::{ClientConfig, take};
 
-use crate::recording::replay;
-use crate::server::{Cluster, Reply};
+use super::recording::replay;
+use super::server::{Cluster, Reply};
 
 const RECORDINGS: [&str; 4] =
     ["4.4-broker-down", "4.4-hidden-topic", "3.9-broker-down", "2.8-broker-down"];

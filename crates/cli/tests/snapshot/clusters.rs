@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use highwater_kafka_text::paste;
 use serde_json::{Value, json};
 
-use crate::recording::replay;
-use crate::server::{
+use super::recording::replay;
+use super::server::{
     API_VERSIONS, Cluster, DESCRIBE_QUORUM, METADATA, Reply, Request, edit_metadata,
 };
-use crate::{FOLDER, assert_fails, file, highwater};
+use super::{FOLDER, assert_fails, file, highwater};
 
 fn unchanged(name: &str) -> Cluster {
     replay(name, |_, reply| reply)
@@ -163,7 +163,7 @@ fn a_user_who_sees_no_topic_does_not_replace_the_file() {
 
 #[test]
 fn stale_metadata_is_noticed() {
-    use crate::recording::Recording;
+    use super::recording::Recording;
     // These answers are from a later moment than the others.
     let mixed = |name: &str, later: &str, is_later: fn(&Request) -> bool| {
         let later = Recording::load(later);

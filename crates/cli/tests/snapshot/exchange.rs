@@ -4,7 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 use serde::{Deserialize, Serialize};
 
-use crate::server::{API_VERSIONS, Request};
+use super::server::{API_VERSIONS, Request};
 
 #[derive(Serialize, Deserialize)]
 pub(crate) struct Exchange {

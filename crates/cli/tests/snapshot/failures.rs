@@ -3,10 +3,10 @@
 use std::io::Write;
 use std::net::TcpListener;
 
-use crate::any_response::Damaged;
-use crate::recording::replay;
-use crate::server::{DESCRIBE_CONFIGS, METADATA, Reply};
-use crate::{FOLDER, any_config, assert_fails, file, highwater};
+use super::any_response::Damaged;
+use super::recording::replay;
+use super::server::{DESCRIBE_CONFIGS, METADATA, Reply};
+use super::{FOLDER, any_config, assert_fails, file, highwater};
 
 /// A server that sends this at once, and keeps the connection open.
 fn greeting(bytes: &'static [u8]) -> String {

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD as BASE64;
 
-use crate::FOLDER;
-use crate::exchange::{Exchange, body};
-use crate::server::{Cluster, Reply, Request};
+use super::FOLDER;
+use super::exchange::{Exchange, body};
+use super::server::{Cluster, Reply, Request};
 
 pub(crate) struct Recording(Vec<Exchange>);
 

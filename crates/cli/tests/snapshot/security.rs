@@ -11,9 +11,9 @@ use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::version::{TLS12, TLS13};
 use rustls::{RootCertStore, ServerConfig, SupportedProtocolVersion};
 
-use crate::recording::{Recording, replay};
-use crate::server::{API_VERSIONS, Cluster, Reply, SASL_AUTHENTICATE, SASL_HANDSHAKE};
-use crate::{FOLDER, assert_fails, file, highwater};
+use super::recording::{Recording, replay};
+use super::server::{API_VERSIONS, Cluster, Reply, SASL_AUTHENTICATE, SASL_HANDSHAKE};
+use super::{FOLDER, assert_fails, file, highwater};
 
 fn store(name: &str) -> String {
     format!("{FOLDER}/stores/{name}").replace('\\', "/")

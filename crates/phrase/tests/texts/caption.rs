@@ -4,8 +4,8 @@ use highwater_engine::Node;
 use highwater_phrase::caption::{self, MessageWord as M};
 use highwater_protocol::BrokerId;
 
-use crate::facts::LINKS;
-use crate::page::{Page, broker, number, rounds};
+use super::facts::LINKS;
+use super::page::{Page, broker, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     messages(page);

@@ -19,8 +19,8 @@ use highwater_protocol::read::Isolation;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
 use highwater_protocol::{BrokerId, Offset};
 
-use crate::facts::P;
-use crate::page::{Page, broker, number, rounds};
+use super::facts::P;
+use super::page::{Page, broker, number, rounds};
 
 const SETS: [&[u8]; 3] = [&[0, 1], &[2], &[3]];
 const ENDS: [(u8, u32); 2] = [(1, 5), (2, 4)];
@@ -87,7 +87,7 @@ fn roots(page: &mut Page) {
         ].map(C::Producer),
         C::EndTransaction(..) => [TransactionEnd::Commit, TransactionEnd::Abort].map(|end| C::EndTransaction("t1".into(), end)),
         C::Grow(..) => [C::Grow(P, 6)],
-        C::Host(..) => crate::HOST_ACTIONS.map(|action| C::Host(one, action)),
+        C::Host(..) => super::HOST_ACTIONS.map(|action| C::Host(one, action)),
         C::ConsumeInRack(..) => [C::ConsumeInRack(P, StartAt::Offset(Default::default()), Isolation::ReadCommitted, RackId(0))],
         C::SetRecoveryStrategy(..) => RecoveryStrategy::ALL.map(|it| C::SetRecoveryStrategy(P, it)),
         C::Flush(_) => [C::Flush(one)],

@@ -2,7 +2,7 @@
 
 use highwater_phrase::compare;
 
-use crate::page::{Page, number};
+use super::page::{Page, number};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("compare");

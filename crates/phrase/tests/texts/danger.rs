@@ -4,8 +4,8 @@ use highwater_engine::Stop;
 use highwater_phrase::danger::{self, FaultWord as F};
 use highwater_protocol::BrokerId;
 
-use crate::facts::LINKS;
-use crate::page::{Page, broker, number, rounds};
+use super::facts::LINKS;
+use super::page::{Page, broker, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("danger");

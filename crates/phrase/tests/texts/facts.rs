@@ -21,8 +21,8 @@ use highwater_protocol::{
     BrokerEpoch, BrokerId, BrokerList, BrokerSet, ErrorCode, LeaderEpoch, Offset,
 };
 
-use crate::page::{Page, broker, number, rounds};
-use crate::runs::{REMOVALS, Run};
+use super::page::{Page, broker, number, rounds};
+use super::runs::{REMOVALS, Run};
 
 /// The partition of the runs.
 pub(crate) const P: PartitionId = PartitionId(0);
@@ -175,7 +175,7 @@ fn facts(page: &mut Page) {
         F::UncleanElectionSet { .. } => [UncleanElection::Enabled, UncleanElection::Disabled].map(|value| F::UncleanElectionSet { topic: topic.clone(), value }),
         F::IdempotenceSet { .. } => [Idempotence::On, Idempotence::Off].map(|value| F::IdempotenceSet { value }),
         F::Unregistered { .. } => rounds(|i| F::Unregistered { broker: b(i) }),
-        F::HostChanged { .. } => crate::HOST_ACTIONS.map(|action| F::HostChanged { broker: b(0), action }),
+        F::HostChanged { .. } => super::HOST_ACTIONS.map(|action| F::HostChanged { broker: b(0), action }),
         F::LogDirOffline { .. } => rounds(|i| F::LogDirOffline { broker: b(i), dir: 2 }),
         F::HaltedByLogDir { .. } => rounds(|i| F::HaltedByLogDir { broker: b(i), dir: 1 }),
         F::ReadReplicaChosen { .. } => rounds(|i| F::ReadReplicaChosen { partition: P, broker: b(i) }),
@@ -230,7 +230,7 @@ fn facts(page: &mut Page) {
         F::SessionTimeoutRejected { .. } => [6_000, 3_000].map(|limit| F::SessionTimeoutRejected { member: 1, session_timeout: 4_000, limit }),
         F::OffsetExpired { .. } => rounds(|i| F::OffsetExpired { partition: P, offset: o(i) }),
         F::ClientSet { .. } => ClientLibrary::ALL.map(|value| F::ClientSet { value }),
-        F::Broken(_) => [F::Broken(crate::outcome::diverged(0))],
+        F::Broken(_) => [F::Broken(super::outcome::diverged(0))],
     }
 }
 

@@ -7,7 +7,7 @@ use highwater_phrase::fate::{self, CopyState as C, RecordStatement as F, Term as
 use highwater_protocol::BrokerId;
 use highwater_protocol::follower::CutRule;
 
-use crate::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("what became of a record");

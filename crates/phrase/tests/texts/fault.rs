@@ -4,7 +4,7 @@ use highwater_phrase::fault::{self, AcceptedWord as A, MistakeWord as F};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::{MetadataMode, Release, VersionError};
 
-use crate::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("faults");

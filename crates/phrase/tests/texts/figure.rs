@@ -2,7 +2,7 @@
 
 use highwater_phrase::figure::{self, Temptation};
 
-use crate::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("a figure");

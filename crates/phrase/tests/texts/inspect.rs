@@ -4,7 +4,7 @@ use highwater_phrase::inspect::{
     self, CopyWord as C, FetchWord as F, StandWord as S, WaitWord as W,
 };
 
-use crate::page::{Page, broker, number, rounds};
+use super::page::{Page, broker, number, rounds};
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("inspector");

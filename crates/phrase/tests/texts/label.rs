@@ -3,7 +3,7 @@
 use highwater_phrase::{Label, generation};
 use highwater_protocol::Generation;
 
-use crate::page::Page;
+use super::page::Page;
 
 pub(crate) fn put(page: &mut Page) {
     page.heading("labels");

@@ -11,9 +11,9 @@ use highwater_phrase::tell::Card;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, RecordId};
 
-use crate::facts::{LINKS, P, b, o};
-use crate::page::{Page, broker, number, rounds};
-use crate::runs::{LOSSES, REMOVALS, Run};
+use super::facts::{LINKS, P, b, o};
+use super::page::{Page, broker, number, rounds};
+use super::runs::{LOSSES, REMOVALS, Run};
 
 pub(crate) fn put(page: &mut Page) {
     verdicts(page);

@@ -2,7 +2,7 @@
 
 use highwater_phrase::{operator, schedule};
 
-use crate::page::{Page, broker};
+use super::page::{Page, broker};
 
 const STEPS: [&str; 15] = [
     "write",

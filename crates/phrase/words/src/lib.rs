@@ -2,7 +2,7 @@
 //!
 //! The words are the files beside this crate, `en.txt` and `ko.txt`. They are written for people: with
 //! comments, keys, and values by name. A program gets them [`packed`](pack), a line for each key, its
-//! values as numbers. This runs when something is built, never in the page.
+//! values as numbers. Packing runs when something is built, never in the page.
 //!
 //! ```
 //! let keys = highwater_words::keys("Idle = idle\nCut(broker) = Broker {broker} cut its log.\n").unwrap();
@@ -10,49 +10,16 @@
 //! assert_eq!(packed.unwrap(), "대기\n브로커 {0a} 로그를 잘랐습니다.\n");
 //! ```
 
+#[doc(hidden)]
+pub mod catalog;
+#[cfg(feature = "texts")]
+mod texts;
 pub mod titles;
 
 use std::fmt;
 
-/// The English help of each word of the scenario language, as JSON.
-#[doc(hidden)]
-pub const REFERENCE_EN: &str = include_str!("../reference/en.json");
-
-/// A catalogue is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.
-macro_rules! catalogues {
-    ($($folder:literal),*) => {
-        /// English, whose keys name the values that there are.
-        pub const EN: &str = concat!($(include_str!(concat!("../", $folder, "en.txt"))),*);
-
-        /// Korean.
-        pub const KO: &str = concat!($(include_str!(concat!("../", $folder, "ko.txt"))),*);
-
-        const FILES: &[(&str, &str)] = &[$(
-            (concat!($folder, "en.txt"), include_str!(concat!("../", $folder, "en.txt"))),
-            (concat!($folder, "ko.txt"), include_str!(concat!("../", $folder, "ko.txt"))),
-        )*];
-    };
-}
-
-catalogues!(
-    "",
-    "applications/",
-    "before/",
-    "cli/",
-    "cluster/",
-    "files/",
-    "hosts/",
-    "logs/",
-    "menus/",
-    "picture/",
-    "playground/",
-    "producer/",
-    "releases/",
-    "site/",
-    "snapshot/",
-    "status/",
-    "tradeoffs/"
-);
+#[cfg(feature = "texts")]
+pub use texts::{EN, KO, REFERENCE_EN};
 
 /// The particles that a mark can have. In packed words each is a letter: the first is `a`.
 pub const PARTICLES: [&str; 6] = ["이가", "은는", "을를", "과와", "으로", "이라"];
@@ -85,21 +52,6 @@ pub struct WordMistake {
     pub line: usize,
     /// What would be right.
     pub right: String,
-}
-
-impl WordMistake {
-    /// The error with its file and its line there, given the catalogue: `en.txt` or `ko.txt`.
-    #[must_use]
-    pub fn located(&self, catalogue: &str) -> String {
-        let mut line = self.line;
-        for (name, text) in FILES.iter().filter(|(name, _)| name.ends_with(catalogue)) {
-            if line <= text.lines().count() {
-                return format!("{name}, line {line}: {}", self.right);
-            }
-            line -= text.lines().count();
-        }
-        format!("the end of {catalogue}: {}", self.right)
-    }
 }
 
 impl fmt::Display for WordMistake {

@@ -1,20 +1,18 @@
-//! Writes the packed words of each language into a folder, for the page to load: `highwater-words DIR`.
+//! `highwater-words DIR` writes the compiled catalogues into a folder, for the page to load. Without an argument, it
+//! updates `keys.txt`.
 
 use std::error::Error;
 use std::path::Path;
 use std::{env, fs};
 
-use highwater_words::{EN, KO, keys, pack, titles};
+use highwater_words::{EN, catalog, keys};
 
 fn main() -> Result<(), Box<dyn Error>> {
-    let folder = env::args().nth(1).ok_or("name the folder that the words go to")?;
+    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let Some(folder) = env::args_os().nth(1) else {
+        let keys = keys(EN).map_err(|mistake| mistake.located("en.txt"))?;
+        return Ok(fs::write(package.join("keys.txt"), catalog::keys_file(&keys))?);
+    };
     fs::create_dir_all(&folder)?;
-    let keys = keys(EN).map_err(|mistake| mistake.located("en.txt"))?;
-    let scenarios = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../../scenarios");
-    for (name, text) in [("en.txt", EN), ("ko.txt", KO)] {
-        let packed = pack(text, &keys).map_err(|mistake| mistake.located(name))?;
-        let packed = titles::insert(&packed, &keys, &scenarios, name.trim_end_matches(".txt"))?;
-        fs::write(Path::new(&folder).join(name), packed)?;
-    }
-    Ok(())
+    Ok(catalog::write(&package.join("../../../scenarios"), Path::new(&folder))?)
 }

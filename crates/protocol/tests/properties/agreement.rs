@@ -67,7 +67,7 @@ fn one_of(generations: &'static [Generation]) -> impl Strategy<Value = Generatio
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(super::seeded(400))]
 
     #[test]
     fn from_kip320_on_settled_replicas_agree(

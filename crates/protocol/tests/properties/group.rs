@@ -37,7 +37,7 @@ fn claim(group: &ConsumerGroup, member: MemberId) -> MemberClaim {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(super::seeded(400))]
 
     #[test]
     fn no_partition_has_two_members_in_a_generation(
@@ -131,7 +131,7 @@ impl Holder {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(super::seeded(400))]
 
     /// Whoever lets go of its partitions late, or never: no member is given what another one still has. Once all do as they
     /// are told, each partition has a member.

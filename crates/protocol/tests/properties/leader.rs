@@ -140,6 +140,8 @@ impl World {
 }
 
 proptest! {
+    #![proptest_config(super::seeded(256))]
+
     #[test]
     fn a_leaders_high_watermark_never_goes_back(
         generation in prop::sample::select(&Generation::ALL[..]),

@@ -95,6 +95,8 @@ fn apply(log: &mut ReplicaLog, op: &LogOp) {
 }
 
 proptest! {
+    #![proptest_config(super::seeded(256))]
+
     #[test]
     fn an_epoch_cache_grows_in_epoch_and_offset(ops in prop::collection::vec(cache_op(), 0..30)) {
         let (mut cache, mut may_repeat_start) = (EpochCache::default(), false);

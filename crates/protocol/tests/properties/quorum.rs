@@ -138,7 +138,7 @@ fn op() -> impl Strategy<Value = Op> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(400))]
+    #![proptest_config(super::seeded(400))]
 
     #[test]
     fn one_leads_in_an_epoch_and_what_counts_stays(

@@ -38,6 +38,8 @@ fn transaction_op() -> impl Strategy<Value = TransactionOp> {
 }
 
 proptest! {
+    #![proptest_config(super::seeded(256))]
+
     /// Within an epoch of a producer a leader's log holds its records once each and in order.
     #[test]
     fn admitted_batches_go_on_from_each_other(batches in prop::collection::vec(batch(), 0..60)) {

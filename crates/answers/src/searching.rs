@@ -6,13 +6,12 @@
 use highwater_engine::config::ClusterConfig;
 use highwater_explorer::kafka::{Forbidden, Guard};
 use highwater_explorer::lab;
-use highwater_explorer::map::Measure;
+use highwater_explorer::map::{MapPlace, Measure};
 use highwater_phrase::Locale;
 use highwater_phrase::searching::Figures;
+use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_wire::explorer::{Finding, FoundStep, FromExplorer, Search};
-
-use crate::store::explored;
 
 /// The most faults that can be allowed.
 pub const FAULTS_MAX: u8 = 4;
@@ -120,6 +119,20 @@ impl Searching {
     }
 }
 
+/// The settings of a configuration's first topic, as the explorer knows them.
+fn explored(config: &ClusterConfig, acks: Option<Acks>) -> MapPlace {
+    let topic = config.topics.first();
+    let replicas = topic.and_then(|topic| topic.assignments.first()).map_or(1, |r| r.len());
+    MapPlace {
+        generation: config.generation,
+        unclean: topic.map_or(UncleanElection::Disabled, |topic| config.unclean(topic)),
+        acks: acks.unwrap_or(Acks::All),
+        // There are no more than there are brokers.
+        replication_factor: replicas as u8,
+        min_insync_replicas: topic.map_or(1, |topic| topic.min_insync_replicas),
+    }
+}
+
 /// The caption of a step of a schedule. Faults are counted as the answer counts them.
 #[must_use]
 pub fn step_caption(steps: &[FoundStep], index: usize, locale: &Locale) -> String {
@@ -134,16 +147,14 @@ pub fn step_caption(steps: &[FoundStep], index: usize, locale: &Locale) -> Strin
 }
 
 #[cfg(test)]
-#[expect(missing_docs, reason = "the runner finds tests in public modules only")]
-pub mod tests {
-    use highwater_answers::found::with_captions;
-    use highwater_explorer::map::{MapBounds, MapPlace};
+mod tests {
+    use highwater_explorer::map::MapBounds;
     use highwater_phrase::{Lang, schedule};
     use highwater_protocol::Generation;
-    use highwater_protocol::control::UncleanElection;
     use highwater_scenario::model::Scenario;
 
     use super::*;
+    use crate::found::with_captions;
 
     const PLACE: MapPlace = MapPlace {
         generation: Generation::Hw,
@@ -165,7 +176,7 @@ pub mod tests {
         searching
     }
 
-    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn a_schedule_that_was_found_is_a_scenario() {
         let question = Forbidden::AckedRecordLost;
         let found = searched(Search::Question { place: PLACE, question, faults: 2 }).stage;
@@ -187,7 +198,7 @@ pub mod tests {
         }
     }
 
-    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn figures_are_shown_until_there_is_an_end() {
         let mut searching = Searching::default();
         let progress = highwater_explorer::search::Progress {
@@ -205,7 +216,7 @@ pub mod tests {
         assert_eq!(searching.stage, SearchStage::Failed("lost".to_owned()));
     }
 
-    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn what_is_asked_follows_the_map_and_the_lab() {
         let asked = |under| Searching { under, ..Searching::default() }.asked();
         assert_eq!(asked(Under::Settings), Forbidden::AckedRecordLost);
@@ -213,7 +224,7 @@ pub mod tests {
         assert_eq!(asked(Under::Guard(Guard::DivergenceCheck, false)), Forbidden::Diverged);
     }
 
-    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
+    #[test]
     fn the_explorer_can_search_for_everything_that_can_be_asked() {
         let scenario = Scenario::free_play(3, 3);
         let config = highwater_scenario::Settings::default().config(&scenario);

@@ -1,0 +1,23 @@
+//! The crate's integration tests, in one binary.
+
+mod advice;
+mod arguments;
+mod before;
+mod binary;
+mod cli;
+mod compat;
+mod compat_aliases;
+mod compat_api;
+mod compat_api_588ab220;
+mod compat_node_ids;
+mod explore;
+mod explore_options;
+mod files;
+mod node_ids;
+mod pictures;
+mod releases;
+mod settings;
+mod snapshot;
+mod standing;
+mod states;
+mod words;

@@ -1,0 +1,9 @@
+//! The crate's integration tests, in one binary.
+
+mod controls;
+mod diagrams;
+mod library;
+mod producer;
+mod sequence;
+#[path = "../../scene/tests/shapes/mod.rs"]
+mod shapes;

@@ -1,0 +1,58 @@
+//! The files of the catalogues.
+
+use crate::WordMistake;
+
+/// The English help of each word of the scenario language, as JSON.
+#[doc(hidden)]
+pub const REFERENCE_EN: &str = include_str!("../reference/en.json");
+
+/// A catalogue is `en.txt` or `ko.txt`, followed by the file of that name in each of these folders.
+macro_rules! catalogues {
+    ($($folder:literal),*) => {
+        /// English, whose keys name the values that there are.
+        pub const EN: &str = concat!($(include_str!(concat!("../", $folder, "en.txt"))),*);
+
+        /// Korean.
+        pub const KO: &str = concat!($(include_str!(concat!("../", $folder, "ko.txt"))),*);
+
+        const FILES: &[(&str, &str)] = &[$(
+            (concat!($folder, "en.txt"), include_str!(concat!("../", $folder, "en.txt"))),
+            (concat!($folder, "ko.txt"), include_str!(concat!("../", $folder, "ko.txt"))),
+        )*];
+    };
+}
+
+catalogues!(
+    "",
+    "applications/",
+    "before/",
+    "cli/",
+    "cluster/",
+    "files/",
+    "hosts/",
+    "logs/",
+    "menus/",
+    "picture/",
+    "playground/",
+    "producer/",
+    "releases/",
+    "site/",
+    "snapshot/",
+    "status/",
+    "tradeoffs/"
+);
+
+impl WordMistake {
+    /// The error with its file and its line there, given the catalogue: `en.txt` or `ko.txt`.
+    #[must_use]
+    pub fn located(&self, catalogue: &str) -> String {
+        let mut line = self.line;
+        for (name, text) in FILES.iter().filter(|(name, _)| name.ends_with(catalogue)) {
+            if line <= text.lines().count() {
+                return format!("{name}, line {line}: {}", self.right);
+            }
+            line -= text.lines().count();
+        }
+        format!("the end of {catalogue}: {}", self.right)
+    }
+}

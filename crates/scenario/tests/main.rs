@@ -1,0 +1,36 @@
+//! The crate's integration tests, in one binary.
+
+mod authoring;
+mod budget;
+#[path = "support/commands.rs"]
+mod commands;
+mod conformance;
+mod consumers;
+mod docs;
+mod errors;
+mod failures;
+mod grid;
+mod language;
+mod library;
+mod links;
+mod machines;
+mod model;
+mod notes;
+mod outcome;
+mod own_words;
+mod producer;
+mod releases;
+mod retold;
+mod seeds;
+mod settings;
+mod stopping;
+mod support;
+mod timeline;
+
+use proptest::test_runner::{Config, FileFailurePersistence, RngSeed};
+
+/// Fixed cases, after the failures that are saved in the file `regressions`.
+fn seeded(cases: u32, regressions: &'static str) -> Config {
+    let saved = FileFailurePersistence::Direct(regressions);
+    Config { cases, rng_seed: RngSeed::Fixed(1), ..Config::with_failure_persistence(saved) }
+}
