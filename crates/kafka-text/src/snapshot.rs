@@ -35,6 +35,9 @@ pub struct Snapshot {
     /// The number of partitions whose leader lacks the listener that was used, and is therefore reported as absent.
     pub partitions_without_listener: Fact<usize>,
     pub brokers: Fact<Vec<Broker>>,
+    /// If at most one broker was reached: those of the others that went on fetching from the quorum's leader.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub still_fetching: Option<Fact<Vec<u32>>>,
     pub fenced_brokers: Fact<Vec<FencedBroker>>,
     /// Only the partitions in which one of the two lists has a member.
     pub elr: Fact<Vec<Elr>>,
@@ -142,6 +145,13 @@ pub struct Broker {
     pub rack: Option<String>,
     #[serde(serialize_with = "one_line")]
     pub settings: Fact<Settings>,
+}
+
+impl Broker {
+    #[must_use]
+    pub fn is_unreached(&self) -> bool {
+        matches!(self.settings.get(), Err(Absence::Unreachable | Absence::TimedOut))
+    }
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -340,7 +340,17 @@ messages! {
     #[doc(hidden)]
     unknown_voters() = BeforeUnknownVoters;
     #[doc(hidden)]
-    logged_fault() = BeforeLoggedFault;
+    logged_fault(line) = BeforeLoggedFault;
+    #[doc(hidden)]
+    logged_isr(line) = BeforeLoggedIsr;
+    #[doc(hidden)]
+    not_understood(line, text) = BeforeNotUnderstood;
+    #[doc(hidden)]
+    several_not_understood(line, text, more) = BeforeSeveralNotUnderstood;
+    #[doc(hidden)]
+    unreached(ids) = BeforeUnreached;
+    #[doc(hidden)]
+    not_reached(ids) = BeforeNotReached;
     #[doc(hidden)]
     may_list_brokers(line, ids) = BeforeMayListBrokers;
 }

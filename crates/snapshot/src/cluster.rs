@@ -2,6 +2,7 @@
 
 mod nodes;
 mod state;
+mod tunnel;
 
 use std::collections::BTreeSet;
 use std::time::SystemTime;
@@ -47,7 +48,16 @@ pub fn take(addresses: &[Address], config: &ClientConfig) -> Result<Snapshot, Er
             settings: Fact::new(DescribeConfigs::NAME, Some(*id), settings),
         }
     });
-    let brokers = brokers.collect();
+    let brokers: Vec<Broker> = brokers.collect();
+    let unreached: Vec<u32> =
+        brokers.iter().filter(|it| it.is_unreached()).map(|it| it.id).collect();
+    let may_be_tunnel = nodes.all.len() == 1 && !unreached.is_empty();
+    let still_fetching = match quorum.get() {
+        Ok(quorum) if may_be_tunnel => {
+            Some(tunnel::still_fetching(&mut nodes, quorum, &unreached)?)
+        }
+        _ => None,
+    };
 
     let node = nodes.first();
     let settings = node.topic_settings(&Vec::from_iter(view.topics.keys()))?;
@@ -73,6 +83,7 @@ pub fn take(addresses: &[Address], config: &ClientConfig) -> Result<Snapshot, Er
             Ok(view.partitions_without_listener),
         ),
         brokers: Fact::new(Metadata::NAME, node.id, Ok(brokers)),
+        still_fetching,
         fenced_brokers: node.fact::<DescribeCluster, _>(Node::fenced_brokers)?,
         elr,
         reassignments,

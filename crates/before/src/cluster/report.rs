@@ -48,6 +48,9 @@ pub struct InputSummary {
     pub skipped: Vec<usize>,
     /// Everything that is missing.
     pub missing: Vec<String>,
+    /// The brokers that a snapshot lists as running, but could not connect to.
+    #[serde(default)]
+    pub unreached_brokers: Vec<u32>,
 }
 
 /// Something that the input doesn't say.

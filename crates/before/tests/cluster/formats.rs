@@ -142,7 +142,7 @@ fn a_log_prefix_does_not_hide_data() {
         restart("INFO All configs for topic a are:\nINFO min.insync.replicas=3 sensitive=false"),
         Some(false)
     );
-    assert_eq!(restart("WARN slow\n\tat a.B.c(B.java:1)\n\t... 3 more"), Some(true));
+    assert_eq!(restart("[10:00] INFO slow\n\tat a.B.c(B.java:1)\n\t... 3 more"), Some(true));
     assert_eq!(restart("... 3 more"), Some(false));
 }
 

@@ -14,6 +14,7 @@ mod real_cluster;
 mod restarts;
 mod scenarios;
 mod snapshots;
+mod understood;
 mod versions;
 
 use std::rc::Rc;

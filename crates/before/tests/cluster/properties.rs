@@ -81,7 +81,7 @@ proptest! {
             ("\n\tTopic", " Topic"),
             ("\tIsr", "\nIsr"),
             ("Leader", "\x1b[31mLeader\x1b[0m"),
-            ("\n", "\n[2025-01-01 10:00:00,000] WARN no partition: 0 (Client)\n"),
+            ("\n", "\n[2025-01-01 10:00:00,000] INFO no partition: 0 (Client)\n"),
             ("\n", "\n> "),
             ("\t", "  "),
             (" ", "\u{a0}"),

@@ -156,11 +156,16 @@ fn failures_and_omissions_may_hide_topics() {
         "Connection to a closed.",
         "$ cd /etc",
         "$ grep TimeoutException server.log",
-        "We killed broker 3 last week.",
         "[10:00] INFO Truncated to offset 5",
-        "[10:00] WARN Error connecting\njava.net.UnknownHostException: a\n\tat a.B.c(B.java:1)",
     ] {
         assert_safe(1, line);
+    }
+    for line in [
+        "We killed broker 3 last week.",
+        "[10:00] WARN Error connecting\njava.net.UnknownHostException: a\n\tat a.B.c(B.java:1)",
+    ] {
+        assert_unsafe(1, line, "not understood");
+        assert_eq!(restart(1, line).input.missing, [""; 0]);
     }
 }
 

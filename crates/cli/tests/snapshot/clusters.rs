@@ -1,8 +1,11 @@
 //! The snapshots of recorded clusters. A `.txt` beside a recording is what `kafka-topics.sh --describe` printed then.
 
 use std::collections::BTreeSet;
+use std::sync::atomic::{AtomicBool, Ordering};
 
+use bytes::{Bytes, BytesMut};
 use highwater_kafka_text::paste;
+use kacrab_protocol::generated::{DescribeQuorumResponseData, ResponseHeaderData};
 use serde_json::{Value, json};
 
 use super::recording::replay;
@@ -202,5 +205,33 @@ fn unreachable_brokers_count_as_down_except_behind_a_tunnel() {
         })
     };
     assert_restart(&without("3.9-healthy", |node| node == 3), 1, "Broker 3 did not answer");
-    assert_restart(&without("3.9-healthy", |node| node != 1), 0, "are assumed to have the same");
+    assert_restart(&without("3.9-healthy", |node| node != 1), 1, "did not reach (2, 3)");
+
+    let tunnel = |later: i64| {
+        let is_repeated = AtomicBool::new(false);
+        replay("3.9-healthy", move |it, reply| match (it.key, reply) {
+            (API_VERSIONS, _) if it.node != 1 => Reply::Raw(Vec::new()),
+            (DESCRIBE_QUORUM, Reply::Response(bytes))
+                if is_repeated.swap(true, Ordering::Relaxed) =>
+            {
+                Reply::Response(with_later_fetches(bytes, it.version, later))
+            }
+            (_, reply) => reply,
+        })
+    };
+    assert_restart(&tunnel(1_200), 0, "are assumed to have the same");
+    // The leader can hold a crashed broker's last request for this long.
+    assert_restart(&tunnel(500), 1, "did not reach (2, 3)");
+}
+
+fn with_later_fetches(response: Vec<u8>, version: i16, millis: i64) -> Vec<u8> {
+    let (mut rest, mut edited) = (Bytes::from(response), BytesMut::new());
+    ResponseHeaderData::read(&mut rest, 1).unwrap().write(&mut edited, 1).unwrap();
+    let mut quorum = DescribeQuorumResponseData::read(&mut rest, version).unwrap();
+    let partition = &mut quorum.topics[0].partitions[0];
+    for member in partition.current_voters.iter_mut().chain(&mut partition.observers) {
+        member.last_fetch_timestamp += millis;
+    }
+    quorum.write(&mut edited, version).unwrap();
+    edited.to_vec()
 }

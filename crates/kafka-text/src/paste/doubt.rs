@@ -27,8 +27,21 @@ pub enum Doubt {
     NoReassignments(Absence),
     /// Some brokers are voters, and the input doesn't say which.
     UnknownVoters,
-    /// A log in the input reports a fault, which may be newer than the partitions.
-    LoggedFault,
+    /// These brokers could not be reached, and nothing shows that they were still running.
+    NotReached(Vec<u32>),
+    /// This line of a log reports a fault, which may be newer than the partitions.
+    LoggedFault(usize),
+    /// This line of a log has an ISR without a broker that is described as in sync.
+    LoggedIsr(usize),
+    /// Lines that were not read, and are not known to be harmless.
+    NotUnderstood {
+        /// The first of them.
+        line: usize,
+        /// Its beginning.
+        text: String,
+        /// How many there are.
+        count: usize,
+    },
     /// This line may list the running brokers, and lacks these, which seem to run.
     MayListBrokers(usize, Vec<u32>),
 }

@@ -1,6 +1,7 @@
 //! Reads whatever an operator pastes about a cluster: the output of several tools, with noise in between.
 //!
-//! A line is read, listed as skipped, or an error. One that looks like data is never skipped.
+//! A line is read, listed as skipped, or an error. One that looks like data is never skipped, and a skipped line that
+//! is not known to be harmless is a [`Doubt`].
 //!
 //! `blocks::read` takes out checkpoints, Docker Compose files and consumer groups, and passes the rest to [`read`].
 
@@ -10,9 +11,11 @@ mod configs;
 mod doubt;
 mod fields;
 mod gaps;
+mod harmless;
 mod json;
 mod kcat;
 mod nodes;
+mod other_lines;
 mod quorum;
 mod reader;
 mod snapshot;
@@ -130,6 +133,21 @@ pub struct Paste {
     /// Why the input supports no all-clear.
     #[doc(hidden)]
     pub doubts: BTreeSet<Doubt>,
+    /// The running brokers that a snapshot could not connect to.
+    #[doc(hidden)]
+    pub unreached: Vec<u32>,
+    /// The name of each input, and the number of lines before it. Line numbers run through all of them.
+    inputs: Vec<(String, usize)>,
+}
+
+impl Paste {
+    /// The name of the input that has a line, which is empty for pasted text, and the line's number there.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn locate(&self, line: usize) -> (&str, usize) {
+        let input = self.inputs.iter().rfind(|(_, before)| *before < line);
+        input.map_or(("", line), |(name, before)| (name, line - before))
+    }
 }
 
 /// A topic, and what its header says.

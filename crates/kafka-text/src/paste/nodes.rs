@@ -1,7 +1,7 @@
 //! Reads racks, features and running brokers (`ClusterTool`, `BrokerApiVersionsCommand`, `FeatureCommand`, ZooKeeper's shell).
 
 use super::reader::{Context, Reader};
-use super::{Parsed, error, gaps};
+use super::{Parsed, error, gaps, harmless};
 use crate::described::Wanted;
 
 /// Whether a command line has ZooKeeper's shell list the running brokers, also in quotes or before a pipe.
@@ -71,7 +71,10 @@ impl Reader {
             return true;
         }
         matches!(self.context, Context::ApiVersions)
-            && (text == ")" || text.contains("): ") && !gaps::is_failure(text))
+            && (text == ")"
+                || text.contains("): ")
+                    && !gaps::is_failure(text)
+                    && !harmless::may_be_logged(text))
     }
 
     /// `[1, 2, 3]`, which replaces what earlier lines say about running brokers. Without its command it is only noted.
@@ -120,7 +123,8 @@ impl Reader {
     }
 
     /// Notes the node in a client's warning that it can't connect (`NetworkClient`, librdkafka). Bootstrap servers have no id.
-    pub(super) fn connection_error(&mut self, text: &str) {
+    /// Returns whether the line is such a warning.
+    pub(super) fn connection_error(&mut self, text: &str) -> bool {
         let id = if text.contains("could not be established") {
             text.split_once("Connection to node ").and_then(|(_, rest)| rest.split(' ').next())
         } else if text.contains("|FAIL|") {
@@ -129,6 +133,11 @@ impl Reader {
         } else {
             None
         };
-        self.paste.unreachable.extend(id.and_then(|id| id.parse::<u32>().ok()));
+        if let Some(id) = id.and_then(|id| id.parse().ok()) {
+            self.paste.unreachable.insert(id);
+            // It may be a controller, or another node that nothing else in the input mentions.
+            self.other_lines.add_fault(self.line);
+        }
+        id.is_some()
     }
 }

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
 use super::configs::{self, Owner};
-use super::gaps;
 use super::nodes::lists_brokers;
+use super::other_lines::OtherLines;
 use super::quorum::{QuorumOutput, Table};
 use super::strimzi::Resources;
 use super::topics::{self, Record};
@@ -14,6 +14,7 @@ use super::{
     MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
     excerpt,
 };
+use super::{gaps, harmless};
 use crate::described::{DescribedPartition, DescribedTopic, Wanted};
 
 /// A longer line is not split into words. kcat's output for the most partitions fits, also if its lines are joined.
@@ -52,6 +53,7 @@ pub(super) struct Reader {
     command_continues: bool,
     pub(super) quorum: QuorumOutput,
     pub(super) strimzi: Resources,
+    pub(super) other_lines: OtherLines,
 }
 
 impl Reader {
@@ -88,6 +90,7 @@ impl Reader {
         reader.end_quorum();
         reader.end_strimzi();
         let paste = &mut reader.paste;
+        paste.doubts.extend(std::mem::take(&mut reader.other_lines).doubts(&paste.topics));
         paste.has_current_voters = !paste.voters.is_empty();
         if !paste.has_current_voters {
             paste.voters = paste.static_voters.iter().flatten().copied().collect();
@@ -119,14 +122,17 @@ impl Reader {
             self.context = Context::None;
             let is_cut = !self.command_continues && gaps::cuts_output(&self.command);
             self.skip(text, if is_cut { SkipReason::Gap } else { SkipReason::Noise });
+            if harmless::may_be_logged(text) {
+                self.other_lines.read(self.line, text);
+            }
             return self.end_record();
         }
         let is_log = is_log(text) && !is_logged_output(text);
         // An exception's message can have a `=`, like a setting.
         let ends_configs = matches!(self.context, Context::Configs(_))
             && !text.contains(" sensitive=")
-            && gaps::is_failure(text);
-        self.connection_error(text);
+            && (gaps::is_failure(text) || harmless::may_be_logged(text));
+        let is_connection_error = self.connection_error(text);
         if !is_log
             && (!ends_configs && self.configs_line(text)?
                 || self.kcat_line(text)?
@@ -147,32 +153,40 @@ impl Reader {
             return self.topics_line(text);
         }
         if self.continues_trace(text) {
+            // An exception is a fault even below a routine line.
+            if is_failure && !self.quorum.is_awaited {
+                self.other_lines.add_fault(self.line);
+            }
             self.skip(text, SkipReason::Noise);
         } else if is_failure && self.quorum_failure(text) {
             return Ok(());
         } else if is_failure || gaps::is_omission(text) || !is_noise && gaps::is_table_heading(text)
         {
             self.skip(text, SkipReason::Gap);
-        } else if is_noise && !is_logged_output(text) {
+        } else if is_connection_error || is_stack_frame(text) && self.above().is_some() {
             self.skip(text, SkipReason::Noise);
+        } else if is_noise && !is_logged_output(text) {
+            self.skip_other(text, SkipReason::Noise);
         } else if self.record.is_continued_by(text) {
             return self.topics_line(text);
         } else if configs::mentions_setting(text) {
             return Err(error(self.line, text, Wanted::SettingHeading));
         } else if resembles_partition(text) {
             return Err(error(self.line, text, Wanted::DescribedLine));
-        } else {
+        } else if self.paste.unexplained_lists.last().is_some_and(|(line, _)| *line == self.line) {
             self.skip(text, SkipReason::Unrecognized);
+            return self.end_record();
+        } else {
+            self.skip_other(text, SkipReason::Unrecognized);
             return self.end_record();
         }
         Ok(())
     }
 
-    /// Whether a line continues the stack trace or the warning above it, which has been judged already.
+    /// Whether a line continues the stack trace or the warning above it.
     fn continues_trace(&self, text: &str) -> bool {
         const CONNECTION_ERRORS: [&str; 3] = ["java.net.", "java.nio.", "java.io."];
-        let above = self.paste.skipped.last().filter(|last| last.line + 1 == self.line);
-        above.is_some_and(|above| {
+        self.above().is_some_and(|above| {
             let is_in_trace = above.text.starts_with("at ")
                 || above.reason == SkipReason::Noise && above.text.starts_with("... ");
             let is_elision = text.starts_with("... ")
@@ -182,11 +196,22 @@ impl Reader {
         })
     }
 
+    /// The previous line, if it was skipped.
+    fn above(&self) -> Option<&SkippedLine> {
+        self.paste.skipped.last().filter(|last| last.line + 1 == self.line)
+    }
+
     /// Notes a gap at the end of a line with data.
     fn check_end(&mut self, text: &str) {
         if gaps::ends_with_gap(text) {
             self.skip(text, SkipReason::Gap);
         }
+    }
+
+    /// Skips a line that no reader has accounted for.
+    pub(super) fn skip_other(&mut self, text: &str, reason: SkipReason) {
+        self.other_lines.read(self.line, text);
+        self.skip(text, reason);
     }
 
     pub(super) fn skip(&mut self, text: &str, reason: SkipReason) {

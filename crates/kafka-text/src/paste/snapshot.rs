@@ -89,16 +89,21 @@ impl Reader {
         let silent = snapshot.quorum.get().map(|it| self.snapshot_quorum(it, brokers));
         let mut silent = silent.unwrap_or_default();
 
-        let is_unreachable = |broker: &&Broker| {
-            matches!(broker.settings.get(), Err(Absence::Unreachable | Absence::TimedOut))
-        };
         let mut unreachable: Vec<u32> =
-            brokers.iter().filter(is_unreachable).map(|it| it.id).collect();
-        // Through a tunnel only one broker can be reached, so that says nothing about the others.
-        // A quorum that fails to answer is a better explanation.
+            brokers.iter().filter(|it| it.is_unreached()).map(|it| it.id).collect();
+        self.paste.unreached.clone_from(&unreachable);
+        // Through a tunnel only one broker can be reached, but so it is a moment after the others have crashed.
+        // A quorum that fails to answer points to the crash.
         let has_failed = matches!(snapshot.quorum.get(), Err(Absence::TimedOut | Absence::Failed));
         if brokers.len() - unreachable.len() <= 1 && !has_failed {
-            unreachable.retain(|id| silent.contains(id));
+            let fetching = snapshot.still_fetching.as_ref().and_then(|fact| fact.get().ok());
+            let unconfirmed: Vec<u32> = unreachable
+                .extract_if(.., |id| !silent.contains(id))
+                .filter(|id| !fetching.is_some_and(|ids| ids.contains(id)))
+                .collect();
+            self.paste
+                .doubts
+                .extend((!unconfirmed.is_empty()).then_some(Doubt::NotReached(unconfirmed)));
         }
         silent.retain(|id| !unreachable.contains(id));
         self.paste.unreachable.extend(unreachable);

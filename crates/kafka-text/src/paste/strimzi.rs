@@ -94,7 +94,7 @@ impl Reader {
             }
             Some("KafkaNodePool") => self.strimzi.add_pool(resource, self.line)?,
             Some(kind) => {
-                self.skip(&format!("kind: {kind}"), SkipReason::Unrecognized);
+                self.skip_other(&format!("kind: {kind}"), SkipReason::Unrecognized);
                 return Ok(());
             }
             None => return Err(error(self.line, "", Wanted::Field("kind:"))),

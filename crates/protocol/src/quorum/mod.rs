@@ -48,6 +48,10 @@ pub const ELECTION_TIMEOUT: Millis = 1_000;
 /// Default of `controller.quorum.fetch.timeout.ms`.
 pub const FETCH_TIMEOUT: Millis = 2_000;
 
+/// How long the leader holds a fetch request that it has no records for. Source: `KafkaRaftClient.MAX_FETCH_WAIT_MS`.
+#[doc(hidden)]
+pub const MAX_FETCH_WAIT: Millis = 500;
+
 /// Default of `metadata.max.idle.interval.ms`: the active controller writes a no-op record this often.
 pub const NO_OP_INTERVAL: Millis = 500;
 

@@ -28,10 +28,18 @@ impl Analysis {
             }
             Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
             Doubt::UnknownVoters => text::unknown_voters(lang),
-            Doubt::LoggedFault => text::logged_fault(lang),
-            Doubt::MayListBrokers(line, ids) => {
-                text::may_list_brokers(lang, line, first_few(lang, &ranges(ids), 8))
+            Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
+            Doubt::LoggedFault(line) => self.at_line(*line, |line| text::logged_fault(lang, line)),
+            Doubt::LoggedIsr(line) => self.at_line(*line, |line| text::logged_isr(lang, line)),
+            Doubt::NotUnderstood { line, text, count } => {
+                self.at_line(*line, |line| match count - 1 {
+                    0 => text::not_understood(lang, line, text),
+                    more => text::several_not_understood(lang, line, text, grouped(more as u64)),
+                })
             }
+            Doubt::MayListBrokers(line, ids) => self.at_line(*line, |line| {
+                text::may_list_brokers(lang, line, first_few(lang, &ranges(ids), 8))
+            }),
             Doubt::Behind => text::metadata_behind(lang),
             Doubt::Differs => text::metadata_differs(lang),
             Doubt::Unconfirmed => text::metadata_unconfirmed(lang),

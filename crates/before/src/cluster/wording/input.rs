@@ -8,7 +8,17 @@ use crate::cluster::model::Coverage;
 use crate::cluster::{Analysis, InputSummary};
 use crate::event_kind::EventKind;
 
+fn in_file(name: &str, text: String) -> String {
+    if name.is_empty() { text } else { format!("{name}: {text}") }
+}
+
 impl Analysis {
+    /// A text about a line, after the name of its file. `text` gets the line's number in that file.
+    pub(super) fn at_line(&self, line: usize, text: impl FnOnce(usize) -> String) -> String {
+        let (name, line) = self.model.paste.locate(line);
+        in_file(name, text(line))
+    }
+
     pub(super) fn input_summary(&self, lang: Lang) -> InputSummary {
         let (paste, topics) = (&self.model.paste, &self.model.topics);
         let partitions: usize = topics
@@ -25,14 +35,18 @@ impl Analysis {
             sources,
         )];
         lines.extend(paste.taken_at.as_ref().map(|time| text::taken_at(lang, time)));
+        lines.extend(about(lang, &paste.unreached, text::unreached));
         let (noise, other): (Vec<_>, Vec<_>) =
             paste.skipped.iter().partition(|line| line.reason == SkipReason::Noise);
-        let mut skipped: Vec<String> =
-            other.iter().map(|line| text::skipped_line(lang, line.line, &line.text)).collect();
-        if !noise.is_empty() {
-            let numbers: Vec<u32> = noise.iter().map(|line| line.line as u32).collect();
-            skipped.insert(0, text::skipped_noise(lang, first_few(lang, &ranges(&numbers), 6)));
-        }
+        let noise: Vec<_> = noise.iter().map(|it| paste.locate(it.line)).collect();
+        let noise = noise.chunk_by(|a, b| a.0 == b.0 && a.1 <= b.1).map(|lines| {
+            let numbers: Vec<u32> = lines.iter().map(|(_, line)| *line as u32).collect();
+            in_file(lines[0].0, text::skipped_noise(lang, first_few(lang, &ranges(&numbers), 6)))
+        });
+        let other = other
+            .iter()
+            .map(|it| self.at_line(it.line, |line| text::skipped_line(lang, line, &it.text)));
+        let skipped: Vec<String> = noise.chain(other).collect();
         let missing = self.missing(lang);
         lines.extend(
             (!skipped.is_empty()).then(|| text::skipped(lang, first_few(lang, &skipped, 3))),
@@ -46,6 +60,7 @@ impl Analysis {
             partitions,
             skipped: paste.skipped.iter().map(|line| line.line).collect(),
             missing,
+            unreached_brokers: paste.unreached.clone(),
         }
     }
 

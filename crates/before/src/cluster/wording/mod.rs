@@ -59,10 +59,16 @@ impl Analysis {
         if !self.model.is_whole() {
             sentences.push(text::incomplete(lang));
         }
-        sentences.extend(self.model.gap().map(|gap| text::gap(lang, gap.line, &gap.text)));
+        sentences.extend(
+            self.model
+                .gap()
+                .map(|gap| self.at_line(gap.line, |line| text::gap(lang, line, &gap.text))),
+        );
         sentences.extend(self.doubts(lang));
         let quorum_error = self.model.paste.quorum_error;
-        sentences.extend(quorum_error.map(|line| text::quorum_failed(lang, line)));
+        sentences.extend(
+            quorum_error.map(|line| self.at_line(line, |line| text::quorum_failed(lang, line))),
+        );
         sentences.extend(lists::about(lang, &self.model.unreachable(), text::unreachable));
         let mut unknowns = if let Some(broker) =
             brokers.iter().find(|broker| Some(broker.id) == self.restart)

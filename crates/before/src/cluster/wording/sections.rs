@@ -77,7 +77,10 @@ impl Analysis {
             about(lang, &with(BrokerState::Lagging), text::lagging),
             about(lang, &self.model.unreachable(), text::unreachable),
             self.lagging_voters(lang),
-            self.model.paste.quorum_error.map(|line| text::quorum_failed(lang, line)),
+            self.model
+                .paste
+                .quorum_error
+                .map(|line| self.at_line(line, |line| text::quorum_failed(lang, line))),
             self.if_none(Question::Now, text::all_in_sync(lang), lang),
         ];
         section.notes.extend(one_line(states));

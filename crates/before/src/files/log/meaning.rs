@@ -130,7 +130,7 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::ControlledShutdown { broker } => text::shutdown(lang, broker),
         Message::Stopped { broker } => text::stopped(lang, broker),
         Message::LogDirFailed => text::log_dir(lang),
-        Message::BecameLeader { epoch, offset } => text::became_leader(lang, epoch, offset),
+        Message::BecameLeader { epoch, offset, .. } => text::became_leader(lang, epoch, offset),
         Message::UncleanElection => text::unclean(lang),
         Message::NoLeader => text::no_leader(lang),
         Message::NotEnoughReplicas { isr: Some(isr), size: Some(size), min: Some(min) } => {

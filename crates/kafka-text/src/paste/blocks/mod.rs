@@ -14,7 +14,7 @@ use std::borrow::Cow;
 
 use highwater_input::{clean, is_noise, strip_markup};
 
-use super::{Doubt, Paste, has_topic_data, reader, with_topics};
+use super::{Paste, harmless, has_topic_data, reader, with_topics};
 use crate::described::{DescriptionError, Wanted};
 use compose::Format;
 use error::Parsed;
@@ -45,9 +45,7 @@ impl<'a> Input<'a> {
         let has_marks =
             || checkpoint::has_path(text) || properties::has_keys(text) || log::has_message(text);
         text.len() <= MAX_BYTES && (!has_topic_data(text) || has_marks())
-            || text.len() > MAX_BYTES
-                && log::has_message(&text[..text.floor_char_boundary(MAX_BYTES)])
-                && !has_topic_data(text)
+            || text.len() > MAX_BYTES && !has_topic_data(text) && log::has_message(text)
             || group::has_header(text)
             || compose::has_keys(text)
             || checkpoint::has_first_line(text)
@@ -88,7 +86,12 @@ pub enum Block<'a> {
 /// The blocks of all inputs.
 #[must_use]
 pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
-    let mut reader = Reader { log: log::Log::of(inputs), ..Reader::default() };
+    read_with(inputs, log::Log::of(inputs))
+}
+
+fn read_with<'a>(inputs: &[Input<'a>], log: log::Log) -> Vec<Block<'a>> {
+    let beside_topics = log.beside_topics();
+    let mut reader = Reader { log, ..Reader::default() };
     let mut texts: Vec<Cow<'a, str>> = Vec::new();
     for input in inputs {
         match input.may_have_files().then(|| reader.read(input)) {
@@ -107,10 +110,11 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
         texts = inputs.iter().map(|input| input.text.into()).collect();
     }
     let mut paste = reader::Reader::read(&texts.join("\n")).and_then(|mut read| {
-        let has_fault = blocks
-            .iter()
-            .any(|it| matches!(it, Block::Log(log) if log.has_fault(&read.paste.topics)));
-        read.paste.doubts.extend(has_fault.then_some(Doubt::LoggedFault));
+        let mut lines = 0;
+        for (input, text) in inputs.iter().zip(&texts) {
+            read.paste.inputs.push((input.name.to_owned(), lines));
+            lines += text.split('\n').count();
+        }
         let count = blocks.len();
         // Described partitions show the real brokers.
         if read.paste.topics.iter().all(|topic| topic.described.partitions.is_empty()) {
@@ -126,6 +130,9 @@ pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
         }
         with_topics(read.paste)
     });
+    if let (Ok(_), Some(log)) = (&paste, beside_topics) {
+        return read_with(inputs, log);
+    }
     if let Err(DescriptionError {
         wanted: wanted @ (Wanted::DescribedLine | Wanted::Topics), ..
     }) = &mut paste
@@ -168,6 +175,8 @@ impl<'a> Reader<'a> {
         let mut checkpoints = checkpoint::Reader::new(input.name, has_topic_data(&cleaned));
         let mut groups = group::Reader::default();
         let mut remainder = vec![""; cleaned.split('\n').count()];
+        // Lines that may say whose checkpoint follows.
+        let mut labels = Vec::new();
         let mut rest = &lines[..];
         while let Some(line) = rest.first() {
             let length = if let Some(document) = compose.find(rest) {
@@ -190,6 +199,7 @@ impl<'a> Reader<'a> {
                 length
             } else if let Some((file, length)) = checkpoints.read(rest)? {
                 self.blocks.push(Block::Checkpoint(file));
+                labels.retain(|label: &&Line<'_>| harmless::may_be_logged(label.text));
                 length
             } else {
                 if log.read(line) {
@@ -198,12 +208,17 @@ impl<'a> Reader<'a> {
                 } else if !checkpoints.note_source(line.text) {
                     remainder[line.number - 1] = line.raw;
                     self.skipped.extend(skipped(input.name, line));
+                } else {
+                    labels.push(line);
                 }
                 rest = &rest[1..];
                 continue;
             };
             self.bytes += rest[..length].iter().map(|line| line.raw.len()).sum::<usize>();
             rest = &rest[length..];
+        }
+        for line in labels {
+            remainder[line.number - 1] = line.raw;
         }
         self.blocks.extend(groups.finish()?.into_iter().map(Block::ConsumerGroup));
         if self.bytes > MAX_BYTES { Err(Problem::TooLarge.at(0)) } else { Ok(remainder.join("\n")) }

@@ -28,9 +28,9 @@ fn is_server_setting(line: &Line<'_>) -> bool {
     entry(line.text).is_some_and(|(key, _)| SERVER_KEYS.contains(&key))
 }
 
-/// The output of `kafka-configs.sh` looks the same, but for its `sensitive=`.
+/// The output of `kafka-configs.sh` looks the same, but for its `sensitive=`, and so does a log in logfmt.
 fn entry(text: &str) -> Option<(&str, &str)> {
-    split(text, '=').filter(|_| !text.contains(" sensitive="))
+    split(text, '=').filter(|_| !text.contains(" sensitive=") && !text.contains(" msg="))
 }
 
 /// It looks like YAML, so it only continues a file.

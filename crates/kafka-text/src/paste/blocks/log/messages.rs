@@ -46,6 +46,7 @@ pub enum Message {
     BecameLeader {
         epoch: String,
         offset: String,
+        isr: Option<String>,
     },
     UncleanElection,
     NoLeader,
@@ -70,6 +71,36 @@ pub enum Message {
     Routine,
 }
 
+impl Message {
+    /// Whether it can mean that a replica or a broker has dropped out. Every message does unless it is listed here.
+    pub(crate) fn is_fault(&self) -> bool {
+        !matches!(
+            self,
+            Message::IsrExpanded { .. }
+                | Message::IsrUpdated { is_under_min: false, .. }
+                | Message::BecameLeader { .. }
+                | Message::Truncated { .. }
+                | Message::CommitRejected
+                | Message::PollTimeout
+                | Message::OffsetOutOfRange
+                | Message::Routine
+        )
+    }
+
+    /// The ISR after the event, if the line has it.
+    pub(crate) fn isr(&self) -> Option<&str> {
+        match self {
+            Message::IsrShrank { to: isr, .. }
+            | Message::IsrExpanded { to: isr, .. }
+            | Message::IsrUpdated { isr, .. } => Some(isr),
+            Message::BecameLeader { isr, .. } | Message::NotEnoughReplicas { isr, .. } => {
+                isr.as_deref()
+            }
+            _ => None,
+        }
+    }
+}
+
 /// Words of the line, a pattern that must match too, and the message. The first row that matches counts.
 /// `{P}` is a partition, `{L}` a list of brokers, and `{S}` the prefix of a broker's own messages.
 type Row = (&'static str, &'static str, fn(&Groups<'_>) -> Message);
@@ -88,11 +119,14 @@ const ROWS: &[Row] = &[
     ("not equal to that in zookeeper", "", |_| Message::IsrUpdateRejected),
     ("Failed to alter partition to", "", |_| Message::IsrUpdateRejected),
     ("Failed to update ISR to", "", |_| Message::IsrUpdateRejected),
+    // With KRaft, a leader logs no shrink when the controller removes a replica.
+    ("Skipped the become-", r"change for {P} .*?\bleader=-1", |_| Message::NoLeader),
+    ("Skipped the become-", r"change for {P} .*?(?:isr=|ISR )\[(?<a>{L})\]", isr_updated),
     ("Current leader is -1", r"Follower {P} starts", |_| Message::NoLeader),
     ("starts at leader epoch", r"Follower {P} starts", |_| Message::Routine),
     (
         "starts at leader epoch",
-        r"{P} (?:with topic id \S+ )?starts at leader epoch (?<a>\d+) from offset (?<b>\d+)",
+        r"{P} (?:with topic id \S+ )?starts at leader epoch (?<a>\d+) from offset (?<b>\d+)(?:.*? ISR \[(?<c>{L})\])?",
         leader,
     ),
     (
@@ -158,6 +192,10 @@ const ROWS: &[Row] = &[
     ),
     ("Shutting down broker", r"Controller.*Shutting down broker (?<a>\d+)", shutdown),
     ("UNCLEAN partition change", r"change for {P}", |_| Message::UncleanElection),
+    ("partition change for", r"change for {P} .*?leader: \d+ -> -1", |_| Message::NoLeader),
+    ("partition change for", r"change for {P} .*?isr: \[[^\]]*\] -> \[(?<a>{L})\]", isr_updated),
+    ("for new partition", r"new partition {P} .*?isr=\[(?<a>{L})\]", isr_updated),
+    ("Created partition", r"partition {P} .*?isr=\[(?<a>{L})\]", isr_updated),
     ("using an unclean election", "", |_| Message::UncleanElection),
     ("There's potential data loss", r"is alive for {P}", |_| Message::UncleanElection),
     ("Failed to elect leader for", r"partition {P} under strategy Offline", |_| Message::NoLeader),
@@ -211,7 +249,12 @@ const LIST: &str = r"\d+(?:, ?\d+)*";
 const MAX_LENGTH: usize = 2_000;
 
 fn leader(groups: &Groups<'_>) -> Message {
-    Message::BecameLeader { epoch: groups.list("a"), offset: groups.list("b") }
+    let isr = groups.has("c").then(|| groups.list("c"));
+    Message::BecameLeader { epoch: groups.list("a"), offset: groups.list("b"), isr }
+}
+
+fn isr_updated(groups: &Groups<'_>) -> Message {
+    Message::IsrUpdated { isr: groups.list("a"), is_under_min: false }
 }
 
 fn truncated(groups: &Groups<'_>) -> Message {
@@ -248,11 +291,11 @@ impl Groups<'_> {
     }
 }
 
-pub(super) fn may_be_message(text: &str) -> bool {
+pub(crate) fn may_be_message(text: &str) -> bool {
     ROWS.iter().any(|(words, ..)| text.contains(words))
 }
 
-pub(super) struct Patterns {
+pub(crate) struct Patterns {
     rows: Vec<Regex>,
     time: Regex,
     broker: Regex,
@@ -260,7 +303,7 @@ pub(super) struct Patterns {
 }
 
 impl Patterns {
-    pub(super) fn new() -> Patterns {
+    pub(crate) fn new() -> Patterns {
         let compile = |pattern: &str| {
             Regex::new(
                 &pattern.replace("{P}", PARTITION).replace("{L}", LIST).replace("{S}", SERVER),
@@ -275,7 +318,7 @@ impl Patterns {
         }
     }
 
-    pub(super) fn entry(&self, line: &str) -> Option<Entry> {
+    pub(crate) fn entry(&self, line: &str) -> Option<Entry> {
         let line = &line[..line.floor_char_boundary(MAX_LENGTH)];
         let mut rows = ROWS.iter().zip(&self.rows).filter(|((words, ..), _)| line.contains(words));
         let (message, groups) =

@@ -2,15 +2,13 @@
 
 mod messages;
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use highwater_input::{clean, is_fence, is_log, is_prompt};
 
 use super::lines::Line;
 use super::{Input, MAX_BYTES};
-use crate::paste::{PastedTopic, has_topic_data, topics};
+use crate::paste::{harmless, has_topic_data, topics};
 pub use messages::Message;
-use messages::{Patterns, may_be_message};
+pub(crate) use messages::{Patterns, may_be_message};
 
 /// The logs of all inputs.
 #[derive(Default)]
@@ -58,46 +56,9 @@ impl Log {
         !self.entries.is_empty()
     }
 
-    /// Whether it shows that a replica or a broker has dropped out, or an ISR without a member of the described one.
-    pub(super) fn has_fault(&self, topics: &[PastedTopic]) -> bool {
-        use Message::{
-            BrokerLeaving, ControlledShutdown, Fenced, IsrExpanded, IsrShrank, IsrUpdated,
-            LogDirFailed, NoLeader, NotEnoughReplicas, NotEnoughReplicasAfterAppend, Stopped,
-            TruncatedCommitted, TruncationRefused, UncleanElection,
-        };
-        let mut logged: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-        for entry in &self.entries {
-            match &entry.message {
-                IsrShrank { .. }
-                | IsrUpdated { is_under_min: true, .. }
-                | Fenced { .. }
-                | ControlledShutdown { .. }
-                | Stopped { .. }
-                | BrokerLeaving
-                | LogDirFailed
-                | NoLeader
-                | UncleanElection
-                | TruncatedCommitted { .. }
-                | TruncationRefused
-                | NotEnoughReplicas { .. }
-                | NotEnoughReplicasAfterAppend => return true,
-                IsrUpdated { isr, .. } | IsrExpanded { to: isr, .. }
-                    if let Some(name) = &entry.partition =>
-                {
-                    logged.entry(name).or_default().insert(isr);
-                }
-                _ => {}
-            }
-        }
-        topics.iter().map(|topic| &topic.described).any(|topic| {
-            topic.partitions.iter().any(|partition| {
-                let is_whole = |isr: &&str| {
-                    partition.isr.iter().all(|id| isr.split(',').any(|it| it.parse() == Ok(*id)))
-                };
-                let isrs = logged.get(&*format!("{}-{}", topic.name, partition.number));
-                isrs.is_some_and(|isrs| !isrs.iter().all(is_whole))
-            })
-        })
+    /// The log with which to read the inputs again, if this one assumed that they have no topics.
+    pub(super) fn beside_topics(&self) -> Option<Log> {
+        self.is_alone.then(|| Log { is_expected: true, ..Log::default() })
     }
 
     fn patterns(&mut self) -> &Patterns {
@@ -134,10 +95,12 @@ impl<'a> Reader<'a> {
         Reader { log, is_log: has_log, above: String::new(), is_listing_settings: false }
     }
 
-    /// Whether the reader of topics must see the latest line too: an error in it can mean that some are missing.
+    /// Whether the reader of topics must see the latest line too: it can prevent an all-clear.
     pub(super) fn concerns_topics(&self, text: &str) -> bool {
-        let is_info = text.split_whitespace().take(5).any(|word| word == "INFO");
-        let is_routine = is_info && !has_topic_data(text) && !text.contains(" sensitive=");
+        let is_routine = harmless::is_routine(text)
+            && !may_be_message(text)
+            && !has_topic_data(text)
+            && !text.contains(" sensitive=");
         !self.log.is_alone && !self.is_listing_settings && !is_routine
     }
 
@@ -149,8 +112,7 @@ impl<'a> Reader<'a> {
     /// Returns whether the line belongs to the log.
     pub(super) fn read(&mut self, line: &Line<'_>) -> bool {
         let text = line.text;
-        self.is_listing_settings =
-            text.ends_with("Config values:") || self.is_listing_settings && text.contains(" =");
+        self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
         if !self.is_log || is_fence(text) {
             return false;
         }

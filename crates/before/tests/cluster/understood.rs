@@ -1,0 +1,140 @@
+//! An all-clear rests only on input that was understood.
+//!
+//! The descriptions, the snapshots and the brokers' INFO lines in `tests/logs` were recorded on Kafka 4.0.0.
+
+use highwater_before::cluster::Report;
+use highwater_before::files::Input;
+use highwater_before::inputs::{Checked, check};
+use highwater_phrase::Lang;
+use serde_json::{Value, json};
+
+use super::{answer, assert_answer, read};
+
+fn file(name: &str) -> String {
+    read(&format!("logs/{name}"))
+}
+
+/// The report on a restart of broker 1.
+fn restart(description: &str, log: &str) -> Report {
+    let inputs = [Input::new("topics.txt", description), Input::new("server.log", log)];
+    let options = serde_json::from_value(json!({"restart": 1})).unwrap();
+    match check(&inputs, &options, Lang::En, &mut |_| {}) {
+        Ok(Checked::Topics { analysis, .. }) => analysis.expect(log).report(Lang::En),
+        _ => panic!("no analysis: {log}"),
+    }
+}
+
+/// Lines of which each prevents an all-clear by itself.
+fn faults() -> Vec<String> {
+    let names = [
+        "smaller-isr",
+        "fetcher-failed",
+        "no-majority",
+        "sarama",
+        "strimzi-roller",
+        "other-faults",
+    ];
+    let text = names.map(|name| file(&format!("{name}.log"))).concat();
+    let lines = Vec::from_iter(text.lines().map(str::to_owned));
+    assert_eq!(lines.len(), 22);
+    lines
+}
+
+#[test]
+fn a_fault_or_an_unknown_line_is_named_with_its_file_and_line() {
+    let routine = file("routine.log");
+    for line in faults() {
+        for (description, above) in [("healthy.txt", ""), ("healthy.json", &routine)] {
+            let report = restart(&file(description), &format!("{above}{line}\n"));
+            let place = format!("server.log: Line {} ", above.lines().count() + 1);
+            let says = |phrase: &str| report.headline.contains(phrase);
+            assert!(
+                !report.passes && says(&place) && says("not known to be safe"),
+                "{line}\n{}",
+                report.headline
+            );
+        }
+    }
+    assert!(!restart(&file("healthy.txt"), &file("peer-shut-down.log")).passes);
+}
+
+#[test]
+fn no_reader_takes_such_a_line_for_its_own() {
+    let others = "Dynamic configs for topic orders are:\n  segment.ms=1000 sensitive=false synonyms={}\n\
+        a:9092 (id: 1 rack: null) -> (\n\tProduce(0): 0 to 9 [usable: 9]\n)\n\
+        $ cat server.properties\nnode.id=1\nlog.dirs=/data\n\
+        GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID\ng orders 0 1 2 1 - - -\n\
+        [2026-01-01 10:00:00,000] INFO AdminClientConfig values:\n\tretries = 5\n";
+    let whole = file("healthy.txt") + others;
+    assert_answer(&whole, json!({"restart": 1}), Some(true), "can be restarted");
+    for fault in faults() {
+        for index in 0..=whole.lines().count() {
+            let mut lines = Vec::from_iter(whole.lines());
+            lines.insert(index, &fault);
+            assert_ne!(
+                answer(&[&lines.join("\n")], json!({"restart": 1})).1,
+                Some(true),
+                "line {index}: {fault}"
+            );
+        }
+    }
+    let remark = "node.id=1\nlog.dirs=/data\n\nbroker 3 is being replaced\n";
+    assert!(!restart(&file("healthy.txt"), remark).passes);
+}
+
+#[test]
+fn prompts_noise_and_routine_lines_pass() {
+    let full_isr =
+        file("smaller-isr.log").replace("[1,2]", "[1,2,3]").replace("[1, 2]", "[1, 2, 3]");
+    let terminal = "Last login: Mon Dec 28 10:00:00 2026\nops@box:~$ grep ERROR server.log\nops@mac kafka % ls\n\
+        $ kafka-topics.sh --list\norders\nSLF4J: Defaulting to no-operation (NOP) logger implementation\n=====\n";
+    for description in ["healthy.txt", "healthy.json", "tool-with-logging.txt"] {
+        for log in ["", terminal, &full_isr, &file("routine.log")] {
+            let report = restart(&file(description), log);
+            assert!(report.passes, "{description}: {}", report.headline);
+        }
+    }
+}
+
+#[test]
+fn the_isr_of_a_partition_that_is_not_described_counts_too() {
+    let report = restart(&file("healthy.txt"), &file("smaller-isr.log").replace("orders", "other"));
+    assert!(
+        !report.passes && report.headline.starts_with("server.log: Line 1 shows an ISR without")
+    );
+}
+
+#[test]
+fn a_fault_is_not_missed_in_a_log_over_the_limit() {
+    let routine = "[2026-12-28 10:00:00,000] INFO [LocalLog partition=orders-0, dir=/data] Rolled new log segment at offset 100 in 1 ms. (kafka.log.LocalLog)\n".repeat(32_000);
+    let shrink = "[2026-12-28 10:30:01,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.\n";
+    let (healthy, log) = (file("healthy.txt"), format!("{routine}{shrink}"));
+    for inputs in [&[&*healthy, &*log][..], &[&*log]] {
+        let (said, passes) = answer(inputs, json!({"restart": 1}));
+        assert!(passes.is_none() && said.contains("at most 4 MiB"), "{said}");
+    }
+    assert_answer(
+        &(healthy + &log),
+        json!({"restart": 1}),
+        Some(false),
+        "Line 32009 reports a fault",
+    );
+}
+
+#[test]
+fn brokers_that_a_snapshot_did_not_reach_must_have_gone_on_fetching() {
+    let stored = file("two-killed.json");
+    let with = |ids: &[u32]| {
+        let mut snapshot: Value = serde_json::from_str(&stored).unwrap();
+        snapshot["stillFetching"] = json!({"request": "DescribeQuorum", "node": 1, "value": ids});
+        snapshot.to_string()
+    };
+    for (text, passes, expected) in [
+        (&stored, false, "did not reach (2, 3)"),
+        (&with(&[2]), false, "did not reach (3)"),
+        (&with(&[2, 3]), true, "can be restarted|did not reach: 2, 3."),
+    ] {
+        assert_answer(text, json!({"restart": 1}), Some(passes), expected);
+        assert_eq!(restart(text, "").input.unreached_brokers, [2, 3]);
+    }
+}

@@ -1,0 +1,111 @@
+//! Decides whether the lines that are no tool's output allow an all-clear. Only those that are understood do.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use highwater_input::is_log;
+
+use super::blocks::MAX_BYTES;
+use super::blocks::log::{Entry, Patterns, may_be_message};
+use super::{Doubt, PastedTopic, excerpt, harmless};
+
+#[derive(Default)]
+pub(super) struct OtherLines {
+    /// Compiled when a line first needs them.
+    patterns: Option<Patterns>,
+    /// The size of the lines that were matched against them.
+    matched_bytes: usize,
+    is_listing_settings: bool,
+    /// The first line that reports a fault.
+    fault: Option<usize>,
+    /// For each partition, each ISR that a log has, with its first line.
+    isrs: BTreeMap<String, BTreeMap<String, usize>>,
+    /// The number and the beginning of each line that was not understood.
+    unknown: Vec<(usize, String)>,
+}
+
+impl OtherLines {
+    pub(super) fn read(&mut self, line: usize, text: &str) {
+        self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
+        if self.is_listing_settings {
+            return;
+        }
+        let is_understood = if may_be_message(text) {
+            self.matched_bytes += text.len();
+            self.matched_bytes <= MAX_BYTES && (self.read_message(line, text) || is_harmless(text))
+        } else {
+            is_harmless(text)
+        };
+        if !is_understood {
+            // The time would fill half of the excerpt.
+            let level = text.split_whitespace().take(5).find(|word| is_log(word));
+            let start = level.and_then(|word| text.find(word)).unwrap_or(0);
+            self.unknown.push((line, excerpt(&text[start..])));
+        }
+    }
+
+    pub(super) fn add_fault(&mut self, line: usize) {
+        self.fault.get_or_insert(line);
+    }
+
+    /// Returns whether the line has a known message.
+    fn read_message(&mut self, line: usize, text: &str) -> bool {
+        let entry = self.patterns.get_or_insert_with(Patterns::new).entry(text);
+        let Some(Entry { message, partition, .. }) = entry else { return false };
+        if message.is_fault() {
+            self.add_fault(line);
+        } else if let Some(isr) = message.isr() {
+            self.isrs
+                .entry(partition.unwrap_or_default())
+                .or_default()
+                .entry(isr.to_owned())
+                .or_insert(line);
+        }
+        true
+    }
+
+    pub(super) fn doubts(mut self, topics: &[PastedTopic]) -> impl Iterator<Item = Doubt> + use<> {
+        if !self.unknown.is_empty() {
+            // The output of `--list` adds nothing if each of its topics is described.
+            let names: BTreeSet<&str> = topics.iter().map(|topic| &*topic.described.name).collect();
+            self.unknown.retain(|(_, text)| !names.contains(&**text));
+        }
+        let logged = self
+            .fault
+            .map(Doubt::LoggedFault)
+            .or_else(|| self.smaller_isr(topics).map(Doubt::LoggedIsr));
+        let count = self.unknown.len();
+        let unknown = self.unknown.into_iter().next().map(|(line, text)| Doubt::NotUnderstood {
+            line,
+            text,
+            count,
+        });
+        logged.into_iter().chain(unknown)
+    }
+
+    /// The first line whose ISR lacks a member of the described one. A partition that is not described may be on any broker.
+    fn smaller_isr(&mut self, topics: &[PastedTopic]) -> Option<usize> {
+        if self.isrs.is_empty() {
+            return None;
+        }
+        let lacking = |isrs: &BTreeMap<String, usize>, ids: &[u32]| {
+            let is_whole =
+                |isr: &str| ids.iter().all(|id| isr.split(',').any(|it| it.parse() == Ok(*id)));
+            isrs.iter().filter(|(isr, _)| !is_whole(isr)).map(|(_, line)| *line).min()
+        };
+        let (mut lines, mut in_sync) = (Vec::new(), BTreeSet::new());
+        for topic in topics.iter().map(|topic| &topic.described) {
+            for partition in &topic.partitions {
+                in_sync.extend(partition.isr.iter().copied());
+                let isrs = self.isrs.remove(&format!("{}-{}", topic.name, partition.number));
+                lines.extend(isrs.and_then(|isrs| lacking(&isrs, &partition.isr)));
+            }
+        }
+        let in_sync = Vec::from_iter(in_sync);
+        lines.extend(self.isrs.values().filter_map(|isrs| lacking(isrs, &in_sync)));
+        lines.into_iter().min()
+    }
+}
+
+fn is_harmless(text: &str) -> bool {
+    harmless::is_routine(text) || harmless::is_noise(text)
+}
