@@ -173,6 +173,8 @@ messages! {
     risk_stale_leader() = BeforeRiskStaleLeader;
     risk_rack() = BeforeRiskRack;
     verify() = BeforeVerify;
+    #[doc(hidden)]
+    throttle_stalls(rate) = BeforeThrottleStalls;
     lower_first() = BeforeLowerFirst;
     clean_first() = BeforeCleanFirst;
     wait_incomplete() = BeforeWaitIncomplete;

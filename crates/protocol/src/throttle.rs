@@ -12,6 +12,17 @@ const WINDOW: Millis = 11_000;
 /// Unused quota is kept this long, which covers the wait of a fetch that came back empty.
 const CARRY_OVER: Millis = 600;
 
+/// The write rate at which a reassignment with this `--throttle` stops catching up, in the throttle's unit. `followers`
+/// includes the new replicas.
+///
+/// In-sync followers are never throttled, but their fetches count against the leader's quota
+/// (`KafkaApis.sizeOfThrottledPartitions`). A follower fetches about 92% of its own quota, as measured on Kafka 4.4.0.
+#[doc(hidden)]
+#[must_use]
+pub fn stalling_write_rate(throttle: u64, followers: u64) -> u64 {
+    (throttle / followers.max(1)).min(throttle * 92 / 100)
+}
+
 /// The rate at which a broker may replicate.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Quota {

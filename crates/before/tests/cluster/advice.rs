@@ -23,6 +23,18 @@ fn a_plan_respects_racks_avoids_stopped_brokers_and_passes_its_own_check() {
 }
 
 #[test]
+fn a_plan_states_the_write_rate_at_which_its_throttle_stalls() {
+    // Adding a third replica makes two followers. Moving one of three makes three.
+    for (replicas, rate) in [("1,3/1,3", 25), ("1,2,3/1,2,3", 16)] {
+        let text = topic("a", 2, &[replicas]) + &topic("b", 2, &["1,2,3,4/1,2,3,4"]);
+        let advised =
+            report(&text, json!({"racks": "1,2=x 3=y 4=z", "kafka": "3.9"})).recommendations;
+        assert!(advised[0].commands[0].contains("--throttle 50000000"), "{advised:#?}");
+        assert!(advised[0].text.contains(&format!("approach {rate} MB/s")), "{advised:#?}");
+    }
+}
+
+#[test]
 fn a_command_is_quoted_and_withheld_if_any_partition_suffers() {
     let commands = |second| {
         played(&topic("a';$(b)", 1, &["1,2,3/1,2,3", second]), json!({}))

@@ -2,6 +2,7 @@
 
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, before as text};
+use highwater_protocol::throttle::stalling_write_rate;
 
 use super::lists::first_few;
 use crate::cluster::advice::{Readiness, TopicAdvice};
@@ -57,19 +58,29 @@ impl Analysis {
         let alter = |topic: &String| Some(tools.alter(topic, setting.as_ref()?));
         let mut commands: Vec<String> = topics.iter().filter_map(alter).collect();
         let mut plan = None;
+        let mut text = format!("{}: {sentences}", first_few(lang, &topics, 3));
         if matches!(readiness, Readiness::Ready | Readiness::After(_)) && !targets.is_empty() {
             *plans += 1;
             let name = format!("plan-{plans}.json");
             let is_busy = self.groups.iter().any(|group| group.claim.effect == Effect::Reassigning);
             commands.extend(tools.reassign(&name, THROTTLE, is_busy));
+            let rate = stalling_write_rate(THROTTLE.into(), self.most_followers(members));
+            text = format!("{text} {}", text::throttle_stalls(lang, rate / 1_000_000));
             plan = Some(PlanFile { name, json: self.plan_json(members) });
         }
-        Recommendation {
-            text: format!("{}: {sentences}", first_few(lang, &topics, 3)),
-            topics,
-            commands,
-            plan,
-        }
+        Recommendation { text, topics, commands, plan }
+    }
+
+    /// The most followers that a partition has during a plan. Old replicas stay until the new ones are in sync.
+    fn most_followers(&self, members: &[&TopicAdvice]) -> u64 {
+        let counts = members.iter().flat_map(|one| {
+            self.model.topics[one.topic].partitions.iter().filter_map(|partition| {
+                let target = one.targets.get(&partition.number)?;
+                let added = target.iter().filter(|id| !partition.replicas.contains(id)).count();
+                Some(partition.replicas.len() + added - 1)
+            })
+        });
+        counts.max().unwrap_or(0) as u64
     }
 
     fn plan_json(&self, members: &[&TopicAdvice]) -> String {
