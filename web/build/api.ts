@@ -4,21 +4,26 @@ import { join } from "node:path";
 
 import { build } from "esbuild";
 
-import { data, read, staging, write } from "./site.ts";
+import { moduleTexts } from "./bundle.ts";
+import { catalogFiles } from "./catalogs.ts";
+import { data } from "./data.ts";
+import { staging, write } from "./site.ts";
 
 export async function writeApi(): Promise<void> {
+  const { alias, define } = moduleTexts();
   await build({
+    alias,
     entryPoints: [join(staging, "web.js")],
     outfile: join(staging, "api/module.js"),
     bundle: true,
     format: "esm",
     // Otherwise a user's bundler would look for the .wasm file that wasm-bindgen's script loads by default.
-    define: { "import.meta.url": "undefined" },
+    define: { ...define, "import.meta.url": "undefined" },
     logLevel: "warning",
     logOverride: { "duplicate-object-key": "silent" },
   });
   write("api/texts.json", JSON.stringify({
-    catalogs: Object.fromEntries(Object.keys(data.labels).map((lang) => [lang, read(`words/${lang}.txt`).toString()])),
+    catalogs: catalogFiles,
     scenarios: Object.fromEntries(data.scenarios.map(({ slug, text }) => [slug, text])),
   }));
 }

@@ -1,10 +1,12 @@
 // Writes the figure's assets as classic scripts (see figure/assets.ts), and offline.html, which inlines them all.
 
-import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 
 import type { Asset } from "../figure/assets.ts";
-import { data, fill, isRelease, read, write } from "./site.ts";
+import { catalogFiles } from "./catalogs.ts";
+import { data } from "./data.ts";
+import { writePage } from "./page.ts";
+import { isRelease, read, write } from "./site.ts";
 
 const script = (name: string, asset: Asset) => `highwater.give(${JSON.stringify(name)}, ${JSON.stringify(asset)});\n`;
 
@@ -18,7 +20,7 @@ function compressed(content: string | Buffer): Asset {
 export function writeAssets(buildId: string): void {
   const engine = script("engine", compressed(read("player_bg.wasm")));
   const texts = [
-    ...Object.keys(data.labels).map((lang) => [lang, read(`words/${lang}.txt`).toString()]),
+    ...Object.entries(catalogFiles),
     ...data.scenarios.map(({ slug, text }) => [`scenario-${slug}`, text]),
   ];
   write("figure/engine.js", engine);
@@ -27,6 +29,6 @@ export function writeAssets(buildId: string): void {
 
   // esbuild escapes `</script`, and base64 has no `<`.
   const scripts = [read("offline.js").toString(), read("share.js").toString(), engine, ...texts.map(([name, text]) => script(name, compressed(text)))];
-  const choices = data.scenarios.map(({ slug, titleHtml }) => `<option value="${slug}">${titleHtml}</option>`);
-  write("offline.html", fill(readFileSync("figure/offline.html", "utf8"), { CHOICES: choices.join(""), SCRIPTS: scripts.join("") }));
+  const choices = data.scenarios.map(({ slug }) => ({ slug, title: `${data.ko.scenarios[slug].title} · ${data.en.scenarios[slug].title}` }));
+  writePage("offline.html", "offline", "ko", { choices, scripts: scripts.join("") });
 }

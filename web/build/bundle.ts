@@ -1,11 +1,14 @@
 // Bundles the scripts and style sheets.
 
+import { readdirSync } from "node:fs";
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join, resolve } from "node:path";
 
 import { build, type BuildOptions, type Plugin, transform } from "esbuild";
 
-import { data, isRelease, staging } from "./site.ts";
+import { LABEL_KEYS } from "../figure/labels.ts";
+import { byLanguage, catalogs, catalogVersion } from "./catalogs.ts";
+import { isRelease, read, staging } from "./site.ts";
 
 const imports: Plugin = {
   name: "imports",
@@ -19,12 +22,23 @@ const imports: Plugin = {
   },
 };
 
+/** The options that provide what the modules import in `web/src/texts.rs`. */
+export function moduleTexts() {
+  const files = readdirSync(join(staging, "scenarios/playground")).filter((name) => name.endsWith(".hw"));
+  const failures = Object.fromEntries(files.map((name) => [basename(name, ".hw"), read(`scenarios/playground/${name}`).toString()]));
+  return {
+    alias: { "highwater-texts": resolve("worker/texts.ts") },
+    define: { CATALOG_VERSION: JSON.stringify(catalogVersion), FAILURE_TEXTS: JSON.stringify(failures) },
+  };
+}
+
 export async function bundle(buildId: string): Promise<void> {
-  const common: BuildOptions = { bundle: true, minify: isRelease, outdir: staging, target: "es2020", logLevel: "warning" };
+  const texts = moduleTexts();
+  const common: BuildOptions = { alias: texts.alias, bundle: true, minify: isRelease, outdir: staging, target: "es2020", logLevel: "warning" };
   const define = {
+    ...texts.define,
     BUILD_ID: JSON.stringify(buildId),
-    CATALOG_VERSION: JSON.stringify(data.catalogVersion),
-    FIGURE_LABELS: JSON.stringify(data.labels),
+    FIGURE_LABELS: JSON.stringify(byLanguage((lang) => Object.fromEntries(LABEL_KEYS.map((key) => [key, catalogs[lang][key]])))),
   };
   await Promise.all([
     build({

@@ -1,37 +1,35 @@
-// Trunk's post_build hook: turns wasm-bindgen's output and the generated pages into the finished site.
+// Trunk's post_build hook: turns wasm-bindgen's output and the generated data into the finished site.
 
-import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 
 import { writeApi } from "./api.ts";
+import { writeApp } from "./app.ts";
 import { writeAssets } from "./assets.ts";
 import { baseUrlOrExit } from "./base-url.ts";
-import { bundle } from "./bundle.ts";
 import { writeCards } from "./cards.ts";
 import { compressSite } from "./compress.ts";
-import { writeEditorPage } from "./editor.ts";
+import { writeLearn } from "./learn.ts";
+import { writeLibrary } from "./library.ts";
 import { writeManual } from "./manual.ts";
 import { writeMetadata } from "./metadata.ts";
+import { writePage } from "./page.ts";
 import { writeSearchEntries } from "./search.ts";
-import { data, fill, hash, isRelease, read, staging, write } from "./site.ts";
+import { hash, isRelease, staging } from "./site.ts";
 
-const modules = readdirSync(staging).filter((name) => name.endsWith("_bg.wasm")).sort();
-const buildId = hash([...modules, "site-data.json"]);
-
-await bundle(buildId);
+const buildId = await writeApp();
 writeAssets(buildId);
 await writeApi();
-const bundleId = hash(["workbench.js", "workbench.css", "boot.js"]);
-const app = fill(read("index.html").toString(), { BUILD_ID: buildId, BUNDLE_ID: bundleId });
-for (const name of ["index.html", "workbench.html"]) write(name, app);
-const beforeIds = { BUILD_ID: buildId, BUNDLE_ID: hash(["before.js", "before.css"]) };
-write("before.html", fill(readFileSync("cluster/before.html", "utf8"), { ...data.beforeTexts, ...beforeIds }));
-writeEditorPage(buildId);
+writePage("write.html", "write", "ko", { buildId, bundleId: hash(["write.js", "write.css", "figure.js"]) });
+writePage("figure.html", "any-figure", "en");
+writeLibrary();
+writeLearn();
 writeManual();
 writeSearchEntries();
 
+const modules = readdirSync(staging).filter((name) => name.endsWith("_bg.wasm"));
 const inputs = ["site-data.json", "snippets", ...modules.map((name) => name.replace("_bg.wasm", ".js"))];
 for (const name of inputs) rmSync(join(staging, name), { recursive: true });
 writeMetadata(staging, baseUrlOrExit());
-if (process.env.HIGHWATER_CARDS !== "off") await writeCards(staging);
+if (isRelease && process.env.HIGHWATER_CARDS !== "off") await writeCards(staging);
 if (isRelease) await compressSite();

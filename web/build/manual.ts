@@ -4,7 +4,8 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 
 import type { Lang } from "../share/subject.ts";
 import { escapeHtml, isFigure, MESSAGES, pageName, parse, plainText, render, resolveLink, type Source } from "./markdown.ts";
-import { data, fill, write } from "./site.ts";
+import { writePage } from "./page.ts";
+import { write } from "./site.ts";
 
 const inRepository = (path: string) => new URL(`../../${path}`, import.meta.url);
 const readSource = (path: string) => parse(path, readFileSync(inRepository(path), "utf8"));
@@ -38,20 +39,21 @@ function sections({ headings }: Source, lang: Lang): string {
   return links.length < 5 ? "" : `<nav class="sections" aria-label="${MESSAGES[lang].onThisPage}">${links.join("")}</nav>`;
 }
 
-function page(original: Source, index: Source, lang: Lang): string {
+function pageValues(original: Source, index: Source, lang: Lang): object {
   const source = translated(original, lang);
   const name = pageName(source.path);
   const isUntranslated = lang !== "en" && source === original;
   const lead = source.tokens.find((token, at) => token.type === "inline" && source.tokens[at - 1].type === "paragraph_open");
-  const body = render(source, original, lang).replace("</h1>", (end) => end + sections(source, lang));
-  const note = isUntranslated ? `<p class="untranslated">${MESSAGES[lang].untranslated}</p>` : "";
-  return fill(data.manualPage[lang], {
-    TITLE: escapeHtml(source.headings[0].text),
-    ABOUT: escapeHtml(lead ? plainText(lead) : ""),
-    TRANSLATION: (lang === "en" ? "ko/" : "../") + name,
-    SCRIPTS: source.tokens.some(isFigure) ? `<script src="${lang === "en" ? "../" : "../../"}figure.js" defer></script>` : "",
-    CONTENT: `<div class="page">${note}<article lang="${isUntranslated ? "en" : lang}">\n${body}</article></div>\n${contents(index, name, lang)}`,
-  });
+  return {
+    title: source.headings[0].text,
+    about: lead ? plainText(lead) : "",
+    translation: (lang === "en" ? "ko/" : "../") + name,
+    hasFigure: source.tokens.some(isFigure),
+    note: isUntranslated && MESSAGES[lang].untranslated,
+    articleLang: isUntranslated ? "en" : lang,
+    article: render(source, original, lang).replace("</h1>", (end) => end + sections(source, lang)),
+    contents: contents(index, name, lang),
+  };
 }
 
 export function writeManual(): void {
@@ -60,6 +62,6 @@ export function writeManual(): void {
   const originals = names.filter((name) => name.endsWith(".md")).map((name) => readSource(`docs/${name}`));
   for (const [lang, folder] of [["en", "docs"], ["ko", "docs/ko"]] as const) {
     const index = translated(readSource("docs/README.md"), lang);
-    for (const original of originals) write(`${folder}/${pageName(original.path)}`, page(original, index, lang));
+    for (const original of originals) writePage(`${folder}/${pageName(original.path)}`, "manual", lang, pageValues(original, index, lang));
   }
 }

@@ -7,7 +7,9 @@ import { type HTMLElement, parse } from "node-html-parser";
 
 import type { Entry } from "../search/entry.ts";
 import type { Lang } from "../share/subject.ts";
-import { data, read, staging, write } from "./site.ts";
+import { data } from "./data.ts";
+import { address } from "./page.ts";
+import { read, staging, write } from "./site.ts";
 
 const readPage = (path: string) => parse(read(path).toString(), { blockTextElements: { script: false, noscript: false } });
 const textOf = (element: HTMLElement | null | undefined) => element?.textContent.replace(/\s+/g, " ").trim() ?? "";
@@ -53,11 +55,10 @@ function manualSections(address: string): Entry[] {
 
 function entries(lang: Lang): Entry[] {
   const [learn, manual] = lang === "ko" ? ["learn.html", "docs/ko"] : ["en/learn.html", "docs"];
-  // A page at the top of the site needs `?lang` to stay Korean.
-  const learnAddress = lang === "ko" ? `${learn}?lang=ko` : learn;
+  const learnAddress = address("learn", lang);
   const pages = readdirSync(join(staging, manual)).filter((name) => name.endsWith(".html") && name !== "index.html").sort();
   return [
-    ...data.searchEntries[lang],
+    ...data[lang].searchEntries,
     ...terms(readPage(learn), learnAddress),
     ...chapters(readPage(learn), learnAddress),
     ...chapters(readPage(`${lang}/myths.html`), `${lang}/myths.html`),

@@ -4,9 +4,6 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-import type { Entry } from "../search/entry.ts";
-import type { Lang } from "../share/subject.ts";
-
 if (!process.env.TRUNK_STAGING_DIR) throw new Error("this is a hook of trunk: run `trunk build`");
 
 export const staging = process.env.TRUNK_STAGING_DIR;
@@ -22,22 +19,3 @@ export function write(name: string, content: string | Buffer): void {
 export function hash(names: string[]): string {
   return names.reduce((sum, name) => sum.update(read(name)), createHash("sha256")).digest("hex").slice(0, 12);
 }
-
-/** Replaces each `{{NAME}}`. Those of `trunk serve` begin with an underscore, and stay. */
-export function fill(template: string, values: Record<string, string>): string {
-  return template.replace(/\{\{([A-Z]\w*)\}\}/g, (_, name: string) => {
-    if (!(name in values)) throw new Error(`no value for {{${name}}}`);
-    return values[name];
-  });
-}
-
-/** Written by `crates/site/src/data.rs`. */
-export const data = JSON.parse(read("site-data.json").toString()) as {
-  catalogVersion: string;
-  beforeTexts: Record<string, string>;
-  writeNavigation: string;
-  manualPage: Record<Lang, string>;
-  searchEntries: Record<Lang, Entry[]>;
-  labels: typeof FIGURE_LABELS;
-  scenarios: { slug: string; titleHtml: string; text: string }[];
-};

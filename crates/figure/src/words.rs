@@ -10,7 +10,7 @@ use highwater_scenario::{PredictedValue, Prediction, Subject};
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::question;
 
-/// What `web/figure` says by itself, in the order in which it takes them.
+/// The labels of a figure's buttons and menu.
 pub const LABELS: [Label; 19] = [
     Label::FigureNext,
     Label::FigureBack,

@@ -42,6 +42,7 @@ mod zookeeper;
 
 pub mod compare;
 mod compat;
+mod compat;
 pub mod engine;
 pub mod page;
 pub mod program;

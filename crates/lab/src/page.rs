@@ -8,6 +8,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_scenario::link::Link;
 use highwater_scenario::{conformance, library};
 
+pub use crate::compat::page;
 use crate::engine;
 use crate::releases::number;
 use crate::resolve::without_roles;
@@ -41,17 +42,18 @@ pub fn replay(real: &Witness) -> Result<Witness, String> {
     engine::record(&Rc::new(without_roles(&run)), kafka)
 }
 
-/// The page of a recording; `others` are releases on which all came out alike.
+/// The title of a recording's page.
+#[doc(hidden)]
 #[must_use]
-pub fn page(real: &Witness, engine: &Witness, others: &[&str]) -> String {
-    let played = &real.played;
-    let title = format!("{} · Apache Kafka {}", played.name().replace('.', " · "), played.kafka);
-    let mut html = format!(
-        "<!doctype html>\n<html lang=\"ko\"><meta charset=\"utf-8\">\
-         <meta name=\"viewport\" content=\"width=device-width\"><title>{title}</title>\
-         <link rel=\"icon\" href=\"../icon.svg\"><link rel=\"stylesheet\" href=\"../played.css\">\n\
-         <h1>{title}</h1>\n"
-    );
+pub fn title(Witness { played, .. }: &Witness) -> String {
+    format!("{} · Apache Kafka {}", played.name().replace('.', " · "), played.kafka)
+}
+
+/// The tables of a recording's page, as HTML; `others` are releases with the same result.
+#[doc(hidden)]
+#[must_use]
+pub fn comparison(real: &Witness, engine: &Witness, others: &[&str]) -> String {
+    let (played, mut html) = (&real.played, String::new());
     paragraphs(&mut html, |lang| site::recorded_on(lang, &played.date));
     if !others.is_empty() {
         paragraphs(&mut html, |lang| site::same_on(lang, &others.join(", ")));

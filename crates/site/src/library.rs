@@ -1,113 +1,58 @@
-//! `library.html`: the scenarios by group, each with its variants.
-
-use std::path::Path;
-use std::{fs, io};
+//! The content of `library.html`: the scenarios by group, each with its variants.
 
 use highwater_phrase::Lang;
-use highwater_phrase::playground::Text;
-use highwater_phrase::site::{self, SiteText};
+use highwater_phrase::site::SiteText;
 use highwater_scenario::library::{self, LibraryGroup};
+use serde_json::{Value, json};
 
-use crate::layout::{self, Layout};
-use crate::pages::{escaped, said};
+use crate::scenarios::said;
 
-pub(crate) fn write(folder: &Path) -> io::Result<()> {
-    fs::write(folder.join("library.html"), page(Lang::Ko, ""))?;
-    fs::write(folder.join("en/library.html"), page(Lang::En, "../"))
-}
-
-fn page(lang: Lang, root: &str) -> String {
-    let title = Text::NavLibrary.text(lang);
-    let about = escaped(SiteText::LibraryAbout.text(lang));
-    let search = layout::search_form(lang);
-    let groups = library::GROUPS.iter().map(|group| {
-        let cards = group
-            .entries()
-            .filter(|it| it.variant_of().is_none())
-            .filter_map(|entry| scenario(group, entry.slug, lang, root));
-        (lang.pick(group.ko, group.en), cards.collect())
+/// Each heading with its cards. Addresses are from the top of the site.
+pub(crate) fn groups(lang: Lang) -> Value {
+    let scenarios = library::GROUPS.iter().map(|group| {
+        json!({ "heading": lang.pick(group.ko, group.en), "cards": cards(group, None, lang) })
     });
-    let groups = groups.chain([(SiteText::OwnCluster.text(lang), other_cards(lang, root))]);
-    let (links, sections): (String, String) = groups
-        .zip(1..)
-        .map(|((heading, cards), number)| {
-            let heading = escaped(heading);
-            (
-                format!(r##"<a href="#group-{number}">{heading}</a>"##),
-                format!(
-                    r#"<section id="group-{number}"><h2>{heading}</h2><ol>{cards}</ol></section>"#
-                ),
-            )
-        })
-        .unzip();
-    let content = format!(
-        r#"<h1>{title}</h1><p class="lead">{about}</p>
-{search}
-<nav class="groups" aria-label="{title}">{links}</nav>
-{sections}"#
-    );
-    let layout = Layout {
-        name: "library",
-        lang,
-        root,
-        section: Text::NavLibrary,
-        translation: layout::address("library", layout::other(lang), root),
-        title,
-        about: &about,
-        scripts: String::new(),
-        content,
-    };
-    layout.html()
+    let others = other_pages(lang).map(|(address, [title, summary, _])| {
+        json!({ "address": address, "title": title.text(lang), "summary": summary.text(lang), "variants": [] })
+    });
+    scenarios
+        .chain([json!({ "heading": SiteText::OwnCluster.text(lang), "cards": others })])
+        .collect()
 }
 
-fn scenario(group: &LibraryGroup, slug: &str, lang: Lang, root: &str) -> Option<String> {
-    let (scenario, notes) = (library::scenario(slug)?, library::notes(slug)?);
-    let stem = |slug: &str| format!("{root}{}/{slug}", lang.tag());
-    let thumbnail = format!(r#"<img loading="lazy" src="{}-card.svg" alt="" />"#, stem(slug));
-    let link = |variant: &str| {
-        let title = escaped(said(library::scenario(variant)?.title(), lang));
-        Some(format!(r#"<a href="{}.html">{title}</a>"#, stem(variant)))
+fn cards(group: &LibraryGroup, variant_of: Option<&str>, lang: Lang) -> Value {
+    let card = |slug| {
+        Some(json!({
+            "address": format!("{}/{slug}.html", lang.tag()),
+            "picture": format!("{}/{slug}-card.svg", lang.tag()),
+            "title": said(library::scenario(slug)?.title(), lang),
+            "summary": said(&library::notes(slug)?.lesson, lang),
+            "variants": cards(group, Some(slug), lang),
+        }))
     };
-    let variants = group.entries().filter(|it| it.variant_of() == Some(slug));
-    let links: Vec<String> = variants.filter_map(|it| link(it.slug)).collect();
-    let variants = match links[..] {
-        [] => String::new(),
-        _ => format!(r#"<p class="variants">{} {}</p>"#, site::variants(lang), links.join(" · ")),
-    };
-    let texts = [said(scenario.title(), lang), said(&notes.lesson, lang)];
-    Some(card(&format!("{}.html", stem(slug)), [&thumbnail, &variants], texts))
+    group
+        .entries()
+        .filter(|it| it.variant_of() == variant_of)
+        .filter_map(|it| card(it.slug))
+        .collect()
 }
 
 /// Pages that answer what no scenario does: the address of each, with its title, summary and keywords.
-pub(crate) fn other_pages(lang: Lang, root: &str) -> [(String, [SiteText; 3]); 3] {
+pub(crate) fn other_pages(lang: Lang) -> [(String, [SiteText; 3]); 3] {
     [
         (
-            layout::address("learn", lang, root) + "#settings",
+            lang.pick("learn.html?lang=ko#settings", "en/learn.html#settings").to_owned(),
             [SiteText::SettingsLink, SiteText::SettingsSummary, SiteText::SettingsKeywords],
         ),
         (
-            format!("{root}before.html?lang={}", lang.tag()),
+            format!("before.html?lang={}", lang.tag()),
             [SiteText::OwnTopicLink, SiteText::OwnTopicSummary, SiteText::OwnTopicKeywords],
         ),
         (
-            format!("{root}{}/myths.html", lang.tag()),
+            format!("{}/myths.html", lang.tag()),
             [SiteText::MythsLink, SiteText::MythsSummary, SiteText::MythsKeywords],
         ),
     ]
-}
-
-fn other_cards(lang: Lang, root: &str) -> String {
-    let cards = other_pages(lang, root).map(|(address, [title, summary, _])| {
-        card(&address, ["", ""], [title.text(lang), summary.text(lang)])
-    });
-    cards.concat()
-}
-
-fn card(address: &str, [thumbnail, variants]: [&str; 2], texts: [&str; 2]) -> String {
-    let [title, summary] = texts.map(escaped);
-    format!(
-        "<li>{thumbnail}<a href=\"{address}\">{title}</a><span>{summary}</span>{variants}</li>\n"
-    )
 }
 
 #[cfg(test)]
@@ -123,9 +68,9 @@ mod tests {
             |group: &LibraryGroup| group.entries().filter(|it| it.variant_of().is_none()).count();
         assert_eq!(listed(&library::GROUPS[0]), 10);
         assert!(library::GROUPS.iter().all(|group| listed(group) <= 10));
-        let html = page(Lang::En, "");
+        let json = groups(Lang::En).to_string();
         for slug in listing::slugs() {
-            assert_eq!(html.matches(&format!("href=\"en/{slug}.html\"")).count(), 1, "{slug}");
+            assert_eq!(json.matches(&format!("\"en/{slug}.html\"")).count(), 1, "{slug}");
         }
     }
 

@@ -13,7 +13,7 @@ use highwater_scenario::notes::ScenarioNotes;
 use highwater_scenario::{Text, library};
 use serde_json::{Value, json};
 
-use super::pages::said;
+use super::scenarios::said;
 
 pub(crate) fn write(folder: &Path) -> io::Result<()> {
     let scenarios: Vec<Value> = slugs().filter_map(entry).collect();

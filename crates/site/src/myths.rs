@@ -4,22 +4,16 @@
 //! The verdict is written in the catalogue, but not without a witness: each names expectations of a scenario that say the same, and a
 //! test plays them in every release that the verdict is about.
 
-use std::path::Path;
 use std::rc::Rc;
-use std::{fs, io};
 
 use highwater_figure::in_sentences;
 use highwater_phrase::Lang;
-use highwater_phrase::playground::Text;
 use highwater_phrase::site::{self, SiteText};
 use highwater_protocol::Generation;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Action, Held, Timeline, library};
-
-use super::layout::{self, Layout};
-use super::pages::{escaped, said};
-use super::story;
+use serde_json::{Value, json};
 
 struct Myth {
     said: SiteText,
@@ -132,47 +126,23 @@ impl Myth {
     }
 }
 
-pub(crate) fn write(folder: &Path) -> io::Result<()> {
-    Lang::ALL
-        .into_iter()
-        .try_for_each(|lang| fs::write(folder.join(lang.tag()).join("myths.html"), page(lang)))
+pub(crate) fn all(lang: Lang) -> Vec<Value> {
+    MYTHS.iter().filter_map(|myth| section(myth, lang)).collect()
 }
 
-fn page(lang: Lang) -> String {
-    let (title, about) = (SiteText::MythsTitle.text(lang), SiteText::MythsAbout.text(lang));
-    let myths: String =
-        MYTHS.iter().zip(1..).filter_map(|(myth, number)| section(myth, number, lang)).collect();
-    let layout = Layout {
-        name: "myths",
-        lang,
-        root: "../",
-        section: Text::NavLibrary,
-        translation: format!("../{}/myths.html", layout::other(lang).tag()),
-        title,
-        about,
-        scripts: r#"<script src="../figure.js" defer></script>"#.to_owned(),
-        content: format!("<h1>{title}</h1>\n<p class=\"lead\">{about}</p>\n{myths}"),
-    };
-    layout.html()
-}
-
-fn section(myth: &Myth, number: u32, lang: Lang) -> Option<String> {
+fn section(myth: &Myth, lang: Lang) -> Option<Value> {
     let scenario = Rc::new(library::scenario(myth.scenario)?);
-    let title = escaped(said(scenario.title(), lang));
     let settings = myth.settings(&scenario);
-    let scene = myth.scene(scenario, settings)?;
-    let side = myth.side.map_or(String::new(), |side| format!(" side={side}"));
-    let figure =
-        story::figure(&format!("FIGURE {} scene={scene}{side}", myth.scenario), lang, "../");
-    let [myth_said, truth] = [myth.said, myth.truth].map(|text| escaped(text.text(lang)));
-    let (verdict, rest) = in_sentences(&truth);
-    let releases = releases(myth.since, lang);
-    let play = SiteText::Play.text(lang);
-    let id = format!("myth-{number}");
-    Some(format!(
-        "<section id=\"{id}\">\n<h2>“{myth_said}”</h2>\n<p><strong>{verdict}</strong>{rest} <small>{releases}</small></p>\n\
-         <details><summary>{play}: {title}</summary>\n{figure}\n</details>\n</section>\n"
-    ))
+    let (verdict, reason) = in_sentences(myth.truth.text(lang));
+    Some(json!({
+        "claim": myth.said.text(lang),
+        "verdict": verdict,
+        "reason": reason,
+        "releases": releases(myth.since, lang),
+        "slug": myth.scenario,
+        "scene": myth.scene(scenario, settings)?,
+        "side": myth.side,
+    }))
 }
 
 /// The releases that a verdict is about.
@@ -210,9 +180,7 @@ mod tests {
     #[test]
     fn every_myth_is_on_the_page() {
         for lang in Lang::ALL {
-            let page = page(lang);
-            assert_eq!(page.matches("<highwater-figure").count(), MYTHS.len());
-            assert!(!page.contains("{{"));
+            assert_eq!(all(lang).len(), MYTHS.len());
         }
     }
 }

@@ -1,35 +1,32 @@
-//! `played/`: a page for each recording of a real cluster, and the style sheet that shows the links to them.
+//! `played/`: each recording of a real cluster beside the engine, and the style sheet that shows the links to them.
 
 use std::error::Error;
-use std::fs;
 use std::path::Path;
+use std::{fs, io};
 
 use highwater_lab::page;
 use highwater_lab::witness::Witness;
-use highwater_phrase::Lang;
-use highwater_phrase::playground::Text;
-
-use crate::layout;
+use serde_json::{Value, json};
 
 const RECORDINGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../recordings");
 
-pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
-    let folder = folder.join("played");
-    fs::create_dir_all(&folder)?;
-    let recordings = recordings()?;
-    // These pages have both languages.
-    let header = layout::header(Lang::En, "../", Text::NavLibrary, None);
-    for (real, others) in page::newest(&recordings) {
+pub(crate) fn write_marks(folder: &Path, recordings: &[Witness]) -> io::Result<()> {
+    fs::create_dir_all(folder.join("played"))?;
+    fs::write(folder.join("played/marks.css"), page::marks(recordings))
+}
+
+pub(crate) fn comparisons(recordings: &[Witness]) -> Result<Value, String> {
+    let compare = |(real, others): (&Witness, Vec<&str>)| {
         let name = real.played.name();
         let engine = page::replay(real).map_err(|error| format!("recording {name}: {error}"))?;
-        let html = page::page(real, &engine, &others).replacen("<h1>", &format!("{header}<h1>"), 1);
-        fs::write(folder.join(format!("{name}.html")), html)?;
-    }
-    Ok(fs::write(folder.join("marks.css"), page::marks(&recordings))?)
+        let comparison = page::comparison(real, &engine, &others);
+        Ok(json!({ "name": name, "title": page::title(real), "comparison": comparison }))
+    };
+    page::newest(recordings).into_iter().map(compare).collect()
 }
 
 /// Every `RELEASE/NAME.txt`, sorted by path.
-fn recordings() -> Result<Vec<Witness>, Box<dyn Error>> {
+pub(crate) fn recordings() -> Result<Vec<Witness>, Box<dyn Error>> {
     let mut files = Vec::new();
     for release in fs::read_dir(RECORDINGS).map_err(|error| format!("{RECORDINGS}: {error}"))? {
         let release = release?.path();

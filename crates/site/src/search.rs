@@ -11,14 +11,13 @@ use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, library};
 use serde_json::{Value, json};
 
-use crate::layout::other;
 use crate::library::other_pages;
 use crate::listing::{self, Mentions};
-use crate::pages::said;
+use crate::scenarios::said;
 
 /// In the form of `Entry` in `web/search/entry.ts`.
 pub(crate) fn entries(lang: Lang) -> Value {
-    let pages = other_pages(lang, "").map(|(address, [title, summary, keywords])| {
+    let pages = other_pages(lang).map(|(address, [title, summary, keywords])| {
         json!({
             "kind": "page",
             "address": address,
@@ -34,7 +33,8 @@ pub(crate) fn entries(lang: Lang) -> Value {
 fn scenario(slug: &str, lang: Lang) -> Option<Value> {
     let (scenario, notes) = (Rc::new(library::scenario(slug)?), library::notes(slug)?);
     let Mentions { errors, kips } = Mentions::of(slug, &notes);
-    let mut keywords = vec![said(scenario.title(), other(lang)).to_owned(), slug.to_owned()];
+    let mut keywords =
+        vec![said(scenario.title(), lang.pick(Lang::En, Lang::Ko)).to_owned(), slug.to_owned()];
     let questions = Lang::ALL.into_iter().flat_map(|lang| listing::questions(&notes, lang));
     keywords.extend(questions.map(str::to_owned).chain(kips));
     keywords.extend(errors.iter().filter_map(|name| ErrorCode::by_name(name)).map(error_names));

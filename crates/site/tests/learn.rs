@@ -1,8 +1,31 @@
 //! The parts of Learn agree with each other, and the first defines its terms.
 
+use std::rc::Rc;
+
+use highwater_figure::Figure;
+use highwater_phrase::Lang;
+use highwater_scenario::{Settings, library};
 use highwater_scene::diagram::PictureSize;
 
-use super::*;
+macro_rules! texts {
+    ($lang:literal: $($name:literal),*) => {
+        [$(include_str!(concat!("../../../web/story/", $lang, "/", $name, ".html"))),*]
+    };
+}
+
+/// The three parts, and the glossary.
+const KOREAN: [&str; 4] = texts!("ko": "basics", "failures", "consumers", "glossary");
+const ENGLISH: [&str; 4] = texts!("en": "basics", "failures", "consumers", "glossary");
+
+/// The tags that render a figure, without their braces.
+fn figures(text: &str) -> impl Iterator<Item = &str> {
+    all_between(text, "{% ", " %}").into_iter().filter(|tag| tag.starts_with("render \"figure\""))
+}
+
+fn between<'t>(text: &'t str, start: &str, end: &str) -> &'t str {
+    let rest = text.split_once(start).map_or("", |(_, rest)| rest);
+    rest.split_once(end).map_or("", |(found, _)| found)
+}
 
 /// The places of a page that a link can lead to.
 fn ids(page: &str) -> Vec<&str> {
@@ -16,7 +39,7 @@ fn all_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
 
 /// The figure of a mark, on each side of its switch.
 fn sides(mark: &str) -> impl Iterator<Item = Figure> {
-    let scenario = Rc::new(library::scenario(mark.split(' ').nth(1).unwrap()).expect(mark));
+    let scenario = Rc::new(library::scenario(between(mark, "slug: \"", "\"")).expect(mark));
     (0..2).map(move |side| {
         let mut figure = Figure::new(Rc::clone(&scenario), Settings::default());
         figure.choose(side);
@@ -41,37 +64,9 @@ fn the_second_part_has_the_released_anchors() {
     assert_eq!(ids(ENGLISH[1])[1..], ["late", "vanish", "epoch", "last", "today", "settings"]);
 }
 
-/// What is no place of the page is taken for a link to the workbench, where scenarios are opened by name.
-#[test]
-fn no_place_of_the_page_has_the_name_of_a_scenario() {
-    for id in ids(&page(Lang::En)) {
-        assert!(library::slugs().all(|slug| slug != id), "{id}");
-    }
-}
-
-#[test]
-fn every_link_within_the_page_and_every_word_that_can_be_pressed_has_its_target() {
-    for page in Lang::ALL.map(page) {
-        for word in all_between(&page, "data-term=\"", "\"") {
-            assert!(page.contains(&format!("<dt data-word=\"{word}\">")), "{word}");
-        }
-        for anchor in all_between(&page, "href=\"#", "\"") {
-            assert!(ids(&page).contains(&anchor), "{anchor}");
-        }
-    }
-}
-
-#[test]
-fn nothing_is_left_open() {
-    for page in Lang::ALL.map(page) {
-        assert!(!page.contains("{{") && !page.contains("alt=\"\"") && !page.contains("label=\"\""));
-        assert!(!between(&page, "name=\"description\"", "/>").contains('<'));
-        assert!(!between(&page, "<title>", " — ").is_empty());
-    }
-}
-
 #[test]
 fn each_figure_of_the_first_part_asks_a_question_and_has_at_most_one_control() {
+    assert_eq!(figures(ENGLISH[0]).count(), 8);
     for figure in figures(ENGLISH[0]).flat_map(sides) {
         let (take, slug) = (figure.take().unwrap(), figure.model().slug());
         assert!(
@@ -117,11 +112,13 @@ fn shown(figure: &Figure, lang: Lang) -> String {
 /// The first part as it is read, in lower case. Each definition is in brackets.
 fn first_part(lang: Lang) -> String {
     let part = lang.pick(KOREAN, ENGLISH)[0];
-    let html = part.replace("{{CHAPTERS}}", "").replace("<dfn>", "[").replace("</dfn>", "]");
+    let html = part.replace("<dfn>", "[").replace("</dfn>", "]");
     let text: String =
         html.split('<').map(|piece| piece.split_once('>').map_or(piece, |it| it.1)).collect();
-    let values = figures(part).map(|mark| (mark, sides(mark).map(|it| shown(&it, lang)).collect()));
-    filled(&text, &Vec::from_iter(values)).to_lowercase()
+    let with_figure = |text: String, tag| {
+        text.replace(tag, &String::from_iter(sides(tag).map(|it| shown(&it, lang))))
+    };
+    figures(part).fold(text, with_figure).to_lowercase()
 }
 
 #[test]
@@ -149,7 +146,7 @@ fn the_first_part_defines_each_term_of_the_glossary_before_it_uses_it() {
 
 #[test]
 fn the_question_about_a_lost_disk_mentions_the_disk() {
-    let figure = sides("FIGURE one-broker").next().unwrap();
+    let figure = sides("slug: \"one-broker\"").next().unwrap();
     let take = figure.take().unwrap();
     let premise = (1..take.scenes().len()).find_map(|scene| take.premise(scene, Lang::En)).unwrap();
     assert!(premise.contains("Broker 0 got an empty disk"), "{premise}");

@@ -1,0 +1,16 @@
+// What `crates/site/src/data.rs` has computed for the pages.
+
+import type { Entry } from "../search/entry.ts";
+import type { Lang } from "../share/subject.ts";
+import { read } from "./site.ts";
+
+/** Only the fields that scripts read are listed. A template fails if it prints one that is missing. */
+interface Localized {
+  scenarios: Record<string, { title: string }>;
+  searchEntries: Entry[];
+}
+
+export const data = JSON.parse(read("site-data.json").toString()) as Record<Lang, Localized> & {
+  scenarios: { slug: string; text: string }[];
+  recordings: { name: string }[];
+};

@@ -1,0 +1,35 @@
+// Writes learn.html: a course in three parts and a glossary, from the templates in `web/story`.
+
+import { readFileSync } from "node:fs";
+
+import { parse } from "node-html-parser";
+
+import type { Lang } from "../share/subject.ts";
+import { otherLanguage } from "./catalogs.ts";
+import { data } from "./data.ts";
+import { address, rootOf, writePage } from "./page.ts";
+import { write } from "./site.ts";
+
+const PARTS = ["basics", "failures", "consumers", "glossary"];
+
+/** `en/index.html` is a released address. */
+const PAGES: [string, Lang][] = [["learn.html", "ko"], ["en/learn.html", "en"], ["en/index.html", "en"]];
+
+function outline(file: string) {
+  const part = parse(readFileSync(`story/${file}`, "utf8"));
+  return {
+    file,
+    heading: part.querySelector("h1, h2")?.textContent,
+    lead: part.querySelector(".lead")?.firstChild?.textContent.trim(),
+    chapters: part.querySelectorAll("section[id]").map((section) => ({ id: section.id, heading: section.querySelector("h2")?.innerHTML })),
+  };
+}
+
+export function writeLearn(): void {
+  write("story.js", readFileSync("story/story.js"));
+  for (const [path, lang] of PAGES) {
+    const parts = PARTS.map((name) => outline(`${lang}/${name}.html`));
+    const translation = rootOf(path) + address("learn", otherLanguage(lang));
+    writePage(path, "learn", lang, { ...data[lang], parts, title: parts[0].heading, about: parts[0].lead, translation });
+  }
+}
