@@ -12,9 +12,14 @@ concurrency:
   cancel-in-progress: false
 
 jobs:
+  checks:
+    uses: ./.github/workflows/checks.yml
+    permissions:
+      contents: read
+
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 45
     permissions:
       contents: read
       pages: read
@@ -22,17 +27,11 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v7
+      - uses: ./.github/actions/setup
         with:
-          node-version: 22
+          cache: site
       - id: pages
         uses: actions/configure-pages@v6
-      - run: rustup toolchain install
-      - run: .ci/run
-        env:
-          # The browser that matches the runner's chromedriver.
-          CHROME: /usr/bin/google-chrome
-      # The tests built the site without its public address.
       - run: cargo xtask build
         env:
           HIGHWATER_SITE: ${{ steps.pages.outputs.base_url }}
@@ -45,7 +44,7 @@ jobs:
           path: dist
 
   deploy:
-    needs: build
+    needs: [checks, build]
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -7,19 +7,23 @@ on:
 permissions: {}
 
 jobs:
+  checks:
+    uses: ./.github/workflows/checks.yml
+    permissions:
+      contents: read
+
   package:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 45
     permissions:
       contents: read
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v7
+      - uses: ./.github/actions/setup
         with:
-          node-version: 22
-      - run: rustup toolchain install
+          cache: site
       - name: Compare the tag with the version
         run: |
           id=$(cargo pkgid --locked highwater-cli)
@@ -27,11 +31,7 @@ jobs:
             echo "::error::the tag is $GITHUB_REF_NAME, but Cargo.toml has version ${id##*@}"
             exit 1
           fi
-      - run: .ci/run
-        env:
-          # The browser that matches the runner's chromedriver.
-          CHROME: /usr/bin/google-chrome
-      - run: cargo xtask package --no-build --verify
+      - run: cargo xtask package --verify
       - uses: actions/upload-artifact@v7
         with:
           name: release
@@ -39,7 +39,7 @@ jobs:
           if-no-files-found: error
 
   release:
-    needs: package
+    needs: [checks, package]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -7,10 +7,10 @@ pub(crate) const USAGE: &str = "\
 usage: cargo xtask <task> [options]
 
   serve [--release] [--port N]   build the page, serve it on this machine, rebuild on change
-  test [options] [-- FILTER…]    run every test: native, browser components, end to end
-      --only native|web|e2e      one of the three; FILTER goes to its test runner: words that
-                                 cargo test takes, or for e2e part of a name or X.test.mjs
-      --no-build                 e2e: test the page that dist/ holds already
+  test [options] [-- FILTER…]    run every test, and list the ten slowest
+      --only native|e2e|web      the Rust tests, the built site's, or only its components'.
+                                 FILTER is what cargo test takes, or part of a name or X.test.mjs
+      --no-build                 test the page that dist/ holds already
   build [--base-url URL]         build the release page into dist/; URL is where it is published
   package [options]              npm package, archives and crates into target/artifacts/
       --no-build                 pack the page that dist/ holds already
@@ -22,14 +22,14 @@ usage: cargo xtask <task> [options]
   tidy                           dependency direction, banned words, file lengths and the like
   bench-engine REVISION          the engine's speed against a git revision; fails 10 % below it
   lab …                          play scenarios on real Kafka clusters; `lab help` says more
-  setup                          install everything that the other tasks would install
+  setup [--lint]                 install what the other tasks would, or only what the linters need
   help                           this text
 
 Each task first sets up what it needs and this machine lacks.
 Tools go to $HIGHWATER_TOOLS, else $XDG_CACHE_HOME/highwater/tools, else ~/.cache/highwater/tools.
 $HIGHWATER_DOWNLOADS names a mirror of github.com for prebuilt tools; `off` compiles them instead.
 $HIGHWATER_SITE is the base URL for any task that builds; $HIGHWATER_CARDS=off skips link cards.
-$CHROME and $CHROMEDRIVER name a browser and its driver that are not on PATH.
+$CHROME names a browser that is not on PATH.
 Exit codes: 0 done, 1 something failed, 2 wrong command line.";
 
 /// One of the things this program does.
@@ -37,6 +37,7 @@ Exit codes: 0 done, 1 something failed, 2 wrong command line.";
 pub(crate) enum Job {
     Help,
     Setup,
+    SetupLint,
     Serve(ServeOptions),
     Build {
         base_url: Option<String>,
@@ -105,7 +106,7 @@ pub(crate) enum Page {
 pub(crate) enum Suite {
     /// `cargo test` on this machine.
     Native,
-    /// Components of the page in a headless browser.
+    /// Those of the end-to-end tests that cover the page's components and the engine in WebAssembly.
     Web,
     /// The release page in Chromium.
     EndToEnd,
@@ -119,7 +120,11 @@ pub(crate) fn parse(words: impl IntoIterator<Item = String>) -> Result<Job, Stri
     };
     match task.as_str() {
         "help" | "-h" | "--help" => Ok(Job::Help),
-        "setup" => alone(words, Job::Setup),
+        "setup" => match words.next().as_deref() {
+            None => Ok(Job::Setup),
+            Some("--lint") => alone(words, Job::SetupLint),
+            Some(other) => Err(format!("`{other}`: setup takes only --lint")),
+        },
         "build" => build(words),
         "package" => package(words),
         "cards" => alone(words, Job::Cards),
@@ -215,7 +220,7 @@ fn test(mut words: impl Iterator<Item = String>) -> Result<Job, String> {
         }
     }
     if options.only.is_none() && !options.filter.is_empty() {
-        return Err("a FILTER needs --only: the three test runners filter differently".to_owned());
+        return Err("a FILTER needs --only: the test runners filter differently".to_owned());
     }
     Ok(Job::Test(options))
 }

@@ -6,7 +6,7 @@
 use std::collections::VecDeque;
 use std::env;
 use std::ffi::OsString;
-use std::io::{BufRead, BufReader, Read};
+use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
@@ -62,6 +62,15 @@ impl Programs {
         let found = self.find(program);
         let mut command = Command::new(found.as_deref().unwrap_or(Path::new(program)));
         command.current_dir(&self.root).env("PATH", &self.path);
+        // `cargo run` has set these for xtask. The build script of `ring` would run again because of them.
+        for (name, _) in env::vars_os() {
+            if ["CARGO_PKG_", "CARGO_MANIFEST_"]
+                .iter()
+                .any(|it| name.to_string_lossy().starts_with(it))
+            {
+                command.env_remove(name);
+            }
+        }
         // Trunk reads NO_COLOR as a flag and refuses every value but `true` and `false`.
         if env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty()) {
             command.env("NO_COLOR", "true");
@@ -95,6 +104,28 @@ pub(crate) fn run(command: &mut Command) -> Result<(), Failure> {
     } else {
         Err(Failure::new(format!("{} ended with {status}", name_of(command))))
     }
+}
+
+/// The same, but each line of its output also goes to `read`.
+pub(crate) fn run_and_read(
+    mut command: Command,
+    mut read: impl FnMut(&str),
+) -> Result<(), Failure> {
+    let name = name_of(&command);
+    let run = || -> io::Result<_> {
+        let (output, writer) = io::pipe()?;
+        let mut child = command.stdout(writer.try_clone()?).stderr(writer).spawn()?;
+        // It holds the pipe open.
+        drop(command);
+        for line in BufReader::new(output).split(b'\n') {
+            let line = String::from_utf8_lossy(&line?).into_owned();
+            println!("{line}");
+            read(&line);
+        }
+        child.wait()
+    };
+    let status = run().map_err(Failure::during(format!("run {name}")))?;
+    if status.success() { Ok(()) } else { Err(Failure::new(format!("{name} ended with {status}"))) }
 }
 
 /// Lets a command that runs until it is stopped take the place of this program: whoever stops the

@@ -16,7 +16,9 @@ mod package;
 mod page;
 mod places;
 mod progress;
+mod serve;
 mod setup;
+mod slowest;
 mod suites;
 mod tidy;
 
@@ -53,7 +55,8 @@ fn run(task: Job) -> Result<(), Failure> {
     match task {
         Job::Help => unreachable!("answered above, where no workspace is needed"),
         Job::Setup => setup::ensure(&places, Need::ALL).map(|_| ()),
-        Job::Serve(options) => page::serve(&places, &options),
+        Job::SetupLint => setup::ensure(&places, &[Need::WasmTarget, Need::NodeTools]).map(|_| ()),
+        Job::Serve(options) => serve::run(&places, &options),
         Job::Build { base_url } => page::build_for(&places, base_url.as_deref()),
         Job::Cards => page::cards(&places),
         Job::Package(options) => package::run(&places, &options),

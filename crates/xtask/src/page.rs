@@ -1,13 +1,12 @@
-//! Building and serving the page by trunk.
+//! Building the page by trunk.
 //!
-//! What the page consists of is said in Trunk.toml and web/index.html; here is only which profile,
-//! which folder and which port.
+//! What the page consists of is said in Trunk.toml and web/index.html; here is only which profile
+//! and which folder.
 
 use std::env;
-use std::net::{Ipv4Addr, TcpListener};
 use std::process::Command;
 
-use crate::args::{Page, Profile, ServeOptions};
+use crate::args::{Page, Profile};
 use crate::child::{self, Programs};
 use crate::failure::Failure;
 use crate::places::Places;
@@ -15,10 +14,8 @@ use crate::progress;
 use crate::setup::{self, Need};
 
 /// What building the site needs.
-const NEEDS: &[Need] = &[Need::WasmTarget, Need::BindgenCli, Need::Trunk, Need::NodeTools];
-
-/// Where the search for a free port begins and how far it goes.
-const PORTS: std::ops::Range<u16> = 8080..8100;
+pub(crate) const NEEDS: &[Need] =
+    &[Need::WasmTarget, Need::BindgenCli, Need::Trunk, Need::NodeTools];
 
 /// What separates compiler flags in CARGO_ENCODED_RUSTFLAGS.
 const FLAG_SEPARATOR: &str = "\u{1f}";
@@ -49,7 +46,7 @@ fn run_build(places: &Places, programs: &Programs, base_url: Option<&str>) -> Re
     }
     let dist = places.dist();
     progress::step(&format!(
-        "release page into {}/ (a minute or two when nothing is compiled yet)",
+        "release page into {}/ (about 8 minutes on two cores when nothing is compiled yet)",
         places.relative(&dist).display()
     ));
     let mut command = trunk(programs, "build", Profile::Release);
@@ -86,21 +83,7 @@ fn tool(places: &Places, programs: &Programs, name: &str) -> Command {
     command
 }
 
-/// Sets up, then serves the page until the person stops it.
-pub(crate) fn serve(places: &Places, options: &ServeOptions) -> Result<(), Failure> {
-    let ready = setup::ensure(places, NEEDS)?;
-    let port = choose_port(options.port)?;
-    progress::step(&format!(
-        "http://127.0.0.1:{port}/ shows the page as soon as it is built \
-         (a minute when nothing is compiled yet); Ctrl-C ends this"
-    ));
-    let mut command = trunk(&ready.programs, "serve", options.profile);
-    command.args(["--open=false", "--port", &port.to_string()]);
-    command.arg("--dist").arg(places.served());
-    child::become_program(&mut command)
-}
-
-fn trunk(programs: &Programs, what: &str, profile: Profile) -> Command {
+pub(crate) fn trunk(programs: &Programs, what: &str, profile: Profile) -> Command {
     let mut command = programs.command("trunk");
     command.arg(what);
     // A new release of trunk is none of a build's business, and a backtrace through trunk says
@@ -142,18 +125,6 @@ fn release_flags(
     ("CARGO_ENCODED_RUSTFLAGS", flags.join(FLAG_SEPARATOR))
 }
 
-fn choose_port(asked: Option<u16>) -> Result<u16, Failure> {
-    let is_free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
-    match asked {
-        Some(port) if is_free(&port) => Ok(port),
-        Some(port) => Err(Failure::new(format!("port {port} is taken: ask for another one"))),
-        None => PORTS.clone().find(is_free).ok_or_else(|| {
-            let (first, end) = (PORTS.start, PORTS.end);
-            Failure::new(format!("no free port from {first} up to {end}: choose one by --port"))
-        }),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -177,12 +148,5 @@ mod tests {
         assert_eq!(flags(&[]).1, "");
         let library = "--remap-path-prefix=s/lib/rustlib/src/rust=rust";
         assert_eq!(release_flags(|_| None, Some("s\n")).1, library);
-    }
-
-    #[test]
-    fn a_taken_port_that_was_asked_for_is_refused() {
-        let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
-        let port = taken.local_addr().expect("an address").port();
-        assert!(choose_port(Some(port)).is_err());
     }
 }

@@ -73,6 +73,11 @@ impl Places {
         self.target.join("served-page")
     }
 
+    /// The playground that `serve` shows until that page is built.
+    pub(crate) fn preview(&self) -> PathBuf {
+        self.target.join("preview")
+    }
+
     /// `path` as a person at the top of the repository would write it.
     pub(crate) fn relative<'a>(&self, path: &'a Path) -> &'a Path {
         path.strip_prefix(&self.root).unwrap_or(path)

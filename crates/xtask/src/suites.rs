@@ -1,4 +1,4 @@
-//! The three groups of tests and their runners.
+//! The groups of tests and their runners.
 //!
 //! One group that fails does not keep the others from running; the summary names them all. No test
 //! is written here.
@@ -14,8 +14,9 @@ use crate::page;
 use crate::places::Places;
 use crate::progress::{self, Started};
 use crate::setup::{self, Browser, Need};
+use crate::slowest::Timings;
 
-const ALL: &[Suite] = &[Suite::Native, Suite::Web, Suite::EndToEnd];
+const ALL: &[Suite] = &[Suite::Native, Suite::EndToEnd];
 
 impl Suite {
     fn title(self) -> &'static str {
@@ -29,8 +30,7 @@ impl Suite {
     fn needs(self) -> &'static [Need] {
         match self {
             Suite::Native => &[],
-            Suite::Web => &[Need::WasmTarget, Need::BindgenCli, Need::Browser],
-            Suite::EndToEnd => Need::ALL,
+            Suite::Web | Suite::EndToEnd => Need::ALL,
         }
     }
 }
@@ -46,16 +46,21 @@ pub(crate) fn run(places: &Places, options: &TestOptions) -> Result<(), Failure>
     let bench =
         Bench { places, programs: &ready.programs, browser: ready.browser.as_ref(), options };
     let mut failed = Vec::new();
+    let mut timings = Timings::default();
     let mut summary = Vec::new();
     for suite in suites {
         let started: Started = progress::step(suite.title());
-        let outcome = bench.run(suite);
+        let outcome = bench.run(suite, &mut timings);
         let verdict = if outcome.is_ok() { "passed" } else { "FAILED" };
         summary.push(format!("{}: {verdict} in {}", suite.title(), started.elapsed()));
         if let Err(failure) = outcome {
             progress::note(&failure.to_string());
             failed.push(suite.title());
         }
+    }
+    progress::step("slowest tests");
+    for (time, name) in timings.slowest(10) {
+        progress::note(&format!("{:>10}  {name}", progress::readable(time)));
     }
     progress::step("summary");
     for line in summary {
@@ -77,46 +82,42 @@ struct Bench<'a> {
 }
 
 impl Bench<'_> {
-    fn run(&self, suite: Suite) -> Result<(), Failure> {
-        match suite {
-            Suite::Native => {
-                let mut command = self.programs.command("cargo");
-                command.args(["test", "--workspace", "--exclude", "highwater-web"]);
-                self.run_cargo_test(command)
-            }
-            Suite::Web => {
-                let mut command = self.programs.command("cargo");
-                command.args(["test", "--package", "highwater-web"]);
-                command.args(["--target", "wasm32-unknown-unknown"]);
-                if let Some(browser) = self.browser {
-                    command.env("CHROMEDRIVER", &browser.driver);
-                }
-                self.run_cargo_test(command)
-            }
-            Suite::EndToEnd => self.run_end_to_end(),
+    fn run(&self, suite: Suite, timings: &mut Timings) -> Result<(), Failure> {
+        let mut timed = |command| child::run_and_read(command, |line| timings.read(line));
+        if suite == Suite::Native {
+            let tests = timed(self.native_tests());
+            let examples =
+                child::run(self.cargo_test().args(["--doc", "--"]).args(&self.options.filter));
+            return tests.and(examples);
         }
-    }
-
-    fn run_cargo_test(&self, mut command: Command) -> Result<(), Failure> {
-        // Never --quiet: the test runner for browsers does not know that flag.
-        if !self.options.filter.is_empty() {
-            command.arg("--").args(&self.options.filter);
-        }
-        child::run(&mut command)
-    }
-
-    fn run_end_to_end(&self) -> Result<(), Failure> {
         if self.options.page == Page::Build {
             page::build_release(self.places, self.programs)?;
         }
-        // The npm package's results are compared with the native command's, which the native tests build.
-        if self.options.only.is_some() {
-            child::run(self.programs.command("cargo").args([
-                "build",
-                "--package",
-                "highwater-cli",
-            ]))?;
+        // The npm package's results are compared with the native command's, which is built for its tests.
+        child::run(self.cargo_test().args(["--quiet", "--no-run", "--test", "cli"]))?;
+        timed(self.end_to_end_tests(suite)?)
+    }
+
+    /// It names no package, since each selection of packages has its own features, and so its own build.
+    fn cargo_test(&self) -> Command {
+        let mut command = self.programs.command("cargo");
+        command.args(["test", "--no-fail-fast"]);
+        command
+    }
+
+    fn native_tests(&self) -> Command {
+        let mut command = self.cargo_test();
+        // `--report-time` is unstable. Only the test binaries get the variable that allows it; the compiler does not.
+        let runner = "target.'cfg(unix)'.runner = ['env', 'RUSTC_BOOTSTRAP=1']";
+        command.args(["--tests", "--color=never", "--config", runner, "--"]);
+        if cfg!(unix) {
+            command.args(["-Zunstable-options", "--report-time"]);
         }
+        command.args(&self.options.filter);
+        command
+    }
+
+    fn end_to_end_tests(&self, suite: Suite) -> Result<Command, Failure> {
         let mut command = self.programs.command("node");
         command.env("HIGHWATER_CLI", self.places.target.join("debug/highwater"));
         command.current_dir(self.places.end_to_end());
@@ -130,7 +131,9 @@ impl Bench<'_> {
         for pattern in patterns {
             command.arg(format!("--test-name-pattern={pattern}"));
         }
-        if files.is_empty() {
+        if suite == Suite::Web {
+            command.args(["components.test.mjs", "digests.test.mjs"]);
+        } else if files.is_empty() {
             command.args(test_files(&self.places.end_to_end())?);
         } else {
             command.args(files);
@@ -139,7 +142,7 @@ impl Bench<'_> {
         if let Some(browser) = self.browser {
             command.env("CHROME", &browser.chrome);
         }
-        child::run(&mut command)
+        Ok(command)
     }
 }
 

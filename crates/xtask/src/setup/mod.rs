@@ -18,19 +18,20 @@ use crate::places::Places;
 use crate::progress;
 
 pub(crate) use browser::Browser;
+pub(crate) use rust::WASM_TARGET;
 
 /// Something a task can't do without.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Need {
     /// The standard library for WebAssembly.
     WasmTarget,
-    /// wasm-bindgen and its test runner, of exactly the version in Cargo.lock.
+    /// wasm-bindgen, of exactly the version in Cargo.lock.
     BindgenCli,
     /// What builds and serves the page.
     Trunk,
     /// esbuild, wasm-opt, and what the browser tests import.
     NodeTools,
-    /// Chromium, its driver, and a font with Korean letters.
+    /// Chromium, and a font with Korean letters.
     Browser,
 }
 

@@ -84,12 +84,7 @@ fn pinned(program: &str, version: &str, platform: &str) -> Option<Archive<'stati
             let folder = format!("wasm-bindgen-{version}-{target}");
             let path =
                 format!("wasm-bindgen/wasm-bindgen/releases/download/{version}/{folder}.tar.gz");
-            Some(Archive {
-                path,
-                sha256,
-                folder,
-                binaries: &["wasm-bindgen-test-runner", "wasm-bindgen"],
-            })
+            Some(Archive { path, sha256, folder, binaries: &["wasm-bindgen"] })
         }
         _ => None,
     }

@@ -13,7 +13,7 @@ use crate::failure::Failure;
 use crate::places::Places;
 use crate::progress;
 
-const WASM_TARGET: &str = "wasm32-unknown-unknown";
+pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// The version this project is tested with. Newer ones need a newer compiler than
 /// rust-toolchain.toml asks for.
@@ -27,9 +27,9 @@ pub(super) struct CargoTool {
     /// The program whose `--version` tells whether it is there.
     pub(super) program: &'static str,
     why: &'static str,
-    /// The optimisation level of its release profile. Compiling the tool is what a newcomer waits
-    /// for; none of them is slow enough unoptimised to matter, but wasm-bindgen gains from 1.
-    opt_level: &'static str,
+    /// How long it takes to compile on two cores.
+    minutes: u8,
+    /// They leave out TLS: set-up provides everything that the tools would download.
     options: &'static [&'static str],
 }
 
@@ -39,8 +39,8 @@ pub(super) fn trunk() -> CargoTool {
         version: TRUNK_VERSION.to_owned(),
         program: "trunk",
         why: "builds and serves the page",
-        opt_level: "0",
-        options: &["--locked", "--no-default-features", "--features", "rustls"],
+        minutes: 5,
+        options: &["--locked", "--no-default-features"],
     }
 }
 
@@ -55,10 +55,16 @@ pub(super) fn bindgen_cli(places: &Places) -> Result<CargoTool, Failure> {
         package: "wasm-bindgen-cli",
         version: version.to_owned(),
         program: "wasm-bindgen",
-        why: "joins WebAssembly and JavaScript, and runs tests in a browser",
-        opt_level: "1",
+        why: "joins WebAssembly and JavaScript",
+        minutes: 3,
         // Without --locked: the crate's own lock file may name versions that were withdrawn.
-        options: &[],
+        options: &[
+            "--no-default-features",
+            "--bin=wasm-bindgen",
+            // It spends most of its time in these two crates.
+            "--config=profile.release.package.walrus.opt-level=1",
+            "--config=profile.release.package.wasmparser.opt-level=1",
+        ],
     })
 }
 
@@ -109,9 +115,10 @@ pub(super) fn install(
 ) -> Result<(), Failure> {
     for tool in tools {
         progress::step(&format!("{} {}: {}", tool.package, tool.version, tool.why));
-    }
-    if !tools.is_empty() {
-        progress::note("compiled once for all clones: about 2 minutes each on two idle cores");
+        progress::note(&format!(
+            "compiled once for all clones: about {} minutes on two cores",
+            tool.minutes
+        ));
     }
     let outcomes: Vec<Result<(), Failure>> = thread::scope(|scope| {
         let start = |tool| scope.spawn(move || install_one(places, programs, tool));
@@ -133,7 +140,7 @@ fn install_one(places: &Places, programs: &Programs, tool: &CargoTool) -> Result
         .arg("--force")
         .arg("--root")
         .arg(&places.tools);
-    compile_quickly(&mut command, tool.opt_level);
+    compile_quickly(&mut command);
     command.env("CARGO_TARGET_DIR", &build);
     child::run_compilation(tool.package, &mut command)?;
     // What is left over is only disk space: not worth failing for.
@@ -142,9 +149,9 @@ fn install_one(places: &Places, programs: &Programs, tool: &CargoTool) -> Result
 }
 
 /// Sets the release profile so that the tool is there soon, whatever this project's flags are.
-fn compile_quickly(command: &mut Command, opt_level: &str) {
+fn compile_quickly(command: &mut Command) {
     command
-        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", opt_level)
+        .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
         .env("CARGO_PROFILE_RELEASE_DEBUG", "false")

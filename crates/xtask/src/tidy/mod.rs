@@ -12,6 +12,7 @@ mod machine;
 mod modules;
 mod reach;
 mod shape;
+mod test_targets;
 mod tree;
 mod words;
 
@@ -58,6 +59,7 @@ pub(crate) fn run(places: &Places) -> Result<(), Failure> {
     findings.extend(labels::check(all()));
     findings.extend(reach::check(all()));
     findings.extend(circles::check(all()));
+    findings.extend(test_targets::check(all()));
     findings.sort();
     findings.dedup();
     for finding in &findings {

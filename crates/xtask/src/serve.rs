@@ -1,0 +1,132 @@
+//! `cargo xtask serve`: shows progress, then the playground, then the whole site, all at one address.
+//!
+//! The playground needs neither trunk nor the site generator, which take longer to compile than it does. So it is built
+//! first. `web/serve/main.ts` serves it, and forwards requests to trunk once that listens.
+
+use std::fs;
+use std::io::Write;
+use std::net::{Ipv4Addr, TcpListener};
+use std::process::{Child, Stdio};
+
+use serde_json::{Value, json};
+
+use crate::args::{Profile, ServeOptions};
+use crate::child::{self, Programs};
+use crate::failure::Failure;
+use crate::places::Places;
+use crate::setup::{self, Need, WASM_TARGET};
+use crate::{page, progress};
+
+/// Where the search for a free port begins and how far it goes.
+const PORTS: std::ops::Range<u16> = 8080..8100;
+
+/// The files of `web/src/bin`.
+const MODULES: [&str; 3] = ["web", "player", "cluster"];
+
+/// Sets up, then serves the site until it is stopped.
+pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure> {
+    let port = choose_port(options.port)?;
+    let address = format!("http://127.0.0.1:{port}/");
+    let programs = setup::ensure(places, &[Need::NodeTools])?.programs;
+    let mut server = Server::start(places, &programs, port)?;
+    progress::step(&format!("{address} shows the progress; Ctrl-C ends this"));
+
+    setup::ensure(places, &[Need::WasmTarget, Need::BindgenCli])?;
+    if options.profile == Profile::Debug {
+        server.update(&json!({ "step": "playground" }))?;
+        progress::step(
+            "the playground (about 4 minutes on two cores when nothing is compiled yet)",
+        );
+        match build_preview(places, &programs) {
+            Ok(()) => {
+                server.update(&json!({ "hasPreview": true }))?;
+                progress::step(&format!("the playground is ready at {address}"));
+            }
+            // Trunk builds again when the mistake is fixed.
+            Err(failure) => progress::note(&failure.to_string()),
+        }
+    }
+
+    server.update(&json!({ "step": "trunk" }))?;
+    let programs = setup::ensure(places, page::NEEDS)?.programs;
+    let trunk_port = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))
+        .and_then(|listener| listener.local_addr())
+        .map_err(Failure::during("find a free port for trunk"))?
+        .port();
+    server.update(&json!({ "step": "site", "trunkPort": trunk_port }))?;
+    progress::step("the other pages (about 4 minutes on two cores when nothing is compiled yet)");
+    progress::note(&format!(
+        "when trunk listens, {address} forwards to it: reload once to follow your edits"
+    ));
+    let mut command = page::trunk(&programs, "serve", options.profile);
+    command.args(["--open=false", "--address=127.0.0.1", "--port", &trunk_port.to_string()]);
+    child::become_program(command.arg("--dist").arg(places.served()))
+}
+
+/// Compiles the modules as `web/index.html` tells trunk to, so that trunk reuses them.
+fn build_preview(places: &Places, programs: &Programs) -> Result<(), Failure> {
+    let folder = places.preview();
+    if folder.exists() {
+        fs::remove_dir_all(&folder).map_err(Failure::during("remove the earlier preview"))?;
+    }
+    let build = ["build", "--package=highwater-web", "--profile=serve", "--target", WASM_TARGET];
+    child::run(programs.command("cargo").args(build))?;
+    for name in MODULES {
+        let module = places.target.join(format!("{WASM_TARGET}/serve/{name}.wasm"));
+        let options = ["--target=web", "--no-typescript", "--out-dir"];
+        child::run(programs.command("wasm-bindgen").args(options).arg(&folder).arg(module))?;
+    }
+    let catalogs = ["run", "--quiet", "--package=highwater-words", "--"];
+    child::run(programs.command("cargo").args(catalogs).arg(folder.join("words")))?;
+    let mut bundle = programs.command("tsx");
+    child::run(
+        bundle.arg("build/preview.ts").current_dir(places.node()).env("TRUNK_STAGING_DIR", folder),
+    )
+}
+
+/// `web/serve/main.ts`, which ends when this process does.
+struct Server(Child);
+
+impl Server {
+    fn start(places: &Places, programs: &Programs, port: u16) -> Result<Server, Failure> {
+        let mut command = programs.command("node");
+        command.args([
+            "--import=tsx",
+            "serve/main.ts",
+            &port.to_string(),
+            &std::process::id().to_string(),
+        ]);
+        command.arg(places.preview()).current_dir(places.node()).stdin(Stdio::piped());
+        command.spawn().map(Server).map_err(Failure::during("start the server"))
+    }
+
+    /// Sends some fields of its `State`.
+    fn update(&mut self, state: &Value) -> Result<(), Failure> {
+        let input = self.0.stdin.as_mut().expect("stdin is piped");
+        writeln!(input, "{state}").map_err(Failure::during("reach the server"))
+    }
+}
+
+fn choose_port(asked: Option<u16>) -> Result<u16, Failure> {
+    let is_free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
+    match asked {
+        Some(port) if is_free(&port) => Ok(port),
+        Some(port) => Err(Failure::new(format!("port {port} is taken: ask for another one"))),
+        None => PORTS.clone().find(is_free).ok_or_else(|| {
+            let (first, end) = (PORTS.start, PORTS.end);
+            Failure::new(format!("no free port from {first} up to {end}: choose one by --port"))
+        }),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_taken_port_that_was_asked_for_is_refused() {
+        let taken = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).expect("a free port");
+        let port = taken.local_addr().expect("an address").port();
+        assert!(choose_port(Some(port)).is_err());
+    }
+}

@@ -1,0 +1,42 @@
+// The server of `cargo xtask serve`: progress, then the preview, then trunk, for which a file server stands in.
+
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { join } from "node:path";
+import { test } from "node:test";
+import { setTimeout as delay } from "node:timers/promises";
+
+import { assertAccessible } from "./axe.mjs";
+import { DIST, useBrowser } from "./browser.mjs";
+import { serve } from "./serve.mjs";
+
+const { open } = useBrowser();
+
+test("one address shows the progress, the preview and the site, and closes with its parent", { timeout: 120_000 }, async (t) => {
+  const [unused, trunk] = await Promise.all([serve(DIST), serve(DIST)]);
+  await unused.close();
+  const { url } = unused;
+  const parent = spawn(process.execPath, ["--eval", "process.stdin.resume()"]);
+  const args = ["--import=tsx", "serve/main.ts", new URL(url).port, parent.pid, join(DIST, "words")];
+  const server = spawn(process.execPath, args, { cwd: new URL("..", import.meta.url), stdio: ["pipe", "inherit", "inherit"] });
+  t.after(() => Promise.all([parent.kill(), server.kill(), trunk.close()]));
+  const update = (state) => server.stdin.write(`${JSON.stringify(state)}\n`);
+  const status = (path) => fetch(url + path, { method: "HEAD" }).then((response) => response.status, () => "refused");
+  while ((await status("")) === "refused" && server.exitCode === null) await delay(100);
+
+  assert.equal(await status("en.txt"), 503, "an earlier preview is not served");
+  const { page } = await open(t, { path: `${url}en/library.html`, started: false, expectProblems: true });
+  assert.equal(await page.locator("[aria-current]").innerText(), "Install wasm-bindgen");
+  await assertAccessible(page, "the progress");
+
+  update({ step: "site", hasPreview: true });
+  await page.getByRole("link", { name: "The playground is ready" }).waitFor();
+  assert.equal(await status("en.txt"), 200);
+
+  update({ trunkPort: Number(new URL(trunk.url).port) });
+  await page.locator("main.library").waitFor();
+
+  parent.kill();
+  assert.deepEqual(await once(server, "exit"), [0, null]);
+});
