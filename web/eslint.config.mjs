@@ -20,7 +20,6 @@ const UNLINTED = [
   "web/tests-e2e/budget.test.mjs",
   "web/tests-e2e/colour.test.mjs",
   "web/tests-e2e/figure.test.mjs",
-  "web/tests-e2e/figures.mjs",
   "web/tests-e2e/finding.test.mjs",
   "web/tests-e2e/hands.test.mjs",
   "web/tests-e2e/helpers.test.mjs",

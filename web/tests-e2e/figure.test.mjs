@@ -284,7 +284,7 @@ test("without JavaScript a scenario's page shows its film", async (t) => {
   const { page } = await open(t, { path: "en/two-crashes.html", started: false, javaScript: false });
   const image = page.locator("img").last();
   assert.ok(await image.isVisible());
-  assert.ok(0 < (await image.evaluate((element) => element.naturalWidth).catch(() => 768)));
+  assert.ok(0 < (await image.evaluate((element) => element.naturalWidth)));
 });
 
 test("the menu leads to the same moment in the playground", async (t) => {

@@ -1,6 +1,5 @@
 //! `highwater explore --threads` and `--no-reduction`.
 
-#[expect(dead_code, reason = "these tests write no file")]
 use serde_json::Value;
 
 use crate::binary::{code, highwater};

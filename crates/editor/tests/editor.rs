@@ -148,7 +148,9 @@ fn every_prefix_of_a_text_has_ranges_within_it() {
 
 #[test]
 fn every_template_plays_as_written() {
-    for file in fs::read_dir("../../web/write/templates").unwrap() {
+    let files = Vec::from_iter(fs::read_dir("../../web/write/templates").unwrap());
+    assert!(files.len() >= 6);
+    for file in files {
         let text = fs::read_to_string(file.unwrap().path()).unwrap();
         assert_eq!(Document::new(&text).check(Lang::En).diagnostics, [], "{text}");
     }

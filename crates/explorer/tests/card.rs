@@ -37,7 +37,9 @@ fn up_to_three_replicas_the_card_is_what_the_explorer_finds() {
         let is_usual = (replication_factor, min_insync_replicas) == (3, 2);
         is_usual || replication_factor < 3 || !CardQuestion::ONE_KIND.contains(&figure.question)
     };
-    for figure in default_card().into_iter().filter(is_small).filter(is_quick) {
+    let figures = Vec::from_iter(default_card().into_iter().filter(is_small).filter(is_quick));
+    assert!(figures.len() >= 27);
+    for figure in figures {
         let found = CardFigure::compute(figure.place, figure.question, CardFigure::STATES);
         assert_eq!(found, Ok(figure));
     }
@@ -114,10 +116,10 @@ fn the_settings_differ() {
 /// The card has the last broker down; any other would do.
 #[test]
 fn it_does_not_matter_who_is_down() {
-    for figure in default_card().into_iter().filter(is_small) {
-        if figure.question != CardQuestion::BlockOneDown {
-            continue;
-        }
+    let mut figures = default_card();
+    figures.retain(|it| is_small(it) && it.question == CardQuestion::BlockOneDown);
+    assert!(figures.len() >= 9);
+    for figure in figures {
         for down in (0..figure.place.replication_factor).map(BrokerId) {
             let kafka = CardFigure::model(figure.place, figure.question).expect("as above");
             let stop = Step::Fault(Disturbance::CleanStop(down));

@@ -42,7 +42,6 @@ mod zookeeper;
 
 pub mod compare;
 mod compat;
-mod compat;
 pub mod engine;
 pub mod page;
 pub mod program;

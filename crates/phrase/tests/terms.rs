@@ -25,6 +25,7 @@ fn no_text_has_a_second_term_for_a_thing() {
         "crates/phrase/words",
         "scenarios",
         "web/story",
+        "web/templates",
         "web/index.html",
         "README.ko.md",
         "docs/ko",

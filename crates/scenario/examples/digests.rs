@@ -1,16 +1,22 @@
-//! Writes `scenarios/digests.txt`: the digests of the last state and of the events of every run of the library.
+//! Writes the digests of the last state and of the events of each run: `scenarios/digests.txt` for the generations, and
+//! `tests/release-digests.txt` for releases.
 //!
-//! The browser tests compare WebAssembly with this list. What the runs do is pinned in the traces of `highwater-answers`.
+//! `digests.test.mjs` compares WebAssembly with both. What the runs do is pinned in the traces of `highwater-answers`.
 
 use std::error::Error;
 use std::fmt::Write;
 use std::fs;
 use std::rc::Rc;
 
-use highwater_protocol::Generation;
+use highwater_protocol::{Generation, KafkaVersion};
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline, library};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/digests.txt");
+const RELEASES_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/release-digests.txt");
+
+const RELEASES: [&str; 5] = ["2.8", "3.6", "3.9-zookeeper", "4.0", "4.4"];
 
 /// The list, in the order of the previous one. New scenarios go to its end.
 fn digests(previous: &str) -> Result<String, Box<dyn Error>> {
@@ -22,21 +28,46 @@ fn digests(previous: &str) -> Result<String, Box<dyn Error>> {
     for slug in slugs {
         let scenario = Rc::new(library::scenario(slug).ok_or(slug)?);
         for generation in Generation::ALL {
-            let run = Timeline::run(Rc::clone(&scenario), Settings::of_generation(generation))?;
-            let (state, events) = (run.last().digest(), run.last().events_digest());
-            writeln!(list, "{slug} {generation} {state:016x} {events:016x}")?;
+            let digests = of_run(&scenario, Settings::of_generation(generation))?;
+            writeln!(list, "{slug} {generation} {digests}")?;
         }
     }
     Ok(list)
 }
 
+/// The playground's failures under every release, and the library under [`RELEASES`].
+fn release_digests() -> Result<String, Box<dyn Error>> {
+    let (mut list, all) = (String::new(), Vec::from_iter(KafkaVersion::all_releases()));
+    let chosen = RELEASES.map(|name| KafkaVersion::by_name(name).expect(name));
+    let failures = Failure::all().map(|it| (it.name, Some(it.scenario()), &all[..]));
+    let library = library::slugs().map(|slug| (slug, library::scenario(slug), &chosen[..]));
+    for (slug, scenario, releases) in failures.chain(library) {
+        let scenario = Rc::new(scenario.ok_or(slug)?);
+        for settings in releases.iter().copied().map(Settings::of_kafka) {
+            writeln!(list, "{slug} {} {}", settings.write(), of_run(&scenario, settings)?)?;
+        }
+    }
+    Ok(list)
+}
+
+fn of_run(scenario: &Rc<Scenario>, settings: Settings) -> Result<String, Box<dyn Error>> {
+    let run = Timeline::run(Rc::clone(scenario), settings)?;
+    Ok(format!("{:016x} {:016x}", run.last().digest(), run.last().events_digest()))
+}
+
 fn main() -> Result<(), Box<dyn Error>> {
-    Ok(fs::write(PATH, digests(&fs::read_to_string(PATH)?)?)?)
+    fs::write(PATH, digests(&fs::read_to_string(PATH)?)?)?;
+    Ok(fs::write(RELEASES_PATH, release_digests()?)?)
 }
 
 #[test]
 fn the_list_is_current() {
     let list = fs::read_to_string(PATH).unwrap();
-    let is_current = digests(&list).unwrap() == list;
-    assert!(is_current, "out of date: cargo run -p highwater-scenario --example digests");
+    assert!(digests(&list).unwrap() == list, "out of date: cargo run --example digests");
+}
+
+#[test]
+fn the_list_for_releases_is_current() {
+    let list = fs::read_to_string(RELEASES_PATH).unwrap();
+    assert!(release_digests().unwrap() == list, "out of date: cargo run --example digests");
 }

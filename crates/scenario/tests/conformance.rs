@@ -80,6 +80,7 @@ fn every_script_has_its_own_name_and_both_languages() {
 
 #[test]
 fn every_expectation_can_fail() {
+    let mut count = 0;
     for slug in conformance::slugs() {
         let scenario = load(slug);
         for (index, statement) in scenario.script().iter().enumerate() {
@@ -93,8 +94,10 @@ fn every_expectation_can_fail() {
             let failed = timeline.expectations().iter().filter(|e| e.held == Held::No);
             let lines: Vec<u32> = failed.map(|expectation| expectation.line).collect();
             assert_eq!(lines, [statement.line], "{slug} under {generation}");
+            count += 1;
         }
     }
+    assert!(count >= 100, "{count}");
 }
 
 fn refused_elections(slug: &str) -> Vec<ErrorCode> {

@@ -201,6 +201,7 @@ fn slugs_are_unique_and_are_the_scenarios_own() {
 
 #[test]
 fn every_expectation_can_fail() {
+    let mut count = 0;
     for slug in library::slugs() {
         let scenario = load(slug);
         for (index, statement) in scenario.script().iter().enumerate() {
@@ -213,8 +214,10 @@ fn every_expectation_can_fail() {
             let failed = timeline.expectations().iter().filter(|e| e.held == Held::No);
             let lines: Vec<u32> = failed.map(|expectation| expectation.line).collect();
             assert_eq!(lines, [statement.line], "{slug} under {generation}");
+            count += 1;
         }
     }
+    assert!(count >= 540, "{count}");
 }
 
 /// What the catalogue says of a record, by generation.

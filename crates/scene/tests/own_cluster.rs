@@ -1,6 +1,5 @@
 //! What the playground's diagram shows of groups, racks and log cleanup.
 
-#[expect(dead_code, reason = "shared with other tests")]
 use std::rc::Rc;
 
 use highwater_phrase::Lang;

@@ -163,7 +163,9 @@ fn the_entry_points_for_partitions_agree() {
 
 #[test]
 fn every_file_passes_the_fuzz_checks() {
-    for entry in std::fs::read_dir(format!("{FOLDER}/cases")).unwrap() {
+    let entries = Vec::from_iter(std::fs::read_dir(format!("{FOLDER}/cases")).unwrap());
+    assert!(entries.len() >= 79);
+    for entry in entries {
         let bytes = std::fs::read(entry.unwrap().path()).unwrap();
         super::any_paste::any(&bytes);
         super::any_plan::any(&bytes);

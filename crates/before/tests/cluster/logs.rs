@@ -15,6 +15,7 @@ fn too_few_replicas_name_the_isr_and_the_minimum() {
 #[test]
 fn each_wording_is_recognized() {
     let text = read("logs/wordings.txt");
+    assert!(text.lines().count() >= 82);
     for pair in Vec::from_iter(text.lines()).chunks(2) {
         let (headline, scenario) = pair[1].trim_start_matches("= ").split_once(" | ").unwrap();
         let (said, passes) = answer(&[pair[0]], json!({}));

@@ -12,8 +12,10 @@ use highwater_scenario::{Held, ScriptEnd, Timeline};
 #[test]
 fn every_case_holds_before_and_after_formatting() {
     let mut failures = Vec::new();
-    for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/producer/cases")).unwrap()
-    {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/producer/cases");
+    let files = Vec::from_iter(fs::read_dir(folder).unwrap());
+    assert!(files.len() >= 37);
+    for file in files {
         let text = fs::read_to_string(file.unwrap().path()).unwrap();
         let scenario = Rc::new(Scenario::parse(&text).expect(&text));
         let formatted = Rc::new(Scenario::parse(&scenario.to_string()).expect(&text));

@@ -1,4 +1,4 @@
-//! Chromium, its driver, and a font with Korean letters.
+//! Chromium, and a font with Korean letters.
 //!
 //! On Debian and its relatives they are installed by apt-get when this person may do so; anywhere
 //! else it is said what to install. A browser is never downloaded from anywhere but the package
@@ -14,70 +14,54 @@ use crate::child::{self, Programs};
 use crate::failure::Failure;
 use crate::progress;
 
+/// Chromium without its user interface. It opens a page in a third of the time.
+const HEADLESS_SHELL: &str = "chromium-headless-shell";
+
 const CHROME_NAMES: &[&str] =
-    &["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+    &[HEADLESS_SHELL, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
 const FONT_PACKAGE: &str = "fonts-noto-cjk";
 
 /// A browser that tests can drive.
 pub(crate) struct Browser {
     pub(crate) chrome: PathBuf,
-    pub(crate) driver: PathBuf,
 }
 
 /// Finds the browser, installing it where that is possible.
 pub(super) fn ensure(programs: &Programs) -> Result<Browser, Failure> {
-    let chrome = locate(programs, "CHROME", CHROME_NAMES)?;
-    let driver = locate(programs, "CHROMEDRIVER", &["chromedriver"])?;
+    let named = named_browser()?;
+    let find =
+        || named.clone().or_else(|| CHROME_NAMES.iter().find_map(|name| programs.find(name)));
     let distribution = fs::read_to_string("/etc/os-release").ok();
-    let distribution = distribution.as_deref().and_then(Distribution::from_os_release);
     let mut packages = Vec::new();
-    if let Some(distribution) = distribution {
-        if chrome.is_none() {
-            packages.push(distribution.chrome_package());
+    if let Some(distribution) = distribution.as_deref().and_then(Distribution::from_os_release) {
+        let package = distribution.chrome_package();
+        if find().is_none() || named.is_none() && package == HEADLESS_SHELL {
+            packages.push(package);
         }
-        if driver.is_none() {
-            packages.push(distribution.driver_package());
-        }
-        if !has_package(programs, FONT_PACKAGE) {
-            packages.push(FONT_PACKAGE);
-        }
+        packages.push(FONT_PACKAGE);
+        packages.retain(|package| !has_package(programs, package));
     }
-    if let (Some(chrome), Some(driver)) = (&chrome, &driver) {
-        let found = Browser { chrome: chrome.clone(), driver: driver.clone() };
-        // Without the font the tests still run; only Korean in screenshots turns into boxes.
-        if !packages.is_empty() && apt_install(programs, &packages).is_err() {
-            progress::note("going on without a font for Korean text in screenshots");
-        }
-        return Ok(found);
+    if !packages.is_empty()
+        && let Err(failure) = apt_install(programs, &packages)
+    {
+        // The tests also run in another Chromium, and without the font.
+        find().ok_or(failure)?;
+        progress::note(&format!("going on without {}", packages.join(" and ")));
     }
-    if packages.is_empty() {
-        return Err(not_found());
-    }
-    apt_install(programs, &packages)?;
-    let chrome = locate(programs, "CHROME", CHROME_NAMES)?;
-    let driver = locate(programs, "CHROMEDRIVER", &["chromedriver"])?;
-    let (chrome, driver) = chrome.zip(driver).ok_or_else(not_found)?;
-    Ok(Browser { chrome, driver })
+    let chrome = find().ok_or_else(|| {
+        Failure::new("the browser tests need Chromium or Chrome: install it, or name it in $CHROME")
+    })?;
+    Ok(Browser { chrome })
 }
 
-/// The program named by `variable`, or the first of `names` on PATH.
-fn locate(programs: &Programs, variable: &str, names: &[&str]) -> Result<Option<PathBuf>, Failure> {
-    match env::var_os(variable).filter(|value| !value.is_empty()) {
-        Some(named) if PathBuf::from(&named).is_file() => Ok(Some(PathBuf::from(named))),
-        Some(named) => Err(Failure::new(format!(
-            "${variable} names no file: {}",
-            PathBuf::from(named).display()
-        ))),
-        None => Ok(names.iter().find_map(|name| programs.find(name))),
+fn named_browser() -> Result<Option<PathBuf>, Failure> {
+    match env::var_os("CHROME").filter(|value| !value.is_empty()).map(PathBuf::from) {
+        Some(path) if !path.is_file() => {
+            Err(Failure::new(format!("$CHROME names no file: {}", path.display())))
+        }
+        named => Ok(named),
     }
-}
-
-fn not_found() -> Failure {
-    Failure::new(
-        "the browser tests need Chromium (or Chrome) and the chromedriver of the same version: \
-         install both, or name them in $CHROME and $CHROMEDRIVER",
-    )
 }
 
 /// A family of systems with apt-get.
@@ -104,15 +88,8 @@ impl Distribution {
 
     fn chrome_package(self) -> &'static str {
         match self {
-            Self::Debian => "chromium",
+            Self::Debian => HEADLESS_SHELL,
             Self::Ubuntu => "chromium-browser",
-        }
-    }
-
-    fn driver_package(self) -> &'static str {
-        match self {
-            Self::Debian => "chromium-driver",
-            Self::Ubuntu => "chromium-chromedriver",
         }
     }
 }
