@@ -11,9 +11,10 @@ use expect_test::expect_file;
 use highwater_scenario::branches::Deed;
 use highwater_scenario::link::{RunLink, read_deeds};
 use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, failures, library, parse};
+use rayon::prelude::*;
 use serde_json::Value;
 
-const RELEASES: [&str; 2] = ["fdaeafd", "588ab220"];
+const RELEASES: [&str; 3] = ["fdaeafd", "588ab220", "06841c04"];
 
 fn folder(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../compat").join(release)
@@ -21,6 +22,14 @@ fn folder(release: &str) -> PathBuf {
 
 fn read(release: &str, name: &str) -> String {
     fs::read_to_string(folder(release).join(name)).expect(name)
+}
+
+/// A release stores a text only if it differs from the one before.
+fn released_text(release: &str, name: &str) -> String {
+    let mut earlier = RELEASES.into_iter().rev().skip_while(|it| *it != release);
+    earlier
+        .find_map(|it| fs::read_to_string(folder(it).join(format!("scenarios/{name}.hw"))).ok())
+        .expect(name)
 }
 
 /// The lines below a file's heading.
@@ -37,7 +46,7 @@ fn built_in(slug: &str) -> Option<String> {
 
 /// What differs from each release, below its name.
 fn by_release(changes: fn(&str) -> String) -> String {
-    RELEASES.map(|release| format!("# {release}\n{}", changes(release))).concat()
+    RELEASES.into_par_iter().map(|release| format!("# {release}\n{}", changes(release))).collect()
 }
 
 #[test]
@@ -49,7 +58,7 @@ fn changed_runs(release: &str) -> String {
     let mut changed = String::new();
     for row in rows(release, "runs.txt") {
         let fields: Vec<&str> = row.splitn(3, ' ').collect();
-        let released = parse(&read(release, &format!("scenarios/{}.hw", fields[0]))).expect(&row);
+        let released = parse(&released_text(release, fields[0])).expect(&row);
         // A text with a user's actions keeps the name of the scenario that it began as.
         let current = built_in(&released.slug).filter(|_| !fields[0].starts_with("user-actions"));
         let current = current.map(|text| parse(&text).expect(&row));
@@ -108,9 +117,7 @@ fn collect_keys(value: &Value, path: &str, keys: &mut BTreeSet<String>) {
 
 #[test]
 fn released_calls_keep_their_exit_codes_and_json_keys() {
-    for release in RELEASES {
-        check_calls(release);
-    }
+    RELEASES.into_par_iter().for_each(check_calls);
 }
 
 fn check_calls(release: &str) {

@@ -9,6 +9,7 @@ use highwater_explorer::search::{Status, Walk};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Generation};
+use rayon::prelude::*;
 
 use crate::support;
 
@@ -67,12 +68,12 @@ fn play(cell: &MapCell) {
 fn every_figure_is_played_in_the_engine() {
     let map = default_map();
     assert_eq!(map.len(), 144);
-    map.iter().for_each(play);
+    map.par_iter().for_each(play);
 }
 
 #[test]
 fn the_whole_map_is_what_the_explorer_finds() {
-    let cells: Vec<MapCell> = MapBounds::DEFAULT.places().into_iter().map(compute).collect();
+    let cells: Vec<MapCell> = MapBounds::DEFAULT.places().into_par_iter().map(compute).collect();
     assert_eq!(print(&cells), print(&default_map()));
 }
 

@@ -8,6 +8,7 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Completion, Fit, RunOutcome, ScriptEnd, Timeline, library};
+use rayon::prelude::*;
 
 fn sweep(scenario: Scenario, base: &str) -> impl Iterator<Item = (Position, Timeline)> {
     let (scenario, base) = (Rc::new(scenario), Settings::read(base).unwrap());
@@ -17,8 +18,8 @@ fn sweep(scenario: Scenario, base: &str) -> impl Iterator<Item = (Position, Time
 }
 
 fn assert_library_completes(base: &str) {
-    let (mut runs, mut incomplete) = (0, Vec::new());
-    for slug in library::slugs() {
+    let runs = Vec::from_iter(library::slugs()).into_par_iter().map(|slug| {
+        let (mut runs, mut incomplete) = (0, Vec::new());
         for (at, run) in sweep(library::scenario(slug).unwrap(), base) {
             runs += 1;
             let (end, id) = (run.last(), highwater_engine::PartitionId(0));
@@ -36,9 +37,10 @@ fn assert_library_completes(base: &str) {
                     .push(format!("{slug} line {line:?} {base} {at:?} {:?}", run.script_end()));
             }
         }
-    }
-    assert!(runs >= 2_280);
-    assert!(incomplete.is_empty(), "\n{}", incomplete.join("\n"));
+        assert!(incomplete.is_empty(), "\n{}", incomplete.join("\n"));
+        runs
+    });
+    assert!(runs.sum::<usize>() >= 3_240);
 }
 
 #[test]

@@ -1,6 +1,8 @@
 //! The simulation on fixed seeds, on the bugs of old Kafka releases, and on what it has found before.
 
+use std::collections::BTreeSet;
 use std::fs;
+use std::ops::Range;
 use std::rc::Rc;
 
 use highwater_engine::verdict::{LostBy, Verdict};
@@ -10,16 +12,21 @@ use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Held, ScriptEnd, Timeline};
 use highwater_simulation::{Faults, Property, Simulation, find_historical_bug};
+use rayon::prelude::*;
 
 #[test]
 fn fixed_seeds_pass_and_reach_every_command_and_event() {
-    let mut simulation = Simulation::default();
-    for seed in 0..1_200 {
-        if let Err(found) = simulation.run(seed) {
-            panic!("seed {seed} failed:\n{}", simulation.shrink(found));
+    let missing_in = |seeds: Range<u64>| {
+        let mut simulation = Simulation::default();
+        for seed in seeds {
+            if let Err(found) = simulation.run(seed) {
+                panic!("seed {seed} failed:\n{}", simulation.shrink(found));
+            }
         }
-    }
-    assert_eq!(simulation.coverage.missing(), [""; 0], "never reached");
+        BTreeSet::from_iter(simulation.coverage.missing())
+    };
+    let missing = [0..600, 600..1_200].into_par_iter().map(missing_in).reduce_with(|a, b| &a & &b);
+    assert_eq!(missing, Some(BTreeSet::new()), "never reached");
 }
 
 fn play(text: &str) -> Timeline {

@@ -8,6 +8,7 @@ use highwater_protocol::Generation;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
+use rayon::prelude::*;
 
 /// A scenario of the library under a generation.
 pub(crate) fn run(slug: &str, generation: Generation) -> Timeline {
@@ -28,12 +29,12 @@ pub(crate) fn at(timeline: &Timeline, position: usize) -> Moment<'_> {
 }
 
 /// Calls for every scenario of the library in every generation.
-pub(crate) fn everywhere(mut look: impl FnMut(&str, &Timeline)) {
-    for slug in library::slugs() {
+pub(crate) fn everywhere(look: impl Fn(&str, &Timeline) + Sync) {
+    Vec::from_iter(library::slugs()).into_par_iter().for_each(|slug| {
         for generation in Generation::ALL {
             look(&format!("{slug}, {generation}"), &run(slug, generation));
         }
-    }
+    });
 }
 
 /// A few positions of a run: both ends, and some between.

@@ -205,7 +205,7 @@ fn unreachable_brokers_count_as_down_except_behind_a_tunnel() {
         })
     };
     assert_restart(&without("3.9-healthy", |node| node == 3), 1, "Broker 3 did not answer");
-    assert_restart(&without("3.9-healthy", |node| node != 1), 1, "did not reach (2, 3)");
+    assert_restart(&without("3.9-healthy", |node| node != 1), 1, "did not reach (2, 3, 4)");
 
     let tunnel = |later: i64| {
         let is_repeated = AtomicBool::new(false);
@@ -221,7 +221,7 @@ fn unreachable_brokers_count_as_down_except_behind_a_tunnel() {
     };
     assert_restart(&tunnel(1_200), 0, "are assumed to have the same");
     // The leader can hold a crashed broker's last request for this long.
-    assert_restart(&tunnel(500), 1, "did not reach (2, 3)");
+    assert_restart(&tunnel(500), 1, "did not reach (2, 3, 4)");
 }
 
 fn with_later_fetches(response: Vec<u8>, version: i16, millis: i64) -> Vec<u8> {

@@ -14,7 +14,7 @@ impl<'a> BitWriter<'a> {
 
     /// Writes the low `width` bits of a number; at most 32.
     pub(super) fn put(&mut self, number: u32, width: u32) {
-        debug_assert!(u64::from(number) < 1 << width, "{number} does not fit {width} bits");
+        assert!(u64::from(number) < 1 << width, "{number} does not fit {width} bits");
         self.pending |= u64::from(number) << self.filled;
         self.filled += width;
         if 32 <= self.filled {

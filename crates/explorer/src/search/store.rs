@@ -72,7 +72,7 @@ impl SeenStates {
     /// Takes in a state, `hash` being the hash of its bytes.
     #[inline]
     pub(super) fn offer(&mut self, bytes: &[u8], hash: u64) -> Offered {
-        debug_assert!(bytes.len() <= LENGTH_MAX, "a state has too many bytes");
+        assert!(bytes.len() <= LENGTH_MAX, "a state has too many bytes");
         match self.table.find(hash, |place| self.arena.at(place) == bytes) {
             LookUp::Place(_) => Offered::Known,
             LookUp::FreeSlot(free) => {

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use highwater_input::is_log;
+
 use super::reader::{Context, Reader};
 use super::{MIN_ISR, Parsed, Paste, ROLES, UNCLEAN, VOTERS, error};
 use crate::described::Wanted;
@@ -47,7 +49,8 @@ pub(super) fn has_topic_data(text: &str) -> bool {
 
 /// Splits a line in which the output of several commands was joined.
 pub(super) fn split_at_headings(line: &str) -> Vec<&str> {
-    if !line.contains(" for ") {
+    // An authorizer logs `resource = Topic:LITERAL:orders for request`.
+    if !line.contains(" for ") || is_log(line) && !super::has_topic_data(line) {
         return vec![line];
     }
     let starts = HEADINGS.iter().chain(&["Topic:"]).flat_map(|heading| line.match_indices(heading));

@@ -31,6 +31,17 @@ pub(super) fn check<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Vec<
             continue;
         };
         let sets = |line| has_line(format!("{package}/Cargo.toml"), line);
+        let profile = format!("highwater-{} =", package.rsplit('/').next().unwrap_or(package));
+        let enables =
+            |line: &str| line.starts_with(&profile) && line.contains("debug-assertions = true");
+        if code.contains("debug_assert")
+            && !files.get("Cargo.toml").is_some_and(|it| it.lines().any(enables))
+        {
+            add(
+                "its debug assertions are not run",
+                "`assert!`, or `debug-assertions = true` in the crate's profile",
+            );
+        }
         match Vec::from_iter(path[package.len() + 1..].trim_end_matches(".rs").split('/'))[..] {
             _ if package == "web" && code.contains("#[test]") => {
                 add("tests in `web` are not run", "a test in a native crate, or in web/tests-e2e");
@@ -82,6 +93,7 @@ mod tests {
             ("a/src/unit.rs", "#[test]"),
             ("a/src/example.rs", "//! ```"),
             ("b/tests/second.rs", ""),
+            ("b/src/checked.rs", "debug_assert!(true)"),
             ("b/src/random.rs", "proptest! { #[test] fn f(seed in any()) }"),
             ("web/src/lib.rs", "#[test]"),
         ] {

@@ -45,7 +45,7 @@ impl<'a> Input<'a> {
         let has_marks =
             || checkpoint::has_path(text) || properties::has_keys(text) || log::has_message(text);
         text.len() <= MAX_BYTES && (!has_topic_data(text) || has_marks())
-            || text.len() > MAX_BYTES && !has_topic_data(text) && log::has_message(text)
+            || text.len() > MAX_BYTES && !has_topic_data(text) && log::begins(text)
             || group::has_header(text)
             || compose::has_keys(text)
             || checkpoint::has_first_line(text)

@@ -71,6 +71,12 @@ pub(super) fn has_message(text: &str) -> bool {
     candidates(text).next().is_some()
 }
 
+/// Whether a log begins in the part of a text that is within the limit.
+pub(super) fn begins(text: &str) -> bool {
+    let start = &text[..text.floor_char_boundary(MAX_BYTES)];
+    may_be_message(start) || start.lines().any(is_log)
+}
+
 /// The lines that may have a known message. Those of partitions, which can be very many, are not searched.
 fn candidates(text: &str) -> impl Iterator<Item = &str> {
     const PARTITIONS: [&str; 3] = ["Topic:", "partition ", "{\"partition\":"];
