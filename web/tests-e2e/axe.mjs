@@ -24,11 +24,13 @@ export async function assertAccessible(page, state, within) {
 /** What axe finds: one text for each violated rule, with the elements concerned. */
 export async function violations(page, within) {
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(readFileSync(SCRIPT, "utf8"));
-  const results = await page.evaluate(
-    ([tags, within]) => globalThis.axe.run(within ?? document, { runOnly: { type: "tag", values: tags } }),
-    [TAGS, within],
+  // Describing and returning the elements that pass would take longer than the checks.
+  const options = { runOnly: { type: "tag", values: TAGS }, resultTypes: ["violations"] };
+  const found = await page.evaluate(
+    async ([options, within]) => (await globalThis.axe.run(within ?? document, options)).violations,
+    [options, within],
   );
-  return results.violations.map(({ id, help, nodes }) => {
+  return found.map(({ id, help, nodes }) => {
     const elements = nodes.map((node) => `    ${node.target.join(" ")}: ${node.html.slice(0, 160)}`);
     return [`  ${id}: ${help}`, ...elements].join("\n");
   });

@@ -12,6 +12,7 @@ import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
 
+import { pagePool } from "./pool.mjs";
 import { serve } from "./serve.mjs";
 
 /** The folder with the built page. `cargo xtask` names it; a person who runs node may do without. */
@@ -39,7 +40,7 @@ export const DETAILED = { defaults: { hash: "two-crashes", query: { view: "detai
 
 /** Starts Chromium: the one in $CHROME, else the one Debian installs. */
 export function launch() {
-  const executablePath = process.env.CHROME || "/usr/bin/chromium";
+  const executablePath = process.env.CHROME || ["/usr/bin/chromium-headless-shell", "/usr/bin/chromium"].find(existsSync);
   return chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
 }
 
@@ -51,9 +52,11 @@ export function launch() {
 export function useBrowser({ prefix = "/", headers, defaults } = {}) {
   let browser;
   let server;
+  let pool;
   before(async () => {
     assert.ok(existsSync(DIST), `${DIST} is missing: cargo xtask build makes it`);
     [browser, server] = await Promise.all([launch(), serve(DIST, { prefix, headers })]);
+    pool = pagePool(browser, `${server.url}icon.svg`);
   });
   after(async () => {
     await browser?.close();
@@ -62,7 +65,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
   return {
     /** Opens the page for test `t`, which fails when the page reports a problem. */
     async open(t, options = {}) {
-      const opened = await openPage(browser, server.url, { ...defaults, ...options });
+      const opened = await openPage(browser, server.url, { pool, ...defaults, ...options });
       t.after(async () => {
         // Closing cuts off requests that are still under way: no fault of the page.
         const reported = [...opened.problems];
@@ -75,7 +78,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
 }
 
 /**
- * Opens the page at `url` in a fresh profile and waits until it has started.
+ * Opens the page at `url` and waits until it has started.
  *
  * @param {object} options
  * @param {string} [options.path] the page within the site, by default the workbench
@@ -91,6 +94,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
  * @param {boolean} [options.javaScript] off for readers who switched it off
  * @param {boolean} [options.started] whether to wait until the page has started
  * @param {boolean} [options.held] time stands still on the page, and goes on by `page.clock.runFor` alone
+ * @param {Function} [options.pool] where the page comes from; with `null`, `prepare` or `held`, it is a fresh profile
  * @param {boolean} [options.expectProblems] for tests of what goes wrong
  * @param {(page: import("playwright-core").Page) => Promise<void>} [options.prepare] runs before
  *   the page is loaded
@@ -98,7 +102,9 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
 export async function openPage(browser, url, options = {}) {
   const { theme = "light", motion = "reduce", width = 1280, height = 800 } = options;
   const { touch = false, javaScript = true, started = true, locale = "ko-KR" } = options;
-  const context = await browser.newContext({
+  const isFresh = !options.pool || options.prepare || options.held || !javaScript;
+  const take = isFresh ? (context) => freshPage(browser, context) : options.pool;
+  const { page, close } = await take({
     colorScheme: theme,
     hasTouch: touch,
     javaScriptEnabled: javaScript,
@@ -106,7 +112,6 @@ export async function openPage(browser, url, options = {}) {
     reducedMotion: motion,
     viewport: { width, height },
   });
-  const page = await context.newPage();
   const problems = watch(page, new URL(url).origin);
   await options.prepare?.(page);
   if (options.held) await hold(page);
@@ -114,7 +119,12 @@ export async function openPage(browser, url, options = {}) {
   await page.goto(address(url, options));
   if (started) await page.waitForSelector("#app:not(:has(.boot)) > *");
   if (options.held) await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2_000);
-  return { page, problems, close: () => context.close() };
+  return { page, problems, close };
+}
+
+async function freshPage(browser, options) {
+  const context = await browser.newContext(options);
+  return { page: await context.newPage(), close: () => context.close() };
 }
 
 /**
@@ -122,7 +132,7 @@ export async function openPage(browser, url, options = {}) {
  * comes before that timer is handled only then, and the test's next read could overtake both.
  */
 function awaitKeys(page) {
-  const press = page.keyboard.press.bind(page.keyboard);
+  const press = Object.getPrototypeOf(page.keyboard).press.bind(page.keyboard);
   page.keyboard.press = async (...args) => {
     await press(...args);
     // The key may have left the page, and a test may have stopped its clock.

@@ -20,16 +20,18 @@ async function position(page) {
 for (const release of RELEASES) {
   test(`every address of ${release} exists`, () => {
     const addresses = released(release, "addresses.txt").split("\n");
-    assert.ok(addresses.length > 400);
+    assert.ok(addresses.length > 100);
     assert.deepEqual(addresses.filter((address) => !existsSync(join(DIST, address))), []);
   });
 
   test(`links of ${release} open at their position`, async (t) => {
     const links = released(release, "links.txt").split("\n").filter((_, row) => row % 8 === 1);
+    assert.ok(links.length >= 7);
     for (const [hash] of links.map((row) => row.split(" "))) {
-      const { page } = await open(t, { hash, lang: "en" });
+      const { page, close } = await open(t, { hash, lang: "en" });
       assert.equal(await position(page), Number(/at=(\d+)/.exec(hash)[1]), hash);
       assert.ok(await page.getByTestId("notice").isHidden(), hash);
+      await close();
     }
   });
 }

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { DETAILED, useBrowser } from "./browser.mjs";
+import { atLeast } from "./found.mjs";
 import * as reader from "./reader.mjs";
 
 const { open } = useBrowser(DETAILED);
@@ -97,7 +98,7 @@ test("at 360 px a panel opens below the picture, and leaves it its size", async 
   const box = (selector) => page.locator(selector).boundingBox();
   const { height } = await box(".stage-frame");
   assert.ok(height >= 300, `the picture has ${height} px`);
-  for (const tab of await page.locator(".panels button").all()) {
+  for (const tab of atLeast(3, await page.locator(".panels button").all())) {
     await tab.tap();
     assert.equal(await tab.getAttribute("aria-pressed"), "true");
     assert.equal((await box(".stage-frame")).height, height);

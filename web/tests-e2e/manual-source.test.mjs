@@ -1,7 +1,7 @@
 // Every code block of the manual is checked by its language, and each translation against its English page.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join } from "node:path";
@@ -9,9 +9,12 @@ import { after, test } from "node:test";
 
 import { examplesOf, pagesIn, read, REPOSITORY, tokensOf } from "./manual.mjs";
 import { NATIVE } from "./native.mjs";
+import { atLeast } from "./found.mjs";
 
 const PAGES = [...pagesIn("docs"), "README.md", "README.ko.md", "CONTRIBUTING.md"];
 const EXAMPLES = PAGES.flatMap(examplesOf);
+assert.ok(PAGES.length > 25 && EXAMPLES.length > 50, `${PAGES.length} pages, ${EXAMPLES.length} examples`);
+const PACKAGES = JSON.parse(execFileSync("cargo", ["metadata", "--no-deps", "--format-version=1"], { cwd: REPOSITORY })).packages;
 
 /** Blocks that are checked where what they need is at hand: page, languages, and the test that reads them. */
 const CHECKED_ELSEWHERE = [
@@ -60,11 +63,14 @@ function checkScenario({ text, place }) {
 /** The packages, targets and tasks that a development command names exist. */
 function checkDevelopmentCommand(line, place) {
   const exists = (path) => assert.ok(existsSync(join(REPOSITORY, path)), `${place}: ${path} of \`${line}\` does not exist`);
-  const crate = /-p highwater-(\S+)/.exec(line)?.[1];
-  if (crate) exists(`crates/${crate}`);
-  for (const [, kind, name] of line.matchAll(/--(test|bench|example) (\S+)/g)) {
-    const path = `crates/${crate}/${kind === "bench" ? "benches" : `${kind}s`}/${name}`;
-    exists(existsSync(join(REPOSITORY, path)) ? path : `${path}.rs`);
+  const crate = /-p (highwater-\S+)/.exec(line)?.[1];
+  const targets = PACKAGES.filter(({ name }) => !crate || name === crate).flatMap((it) => it.targets);
+  assert.ok(targets.length > 0, `${place}: no package ${crate}`);
+  for (const [, kind, name] of line.matchAll(/--(test|bench|example|bin) (\S+)/g)) {
+    assert.ok(targets.some((it) => it.name === name && it.kind.includes(kind)), `${place}: no ${kind} ${name}`);
+    // Cargo passes if a filter matches no test.
+    const module = / (\w+)::/.exec(line)?.[1];
+    if (module) assert.ok(read(`crates/${name}/tests/main.rs`).includes(`mod ${module};`), `${place}: no module ${module}`);
   }
   for (const [path] of line.matchAll(/(?<= )crates\/[\w./-]+/g)) exists(path);
   for (const [, target] of line.matchAll(/fuzz run (\S+)/g)) assert.match(read("fuzz/Cargo.toml"), new RegExp(`name = "${target}"`), place);
@@ -145,7 +151,7 @@ function untranslatable(path) {
   };
 }
 
-for (const path of pagesIn("docs/ko")) {
+for (const path of atLeast(6, pagesIn("docs/ko"))) {
   test(`${path} has the headings, commands and examples of the English page`, () => {
     assert.deepEqual(untranslatable(path), untranslatable(path.replace("/ko", "")));
     examplesOf(path).filter(({ language }) => language === "hw").forEach(checkScenario);

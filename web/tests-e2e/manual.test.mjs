@@ -11,6 +11,7 @@ import { parse } from "node-html-parser";
 import { publish } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
+import { atLeast } from "./found.mjs";
 import { examplesOf, read } from "./manual.mjs";
 
 const { open } = useBrowser({ prefix: "/highwater/", defaults: { started: false } });
@@ -46,9 +47,9 @@ test("the header leads to the manual in the reader's language, and the switch ke
 });
 
 test("every whole scenario is a figure that plays, beside its text", async (t) => {
-  for (const path of PAGES.filter((path) => built(path).includes("<highwater-figure data-source") && !built(path).includes('class="untranslated"'))) {
+  for (const path of atLeast(3, PAGES.filter((path) => built(path).includes("<highwater-figure data-source") && !built(path).includes('class="untranslated"')))) {
     const { page } = await open(t, { path });
-    for (const figure of await page.locator("highwater-figure").all()) {
+    for (const figure of atLeast(1, await page.locator("highwater-figure").all())) {
       await figure.scrollIntoViewIfNeeded();
       await figure.locator(".go").waitFor();
       for (const side of [0, 1]) {

@@ -9,6 +9,7 @@ import { test } from "node:test";
 import { copy } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
+import { atLeast } from "./found.mjs";
 import { nativeJson } from "./native.mjs";
 import * as reader from "./reader.mjs";
 
@@ -148,7 +149,7 @@ test("the cells equal `highwater sweep` on the history's text", async (t) => {
   assert.equal(positions.length, 30);
   for (const unclean of [false, true]) {
     await page.locator("[data-testid=grid][aria-busy=false]").waitFor();
-    for (const { rf, minIsr, outcome } of positions.filter((it) => it.unclean === unclean)) {
+    for (const { rf, minIsr, outcome } of atLeast(15, positions.filter((it) => it.unclean === unclean))) {
       const cell = page.getByTestId(`cell-${rf}-${minIsr}`);
       const figures = (await cell.getAttribute("title")).match(/\d[\d.]*/g).map(Number);
       const counts = ["acknowledged", "lost", "rejected", "unknown", "duplicated"].map((key) => outcome[key]);
@@ -293,6 +294,6 @@ for (const width of [390, 1366]) {
     await shows(page, "now", "TimeoutException after delivery.timeout.ms");
     await page.getByTestId("score-rejected").waitFor();
     const notes = await page.locator(".score small").evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).filter((it) => it.width > 0));
-    assert.ok(notes.every((note, index) => note.right <= (notes[index + 1]?.left ?? width)), JSON.stringify(notes));
+    assert.ok(atLeast(1, notes).every((note, index) => note.right <= (notes[index + 1]?.left ?? width)), JSON.stringify(notes));
   });
 }

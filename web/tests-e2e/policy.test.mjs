@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { DIST, useBrowser } from "./browser.mjs";
+import { atLeast } from "./found.mjs";
 import * as reader from "./reader.mjs";
 
 const [policy] = /^default-src .*/m.exec(readFileSync(new URL("../../docs/embedding.md", import.meta.url), "utf8"));
@@ -56,7 +57,7 @@ test("every other page starts", async (t) => {
   const site = page.url();
   // The pages of scenarios and recordings come from one template each, so every tenth stands for them.
   const isGenerated = (path) => /^(docs|en|ko|played)\/(?!(index|learn|library)\.html)/.test(path);
-  for (const path of paths.filter((path, index) => !isGenerated(path) || index % 10 === 0)) {
+  for (const path of atLeast(30, paths.filter((path, index) => !isGenerated(path) || index % 10 === 0))) {
     await page.goto(new URL(path, site).href);
     if (path.startsWith("played/")) {
       assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector("table")).borderCollapse), "collapse", path);

@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
+import { atLeast } from "./found.mjs";
 
 const { open } = useBrowser();
 
@@ -63,6 +64,7 @@ for (const lang of ["ko", "en"]) {
 
   test(`what a chapter asks to be pressed is there: ${lang}`, async (t) => {
     const page = await read(t, lang);
+    atLeast(1, await page.locator(CHAPTERS.map((chapter) => `#${chapter} kbd`).join()).all());
     for (const chapter of CHAPTERS) {
       const figure = await figureOf(page, chapter);
       const buttons = await figure.locator("button").allInnerTexts();

@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
+import { atLeast } from "./found.mjs";
 import { nativeJson } from "./native.mjs";
 import * as reader from "./reader.mjs";
 
@@ -99,7 +100,7 @@ test("the stress test equals `highwater stress`, and its incidents open", { time
   await shows(page, "mix", /up to 3 of 5 brokers.*lost disk 40%/);
   const { positions } = await command("stress --kafka 4.4 --max-faults 3 --mix lost-disk=6");
   await finished(page, "stress");
-  for (const { rf, minIsr, incidentsWithLoss, lossPercentInterval } of positions.filter((it) => !it.unclean)) {
+  for (const { rf, minIsr, incidentsWithLoss, lossPercentInterval } of atLeast(15, positions.filter((it) => !it.unclean))) {
     const cell = await text(page, `stress-${rf}-${minIsr}`);
     assert.deepEqual(cell.match(/\d+/g).slice(0, 3).map(Number), [incidentsWithLoss, ...lossPercentInterval], cell);
   }

@@ -9,12 +9,40 @@ use std::rc::Rc;
 
 use expect_test::expect_file;
 use highwater_scenario::branches::Deed;
-use highwater_scenario::link::{RunLink, read_deeds};
-use highwater_scenario::{Held, Overrides, ScriptEnd, Timeline, failures, library, parse};
+use highwater_scenario::link::{Link, RunLink};
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{
+    Held, Overrides, ScriptEnd, Settings, Timeline, failures, library, parse,
+};
 use rayon::prelude::*;
 use serde_json::Value;
 
 const RELEASES: [&str; 3] = ["fdaeafd", "588ab220", "06841c04"];
+
+/// The programs of these releases call what are now deprecated adapters, so their runs and links go through those.
+const WITH_ADAPTERS: [&str; 2] = ["fdaeafd", "588ab220"];
+
+fn play(release: &str, text: &str, settings: &str) -> Option<Timeline> {
+    if WITH_ADAPTERS.contains(&release) {
+        return Timeline::play(Rc::new(parse(text).ok()?), Overrides::read(settings).ok()?).ok();
+    }
+    Timeline::run(Rc::new(Scenario::parse(text).ok()?), Settings::read(settings).ok()?).ok()
+}
+
+/// The link after it has been opened, and its run.
+fn open(release: &str, address: &str) -> Option<(Link, Timeline)> {
+    let mut link = Link::read(address);
+    let text = link.text.as_deref().map(str::to_owned).or_else(|| built_in(&link.slug));
+    let text = text.as_deref().unwrap_or(library::FREE_PLAY);
+    if WITH_ADAPTERS.contains(&release) {
+        let mut adapter = RunLink::read(address);
+        let run = adapter.play(Rc::new(parse(text).ok()?)).ok()?;
+        (link.at, link.notes) = (adapter.at, adapter.notes);
+        return Some((link, run));
+    }
+    let run = link.play(Rc::new(Scenario::parse(text).ok()?)).ok()?;
+    Some((link, run))
+}
 
 fn folder(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../compat").join(release)
@@ -58,14 +86,12 @@ fn changed_runs(release: &str) -> String {
     let mut changed = String::new();
     for row in rows(release, "runs.txt") {
         let fields: Vec<&str> = row.splitn(3, ' ').collect();
-        let released = parse(&released_text(release, fields[0])).expect(&row);
+        let released = released_text(release, fields[0]);
         // A text with a user's actions keeps the name of the scenario that it began as.
-        let current = built_in(&released.slug).filter(|_| !fields[0].starts_with("user-actions"));
-        let current = current.map(|text| parse(&text).expect(&row));
-        for (scenario, source) in [released].into_iter().chain(current).zip(["released", "library"])
-        {
-            let settings = Overrides::read(fields[1]).expect(&row);
-            let run = Timeline::play(Rc::new(scenario), settings).expect(&row);
+        let current = built_in(Scenario::parse(&released).expect(&row).slug())
+            .filter(|_| !fields[0].starts_with("user-actions"));
+        for (text, source) in [released].into_iter().chain(current).zip(["released", "library"]) {
+            let run = play(release, &text, fields[1]).expect(&row);
             let captions: Vec<usize> = run.narrations().map(|(position, _)| position).collect();
             let found = format!("{:016x} {captions:?}", run.fingerprint());
             let failed = run.expectations().iter().any(|one| one.held == Held::No)
@@ -88,11 +114,8 @@ fn changed_links(release: &str) -> String {
     let mut changed = String::new();
     for row in rows(release, "links.txt") {
         let (address, expected) = row.split_once(' ').expect(&row);
-        let mut link = RunLink::read(address);
-        let text = link.text.as_deref().map(str::to_owned).or_else(|| built_in(&link.slug));
-        let scenario = parse(text.as_deref().unwrap_or(library::FREE_PLAY)).expect(address);
-        let run = link.play(Rc::new(scenario)).expect(address);
-        let (wanted, unread) = read_deeds(run.scenario(), &link.deeds);
+        let (link, run) = open(release, address).expect(address);
+        let (wanted, unread) = run.model().parse_deeds(&link.deeds);
         let actions = |deeds: &[Deed]| deeds.iter().map(|it| it.act.clone()).collect::<Vec<_>>();
         assert_eq!((actions(run.deeds()), unread), (actions(&wanted), ""), "{address}");
         let moment = run.state_at(link.at).events_digest();

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { examplesOf } from "../manual.mjs";
 import { command, native, project, spawn, write } from "./project.mjs";
 import { FAILING, fence, GOOD, indent, MISSPELLED, placeOfMisspelling } from "./samples.mjs";
+import { atLeast } from "../found.mjs";
 
 const read = (name) => readFileSync(join(project, name), "utf8");
 
@@ -101,7 +102,7 @@ test("the other examples of docs/package.md run", () => {
   write("docs/post.md", examples("markdown")[0]);
   const lines = [...examplesOf("docs/embedding.md").filter(({ language }) => language === "sh").map(({ text }) => text), ...examples("sh")].join("").split("\n");
   write("post.md", examples("markdown")[0]);
-  for (const line of lines.filter((line) => line.startsWith("npx highwater"))) {
+  for (const line of atLeast(3, lines.filter((line) => line.startsWith("npx highwater")))) {
     assert.equal(command(...line.replace(/\s+#.*/, "").split(" ").slice(2)).status, 0, line);
   }
   for (const text of examples("js")) {

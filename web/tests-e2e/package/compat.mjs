@@ -1,25 +1,32 @@
-// The npm package as released at 588ab220, the first release that has one.
+// The npm package as it was released. 588ab220 is the first release that has one, and later ones list what they added.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { keysOf, missing, released } from "../released.mjs";
+import { keysOf, missing, released, RELEASES } from "../released.mjs";
 import { command, importInstalled, spawn, web, write } from "./project.mjs";
 
 const RELEASE = "588ab220";
-const npm = JSON.parse(released(RELEASE, "npm.json"));
+const releases = RELEASES.slice(RELEASES.indexOf(RELEASE)).map((release) => JSON.parse(released(release, "npm.json")));
 const api = await importInstalled("highwater");
 
+/** The items or entries that all releases list under a key. */
+function listed(key) {
+  const items = releases.flatMap(({ [key]: value = [] }) => (Array.isArray(value) ? value : Object.entries(value)));
+  assert.ok(items.length >= 5, key);
+  return items;
+}
+
 test("released exports and the names in the library stay", async () => {
-  for (const [entry, exports] of Object.entries(npm.exports)) {
+  for (const [entry, exports] of listed("exports")) {
     const module = await importInstalled(entry);
     assert.deepEqual(Object.fromEntries(Object.keys(exports).map((name) => [name, typeof module[name]])), exports, entry);
   }
-  assert.deepEqual(missing(npm.library, Object.keys(await api.library())), []);
+  assert.deepEqual(missing(listed("library"), Object.keys(await api.library())), []);
 });
 
 test("released types can be imported", () => {
-  const imports = Object.entries(npm.types).map(([entry, names], index) => {
+  const imports = listed("types").map(([entry, names], index) => {
     return `import type { ${names.map((name) => `${name} as ${name}${index}`).join(", ")} } from "${entry}";\n`;
   });
   const flags = ["--noEmit", "--skipLibCheck", "--module", "nodenext"];
@@ -28,9 +35,9 @@ test("released types can be imported", () => {
 });
 
 test("released calls accept their options and keep the keys of their results", async () => {
-  for (const { name, file, options, rejects, digest, keys } of npm.calls) {
+  for (const { name, file, options, rejects, digest, keys } of listed("calls")) {
     const call = `${name} ${file} ${JSON.stringify(options)}`;
-    const result = await api[name](released(RELEASE, file), options).catch((error) => error);
+    const result = await api[name](...(file ? [released(RELEASE, file)] : []), options).catch((error) => error);
     assert.equal(result instanceof Error ? result.name : undefined, rejects, `${call}: ${result.message}`);
     assert.equal(result.digest, digest, call);
     if (keys) assert.deepEqual(missing(keys.split(" "), keysOf(result)), [], call);
@@ -53,5 +60,5 @@ test("released plugins accept their options", async () => {
 
 test("released commands keep their exit codes", () => {
   for (const file of ["stuck.hw", "scenarios/template-contrast.hw"]) write(`released/${file}`, released(RELEASE, file));
-  for (const [call, code] of Object.entries(npm.commands)) assert.equal(command(...call.split(" ")).status, code, call);
+  for (const [call, code] of listed("commands")) assert.equal(command(...call.split(" ")).status, code, call);
 });
