@@ -1,6 +1,6 @@
 //! What every scenario of the library does in every generation, as text that can be reviewed.
 //!
-//! `UPDATE_EXPECT=1 cargo test -p highwater-answers --test traces` writes `traces/` again.
+//! `UPDATE_EXPECT=1 cargo test --test answers traces::` writes `traces/` again.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;

@@ -11,7 +11,7 @@ use std::rc::Rc;
 use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{Settings, Timeline, library};
+use highwater_scenario::{Fit, Settings, Timeline, library};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../scenarios/digests.txt");
 const RELEASES_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/release-digests.txt");
@@ -51,7 +51,11 @@ fn release_digests() -> Result<String, Box<dyn Error>> {
 }
 
 fn of_run(scenario: &Rc<Scenario>, settings: Settings) -> Result<String, Box<dyn Error>> {
-    let run = Timeline::run(Rc::clone(scenario), settings)?;
+    // As in `highwater run`, a script ends at a line that fails under its own settings.
+    let run = match scenario.fit(&settings) {
+        Fit::Changed => Timeline::run(Rc::clone(scenario), settings)?,
+        _ => Timeline::run_strict(Rc::clone(scenario), settings)?,
+    };
     Ok(format!("{:016x} {:016x}", run.last().digest(), run.last().events_digest()))
 }
 

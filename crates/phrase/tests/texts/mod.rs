@@ -1,6 +1,6 @@
 //! Every text there is, in both languages, as one file that a reader can go through.
 //!
-//! `UPDATE_EXPECT=1 cargo test -p highwater-phrase --test texts` writes `texts.txt` anew; a change
+//! `UPDATE_EXPECT=1 cargo test --test phrase texts::` writes `texts.txt` anew; a change
 //! of a sentence then shows as a difference of that file.
 #![allow(deprecated, reason = "these tests also cover the released adapters")]
 
