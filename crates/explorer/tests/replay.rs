@@ -9,6 +9,7 @@ use highwater_explorer::search::{Budget, FaultLimits, Model, Status, Walk};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::{BrokerId, Generation};
+use rayon::prelude::*;
 
 use crate::support;
 use crate::support::replay;
@@ -46,8 +47,7 @@ fn check_all(
     faults: FaultLimits,
     at_least: usize,
 ) {
-    let mut total = 0;
-    for generation in Generation::ALL {
+    let counts = Generation::ALL.into_par_iter().map(|generation| {
         let usual = Settings::usual(generation);
         let settings = Settings { replication_factor, min_insync_replicas, ..usual };
         let unclean = Settings { unclean: UncleanElection::Enabled, ..settings };
@@ -58,8 +58,9 @@ fn check_all(
             .filter(|(settings, question)| check(*settings, *question, faults))
             .count();
         assert!(replayed > 0, "nothing was replayed under {settings:?}");
-        total += replayed;
-    }
+        replayed
+    });
+    let total: usize = counts.sum();
     assert!(total >= at_least, "{total} counterexamples were replayed, expected {at_least}");
 }
 

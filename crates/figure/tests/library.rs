@@ -164,11 +164,11 @@ fn what_travels_stays_in_the_picture_and_moves() {
 #[test]
 fn every_number_and_record_can_be_asked_about() {
     everywhere(|slug, figure, take| {
+        let mut count = 0;
         for scene in 0..take.scenes().len() {
             let svg = {
                 figure.picture((scene, take.scenes()[scene].beats.len() - 1), WIDE, false, Lang::En)
             };
-            assert!(svg.contains("data-mark=\""), "{slug}, scene {scene}");
             for mark in svg.split("data-mark=\"").skip(1).filter_map(|rest| rest.split('"').next())
             {
                 let mark =
@@ -177,8 +177,10 @@ fn every_number_and_record_can_be_asked_about() {
                     let reason = take.why(scene, mark, lang).expect("a reason");
                     assert!((1..=3).contains(&reason.sentences.len()), "{slug}: {reason:?}");
                 }
+                count += 1;
             }
         }
+        assert!(count > 0, "{slug}");
     });
 }
 

@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use bytes::{Bytes, BytesMut};
 use highwater_kafka_text::paste;
-use kacrab_protocol::generated::{DescribeQuorumResponseData, ResponseHeaderData};
+use kacrab_protocol::generated::DescribeQuorumResponseData;
 use serde_json::{Value, json};
 
 use super::recording::replay;
@@ -225,8 +225,9 @@ fn unreachable_brokers_count_as_down_except_behind_a_tunnel() {
 }
 
 fn with_later_fetches(response: Vec<u8>, version: i16, millis: i64) -> Vec<u8> {
-    let (mut rest, mut edited) = (Bytes::from(response), BytesMut::new());
-    ResponseHeaderData::read(&mut rest, 1).unwrap().write(&mut edited, 1).unwrap();
+    let mut rest = Bytes::from(response);
+    // The header's empty list of tagged fields.
+    let mut edited = BytesMut::from(rest.split_to(1));
     let mut quorum = DescribeQuorumResponseData::read(&mut rest, version).unwrap();
     let partition = &mut quorum.topics[0].partitions[0];
     for member in partition.current_voters.iter_mut().chain(&mut partition.observers) {
