@@ -283,10 +283,11 @@ test("what was answered about another run than the one that is shown is shaded n
 
 test("the answer about the whole cluster has what a dashboard would show", async (t) => {
   for (const width of [1366, 390]) {
-    const { page } = await open(t, { lang: "en", hash: "backpressure", width, height: 768 });
+    const { page, close } = await open(t, { lang: "en", hash: "backpressure", width, height: 768 });
     await reader.toEnd(page);
     await ask(page, "ask-inspect", "The whole cluster");
     assert.ok(await page.locator(".answered").getByRole("img", { name: "LAG ≤ 4" }).isVisible());
+    await close();
   }
 });
 
@@ -359,7 +360,8 @@ for (const width of [360, 1280]) {
 
 test("at 320 px no answer makes the page scroll sideways", async (t) => {
   for (const lang of ["ko", "en"]) {
-    const { page } = await open(t, { lang, width: 320, height: 640, hash: `${LOSS}&at=34` });
+    const { page, close } = await open(t, { lang, width: 320, height: 640, hash: `${LOSS}&at=34` });
     for await (const kind of everyAnswer(page)) await reader.assertNotSideways(page, `${kind}, ${lang}`);
+    await close();
   }
 });

@@ -120,7 +120,8 @@ test("whatever is wrong in a link, there is a run on the page and no failure", a
     await reader.toStart(page);
   }
   for (const link of ["own-text?text=scenario%20x", "no-such-run"]) {
-    const { page } = await open(t, { lang: "en", hash: link });
+    const { page, close } = await open(t, { lang: "en", hash: link });
     await page.getByTestId("notice").filter({ hasText: /link.*could not be read/i }).waitFor();
+    await close();
   }
 });

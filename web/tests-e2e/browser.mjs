@@ -33,10 +33,19 @@ const CHROMIUM_FLAGS = [
   "--disable-background-networking",
   "--disable-component-update",
   "--disable-sync",
+  "--disable-software-rasterizer",
+  // Replaces Playwright's list, of which the first three matter here. The other two prepare a frame or a process for each navigation.
+  "--disable-features=AvoidUnnecessaryBeforeUnloadCheckSync,PaintHolding,ThirdPartyStoragePartitioning,RenderDocument,SpareRendererForSitePerProcess",
 ];
+
+/** As on GitHub Pages. A reused page then keeps its compiled scripts. */
+const CACHING = { "cache-control": "max-age=600" };
 
 /** For `useBrowser`: pages open on a scripted run in the detailed view, unless a test says otherwise. */
 export const DETAILED = { defaults: { hash: "two-crashes", query: { view: "detailed" } } };
+
+/** Matches once the playground has replaced its poster. */
+export const STARTED = "#app:not(:has(.boot)) > *";
 
 /** Starts Chromium: the one in $CHROME, else the one Debian installs. */
 export function launch() {
@@ -55,7 +64,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
   let pool;
   before(async () => {
     assert.ok(existsSync(DIST), `${DIST} is missing: cargo xtask build makes it`);
-    [browser, server] = await Promise.all([launch(), serve(DIST, { prefix, headers })]);
+    [browser, server] = await Promise.all([launch(), serve(DIST, { prefix, headers: { ...CACHING, ...headers } })]);
     pool = pagePool(browser, `${server.url}icon.svg`);
   });
   after(async () => {
@@ -63,16 +72,20 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
     await server?.close();
   });
   return {
-    /** Opens the page for test `t`, which fails when the page reports a problem. */
+    /** Opens the page for test `t`, which fails when the page reports a problem. A loop calls `close`, so that it can reuse one page. */
     async open(t, options = {}) {
       const opened = await openPage(browser, server.url, { pool, ...defaults, ...options });
-      t.after(async () => {
+      let reported;
+      const close = () => {
         // Closing cuts off requests that are still under way: no fault of the page.
-        const reported = [...opened.problems];
-        await opened.close();
+        reported ??= [...opened.problems];
+        return opened.close();
+      };
+      t.after(async () => {
+        await close();
         if (!options.expectProblems) assert.deepEqual(reported, [], "what the page reported");
       });
-      return opened;
+      return { ...opened, close };
     },
   };
 }
@@ -94,7 +107,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
  * @param {boolean} [options.javaScript] off for readers who switched it off
  * @param {boolean} [options.started] whether to wait until the page has started
  * @param {boolean} [options.held] time stands still on the page, and goes on by `page.clock.runFor` alone
- * @param {Function} [options.pool] where the page comes from; with `null`, `prepare` or `held`, it is a fresh profile
+ * @param {Function} [options.pool] where the page comes from; with `null` or `held`, it is a fresh profile
  * @param {boolean} [options.expectProblems] for tests of what goes wrong
  * @param {(page: import("playwright-core").Page) => Promise<void>} [options.prepare] runs before
  *   the page is loaded
@@ -102,7 +115,7 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
 export async function openPage(browser, url, options = {}) {
   const { theme = "light", motion = "reduce", width = 1280, height = 800 } = options;
   const { touch = false, javaScript = true, started = true, locale = "ko-KR" } = options;
-  const isFresh = !options.pool || options.prepare || options.held || !javaScript;
+  const isFresh = !options.pool || options.held || !javaScript;
   const take = isFresh ? (context) => freshPage(browser, context) : options.pool;
   const { page, close } = await take({
     colorScheme: theme,
@@ -117,7 +130,7 @@ export async function openPage(browser, url, options = {}) {
   if (options.held) await hold(page);
   else if (javaScript) awaitKeys(page);
   await page.goto(address(url, options));
-  if (started) await page.waitForSelector("#app:not(:has(.boot)) > *");
+  if (started) await page.waitForSelector(STARTED);
   if (options.held) await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2_000);
   return { page, problems, close };
 }

@@ -54,9 +54,10 @@ test("stored drafts and the stored language are read", async (t) => {
   assert.equal(drafts.length, 2);
   for (const [key, entry] of drafts) {
     const hash = `draft=${key.split(".").at(-1)}`;
-    const { page } = await open(t, { prepare, locale: "ko-KR", path: "write.html", hash, started: false });
+    const { page, close } = await open(t, { prepare, locale: "ko-KR", path: "write.html", hash, started: false });
     assert.equal(await written(page), JSON.parse(entry).text);
     assert.equal(await page.getByLabel("Drafts").locator("option").count(), drafts.length);
+    await close();
   }
 });
 

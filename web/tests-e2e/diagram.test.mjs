@@ -35,7 +35,8 @@ async function measureAll({ slugs, settings, measure }) {
 for (const lang of ["ko", "en"]) {
   for (const width of [390, 1366]) {
     test(`no label overlaps or is clipped: ${lang}, ${width} px`, async (t) => {
-      const body = `<!doctype html><html lang="${lang}"><title>A note</title><script src="./figure.js"></script><body>`;
+      // Hidden elements are laid out, but not painted.
+      const body = `<!doctype html><html lang="${lang}"><title>A note</title><script src="./figure.js"></script><body style="visibility: hidden">`;
       const prepare = (page) => page.route("**/", (route) => route.fulfill({ body, contentType: "text/html; charset=utf-8" }));
       const { page } = await open(t, { prepare, path: "", started: false, width, height: 700 });
       for (const settings of ["", "rf=5"]) {

@@ -110,8 +110,9 @@ test("a link that was cut says that it is incomplete, and a whole one does not",
 
 test("figure.html is in the reader's language unless its address names one", async (t) => {
   for (const [locale, extra, next] of [["ko-KR", "", "계속"], ["en-US", "", "Continue"], ["ko-KR", "&lang=en", "Continue"]]) {
-    const { page } = await open(t, { path: "figure.html", lang: undefined, locale, hash: `scenario=two-crashes${extra}` });
+    const { page, close } = await open(t, { path: "figure.html", lang: undefined, locale, hash: `scenario=two-crashes${extra}` });
     await shows(page, ".go", next);
+    await close();
   }
 });
 
@@ -163,10 +164,11 @@ test("drafts of one name and minute have different labels", async (t) => {
 
 test("a low window shows three brokers, and the menu of scenarios has no title twice", async (t) => {
   for (const width of [1000, 1024]) {
-    const { page } = await open(t, { path: "workbench.html", started: true, width, height: 640 });
+    const { page, close } = await open(t, { path: "workbench.html", started: true, width, height: 640 });
     await page.locator("[data-testid=stage] .d-row").nth(2).waitFor();
     const titles = await page.getByTestId("scenario-picker").locator("option").allTextContents();
     assert.deepEqual(titles.filter((title, index) => titles.indexOf(title) !== index), []);
+    await close();
   }
 });
 

@@ -108,6 +108,8 @@ for (const lang of ["ko", "en"]) {
       await isReady(page);
       const look = (slugs) => page.evaluate(async (slugs) => {
         const figure = document.querySelector("highwater-figure");
+        // Hidden elements are laid out, but not painted.
+        figure.style.visibility = "hidden";
         const found = [];
         for (const slug of slugs) {
           const shown = new Promise((done) => figure.addEventListener("highwater-scene", done, { once: true }));

@@ -70,7 +70,7 @@ test("a menu is left by Escape, by Tab and by its own entry, and the focus is wh
 
 test("at 360 px the transport has 44 px for a finger, and everything else 24", async (t) => {
   for (const lang of ["ko", "en"]) {
-    const { page } = await open(t, { lang, touch: true, hash: "kip101-loss?gen=hw", ...PHONE });
+    const { page, close } = await open(t, { lang, touch: true, hash: "kip101-loss?gen=hw", ...PHONE });
     await reader.crash(page, 0);
     await page.getByTestId("play").click();
     await reader.toEnd(page);
@@ -90,6 +90,7 @@ test("at 360 px the transport has 44 px for a finger, and everything else 24", a
     });
     assert.deepEqual(small, [], lang);
     assert.ok((await page.locator(".transport button").count()) >= 8);
+    await close();
   }
 });
 

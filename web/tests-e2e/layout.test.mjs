@@ -57,9 +57,10 @@ for (const [width, height] of [[390, 844], [768, 1024], [1366, 768], [1920, 1080
 test("a large screen is used", async (t) => {
   const heights = [];
   for (const [width, height] of [[1366, 768], [1920, 1080]]) {
-    const { page } = await open(t, { width, height });
+    const { page, close } = await open(t, { width, height });
     await reader.shown(page);
     heights.push((await page.locator("[data-testid=diagram] .d-tile").first().boundingBox()).height);
+    await close();
   }
   assert.ok(heights[1] >= heights[0] * 1.25, `a record is ${heights.join(" and ")} px high`);
   const { page } = await open(t, { path: "en/two-crashes.html", started: false, width: 1920, height: 1080 });

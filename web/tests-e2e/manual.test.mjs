@@ -48,7 +48,7 @@ test("the header leads to the manual in the reader's language, and the switch ke
 
 test("every whole scenario is a figure that plays, beside its text", async (t) => {
   for (const path of atLeast(3, PAGES.filter((path) => built(path).includes("<highwater-figure data-source") && !built(path).includes('class="untranslated"')))) {
-    const { page } = await open(t, { path });
+    const { page, close } = await open(t, { path });
     for (const figure of atLeast(1, await page.locator("highwater-figure").all())) {
       await figure.scrollIntoViewIfNeeded();
       await figure.locator(".go").waitFor();
@@ -58,6 +58,7 @@ test("every whole scenario is a figure that plays, beside its text", async (t) =
       }
       assert.ok(await figure.evaluate((element) => element.previousElementSibling.checkVisibility()), path);
     }
+    await close();
   }
   const { page } = await open(t, { path: "docs/ko/tutorial.html" });
   await page.getByRole("link", { name: "편집기에서 열기" }).last().click();

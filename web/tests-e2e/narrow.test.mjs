@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { DETAILED, useBrowser } from "./browser.mjs";
+import { DETAILED, STARTED, useBrowser } from "./browser.mjs";
 import * as reader from "./reader.mjs";
 
 const { open } = useBrowser(DETAILED);
@@ -68,8 +68,12 @@ const ROOMS = [
 for (const [width, share, lang] of ROOMS) {
   test(`at ${width} px with letters of ${share * 100} % in ${lang} nothing is cut`, async (t) => {
     const prepare = (page) => enlarge(page, share);
+    const { page } = await open(t, { width, height: 800, path: "icon.svg", started: false, prepare });
+    const blank = page.url();
     for (const hash of RUNS) {
-      const { page } = await open(t, { width, height: 800, lang, hash, prepare });
+      await page.goto(blank);
+      await page.goto(new URL(`workbench.html?view=detailed&lang=${lang}#${hash}`, blank).href);
+      await page.waitForSelector(STARTED);
       const moments = { start: reader.toStart, step: (page) => page.getByTestId("step").click(), end: reader.toEnd };
       for (const [moment, go] of Object.entries(moments)) {
         await go(page);

@@ -1,7 +1,21 @@
 // Keeps the pages of finished tests for later ones. A new context starts a process, which has to load the fonts again.
 
-/** A page is not reused once one of these has been called, since their effects outlast a navigation. */
-const LASTING = ["addInitScript", "grantPermissions", "install", "newCDPSession", "newPage", "route", "setDefaultTimeout", "setOffline"];
+/** The effects of these methods outlast a navigation, so they are undone between tests. */
+const DISPOSABLE = ["addInitScript", "route"];
+/** These can't be undone, so a page is not reused after one of them. */
+const LASTING = ["grantPermissions", "install", "newCDPSession", "newPage", "setDefaultTimeout", "setOffline"];
+
+/** Passes the result of each call of these methods to `onCall`. */
+function observe(target, names, onCall) {
+  for (const name of names.filter((name) => name in target)) {
+    const method = target[name].bind(target);
+    target[name] = (...args) => {
+      const result = method(...args);
+      onCall(result);
+      return result;
+    };
+  }
+}
 
 /** `blank` is the address of a file without scripts, on the origin whose storage is cleared between tests. */
 export function pagePool(browser, blank) {
@@ -9,15 +23,10 @@ export function pagePool(browser, blank) {
 
   async function create(kind, options) {
     const context = await browser.newContext(options);
-    const entry = { kind, page: await context.newPage(), isReusable: true };
+    const entry = { kind, page: await context.newPage(), isReusable: true, effects: [] };
     for (const target of [context, context.clock, entry.page]) {
-      for (const name of LASTING.filter((name) => name in target)) {
-        const method = target[name].bind(target);
-        target[name] = (...args) => {
-          entry.isReusable = false;
-          return method(...args);
-        };
-      }
+      observe(target, DISPOSABLE, (effect) => entry.effects.push(effect));
+      observe(target, LASTING, () => (entry.isReusable = false));
     }
     return entry;
   }
@@ -26,6 +35,8 @@ export function pagePool(browser, blank) {
     const { page } = entry;
     if (!entry.isReusable || page.isClosed() || page.context().pages().length > 1) return page.context().close();
     page.removeAllListeners();
+    page.context().removeAllListeners("request");
+    for (const effect of await Promise.all(entry.effects.splice(0))) await effect.dispose();
     await page.goto(blank);
     await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
     await page.mouse.move(-1, -1);

@@ -60,10 +60,11 @@ test("the words are asked for before the program is there, and once", async (t) 
         await route.continue();
       });
     };
-    const { page } = await open(t, { lang, prepare });
+    const { page, close } = await open(t, { lang, prepare });
     await page.getByTestId("diagram").waitFor();
     for (const name of [`/words/${lang}.txt`]) {
       assert.equal(asked.filter((path) => path === name).length, 1, name);
     }
+    await close();
   }
 });

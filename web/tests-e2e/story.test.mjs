@@ -52,11 +52,13 @@ for (const lang of ["ko", "en"]) {
       const page = await read(t, lang, options);
       for (const chapter of CHAPTERS) {
         const figure = await figureOf(page, chapter);
-        const { scenes } = await state(figure);
+        // A locator would search the whole story for each press.
+        const [element, button] = await Promise.all([figure, figure.locator(".go")].map((it) => it.elementHandle()));
+        const { scenes } = await state(element);
         // A question takes a press of its own.
-        for (let presses = 0; (await state(figure)).scene < scenes; presses += 1) {
+        for (let presses = 0; (await state(element)).scene < scenes; presses += 1) {
           assert.ok(presses < 3 * scenes, `${chapter} goes on`);
-          await press(figure.locator(".go"));
+          await press(button);
         }
       }
     });
