@@ -52,11 +52,10 @@ pub(crate) fn whole(name: &str, moment: Moment<'_>, ask: impl Fn(Moment<'_>) -> 
     for lang in Lang::ALL {
         let answer = ask(Moment { lang, ..moment });
         let text = plain::write(&answer);
-        let sets = text.replace(['{', '}'], "");
         let braces = text.matches('{').count();
         let told: usize = text.split('{').skip(1).filter(|rest| is_set(rest)).count();
         assert_eq!(braces, told, "{name}, {lang:?}, {}: {text}", moment.position);
-        assert!(!sets.contains('…'), "{name}, {lang:?}, {}: {text}", moment.position);
+        assert!(!text.contains('…'), "{name}, {lang:?}, {}: {text}", moment.position);
         assert!(!answer.title.is_empty() && !answer.blocks.is_empty(), "{name}");
         assert!(html::write(&answer).starts_with("<h2>"), "{name}");
     }
