@@ -34,12 +34,24 @@ pub fn is_noise(line: &str) -> bool {
     is_fence(line) || is_prompt(line) || is_log(line)
 }
 
-/// A line without the `>` of a quoted mail or the `service |` of Docker Compose.
+/// A line without the `>` of a quoted mail, the `service |` of Docker Compose, or what `journalctl` puts before a log's own time.
 #[must_use]
 pub fn unquote(mut line: &str) -> &str {
     while let Some(rest) = line.trim_start().strip_prefix('>') {
         line = rest;
     }
+    if let Some(rest) = after_journal_prefix(line) {
+        return rest;
+    }
     let is_name = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
     line.trim_start_matches(is_name).trim_start().strip_prefix('|').unwrap_or(line)
+}
+
+/// `Dec 28 10:00:00 host kafka-server-start.sh[12]: [2026-12-28 …`
+fn after_journal_prefix(line: &str) -> Option<&str> {
+    if !matches!(line.as_bytes(), [_, _, _, b' ', _, _, b' ', _, _, b':', _, _, b':', ..]) {
+        return None;
+    }
+    let (prefix, rest) = line.split_once("]: ")?;
+    (prefix.split_whitespace().count() == 5 && rest.starts_with('[')).then_some(rest)
 }

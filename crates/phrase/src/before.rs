@@ -346,6 +346,8 @@ messages! {
     #[doc(hidden)]
     logged_isr(line) = BeforeLoggedIsr;
     #[doc(hidden)]
+    stop_command(line) = BeforeStopCommand;
+    #[doc(hidden)]
     not_understood(line, text) = BeforeNotUnderstood;
     #[doc(hidden)]
     several_not_understood(line, text, more) = BeforeSeveralNotUnderstood;

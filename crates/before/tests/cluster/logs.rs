@@ -119,7 +119,8 @@ fn a_log_that_may_be_newer_than_the_isrs_prevents_an_all_clear() {
         ("[Partition orders-0 broker=1] ISR updated to 1,2  and version updated to 7", false),
         ("[Partition orders-0 broker=1] ISR updated to 3,1,2  and version updated to 7", true),
         ("[Partition orders-0 broker=1] Expanding ISR from 1 to 1,2", false),
-        ("[ReplicaFetcherManager on broker 3] shutting down", true),
+        ("[ReplicaFetcherManager on broker 3] shutting down", false),
+        ("[ReplicaFetcherThread-0-3]: Shutting down", true),
     ] {
         let text = format!(
             "{}[2026-01-01 10:00:10,000] INFO {message}\n",

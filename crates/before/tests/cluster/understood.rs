@@ -10,6 +10,10 @@ use serde_json::{Value, json};
 
 use super::{answer, assert_answer, read};
 
+const JOURNAL: &str = "Dec 28 10:00:00 k1 kafka-server-start.sh[12]: ";
+const STRIMZI: &str =
+    "kind: Kafka\nstatus:\n  conditions:\n  - type: Ready\n    status: \"True\"\n";
+
 fn file(name: &str) -> String {
     read(&format!("logs/{name}"))
 }
@@ -87,12 +91,70 @@ fn prompts_noise_and_routine_lines_pass() {
     let full_isr =
         file("smaller-isr.log").replace("[1,2]", "[1,2,3]").replace("[1, 2]", "[1, 2, 3]");
     let terminal = "Last login: Mon Dec 28 10:00:00 2026\nops@box:~$ grep ERROR server.log\nops@mac kafka % ls\n\
-        $ kafka-topics.sh --list\norders\nSLF4J: Defaulting to no-operation (NOP) logger implementation\n=====\n";
+        $ kafka-topics.sh --list\norders\nSLF4J: Defaulting to no-operation (NOP) logger implementation\n=====\n\
+        me@PC MINGW64 ~/kafka\n$ grep -i shutdown server.log\n~/kafka on main\n❯ ls\n\
+        2026-12-28 10:00:00 INFO  [handler-1] LocalLog:66 - [LocalLog partition=orders-0, dir=/data] Rolled new log segment\n";
+    let journal =
+        String::from_iter(file("routine.log").lines().map(|it| format!("{JOURNAL}{it}\n")));
     for description in ["healthy.txt", "healthy.json", "tool-with-logging.txt"] {
-        for log in ["", terminal, &full_isr, &file("routine.log")] {
+        for log in ["", terminal, &full_isr, &file("routine.log"), &journal, STRIMZI] {
             let report = restart(&file(description), log);
             assert!(report.passes, "{description}: {}", report.headline);
         }
+    }
+}
+
+#[test]
+fn each_line_of_a_shutdown_and_its_elections_prevents_an_all_clear() {
+    let log = file("shutdown.log");
+    assert_eq!(log.lines().count(), 20);
+    for line in log.lines() {
+        assert!(!restart(&file("healthy.txt"), line).passes, "{line}");
+    }
+}
+
+#[test]
+fn a_fault_is_not_taken_for_a_command_or_a_routine_line() {
+    let describe = "kafka-topics.sh --bootstrap-server a:9092 --describe";
+    let time = "[2026-12-28 10:30:00,000]";
+    for text in [
+        format!("zsh: killed     {describe}"),
+        format!("[1]+  Exit 1    {describe}"),
+        format!("./check: line 3:  4242 Killed       {describe}"),
+        format!("$ {describe} | sed -n 1,4p"),
+        format!("PS C:\\k> {describe} | Select-Object -First 4"),
+        format!("ops@box:~$ {time} WARN The disk is slow (kafka.log.LogManager)"),
+        format!(
+            "{time} INFO Rolled new log segment (kafka.log.LocalLog){time} WARN The disk is slow"
+        ),
+        format!("{time} INFO kafka-3 has the status RED (com.example.Health)"),
+        format!("{time} INFO KafkaConfig values:\n\tmin.insync.replicas = 3"),
+        format!(
+            "{}{time} INFO KafkaConfig values:\n\tmin.insync.replicas = 3",
+            file("routine.log")
+        ),
+        format!("{JOURNAL}{}", file("smaller-isr.log")),
+        format!(
+            "{time} INFO [Broker id=1] Leader orders-2 starts at leader epoch 1 from offset 2 with pa"
+        ),
+        STRIMZI.replace("Ready", "NotReady"),
+        STRIMZI.replace("True", "False"),
+    ] {
+        let report = restart(&file("healthy.txt"), &text);
+        assert!(!report.passes && report.headline.contains("server.log: Line "), "{text}");
+    }
+}
+
+#[test]
+fn a_command_that_stops_a_broker_outdates_the_description_above_it() {
+    let (healthy, options) = (file("healthy.txt"), || json!({"restart": 1}));
+    for command in [
+        "ops@k3:~$ sudo systemctl stop kafka\n",
+        "$ bin/kafka-server-stop.sh\n",
+        "kubectl delete pod kafka-2 -n kafka\n",
+    ] {
+        assert_answer(&format!("{healthy}{command}"), options(), Some(false), "may have stopped");
+        assert_answer(&format!("{command}{healthy}"), options(), Some(true), "can be restarted");
     }
 }
 

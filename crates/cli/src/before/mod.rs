@@ -150,7 +150,8 @@ fn check_files(args: &BeforeArgs, options: &Options) -> Result<Checked, CommandR
     if args.cluster.name().is_some() {
         texts.push(args.cluster.take(args.lang.get())?.to_json());
     }
-    let names = args.describe.iter().map(|name| if name == "-" { "" } else { name }).chain([""]);
+    let stdin = if texts.len() > 1 { "stdin" } else { "" };
+    let names = args.describe.iter().map(|name| if name == "-" { stdin } else { name }).chain([""]);
     let inputs: Vec<_> = names.zip(&texts).map(|(name, text)| Input::new(name, text)).collect();
     check(&inputs, options, args.lang.get(), &mut progress())
         .map_err(|error| CommandResult::bad_input(error.to_string()))

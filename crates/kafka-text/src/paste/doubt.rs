@@ -33,6 +33,8 @@ pub enum Doubt {
     LoggedFault(usize),
     /// This line of a log has an ISR without a broker that is described as in sync.
     LoggedIsr(usize),
+    /// The command on this line may have stopped a broker after the partitions were described.
+    StopCommand(usize),
     /// Lines that were not read, and are not known to be harmless.
     NotUnderstood {
         /// The first of them.

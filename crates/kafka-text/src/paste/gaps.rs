@@ -56,10 +56,32 @@ fn is_abnormal_exit(line: &str) -> bool {
         || CODES.iter().any(has_code)
 }
 
+/// Whether a line with a command is the shell's report that it did not finish: `zsh: killed …`, `[1]+ Exit 1 …` or
+/// `check.sh: line 3: …`.
+pub(super) fn is_failed_job(line: &str) -> bool {
+    let mut words = line.split_whitespace();
+    let first = words.next().unwrap_or_default();
+    let job =
+        first.strip_prefix('[').and_then(|it| it.trim_end_matches(['+', '-']).strip_suffix(']'));
+    let is_report = first.ends_with("sh:")
+        || line.contains(": line ")
+        || job.is_some_and(|number| number.parse::<u32>().is_ok());
+    is_report && !is_prompt(line) && !words.take(3).any(|word| word.eq_ignore_ascii_case("done"))
+}
+
 /// Whether a command keeps only the first or the last lines of a description of topics.
 pub(super) fn cuts_output(command: &str) -> bool {
     let mut programs = command.split('|');
-    let is_cut = |program: &str| matches!(program.split_whitespace().next(), Some("head" | "tail"));
+    let is_cut = |program: &str| {
+        let mut words = program.split_whitespace();
+        match words.next() {
+            Some("head" | "tail" | "select" | "Select-Object") => true,
+            Some("sed") => !program.contains("s/") || words.any(|word| word == "-n"),
+            Some("awk") => program.contains("NR"),
+            Some("grep") => words.any(|word| word.starts_with("-m")),
+            _ => false,
+        }
+    };
     programs.any(|it| ["kafka-topics", "kcat", "kafkacat"].iter().any(|tool| it.contains(tool)))
         && programs.any(is_cut)
 }

@@ -2,6 +2,8 @@
 
 use highwater_input::{is_fence, is_log, is_prompt};
 
+use super::routine::{has_kafka_logger, has_warning, suggests_fault};
+
 /// How the messages of the JVM, shells, `ssh`, `kubectl`, Docker and Kafka's tools begin.
 const NOISE_STARTS: &[&str] = &[
     "SLF4J",
@@ -48,90 +50,6 @@ const NOISE_PHRASES: &[&str] = &[
     "[warning][os,container]",
 ];
 
-/// Kafka logs many faults as INFO, such as a quorum without a majority. These words keep such a line from being routine.
-const FAULT_WORDS: &[&str] = &[
-    "cannot",
-    "can't",
-    "corrupt",
-    "corrupted",
-    "crashed",
-    "dead",
-    "denied",
-    "disconnected",
-    "disconnecting",
-    "down",
-    "error",
-    "errors",
-    "expired",
-    "failed",
-    "failing",
-    "failure",
-    "fatal",
-    "fence",
-    "fenced",
-    "fencing",
-    "halting",
-    "isr",
-    "lost",
-    "majority",
-    "not",
-    "offline",
-    "refused",
-    "rejected",
-    "renouncing",
-    "resigned",
-    "resigning",
-    "shutdown",
-    "timed",
-    "timeout",
-    "unable",
-    "unavailable",
-    "unclean",
-    "under-replicated",
-    "unreachable",
-];
-
-/// The same for the names of states and records.
-const FAULT_PHRASES: &[&str] = &[
-    "Exception",
-    "ransition to Candidate",
-    "ransition to Prospective",
-    "ransition to Resigned",
-    "ransition to Unattached",
-    "ransition to Voted",
-    "the leader is (none)",
-    "Deactivated periodic tasks",
-    "inControlledShutdown=1",
-    "FenceBrokerRecord",
-    "UnregisterBrokerRecord",
-    "CONTROLLED_SHUTDOWN",
-    "OfflinePartition",
-    "OfflineReplica",
-];
-
-/// INFO lines of a healthy cluster that can have those words.
-const ROUTINE_PHRASES: &[&str] = &[
-    // Members of groups come and go.
-    "Preparing to rebalance group",
-    "has failed, removing it from the group",
-    "has left group",
-    "transitioned to Dead",
-    " expired offsets",
-    // A fetcher stops when it has no partition left.
-    "[ReplicaFetcherThread-",
-    "[ReplicaFetcherManager on broker",
-    // These connections close when they are idle.
-    "name=forwarding] Node",
-    "name=alter-partition] Node",
-    "name=registration] Node",
-    "Node -1 disconnected",
-    "The active controller appears to be node",
-    "Transition from SHUTDOWN to STARTING",
-    "fenced=-1, inControlledShutdown=0",
-    "not in preferred replica",
-    "because it does not exist",
-];
-
 /// Whether a line is a prompt with its command, markup, or a message that tools print on any cluster.
 pub(super) fn is_noise(line: &str) -> bool {
     let words: Vec<&str> = line.split_whitespace().take(5).collect();
@@ -144,7 +62,14 @@ pub(super) fn is_noise(line: &str) -> bool {
             | ["Connection", "to", _, "closed."]
             | ["==>", _, "<=="]
     );
+    // The first of a prompt's two lines, in Git Bash and Starship.
+    let is_directory = match words[..] {
+        [_, "MINGW64", ..] => true,
+        [path] | [path, "on" | "via" | "took", ..] => path.starts_with('~'),
+        _ => false,
+    };
     is_short_message
+        || is_directory
         || is_fence(line)
         || is_typed(line)
         || !line.contains(char::is_alphanumeric)
@@ -171,39 +96,18 @@ fn is_typed(line: &str) -> bool {
         }
         None => line.starts_with('#') && suggests_fault(line),
     };
-    !is_message && !is_log(before)
+    !is_message && !is_log(before) && !has_warning(rest)
 }
 
-/// Whether Kafka logged a line below WARN, and nothing in it suggests a fault.
-pub(super) fn is_routine(line: &str) -> bool {
-    let level = || line.split_whitespace().take(5).find(|word| is_log(word));
-    let is_info = level().is_some_and(|word| {
-        matches!(word.trim_matches(['[', ']', ':']), "INFO" | "DEBUG" | "TRACE")
-    });
-    is_info
-        && (has_default_layout(line) || has_kafka_logger(line) || line.ends_with("Config values:"))
-        && (!suggests_fault(line) || ROUTINE_PHRASES.iter().any(|phrase| line.contains(phrase)))
-}
-
-/// `[2025-03-04 09:12:40,118] INFO …`
-fn has_default_layout(line: &str) -> bool {
-    let time = line.strip_prefix('[').and_then(|rest| rest.split_once("] "));
-    time.is_some_and(|(time, _)| time.chars().all(|c| c.is_ascii_digit() || "-:,. ".contains(c)))
-}
-
-fn has_kafka_logger(line: &str) -> bool {
-    ["(kafka.", "(org.apache.kafka.", "(state.change.logger)", "INFO org.apache.kafka."]
-        .iter()
-        .any(|name| line.contains(name))
-}
-
-/// A part of a name, as in `failed-orders` or `request.timeout.ms`, is not a word.
-fn suggests_fault(line: &str) -> bool {
-    let mut words = line.split(|c: char| !c.is_alphanumeric() && !"-_.'".contains(c));
-    let is_fault = |word: &str| {
-        FAULT_WORDS.iter().any(|it| word.trim_end_matches('.').eq_ignore_ascii_case(it))
-    };
-    words.any(is_fault) || FAULT_PHRASES.iter().any(|phrase| line.contains(phrase))
+/// Whether a line is a command that may stop a broker.
+pub(super) fn may_stop_broker(line: &str) -> bool {
+    const WORDS: [&str; 10] = [
+        "delete", "down", "drain", "kill", "pause", "pkill", "reboot", "restart", "shutdown",
+        "stop",
+    ];
+    let is_stop = |word: &str| WORDS.contains(&word) || word.contains("kafka-server-stop");
+    line.split_whitespace().take_while(|word| !word.ends_with("grep")).any(is_stop)
+        && (is_typed(line) || line.starts_with("kubectl "))
 }
 
 /// Whether a line may come from some logger, although it resembles a command or a setting.

@@ -18,6 +18,7 @@ mod nodes;
 mod other_lines;
 mod quorum;
 mod reader;
+mod routine;
 mod snapshot;
 mod strimzi;
 mod topics;

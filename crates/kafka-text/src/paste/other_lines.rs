@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_input::is_log;
 
 use super::blocks::MAX_BYTES;
-use super::blocks::log::{Entry, Patterns, may_be_message};
-use super::{Doubt, PastedTopic, excerpt, harmless};
+use super::blocks::log::{Entry, Message, Patterns, may_be_message};
+use super::{Doubt, PastedTopic, excerpt, harmless, routine};
 
 #[derive(Default)]
 pub(super) struct OtherLines {
@@ -14,7 +14,9 @@ pub(super) struct OtherLines {
     patterns: Option<Patterns>,
     /// The size of the lines that were matched against them.
     matched_bytes: usize,
-    is_listing_settings: bool,
+    pub(super) is_listing_settings: bool,
+    /// The line of a command that may have stopped a broker after the last partition was described.
+    pub(super) stop_command: Option<usize>,
     /// The first line that reports a fault.
     fault: Option<usize>,
     /// For each partition, each ISR that a log has, with its first line.
@@ -36,11 +38,15 @@ impl OtherLines {
             is_harmless(text)
         };
         if !is_understood {
-            // The time would fill half of the excerpt.
-            let level = text.split_whitespace().take(5).find(|word| is_log(word));
-            let start = level.and_then(|word| text.find(word)).unwrap_or(0);
-            self.unknown.push((line, excerpt(&text[start..])));
+            self.add_unknown(line, text);
         }
+    }
+
+    pub(super) fn add_unknown(&mut self, line: usize, text: &str) {
+        // The time would fill half of the excerpt.
+        let level = text.split_whitespace().take(5).find(|word| is_log(word));
+        let start = level.and_then(|word| text.find(word)).unwrap_or(0);
+        self.unknown.push((line, excerpt(&text[start..])));
     }
 
     pub(super) fn add_fault(&mut self, line: usize) {
@@ -51,6 +57,11 @@ impl OtherLines {
     fn read_message(&mut self, line: usize, text: &str) -> bool {
         let entry = self.patterns.get_or_insert_with(Patterns::new).entry(text);
         let Some(Entry { message, partition, .. }) = entry else { return false };
+        // A pager has cut this line before its ISR. In older releases it has none, but names the previous epoch.
+        if matches!(message, Message::BecameLeader { isr: None, .. }) && !text.contains("Previous")
+        {
+            return false;
+        }
         if message.is_fault() {
             self.add_fault(line);
         } else if let Some(isr) = message.isr() {
@@ -79,7 +90,7 @@ impl OtherLines {
             text,
             count,
         });
-        logged.into_iter().chain(unknown)
+        logged.into_iter().chain(self.stop_command.map(Doubt::StopCommand)).chain(unknown)
     }
 
     /// The first line whose ISR lacks a member of the described one. A partition that is not described may be on any broker.
@@ -107,5 +118,5 @@ impl OtherLines {
 }
 
 fn is_harmless(text: &str) -> bool {
-    harmless::is_routine(text) || harmless::is_noise(text)
+    routine::is_routine(text) || harmless::is_noise(text)
 }

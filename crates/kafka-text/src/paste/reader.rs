@@ -112,6 +112,9 @@ impl Reader {
             self.skip(text, SkipReason::Gap);
             return self.end_record();
         }
+        if harmless::may_stop_broker(text) {
+            self.other_lines.stop_command.get_or_insert(self.line);
+        }
         if continues || is_command(text) {
             self.command_continues = text.ends_with('\\') || text.ends_with(" ^");
             if !continues {
@@ -120,7 +123,8 @@ impl Reader {
             self.command.extend([text, " "]);
             self.quorum.is_awaited = self.command.contains("kafka-metadata-quorum");
             self.context = Context::None;
-            let is_cut = !self.command_continues && gaps::cuts_output(&self.command);
+            let is_cut = gaps::is_failed_job(text)
+                || !self.command_continues && gaps::cuts_output(&self.command);
             self.skip(text, if is_cut { SkipReason::Gap } else { SkipReason::Noise });
             if harmless::may_be_logged(text) {
                 self.other_lines.read(self.line, text);
@@ -170,7 +174,11 @@ impl Reader {
         } else if self.record.is_continued_by(text) {
             return self.topics_line(text);
         } else if configs::mentions_setting(text) {
-            return Err(error(self.line, text, Wanted::SettingHeading));
+            if !self.other_lines.is_listing_settings {
+                return Err(error(self.line, text, Wanted::SettingHeading));
+            }
+            self.other_lines.add_unknown(self.line, text);
+            self.skip(text, SkipReason::Unrecognized);
         } else if resembles_partition(text) {
             return Err(error(self.line, text, Wanted::DescribedLine));
         } else if self.paste.unexplained_lists.last().is_some_and(|(line, _)| *line == self.line) {
@@ -266,6 +274,7 @@ impl Reader {
         line: usize,
     ) -> Parsed<()> {
         validate(&new, line)?;
+        self.other_lines.stop_command.take_if(|command| *command < line);
         if self.partition_count > MAX_PARTITIONS {
             return Err(error(line, "", Wanted::SmallerInput));
         }

@@ -90,6 +90,9 @@ impl Reader {
                 for (name, value) in settings(&spec["kafka"]["config"]) {
                     self.paste.add_default(None, name, value);
                 }
+                if !is_ready(resource) {
+                    self.other_lines.add_fault(self.line);
+                }
                 self.strimzi.add_kafka(resource, self.line)?;
             }
             Some("KafkaNodePool") => self.strimzi.add_pool(resource, self.line)?,
@@ -102,6 +105,18 @@ impl Reader {
         self.paste.sources.insert("Strimzi");
         Ok(())
     }
+}
+
+/// A manifest without a status says nothing to the contrary.
+fn is_ready(resource: &Yaml) -> bool {
+    let mut conditions = resource["status"]["conditions"].as_vec().into_iter().flatten();
+    conditions.all(|condition| {
+        let holds = scalar(&condition["status"]).is_some_and(|it| it.eq_ignore_ascii_case("true"));
+        !matches!(
+            (condition["type"].as_str(), holds),
+            (Some("NotReady"), true) | (Some("Ready"), false)
+        )
+    })
 }
 
 /// The loader copies aliases and recurses, so aliases and deep nesting are refused first.

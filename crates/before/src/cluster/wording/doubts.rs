@@ -31,6 +31,7 @@ impl Analysis {
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
             Doubt::LoggedFault(line) => self.at_line(*line, |line| text::logged_fault(lang, line)),
             Doubt::LoggedIsr(line) => self.at_line(*line, |line| text::logged_isr(lang, line)),
+            Doubt::StopCommand(line) => self.at_line(*line, |line| text::stop_command(lang, line)),
             Doubt::NotUnderstood { line, text, count } => {
                 self.at_line(*line, |line| match count - 1 {
                     0 => text::not_understood(lang, line, text),

@@ -6,7 +6,7 @@ use highwater_input::{clean, is_fence, is_log, is_prompt};
 
 use super::lines::Line;
 use super::{Input, MAX_BYTES};
-use crate::paste::{harmless, has_topic_data, topics};
+use crate::paste::{configs, harmless, has_topic_data, routine, topics};
 pub use messages::Message;
 pub(crate) use messages::{Patterns, may_be_message};
 
@@ -103,11 +103,16 @@ impl<'a> Reader<'a> {
 
     /// Whether the reader of topics must see the latest line too: it can prevent an all-clear.
     pub(super) fn concerns_topics(&self, text: &str) -> bool {
-        let is_routine = harmless::is_routine(text)
+        let is_routine = routine::is_routine(text)
             && !may_be_message(text)
             && !has_topic_data(text)
             && !text.contains(" sensitive=");
-        !self.log.is_alone && !self.is_listing_settings && !is_routine
+        let matters = if self.is_listing_settings {
+            text.ends_with("KafkaConfig values:") || configs::mentions_setting(text)
+        } else {
+            !is_routine
+        };
+        !self.log.is_alone && matters
     }
 
     /// Whether the next line may belong to the settings that a broker or a client logs whenever it starts.

@@ -1,0 +1,197 @@
+//! Tells the INFO lines of a healthy cluster from those that may report a fault.
+
+use highwater_input::is_log;
+
+/// Kafka logs many faults as INFO, such as a quorum without a majority. These words keep such a line from being routine.
+const FAULT_WORDS: &[&str] = &[
+    "cannot",
+    "can't",
+    "closed",
+    "closing",
+    "corrupt",
+    "corrupted",
+    "crashed",
+    "dead",
+    "denied",
+    "disconnected",
+    "disconnecting",
+    "down",
+    "error",
+    "errors",
+    "expired",
+    "failed",
+    "failing",
+    "failure",
+    "fatal",
+    "fence",
+    "fenced",
+    "fencing",
+    "halting",
+    "isr",
+    "lost",
+    "majority",
+    "not",
+    "offline",
+    "refused",
+    "rejected",
+    "renouncing",
+    "resigned",
+    "resigning",
+    "shutdown",
+    "stopped",
+    "stopping",
+    "timed",
+    "timeout",
+    "unable",
+    "unavailable",
+    "unclean",
+    "under-replicated",
+    "unreachable",
+    "unregistered",
+];
+
+/// The same for the names of states and records.
+const FAULT_PHRASES: &[&str] = &[
+    "Exception",
+    "inControlledShutdown=1",
+    "FenceBrokerRecord",
+    "UnregisterBrokerRecord",
+    "CONTROLLED_SHUTDOWN",
+    "OfflinePartition",
+    "OfflineReplica",
+];
+
+/// INFO lines of a healthy cluster that can have those words.
+const ROUTINE_PHRASES: &[&str] = &[
+    // Members of groups come and go.
+    "Preparing to rebalance group",
+    "has failed, removing it from the group",
+    "has left group",
+    "transitioned to Dead",
+    " expired offsets",
+    // A fetcher stops when it has no partition left.
+    "[ReplicaFetcherThread-",
+    "Removed fetcher for partitions",
+    "Added fetcher to broker",
+    "fetchers as part of become-",
+    // A tool or a client ends.
+    "(org.apache.kafka.common.metrics.Metrics)",
+    "App info kafka.admin.client",
+    "App info kafka.consumer",
+    "App info kafka.producer",
+    // These connections close when they are idle.
+    "name=forwarding] Node",
+    "name=alter-partition] Node",
+    "name=registration] Node",
+    "Node -1 disconnected",
+    "The active controller appears to be node",
+    "Transition from SHUTDOWN to STARTING",
+    "fenced=-1, inControlledShutdown=0",
+    "not in preferred replica",
+    "because it does not exist",
+];
+
+/// The parts of Kafka that log elections, fencing and shutdowns, often in neutral words.
+const STATE_COMPONENTS: &[&str] = &[
+    "[Broker id=",
+    "[BrokerLifecycleManager",
+    "[BrokerServer",
+    "[Controller",
+    "[KafkaServer",
+    "[QuorumController",
+    "[RaftManager",
+    "[SharedServer",
+    "StateMachine",
+    "kafka.controller.",
+    "kafka.raft.KafkaRaftClient",
+    "name=heartbeat]",
+    "state.change.logger",
+];
+
+/// Of their lines, only these are routine: new topics, settings, periodic tasks and a completed start.
+const ROUTINE_STATE_PHRASES: &[&str] = &[
+    "CreateTopics result",
+    "Creating new partition",
+    "New partition creation",
+    "New topics:",
+    "partition(s) to local",
+    "Replayed ConfigRecord",
+    "Replayed ProducerIdsRecord",
+    "Replayed RemoveTopicRecord",
+    "Replayed TopicRecord",
+    "Acquired new producerId block",
+    "auto leader balancing",
+    "automatic preferred replica leader election",
+    "controller events were completed",
+    "Leader imbalance ratio",
+    "Periodic task",
+    "from metadata cache in response to UpdateMetadata",
+    "from STARTING to STARTED",
+    "] started",
+    "deleted brokers: , all live",
+    "deleted brokers: , bounced brokers: ,",
+];
+
+/// These identify Kafka in a layout without the logger's full name, such as Strimzi's.
+const KAFKA_CONTEXTS: &[&str] = &[
+    "[GroupCoordinator ",
+    "[LocalLog partition=",
+    "[ProducerStateManager partition=",
+    "[SnapshotEmitter id=",
+    "[SnapshotGenerator id=",
+    "[UnifiedLog partition=",
+];
+
+/// Whether Kafka logged a line below WARN, and nothing in it suggests a fault.
+pub(super) fn is_routine(line: &str) -> bool {
+    let level = || line.split_whitespace().take(5).find(|word| is_log(word));
+    let is_info = level().is_some_and(|word| {
+        matches!(word.trim_matches(['[', ']', ':']), "INFO" | "DEBUG" | "TRACE")
+    });
+    let has = |phrases: &[&str]| phrases.iter().any(|phrase| line.contains(phrase));
+    let is_kafka = has_kafka_logger(line)
+        || has_default_layout(line) && !ends_with_logger(line)
+        || has(KAFKA_CONTEXTS)
+        || line.ends_with("Config values:");
+    let is_neutral =
+        || !suggests_fault(line) && (!has(STATE_COMPONENTS) || has(ROUTINE_STATE_PHRASES));
+    is_info && is_kafka && !has_warning(line) && (is_neutral() || has(ROUTINE_PHRASES))
+}
+
+/// Whether a warning or an error begins anywhere in a line, as it does after a missing line break.
+pub(super) fn has_warning(line: &str) -> bool {
+    ["] WARN ", "] ERROR ", "] FATAL "].iter().any(|level| line.contains(level))
+}
+
+/// `… (com.example.Health)`
+fn ends_with_logger(line: &str) -> bool {
+    let name = line.strip_suffix(')').and_then(|rest| rest.rsplit_once(" ("));
+    name.is_some_and(|(_, name)| name.contains('.') && !name.contains(' '))
+}
+
+/// `[2025-03-04 09:12:40,118] INFO …`
+fn has_default_layout(line: &str) -> bool {
+    let time = line.strip_prefix('[').and_then(|rest| rest.split_once("] "));
+    time.is_some_and(|(time, _)| time.chars().all(|c| c.is_ascii_digit() || "-:,. ".contains(c)))
+}
+
+pub(super) fn has_kafka_logger(line: &str) -> bool {
+    [
+        "(kafka.",
+        "(org.apache.kafka.",
+        "(org.apache.zookeeper.",
+        "(state.change.logger)",
+        "INFO org.apache.kafka.",
+    ]
+    .iter()
+    .any(|name| line.contains(name))
+}
+
+/// A part of a name, as in `failed-orders` or `request.timeout.ms`, is not a word.
+pub(super) fn suggests_fault(line: &str) -> bool {
+    let mut words = line.split(|c: char| !c.is_alphanumeric() && !"-_.'".contains(c));
+    let is_fault = |word: &str| {
+        FAULT_WORDS.iter().any(|it| word.trim_end_matches('.').eq_ignore_ascii_case(it))
+    };
+    words.any(is_fault) || FAULT_PHRASES.iter().any(|phrase| line.contains(phrase))
+}
