@@ -6,7 +6,7 @@
 
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
-import { after, before } from "node:test";
+import { after } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 
@@ -53,27 +53,40 @@ export function launch() {
   return chromium.launch({ executablePath, args: CHROMIUM_FLAGS });
 }
 
+/** The files of a group run in one process, where they share the browser, and the server and pages for equal options. */
+let sharedBrowser;
+const sharedSites = new Map();
+
+async function startSite(options) {
+  assert.ok(existsSync(DIST), `${DIST} is missing: cargo xtask build makes it`);
+  const browser = await (sharedBrowser ??= launch());
+  const server = await serve(DIST, options);
+  return { browser, server, pool: pagePool(browser, `${server.url}icon.svg`) };
+}
+
+/** Returns a function that starts the site when a test first needs it. */
+function lazySite(options) {
+  let site;
+  after(async () => {
+    const started = await site;
+    await started?.browser.close();
+    await started?.server.close();
+  });
+  return () => (site ??= startSite(options));
+}
+
 /**
  * For the top level of a test file: one browser and one server for all its tests.
  *
  * @param {{ prefix?: string, headers?: object }} options `prefix` is the path under which the page is served.
  */
 export function useBrowser({ prefix = "/", headers, defaults } = {}) {
-  let browser;
-  let server;
-  let pool;
-  before(async () => {
-    assert.ok(existsSync(DIST), `${DIST} is missing: cargo xtask build makes it`);
-    [browser, server] = await Promise.all([launch(), serve(DIST, { prefix, headers: { ...CACHING, ...headers } })]);
-    pool = pagePool(browser, `${server.url}icon.svg`);
-  });
-  after(async () => {
-    await browser?.close();
-    await server?.close();
-  });
+  const key = JSON.stringify([prefix, headers]);
+  if (!sharedSites.has(key)) sharedSites.set(key, lazySite({ prefix, headers: { ...CACHING, ...headers } }));
   return {
     /** Opens the page for test `t`, which fails when the page reports a problem. A loop calls `close`, so that it can reuse one page. */
     async open(t, options = {}) {
+      const { browser, server, pool } = await sharedSites.get(key)();
       const opened = await openPage(browser, server.url, { pool, ...defaults, ...options });
       let reported;
       const close = () => {

@@ -17,7 +17,10 @@ function measure(picture) {
   const contains = (a, b) => a.left <= b.left && b.right <= a.right && a.top <= b.top && b.bottom <= a.bottom;
   const defects = [];
   const signs = picture.querySelectorAll(".d-tile, .d-leader, .d-watermark");
-  const boxes = [...signs].map((node) => ({ node, box: node.getBoundingClientRect() }));
+  const withBox = (node) => ({ node, box: node.getBoundingClientRect() });
+  const boxes = [...signs].map(withBox);
+  const allCards = [...picture.querySelectorAll(".d-card, .d-peer")].map(withBox);
+  const whole = withBox(picture);
   const texts = picture.querySelectorAll("text");
   for (const node of texts) {
     const box = inkOf(node);
@@ -25,10 +28,11 @@ function measure(picture) {
     const covered = boxes.find((other) => overlap(box, other.box) && !record?.contains(other.node));
     if (covered) defects.push(`${node.textContent} overlaps ${covered.node.textContent || covered.node.classList}`);
     // Panels are below the cards. Each has several boxes, and its title stands beside them.
-    const cards = [...node.closest(".diagram").querySelectorAll(".d-card, .d-peer")];
-    const touched = cards.find((card) => overlap(box, card.getBoundingClientRect()));
-    const frame = touched ?? cards.find((card) => card.matches(".d-card") && box.top < card.getBoundingClientRect().bottom) ?? picture;
-    if (![frame, picture].every((outer) => contains(outer.getBoundingClientRect(), box))) defects.push(`${node.textContent} is clipped`);
+    const diagram = node.closest(".diagram");
+    const cards = allCards.filter((card) => diagram.contains(card.node));
+    const touched = cards.find((card) => overlap(box, card.box));
+    const frame = touched ?? cards.find((card) => card.node.matches(".d-card") && box.top < card.box.bottom) ?? whole;
+    if (![frame, whole].every((outer) => contains(outer.box, box))) defects.push(`${node.textContent} is clipped`);
     boxes.push({ node, box });
   }
   return { defects, count: texts.length };

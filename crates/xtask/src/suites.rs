@@ -146,27 +146,48 @@ impl Bench<'_> {
     }
 }
 
-/// The names of the end-to-end test files. They are given to Node one by one, since Node calls it
-/// a success when it finds none by itself.
+/// The end-to-end test files, each of which gets a process and a browser. A file in `groups` replaces those that it imports.
+/// They are given to Node one by one, since Node calls it a success when it finds none by itself.
 fn test_files(folder: &Path) -> Result<Vec<String>, Failure> {
-    let during = || Failure::during("list the end-to-end tests");
-    let mut files = Vec::new();
-    for entry in fs::read_dir(folder).map_err(during())? {
-        let name = entry.map_err(during())?.file_name().to_string_lossy().into_owned();
-        if name.ends_with(".test.mjs") {
-            files.push(name);
-        }
-    }
-    files.sort();
+    let mut files = names_in(folder, ".test.mjs")?;
     if files.is_empty() {
         return Err(Failure::new(format!("no *.test.mjs in {}", folder.display())));
     }
+    for name in names_in(&folder.join("groups"), ".mjs")? {
+        let group = format!("groups/{name}");
+        let text = fs::read_to_string(folder.join(&group))
+            .map_err(Failure::during(format!("read {group}")))?;
+        files.retain(|file| !text.lines().any(|line| line == format!("import \"../{file}\";")));
+        files.push(group);
+    }
+    files.sort();
     Ok(files)
+}
+
+fn names_in(folder: &Path, suffix: &str) -> Result<Vec<String>, Failure> {
+    let during = || Failure::during("list the end-to-end tests");
+    let mut names = Vec::new();
+    for entry in fs::read_dir(folder).map_err(during())? {
+        names.push(entry.map_err(during())?.file_name().to_string_lossy().into_owned());
+    }
+    names.retain(|name| name.ends_with(suffix));
+    Ok(names)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_file_runs_in_its_group_or_else_alone() {
+        let folder = tempfile::tempdir().unwrap();
+        fs::create_dir(folder.path().join("groups")).unwrap();
+        let group = "import \"../a.test.mjs\";\n// import \"../b.test.mjs\";\n";
+        for (name, text) in [("a.test.mjs", ""), ("b.test.mjs", ""), ("groups/g.mjs", group)] {
+            fs::write(folder.path().join(name), text).unwrap();
+        }
+        assert_eq!(test_files(folder.path()).unwrap(), ["b.test.mjs", "groups/g.mjs"]);
+    }
 
     #[test]
     fn a_folder_without_tests_is_no_success() {

@@ -1,6 +1,6 @@
 //! Releases with ZooKeeper are told in the words of their time: KRaft's are from another one.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashSet};
 
 use highwater_answers::{Block, Moment, inspect, plain, why};
 use highwater_engine::EventId;
@@ -46,7 +46,7 @@ wait 10s
 
 #[test]
 fn no_word_of_kraft_is_said_in_a_release_with_zookeeper() {
-    let mut found = BTreeSet::new();
+    let (mut found, mut seen) = (BTreeSet::new(), HashSet::new());
     for generation in Generation::ALL.into_iter().filter(|found| found.uses_zookeeper()) {
         let library = library::slugs().map(|slug| run(slug, generation));
         let quick = QUICK.replace("GENERATION", generation.name());
@@ -55,7 +55,7 @@ fn no_word_of_kraft_is_said_in_a_release_with_zookeeper() {
             let removed_by = |id: EventId| timeline.event(id).and_then(tell::removed_by);
             for lang in Lang::ALL {
                 let mut look = |text: &str| {
-                    for line in text.lines() {
+                    for line in text.lines().filter(|line| seen.insert(line.to_string())) {
                         let line = line.replace(|c: char| c.is_ascii_digit(), "#");
                         let small = line.to_lowercase();
                         let word = KRAFT.iter().find(|word| small.contains(**word));

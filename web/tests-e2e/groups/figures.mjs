@@ -1,0 +1,9 @@
+// Figures in other sites, and the editor that writes them.
+
+import "../embeds.test.mjs";
+import "../figure-settings.test.mjs";
+import "../hosts.test.mjs";
+import "../page.test.mjs";
+import "../play-element.test.mjs";
+import "../share.test.mjs";
+import "../write.test.mjs";

@@ -1,0 +1,10 @@
+// Starting the playground, from any link.
+
+import "../boot.test.mjs";
+import "../branches.test.mjs";
+import "../budget.test.mjs";
+import "../compat.test.mjs";
+import "../library.test.mjs";
+import "../loading.test.mjs";
+import "../poster.test.mjs";
+import "../scenarios.test.mjs";

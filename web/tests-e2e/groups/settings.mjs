@@ -1,0 +1,8 @@
+// The playground's settings and their results.
+
+import "../machines.test.mjs";
+import "../own-cluster.test.mjs";
+import "../releases.test.mjs";
+import "../sliders.test.mjs";
+import "../teaching.test.mjs";
+import "../tradeoffs.test.mjs";
