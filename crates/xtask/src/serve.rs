@@ -35,7 +35,7 @@ pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure
     if options.profile == Profile::Debug {
         server.update(&json!({ "step": "playground" }))?;
         progress::step(
-            "the playground (about 4 minutes on two cores when nothing is compiled yet)",
+            "the playground (about 3 minutes on two cores when nothing is compiled yet)",
         );
         match build_preview(places, &programs) {
             Ok(()) => {
@@ -54,7 +54,7 @@ pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure
         .map_err(Failure::during("find a free port for trunk"))?
         .port();
     server.update(&json!({ "step": "site", "trunkPort": trunk_port }))?;
-    progress::step("the other pages (about 4 minutes on two cores when nothing is compiled yet)");
+    progress::step("the other pages (about 3 minutes on two cores when nothing is compiled yet)");
     progress::note(&format!(
         "when trunk listens, {address} forwards to it: reload once to follow your edits"
     ));
@@ -89,13 +89,8 @@ struct Server(Child);
 
 impl Server {
     fn start(places: &Places, programs: &Programs, port: u16) -> Result<Server, Failure> {
-        let mut command = programs.command("node");
-        command.args([
-            "--import=tsx",
-            "serve/main.ts",
-            &port.to_string(),
-            &std::process::id().to_string(),
-        ]);
+        let mut command = programs.command("tsx");
+        command.args(["serve/main.ts", &port.to_string(), &std::process::id().to_string()]);
         command.arg(places.preview()).current_dir(places.node()).stdin(Stdio::piped());
         command.spawn().map(Server).map_err(Failure::during("start the server"))
     }

@@ -39,7 +39,7 @@ pub(super) fn trunk() -> CargoTool {
         version: TRUNK_VERSION.to_owned(),
         program: "trunk",
         why: "builds and serves the page",
-        minutes: 5,
+        minutes: 4,
         options: &["--locked", "--no-default-features"],
     }
 }
@@ -56,7 +56,7 @@ pub(super) fn bindgen_cli(places: &Places) -> Result<CargoTool, Failure> {
         version: version.to_owned(),
         program: "wasm-bindgen",
         why: "joins WebAssembly and JavaScript",
-        minutes: 3,
+        minutes: 2,
         // Without --locked: the crate's own lock file may name versions that were withdrawn.
         options: &[
             "--no-default-features",
