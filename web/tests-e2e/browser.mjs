@@ -34,6 +34,8 @@ const CHROMIUM_FLAGS = [
   "--disable-component-update",
   "--disable-sync",
   "--disable-software-rasterizer",
+  // Most pages close before optimizing their WebAssembly would pay off, so only much hotter functions are optimized.
+  "--js-flags=--wasm-tiering-budget=200000000",
   // Replaces Playwright's list, of which the first three matter here. The other two prepare a frame or a process for each navigation.
   "--disable-features=AvoidUnnecessaryBeforeUnloadCheckSync,PaintHolding,ThirdPartyStoragePartitioning,RenderDocument,SpareRendererForSitePerProcess",
 ];

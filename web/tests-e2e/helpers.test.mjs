@@ -10,6 +10,7 @@ import { after, before, test } from "node:test";
 
 import { violations } from "./axe.mjs";
 import { launch, openPage } from "./browser.mjs";
+import { pagePool } from "./pool.mjs";
 import { serve } from "./serve.mjs";
 
 let folder;
@@ -93,6 +94,22 @@ test("a response that the server cuts off is a problem", async (t) => {
   });
   await Promise.all([page.waitForEvent("requestfailed"), page.evaluate(() => fetch("part").then((part) => part.text()).catch(() => {}))]);
   assert.ok(problems.some((line) => /^failed: .*\/part net::/.test(line)), JSON.stringify(problems));
+});
+
+test("a reused page keeps no route, script or storage of the test before", async () => {
+  await writeFile(join(folder, "index.html"), "<!doctype html><title>served</title>");
+  const options = { path: "", started: false, pool: pagePool(browser, server.url) };
+  const state = ({ page }) => page.evaluate(() => [document.title, "injected" in window, localStorage.length]);
+  const prepare = async (page) => {
+    await page.route("**/", (route) => route.fulfill({ contentType: "text/html", body: "<title>routed</title>" }));
+    await page.addInitScript(() => (window.injected = localStorage.key1 = "yes"));
+  };
+  const first = await openPage(browser, server.url, { ...options, prepare });
+  assert.deepEqual(await state(first), ["routed", true, 1]);
+  await first.close();
+  const second = await openPage(browser, server.url, options);
+  assert.ok(second.page === first.page);
+  assert.deepEqual(await state(second), ["served", false, 0]);
 });
 
 test("axe names a button without a name", async (t) => {

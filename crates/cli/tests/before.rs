@@ -192,14 +192,13 @@ fn every_state_that_real_clusters_were_in_can_be_played() {
         let Some(header) = header(&text).filter(|_| text.contains("\ngeneration elr\n")) else {
             continue;
         };
-        for state in states(&text, 0) {
-            // Each is a topic of its own, so that all are read at once.
-            let name = format!("Topic: orders{}", topics.len());
-            topics.push(format!("{header}\n{state}\n").replace("Topic: orders", &name));
-        }
+        topics.extend(states(&text, 0).iter().map(|state| format!("{header}\n{state}\n")));
     }
-    topics.sort();
     assert!(60 <= topics.len(), "{} states", topics.len());
+    // Many differ only in the topic's id.
+    let mut seen = std::collections::BTreeSet::new();
+    topics
+        .retain(|topic| seen.insert(topic.split_once("PartitionCount").expect(topic).1.to_owned()));
     for topic in topics {
         let described = file("state.txt", &topic);
         let arguments =
