@@ -25,6 +25,7 @@ const files = sirv(folder, { dev: true });
 const preview = createHttpServer((request, response) => {
   // The next request may be for trunk.
   response.setHeader("connection", "close");
+  response.setHeader("highwater-preview", "true");
   const showProgress = () => {
     response.writeHead(503, { "content-type": "text/html; charset=utf-8", "cache-control": "no-store" });
     response.end(progressPage(request, state.step, state.hasPreview));
@@ -40,6 +41,17 @@ createServer({ noDelay: true }, (client) => {
   const trunk = connect({ port: state.trunkPort, host: HOST, noDelay: true }).once("error", usePreview);
   trunk.once("connect", () => pipeline(client, trunk.off("error", usePreview), client, () => trunk.destroy()));
 }).listen(Number(port), HOST);
+
+// Trunk prints its own port, which changes with each start.
+const announcement = setInterval(() => {
+  if (!state.trunkPort) return;
+  const probe = connect(state.trunkPort, HOST, () => {
+    probe.end();
+    clearInterval(announcement);
+    console.error(`→ http://${HOST}:${port}/ now serves the whole site from trunk`);
+  });
+  probe.on("error", () => probe.destroy());
+}, 1000);
 
 // Stdin closes when xtask becomes trunk, so it does not tell when that has ended.
 setInterval(() => {

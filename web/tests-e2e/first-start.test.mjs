@@ -3,9 +3,12 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
+
+import { transformSync } from "esbuild";
 
 import { assertAccessible } from "./axe.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
@@ -18,7 +21,7 @@ test("one address shows the progress, the preview and the site, and closes with 
   await unused.close();
   const { url } = unused;
   const parent = spawn(process.execPath, ["--eval", "process.stdin.resume()"]);
-  const args = ["--import=tsx", "serve/main.ts", new URL(url).port, parent.pid, join(DIST, "words")];
+  const args = ["node_modules/.bin/tsx", "serve/main.ts", new URL(url).port, parent.pid, join(DIST, "words")];
   const server = spawn(process.execPath, args, { cwd: new URL("..", import.meta.url), stdio: ["pipe", "inherit", "inherit"] });
   t.after(() => Promise.all([parent.kill(), server.kill(), trunk.close()]));
   const update = (state) => server.stdin.write(`${JSON.stringify(state)}\n`);
@@ -34,8 +37,17 @@ test("one address shows the progress, the preview and the site, and closes with 
   await page.getByRole("link", { name: "The playground is ready" }).waitFor();
   assert.equal(await status("en.txt"), 200);
 
+  const { page: preview } = await open(t, { path: `${url}en.txt`, started: false, expectProblems: true });
+  const navigation = () => preview.evaluate(() => performance.getEntriesByType("navigation")[0].type);
+  await preview.evaluate(transformSync(readFileSync(new URL("../serve/reload.ts", import.meta.url)), { loader: "ts", format: "iife" }).code);
+  for (let poll = 0; poll < 2; poll += 1) await preview.waitForResponse((response) => response.request().method() === "HEAD");
+  assert.equal(await navigation(), "navigate");
+  const reloaded = preview.waitForEvent("load");
+
   update({ trunkPort: Number(new URL(trunk.url).port) });
   await page.locator("main.library").waitFor();
+  await reloaded;
+  assert.equal(await navigation(), "reload");
 
   parent.kill();
   assert.deepEqual(await once(server, "exit"), [0, null]);

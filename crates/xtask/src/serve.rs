@@ -54,12 +54,10 @@ pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure
         .map_err(Failure::during("find a free port for trunk"))?
         .port();
     server.update(&json!({ "step": "site", "trunkPort": trunk_port }))?;
-    progress::step("the other pages (about 3 minutes on two cores when nothing is compiled yet)");
-    progress::note(&format!(
-        "when trunk listens, {address} forwards to it: reload once to follow your edits"
-    ));
+    progress::step("the other pages (about 2 minutes on two cores when nothing is compiled yet)");
     let mut command = page::trunk(&programs, "serve", options.profile);
     command.args(["--open=false", "--address=127.0.0.1", "--port", &trunk_port.to_string()]);
+    command.arg("--disable-address-lookup=true");
     child::become_program(command.arg("--dist").arg(places.served()))
 }
 

@@ -33,7 +33,7 @@ pub(super) fn ensure(places: &Places, programs: &Programs) -> Result<(), Failure
     if is_installed(&lock, &places.node()) {
         return Ok(());
     }
-    progress::step("Node packages: esbuild, wasm-opt, linters, test tools (seconds)");
+    progress::step("Node packages: esbuild, wasm-opt, linters, test tools (about half a minute)");
     child::run_quietly(programs.command("npm").arg("ci").current_dir(places.node()))
 }
 
