@@ -50,7 +50,7 @@ fn play(cell: &MapCell) {
         let Fewest::Faults(faults) = cell.fewest(measure) else { continue };
         let request = cell.place.request(measure, MapBounds::DEFAULT);
         let kafka = Kafka::new(request.settings, request.question).expect("settings that fit");
-        let mut search = Walk::new(kafka.clone(), request.budget);
+        let mut search = Walk::new(kafka.clone().reduced(&request.budget), request.budget);
         assert_eq!(search.run_to_answer(), Status::Violated(0), "{cell} {measure:?}");
         let trace = search.violation(0).expect("it was reported");
         assert_eq!(trace.faults, u32::from(faults), "{cell} {measure:?}");

@@ -22,7 +22,7 @@ const STATES_MAX: u32 = 250_000;
 fn check(settings: Settings, question: Forbidden, faults: FaultLimits) -> bool {
     let kafka = Kafka::new(settings, question).expect("settings that can be explored");
     let budget = Budget { faults, states: STATES_MAX, ..Budget::unlimited() };
-    let mut search = Walk::new(kafka.clone(), budget);
+    let mut search = Walk::new(kafka.clone().reduced(&budget), budget);
     let Status::Violated(property) = search.run_to_answer() else { return false };
     let trace = search.violation(property).expect("it was reported");
     let context = format!("{question:?} under {settings:?}");
