@@ -373,15 +373,8 @@ fn the_abstract_model_has_as_many_states_as_tlc_counts() {
 fn the_usual_bounds_have_as_many_states_as_tlc_counts() {
     let report = json(&["--reference", "kip320", "--json"]);
     assert_eq!(report["progress"]["distinct"], 737_794);
-    let report = json(&[
-        "--reference=kip320",
-        "--replicas=2",
-        "--log=3",
-        "--records=3",
-        "--epochs=3",
-        "--json",
-    ]);
-    assert_eq!(report["progress"]["distinct"], 120_879);
+    let report = json(&["--reference", "kip320", "--log", "3", "--records", "3", "--json"]);
+    assert_eq!(report["progress"]["distinct"], 4_093_531);
 }
 
 #[test]

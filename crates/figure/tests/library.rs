@@ -169,6 +169,9 @@ fn every_number_and_record_can_be_asked_about() {
             let svg = {
                 figure.picture((scene, take.scenes()[scene].beats.len() - 1), WIDE, false, Lang::En)
             };
+            // The logs can be empty, at the start or after a loss.
+            let has_record = svg.contains("class=\"d-tile");
+            assert!(!has_record || svg.contains("data-mark=\""), "{slug}, scene {scene}");
             for mark in svg.split("data-mark=\"").skip(1).filter_map(|rest| rest.split('"').next())
             {
                 let mark =

@@ -8,7 +8,7 @@ use highwater_before::inputs::{Checked, check};
 use highwater_phrase::Lang;
 use serde_json::{Value, json};
 
-use super::{answer, assert_answer, read};
+use super::{answer, assert_answer, read, topic};
 
 const JOURNAL: &str = "Dec 28 10:00:00 k1 kafka-server-start.sh[12]: ";
 const STRIMZI: &str =
@@ -137,6 +137,8 @@ fn a_fault_is_not_taken_for_a_command_or_a_routine_line() {
         format!(
             "{time} INFO [Broker id=1] Leader orders-2 starts at leader epoch 1 from offset 2 with pa"
         ),
+        format!("{time} INFO [ReplicaFetcherThread-0-3]: Error sending fetch request"),
+        "~3 on one disk".to_owned(),
         STRIMZI.replace("Ready", "NotReady"),
         STRIMZI.replace("True", "False"),
     ] {
@@ -152,7 +154,19 @@ fn a_command_that_stops_a_broker_outdates_the_description_above_it() {
         "ops@k3:~$ sudo systemctl stop kafka\n",
         "$ bin/kafka-server-stop.sh\n",
         "kubectl delete pod kafka-2 -n kafka\n",
+        "$ ps ax | grep kafka | xargs kill -9\n",
+        "$ ssh k3 'reboot'\n",
+        "$ docker rm -f kafka-3\n",
+        "$ kubectl scale sts kafka --replicas=2\n",
+        "kafka-server-stop.sh --node-id=3\n",
     ] {
+        let later = topic("other", 2, &["1,2,4/1,2,4"]);
+        assert_answer(
+            &format!("{healthy}{command}{later}"),
+            options(),
+            Some(false),
+            "may have stopped",
+        );
         assert_answer(&format!("{healthy}{command}"), options(), Some(false), "may have stopped");
         assert_answer(&format!("{command}{healthy}"), options(), Some(true), "can be restarted");
     }

@@ -65,7 +65,7 @@ pub(super) fn is_noise(line: &str) -> bool {
     // The first of a prompt's two lines, in Git Bash and Starship.
     let is_directory = match words[..] {
         [_, "MINGW64", ..] => true,
-        [path] | [path, "on" | "via" | "took", ..] => path.starts_with('~'),
+        [path] | [path, "on" | "via" | "took", ..] => path == "~" || path.starts_with("~/"),
         _ => false,
     };
     is_short_message
@@ -79,7 +79,7 @@ pub(super) fn is_noise(line: &str) -> bool {
 }
 
 /// Stricter than [`is_prompt`]: librdkafka's log, kcat's messages, a percentage and a remark after `#` look like prompts too.
-fn is_typed(line: &str) -> bool {
+pub(super) fn is_typed(line: &str) -> bool {
     let Some(at) = line.find(['$', '#', '%', '❯', '➜', '>']).filter(|_| is_prompt(line)) else {
         return false;
     };
@@ -99,15 +99,17 @@ fn is_typed(line: &str) -> bool {
     !is_message && !is_log(before) && !has_warning(rest)
 }
 
-/// Whether a line is a command that may stop a broker.
-pub(super) fn may_stop_broker(line: &str) -> bool {
-    const WORDS: [&str; 10] = [
-        "delete", "down", "drain", "kill", "pause", "pkill", "reboot", "restart", "shutdown",
-        "stop",
+/// Whether some program of a command may stop a broker. The arguments of `grep` are only searched for.
+pub(super) fn may_stop_broker(command: &str) -> bool {
+    const WORDS: &[&str] = &[
+        "delete", "down", "drain", "halt", "kill", "killall", "pause", "pkill", "poweroff",
+        "reboot", "restart", "rm", "scale", "shutdown", "stop",
     ];
     let is_stop = |word: &str| WORDS.contains(&word) || word.contains("kafka-server-stop");
-    line.split_whitespace().take_while(|word| !word.ends_with("grep")).any(is_stop)
-        && (is_typed(line) || line.starts_with("kubectl "))
+    command.split(['|', ';', '&']).any(|program| {
+        let words = program.split([' ', '\t', '"', '\'']);
+        words.take_while(|word| !word.ends_with("grep")).any(is_stop)
+    })
 }
 
 /// Whether a line may come from some logger, although it resembles a command or a setting.

@@ -15,8 +15,6 @@ pub(super) struct OtherLines {
     /// The size of the lines that were matched against them.
     matched_bytes: usize,
     pub(super) is_listing_settings: bool,
-    /// The line of a command that may have stopped a broker after the last partition was described.
-    pub(super) stop_command: Option<usize>,
     /// The first line that reports a fault.
     fault: Option<usize>,
     /// For each partition, each ISR that a log has, with its first line.
@@ -90,7 +88,7 @@ impl OtherLines {
             text,
             count,
         });
-        logged.into_iter().chain(self.stop_command.map(Doubt::StopCommand)).chain(unknown)
+        logged.into_iter().chain(unknown)
     }
 
     /// The first line whose ISR lacks a member of the described one. A partition that is not described may be on any broker.

@@ -11,7 +11,7 @@ use super::quorum::{QuorumOutput, Table};
 use super::strimzi::Resources;
 use super::topics::{self, Record};
 use super::{
-    MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
+    Doubt, MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
     excerpt,
 };
 use super::{gaps, harmless};
@@ -51,6 +51,8 @@ pub(super) struct Reader {
     /// The latest command.
     pub(super) command: String,
     command_continues: bool,
+    /// The lines of the commands that may stop a broker.
+    stop_commands: Vec<usize>,
     pub(super) quorum: QuorumOutput,
     pub(super) strimzi: Resources,
     pub(super) other_lines: OtherLines,
@@ -89,6 +91,7 @@ impl Reader {
         reader.end_record()?;
         reader.end_quorum();
         reader.end_strimzi();
+        reader.paste.doubts.extend(reader.stop_after_description().map(Doubt::StopCommand));
         let paste = &mut reader.paste;
         paste.doubts.extend(std::mem::take(&mut reader.other_lines).doubts(&paste.topics));
         paste.has_current_voters = !paste.voters.is_empty();
@@ -96,6 +99,13 @@ impl Reader {
             paste.voters = paste.static_voters.iter().flatten().copied().collect();
         }
         Ok(reader)
+    }
+
+    /// The first command that may have stopped a broker after some partition was described.
+    fn stop_after_description(&self) -> Option<usize> {
+        let partitions = self.partition_indices.iter().flat_map(BTreeMap::values);
+        let first = partitions.map(|(_, line)| *line).min()?;
+        self.stop_commands.iter().copied().find(|line| *line > first)
     }
 
     fn read_line(&mut self, text: &str) -> Parsed<()> {
@@ -112,10 +122,11 @@ impl Reader {
             self.skip(text, SkipReason::Gap);
             return self.end_record();
         }
-        if harmless::may_stop_broker(text) {
-            self.other_lines.stop_command.get_or_insert(self.line);
+        let is_command = continues || is_command(text);
+        if (is_command || harmless::is_typed(text)) && harmless::may_stop_broker(text) {
+            self.stop_commands.push(self.line);
         }
-        if continues || is_command(text) {
+        if is_command {
             self.command_continues = text.ends_with('\\') || text.ends_with(" ^");
             if !continues {
                 self.command.clear();
@@ -274,7 +285,6 @@ impl Reader {
         line: usize,
     ) -> Parsed<()> {
         validate(&new, line)?;
-        self.other_lines.stop_command.take_if(|command| *command < line);
         if self.partition_count > MAX_PARTITIONS {
             return Err(error(line, "", Wanted::SmallerInput));
         }

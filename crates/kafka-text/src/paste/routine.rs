@@ -53,6 +53,13 @@ const FAULT_WORDS: &[&str] = &[
 /// The same for the names of states and records.
 const FAULT_PHRASES: &[&str] = &[
     "Exception",
+    "ransition to Candidate",
+    "ransition to Prospective",
+    "ransition to Resigned",
+    "ransition to Unattached",
+    "ransition to Voted",
+    "the leader is (none)",
+    "Deactivated periodic tasks",
     "inControlledShutdown=1",
     "FenceBrokerRecord",
     "UnregisterBrokerRecord",
@@ -69,8 +76,7 @@ const ROUTINE_PHRASES: &[&str] = &[
     "has left group",
     "transitioned to Dead",
     " expired offsets",
-    // A fetcher stops when it has no partition left.
-    "[ReplicaFetcherThread-",
+    // Partitions move between fetchers.
     "Removed fetcher for partitions",
     "Added fetcher to broker",
     "fetchers as part of become-",
@@ -155,7 +161,15 @@ pub(super) fn is_routine(line: &str) -> bool {
         || line.ends_with("Config values:");
     let is_neutral =
         || !suggests_fault(line) && (!has(STATE_COMPONENTS) || has(ROUTINE_STATE_PHRASES));
-    is_info && is_kafka && !has_warning(line) && (is_neutral() || has(ROUTINE_PHRASES))
+    // A fetcher stops when it has no partition left.
+    let is_idle_fetcher = || {
+        line.contains("[ReplicaFetcherThread-")
+            && has(&["Shutting down", "Stopped", "Shutdown completed"])
+    };
+    is_info
+        && is_kafka
+        && !has_warning(line)
+        && (is_neutral() || has(ROUTINE_PHRASES) || is_idle_fetcher())
 }
 
 /// Whether a warning or an error begins anywhere in a line, as it does after a missing line break.
