@@ -34,8 +34,8 @@ const CHROMIUM_FLAGS = [
   "--disable-component-update",
   "--disable-sync",
   "--disable-software-rasterizer",
-  // Most pages close before optimizing their WebAssembly would pay off, so only much hotter functions are optimized.
-  "--js-flags=--wasm-tiering-budget=200000000",
+  // Most pages close before optimizing their code would pay off, so only much hotter WebAssembly is optimized, and no JavaScript.
+  "--js-flags=--wasm-tiering-budget=200000000 --no-maglev --no-turbofan",
   // Replaces Playwright's list, of which the first three matter here. The other two prepare a frame or a process for each navigation.
   "--disable-features=AvoidUnnecessaryBeforeUnloadCheckSync,PaintHolding,ThirdPartyStoragePartitioning,RenderDocument,SpareRendererForSitePerProcess",
 ];
@@ -145,7 +145,7 @@ export async function openPage(browser, url, options = {}) {
   if (options.held) await hold(page);
   else if (javaScript) awaitKeys(page);
   await page.goto(address(url, options));
-  if (started) await page.waitForSelector(STARTED);
+  if (started) await page.locator(STARTED).first().waitFor();
   if (options.held) await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2_000);
   return { page, problems, close };
 }
