@@ -1,4 +1,4 @@
-// The labels of every diagram in the library, measured with real fonts.
+// Every scene of the library, measured with real fonts: the labels of its diagram, and the figure around it.
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
@@ -11,10 +11,24 @@ import { labelMeasure } from "./labels.mjs";
 const { open } = useBrowser();
 const SLUGS = readdirSync(join(DIST, "en")).filter((name) => name.endsWith("-1.svg")).map((name) => name.slice(0, -"-1.svg".length));
 
-/** Runs in the page: shows every scene and lists the labels that are clipped or cover something. */
-async function measureAll({ slugs, settings, measure }) {
-  const defects = [];
-  let count = 0;
+/** The figure's height for each of these widths. */
+const HEIGHTS = { 320: 560, 350: 560, 520: 430, 768: 430 };
+/** The labels are measured on screens of these widths, in a page with the browser's default margins. */
+const SCREENS = [390, 1366];
+const withinMargins = (screen) => screen - 2 * 8;
+
+/** Runs in the page: plays each scenario once, and measures its scenes at every width. */
+async function measureScenes({ slugs, settings, frameWidths, labelWidths, measureLabels }) {
+  const resize = (width) => new Promise((done) => {
+    document.body.style.width = `${width}px`;
+    // The figure's own observer runs in the same frame.
+    const observer = new ResizeObserver(() => {
+      observer.disconnect();
+      setTimeout(done);
+    });
+    observer.observe(document.body);
+  });
+  const scenes = [];
   for (const slug of slugs) {
     const figure = document.createElement("highwater-figure");
     figure.setAttribute("scenario", slug);
@@ -22,28 +36,54 @@ async function measureAll({ slugs, settings, measure }) {
     const shown = new Promise((done) => figure.addEventListener("highwater-scene", done, { once: true }));
     document.body.replaceChildren(figure);
     await shown;
-    for (let scene = 1; scene <= figure.state.scenes; scene += 1) {
-      figure.go(scene);
-      const found = measure(figure.shadowRoot.querySelector(".picture"));
-      defects.push(...found.defects.map((defect) => `${slug}, scene ${scene}: ${defect}`));
-      count += found.count;
+    for (const width of [...frameWidths, ...labelWidths]) {
+      await resize(width);
+      for (let scene = 1; scene <= figure.state.scenes; scene += 1) {
+        figure.go(scene);
+        const [picture, caption] = figure.shadowRoot.querySelectorAll(".picture, .say");
+        scenes.push({
+          name: `${slug}?${settings}, scene ${scene}`,
+          width,
+          height: figure.offsetHeight,
+          pictureHeight: picture.clientHeight,
+          overflows: caption.scrollHeight > caption.clientHeight || document.body.scrollWidth > width,
+          labels: labelWidths.includes(width) && measureLabels(picture),
+        });
+      }
     }
   }
-  return { defects, count };
+  return scenes;
 }
 
 for (const lang of ["ko", "en"]) {
-  for (const width of [390, 1366]) {
-    test(`no label overlaps or is clipped: ${lang}, ${width} px`, async (t) => {
-      // Hidden elements are laid out, but not painted.
-      const body = `<!doctype html><html lang="${lang}"><title>A note</title><script src="./figure.js"></script><body style="visibility: hidden">`;
-      const prepare = (page) => page.route("**/", (route) => route.fulfill({ body, contentType: "text/html; charset=utf-8" }));
-      const { page } = await open(t, { prepare, path: "", started: false, width, height: 700 });
-      for (const settings of ["", "rf=5"]) {
-        const { defects, count } = await page.evaluate(measureAll, { slugs: SLUGS, settings, measure: await labelMeasure(page) });
-        assert.ok(count > 5000, `${count} labels`);
-        assert.deepEqual(defects, [], settings);
+  test(`the scenes of the library: ${lang}`, async (t) => {
+    // Hidden elements are laid out, but not painted.
+    const body = `<!doctype html><html lang="${lang}"><title>A note</title><script src="./figure.js"></script><body style="visibility: hidden">`;
+    const prepare = (page) => page.route("**/", (route) => route.fulfill({ body, contentType: "text/html; charset=utf-8" }));
+    const { page } = await open(t, { prepare, path: "", started: false, width: 1366, height: 700 });
+    await page.unroute("**/");
+    const common = { slugs: SLUGS, labelWidths: SCREENS.map(withinMargins), measureLabels: await labelMeasure(page) };
+    const frameWidths = Object.keys(HEIGHTS).map(Number);
+    const asWritten = await page.evaluate(measureScenes, { ...common, settings: "", frameWidths });
+    const withFiveReplicas = await page.evaluate(measureScenes, { ...common, settings: "rf=5", frameWidths: [] });
+
+    await t.test(`every scene of every scenario has the same height, and all of its text is seen: ${lang}`, () => {
+      for (const width of frameWidths) {
+        const scenes = asWritten.filter((scene) => scene.width === width);
+        assert.ok(scenes.length > 250, `${scenes.length} scenes`);
+        assert.deepEqual(scenes.filter(({ height, pictureHeight, overflows }) => height !== HEIGHTS[width] || overflows || pictureHeight <= height / 2), []);
       }
     });
-  }
+
+    for (const screen of SCREENS) {
+      await t.test(`no label overlaps or is clipped: ${lang}, ${screen} px`, () => {
+        for (const measured of [asWritten, withFiveReplicas]) {
+          const scenes = measured.filter(({ width }) => width === withinMargins(screen));
+          const count = scenes.reduce((sum, { labels }) => sum + labels.count, 0);
+          assert.ok(count > 5000, `${count} labels`);
+          assert.deepEqual(scenes.flatMap(({ name, labels }) => labels.defects.map((defect) => `${name}: ${defect}`)), []);
+        }
+      });
+    }
+  });
 }

@@ -1,7 +1,7 @@
 // Figures in other people's pages: as Markdown engines make them, in frames, under a strict policy, from a file.
 
 import assert from "node:assert/strict";
-import { readdirSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
@@ -95,44 +95,6 @@ test("the switch keeps the scene, and says otherwise", async (t) => {
   assert.ok(0 < (await inside(page, ".changed").count()), "what differs is marked");
   await assertAccessible(page, "two-crashes, switched");
 });
-
-/** The names of the library's scenarios, as their pages have them. */
-const SLUGS = readdirSync(join(DIST, "ko")).filter((name) => name.endsWith("-1.svg")).map((name) => name.slice(0, -"-1.svg".length));
-
-for (const lang of ["ko", "en"]) {
-  test(`every scene of every scenario has the same height, and all of its text is seen: ${lang}`, async (t) => {
-    for (const [width, height] of [[320, 560], [350, 560], [520, 430], [768, 430]]) {
-      const page = await host(t, `<highwater-figure scenario="two-crashes" lang="${lang}"></highwater-figure>${SCRIPT}`, {
-        head: "<style>body{margin:0}</style>", width,
-      });
-      await isReady(page);
-      const look = (slugs) => page.evaluate(async (slugs) => {
-        const figure = document.querySelector("highwater-figure");
-        // Hidden elements are laid out, but not painted.
-        figure.style.visibility = "hidden";
-        const found = [];
-        for (const slug of slugs) {
-          const shown = new Promise((done) => figure.addEventListener("highwater-scene", done, { once: true }));
-          figure.setAttribute("scenario", slug);
-          await shown;
-          for (let scene = 1; scene <= figure.state.scenes; scene += 1) {
-            figure.go(scene);
-            const [picture, text] = figure.shadowRoot.querySelectorAll(".picture, .say");
-            const isWhole = text.scrollHeight <= text.clientHeight;
-            const share = picture.clientHeight / figure.offsetHeight;
-            found.push([slug, scene, figure.offsetHeight, isWhole, share]);
-          }
-        }
-        return found;
-      }, slugs);
-      const wrong = await look(SLUGS);
-      assert.ok(250 < wrong.length);
-      const fails = wrong.filter(([, , found, isWhole, share]) => found !== height || !isWhole || share <= 0.5);
-      assert.deepEqual(fails, [], `${width} px`);
-      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-    }
-  });
-}
 
 test("the number that the sentence is about answers why, and so does any other", async (t) => {
   const page = await host(t, `<highwater-figure scenario="two-crashes" scene="2"></highwater-figure>${SCRIPT}`);

@@ -2,6 +2,7 @@
 
 import "../embeds.test.mjs";
 import "../figure-settings.test.mjs";
+import "../figure.test.mjs";
 import "../hosts.test.mjs";
 import "../page.test.mjs";
 import "../play-element.test.mjs";
