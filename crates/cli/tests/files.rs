@@ -3,7 +3,7 @@
 use highwater_before::files::examples::{COMPOSE, EPOCHS};
 use serde_json::Value;
 
-use crate::binary::{code, file, highwater};
+use crate::binary::{code, command, file, highwater};
 
 #[test]
 fn a_compose_file_is_saved_as_a_scenario_that_runs() {
@@ -66,4 +66,17 @@ fn a_damaged_topic_keeps_its_line_number_and_the_explanation() {
     assert_eq!(code(&output), 2);
     assert!(String::from_utf8_lossy(&output.stderr).contains("line 4"));
     assert!(String::from_utf8_lossy(&output.stdout).contains("epoch 0 from offset 0"));
+}
+
+#[test]
+fn standard_input_is_named_beside_a_file() {
+    let topics = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/cases/any-broker.txt");
+    let log = file("files-stdin.log", "\nERROR the disk is full\n");
+    let output = command(&["before", "--describe", topics, "--describe", "-", "--restart=7"])
+        .stdin(std::fs::File::open(log).unwrap())
+        .output()
+        .unwrap();
+    let report = String::from_utf8_lossy(&output.stdout);
+    assert_eq!(code(&output), 1, "{report}");
+    assert!(report.contains("stdin: Line 2 (\"ERROR the disk is full\")"), "{report}");
 }
