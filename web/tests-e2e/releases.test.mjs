@@ -8,7 +8,12 @@ import * as reader from "./reader.mjs";
 
 const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768 } });
 
-const version = (page) => page.getByTestId("generation").inputValue();
+/** On a busy machine, Yew can render after the action has returned. */
+async function assertVersion(page, expected) {
+  const version = () => page.getByTestId("generation").inputValue();
+  await reader.comes(page, async () => (await version()) === expected);
+  assert.equal(await version(), expected);
+}
 const hasHash = async (page, pattern) => assert.ok(await reader.comes(page, () => pattern.test(page.url())), page.url());
 const lostAtEnd = async (page) => {
   await reader.toEnd(page);
@@ -17,12 +22,12 @@ const lostAtEnd = async (page) => {
 
 test("the front page runs the newest release, and its failures keep the chosen one", async (t) => {
   const { page } = await open(t);
-  assert.equal(await version(page), "4.4");
+  await assertVersion(page, "4.4");
   assert.ok((await page.getByTestId("generation").locator("option").count()) <= 7);
   await reader.under(page, "3.6-zookeeper");
   await reader.fail(page, "disk-dies");
   await hasHash(page, /disk-dies\?kafka=3\.6&metadata=zookeeper/);
-  assert.equal(await version(page), "3.6-zookeeper");
+  await assertVersion(page, "3.6-zookeeper");
 });
 
 test("unclean election loses records with ZooKeeper, and is ignored by KRaft 3.6", async (t) => {
@@ -39,10 +44,10 @@ test("every other release is one press further", async (t) => {
   assert.ok(await reader.comes(page, async () => (await reader.focused(page)) === "release"));
   await page.getByTestId("release").selectOption("3.4");
   await page.getByTestId("metadata-zookeeper").click();
-  assert.equal(await version(page), "3.4-zookeeper");
+  await assertVersion(page, "3.4-zookeeper");
   await page.getByTestId("release").selectOption("4.0");
   await page.getByTestId("elr").click();
-  assert.equal(await version(page), "4.0-elr");
+  await assertVersion(page, "4.0-elr");
   assert.equal(await page.getByTestId("metadata-zookeeper").count(), 0);
 });
 
