@@ -96,6 +96,20 @@ test("the switch keeps the scene, and says otherwise", async (t) => {
   await assertAccessible(page, "two-crashes, switched");
 });
 
+for (const lang of ["ko", "en"]) {
+  test(`a figure opens at the height for its screen, and does not widen the page: ${lang}`, async (t) => {
+    const body = `<highwater-figure scenario="two-crashes" lang="${lang}"></highwater-figure>${SCRIPT}`;
+    const page = await host(t, body, { head: "<style>body{margin:0}</style>" });
+    for (const [width, height] of [[320, 560], [350, 560], [520, 430], [768, 430]]) {
+      await page.setViewportSize({ width, height: 700 });
+      await page.reload();
+      await isReady(page);
+      assert.equal((await page.locator("highwater-figure").boundingBox()).height, height, `${width} px`);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width} px`);
+    }
+  });
+}
+
 test("the number that the sentence is about answers why, and so does any other", async (t) => {
   const page = await host(t, `<highwater-figure scenario="two-crashes" scene="2"></highwater-figure>${SCRIPT}`);
   await isReady(page);
