@@ -5,6 +5,7 @@ import "../figure-settings.test.mjs";
 import "../figure.test.mjs";
 import "../hosts.test.mjs";
 import "../page.test.mjs";
+import "../pictures.test.mjs";
 import "../play-element.test.mjs";
 import "../share.test.mjs";
 import "../write.test.mjs";

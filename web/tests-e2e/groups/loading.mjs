@@ -6,5 +6,6 @@ import "../budget.test.mjs";
 import "../compat.test.mjs";
 import "../library.test.mjs";
 import "../loading.test.mjs";
+import "../policy.test.mjs";
 import "../poster.test.mjs";
 import "../scenarios.test.mjs";

@@ -1,5 +1,6 @@
 // Moving through a run, with any input and on any screen.
 
+import "../colour.test.mjs";
 import "../hands.test.mjs";
 import "../matrix.test.mjs";
 import "../narrow.test.mjs";
