@@ -3,3 +3,6 @@
 mod answers;
 mod states;
 mod traces;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

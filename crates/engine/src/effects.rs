@@ -143,7 +143,7 @@ pub(crate) struct Effects(pub(crate) VecDeque<Effect>);
 
 impl Clone for Effects {
     fn clone(&self) -> Effects {
-        debug_assert!(self.0.is_empty(), "a cluster is copied between turns");
+        assert!(self.0.is_empty(), "a cluster is copied between turns");
         Effects::default()
     }
 }

@@ -14,3 +14,6 @@ mod reference;
 mod replay;
 mod session;
 mod support;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

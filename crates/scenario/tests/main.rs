@@ -34,3 +34,6 @@ fn seeded(cases: u32, regressions: &'static str) -> Config {
     let saved = FileFailurePersistence::Direct(regressions);
     Config { cases, rng_seed: RngSeed::Fixed(1), ..Config::with_failure_persistence(saved) }
 }
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

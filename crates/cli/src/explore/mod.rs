@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 
 use highwater_answers::found::with_captions;
 use highwater_explorer::session::{
-    KafkaSearch, Report, SearchAnswer, SearchRequest, SearchRun, Stage, Violation,
+    KafkaSearch, Report, SearchAnswer, SearchRequest, SearchSession, Stage, Violation,
 };
 use highwater_phrase::{Lang, Locale};
 use highwater_scenario::Settings;
@@ -93,8 +93,8 @@ fn answer(
             let mut run = start(request).map_err(|error| error.to_string())?;
             (search(|slice| run.run_parallel(slice, threads), !args.quiet), run.answer())
         }
-        SearchRequest::Reference(request) => {
-            let mut run = SearchRun::new(request.model, request.budget);
+        SearchRequest::Reference(_) => {
+            let mut run = SearchSession::start(request).map_err(|error| error.to_string())?;
             (search(|slice| run.run_parallel(slice, threads), !args.quiet), run.answer())
         }
     })

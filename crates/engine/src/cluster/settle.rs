@@ -253,7 +253,7 @@ impl Cluster {
         let broker = &mut self.brokers[index];
         if broker.image.offset == newest.offset && !Rc::ptr_eq(&broker.image, newest) {
             // The same records make the same metadata, which is kept once.
-            debug_assert_eq!(&broker.image, newest, "metadata come from records alone");
+            assert!(broker.image == *newest, "metadata come from records alone");
             broker.image = Rc::clone(newest);
         }
         let (is_up, is_informed) = (broker.is_up(), broker.is_up() && !broker.starts_fresh);

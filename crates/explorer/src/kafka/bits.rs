@@ -50,9 +50,9 @@ impl<'a> BitReader<'a> {
     pub(super) fn take(&mut self, width: u32) -> u32 {
         if self.filled < width {
             // Four bytes have room above what is left of fewer than 32 bits.
-            let mut word = [0; 4];
             let (now, later) = self.bytes.split_at(self.bytes.len().min(4));
-            word[..now.len()].copy_from_slice(now);
+            let padded = |_| std::array::from_fn(|index| now.get(index).copied().unwrap_or(0));
+            let word = now.try_into().unwrap_or_else(padded);
             self.bytes = later;
             self.pending |= u64::from(u32::from_le_bytes(word)) << self.filled;
             self.filled += 32;

@@ -19,6 +19,8 @@ mod kafka_search;
 mod request;
 mod run;
 
+use std::num::NonZeroUsize;
+
 pub use answer::{Report, SearchAnswer, Stage, StepLine, Violation};
 pub use kafka_search::KafkaSearch;
 pub(crate) use request::number;
@@ -55,6 +57,15 @@ impl SearchSession {
         match self {
             SearchSession::Kafka(run) => run.run(successors),
             SearchSession::Reference(run) => run.run(successors),
+        }
+    }
+
+    /// As [`SearchRun::run_parallel`].
+    #[doc(hidden)]
+    pub fn run_parallel(&mut self, successors: u64, threads: NonZeroUsize) -> Report {
+        match self {
+            SearchSession::Kafka(run) => run.run_parallel(successors, threads),
+            SearchSession::Reference(run) => run.run_parallel(successors, threads),
         }
     }
 
