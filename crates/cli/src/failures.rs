@@ -3,9 +3,10 @@
 use highwater_answers::remarks;
 use highwater_args::{SettingFlags, generation};
 use highwater_phrase::{Lang, tradeoffs as words};
+use highwater_playground::caveats;
 use highwater_playground::comparison::Comparison;
 use highwater_playground::grid::Cell;
-use highwater_playground::label::CellLabel;
+use highwater_playground::label::{CellLabel, class_title};
 use highwater_protocol::Generation;
 use highwater_report::comparison;
 use highwater_scenario::Settings;
@@ -51,20 +52,23 @@ fn text(settings: &Settings, lang: Lang) -> Result<String, String> {
         words::yours(lang),
         "3 / 2 / all".to_owned(),
     ]];
-    rows.extend(comparison.rows.iter().map(|row| {
-        vec![
-            row.failure.name.to_owned(),
-            row.failure.title(lang),
-            label(&row.cell, &row.reference),
-            label(&row.reference, &row.cell),
-        ]
-    }));
-    let mut notes = vec![comparison.sentence(lang)];
+    for class in comparison.rows.chunk_by(|a, b| a.failure.class == b.failure.class) {
+        let heading = class_title(class[0].failure.class, lang);
+        rows.push(vec![heading, String::new(), String::new(), String::new()]);
+        rows.extend(class.iter().map(|row| {
+            vec![
+                format!("  {}", row.failure.name),
+                row.failure.title(lang),
+                label(&row.cell, &row.reference),
+                label(&row.reference, &row.cell),
+            ]
+        }));
+    }
+    let mut notes = vec![comparison.survival(lang)];
+    notes.extend(comparison.gain_and_cost(lang));
     notes.extend(remarks::ignored_settings(&scenarios[0].scenario, settings, lang));
     notes.extend(remarks::old_java_producer(&scenarios[0].scenario, settings, lang));
     notes.extend([words::seconds_legend(lang), words::latency_note(lang)]);
-    if comparison.rows.iter().any(|row| row.cell.is_partial) {
-        notes.push(words::partial_legend(lang));
-    }
+    notes.extend(caveats::of_table(&comparison, lang));
     Ok(format!("{}\n{}\n", table(&rows, Align::Left), notes.join("\n")))
 }

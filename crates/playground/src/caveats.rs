@@ -7,11 +7,11 @@ use highwater_protocol::control::UncleanElection;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::own_cluster::ProducerSetup;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{Settings, Timeline};
+use highwater_scenario::{RunOutcome, Settings, Timeline};
 
 use crate::comparison::Comparison;
 use crate::grid::Cell;
-use crate::label::short_duration;
+use crate::label::{differs, short_duration};
 use crate::stress::Trial;
 
 /// The duplicates and the reordered records that retries have left in the logs: `1 duplicated`, `3 out of order`.
@@ -46,7 +46,17 @@ pub fn of_table(comparison: &Comparison<'_>, lang: Lang) -> Vec<String> {
     let producer: Vec<String> = producer.into_iter().flatten().collect();
     let brokers = |settings: Settings| settings.config(scenario).brokers.len();
     let (own, other) = (brokers(comparison.settings), brokers(comparison.reference));
+    let waits_less = |few: &RunOutcome, many: &RunOutcome| {
+        few.storage_factor < many.storage_factor
+            && few.without_writes < many.without_writes
+            && differs(few.without_writes, many.without_writes)
+    };
+    let fewer_wait_less = comparison.rows.iter().any(|row| {
+        let (own, other) = (&row.cell.outcome, &row.reference.outcome);
+        waits_less(own, other) || waits_less(other, own)
+    });
     let sentences = [
+        fewer_wait_less.then(|| words::fewer_replicas_wait_less(lang)),
         cells().any(|it| it.is_partial).then(|| words::partial_legend(lang)),
         cells().any(|it| it.outcome.ends_without_leader).then(|| words::offline_legend(lang)),
         (!producer.is_empty()).then(|| words::own_producer(lang, producer.join(", "))),

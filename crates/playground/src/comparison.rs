@@ -9,7 +9,7 @@ use highwater_phrase::{Lang, tradeoffs};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
-use highwater_scenario::failures::Failure;
+use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::model::Scenario;
 use serde::Serialize;
 
@@ -21,6 +21,8 @@ use crate::label::{differs, slow_ack};
 pub struct FailureScenario {
     /// The failure's name.
     pub name: &'static str,
+    /// Whether it hits one broker or several.
+    pub class: FailureClass,
     title: highwater_scenario::Text,
     /// The scenario.
     pub scenario: Rc<Scenario>,
@@ -37,7 +39,13 @@ impl FailureScenario {
         let scenario = cluster.map_or(own, |cluster| failure.on(cluster));
         let text =
             if cluster.is_some() { scenario.to_string().into() } else { failure.text().into() };
-        FailureScenario { name: failure.name, title, scenario: Rc::new(scenario), text }
+        FailureScenario {
+            name: failure.name,
+            class: failure.class(),
+            title,
+            scenario: Rc::new(scenario),
+            text,
+        }
     }
 
     /// The failure's title, which for a zone counts those of the cluster.
@@ -62,6 +70,17 @@ impl FailureScenario {
                     || settings.client().or(self.scenario.deployment().client).is_some()
             }),
         )
+    }
+
+    /// Whether two settings give the same run.
+    #[must_use]
+    pub fn plays_alike(&self, a: &Settings, b: &Settings) -> bool {
+        self.settings(&self.with_acks(*a)) == self.settings(&self.with_acks(*b))
+    }
+
+    /// These settings with the `acks` that their client has by default, unless they name one.
+    fn with_acks(&self, settings: Settings) -> Settings {
+        settings.with_acks(self.scenario.effective_settings(&settings).acks())
     }
 
     /// Plays it for its result.

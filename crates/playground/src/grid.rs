@@ -9,6 +9,7 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::outcome::LostLogs;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::timeline::Summary;
 use highwater_scenario::{RunOutcome, Timeline};
@@ -34,12 +35,14 @@ pub struct Cell {
     #[serde(skip_serializing_if = "std::ops::Not::not", default)]
     pub(crate) spares_replicas: bool,
     /// The records that failed and may have been written.
-    #[serde(skip_serializing_if = "is_zero", default)]
+    #[serde(skip_serializing_if = "is_default", default)]
     pub(crate) timed_out: u32,
+    #[serde(skip_serializing_if = "is_default", default)]
+    pub(crate) lost_logs: LostLogs,
 }
 
-fn is_zero(count: &u32) -> bool {
-    *count == 0
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 impl Cell {
@@ -61,9 +64,26 @@ impl Cell {
 
     fn of_summary(summary: &Summary) -> Cell {
         let Summary {
-            outcome, is_partial, ends_stopped, is_live, spares_replicas, timed_out, ..
+            outcome,
+            is_partial,
+            ends_stopped,
+            is_live,
+            spares_replicas,
+            timed_out,
+            lost_logs,
+            ..
         } = *summary;
-        Cell { outcome, is_partial, ends_stopped, is_live, spares_replicas, timed_out }
+        Cell { outcome, is_partial, ends_stopped, is_live, spares_replicas, timed_out, lost_logs }
+    }
+
+    /// The writes that the producer gave up.
+    pub(crate) fn failed(&self) -> u32 {
+        self.outcome.rejected + self.timed_out
+    }
+
+    /// Orders losses by size. Everything is the same size, however many records had been written.
+    pub(crate) fn loss_size(&self) -> (LostLogs, u32) {
+        (self.lost_logs, if self.lost_logs == LostLogs::All { 0 } else { self.outcome.lost })
     }
 
     /// The records that a group has left unprocessed. While traffic runs, a backlog is not among them.

@@ -8,6 +8,8 @@ use highwater_phrase::playground::{Text, lost};
 use highwater_phrase::{Lang, menus, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Completion;
+use highwater_scenario::failures::FailureClass;
+use highwater_scenario::outcome::LostLogs;
 
 use crate::advice::OUTAGE_MS;
 use crate::grid::Cell;
@@ -22,7 +24,7 @@ const SLOW_ACK_MS: Millis = 250;
 /// How bad a result is.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Severity {
-    /// Nothing was lost, and writes went on.
+    /// Nothing was lost, and writes went on. In the table of failures they may wait for one election.
     Good,
     /// Writes stopped, failed or were slow.
     Outage,
@@ -54,7 +56,7 @@ impl CellLabel {
         let has_outage = outcome.without_writes >= OUTAGE_MS;
         let mut details = Vec::new();
         let (severity, mut headline) = match outcome.lost {
-            1.. => (Severity::Loss, lost(lang, outcome.lost)),
+            1.. => (Severity::Loss, loss(cell, lang)),
             _ if outcome.diverged => (Severity::Loss, menus::harm_diverged(lang)),
             _ if cell.unprocessed() > 0 => {
                 (Severity::Loss, menus::harm_skipped(lang, cell.unprocessed()))
@@ -109,6 +111,14 @@ impl CellLabel {
     pub fn beside(cell: &Cell, other: &Cell, lang: Lang) -> CellLabel {
         let (own, theirs) = (&cell.outcome, &other.outcome);
         let mut label = CellLabel::of(cell, lang);
+        if cell.is_clear() && !cell.ends_stopped && own.without_writes >= OUTAGE_MS {
+            let time = short_duration(lang, own.without_writes);
+            label.headline =
+                if cell.failed() > 0 { words::stops(lang, time) } else { words::waits(lang, time) };
+            if waits_for_election_only(cell) {
+                label.severity = Severity::Good;
+            }
+        }
         if own.lost == 0 && theirs.lost > 0 && cell.is_clear() {
             label.details.push(lost(lang, 0));
         }
@@ -133,6 +143,24 @@ impl CellLabel {
         }
         label
     }
+}
+
+/// `3 lost`, or `everything lost`.
+pub(crate) fn loss(cell: &Cell, lang: Lang) -> String {
+    match cell.lost_logs {
+        LostLogs::None => lost(lang, cell.outcome.lost),
+        LostLogs::Some => words::partition_lost(lang),
+        LostLogs::All => words::everything_lost(lang),
+    }
+}
+
+/// Whether another replica took over, and the producer's retries hid the outage from the application.
+fn waits_for_election_only(cell: &Cell) -> bool {
+    let outcome = &cell.outcome;
+    outcome.without_writes < LONG_OUTAGE_MS
+        && !outcome.went_offline
+        && cell.failed() + outcome.duplicated == 0
+        && !differs(outcome.without_writes.saturating_sub(OUTAGE_MS), outcome.without_leader)
 }
 
 /// Whether two outages are noticeably different.
@@ -165,5 +193,14 @@ pub fn short_duration(lang: Lang, ms: Millis) -> String {
     match ms {
         1..1_000 => format!("<{}", duration(lang, 1_000)),
         _ => duration(lang, (ms + 500) / 1_000 * 1_000),
+    }
+}
+
+/// The heading of a class of failures.
+#[must_use]
+pub fn class_title(class: FailureClass, lang: Lang) -> String {
+    match class {
+        FailureClass::Everyday => words::everyday(lang),
+        FailureClass::Disaster => words::disasters(lang),
     }
 }

@@ -6,10 +6,26 @@ use highwater_playground::grid::{Cell, slider_position};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::Settings;
+use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::sweep::Position;
 use serde::Serialize;
 
 use crate::version::Version;
+
+/// The rows of release `06841c04`, which keep their places in the JSON, each with the failure that replaces it in the table.
+const RELEASED_ROWS: [(&str, Option<&str>); 11] = [
+    ("crash-mid-write", None),
+    ("disk-dies", None),
+    ("stale-replica-returns", Some("stale-and-empty-return")),
+    ("two-disks-die", Some("first-two-disks-die")),
+    ("long-maintenance", Some("first-broker-maintenance")),
+    ("last-copy-dies", Some("two-down-disk-dies")),
+    ("disks-die-in-maintenance", Some("one-down-two-disks-die")),
+    ("slow-broker", Some("slow-replication")),
+    ("leader-isolated", None),
+    ("zone-lost", Some("zone-power-cut")),
+    ("power-cut", None),
+];
 
 /// The structure of `failures --json`. Field names are a public interface.
 #[derive(Serialize)]
@@ -27,6 +43,9 @@ struct Report {
 struct Entry {
     scenario: &'static str,
     title: String,
+    class: FailureClass,
+    #[serde(rename = "replacedBy", skip_serializing_if = "Option::is_none")]
+    replaced_by: Option<&'static str>,
     #[serde(flatten)]
     run: Run,
     baseline: Run,
@@ -62,11 +81,20 @@ pub fn compare<'a>(
 /// # Errors
 /// As [`compare`].
 pub fn json(settings: &Settings) -> Result<String, String> {
-    let scenarios = Comparison::scenarios(None);
-    let comparison = compare(&scenarios, settings)?;
-    let failures = comparison.rows.iter().map(|row| Entry {
+    let released = |name| RELEASED_ROWS.iter().position(|(known, _)| *known == name);
+    let replacement = |name| RELEASED_ROWS[released(name)?].1;
+    let replaced = Failure::all().filter(|it| replacement(it.name).is_some());
+    let mut scenarios = Comparison::scenarios(None);
+    scenarios.extend(replaced.map(|it| FailureScenario::new(it, None)));
+    let mut comparison = compare(&scenarios, settings)?;
+    let mut rows = comparison.rows.clone();
+    rows.sort_by_key(|row| released(row.failure.name).unwrap_or(usize::MAX));
+    comparison.rows.retain(|row| replacement(row.failure.name).is_none());
+    let failures = rows.iter().map(|row| Entry {
         scenario: row.failure.name,
         title: row.failure.title(Lang::En),
+        class: row.failure.class,
+        replaced_by: replacement(row.failure.name),
         run: Run::of(&row.cell),
         baseline: Run::of(&row.reference),
     });

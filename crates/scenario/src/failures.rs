@@ -6,8 +6,9 @@ use std::sync::OnceLock;
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::failures::{OWN_CLUSTER, healthy_with_setup, own_setup, with_setup};
 use crate::model::Scenario;
-use crate::roles::BrokerRef;
+use crate::roles::{BrokerRef, placement};
 use crate::script::Action;
+use crate::settings::Settings;
 
 macro_rules! files {
     ($($name:literal),*) => {
@@ -33,33 +34,73 @@ pub struct Failure {
     embedded: Option<&'static str>,
 }
 
+/// How many brokers a failure hits.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum FailureClass {
+    /// One at a time.
+    Everyday,
+    /// Several.
+    Disaster,
+}
+
 impl Failure {
     /// Traffic, and nothing fails.
     pub const NONE: Failure = (files!("playground"))[0];
 
     /// A rack loses power. What that does depends on the racks of the brokers and of the controllers.
-    pub const ZONE_LOST: Failure = (files!("zone-lost"))[0];
+    pub const ZONE_LOST: Failure = (files!("zone-power-cut"))[0];
 
-    /// The failures that settings are compared by, in the order of the page.
+    /// The failures that settings are compared by, in the order of the page. Each hits the same machines at the same
+    /// times under all settings, and among them the first replica.
     pub const COMPARED: &[Failure] = files!(
         "crash-mid-write",
         "disk-dies",
+        "first-broker-maintenance",
+        "slow-replication",
+        "leader-isolated",
+        "first-two-disks-die",
+        "two-down-disk-dies",
+        "one-down-two-disks-die",
+        "stale-and-empty-return",
+        "zone-power-cut",
+        "power-cut"
+    );
+
+    /// The other failures that the page offers.
+    pub const OTHERS: &[Failure] =
+        files!("rolling-restart", "two-brokers-crash", "followers-lag", "maintenance-crash");
+
+    /// Failures that only their names and links lead to.
+    const UNLISTED: &[Failure] = files!(
+        "leader-crash",
         "stale-replica-returns",
         "two-disks-die",
         "long-maintenance",
         "last-copy-dies",
         "disks-die-in-maintenance",
         "slow-broker",
-        "leader-isolated",
-        "zone-lost",
-        "power-cut"
+        "zone-lost"
     );
 
-    /// The other failures that the page offers.
-    pub const OTHERS: &[Failure] = files!("rolling-restart", "followers-lag", "maintenance-crash");
-
-    /// Failures that only their names and links lead to.
-    const UNLISTED: &[Failure] = files!("leader-crash");
+    /// Whether it hits one broker at a time, or several.
+    #[must_use]
+    pub fn class(self) -> FailureClass {
+        match self.name {
+            HEALTHY
+            | "crash-mid-write"
+            | "disk-dies"
+            | "first-broker-maintenance"
+            | "slow-replication"
+            | "leader-isolated"
+            | "rolling-restart"
+            | "leader-crash"
+            | "long-maintenance"
+            | "slow-broker" => FailureClass::Everyday,
+            _ => FailureClass::Disaster,
+        }
+    }
 
     /// Every one of the playground's scenarios.
     pub fn all() -> impl Iterator<Item = Failure> {
@@ -95,7 +136,8 @@ impl Failure {
 
     /// A scenario with the name and setup of `cluster`, and this script. Roles refer to the first partition.
     ///
-    /// The zone that fails is the first broker's rack. A cluster without racks is given those of the failure's file.
+    /// The zone that fails is the rack of the first replica, or in `zone-lost` that of the first broker.
+    /// A cluster without racks is given those of the failure's file.
     #[must_use]
     pub fn on(self, cluster: &Scenario) -> Scenario {
         let mut own = self.scenario();
@@ -103,8 +145,14 @@ impl Failure {
         if deployment.racks.is_empty() {
             deployment.racks.clone_from(&own.deployment().racks);
         }
-        let zone =
-            cluster.brokers.first().and_then(|id| deployment.rack_of_broker(&cluster.brokers, *id));
+        let (controls, deployment) = (own.controls.clone(), Rc::new(deployment));
+        let cluster = Scenario { controls, deployment, ..cluster.clone() };
+        let first = if self == Failure::ZONE_LOST {
+            placement(&cluster, &Settings::NONE).first().copied()
+        } else {
+            cluster.brokers.first().copied()
+        };
+        let zone = first.and_then(|id| cluster.deployment.rack_of_broker(&cluster.brokers, id));
 
         for statement in &mut own.script {
             if let Action::Template(template) = &mut statement.action {
@@ -115,8 +163,7 @@ impl Failure {
                 }
             }
         }
-        let (controls, deployment) = (own.controls.clone(), Rc::new(deployment));
-        Scenario { controls, deployment, ..cluster.clone() }.with_script_of(&own)
+        cluster.with_script_of(&own)
     }
 }
 

@@ -259,3 +259,31 @@ pub fn timed_out(state: &Cluster) -> u32 {
         .map(|batch| batch.count)
         .sum()
 }
+
+/// How many partitions have lost their log from its first record on.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize, Deserialize)]
+pub enum LostLogs {
+    /// None has.
+    #[default]
+    None,
+    /// Some have.
+    Some,
+    /// All have.
+    All,
+}
+
+impl LostLogs {
+    pub(crate) fn of(state: &Cluster) -> LostLogs {
+        let first_is_lost = |partition| {
+            let (id, _) = state.ledger().batches().find(|(_, it)| it.partition == partition)?;
+            Some(state.ledger().batch(id).committed_at.is_some() && state.is_lost(id, 0))
+        };
+        let logs: Vec<bool> = user_partitions(state).filter_map(first_is_lost).collect();
+        match (logs.contains(&true), logs.contains(&false)) {
+            (false, _) => LostLogs::None,
+            (true, true) => LostLogs::Some,
+            (true, false) => LostLogs::All,
+        }
+    }
+}

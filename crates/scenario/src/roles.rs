@@ -1,6 +1,7 @@
 //! Brokers named by their role. A role is resolved when its line runs, so a script fits any replication factor.
 
 mod bind;
+mod placement;
 
 use std::rc::Rc;
 
@@ -13,6 +14,7 @@ use crate::prediction::Subject;
 use crate::script::{Action, Text};
 
 pub(crate) use bind::Binder;
+pub(crate) use placement::{PLACEMENT_NAMES, initial_names, placement};
 
 /// What a broker is to a partition, as the controller has it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

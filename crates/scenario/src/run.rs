@@ -58,7 +58,7 @@ pub(crate) fn play(
         waited_for: None,
         stops: Vec::new(),
         stopped: None,
-        names: Names::new(),
+        names: crate::roles::initial_names(scenario, overrides),
         batch_names: BatchNames::default(),
         lookahead: Lookahead::default(),
     };

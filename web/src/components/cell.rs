@@ -19,8 +19,6 @@ pub(super) struct CellButton {
     /// The run whose figures its tooltip lists.
     pub result: Option<Cell>,
     pub is_current: bool,
-    /// Whether the cell beside it plays the same run. The keyboard skips it.
-    pub is_duplicate: bool,
     pub intent: Option<Intent>,
 }
 
@@ -44,7 +42,7 @@ impl CellButton {
         });
         let spoken = [std::slice::from_ref(&headline), &details].concat().join(", ");
         html! {
-            <button type="button" {class} {title} tabindex={self.is_duplicate.then_some("-1")} aria-current={self.is_current.to_string()} data-testid={self.id}
+            <button type="button" {class} {title} aria-current={self.is_current.to_string()} data-testid={self.id}
                 aria-label={format!("{}: {spoken}", self.name)} onclick={self.intent.map(|it| ui.send(it))}>
                 { headline }
                 for detail in details { { " " }<small>{ detail }</small> }

@@ -5,7 +5,7 @@ use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_playground::caveats;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::grid::Cell;
-use highwater_playground::label::CellLabel;
+use highwater_playground::label::{CellLabel, class_title};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
@@ -25,6 +25,8 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     let (own, reference) = (store.dial_settings(), store.reference());
     let comparison = store.comparison(reference);
     let reference_name = short_name(&reference, &own, lang);
+    let (healthy, failures) = (&store.compared_failures()[0], &store.compared_failures()[1..]);
+    let has_reference = !healthy.plays_alike(&own, &reference);
     let row = |failure: &FailureScenario| {
         let (name, title) = (failure.name, failure.title(lang));
         let [cell, other] = [own, reference].map(|it| store.failure_cell(failure, &it));
@@ -38,7 +40,6 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             label: label(cell, other),
             result: cell,
             is_current,
-            is_duplicate: false,
             intent: Some(Intent::TableFailure(name)),
         };
         let theirs = CellButton {
@@ -47,12 +48,12 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             label: label(other, cell),
             result: other,
             is_current: false,
-            is_duplicate: cell == other && reference_name == short_name(&own, &reference, lang),
             intent: Some(Intent::ReferenceFailure(name)),
         };
         html! {
             <tr key={name} class={classes!(is_current.then_some("current"))}>
-                <th scope="row">{ title }</th><td>{ yours.view(ui) }</td><td>{ theirs.view(ui) }</td>
+                <th scope="row">{ title }</th><td>{ yours.view(ui) }</td>
+                if has_reference { <td>{ theirs.view(ui) }</td> }
             </tr>
         }
     };
@@ -63,17 +64,29 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     let pin = if store.pinned.is_some() { words::unpin(lang) } else { words::pin(lang) };
     html! {
         <section class="grid failures" data-testid="failure-table" aria-busy={comparison.is_none().to_string()}>
-            <p class="advice">
-                if let Some(comparison) = &comparison { <span data-testid="tradeoff">{ comparison.sentence(lang) }</span> }
-            </p>
+            <div class="advice">
+                if let Some(comparison) = &comparison {
+                    <div data-testid="tradeoff">
+                        <p>{ comparison.survival(lang) }</p>
+                        for line in comparison.gain_and_cost(lang) { { " " }<p class="hint">{ line }</p> }
+                    </div>
+                }
+            </div>
             if is_other_cluster { <p class="hint" data-testid="other-cluster">{ words::other_cluster(lang) }</p> }
             <table>
                 <thead><tr>
                     <th scope="col">{ ui.button("pin", &pin, Intent::TogglePin) }</th>
                     <th scope="col">{ words::yours(lang) }</th>
-                    <th scope="col" data-testid="reference" title="replication.factor / min.insync.replicas / acks">{ &reference_name }</th>
+                    if has_reference {
+                        <th scope="col" data-testid="reference" title="replication.factor / min.insync.replicas / acks">{ &reference_name }</th>
+                    }
                 </tr></thead>
-                <tbody>{ for store.compared_failures().iter().skip(1).map(row) }</tbody>
+                for class in failures.chunk_by(|a, b| a.class == b.class) {
+                    <tbody>
+                        <tr><th scope="rowgroup" colspan={if has_reference { "3" } else { "2" }}>{ class_title(class[0].class, lang) }</th></tr>
+                        <>{ for class.iter().map(row) }</>
+                    </tbody>
+                }
             </table>
             <p class="hint">
                 { words::seconds_legend(lang) }{ " " }{ words::press_cell(lang) }

@@ -43,7 +43,6 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
             label: result.map(|cell| CellLabel::of(&cell, lang)),
             result,
             is_current: at == here,
-            is_duplicate: false,
             intent: Some(Intent::Watch(settings)),
         }
         .view(ui)

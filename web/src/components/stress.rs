@@ -67,7 +67,11 @@ fn cell(ui: &Ui, stress: &Stress, at: Position, here: Position) -> Html {
             (0, 0) => Severity::Good,
         },
         headline: estimate.share_text() + if estimate.undecided > 0 { "?" } else { "" },
-        details: vec![estimate.interval_text(), estimate.outage_text(ui.lang)],
+        details: vec![
+            estimate.interval_text(),
+            words::records_lost(ui.lang, estimate.lost),
+            estimate.outage_text(ui.lang),
+        ],
     });
     let label = label.or_else(|| {
         let headline = words::not_applicable(ui.lang);
@@ -85,7 +89,6 @@ fn cell(ui: &Ui, stress: &Stress, at: Position, here: Position) -> Html {
         label,
         result: None,
         is_current: at == here,
-        is_duplicate: false,
         intent: example.map(|(number, _)| Intent::Incident(number, at)),
     };
     let share = estimate.map_or(0, |it| it.with_loss * 100 / it.incidents);

@@ -13,7 +13,7 @@ use highwater_scenario::{Completion, failures, history};
 use super::{Notice, Source, Store};
 
 /// The failure that the grid shows until something has happened.
-const EXAMPLE: &str = "two-disks-die";
+const EXAMPLE: &str = "first-two-disks-die";
 
 /// The history that the grid shows.
 #[derive(Default)]

@@ -1,14 +1,13 @@
-//! One sentence on what settings gain and cost over all failures.
+//! What settings survive, gain and cost over all failures.
 
 use std::cmp::Ordering;
 
 use highwater_answers::changed::differing_settings;
 use highwater_answers::outcome::ack_latency;
 use highwater_phrase::{Lang, step, tradeoffs as words};
-use highwater_scenario::Settings;
+use highwater_scenario::failures::FailureClass;
 
 use super::{Comparison, Row};
-use crate::advice::OUTAGE_MS;
 use crate::label::{differs, reads_compared, slow_ack};
 
 /// Says in how many failures something is better, or worse.
@@ -17,50 +16,51 @@ type Phrase = fn(Lang, String) -> String;
 /// Compares one cost of the settings with that of the reference, in one failure. Less is better.
 type Measure = fn(&Row<'_>) -> Ordering;
 
-const MEASURES: [(Measure, Phrase, Phrase); 5] = [
+const MEASURES: [(Measure, Phrase, Phrase); 6] = [
     (has_loss, words::avoids_loss, words::adds_loss),
     (waits_instead_of_losing, words::avoids_loss_by_waiting, words::adds_loss),
     (size_of_loss, words::smaller_loss, words::larger_loss),
+    (has_failed_writes, words::avoids_failed_writes, words::adds_failed_writes),
     (write_outage, words::shorter_writes, words::longer_writes),
     (read_outage, words::shorter_reads, words::longer_reads),
 ];
 
 impl Comparison<'_> {
-    /// The sentence below the table.
+    /// [`Comparison::survival`] and [`Comparison::gain_and_cost`] as one text.
     #[must_use]
     pub fn sentence(&self, lang: Lang) -> String {
-        let failure = self.healthy.failure;
-        let with_acks =
-            |it| Settings::with_acks(it, failure.scenario.effective_settings(&it).acks());
-        let (before, now) = (with_acks(self.reference), with_acks(self.settings));
-        if failure.settings(&now) == failure.settings(&before) {
-            return format!("{} {}", self.totals(lang), words::change_to_compare(lang));
-        }
-        let settings = differing_settings(&failure.scenario, &before, &now, lang);
-        let [gains, costs] = [Ordering::Less, Ordering::Greater].map(|direction| {
-            Some(self.differences(direction, lang))
-                .filter(|it| !it.is_empty())
-                .map(|it| step::list(lang, &it))
-        });
-        let difference = match (gains, costs) {
-            (Some(gains), Some(costs)) => words::gain_and_cost(lang, settings, gains, costs),
-            (Some(gains), None) => words::gain_only(lang, settings, gains),
-            (None, Some(costs)) => words::cost_only(lang, settings, costs),
-            // Alone, this would read as an all-clear.
-            (None, None) => {
-                return format!("{} {}", words::no_difference(lang, settings), self.totals(lang));
-            }
-        };
-        self.with_reservations(difference, lang)
+        [vec![self.survival(lang)], self.gain_and_cost(lang)].concat().join(" ")
     }
 
-    /// In how many failures the settings lose records or stop writes.
-    fn totals(&self, lang: Lang) -> String {
-        let count = |is_so: fn(&&Row<'_>) -> bool| self.rows.iter().filter(is_so).count();
-        let lost = count(|row| row.cell.is_harmed());
-        let outages =
-            count(|row| !row.cell.is_harmed() && row.cell.outcome.without_writes >= OUTAGE_MS);
-        self.with_reservations(words::same_settings(lang, lost, outages, self.rows.len()), lang)
+    /// How many failures of each class lose nothing.
+    #[must_use]
+    pub fn survival(&self, lang: Lang) -> String {
+        let [(everyday, of_everyday), (disasters, of_disasters)] =
+            [FailureClass::Everyday, FailureClass::Disaster].map(|class| {
+                let rows = || self.rows.iter().filter(|row| row.failure.class == class);
+                (rows().filter(|row| row.cell.is_clear()).count(), rows().count())
+            });
+        let counts = words::survival(lang, everyday, of_everyday, disasters, of_disasters);
+        self.with_reservations(counts, lang)
+    }
+
+    /// A line for the gain and one for the cost, or one that says that there is neither. Equal settings have no lines.
+    #[must_use]
+    pub fn gain_and_cost(&self, lang: Lang) -> Vec<String> {
+        let failure = self.healthy.failure;
+        if failure.plays_alike(&self.settings, &self.reference) {
+            return Vec::new();
+        }
+        let [before, now] = [self.reference, self.settings].map(|it| failure.with_acks(it));
+        let settings = differing_settings(&failure.scenario, &before, &now, lang);
+        let lists = [Ordering::Less, Ordering::Greater].map(|it| self.differences(it, lang));
+        if lists.iter().all(Vec::is_empty) {
+            return vec![words::no_difference(lang, settings)];
+        }
+        let [gains, costs] = lists.map(|list| {
+            if list.is_empty() { words::none_in_these(lang) } else { step::list(lang, &list) }
+        });
+        vec![words::gain_with(lang, settings, gains), words::cost(lang, costs)]
     }
 
     /// A sentence, followed by what its counts of losses leave out.
@@ -133,9 +133,16 @@ fn avoids_loss(row: &Row<'_>) -> bool {
 
 fn size_of_loss(row: &Row<'_>) -> Ordering {
     match (row.cell.outcome.lost, row.reference.outcome.lost) {
-        (own @ 1.., theirs @ 1..) => where_applicable(row, own.cmp(&theirs)),
+        (1.., 1..) => where_applicable(row, row.cell.loss_size().cmp(&row.reference.loss_size())),
         _ => Ordering::Equal,
     }
+}
+
+fn has_failed_writes(row: &Row<'_>) -> Ordering {
+    let order = (row.cell.failed() > 0).cmp(&(row.reference.failed() > 0));
+    // With acks=0, a write that would have failed is lost instead.
+    let better = if order.is_lt() { &row.cell } else { &row.reference };
+    if better.is_clear() { order } else { Ordering::Equal }
 }
 
 fn write_outage(row: &Row<'_>) -> Ordering {

@@ -18,6 +18,8 @@ pub struct Estimate {
     pub incidents: u32,
     /// How many lost records.
     pub with_loss: u32,
+    /// How many records they lost in all.
+    pub lost: u32,
     /// How many had no verdict.
     pub undecided: u32,
     /// The 95 % Wilson interval of the share with a loss, in whole percent and rounded outwards. Its upper end counts undecided
@@ -35,6 +37,7 @@ impl Estimate {
         let count = |is_so: fn(&Trial) -> bool| trials.clone().filter(is_so).count() as u32;
         let incidents = Some(count(|_| true)).filter(|count| *count > 0)?;
         let (with_loss, undecided) = (count(|it| it.lost > 0), count(|it| it.is_undecided));
+        let lost = trials.clone().map(|it| it.lost).sum();
         let (low, _) = wilson(with_loss, incidents);
         let (_, high) = wilson(with_loss + undecided, incidents);
 
@@ -45,6 +48,7 @@ impl Estimate {
         Some(Estimate {
             incidents,
             with_loss,
+            lost,
             undecided,
             loss_interval: ((low * 100.0).floor() as u32, ((high * 100.0).ceil() as u32).min(100)),
             without_writes: mean.round() as Millis,

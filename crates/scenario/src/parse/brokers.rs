@@ -8,7 +8,7 @@ use super::cursor::{Cursor, Parsed, Spot, whole_number, words};
 use super::finish::record_name;
 use super::names::Names;
 use crate::error::{Alternative, Kind, Problem};
-use crate::roles::{BrokerRef, Role, Selector};
+use crate::roles::{BrokerRef, PLACEMENT_NAMES, Role, Selector};
 
 /// Words that mean something else where a broker can stand, or in the braces of a caption.
 const RESERVED: &[&str] = &[
@@ -117,6 +117,9 @@ fn item(
     }
     if let Some(name) = names.aliases.iter().find(|name| ***name == *spot.text) {
         return Ok(BrokerRef::Name(Rc::clone(name)));
+    }
+    if PLACEMENT_NAMES.contains(&spot.text) {
+        return Ok(BrokerRef::Name(spot.text.into()));
     }
     names.broker_called(cursor, spot).map(BrokerRef::Id).map_err(|error| {
         let mut accepted = error.accepted.clone();

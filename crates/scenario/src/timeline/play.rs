@@ -12,7 +12,7 @@ use crate::deviation::DeviationKind;
 use crate::fit::Fit;
 use crate::generations::Generations;
 use crate::model::Scenario;
-use crate::outcome::{RunOutcome, timed_out, user_partitions};
+use crate::outcome::{LostLogs, RunOutcome, timed_out, user_partitions};
 use crate::recording::{Keep, Recording};
 use crate::run::{self, ScriptEnd};
 use crate::settings::Settings;
@@ -59,6 +59,7 @@ impl Timeline {
                 || self.skipped_user_actions().next().is_some(),
             is_live: self.is_live(),
             timed_out: timed_out(self.last()),
+            lost_logs: if self.is_live() { LostLogs::of(self.last()) } else { LostLogs::None },
             spares_replicas: self.spares_replicas(),
             ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
         }
@@ -160,6 +161,8 @@ pub struct Summary {
     pub spares_replicas: bool,
     /// The records that failed and may have been written.
     pub timed_out: u32,
+    /// Whether whole logs were lost, in a run with traffic. A script without it writes too few records to say so.
+    pub lost_logs: LostLogs,
 }
 
 impl Summary {
