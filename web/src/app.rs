@@ -166,6 +166,9 @@ impl Component for App {
                 self.store.borrow_mut().apply(Intent::Share);
                 share::open(&self.store.borrow(), &self.on);
             }
+            RootMessage::Intent(Intent::VisitLibrary) => {
+                page::visit(&format!("library.html?lang={}", self.store.borrow().lang.tag()));
+            }
             RootMessage::Runs(response) => {
                 self.workers.receive(&mut self.store.borrow_mut(), response)
             }
@@ -394,6 +397,9 @@ impl App {
         }
         let news = self.store.borrow().now();
         let text = match self.store.borrow().position() {
+            _ if let Some(lines) = self.store.borrow().result_lines() => {
+                lines.map(|line| format!("{} {}", line.lead, line.text)).join("\n")
+            }
             0 => String::new(),
             _ if news.kind == Kind::Status => news.sentence.what.clone(),
             _ => caption::at_time(self.store.borrow().lang, news.at, &news.sentence.what),

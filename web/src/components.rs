@@ -23,6 +23,8 @@ mod now;
 mod operate;
 mod outcome;
 mod prediction;
+mod result;
+mod runs;
 mod score;
 mod script;
 mod settings;
@@ -38,8 +40,7 @@ pub(crate) use {
     actions::Actions,
     answer::{Answer, Questions},
     breaking::Explorer,
-    comparison::FailureTable,
-    diagram::DiagramStage,
+    comparison::{FailureTable, Summary},
     failures::{ChallengeBanner, Failures},
     grid::SettingsGrid,
     header::{Header, OpenFull, SiteHeader, Tabs},
@@ -49,6 +50,8 @@ pub(crate) use {
     operate::Operate,
     outcome::Outcome,
     prediction::Quiz,
+    result::{NextStep, ResultLines},
+    runs::Runs,
     score::Score,
     script::Script,
     settings::{Dials, InForce, MoreSettings},

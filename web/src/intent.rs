@@ -3,6 +3,7 @@
 use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Lang;
 use highwater_playground::actions::Action;
+use highwater_playground::steps::Step;
 use highwater_playground::stress::Fault;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::link::Link;
@@ -92,6 +93,8 @@ pub enum StressChange {
 pub enum Intent {
     /// A scenario of the library.
     OpenLibrary(String),
+    /// The page that lists them.
+    VisitLibrary,
     /// The text that a link needs has arrived, or has not.
     Brought(Box<Link>, Option<String>),
     /// A file that was asked for did not arrive.
@@ -116,12 +119,24 @@ pub enum Intent {
     Watch(highwater_scenario::Settings),
     /// Switch between the diagram and the detailed view.
     ToggleDetailed,
+    /// Show or hide the charts, the tables and the further buttons.
+    ToggleDetails,
+    /// Close the tables and panels.
+    CloseDrawer,
     /// Explain the first lost record.
     AskWhyLost,
     /// The picture came on screen, or left it.
     Visible(bool),
     /// Another value of a setting, or the scenario's own.
     Set(Setting, Option<u32>),
+    /// The slider of a setting was released.
+    Release,
+    /// To the moment that shows the result.
+    ToResult,
+    /// Show the present run alone.
+    CloseBefore,
+    /// The step that a result offers.
+    TakeStep(Step),
     /// Replays the history with another version of Kafka.
     SetKafka(KafkaVersion),
     /// The scenario's own settings.
@@ -206,6 +221,7 @@ impl Intent {
                 | Intent::ReferenceFailure(_)
                 | Intent::Incident(..)
                 | Intent::Act(_)
+                | Intent::Search(SearchWish::Worst)
         )
     }
 
@@ -222,6 +238,7 @@ impl Intent {
                 | Intent::Redo
                 | Intent::ReferenceFailure(_)
                 | Intent::ClearerFailure(_)
+                | Intent::TakeStep(_)
                 | Intent::Incident(..)
         )
     }

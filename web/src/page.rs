@@ -23,6 +23,12 @@ pub(crate) fn entitle(title: &str, lang: &str) {
     }
 }
 
+/// Leaves for another page of the site.
+pub(crate) fn visit(address: &str) {
+    // A sandboxed frame may refuse, and then stays as it is.
+    let _ = web_sys::window().map(|window| window.location().assign(address));
+}
+
 fn first(selector: &str) -> Option<Element> {
     document()?.query_selector(selector).ok()?
 }

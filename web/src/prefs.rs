@@ -1,4 +1,4 @@
-//! What the browser remembers of a reader: the language.
+//! What the browser remembers of a reader: the language, and whether Details is open.
 //!
 //! The only module that touches storage and history. In a sandboxed frame either can be forbidden;
 //! then there is nothing to remember, and nothing breaks.
@@ -9,6 +9,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::History;
 
 const LANGUAGE: &str = "highwater.lang";
+const DETAILS: &str = "highwater.details";
 
 fn read(key: &str) -> Option<String> {
     web_sys::window()?.local_storage().ok()??.get_item(key).ok()?
@@ -31,6 +32,16 @@ pub fn language() -> Option<Lang> {
 /// Remembers the language.
 pub fn remember_language(lang: Lang) {
     write(LANGUAGE, lang.tag());
+}
+
+/// Whether Details is open: as the address says, or else as it was left.
+pub(crate) fn details() -> bool {
+    query("details").or_else(|| read(DETAILS)).as_deref() == Some("1")
+}
+
+/// Remembers whether Details is open.
+pub(crate) fn remember_details(is_open: bool) {
+    write(DETAILS, if is_open { "1" } else { "0" });
 }
 
 /// The part of the address after `#`, without it.

@@ -6,12 +6,14 @@
 mod acting;
 mod asking;
 mod caption;
+mod comparing;
 mod failures;
 mod grid;
 mod intents;
 mod live;
 mod opening;
 mod predicting;
+mod result;
 mod runs;
 mod searching;
 mod settings;
@@ -21,7 +23,7 @@ mod stepping;
 mod stress;
 mod undo;
 
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
@@ -32,6 +34,7 @@ use highwater_phrase::{Label, Lang};
 use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::playback::{Motion, Playback};
+use highwater_playground::result::RunResult;
 use highwater_playground::strip::{self, Tick};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
@@ -49,7 +52,9 @@ pub use live::Live;
 pub use opening::WRITE;
 pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
+pub use result::Offer;
 pub use runs::Runs;
+pub use stage::Which;
 pub use stepping::{SPEED_NORMAL, SPEEDS};
 pub use stress::Stress;
 
@@ -86,6 +91,8 @@ pub struct Options {
     pub embed: bool,
     /// `view=detailed`: every message and flag.
     pub detailed: bool,
+    /// `details=1`, or an earlier choice: the charts, the tables and every button.
+    pub details: bool,
     /// `challenge=ID`.
     pub challenge: Option<String>,
 }
@@ -159,14 +166,22 @@ pub struct Store {
     timeline: Timeline,
     /// Which setting was changed last.
     last_set: Option<Setting>,
-    /// The end of the run under the settings before that change.
+    /// The same script under the settings before that change.
     compared_with: Option<Timeline>,
+    /// Whether that run gets a picture of its own, once something has failed.
+    shows_before: bool,
+    /// The result of a failure, or of two runs.
+    result: Option<RunResult>,
+    /// The speed of playback up to that result, in percent.
+    result_speed: OnceCell<u32>,
+    /// Whether the user has asked what to set.
+    wants_advice: bool,
     /// The outcome of the whole run.
     pub outcome: RunOutcome,
     /// The time up to which it counts. A live run goes on after that.
     pub outcome_until: Millis,
     /// What that change did.
-    change: Option<Change>,
+    change: Option<Rc<Change>>,
     pub(crate) course: Rc<[u32]>,
     pub(crate) pan: Option<u32>,
     /// The marks on the time line.
@@ -184,6 +199,8 @@ pub struct Store {
 
     /// What stands beside the picture.
     pub panel: Option<Panel>,
+    /// Whether the user has opened the table of failures, which otherwise shows only under Details.
+    is_table_open: bool,
     /// What is asked about the run, and the answer.
     pub inquiry: Inquiry,
     /// What the reader has answered to the script's questions.
@@ -194,8 +211,8 @@ pub struct Store {
     pub menu: Option<Menu>,
     /// The partition whose operations are shown.
     pub operated: PartitionId,
-    /// The height that the picture needs to show everything.
-    pub least_height: i32,
+    /// The heights that the pictures before and now need to show everything.
+    least_heights: [i32; 2],
     /// The run before a slider of the cluster's menu began to move.
     shape_drag: Option<shaping::Drag>,
     /// The search for the least that must go wrong.
@@ -225,6 +242,13 @@ impl Store {
         if let Some(challenge) = challenge.filter(|_| link == Link::default()) {
             link = Link::read(challenge.start);
         }
+        if link == Link::default()
+            && !options.embed
+            && !options.detailed
+            && options.challenge.is_none()
+        {
+            link = opening::first_link();
+        }
         let opened = opening::open(&link, file.as_deref());
         let mut store = Store {
             lang,
@@ -253,6 +277,10 @@ impl Store {
             timeline: opened.timeline,
             last_set: None,
             compared_with: None,
+            shows_before: false,
+            result: None,
+            result_speed: OnceCell::new(),
+            wants_advice: false,
             outcome: RunOutcome::default(),
             outcome_until: 0,
             change: None,
@@ -266,12 +294,13 @@ impl Store {
             speed: SPEED_NORMAL,
             mode: StepMode::Meaning,
             panel: None,
+            is_table_open: false,
             inquiry: Inquiry::default(),
             guesses: Guesses::default(),
             run: 0,
             menu: None,
             operated: PartitionId(0),
-            least_height: 0,
+            least_heights: [0; 2],
             shape_drag: None,
             searching: Searching::default(),
             notice: opened.notice,
@@ -280,7 +309,7 @@ impl Store {
             undo_stack: undo::UndoStack::default(),
             replaced: None,
         };
-        store.compare_with(Some(store.usual_settings()));
+        store.compare_as_linked(opened.before, true);
         store.new_run();
         store.look_over(&link);
         store.start_at(opened.at);
@@ -296,11 +325,17 @@ impl Store {
         self.invalid_text = None;
         (self.outcome, self.outcome_until) = (self.timeline.outcome(), self.timeline.last().now());
         self.inquiry.is_old = true;
+        self.wants_advice = false;
         self.update_history();
         self.update_change();
         self.live = Live::of(&self.timeline);
         self.subject = Subject::of(self.timeline.last(), self.timeline.events());
         self.subject.producer |= self.source == Source::FreePlay;
+        if let Some(before) = self.before_run() {
+            let mut subject = self.subject.clone();
+            subject.add_run(before.last(), before.events());
+            self.subject = subject;
+        }
         self.course = if self.timeline.is_live() {
             Rc::from([])
         } else {
@@ -387,6 +422,10 @@ impl Store {
             Source::FreePlay => (link::FREE_PLAY, None),
             Source::OwnText => (link::OWN_TEXT, Some(Rc::clone(&self.text))),
         };
-        Link { text, ..Link::to(slug, &self.timeline, self.position) }
+        Link {
+            text,
+            before: self.before_settings(),
+            ..Link::to(slug, &self.timeline, self.position)
+        }
     }
 }

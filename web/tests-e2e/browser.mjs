@@ -109,7 +109,8 @@ export function useBrowser({ prefix = "/", headers, defaults } = {}) {
  * Opens the page at `url` and waits until it has started.
  *
  * @param {object} options
- * @param {string} [options.path] the page within the site, by default the workbench
+ * @param {string} [options.path] the page within the site, by default the running cluster with Details open.
+ *   With `""` it is the front page as a newcomer gets it.
  * @param {string} [options.hash] what follows `#`, without it
  * @param {string} [options.lang] `ko` or `en`, passed on as `?lang=`
  * @param {Record<string, string>} [options.query] further query parameters
@@ -181,8 +182,8 @@ async function hold(page) {
   });
 }
 
-function address(url, { path = "workbench.html", hash, lang, query = {} }) {
-  const result = new URL(path, url);
+function address(url, { path, hash, lang, query = {} }) {
+  const result = new URL(path ?? `workbench.html?details=1${query.challenge ? "" : "#playground?kafka=4.4"}`, url);
   for (const [key, value] of Object.entries({ ...query, ...(lang && { lang }) })) {
     result.searchParams.set(key, value);
   }

@@ -157,7 +157,7 @@ test("the cells equal `highwater sweep` on the history's text", async (t) => {
       const label = outcome.lost > 0 ? `${outcome.lost} lost` : `${Math.round(outcome.withoutWritesMs / 1000)} s|stops|offline`;
       assert.match(await cell.innerText(), new RegExp(`^(${label})`));
     }
-    await click(page, "unclean");
+    await click(page, "unclean-on");
   }
 });
 

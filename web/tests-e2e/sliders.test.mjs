@@ -39,6 +39,6 @@ for (const [id, value, setting, outcome] of [
 
 test("two-crashes plays to its outcome after unclean election is switched", async (t) => {
   const { page } = await open(t, { hash: "two-crashes", lang: "en" });
-  await (await control(page, "unclean")).click();
+  await (await control(page, "unclean-on")).click();
   await assertOutcome(page, "unclean.leader.election.enable=", LOST);
 });

@@ -62,7 +62,7 @@ test("pinned settings stay while the controls move", async (t) => {
 test("a change that makes no difference is one press from a failure where it does", async (t) => {
   const { page } = await open(t);
   await click(page, "failure-disk-dies");
-  await click(page, "unclean");
+  await click(page, "unclean-on");
   await shows(page, "cost-unclean", "may lose records");
   await shows(page, "unfinished", "the outcome is the same");
   await click(page, "clearer");

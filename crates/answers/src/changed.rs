@@ -7,6 +7,7 @@ use std::rc::Rc;
 use highwater_engine::config::ClusterConfig;
 use highwater_phrase::difference::{AnswerWord, DifferenceWord, EndWord, FateWord};
 use highwater_phrase::{Label, Lang, Locale};
+use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::condition::Condition;
 use highwater_scenario::differences::{BatchFate, ProduceAnswer as Told};
@@ -33,6 +34,8 @@ pub struct Change {
     scenario: Rc<Scenario>,
     before: (Settings, RunOutcome),
     now: (Settings, RunOutcome),
+    /// The strongest `acks` before and now.
+    acks: [Acks; 2],
     differences: Vec<Difference>,
 }
 
@@ -49,6 +52,7 @@ impl Change {
             scenario: Rc::clone(now.model()),
             before: (*before.settings(), compared_outcome(before)),
             now: (*now.settings(), outcome),
+            acks: [before.acks(), now.acks()],
             // While traffic goes on, the last state depends on how far the run was played.
             differences: if now.is_live() { Vec::new() } else { differences(before, now) },
         }
@@ -59,6 +63,15 @@ impl Change {
     pub fn headline(&self, lang: Lang) -> String {
         let (before, now) = (&self.before, &self.now);
         headline(&self.scenario, (&before.0, &before.1), (&now.0, &now.1), lang)
+    }
+
+    /// The values of the settings that differ, before and now.
+    #[must_use]
+    pub fn settings(&self, lang: Lang) -> [String; 2] {
+        let before = self.before.0.with_acks(Some(self.acks[0]));
+        let now = self.now.0.with_acks(Some(self.acks[1]));
+        [(now, before), (before, now)]
+            .map(|(other, own)| headline::short_settings(&self.scenario, &other, &own, lang))
     }
 
     /// How the last states differ, the most important difference first.

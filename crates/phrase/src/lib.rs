@@ -64,6 +64,8 @@ mod record_label;
 pub mod refusal;
 #[doc(hidden)]
 pub mod releases;
+#[doc(hidden)]
+pub mod result;
 pub mod schedule;
 pub mod searching;
 pub mod site;

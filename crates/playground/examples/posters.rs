@@ -31,6 +31,7 @@ fn posters() -> Vec<(PathBuf, String)> {
         for (name, width, height) in [("wide", 820, 340), ("narrow", 340, 340)] {
             let drawing = Diagram::new(&scene, &subject, PictureSize { width, height }, lang)
                 .interactive()
+                .compact()
                 .draw();
             let head = PictureHead { title: Label::StageTitle.text(lang), style: "" };
             // That class would bring in the styles of the detailed view.

@@ -15,7 +15,7 @@ use crate::advice::OUTAGE_MS;
 use crate::grid::Cell;
 
 /// Clearly more than one failover takes.
-const LONG_OUTAGE_MS: Millis = 20_000;
+pub(crate) const LONG_OUTAGE_MS: Millis = 20_000;
 /// Outages that differ by less are the same: a producer's backoff alone can differ by a second.
 const DIFFERENT_MS: Millis = 2_000;
 /// A median time to acknowledge that no healthy cluster has.

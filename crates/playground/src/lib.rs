@@ -22,8 +22,14 @@ pub mod milestones;
 pub mod operations;
 pub mod playback;
 #[doc(hidden)]
+pub mod result;
+#[doc(hidden)]
 pub mod shape;
+#[doc(hidden)]
+pub mod stage;
 mod status;
+#[doc(hidden)]
+pub mod steps;
 #[doc(hidden)]
 pub mod stress;
 pub mod strip;

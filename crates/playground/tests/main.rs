@@ -3,8 +3,10 @@
 mod actions;
 mod captions;
 mod caveats;
+mod fairness;
 mod model;
 mod own_cluster;
+mod result;
 mod status;
 mod stress;
 mod tradeoffs;

@@ -361,7 +361,19 @@ fn the_sentence_counts_lost_commits_and_runs_without_a_verdict() {
     let sentence = |own, other| {
         Comparison::new(&scenarios, own, other, FailureScenario::play).unwrap().sentence(Lang::En)
     };
-    // The offsets topic shares the replicas that `last-copy-dies` stops.
-    assert!(sentence(usual, two).ends_with("Offset commits are lost in 1 failure."));
-    assert!(sentence(two, usual).ends_with("There is no verdict for 1 of the failures."));
+    // The offsets topic shares the replicas that `two-down-disk-dies` stops.
+    assert!(sentence(usual, two).contains("Offset commits are lost in 1 failure."));
+    // Combined nodes that lose their disks take the quorum with them.
+    let scenarios = Comparison::scenarios(Some(&shaped(&[Change::Controllers(3, true)]).scenario));
+    let table = Comparison::new(&scenarios, usual, usual, FailureScenario::play).unwrap();
+    let open = table
+        .rows
+        .iter()
+        .filter(|it| FailureResult::of(&it.cell) == FailureResult::Undecided)
+        .count();
+    assert!(
+        table
+            .survival(Lang::En)
+            .ends_with(&format!("There is no verdict for {open} of the failures."))
+    );
 }

@@ -118,14 +118,14 @@ fn the_sentence_names_gain_and_cost() {
         ("rf=4", "a loss avoided", "more storage (4× instead of 3×)"),
         ("min=1", "shorter write outages", "a new loss"),
         ("min=3", "a loss avoided by holding back writes", "longer write outages"),
-        ("unclean=on", "shorter read outages", "a new loss"),
+        ("unclean=on", "shorter write outages", "a new loss"),
     ] {
         let sentence = compare(&scenarios, text).sentence(Lang::En);
         let (gains, costs) = sentence.split_once("Cost:").expect(&sentence);
         assert!(gains.contains(gain) && costs.contains(cost), "{sentence}");
     }
     let usual = compare(&scenarios, "rf=3").sentence(Lang::En);
-    assert!(usual.contains("lose records in 2 of 11 failures, and stop writes in 7 more"));
+    assert_eq!(usual, "No loss in 5 of 5 everyday failures and 4 of 6 disasters.");
 }
 
 #[test]
@@ -165,9 +165,9 @@ fn a_change_that_makes_no_difference_leads_to_a_failure_where_it_does() {
         let found = compare(&scenarios, text).clearer_failure(&cell(name, text), &cell(name, ""));
         found.map(|failure| failure.name)
     };
-    assert_eq!(clearer("crash-mid-write", "unclean=on"), Some("stale-replica-returns"));
-    assert_eq!(clearer("playground", "rf=2"), Some("two-disks-die"));
-    assert_eq!(clearer("crash-mid-write", "min=3"), Some("disks-die-in-maintenance"));
+    assert_eq!(clearer("crash-mid-write", "unclean=on"), Some("stale-and-empty-return"));
+    assert_eq!(clearer("playground", "rf=2"), Some("first-two-disks-die"));
+    assert_eq!(clearer("crash-mid-write", "min=3"), Some("one-down-two-disks-die"));
     assert_eq!(clearer("crash-mid-write", "acks=1"), None);
 }
 

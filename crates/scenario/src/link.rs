@@ -52,6 +52,8 @@ pub struct Link {
     pub slug: String,
     /// The settings.
     pub settings: Settings,
+    /// The settings of a second run, which is shown as "Before".
+    pub before: Option<Settings>,
     /// The text of a scenario that the link brings along.
     pub text: Option<Rc<str>>,
     /// What was done to the run, as `Scenario::format_deeds` writes it.
@@ -142,6 +144,10 @@ impl Link {
         match key {
             "text" if self.text.is_none() => self.text = Some(value.into()),
             "do" if self.deeds.is_empty() => self.deeds = value.into(),
+            "before" if self.before.is_none() => match Settings::read(&value.replace(',', "&")) {
+                Ok(before) => self.before = Some(before),
+                Err(_) => return false,
+            },
             "at" if self.at == 0 => match value.parse() {
                 Ok(at) => self.at = at,
                 Err(_) => return false,
@@ -156,6 +162,7 @@ impl Link {
     #[must_use]
     pub fn write(&self) -> String {
         let mut pairs = self.settings.pairs();
+        pairs.extend(self.before.map(|it| ("before", it.write().replace('&', ","))));
         if let Some(text) = self.text.as_deref().filter(|text| text.len() <= TEXT_MAX) {
             pairs.push(("text", encoded(text)));
         }
@@ -186,6 +193,12 @@ impl Link {
                 self.notes.push(Note::left_out(&part));
                 self.settings = self.settings.with(setting, None);
             }
+        }
+        // What was done is known by its position in one run, so two runs have it in their text.
+        let is_unfit =
+            |it: &mut Settings| !self.deeds.is_empty() || it.checked_kafka(&scenario).is_err();
+        if let Some(before) = self.before.take_if(is_unfit) {
+            self.notes.push(Note::left_out(&format!("before={}", before.write())));
         }
         let wanted = self.settings.pairs();
         self.settings = self.settings.in_force(&scenario);
@@ -336,6 +349,18 @@ mod tests {
         for none in ["%", "a%2", "%zz", "%ff", "%80", "%E0%A4", "%E0%A4%A", "%E0aa", "%ED%A0%80"] {
             assert_eq!(decoded(none), None, "{none}");
         }
+    }
+
+    #[test]
+    fn a_second_run_is_read_as_it_was_written() {
+        for before in ["", "kafka=4.4&rf=2&unclean=on"] {
+            let link = Link {
+                before: Some(Settings::read(before).unwrap()),
+                ..Link::read("disk-dies?acks=1")
+            };
+            assert_eq!(Link::read(&link.write()), link);
+        }
+        assert_eq!(Link::read("disk-dies?before=rf=0").notes, [Note::left_out("before=rf=0")]);
     }
 
     #[test]

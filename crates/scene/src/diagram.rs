@@ -62,6 +62,8 @@ pub struct Diagram<'a> {
     is_interactive: bool,
     is_detailed: bool,
     is_touch: bool,
+    is_compact: bool,
+    marked: Option<&'a str>,
     offsets: Option<Span>,
     highlight: Option<Mark>,
     other: Option<&'a Scene>,
@@ -92,6 +94,8 @@ impl<'a> Diagram<'a> {
             is_interactive: false,
             is_detailed: false,
             is_touch: false,
+            is_compact: false,
+            marked: None,
             offsets: None,
             highlight: None,
             other: None,
@@ -123,6 +127,20 @@ impl<'a> Diagram<'a> {
     #[must_use]
     pub fn for_touch(self) -> Self {
         Diagram { is_touch: true, ..self }
+    }
+
+    /// Reduces an interactive diagram to the nodes, their records and their buttons. A small card opens its broker's menu.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn compact(self) -> Self {
+        Diagram { is_compact: true, ..self }
+    }
+
+    /// Keeps the record with this name in the picture, and outlines each copy of it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn marking(self, marked: Option<&'a str>) -> Self {
+        Diagram { marked, ..self }
     }
 
     /// Adds requests, log end offsets and epochs. Nothing is left out of such a diagram, so it can be
@@ -244,6 +262,11 @@ impl<'a> Diagram<'a> {
     /// The colour of a leader epoch.
     fn hue(&self, epoch: u32, first: u32) -> Style {
         hue(if self.subject.omitted.epoch { first } else { epoch }, first)
+    }
+
+    /// The tone of a broker that is down, and of a partition that can't be written. Beside a result, red means a loss.
+    fn outage_tone(&self) -> Style {
+        if self.is_compact { Style::Stalled } else { Style::Bad }
     }
 
     /// The least width and height of a button.

@@ -180,7 +180,7 @@ impl Picture {
 /// The colours of the light theme, and the diagram's rules.
 fn style() -> String {
     let colours = "svg{--ink:#1b1d21;--soft:#565c66;--line:#dcdad3;--card:#fff;--ask:#f1f0ea;--good:#00694a;\
-        --loss:#b3261e;--e0:#0072b2;--e1:#d55e00;--e2:#009e73;--e3:#a0527f;background:#fff}\n";
+        --loss:#b3261e;--e0:#0072b2;--e1:#7860e4;--e2:#009e73;--e3:#a0527f;background:#fff}\n";
     colours.to_owned() + diagram::STYLE
 }
 

@@ -31,6 +31,7 @@ pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
         options: Options {
             embed: prefs::query("embed").as_deref() == Some("1"),
             detailed: prefs::query("view").as_deref() == Some("detailed"),
+            details: prefs::details(),
             challenge: prefs::query("challenge"),
         },
         link,
@@ -45,6 +46,7 @@ pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
 pub(super) struct DocumentState {
     title: String,
     lang: Option<Lang>,
+    details: Option<bool>,
 }
 
 impl DocumentState {
@@ -59,6 +61,9 @@ impl DocumentState {
             prefs::remember_language(store.lang);
         }
         self.lang = Some(store.lang);
+        if self.details.replace(store.options.details) == Some(!store.options.details) {
+            prefs::remember_details(store.options.details);
+        }
     }
 }
 

@@ -56,7 +56,7 @@ impl Observers {
         if is_embedded {
             size.observe(&page);
         }
-        visibility.observe(&frame.parent_element()?);
+        visibility.observe(&frame.closest(".figure").ok()??);
         Some(Observers { size, visibility, _on_size: on_size, _on_visibility: on_visibility })
     }
 }

@@ -6,12 +6,13 @@ use yew::prelude::*;
 
 use super::App;
 use crate::components::{
-    About, Actions, Answer, ChallengeBanner, DiagramStage, Dials, Explorer, FailureTable, Failures,
-    Header, InForce, MoreSettings, Narration, Notices, OpenFull, OpenMenu, Operate, Outcome,
-    Questions, Quiz, Score, Script, SettingsGrid, StressTest, Tabs, Transport, Ui, Verdict,
+    About, Actions, Answer, ChallengeBanner, Dials, Explorer, FailureTable, Failures, Header,
+    InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu, Operate, Outcome,
+    Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid, StressTest, Summary, Tabs,
+    Transport, Ui, Verdict,
 };
 use crate::intent::Panel;
-use crate::store::Slot;
+use crate::store::{Slot, Which};
 
 /// On a phone, the caption of a taller picture would be more than a screen away from its first broker.
 const TALL_PICTURE: i32 = 560;
@@ -30,7 +31,7 @@ pub(super) struct Revisions {
 pub(super) struct Progress {
     run: u64,
     playing: bool,
-    position: usize,
+    positions: [usize; 2],
 }
 
 impl Revisions {
@@ -46,7 +47,11 @@ impl Revisions {
 impl App {
     pub(super) fn progress(&self) -> Progress {
         let store = self.store.borrow();
-        Progress { run: store.run(), playing: store.is_playing(), position: store.position() }
+        Progress {
+            run: store.run(),
+            playing: store.is_playing(),
+            positions: [Which::Before, Which::Now].map(|it| store.shown(it).1),
+        }
     }
 
     fn ui(&self, revision: u64) -> Ui {
@@ -62,7 +67,17 @@ impl App {
         let store = self.store.borrow();
         let (run, moment) = (|| self.ui(self.revisions.run), || self.ui(self.revisions.position));
         let (embed, detailed) = (store.options.embed, store.options.detailed);
-        let class = classes!("page", embed.then_some("compact"), detailed.then_some("detailed"),);
+        let has_result = store.result().is_some();
+        let is_tall = !store.is_fitted() && store.least_height() > TALL_PICTURE;
+        let class = classes!(
+            "page",
+            has_result.then_some("has-result"),
+            store.is_fitted().then_some("fitted"),
+            store.is_calm().then_some("calm"),
+            (!store.has_drawer()).then_some("no-drawer"),
+            embed.then_some("compact"),
+            detailed.then_some("detailed"),
+        );
         html! {
             <div {class} onkeydown={&self.onkeydown}>
                 if embed { <OpenFull ..run() /> } else { <Header ..run() /> }
@@ -73,19 +88,26 @@ impl App {
                     <div class="figure tile" data-testid="figure">
                         <ChallengeBanner ..moment() />
                         if !embed { <Failures ..run() /> }
-                        <div class="stage-frame" ref={&self.stage} ~style={format!("--least:{}", store.least_height)}>
-                            <div class="ruler" aria-hidden="true" />
-                            <DiagramStage ui={moment()} micros={store.micros()} />
+                        <div class="screen">
+                            <div class="stage-frame" ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
+                                <div class="ruler" aria-hidden="true" />
+                                <Runs ui={moment()} micros={store.micros()} />
+                            </div>
+                            <div class={classes!("story", is_tall.then_some("follows"))}>
+                                <div class="say" tabindex="0">
+                                    <Narration ..moment() />
+                                    <ResultLines ..run() />
+                                    if store.before_run().is_none() { <Quiz ..moment() /> }
+                                    <Notices ..run() />
+                                </div>
+                                if has_result { <NextStep ..run() /> }
+                            </div>
                         </div>
                         <OpenMenu ..run() />
-                        <div class={classes!("say", (store.least_height > TALL_PICTURE).then_some("follows"))} tabindex="0">
-                            <Narration ..moment() />
-                            <Quiz ..moment() />
-                            <Notices ..run() />
-                        </div>
                         <Transport ..moment() />
                     </div>
-                    <Score ..moment() />
+                    if !(store.is_calm() && has_result) { <Score ..moment() /> }
+                    if store.is_calm() { <Summary ..run() /> }
                     { self.drawer() }
                 </main>
             </div>
@@ -100,10 +122,10 @@ impl App {
         let verdict =
             if closed(Panel::Settings) { run() } else { self.ui(self.revisions.position) };
         html! {
-            <div class="drawer tile" id="drawer" hidden={store.options.embed && store.inquiry.question.is_none()}>
+            <div class="drawer tile" id="drawer" hidden={!store.has_drawer() || store.options.embed && store.inquiry.question.is_none()}>
                 if !store.options.embed { <Tabs ..run() /> }
                 <div class="panel">
-                    if store.panel.is_none() && !store.options.embed { <FailureTable ..run() /> }
+                    if store.panel.is_none() && store.has_drawer() && !store.options.embed { <FailureTable ..run() /> }
                     if !closed(Panel::Grid) { <SettingsGrid ..run() /> }
                     if !closed(Panel::Stress) { <StressTest ..run() /> }
                     if !closed(Panel::Operations) { <Operate ..self.ui(self.revisions.position) /> }

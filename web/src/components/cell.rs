@@ -29,13 +29,7 @@ impl CellButton {
             headline: "…".to_owned(),
             details: Vec::new(),
         });
-        let class = match severity {
-            Severity::Good => "good",
-            Severity::Outage => "warn",
-            Severity::LongOutage => "warn long",
-            Severity::Loss => "loss",
-            Severity::Unknown => "unknown",
-        };
+        let class = severity_class(severity);
         let title = self.result.map(|cell| {
             let figures = all_figures(&cell.outcome, ui.lang).into_iter();
             figures.map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>().join("\n")
@@ -74,4 +68,15 @@ pub(super) fn position_table(unclean: bool, cell: impl Fn(Position) -> Html) -> 
 /// A position, for a screen reader.
 pub(super) fn position_name(at: Position) -> String {
     format!("RF {}, min ISR {}", at.rf, at.min_isr)
+}
+
+/// The class that gives a result its colour.
+pub(super) fn severity_class(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Good => "good",
+        Severity::Outage => "warn",
+        Severity::LongOutage => "warn long",
+        Severity::Loss => "loss",
+        Severity::Unknown => "unknown",
+    }
 }

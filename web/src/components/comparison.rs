@@ -97,6 +97,20 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     }
 }
 
+/// What the settings survive, in one line that opens the tables.
+#[component]
+pub(crate) fn Summary(ui: &Ui) -> Html {
+    let store = ui.store();
+    let survival = store.comparison(store.dial_settings()).map(|it| it.survival(ui.lang));
+    let intent = if store.has_drawer() { Intent::CloseDrawer } else { Intent::Show(None) };
+    html! {
+        <button type="button" class="summary tile" data-testid="summary" aria-controls="drawer"
+            aria-expanded={store.has_drawer().to_string()} onclick={ui.send(intent)}>
+            <b>{ words::tab_failures(ui.lang) }</b>{ " " }<span>{ survival.unwrap_or_default() }</span>
+        </button>
+    }
+}
+
 /// `3 / 2 / all`, with unclean election if it is on, and with the release if `other` has another.
 fn short_name(settings: &Settings, other: &Settings, lang: Lang) -> String {
     let parts = [

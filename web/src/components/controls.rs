@@ -58,6 +58,9 @@ pub(super) struct RangeProps {
     #[prop_or_default]
     pub text: Option<AttrValue>,
     pub oninput: Callback<u64>,
+    /// Called when the thumb is released at another value.
+    #[prop_or_default]
+    pub onchange: Option<Callback<Event>>,
 }
 
 #[component]
@@ -67,6 +70,7 @@ pub(super) fn Range(props: &RangeProps) -> Html {
     });
     html! {
         <input type="range" data-testid={&props.id} aria-label={&props.label} aria-valuetext={props.text.clone()}
-            min={props.min.to_string()} max={props.max.to_string()} value={props.value.to_string()} {oninput} />
+            min={props.min.to_string()} max={props.max.to_string()} value={props.value.to_string()} {oninput}
+            onchange={props.onchange.clone()} />
     }
 }

@@ -17,9 +17,9 @@ use yew::prelude::*;
 
 use super::controls::Range;
 use super::shapes::{class_text, elements};
-use super::{Ui, WithClock, percent};
+use super::{Ui, percent};
 use crate::intent::{Intent, Menu};
-use crate::store::Store;
+use crate::store::{Store, Which};
 
 /// The height of the slider below a long log, as in the style sheet.
 const SLIDER_HEIGHT: i32 = 28;
@@ -33,18 +33,19 @@ struct Drawn {
 }
 
 impl Drawn {
-    fn of(store: &Store) -> Drawn {
-        let (run, position) = (store.timeline(), store.position());
+    fn of(store: &Store, which: Which) -> Drawn {
+        let (run, position) = store.shown(which);
+        let record = store.held_side(which).and_then(|side| side.record.as_ref());
         let (state, recent) = (run.state_at(position), recent_events(run, position));
         let is_detailed = store.options.detailed;
         let scene = if is_detailed {
             let view = View { recent: &recent, course: &store.course, pan: store.pan };
             SceneSnapshot::detailed(&state, view)
         } else {
-            SceneSnapshot::of(&state, &recent)
+            SceneSnapshot::around(&state, &recent, record.map(|it| it.offset))
         };
-        let diagram = |height| store.diagram(&scene, height);
-        let full = diagram(store.size.1);
+        let diagram = |height| store.diagram(&scene, height).marking(record.map(|it| &*it.name));
+        let full = diagram(store.picture_height(which));
         let mut drawing = full.draw();
         let offsets = (is_detailed && drawing.has_folds()).then_some(scene.span);
         if offsets.is_some() {
@@ -54,30 +55,42 @@ impl Drawn {
     }
 }
 
+#[derive(PartialEq, Properties)]
+pub(super) struct DiagramProps {
+    pub ui: Ui,
+    pub micros: u64,
+    pub which: Which,
+}
+
+/// The name of an element in the picture of a run.
+pub(super) fn test_id(which: Which, name: &str) -> String {
+    if which == Which::Before { format!("before-{name}") } else { name.to_owned() }
+}
+
 #[component]
-pub(crate) fn DiagramStage(WithClock { ui, micros }: &WithClock) -> Html {
+pub(super) fn DiagramStage(DiagramProps { ui, micros, which }: &DiagramProps) -> Html {
     let store = ui.store();
-    let drawn = use_memo(ui.revision, |_| Drawn::of(&store));
+    let drawn = use_memo(ui.revision, |_| Drawn::of(&store, *which));
     let Drawn { description, drawing, offsets } = &*drawn;
     let moving = if store.options.detailed {
         drawing.requests(*micros)
     } else {
-        packets(&store, drawing, *micros)
+        packets(&store, *which, drawing, *micros)
     };
     let (width, height) = (drawing.picture.width, drawing.picture.height);
     let ids = store.timeline().last().node_ids();
     let view_box = AttrValue::from(format!("0 0 {width} {height}"));
-    let style = format!("width:{}", percent(width, store.size.0.max(1)));
+    let style = format!("width:{}", percent(width, store.stage().picture_width().max(1)));
     html! {
-        <div class="stage" data-testid="stage">
+        <div class="stage" data-testid={test_id(*which, "stage")}>
             <div class="cluster" ~{style}>
-                <svg role="img" aria-label={description} data-testid="diagram" viewBox={&view_box}>
+                <svg role="img" aria-label={description} data-testid={test_id(*which, "diagram")} viewBox={&view_box}>
                     for part in &drawing.picture.parts { <Layer key={part.key} part={part.clone()} ids={ids.clone()} /> }
                 </svg>
-                <svg class="packets" aria-hidden="true" data-testid="packets" viewBox={view_box}>
+                <svg class="packets" aria-hidden="true" data-testid={test_id(*which, "packets")} viewBox={view_box}>
                     <g class="diagram">{ elements(&moving, ids) }</g>
                 </svg>
-                <Targets ui={ui.clone()} drawing={drawing.clone()} />
+                <Targets ui={ui.clone()} drawing={drawing.clone()} which={*which} />
             </div>
             if let Some(offsets) = offsets { { offset_slider(ui, *offsets) } }
         </div>
@@ -99,15 +112,16 @@ fn offset_slider(ui: &Ui, offsets: Span) -> Html {
 }
 
 /// The dots for records and acknowledgements in transit.
-fn packets(store: &Store, drawing: &Drawing, micros: u64) -> Vec<Shape> {
-    if store.motion() == Motion::Reduced || store.countdown().is_some() {
+fn packets(store: &Store, which: Which, drawing: &Drawing, micros: u64) -> Vec<Shape> {
+    if store.motion() == Motion::Reduced || store.countdown().is_some() || store.is_held() {
         return Vec::new();
     }
     let dot = |it: &Packet| {
         let route = drawing.route(it.from, it.to, it.partition.0, it.offset)?;
         Some(drawing.packet(it.id, route.at(it.progress), it.epoch))
     };
-    playback::packets(store.timeline(), store.position(), micros).iter().filter_map(dot).collect()
+    let (run, position) = store.shown(which);
+    playback::packets(run, position, micros).iter().filter_map(dot).collect()
 }
 
 #[derive(PartialEq, Properties)]
@@ -125,6 +139,7 @@ fn Layer(LayerProps { part, ids }: &LayerProps) -> Html {
 struct TargetsProps {
     ui: Ui,
     drawing: Rc<Drawing>,
+    which: Which,
 }
 
 impl PartialEq for TargetsProps {
@@ -134,7 +149,7 @@ impl PartialEq for TargetsProps {
 }
 
 #[component]
-fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
+fn Targets(TargetsProps { ui, drawing, which }: &TargetsProps) -> Html {
     let (width, height) = (drawing.picture.width, drawing.picture.height);
     let store = ui.store();
     let ids = store.timeline().last().node_ids();
@@ -160,12 +175,13 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
             | TargetKind::Partition(_) => None,
         };
         // The drawer lists all records and details, and the menus all links. Of these, Tab stops only at lost records and cut links.
-        let is_skipped = matches!(
-            target.kind,
-            TargetKind::Record { is_lost: false, .. }
-                | TargetKind::Detail(_)
-                | TargetKind::Link { is_cut: false, .. }
-        );
+        let is_skipped = *which == Which::Before
+            || matches!(
+                target.kind,
+                TargetKind::Record { is_lost: false, .. }
+                    | TargetKind::Detail(_)
+                    | TargetKind::Link { is_cut: false, .. }
+            );
         let popup = broker
             .map(|_| "menu")
             .or(matches!(target.kind, TargetKind::ClientMenu(_)).then_some("dialog"));
@@ -174,15 +190,21 @@ fn Targets(TargetsProps { ui, drawing }: &TargetsProps) -> Html {
             broker.filter(|id| store.inquiry.endangered().contains(id)).map(|_| "endangered")
         );
         html! {
-            <button type="button" key={target.id(ids)} {class} ~{style} data-testid={target.id(ids)} data-mark={mark}
+            <button type="button" key={target.id(ids)} {class} ~{style} data-testid={test_id(*which, &target.id(ids))} data-mark={mark}
                 aria-label={target.label.clone()} title={target.label.clone()} tabindex={is_skipped.then_some("-1")}
-                data-broker={broker.map(|id| id.to_string())} aria-haspopup={popup}
+                data-broker={broker.filter(|_| *which == Which::Now).map(|id| id.to_string())} aria-haspopup={popup}
                 onclick={ui.send(intent(&target.kind, ids))} />
         }
     };
-    // A frame has no drawer for the operations.
-    let is_offered = |target: &&Target| {
-        !(store.options.embed && matches!(target.kind, TargetKind::Partition(_)))
+    let is_offered = |target: &&Target| match intent(&target.kind, ids) {
+        // A frame has no drawer for the operations.
+        Intent::Operate(_) => !store.options.embed,
+        // Answers and menus are about the present run.
+        Intent::Ask(_) => *which == Which::Now,
+        Intent::OpenMenu(Menu::Node(Node::Broker(id))) => {
+            store.timeline().last().broker(id).is_some()
+        }
+        _ => true,
     };
     drawing.targets.iter().filter(is_offered).map(button).collect()
 }

@@ -1,10 +1,11 @@
 //! What to try: the one-press failures, the library, the cluster's shape, and a challenge.
 
 use highwater_phrase::playground::{self, Text};
-use highwater_phrase::{Label, tradeoffs as words};
+use highwater_phrase::{Label, result, tradeoffs as words};
 use highwater_playground::challenge::{self, Challenge};
+use highwater_playground::label::class_title;
 use highwater_playground::shape;
-use highwater_scenario::failures::Failure;
+use highwater_scenario::failures::{Failure, FailureClass, HEALTHY};
 use highwater_scenario::library;
 use highwater_scenario::link::{FREE_PLAY, OWN_TEXT};
 use yew::prelude::*;
@@ -14,10 +15,13 @@ use super::{Ui, filtered};
 use crate::intent::{Intent, Menu, SearchWish};
 use crate::store::Source;
 
-/// How many failures have a button. The others are in the menu.
+/// How many failures have a button, except on a phone. The others are in the menu.
 const BUTTONS: usize = 3;
 /// What precedes the id of a challenge in the menu.
 const CHALLENGE: &str = "challenge:";
+/// The entries of the menu that are no scenarios.
+const WORST: &str = "search:worst";
+const LIBRARY: &str = "page:library";
 
 #[component]
 pub(crate) fn Failures(ui: &Ui) -> Html {
@@ -25,7 +29,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
     let title = |failure: &Failure| {
         store.failure_named(failure.name).map(|it| it.title(lang)).unwrap_or_default()
     };
-    let (first, rest) = Failure::COMPARED.split_at(BUTTONS);
+    let (first, rest) = Failure::COMPARED.split_at(if store.is_narrow() { 0 } else { BUTTONS });
     let chips = first.iter().map(|it| {
         let is_shown = store.failure == Some(it.name);
         ui.toggle(&format!("failure-{}", it.name), &title(it), is_shown, Intent::Failure(it.name))
@@ -39,6 +43,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         Source::FreePlay => FREE_PLAY,
         _ => OWN_TEXT,
     };
+    let lists_library = !store.is_calm() || library::entry(value).is_some();
     let titles: Vec<_> =
         library::slugs().zip(Label::LibraryTitles.text(lang).split(" | ")).collect();
     let option = |entry: &library::LibraryEntry| {
@@ -49,11 +54,13 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
     let scenarios = library::GROUPS
         .iter()
         .map(|it| (lang.pick(it.ko, it.en).to_owned(), it.entries().filter_map(option).collect()));
+    let of_class = |class| {
+        let failures = in_menu().filter(|it| it.class() == class);
+        (class_title(class, lang), failures.map(|it| (it.name.to_owned(), title(it))).collect())
+    };
     let groups = [
-        (
-            Text::Failures.text(lang).to_owned(),
-            in_menu().map(|it| (it.name.to_owned(), title(it))).collect(),
-        ),
+        of_class(FailureClass::Everyday),
+        of_class(FailureClass::Disaster),
         (
             playground::challenges(lang),
             challenge::ALL
@@ -62,14 +69,22 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
                 .collect(),
         ),
     ];
-    let groups: Vec<_> = groups.into_iter().chain(scenarios).collect();
+    let groups: Vec<_> = groups.into_iter().chain(scenarios.filter(|_| lists_library)).collect();
     let options = vec![
-        (OWN_TEXT.to_owned(), words::more(lang)),
+        (
+            OWN_TEXT.to_owned(),
+            if first.is_empty() { Text::Failures.text(lang).to_owned() } else { words::more(lang) },
+        ),
+        (HEALTHY.to_owned(), result::break_it(lang)),
+        (WORST.to_owned(), Text::FindWorst.text(lang).to_owned()),
         (FREE_PLAY.to_owned(), Label::FreePlay.text(lang).to_owned()),
+        (LIBRARY.to_owned(), result::library(lang)),
     ];
     let onchange = filtered(&ui.on, |name: String| match &*name {
         FREE_PLAY => Some(Intent::OpenFreePlay),
         OWN_TEXT => None,
+        WORST => Some(Intent::Search(SearchWish::Worst)),
+        LIBRARY => Some(Intent::VisitLibrary),
         _ if let Some(failure) = Failure::named(&name) => Some(Intent::Failure(failure.name)),
         _ if let Some(id) = name.strip_prefix(CHALLENGE) => {
             Some(Intent::Challenge(Challenge::by_id(id)?.id))
@@ -78,9 +93,9 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
     });
     html! {
         <div class={classes!("chips", (value != OWN_TEXT).then_some("from-menu"))} role="group" aria-label={Text::Failures.text(lang)}>
-            <span class="scroll">{ for chips }</span>
+            if !first.is_empty() { <span class="scroll">{ for chips }</span> }
             <Select id="scenario-picker" label={Label::Scenario.text(lang)} {options} {groups} value={value.to_owned()} {onchange} />
-            { ui.toggle("find-worst", Text::FindWorst.text(lang), store.searching.is_working(), Intent::Search(SearchWish::Worst)) }
+            if !first.is_empty() { { ui.button("own-faults", &result::break_it(lang), Intent::Failure(HEALTHY)) } }
             <button type="button" class="shape" data-testid="cluster" aria-haspopup="dialog" onclick={ui.send(Intent::OpenMenu(Menu::Cluster))}>
                 { shape::summary(store.timeline().last(), lang) }
             </button>

@@ -20,7 +20,9 @@ use crate::store::{Notice, Store};
 pub(crate) fn Notices(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let result = match store.timeline().script_end() {
-        ScriptEnd::Finished => store.change().map(|change| change.headline(lang)),
+        ScriptEnd::Finished => {
+            store.change().filter(|_| store.result().is_none()).map(|change| change.headline(lang))
+        }
         end => Some(
             changed::script_end(end, &ui.locale(), |line, _| numbered_line(store.text(), line))
                 .say(lang),
@@ -49,9 +51,17 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
                 .map(|notice| text(notice, &store, &ui.locale()))
                 .unwrap_or_default(),
         ),
+        (
+            "searching",
+            if store.searching.is_working() && store.is_narrow() {
+                highwater_phrase::result::searching(lang)
+            } else {
+                String::new()
+            },
+        ),
         ("remarks", remarks.join(" ")),
     ];
-    let clearer = store.clearer_failure().filter(|_| result.is_some()).map(|failure| {
+    let clearer = result.as_ref().filter(|_| store.result().is_none()).and_then(|_| store.clearer_failure()).map(|failure| {
         let title = &failure.title(lang);
         html! {
             <>{ " " }{ tradeoffs::see_difference(lang) }{ " " }{ ui.button("clearer", title, Intent::ClearerFailure(failure.name)) }</>

@@ -17,13 +17,14 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     let is_milestone = store.timeline().is_live() && now.event.is_some();
     let lost = if is_milestone { store.timeline().score_at(store.position()).lost } else { 0 };
     let is_welcome = now.sentence.what == Text::Welcome.text(ui.lang);
-    let what = if is_welcome && store.challenge.is_some() {
-        playground::challenge_welcome(ui.lang)
+    // The usual hint suggests a failure, which does not count in a challenge.
+    let (what, why) = if is_welcome && store.challenge.is_some() {
+        (playground::challenge_welcome(ui.lang), "")
     } else {
-        now.sentence.what.clone()
+        (now.sentence.what.clone(), now.sentence.why.as_str())
     };
     html! {
-        <section class={classes!("now", now.is_violation.then_some("alarm"))} data-testid="now"
+        <section class={classes!("now", now.is_violation.then_some("alarm"))} data-testid="now" hidden={store.is_held()}
             aria-label={Label::Now.text(ui.lang)}>
             <div>
                 <p class="what">
@@ -31,7 +32,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
                     { what }
                     if lost > 0 { <span class="loss">{ " " }{ playground::lost_so_far(ui.lang, lost) }</span> }
                 </p>
-                <p class="why">{ &now.sentence.why }</p>
+                <p class="why">{ why }</p>
                 if store.options.detailed { <ul class="also">for what in &now.others { <li>{ what }</li> }</ul> }
             </div>
             <button type="button" data-testid="why" hidden={now.event.is_none()} onclick={ui.send(Intent::AskWhy)}>

@@ -95,11 +95,11 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
             { count(ui, Setting::MinInsyncReplicas, min_isr, (at.min_isr, most)) }
             <div class="dial">
                 <span id="unclean-name">{ Text::Unclean.text(lang) }{ unclean }</span>
-                <button type="button" class="switch" role="switch" data-testid="unclean" title={Setting::UncleanElection.row().name}
-                    aria-labelledby="unclean-name" aria-checked={at.unclean.to_string()}
-                    onclick={ui.send(Intent::Set(Setting::UncleanElection, Some((!at.unclean).into())))}>
-                    <span>{ Text::Off.text(lang) }</span><span>{ Text::On.text(lang) }</span>
-                </button>
+                <span class="segments" role="group" aria-labelledby="unclean-name" title={Setting::UncleanElection.row().name}>
+                    for (id, text, is_on) in [("unclean-off", Text::Off, false), ("unclean-on", Text::On, true)] {
+                        { ui.toggle(id, text.text(lang), is_on == at.unclean, Intent::Set(Setting::UncleanElection, Some(is_on.into()))) }
+                    }
+                </span>
             </div>
             <div class="dial">
                 <span>{ "acks" }</span>
@@ -130,7 +130,8 @@ fn count(ui: &Ui, setting: Setting, badge: Html, (value, most): (u8, u8)) -> Htm
         <label class="slider" ~style={format!("--filled:{}", super::percent(value - 1, most.max(value) - 1))}>
             <span>{ label }{ badge }</span><b>{ value }</b>
             <Range {id} {label} min={1} max={u64::from(most.max(value))} value={u64::from(value)}
-                oninput={ui.on.reform(move |value| Intent::Set(setting, Some(value as u32)))} />
+                oninput={ui.on.reform(move |value| Intent::Set(setting, Some(value as u32)))}
+                onchange={ui.on.reform(|_| Intent::Release)} />
         </label>
     }
 }
@@ -151,7 +152,8 @@ pub(crate) fn MoreSettings(ui: &Ui) -> Html {
             { kafka::all(ui) }
             <label class="slider">
                 <span>{ label }</span><b>{ caption::millis(lag) }</b>
-                <Range id="lag" {label} max={LAGS.len() as u64 - 1} value={stop as u64} text={caption::millis(lag)} {oninput} />
+                <Range id="lag" {label} max={LAGS.len() as u64 - 1} value={stop as u64} text={caption::millis(lag)} {oninput}
+                    onchange={ui.on.reform(|_| Intent::Release)} />
             </label>
             <div class="row">
                 { ui.toggle("acks-script", &scripted, store.overrides().acks().is_none(), Intent::Set(Setting::Acks, None)) }

@@ -1,14 +1,14 @@
 //! The playback controls, and the tools beside them.
 
 use highwater_phrase::playground::{Text, redo};
-use highwater_phrase::{Label, tradeoffs};
+use highwater_phrase::{Label, result, tradeoffs};
 use highwater_scenario::{Direction, failures};
 use yew::prelude::*;
 
 use super::controls::Select;
 use super::timeline::Scrubber;
 use super::{Ui, filtered};
-use crate::intent::{Intent, StepMode};
+use crate::intent::{Intent, SearchWish, StepMode};
 use crate::store::SPEEDS;
 
 const TO_START: &str = "M4 4h2v12H4zM16 4v12L7 10z";
@@ -34,6 +34,11 @@ const LEGEND: [(&str, Text); 4] = [
 pub(crate) fn Transport(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let detailed = store.options.detailed;
+    let has_all = !store.is_calm() || store.result().is_none();
+    let history = [
+        ("undo", Label::Undo.text(lang).to_owned(), store.can_undo(), Intent::Undo),
+        ("redo", redo(lang), store.can_redo(), Intent::Redo),
+    ];
     let (play, icon) = if store.is_playing() { (Label::Pause, PAUSE) } else { (Label::Play, PLAY) };
     let options: Vec<_> = SPEED_NAMES
         .iter()
@@ -59,14 +64,22 @@ pub(crate) fn Transport(ui: &Ui) -> Html {
             </div>
             if !store.options.embed {
                 <div class="tools">
-                    <ul class="legend">
-                        for (class, name) in LEGEND { <li><i {class} />{ name.text(lang) }</li> }
-                        if store.scenario().group().is_some() { <li><i class="rebalancing" />{ tradeoffs::rebalancing(lang) }</li> }
-                    </ul>
-                    <button type="button" data-testid="undo" disabled={!store.can_undo()} onclick={ui.send(Intent::Undo)}>{ Label::Undo.text(lang) }</button>
-                    <button type="button" data-testid="redo" disabled={!store.can_redo()} onclick={ui.send(Intent::Redo)}>{ redo(lang) }</button>
-                    { ui.button("start-over", Text::StartOver.text(lang), Intent::Failure(failures::HEALTHY)) }
-                    { ui.toggle("detailed", Text::Detailed.text(lang), detailed, Intent::ToggleDetailed) }
+                    if has_all {
+                        <ul class="legend">
+                            for (class, name) in LEGEND { <li><i {class} />{ name.text(lang) }</li> }
+                            if store.scenario().group().is_some() { <li><i class="rebalancing" />{ tradeoffs::rebalancing(lang) }</li> }
+                        </ul>
+                    }
+                    for (id, text, is_possible, intent) in history {
+                        <button type="button" data-testid={id} disabled={!is_possible} hidden={!is_possible && !has_all}
+                            onclick={ui.send(intent)}>{ text }</button>
+                    }
+                    if has_all {
+                        { ui.button("start-over", Text::StartOver.text(lang), Intent::Failure(failures::HEALTHY)) }
+                        { ui.toggle("find-worst", Text::FindWorst.text(lang), store.searching.is_working(), Intent::Search(SearchWish::Worst)) }
+                        { ui.toggle("detailed", Text::Detailed.text(lang), detailed, Intent::ToggleDetailed) }
+                    }
+                    if !detailed { { ui.toggle("details", &result::details(lang), store.options.details, Intent::ToggleDetails) } }
                     { ui.button("share", Text::Share.text(lang), Intent::Share) }
                 </div>
             }

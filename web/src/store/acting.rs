@@ -56,7 +56,7 @@ impl Store {
 
     /// Issues commands from a position on, until one is refused. Returns whether any was accepted.
     fn issue(&mut self, commands: Vec<Command>, start: usize) -> bool {
-        let mut position = start;
+        let (mut position, before) = (start, self.before_settings());
         let result: Result<(), Refusal> = commands.into_iter().try_for_each(|command| {
             position = self.timeline.act(position, command)?;
             Ok(())
@@ -65,6 +65,9 @@ impl Store {
             (self.last_set, self.compared_with) = (None, None);
             self.new_run();
             self.go_to(position);
+            if let Some(before) = before {
+                self.act_on_before(before);
+            }
         }
         self.is_playing &= result.is_ok();
         self.notice = result.err().map(Notice::Refused);

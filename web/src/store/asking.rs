@@ -125,7 +125,7 @@ impl Store {
         if self.panel == Some(Panel::Comparing) {
             self.ask_no_more();
         }
-        self.panel = panel;
+        (self.panel, self.is_table_open) = (panel, true);
     }
 
     /// What is to be asked for a place on the page, if anything is.

@@ -74,12 +74,24 @@ impl Store {
 
     /// Opens a failure shortly before its first fault.
     pub(super) fn open_failure(&mut self, name: &str, settings: Settings) {
+        self.open_failure_beside(name, settings, None);
+    }
+
+    /// The same with a second run under other settings.
+    pub(super) fn open_failure_beside(
+        &mut self,
+        name: &str,
+        settings: Settings,
+        before: Option<Settings>,
+    ) {
         let Some(failure) = self.failure_named(name) else { return };
         let text = failure.scenario.is_own_cluster().then(|| Rc::clone(&failure.text));
         let slug = if text.is_some() { OWN_TEXT } else { name }.to_owned();
-        let overrides = failure.settings(&settings);
-        self.show_on_same_cluster(&Link { slug, text, settings: overrides, ..Link::default() });
+        let (settings, before) =
+            (failure.settings(&settings), before.map(|it| failure.settings(&it)));
+        self.show_on_same_cluster(&Link { slug, text, settings, before, ..Link::default() });
         self.is_playing |= name != HEALTHY;
+        self.show_change();
     }
 
     /// The controls move to the reference, so the settings that they had become the reference.
@@ -92,9 +104,6 @@ impl Store {
     }
 
     pub(super) fn open_clearer_failure(&mut self, name: &str) {
-        let before = self.dial_settings_before();
-        self.open_failure(name, self.dial_settings());
-        let before = self.failure_named(name).zip(before).map(|(it, before)| it.settings(&before));
-        self.compare_with(before);
+        self.open_failure_beside(name, self.dial_settings(), self.dial_settings_before());
     }
 }

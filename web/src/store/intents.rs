@@ -15,7 +15,7 @@ impl Store {
         let is_tick = matches!(intent, Intent::Tick(_));
         match intent {
             // Fetching is not the store's work: what is asked for here comes back as `Brought`.
-            Intent::OpenLibrary(_) | Intent::Address(_) => {}
+            Intent::OpenLibrary(_) | Intent::Address(_) | Intent::VisitLibrary => {}
             Intent::NotFetched => self.notice = Some(Notice::NotFetched),
             Intent::Brought(..) | Intent::OpenFreePlay => self.open(intent),
             Intent::Set(setting, value) => self.keeping_menu(|store| store.set(setting, value)),
@@ -77,6 +77,10 @@ impl Store {
             Intent::TableFailure(name) => self.open_failure(name, self.dial_settings()),
             Intent::ReferenceFailure(name) => self.open_reference_failure(name),
             Intent::ClearerFailure(name) => self.open_clearer_failure(name),
+            Intent::Release => self.show_change(),
+            Intent::ToResult => self.go_to_result(),
+            Intent::CloseBefore => self.close_before(),
+            Intent::TakeStep(step) => self.take_step(step),
             Intent::TogglePin => self.pinned = self.pinned.xor(Some(self.dial_settings())),
             Intent::Stress(change) => self.stress.change(change),
             Intent::Incident(number, at) => self.open_incident(number, at),
@@ -84,6 +88,14 @@ impl Store {
             Intent::ToggleDetailed => {
                 self.options.detailed = !self.options.detailed;
                 self.update_least_height();
+            }
+            Intent::ToggleDetails => {
+                self.options.details = !self.options.details;
+                self.update_least_height();
+            }
+            Intent::CloseDrawer => {
+                self.ask_no_more();
+                (self.panel, self.is_table_open) = (None, false);
             }
             Intent::AskWhyLost => self.ask_why_lost(),
             Intent::Visible(is_visible) => self.is_visible = is_visible,

@@ -43,7 +43,7 @@ impl Store {
         } else {
             self.go_to(position);
         }
-        self.is_playing = self.timeline.is_live() && self.motion == Motion::Full;
+        self.is_playing = self.timeline.is_live() && self.motion == Motion::Full && !self.is_held();
     }
 
     pub(super) fn go_to_time(&mut self, time: Millis) {
@@ -65,6 +65,9 @@ impl Store {
             return;
         }
         self.timeline.extend_until(time.max(1).next_multiple_of(PIECE_MS));
+        if let Some(before) = self.compared_with.as_mut().filter(|_| self.shows_before) {
+            before.extend_until(self.timeline.last().now());
+        }
         milestones::extend(&mut self.live.milestones, &self.timeline, self.live.scanned);
         self.live.scanned = self.timeline.len();
     }

@@ -26,6 +26,14 @@ pub(super) struct Opened {
     pub(super) notice: Option<Notice>,
     /// The position to begin at.
     pub(super) at: usize,
+    /// The settings of a second run.
+    pub(super) before: Option<Settings>,
+}
+
+/// What the page opens on: the first failure, under the latest release.
+pub(super) fn first_link() -> Link {
+    let slug = failures::Failure::COMPARED[0].name.to_owned();
+    Link { slug, settings: Settings::of_kafka(KafkaVersion::latest()), ..Link::default() }
 }
 
 /// The scenario of the library whose text is needed for what a link asks for, if any is.
@@ -67,7 +75,7 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
         && let Ok(timeline) = link.play(Rc::new(scenario))
     {
         let notice = (!link.notes.is_empty()).then_some(Notice::BrokenLink(link.notes));
-        return Opened { source, timeline, text, notice, at: link.at };
+        return Opened { source, timeline, text, notice, at: link.at, before: link.before };
     }
     // A test reads the text of free play, so this ends.
     let mut opened = open(&Link { slug: FREE_PLAY.to_owned(), ..Link::default() }, None);
@@ -136,8 +144,7 @@ impl Store {
 
     fn start(&mut self, opened: Opened, link: &Link, shows_change: bool) {
         let at = opened.at;
-        self.take(opened);
-        self.compare_with(shows_change.then(|| self.usual_settings()));
+        self.take(opened, shows_change);
         self.look_over(link);
         self.start_at(at);
     }
@@ -159,7 +166,7 @@ impl Store {
     }
 
     /// Puts another scenario in the place of the present one.
-    pub(super) fn take(&mut self, opened: Opened) {
+    pub(super) fn take(&mut self, opened: Opened, shows_change: bool) {
         self.scenario = Rc::clone(opened.timeline.model());
         self.overrides = *opened.timeline.settings();
         self.timeline = opened.timeline;
@@ -169,7 +176,8 @@ impl Store {
         self.forget_search();
         self.guesses.forget();
         self.last_set = None;
-        self.compared_with = None;
+        self.compare_as_linked(opened.before, shows_change);
+        self.plays_finding = false;
         self.menu = None;
         self.pan = None;
         self.position = 0;

@@ -62,6 +62,9 @@ impl Store {
         if let Some(before) = self.dial_settings_before() {
             needed.extend(self.failure_runs(&[self.dial_settings(), before]));
         }
+        if self.wants_advice || self.is_calm() {
+            needed.extend(self.failure_runs(&[self.dial_settings()]));
+        }
         needed.dedup();
         needed.retain(|(text, settings)| self.runs.cell(text, settings).is_none());
         needed.truncate(BATCH);

@@ -11,6 +11,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::Settings;
+use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::renumber::first_partition_ids;
 use highwater_scenario::settings::Setting;
 use highwater_wire::SearchButton;
@@ -45,7 +46,9 @@ impl Store {
                 self.begin(Searching { faults: FAULTS_MAX, ..Searching::default() });
                 self.plays_finding = true;
             }
-            SearchWish::Cancel => self.searching.stage = SearchStage::Idle,
+            SearchWish::Cancel => {
+                (self.searching.stage, self.plays_finding) = (SearchStage::Idle, false)
+            }
             SearchWish::Play => self.play_found(),
         }
     }
@@ -110,6 +113,20 @@ impl Store {
     /// The ids of the replicas that the explorer numbers from 0.
     pub(crate) fn searched_ids(&self) -> NodeIds {
         first_partition_ids(&self.scenario, &self.overrides)
+    }
+
+    /// Leaves a finding before a setting changes. Its script cuts links to hold fetches back, which would count as an
+    /// outage under other settings. [`Store::search_again`] finds the script for those.
+    pub(super) fn leave_finding(&mut self) {
+        if self.stops_at_captions {
+            self.open_failure(HEALTHY, self.dial_settings());
+            self.plays_finding = true;
+        }
+    }
+
+    pub(super) fn search_again(&mut self) {
+        self.wish_of_search(SearchWish::Start);
+        self.plays_finding = true;
     }
 
     /// An answer holds for the settings it was asked under.

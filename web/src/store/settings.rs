@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use highwater_answers::changed::Change;
 use highwater_engine::Refusal;
 use highwater_engine::config::ClusterConfig;
 use highwater_protocol::KafkaVersion;
@@ -30,26 +29,6 @@ impl Store {
     pub(crate) fn usual_settings(&self) -> Settings {
         let has_release = self.source.is_of_playground() && self.overrides.generation().is_none();
         if has_release { self.overrides.of_version() } else { Settings::NONE }
-    }
-
-    /// What the last change of a setting did.
-    #[must_use]
-    pub fn change(&self) -> Option<&Change> {
-        self.change.as_ref()
-    }
-
-    /// Compares the run with the same script under other settings, until the user acts.
-    pub(super) fn compare_with(&mut self, settings: Option<Settings>) {
-        let play = |settings| Timeline::run_to_end(Rc::clone(&self.scenario), settings).ok();
-        self.compared_with = settings.filter(|it| *it != self.overrides).and_then(play);
-        self.update_change();
-    }
-
-    pub(super) fn update_change(&mut self) {
-        let before = self.compared_with.as_ref().filter(|before| {
-            *before.settings() != self.overrides && self.timeline.deeds().is_empty()
-        });
-        self.change = before.map(|before| Change::new(before, &self.timeline));
     }
 
     /// The settings that the controls show, to carry over to another scenario.
@@ -93,6 +72,8 @@ impl Store {
     }
 
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
+        let run = self.run;
+        self.leave_finding();
         if setting.is_of_group() && self.scenario.group().is_none() {
             self.change_cluster(ClusterChange::Consumers(1));
         }
@@ -103,11 +84,15 @@ impl Store {
         if overrides != self.overrides {
             self.rerun(overrides, setting);
         }
+        if !is_slider(setting) && self.run != run {
+            self.show_change();
+        }
     }
 
     /// The other settings stay as they are. The default of unclean election depends on the version, and a choice
     /// outlasts a change of version.
     pub(super) fn set_kafka(&mut self, kafka: KafkaVersion) {
+        self.leave_finding();
         let overrides = self.overrides.with_kafka(kafka);
         let overrides = if kafka.release().is_some() {
             overrides.with_shortest_kafka(&self.scenario)
@@ -116,6 +101,7 @@ impl Store {
         };
         if overrides != self.overrides {
             self.rerun(overrides, Setting::Kafka);
+            self.show_change();
         }
     }
 
@@ -124,8 +110,7 @@ impl Store {
         if self.overrides != usual {
             self.rerun(usual, Setting::Generation);
         }
-        self.last_set = None;
-        self.compare_with(None);
+        self.forget_before();
     }
 
     /// Refuses a change that Kafka can't be configured for: a producer that would fail with a `ConfigException`, or
@@ -155,7 +140,7 @@ impl Store {
 
     /// Plays the script again from where the story was; a film goes on.
     pub(super) fn rerun(&mut self, overrides: Settings, setting: Setting) {
-        let is_slider = matches!(setting.row().reader_kind(), Kind::Number(..));
+        let (was_held, has_before) = (self.is_held(), self.before_run().is_some());
         let snapshot = self.snapshot();
         self.notice = None;
         self.adopt_history();
@@ -168,7 +153,7 @@ impl Store {
             return;
         }
         // One drag of a slider is one change.
-        let is_new_change = !is_slider || self.last_set != Some(setting);
+        let is_new_change = !is_slider(setting) || self.last_set != Some(setting);
         if is_new_change {
             self.undo_stack.push(snapshot);
         }
@@ -178,14 +163,16 @@ impl Store {
         self.timeline = timeline;
         self.guesses.forget();
         // While one slider is dragged, the run before the drag is what the reader compares with.
-        if is_new_change {
-            self.compare_with(Some(before));
-            self.last_set = Some(setting);
+        if is_new_change && !has_before {
+            self.compare_with(Some(before), true);
         }
+        self.last_set = Some(setting);
         self.menu = None;
         self.forget_search();
         self.new_run();
-        if is_live {
+        if was_held && self.result().is_some() {
+            self.go_to_result();
+        } else if is_live {
             self.timeline.extend_until(time);
             self.go_to_time(time);
         } else {
@@ -195,6 +182,10 @@ impl Store {
             self.play();
         }
     }
+}
+
+fn is_slider(setting: Setting) -> bool {
+    matches!(setting.row().reader_kind(), Kind::Number(..))
 }
 
 /// The settings after a control was moved. More replicas bring their brokers, and a client library its `acks`.

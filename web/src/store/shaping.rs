@@ -104,13 +104,22 @@ impl Store {
         if self.refuses(&timeline) {
             return false;
         }
-        self.take(super::opening::Opened {
-            source: Source::OwnText,
-            timeline,
-            text: text.into(),
-            notice: None,
-            at: 0,
+        let before = self.before_settings().map(|it| {
+            it.with_kafka(it.kafka(&self.scenario))
+                .with_brokers(settings.brokers())
+                .without_defaults(timeline.model())
         });
+        self.take(
+            super::opening::Opened {
+                source: Source::OwnText,
+                timeline,
+                text: text.into(),
+                notice: None,
+                at: 0,
+                before,
+            },
+            false,
+        );
         self.timeline.extend_until(time);
         self.go_to_time(time);
         if was_playing {

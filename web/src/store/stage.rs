@@ -1,6 +1,9 @@
 //! How the picture is drawn, and how much room it needs.
 
 use highwater_playground::caption::has_controller_acted;
+use highwater_playground::result::Side;
+use highwater_playground::stage::Stage;
+use highwater_scenario::Timeline;
 use highwater_scene::diagram::{Diagram, PictureSize};
 use highwater_scene::{SceneSnapshot, View};
 
@@ -11,18 +14,96 @@ const TOUCH_WIDTH: i32 = 520;
 /// A detailed picture that is higher scrolls within its frame.
 const DETAILED_HEIGHT_MAX: i32 = 460;
 
+/// One of the two runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Which {
+    /// That under the settings before a change.
+    Before,
+    /// That under the present ones.
+    Now,
+}
+
 impl Store {
+    /// The room for the pictures.
+    #[must_use]
+    pub fn stage(&self) -> Stage {
+        let size = PictureSize { width: self.size.0, height: self.size.1 };
+        Stage { size, has_two: self.before_run().is_some(), has_details: !self.is_calm() }
+    }
+
+    /// Whether the page leaves out what is under Details.
+    #[must_use]
+    pub fn is_calm(&self) -> bool {
+        !(self.options.details || self.options.detailed || self.options.embed)
+    }
+
+    /// Whether the tables and panels are open.
+    #[must_use]
+    pub fn has_drawer(&self) -> bool {
+        !self.is_calm() || self.is_table_open || self.panel.is_some()
+    }
+
+    /// Whether the pictures are fitted to one screen with their result.
+    #[must_use]
+    pub fn is_fitted(&self) -> bool {
+        self.result().is_some_and(|it| self.is_calm() || it.before().is_some())
+    }
+
+    /// Whether the picture is as narrow as on a phone.
+    #[must_use]
+    pub fn is_narrow(&self) -> bool {
+        self.size.0 < TOUCH_WIDTH
+    }
+
+    /// A run, and the position at which it is shown.
+    #[must_use]
+    pub fn shown(&self, which: Which) -> (&Timeline, usize) {
+        match (which, self.before_run().zip(self.result())) {
+            (Which::Before, Some((run, result))) => {
+                (run, result.position_before(run, self.position, self.clock.now()))
+            }
+            _ => (&self.timeline, self.position),
+        }
+    }
+
+    /// Its part of the result, while playback holds there.
+    #[must_use]
+    pub fn held_side(&self, which: Which) -> Option<&Side> {
+        let result = self.result().filter(|_| self.is_held())?;
+        if which == Which::Before { result.before() } else { Some(&result.now) }
+    }
+
+    /// The height of its picture.
+    #[must_use]
+    pub fn picture_height(&self, which: Which) -> i32 {
+        if self.is_fitted() {
+            self.stage().heights(self.least_heights)[which as usize]
+        } else {
+            self.size.1
+        }
+    }
+
+    /// The height that the pictures need to show everything.
+    #[must_use]
+    pub fn least_height(&self) -> i32 {
+        self.stage().least_height(self.least_heights)
+    }
+
     /// The diagram of a scene of this run, at a height.
     #[must_use]
     pub fn diagram<'a>(&self, scene: &'a SceneSnapshot, height: i32) -> Diagram<'a> {
         let mut subject = self.subject.clone();
         subject.controller |= !self.options.embed
+            && !self.stage().is_stacked()
             && has_controller_acted(&self.timeline, &self.live.milestones, self.position);
+        if self.is_fitted() {
+            return self.stage().diagram(scene, &subject, height, self.lang);
+        }
         let size = PictureSize { width: self.size.0, height };
         let diagram = Diagram::of(scene, &subject, size, self.lang).interactive();
         if self.options.detailed {
             diagram.detailed()
-        } else if size.width < TOUCH_WIDTH && !self.options.embed {
+        } else if self.is_narrow() && !self.options.embed {
             diagram.for_touch()
         } else {
             diagram
@@ -30,12 +111,21 @@ impl Store {
     }
 
     pub(super) fn update_least_height(&mut self) {
-        let last = self.timeline.last();
-        self.least_height = if self.options.detailed {
+        let before = self.before_run().map_or(0, |run| self.least_height_of(run));
+        self.least_heights = [before, self.least_height_of(&self.timeline)];
+    }
+
+    fn least_height_of(&self, run: &Timeline) -> i32 {
+        let last = run.last();
+        if self.options.detailed {
             let scene = SceneSnapshot::detailed(last, View::default());
             self.diagram(&scene, 0).preferred_height().min(DETAILED_HEIGHT_MAX)
+        } else if self.is_fitted() {
+            let mut subject = self.subject.clone();
+            subject.controller |= !self.stage().is_stacked();
+            self.stage().least_height_of(&SceneSnapshot::of(last, &[]), &subject, self.lang)
         } else {
             self.diagram(&SceneSnapshot::of(last, &[]), 0).least_height()
-        };
+        }
     }
 }

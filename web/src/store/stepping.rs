@@ -58,9 +58,13 @@ impl Store {
             (false, false) => Pace::Changes,
         };
         let micros = ms.min(TICK_MAX_MS) * SPEEDS[self.speed.min(SPEEDS.len() - 1)];
-        let to = self.clock.play(&self.timeline, self.position, pace, self.motion, micros.into());
-        if let Some(question) = self.next_open(self.position, to) {
-            self.go_to(question);
+        let (result, percent) = self.way_to_result().unwrap_or((usize::MAX, 100));
+        let micros = u64::from(micros) * u64::from(percent) / 100;
+        let to = self.clock.play(&self.timeline, self.position, pace, self.motion, micros);
+        // A replay beside the run before does not ask the script's questions again.
+        let question = self.next_open(self.position, to).filter(|_| self.before_run().is_none());
+        if let Some(stop) = question.or((result <= to).then_some(result)) {
+            self.go_to(stop);
         } else if to != self.position {
             self.position = to;
             self.count_guesses();

@@ -16,12 +16,14 @@ pub(super) struct Snapshot {
     text: Rc<str>,
     scenario: Rc<Scenario>,
     settings: Settings,
+    before: Option<Settings>,
     searched_from: Option<Settings>,
     failures: Rc<[FailureScenario]>,
     deeds: Vec<Deed>,
     branch: BranchId,
     position: usize,
     clock: Playback,
+    is_finding: bool,
 }
 
 /// The moments before each change, and those that were undone. The nearest comes last.
@@ -58,12 +60,14 @@ impl Store {
             text: Rc::clone(&self.text),
             scenario: Rc::clone(&self.scenario),
             settings: self.overrides,
+            before: self.before_settings(),
             searched_from: self.searched_from,
             failures: Rc::clone(&self.failures),
             deeds: self.timeline.deeds().to_vec(),
             branch: self.timeline.selected(),
             position: self.position,
             clock: self.clock,
+            is_finding: self.stops_at_captions,
         }
     }
 
@@ -109,7 +113,9 @@ impl Store {
             (snapshot.source, snapshot.text, snapshot.scenario);
         (self.overrides, self.searched_from) = (snapshot.settings, snapshot.searched_from);
         self.failures = snapshot.failures;
-        (self.notice, self.last_set, self.compared_with) = (None, None, None);
+        (self.notice, self.last_set) = (None, None);
+        (self.plays_finding, self.stops_at_captions) = (false, snapshot.is_finding);
+        self.compare_with(snapshot.before, true);
         self.new_run();
         self.timeline.extend_to(snapshot.position);
         self.go_to(snapshot.position);

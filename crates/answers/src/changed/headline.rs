@@ -1,10 +1,12 @@
 //! The headline of a comparison: what was lost, and what it cost.
 
 use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
+use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang, releases, step, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::Setting;
 use highwater_scenario::{Completion, RunOutcome, Settings};
 
 use crate::outcome::ack_latency;
@@ -139,6 +141,44 @@ pub fn differing_settings(
     now: &Settings,
     lang: Lang,
 ) -> String {
+    let changed = differing(scenario, before, now, by_kafka_name);
+    if changed.is_empty() {
+        Label::TheseSettings.text(lang).to_owned()
+    } else {
+        step::list(lang, &changed)
+    }
+}
+
+/// The same in as few words as a heading has room for.
+pub(super) fn short_settings(
+    scenario: &Scenario,
+    before: &Settings,
+    now: &Settings,
+    lang: Lang,
+) -> String {
+    let are_several = differing(scenario, before, now, by_kafka_name).len() > 1;
+    let name = |setting, value| match setting {
+        Setting::ReplicationFactor if are_several => format!("RF {value}"),
+        Setting::MinInsyncReplicas if are_several => format!("min ISR {value}"),
+        Setting::UncleanElection => {
+            let state = if value == 0 { Text::Off } else { Text::On };
+            format!("{} {}", words::unclean(lang), state.text(lang))
+        }
+        _ => by_kafka_name(setting, value),
+    };
+    differing(scenario, before, now, name).join(", ")
+}
+
+fn by_kafka_name(setting: Setting, value: u32) -> String {
+    format!("{}={}", setting.row().name, setting.row().write(value))
+}
+
+fn differing(
+    scenario: &Scenario,
+    before: &Settings,
+    now: &Settings,
+    name: impl Fn(Setting, u32) -> String,
+) -> Vec<String> {
     let named = |settings: &Settings| {
         let lag = settings.config(scenario).timings.replica_lag_time_max;
         // The script has an `acks` for each write, so it is named only where it is overridden or a client weakens it.
@@ -152,13 +192,6 @@ pub fn differing_settings(
     let others = now.iter().filter(|(setting, value)| {
         !setting.is_of_version() && before.get(*setting) != Some(*value)
     });
-    let others = others
-        .map(|(setting, value)| format!("{}={}", setting.row().name, setting.row().write(value)));
-    let changed: Vec<String> =
-        kafka.map(|it| format!("Kafka {}", it.label())).into_iter().chain(others).collect();
-    if changed.is_empty() {
-        Label::TheseSettings.text(lang).to_owned()
-    } else {
-        step::list(lang, &changed)
-    }
+    let others = others.map(|(setting, value)| name(setting, value));
+    kafka.map(|it| format!("Kafka {}", it.label())).into_iter().chain(others).collect()
 }

@@ -36,6 +36,7 @@ catalogues!(
     "playground/",
     "producer/",
     "releases/",
+    "result/",
     "site/",
     "snapshot/",
     "status/",

@@ -27,7 +27,7 @@ pub struct RunLink {
 }
 
 impl From<Link> for RunLink {
-    fn from(Link { slug, settings, text, deeds, at, notes }: Link) -> RunLink {
+    fn from(Link { slug, settings, text, deeds, at, notes, .. }: Link) -> RunLink {
         RunLink { slug, overrides: settings.into(), text, deeds, at, notes }
     }
 }
@@ -35,7 +35,7 @@ impl From<Link> for RunLink {
 impl RunLink {
     fn model(&self) -> Link {
         let RunLink { slug, overrides, text, deeds, at, notes } = self.clone();
-        Link { slug, settings: overrides.into(), text, deeds, at, notes }
+        Link { slug, settings: overrides.into(), before: None, text, deeds, at, notes }
     }
 
     /// The link to a position of a run.

@@ -23,6 +23,14 @@ impl SceneSnapshot {
         SceneSnapshot::with(cluster, Scene::tail(cluster, recent))
     }
 
+    /// The same with the records around one more offset.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn around(cluster: &Cluster, recent: &[&Event], offset: Option<u32>) -> SceneSnapshot {
+        let view = View { recent, pan: offset, ..View::default() };
+        SceneSnapshot::with(cluster, Scene::build(cluster, view, Extent::Tail))
+    }
+
     /// The same for a detailed diagram. It reads the whole logs.
     #[doc(hidden)]
     #[must_use]

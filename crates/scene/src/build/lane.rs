@@ -91,7 +91,7 @@ fn role(
     }
 }
 
-fn membership(broker: BrokerId, partition: &PartitionView) -> MembershipView {
+pub(super) fn membership(broker: BrokerId, partition: &PartitionView) -> MembershipView {
     if partition.isr.contains(&broker.0) {
         MembershipView::Isr
     } else if partition.elr.contains(&broker.0) {
@@ -307,8 +307,7 @@ fn removed(
     gone
 }
 
-/// Whether a record was acknowledged and then found missing.
+/// Whether a record is one of those that the outcome counts as lost.
 fn is_lost(cluster: &Cluster, record: RecordId) -> bool {
-    let batch = cluster.ledger().batch_of(record).map(|(id, _)| cluster.ledger().batch(id));
-    batch.is_some_and(|batch| batch.lost_in.is_some())
+    cluster.ledger().batch_of(record).is_some_and(|(id, index)| cluster.is_lost(id, index))
 }

@@ -7,6 +7,7 @@ mod focus;
 mod group;
 mod guide;
 mod lane;
+mod lost_log;
 mod messages;
 mod tail;
 
@@ -184,9 +185,13 @@ fn broker(
     partitions: &[Rc<PartitionView>],
     look: Focus<'_>,
 ) -> BrokerView {
-    let lanes = partitions
-        .iter()
-        .filter_map(|partition| lane::of(cluster, home, partition, look).map(Rc::new));
+    let is_lost = |partition: &Rc<PartitionView>| {
+        look.extent != Extent::Whole && lost_log::has_lost_log(cluster, home, partition)
+    };
+    let lanes = partitions.iter().filter_map(|partition| {
+        let lost = is_lost(partition).then(|| lost_log::lane(cluster, home, partition));
+        lost.or_else(|| lane::of(cluster, home, partition, look)).map(Rc::new)
+    });
     BrokerView {
         id: home.id.0,
         process: match home.process {
@@ -199,6 +204,7 @@ fn broker(
                     DiskFault::Failed => ProcessView::DiskFailed,
                 }
             }
+            Process::Down(_) if partitions.iter().any(is_lost) => ProcessView::DiskFailed,
             Process::Running => ProcessView::Running,
             Process::Starting => ProcessView::Starting,
             Process::ShuttingDown => ProcessView::ShuttingDown,

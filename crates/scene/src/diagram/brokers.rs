@@ -36,12 +36,17 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             when(diagram.is_detailed && details::differs(diagram, broker), Style::Differs);
         let mut shapes = vec![rect([Style::Card, state, differs], frame.card, 7)];
         if diagram.is_interactive {
-            shapes.extend(canvas.power(node, !is_down, columns.power, top));
+            if columns.power.w > 0 {
+                shapes.extend(canvas.power(node, !is_down, columns.power, top));
+            }
             let (x, y) = columns.menu.centre();
             shapes
                 .push(Shape::path(class([Style::Menu]), trace("M# #h0m0 6h0m0 6h0", &[x, y - 6])));
             let label = || diagram.locale.menu_button(broker.id);
-            canvas.target(TargetKind::Menu(broker.id), columns.menu.down(top), label);
+            let left = columns.power.right();
+            let card = Box4 { x: left, w: frame.card.right() - left, ..frame.card };
+            let menu = if columns.is_menu { card } else { columns.menu };
+            canvas.target(TargetKind::Menu(broker.id), menu.down(top), label);
         }
         // Beside the log, the details of the only replica take the place of the status.
         let is_beside =
@@ -104,6 +109,7 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
         _ if diagram.is_detailed => {}
         _ if broker.process != ProcessView::Running => notes.insert(0, role),
         _ if diagram.has_several_partitions() || diagram.subject.omitted.leader => {}
+        RoleView::Follower(_) | RoleView::Leader if diagram.is_compact => notes.push(role),
         RoleView::Follower(Some(leader)) => {
             notes.extend([role, picture::fetches_from(lang, diagram.locale.id(BrokerId(leader)))]);
         }
@@ -153,7 +159,9 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
     } else {
         (Line::first(status, Style::Note, area.right() - x), x, y)
     };
-    shapes.extend(line.map(|line| line.tone(when(broker.process.is_down(), Style::Bad)).at(x, y)));
+    shapes.extend(
+        line.map(|line| line.tone(when(broker.process.is_down(), diagram.outage_tone())).at(x, y)),
+    );
     shapes
 }
 

@@ -19,6 +19,8 @@ pub(super) struct Columns {
     /// The buttons of an interactive diagram; they have no width in any other.
     pub(super) power: Box4,
     pub(super) menu: Box4,
+    /// Whether the card is too small for more targets than its power button, so that the rest opens the menu.
+    pub(super) is_menu: bool,
     /// The broker's name and status: left of the log, or above it.
     pub(super) label: Box4,
     pub(super) partitions: Vec<Column>,
@@ -105,12 +107,17 @@ impl Columns {
         let is_stacked = if diagram.is_detailed {
             has_header(diagram, card.w)
         } else {
-            diagram.is_touch || card.w < 380 && card.h >= header + if several { 40 } else { 26 }
+            diagram.is_touch
+                || !diagram.is_compact
+                    && card.w < 380
+                    && card.h >= header + if several { 40 } else { 26 }
         };
         let head = Box4 { h: if is_stacked { header } else { card.h }, ..card };
 
+        let is_menu = diagram.is_compact && (card.w < 480 || card.h < TOUCH_TARGET);
         let (power_w, menu_w) = match (diagram.is_interactive, card.w) {
             (false, _) => (0, 0),
+            _ if is_menu => (if card.h < TOUCH_TARGET { 0 } else { TOUCH_TARGET }, 12),
             _ if diagram.is_touch => (TOUCH_TARGET, TOUCH_TARGET),
             (true, ..380) => (TARGET, TARGET),
             (true, _) if diagram.is_detailed => ((head.h - 8).clamp(TARGET, 32), TARGET),
@@ -128,7 +135,9 @@ impl Columns {
         };
 
         let hw_width = hw_width(diagram, label);
-        let is_below = !diagram.is_touch && body.h >= if diagram.is_interactive { 54 } else { 42 };
+        let is_below = !diagram.is_touch
+            && !diagram.is_compact
+            && body.h >= if diagram.is_interactive { 54 } else { 42 };
         let mut partitions = Vec::new();
         for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {
             let area = Box4 { x: body.x + body.w / count * index, w: body.w / count - 2, ..body };
@@ -147,7 +156,7 @@ impl Columns {
             } else if is_stacked && !several {
                 label.w -= hw_width;
                 HwLabel::Fixed(Box4 { x: label.right(), w: hw_width, ..head })
-            } else if log.w - hw_width >= 110 {
+            } else if !diagram.is_compact && log.w - hw_width >= 110 {
                 log.w -= hw_width;
                 HwLabel::Fixed(Box4 { x: log.right() + 2, w: hw_width, ..area })
             } else {
@@ -167,7 +176,7 @@ impl Columns {
         if let ([only], true) = (&partitions[..], diagram.is_detailed && !is_stacked) {
             label = Box4 { y: only.role.y - 18, h: TARGET, ..label };
         }
-        Columns { power, menu, label, partitions }
+        Columns { power, menu, is_menu, label, partitions }
     }
 
     pub(super) fn partition(&self, id: u16) -> Option<&Column> {
@@ -184,9 +193,10 @@ fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
         w if w - name < (count * 52).max(130) => 32,
         ..380 if count > 1 => name + 2,
         _ if count > 1 => name + 20,
+        _ if diagram.is_compact && room.h < 2 * LINE => 140,
         ..340 => name + CROWN + 4,
         // There is room to say whom a follower fetches from.
-        440.. if diagram.is_interactive => 164,
+        440.. if diagram.is_interactive && !diagram.is_compact => 164,
         _ if room.h < 2 * LINE => 140,
         _ => 122,
     }

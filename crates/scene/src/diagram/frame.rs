@@ -81,10 +81,11 @@ pub(super) fn least_height(diagram: &Diagram<'_>) -> i32 {
     let mut tall = diagram.clone();
     tall.size.height = 10_000;
     let (frame, peers) = (Frame::new(&tall), Peers::of(diagram));
-    let row = least_row(diagram, frame.card.w).max(ROW);
+    let row = least_row(diagram, frame.card.w);
+    let (row, axis) = if diagram.is_compact { (row, 0) } else { (row.max(ROW), LINE) };
     let cards = tall.size.height - frame.centre.h
         + headings_height(&tall)
-        + LINE
+        + axis
         + row_count(diagram) * row;
     let column = (peers.producer.len() + peers.controllers.len()).max(peers.consumers.len()) as i32;
     if frame.is_narrow { cards } else { cards.max(column * NODE) }
@@ -273,14 +274,15 @@ impl Frame {
         let panels = ((room - rows * least) / PANEL).clamp(0, diagram.panels().len() as i32);
         room -= panels * PANEL;
         let spare = if diagram.is_touch { 0 } else { 4 };
-        let has_axis = diagram.is_detailed || room - LINE >= rows * (least + spare);
+        let has_axis =
+            diagram.is_detailed || !diagram.is_compact && room - LINE >= rows * (least + spare);
         room -= if has_axis { LINE } else { 0 };
         let comfortable = match (diagram.is_detailed || diagram.is_touch, diagram.subject.flush) {
             (true, _) => least,
             (false, true) => 38,
             (false, false) => 56,
         };
-        let has_footer = room - FOOTER >= rows * comfortable
+        let has_footer = !diagram.is_compact && room - FOOTER >= rows * comfortable
             || needs_footer(diagram)
             || room < rows * least
             || self.partitions < scene.partitions.len();

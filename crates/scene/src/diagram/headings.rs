@@ -1,7 +1,7 @@
 //! What surrounds the cards: the ISR and ELR regions, partition names, offsets and the legend.
 
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, caption, hosts};
+use highwater_phrase::{Label, caption, hosts, result};
 use highwater_protocol::leader::effective_min_isr;
 
 use super::canvas::{Canvas, chevron, class, rect};
@@ -29,7 +29,7 @@ fn stalled(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
 pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: MembershipView) -> Style {
     let is_short = partition.isr.len() < minimum(diagram, partition);
     match set {
-        MembershipView::Isr if is_short || partition.leader.is_none() => Style::Bad,
+        MembershipView::Isr if is_short || partition.leader.is_none() => diagram.outage_tone(),
         MembershipView::Isr if stalled(diagram, partition) > 0 => Style::Stalled,
         MembershipView::Isr => Style::Healthy,
         MembershipView::Elr => Style::Eligible,
@@ -136,7 +136,9 @@ fn heading(
     let is_above_cache = diagram.is_detailed && diagram.is_grouped_by_isr();
     let (bottom, h) = (area.y + HEADING - 3 * i32::from(is_above_cache), diagram.target_size());
     let target = |x, w| Box4 { x, y: (bottom - h).max(0), w, h };
-    if let Some(name) = Line::fit(&[&partition.name], Style::Strong, room / 3).filter(|_| is_isr) {
+    if let Some(name) = Line::fit(&[&partition.name], Style::Strong, room / 3)
+        .filter(|_| is_isr && !diagram.is_compact)
+    {
         let w = name.width() + if diagram.is_interactive { 16 } else { 0 };
         let x = area.right() - 10 - w;
         shapes.extend(name_button(canvas, partition, name, (x, y), target(x - 4, w + 8)));
@@ -148,7 +150,9 @@ fn heading(
         (picture::elr(diagram.locale.lang, partition.elr.len() as u32).into(), &partition.elr)
     };
     let Some(line) = Line::fit(&wordings, Style::Strong, room) else { return shapes };
-    if let Some(broker) = members.first().or(partition.replicas.first().filter(|_| is_isr)) {
+    if let Some(broker) = members.first().or(partition.replicas.first().filter(|_| is_isr))
+        && !diagram.is_compact
+    {
         let mark = Mark::Membership { broker: *broker, partition: partition.id };
         canvas.target(
             TargetKind::Region { mark, is_isr },
@@ -307,6 +311,10 @@ fn footer(canvas: &Canvas<'_>) -> Vec<Shape> {
         shapes.extend(tile(sample, state, Style::None, state == Style::Committed));
         x += line.width() + 30;
         shapes.push(line.at(sample.right() + 5, y));
+    }
+    if diagram.is_interactive && lanes().any(|lane| lane.epoch != lane.first_epoch) {
+        let line = Line::first(&[result::epoch_colours(lang)], Style::Note, area.right() - x);
+        shapes.extend(line.map(|line| line.at(x, y)));
     }
     shapes
 }

@@ -78,7 +78,7 @@ impl Tracks {
 
 /// A finger cuts links in the brokers' menus.
 fn has_buttons(diagram: &Diagram<'_>) -> bool {
-    diagram.is_interactive && !diagram.is_touch
+    diagram.is_interactive && !diagram.is_touch && !diagram.is_compact
 }
 
 /// Whether one broker has a replica that follows another.

@@ -15,7 +15,7 @@ use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, pattern};
 use crate::layout::Box4;
 use crate::mark::Mark;
-use crate::model::{Cell, Fate, LaneView, RoleView};
+use crate::model::{Cell, Fate, LaneView, ProcessView, RoleView};
 
 /// Keys beside those of the records, which are their offsets.
 const HW_LINE: u32 = u32::MAX;
@@ -113,7 +113,9 @@ pub(super) fn log(
     let firsts = bases.into_iter().flatten().filter_map(|base| column.cell(*base));
     shapes.extend(firsts.map(|cell| segment_sign(cell.x - 3, log.y - 3, log.bottom() + 3)));
     let omitted = canvas.diagram.subject.omitted;
-    if omitted.high_watermark || omitted.flush && lane.role == RoleView::Down {
+    let process = canvas.diagram.scene.broker(lane.broker).map(|it| it.process);
+    let has_no_log = lane.leo == 0 && process == Some(ProcessView::DiskFailed);
+    if has_no_log || omitted.high_watermark || omitted.flush && lane.role == RoleView::Down {
         return shapes;
     }
     let line = Shape::line(class([Style::Watermark]), (0, log.y - 2), (0, log.bottom() + 2));
@@ -175,7 +177,8 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
         };
         diagram.locale.record_button(&cell.name, lane.broker, cell.offset, &state)
     };
-    if !diagram.is_touch || area.w.min(area.h) >= diagram.target_size() {
+    let has_room = !diagram.is_touch || area.w.min(area.h) >= diagram.target_size();
+    if has_room && !canvas.columns.is_menu {
         canvas.target(TargetKind::Record { mark, is_lost }, area.down(top), label);
     }
     let is_same = |other: &Cell| {
@@ -183,7 +186,8 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     };
     let differs = diagram.other.is_some()
         && !twin(diagram, lane).is_some_and(|twin| twin.cells.iter().any(is_same));
-    let changed = when(differs || diagram.highlight == Some(mark), Style::Changed);
+    let is_marked = diagram.highlight == Some(mark) || diagram.marked == Some(&*cell.name);
+    let changed = when(differs || is_marked, Style::Changed);
     let styles = [Style::Record, when(cell.fresh, Style::Fresh), changed];
     Shape::group(cell.offset, styles, (area.x, area.y), shapes).marked(mark)
 }

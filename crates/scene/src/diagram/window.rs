@@ -170,7 +170,8 @@ fn by_importance(
     let lost = cells().filter(|cell| cell.scar || cell.fate == Fate::Lost).map(|cell| cell.offset);
     let lost: BTreeSet<u32> = lost.filter(|at| !is_following || at + LOSS_KEPT >= end).collect();
 
-    let mut wanted = vec![last];
+    let marked = cells().filter(|cell| diagram.marked == Some(&*cell.name));
+    let mut wanted: Vec<u32> = marked.map(|cell| cell.offset).chain([last]).collect();
     wanted.extend(lost.first());
     if diagram.is_detailed {
         wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));

@@ -1,0 +1,134 @@
+//! The result of a failure, alone or beside a run under other settings, and the moment that shows it.
+//!
+//! Its numbers cover the whole script, wherever playback holds.
+
+mod effects;
+mod moment;
+mod record;
+mod wording;
+
+use std::rc::Rc;
+
+use highwater_answers::changed::Change;
+use highwater_engine::Category;
+use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Timeline;
+
+use crate::grid::Cell;
+use crate::label::slow_ack;
+use crate::milestones::Milestone;
+use crate::playback::{Motion, Pace, Playback};
+pub use record::MarkedRecord;
+pub use wording::{Line, write_state};
+
+/// A replay begins so long before the first fault.
+const LEAD_MS: Millis = 600;
+/// The most page time from there to the result.
+const REPLAY_MS: u32 = 10_000;
+
+/// One run's part of a result.
+#[derive(Clone, Debug)]
+pub struct Side {
+    /// What the whole run came to.
+    pub cell: Cell,
+    /// The position at which it holds.
+    pub position: usize,
+    /// The record that the result is about, if this run has it in the picture there.
+    pub record: Option<MarkedRecord>,
+    acks: Acks,
+    /// The time to acknowledge the first record, before any fault.
+    first_ack: Option<Millis>,
+}
+
+impl Side {
+    fn at_end(run: &Timeline) -> Side {
+        Side {
+            cell: Cell::of_run(run),
+            position: run.len(),
+            record: None,
+            acks: run.acks(),
+            first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
+        }
+    }
+
+    /// The time to acknowledge, apart from outages.
+    fn ack_time(&self) -> Option<Millis> {
+        slow_ack(&self.cell).or(self.first_ack)
+    }
+}
+
+/// What a failure did.
+#[derive(Clone, Debug)]
+pub struct RunResult {
+    /// The run under the present settings.
+    pub now: Side,
+    before: Option<(Side, Rc<Change>)>,
+    /// The time just before the first fault; `None` for a script without traffic, which is replayed whole.
+    pub start: Option<Millis>,
+}
+
+impl RunResult {
+    /// The result of a run that is recorded to the end of its script; `None` if nothing fails in it.
+    #[must_use]
+    pub fn of(run: &Timeline) -> Option<RunResult> {
+        let start = start(&[run])?;
+        let [now] = moment::decisive([run], start);
+        Some(RunResult { now, before: None, start })
+    }
+
+    /// The same for two runs of one script.
+    #[must_use]
+    pub fn of_change(before: &Timeline, now: &Timeline, change: Rc<Change>) -> Option<RunResult> {
+        let start = start(&[before, now])?;
+        let [before, now] = moment::decisive([before, now], start);
+        Some(RunResult { now, before: Some((before, change)), start })
+    }
+
+    /// The run that the present one is compared with.
+    #[must_use]
+    pub fn before(&self) -> Option<&Side> {
+        self.before.as_ref().map(|(side, _)| side)
+    }
+
+    /// Whether one run loses more than the other.
+    fn losses_differ(&self) -> bool {
+        self.before().is_some_and(|it| it.cell.loss_size() != self.now.cell.loss_size())
+    }
+
+    /// The position of that run, while the present one is at this position and time.
+    #[must_use]
+    pub fn position_before(&self, before: &Timeline, position: usize, time: Millis) -> usize {
+        match self.before() {
+            Some(side) if position == self.now.position => side.position,
+            _ if position == 0 => 0,
+            _ => before.position_at(time),
+        }
+    }
+
+    /// The speed at which a replay reaches the result in at most ten seconds, in percent of the normal one.
+    #[must_use]
+    pub fn speed(&self, run: &Timeline, milestones: &[Milestone]) -> u32 {
+        const STEP_MS: u32 = REPLAY_MS / 100;
+        let pace = if run.is_live() { Pace::Milestones(milestones) } else { Pace::Changes };
+        let mut clock = Playback::at(self.start.unwrap_or(0));
+        let (mut position, mut steps) = (self.start.map_or(0, |time| run.position_at(time)), 0);
+        while position < self.now.position {
+            position = clock.play(run, position, pace, Motion::Full, u64::from(STEP_MS) * 1_000);
+            steps += 1;
+        }
+        steps.max(100)
+    }
+}
+
+/// The value of [`RunResult::start`]; `None` if nothing happens in these runs.
+fn start(runs: &[&Timeline]) -> Option<Option<Millis>> {
+    if !runs.iter().all(|run| run.is_live()) {
+        return runs.iter().any(|run| !run.executed().is_empty()).then_some(None);
+    }
+    let faults = runs.iter().filter_map(|run| {
+        let mut events = run.events().filter(|it| it.at > 0);
+        events.find(|it| matches!(it.fact.category(), Category::Fault | Category::Operation))
+    });
+    faults.map(|fault| Some(fault.at.saturating_sub(LEAD_MS))).min()
+}

@@ -1,0 +1,131 @@
+//! The ways in which one run can be better or worse than another.
+
+use std::cmp::Ordering;
+
+use highwater_answers::outcome::ack_latency;
+use highwater_phrase::{Lang, menus, result as words, tradeoffs};
+use highwater_protocol::produce::Acks;
+
+use super::Side;
+use crate::grid::Cell;
+use crate::label::{differs, loss, reads_compared, short_duration};
+
+/// Something that a change of settings can affect.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Effect {
+    Loss,
+    Divergence,
+    Unprocessed,
+    LostCommits,
+    WriteOutage,
+    FailedWrites,
+    ReadOutage,
+    Duplicates,
+    Reprocessed,
+    Rebalancing,
+    Storage,
+    AckTime,
+}
+
+impl Effect {
+    /// The most important first.
+    const ALL: [Effect; 12] = [
+        Effect::Loss,
+        Effect::Divergence,
+        Effect::Unprocessed,
+        Effect::LostCommits,
+        Effect::WriteOutage,
+        Effect::FailedWrites,
+        Effect::ReadOutage,
+        Effect::Duplicates,
+        Effect::Reprocessed,
+        Effect::Rebalancing,
+        Effect::Storage,
+        Effect::AckTime,
+    ];
+
+    /// What has become better, and what worse.
+    pub(super) fn between(before: &Side, now: &Side) -> [Vec<Effect>; 2] {
+        [Ordering::Less, Ordering::Greater].map(|direction| {
+            Effect::ALL.into_iter().filter(|it| it.compare(now, before) == direction).collect()
+        })
+    }
+
+    /// Whether records are harmed, rather than delayed or stored.
+    pub(super) fn is_harm(self) -> bool {
+        matches!(self, Effect::Loss | Effect::Divergence | Effect::Unprocessed)
+    }
+
+    /// Less is better.
+    fn compare(self, now: &Side, before: &Side) -> Ordering {
+        let (own, other) = (&now.cell, &before.cell);
+        let (a, b) = (&own.outcome, &other.outcome);
+        let times = |a, b| if differs(a, b) { a.cmp(&b) } else { Ordering::Equal };
+        match self {
+            // A loss shows only once there is a leader.
+            Effect::Loss if a.lost < b.lost && a.ends_without_leader => Ordering::Equal,
+            Effect::Loss => own.loss_size().cmp(&other.loss_size()),
+            Effect::Divergence => a.diverged.cmp(&b.diverged),
+            Effect::Unprocessed => own.unprocessed().cmp(&other.unprocessed()),
+            Effect::LostCommits => a.lost_commits.cmp(&b.lost_commits),
+            Effect::WriteOutage => own
+                .ends_stopped
+                .cmp(&other.ends_stopped)
+                .then(times(a.without_writes, b.without_writes)),
+            // Its producer is not told of a failure.
+            Effect::FailedWrites if now.acks == Acks::None && a.lost > b.lost => Ordering::Equal,
+            Effect::FailedWrites => own.failed().cmp(&other.failed()),
+            Effect::ReadOutage => reads_compared(own, other),
+            Effect::Duplicates => a.duplicated.cmp(&b.duplicated),
+            Effect::Reprocessed => a.reprocessed.cmp(&b.reprocessed),
+            Effect::Rebalancing => times(a.rebalancing, b.rebalancing),
+            Effect::Storage => a.storage_factor.cmp(&b.storage_factor),
+            Effect::AckTime => match now.ack_time().zip(before.ack_time()) {
+                Some((a, b)) if 4 * a.abs_diff(b) > a.max(b) => a.cmp(&b),
+                _ => Ordering::Equal,
+            },
+        }
+    }
+
+    pub(super) fn say(self, now: &Side, before: &Side, lang: Lang) -> String {
+        let (own, other) = (&now.cell, &before.cell);
+        let (a, b) = (&own.outcome, &other.outcome);
+        let time = |ms| short_duration(lang, ms);
+        let counted = |count: fn(&Cell) -> u32, say: fn(Lang, u32) -> String| match count(other) {
+            0 => say(lang, count(own)),
+            before => words::was(lang, say(lang, count(own)), before),
+        };
+        match self {
+            Effect::Loss if b.lost == 0 => now.records(lang),
+            Effect::Loss => words::was(lang, now.records(lang), loss(other, lang)),
+            Effect::Divergence if a.diverged => words::diverged(lang),
+            Effect::Divergence => words::agree(lang),
+            Effect::Unprocessed => counted(Cell::unprocessed, menus::harm_skipped),
+            Effect::LostCommits => counted(|it| it.outcome.lost_commits, words::lost_commits),
+            Effect::WriteOutage => match (own.ends_stopped, other.ends_stopped) {
+                (true, false) => words::stay_stopped(lang),
+                (false, true) => words::resume(lang),
+                _ => words::outage(lang, time(a.without_writes), time(b.without_writes)),
+            },
+            Effect::FailedWrites => counted(Cell::failed, |lang, count| match count {
+                1 => words::one_failed(lang),
+                _ => words::many_failed(lang, count),
+            }),
+            Effect::ReadOutage => {
+                words::read_outage(lang, time(a.without_reads), time(b.without_reads))
+            }
+            Effect::Duplicates => counted(|it| it.outcome.duplicated, tradeoffs::duplicated),
+            Effect::Reprocessed => counted(|it| it.outcome.reprocessed, words::reprocessed),
+            Effect::Rebalancing => {
+                words::rebalancing(lang, time(a.rebalancing), time(b.rebalancing))
+            }
+            Effect::Storage => words::storage(lang, a.storage_factor, b.storage_factor),
+            Effect::AckTime if now.acks == Acks::None => tradeoffs::no_wait(lang),
+            Effect::AckTime => {
+                let [now, before] =
+                    [now, before].map(|it| ack_latency(lang, it.ack_time().unwrap_or(0)));
+                words::latency(lang, now, before)
+            }
+        }
+    }
+}

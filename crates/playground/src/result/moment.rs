@@ -1,0 +1,114 @@
+//! Chooses the moment at which playback holds: a loss if there is one, or else an outage, or else an acknowledgement.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use highwater_protocol::lag::Millis;
+use highwater_scenario::availability::Availability;
+use highwater_scenario::{RunOutcome, Timeline};
+
+use super::Side;
+use super::record::{MarkedRecord, first_lost};
+use crate::advice::OUTAGE_MS;
+use crate::label::{LONG_OUTAGE_MS, differs};
+
+/// Long enough for the records that have waited to be replicated.
+const SETTLE_MS: Millis = 400;
+/// Long enough for an election after a crash.
+const FAILOVER_MS: Millis = 11_000;
+/// So long before the end of an outage, its repair has not begun.
+const REPAIR_MS: Millis = 3_000;
+
+/// Each run at the decisive moment. The last run is the present one. Without a `start`, that moment is the end.
+pub(super) fn decisive<const N: usize>(runs: [&Timeline; N], start: Option<Millis>) -> [Side; N] {
+    let mut sides = runs.map(Side::at_end);
+    let (first, last) = (&sides[0].cell, &sides[N - 1].cell);
+    let (worse, better) =
+        if first.loss_size() > last.loss_size() { (0, N - 1) } else { (N - 1, 0) };
+    let name = first_lost(runs[worse].last(), runs[better].last());
+    let time = start.map(|start| {
+        let (a, b) = (&first.outcome, &last.outcome);
+        let only_outages_differ = first.loss_size() == last.loss_size()
+            && (differs(a.without_writes, b.without_writes)
+                || differs(a.without_reads, b.without_reads));
+        let lost = sides[worse].cell.outcome.lost;
+        if only_outages_differ && let Some(period) = longest_difference(runs[0], runs[N - 1]) {
+            before_repair(period)
+        } else if lost > 0 {
+            of_loss(&runs, runs[worse], lost, name.as_deref())
+        } else {
+            let time = of_outage(runs[N - 1]).unwrap_or(start + FAILOVER_MS);
+            let acks_differ = sides[0].ack_time() != sides[N - 1].ack_time();
+            next_ack(&runs, time).filter(|_| acks_differ).unwrap_or(time)
+        }
+    });
+    for (side, run) in sides.iter_mut().zip(runs) {
+        side.position = time.map_or(run.len(), |time| run.position_at(time));
+        side.record = name.as_ref().and_then(|name| MarkedRecord::shown(run, side.position, name));
+    }
+    sides
+}
+
+/// A time at which a run has lost all that it will. If the lost record is still drawn when writes resume, it is then.
+fn of_loss(runs: &[&Timeline], run: &Timeline, lost: u32, name: Option<&str>) -> Millis {
+    let positions: Vec<usize> = (0..=run.len()).collect();
+    let is_earlier =
+        |position: &usize| RunOutcome::of_records(&run.state_at(*position)).lost < lost;
+    let complete = run.time_at(positions.partition_point(is_earlier));
+    let ends = runs.iter().flat_map(|run| outages(run)).map(|outage| outage.end);
+    let resumed: BTreeSet<Millis> =
+        ends.filter(|end| (complete..complete + FAILOVER_MS).contains(end)).collect();
+    let times = resumed.into_iter().rev().chain([complete]).map(|time| time + SETTLE_MS);
+    let is_shown = |time: &Millis| {
+        name.is_none_or(|name| MarkedRecord::shown(run, run.position_at(*time), name).is_some())
+    };
+    times.chain([complete, complete.saturating_sub(REPAIR_MS)]).find(is_shown).unwrap_or(complete)
+}
+
+/// Just after a failover, or within a longer outage.
+fn of_outage(run: &Timeline) -> Option<Millis> {
+    let outage =
+        outages(run).into_iter().max_by_key(length).filter(|it| length(it) >= OUTAGE_MS)?;
+    Some(if length(&outage) < LONG_OUTAGE_MS {
+        outage.end + SETTLE_MS
+    } else {
+        before_repair(outage)
+    })
+}
+
+/// When the faster run acknowledges the next record.
+fn next_ack(runs: &[&Timeline], after: Millis) -> Option<Millis> {
+    let acks = runs.iter().flat_map(|run| run.last().ledger().ack_latencies());
+    acks.filter(|(sent, _)| *sent >= after).map(|(sent, latency)| sent + latency).min()
+}
+
+/// The longest time in which only one run accepts writes, or else in which only one has a leader.
+fn longest_difference(a: &Timeline, b: &Timeline) -> Option<Range<Millis>> {
+    let end = a.last().now().min(b.last().now());
+    let others: Vec<_> = b.availability(end).collect();
+    let overlaps = a.availability(end).flat_map(|(own, state)| {
+        others.iter().filter(move |(_, other)| *other != state).map(move |(period, other)| {
+            let overlap = own.start.max(period.start)..own.end.min(period.end);
+            let is_about_writes = [state, *other].contains(&Availability::Writable);
+            (is_about_writes && length(&overlap) >= OUTAGE_MS, overlap)
+        })
+    });
+    let (_, longest) =
+        overlaps.max_by_key(|(is_about_writes, it)| (*is_about_writes, length(it)))?;
+    Some(longest).filter(|it| !it.is_empty())
+}
+
+fn outages(run: &Timeline) -> Vec<Range<Millis>> {
+    let stopped =
+        run.availability(run.last().now()).filter(|(_, it)| *it != Availability::Writable);
+    let periods: Vec<Range<Millis>> = stopped.map(|(period, _)| period).collect();
+    periods.chunk_by(|a, b| a.end == b.start).map(|it| it[0].start..it[it.len() - 1].end).collect()
+}
+
+fn before_repair(period: Range<Millis>) -> Millis {
+    period.end - REPAIR_MS.min(length(&period).div_ceil(2))
+}
+
+fn length(period: &Range<Millis>) -> Millis {
+    period.end.saturating_sub(period.start)
+}

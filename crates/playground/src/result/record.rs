@@ -1,0 +1,61 @@
+//! The record that a result names, and whether a picture shows it.
+
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+use highwater_engine::Cluster;
+use highwater_engine::ledger::BatchId;
+use highwater_phrase::record_label;
+use highwater_protocol::RecordId;
+use highwater_scenario::Timeline;
+use highwater_scenario::outcome::is_data;
+use highwater_scene::SceneSnapshot;
+use highwater_scene::model::Fate;
+
+/// A record in the picture of one run.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct MarkedRecord {
+    /// Its name, which is the same in every run of a script.
+    pub name: Rc<str>,
+    /// Where it was appended.
+    pub offset: u32,
+    /// Whether it is lost at the end of the run.
+    pub is_lost: bool,
+}
+
+impl MarkedRecord {
+    /// The acknowledged record with this name, if the scene at a position shows it as it is at the end: lost or kept.
+    pub(super) fn shown(run: &Timeline, position: usize, name: &str) -> Option<MarkedRecord> {
+        let end = run.last();
+        let (id, index) = acknowledged(end).find(|record| label(end, *record) == name)?;
+        let offset = end.ledger().batch(id).acked_append?.first.0 + index;
+        let is_lost = end.is_lost(id, index);
+        let scene = SceneSnapshot::around(&run.state_at(position), &[], Some(offset));
+        let mut cells = scene.brokers.iter().flat_map(|it| &it.lanes).flat_map(|it| &it.cells);
+        let fate = if is_lost { Fate::Lost } else { Fate::Here };
+        let cell = cells.find(|cell| *cell.name == *name && cell.fate == fate)?;
+        Some(MarkedRecord { name: Rc::clone(&cell.name), offset, is_lost })
+    }
+}
+
+/// The first record that a log has lost in one state, preferring one that is not lost in another.
+pub(super) fn first_lost(state: &Cluster, other: &Cluster) -> Option<String> {
+    let shared: BTreeSet<String> = lost(other).collect();
+    lost(state).min_by_key(|name| shared.contains(name))
+}
+
+fn lost(state: &Cluster) -> impl Iterator<Item = String> {
+    acknowledged(state).filter(|(id, index)| state.is_lost(*id, *index)).map(|it| label(state, it))
+}
+
+/// The records that were appended and acknowledged, each as its batch and its index in that.
+fn acknowledged(state: &Cluster) -> impl Iterator<Item = (BatchId, u32)> {
+    let batches =
+        state.ledger().batches().filter(|(_, it)| it.acked_append.is_some() && is_data(state, it));
+    batches.flat_map(|(id, batch)| (0..batch.count).map(move |index| (id, index)))
+}
+
+fn label(state: &Cluster, (id, index): (BatchId, u32)) -> String {
+    let ledger = state.ledger();
+    record_label(&ledger.record_name(RecordId(ledger.batch(id).first.0 + index)))
+}

@@ -1,0 +1,187 @@
+//! A result in two lines, and the few words above each picture.
+
+use highwater_answers::outcome::ack_latency;
+use highwater_phrase::playground::Text;
+use highwater_phrase::{Lang, result as words};
+use highwater_protocol::produce::Acks;
+use highwater_scenario::availability::Availability;
+use highwater_scenario::outcome::LostLogs;
+use highwater_scenario::{Completion, Timeline};
+
+use super::effects::Effect;
+use super::{RunResult, Side};
+use crate::advice::OUTAGE_MS;
+use crate::label::{CellLabel, Severity, loss, short_duration, slow_ack};
+
+/// A line of a result.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Line {
+    /// The colour of its lead.
+    pub severity: Severity,
+    /// Its first words, which stand out.
+    pub lead: String,
+    /// The rest.
+    pub text: String,
+}
+
+impl Line {
+    fn new(severity: Severity, lead: String, text: String) -> Line {
+        Line { severity, lead, text }
+    }
+
+    fn short(severity: Severity, lead: String) -> Line {
+        Line::new(severity, lead, String::new())
+    }
+}
+
+impl RunResult {
+    /// What happened to the records and to the writes. For two runs, it is the gain and the cost.
+    #[must_use]
+    pub fn lines(&self, lang: Lang) -> [Line; 2] {
+        let now = &self.now;
+        let records = Line::new(now.severity(), words::records(lang), now.records(lang));
+        let Some((before, change)) = &self.before else { return [records, now.writes(lang)] };
+        if !before.is_complete() || !now.is_complete() {
+            return [Line::short(Severity::Unknown, words::not_comparable(lang)), records];
+        }
+        let [gains, costs] = Effect::between(before, now);
+        if gains.is_empty() && costs.is_empty() {
+            let same = match change.details(lang).into_iter().next() {
+                Some(detail) => Line::new(Severity::Unknown, words::same_costs(lang), detail),
+                None => Line::short(Severity::Unknown, words::same(lang)),
+            };
+            return [same, records];
+        }
+        let harm =
+            if costs.iter().any(|it| it.is_harm()) { Severity::Loss } else { Severity::Outage };
+        [(Severity::Good, words::gain(lang), gains), (harm, words::cost(lang), costs)].map(
+            |(severity, lead, effects)| {
+                let said: Vec<String> =
+                    named(&effects).iter().map(|it| it.say(now, before, lang)).collect();
+                if !said.is_empty() {
+                    Line::new(severity, lead, said.join(lang.pick(", ", "; ")))
+                } else if now.severity() == Severity::Unknown {
+                    records.clone()
+                } else if now.cell.outcome.lost > 0 && !self.losses_differ() {
+                    Line::new(Severity::Loss, lead, words::in_both(lang, &records.text))
+                } else {
+                    Line::new(Severity::Unknown, lead, words::none(lang))
+                }
+            },
+        )
+    }
+
+    /// Whether two runs show both a gain and a cost.
+    #[must_use]
+    pub fn shows_trade_off(&self) -> bool {
+        self.before().is_some_and(|before| {
+            Effect::between(before, &self.now).iter().all(|it| !it.is_empty())
+        })
+    }
+
+    /// What stands above one of two pictures while playback holds: how that run's writes and records fare.
+    #[must_use]
+    pub fn verdicts(&self, side: &Side, run: &Timeline, lang: Lang) -> Vec<Line> {
+        let Some(before) = self.before() else { return Vec::new() };
+        let (cell, effects) = (&side.cell, Effect::between(before, &self.now).concat());
+        let writes = match side.ack_time() {
+            // A loss is shown at the moment of an election, when whether writes work says little.
+            _ if self.losses_differ() => None,
+            Some(time)
+                if effects.contains(&Effect::AckTime)
+                    && !effects.contains(&Effect::WriteOutage) =>
+            {
+                let text = match side.acks {
+                    Acks::None => words::no_ack(lang),
+                    _ => words::ack(lang, ack_latency(lang, time)),
+                };
+                Some(Line::short(Severity::Unknown, text))
+            }
+            _ => write_state(run, side.position, lang),
+        };
+        let records = match &side.record {
+            Some(record) if record.is_lost && cell.outcome.lost == 1 => {
+                Some(words::record_lost(lang, &record.name))
+            }
+            _ if cell.is_harmed() => Some(CellLabel::of(cell, lang).headline),
+            _ if !cell.is_clear() => None,
+            Some(record) => Some(words::record_kept(lang, &record.name)),
+            None => self.losses_differ().then(|| loss(cell, lang)),
+        };
+        writes.into_iter().chain(records.map(|text| Line::short(side.severity(), text))).collect()
+    }
+}
+
+/// The effects that one line has room for. A loss stands alone, and the time to acknowledge gives way to any other.
+fn named(effects: &[Effect]) -> &[Effect] {
+    match effects {
+        [Effect::Loss, ..] | [_, Effect::AckTime] => &effects[..1],
+        _ => &effects[..effects.len().min(2)],
+    }
+}
+
+impl Side {
+    fn is_complete(&self) -> bool {
+        !self.cell.is_partial && self.cell.outcome.completion == Completion::Complete
+    }
+
+    fn severity(&self) -> Severity {
+        match (self.cell.is_harmed(), self.cell.is_clear()) {
+            (true, _) => Severity::Loss,
+            (false, true) => Severity::Good,
+            (false, false) => Severity::Unknown,
+        }
+    }
+
+    /// What happened to the records.
+    pub(super) fn records(&self, lang: Lang) -> String {
+        let cell = &self.cell;
+        let loss = match (cell.lost_logs, cell.outcome.lost, self.acks) {
+            (_, 0, _) if cell.is_harmed() => return CellLabel::of(cell, lang).headline,
+            (_, 0, _) if cell.is_clear() => return words::nothing_lost(lang),
+            (_, 0, _) => return words::undecided(lang),
+            (LostLogs::All, ..) => return words::log_lost(lang),
+            (LostLogs::Some, ..) => return words::partition_lost(lang),
+            (_, 1, Acks::None) => words::one_sent_lost(lang),
+            (_, count, Acks::None) => words::many_sent_lost(lang, count),
+            (_, 1, _) => words::one_lost(lang),
+            (_, count, _) => words::many_lost(lang, count),
+        };
+        match self.record.as_ref().filter(|it| it.is_lost) {
+            Some(record) if cell.outcome.lost == 1 => words::naming(lang, loss, &record.name),
+            Some(record) => words::naming_one_of(lang, loss, &record.name),
+            None => loss,
+        }
+    }
+
+    fn writes(&self, lang: Lang) -> Line {
+        let cell = &self.cell;
+        let time = short_duration(lang, cell.outcome.without_writes);
+        let has_outage = cell.outcome.without_writes >= OUTAGE_MS;
+        let text = if cell.ends_stopped {
+            words::never_resumed(lang)
+        } else if cell.failed() > 0 {
+            words::failed(lang, time, cell.failed())
+        } else if has_outage && self.acks == Acks::None {
+            words::paused(lang, time)
+        } else if has_outage {
+            words::waited(lang, time)
+        } else if let Some(ms) = slow_ack(cell) {
+            words::slowed(lang, ack_latency(lang, ms))
+        } else {
+            return Line::new(Severity::Good, words::writes(lang), words::went_on(lang));
+        };
+        Line::new(Severity::Outage, words::writes(lang), text)
+    }
+}
+
+/// Whether a run with traffic accepts writes at a position.
+#[must_use]
+pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> {
+    let (severity, text) = match Availability::of(&run.state_at(position), run.acks()) {
+        Availability::Writable => (Severity::Unknown, Text::Writable.text(lang).to_owned()),
+        Availability::Blocked => (Severity::Outage, words::blocked(lang)),
+        Availability::NoLeader => (Severity::Outage, Text::NoLeader.text(lang).to_owned()),
+    };
+    run.is_live().then(|| Line::short(severity, text))
+}

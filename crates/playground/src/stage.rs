@@ -1,0 +1,96 @@
+//! How the pictures of a failure share the room: side by side, or one above the other.
+
+use highwater_phrase::Lang;
+use highwater_scene::SceneSnapshot;
+use highwater_scene::diagram::{Diagram, PictureSize, Subject};
+
+/// The height of the heading above each of two pictures.
+pub const HEADING: i32 = 24;
+/// The space between two pictures that are side by side.
+const GAP: i32 = 12;
+/// The least width for two pictures side by side.
+const SIDE_BY_SIDE: i32 = 700;
+
+/// The room for one picture or two.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Stage {
+    /// Its size.
+    pub size: PictureSize,
+    /// Whether it shows two runs.
+    pub has_two: bool,
+    /// Whether the pictures have offsets, epochs and buttons for links, where there is room.
+    pub has_details: bool,
+}
+
+impl Stage {
+    /// Whether it has one picture above another.
+    #[must_use]
+    pub fn is_stacked(self) -> bool {
+        self.has_two && self.size.width < SIDE_BY_SIDE
+    }
+
+    /// The width of each picture.
+    #[must_use]
+    pub fn picture_width(self) -> i32 {
+        if self.has_two && !self.is_stacked() {
+            (self.size.width - GAP) / 2
+        } else {
+            self.size.width
+        }
+    }
+
+    /// The height that pictures with these least heights need together.
+    #[must_use]
+    pub fn least_height(self, [before, now]: [i32; 2]) -> i32 {
+        match (self.has_two, self.is_stacked()) {
+            (false, _) => now,
+            (true, false) => before.max(now) + HEADING,
+            (true, true) => before + now + 2 * HEADING,
+        }
+    }
+
+    /// The height of each picture. None gets less than it needs, even if they then exceed the room.
+    #[must_use]
+    pub fn heights(self, least: [i32; 2]) -> [i32; 2] {
+        let spare = (self.size.height - self.least_height(least)).max(0);
+        least.map(
+            |own| if self.is_stacked() { own + spare / 2 } else { least[0].max(least[1]) + spare },
+        )
+    }
+
+    /// One of its pictures. The ELR appears when it has a member.
+    #[must_use]
+    pub fn diagram<'a>(
+        self,
+        scene: &'a SceneSnapshot,
+        subject: &Subject,
+        height: i32,
+        lang: Lang,
+    ) -> Diagram<'a> {
+        let mut subject = subject.clone();
+        subject.elr = false;
+        self.fitted(scene, &subject, height, lang)
+    }
+
+    /// The height that the picture of a run needs at any time.
+    #[must_use]
+    pub fn least_height_of(self, scene: &SceneSnapshot, subject: &Subject, lang: Lang) -> i32 {
+        self.fitted(scene, subject, 0, lang).least_height()
+    }
+
+    /// Stacked pictures leave out the clients.
+    fn fitted<'a>(
+        self,
+        scene: &'a SceneSnapshot,
+        subject: &Subject,
+        height: i32,
+        lang: Lang,
+    ) -> Diagram<'a> {
+        let (mut subject, width) = (subject.clone(), self.picture_width());
+        subject.producer &= !self.is_stacked();
+        subject.consumer &= !self.is_stacked();
+        let diagram =
+            Diagram::of(scene, &subject, PictureSize { width, height }, lang).interactive();
+        if !self.has_details || self.is_stacked() { diagram.compact() } else { diagram }
+    }
+}

@@ -1,0 +1,104 @@
+//! The next step that a result offers. A step is a failure and a position of the controls, so which one comes next
+//! follows from what is shown, however the user got there.
+
+use highwater_phrase::{Lang, result as words};
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Settings;
+
+use crate::comparison::{FailureScenario, baseline};
+
+/// A failure under settings that differ from the usual ones in one respect.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[expect(missing_docs, reason = "each is described by its failure and its settings")]
+pub enum Step {
+    LeaderAcks,
+    OneReplica,
+    TwoReplicas,
+    MinimumOne,
+    MinimumThree,
+    MinimumThreeInMaintenance,
+    Unclean,
+    /// The usual settings, with what they survive.
+    WhatToSet,
+}
+
+impl Step {
+    /// In the order in which they are offered.
+    const ALL: [Step; 8] = [
+        Step::LeaderAcks,
+        Step::OneReplica,
+        Step::TwoReplicas,
+        Step::MinimumOne,
+        Step::MinimumThree,
+        Step::MinimumThreeInMaintenance,
+        Step::Unclean,
+        Step::WhatToSet,
+    ];
+
+    /// The name of its failure.
+    #[must_use]
+    pub fn failure(self) -> &'static str {
+        match self {
+            Step::LeaderAcks | Step::WhatToSet => "crash-mid-write",
+            Step::OneReplica => "disk-dies",
+            Step::TwoReplicas | Step::MinimumThreeInMaintenance => "first-broker-maintenance",
+            Step::MinimumOne => "two-down-disk-dies",
+            Step::MinimumThree => "one-down-two-disks-die",
+            Step::Unclean => "stale-and-empty-return",
+        }
+    }
+
+    /// Its settings, with the cluster, release and client of the present ones.
+    #[must_use]
+    pub fn settings(self, present: &Settings) -> Settings {
+        let usual = baseline(present);
+        match self {
+            Step::LeaderAcks => usual.with_acks(Some(Acks::Leader)),
+            Step::OneReplica => {
+                usual.with_replication_factor(Some(1)).with_min_insync_replicas(Some(1))
+            }
+            Step::TwoReplicas => usual.with_replication_factor(Some(2)),
+            Step::MinimumOne => usual.with_min_insync_replicas(Some(1)),
+            Step::MinimumThree | Step::MinimumThreeInMaintenance => {
+                usual.with_min_insync_replicas(Some(3))
+            }
+            Step::Unclean => usual.with_unclean(Some(UncleanElection::Enabled)),
+            Step::WhatToSet => usual,
+        }
+    }
+
+    /// The text of its button.
+    #[must_use]
+    pub fn question(self, lang: Lang) -> String {
+        match self {
+            Step::LeaderAcks => words::try_acks(lang),
+            Step::OneReplica => words::try_one_replica(lang),
+            Step::TwoReplicas => words::try_two_replicas(lang),
+            Step::MinimumOne => words::try_min_one(lang),
+            Step::MinimumThree => words::try_min_three(lang),
+            Step::MinimumThreeInMaintenance => words::try_min_three_daily(lang),
+            Step::Unclean => words::try_unclean(lang),
+            Step::WhatToSet => words::what_to_set(lang),
+        }
+    }
+
+    /// The step that shows a failure under these settings, if one does.
+    #[must_use]
+    pub fn showing(failure: &FailureScenario, settings: &Settings) -> Option<Step> {
+        Step::ALL.into_iter().find(|it| {
+            it.failure() == failure.name && failure.plays_alike(&it.settings(settings), settings)
+        })
+    }
+
+    /// The step to offer after a failure under these settings.
+    #[must_use]
+    pub fn after(failure: &FailureScenario, settings: &Settings) -> Step {
+        let mut steps = Step::ALL.into_iter();
+        if failure.plays_alike(&baseline(settings), settings) {
+            return steps.find(|it| it.failure() == failure.name).unwrap_or(Step::LeaderAcks);
+        }
+        let shown = Step::showing(failure, settings);
+        steps.skip_while(|it| Some(*it) != shown).nth(1).unwrap_or(Step::WhatToSet)
+    }
+}

@@ -1,0 +1,233 @@
+//! A result is true of the whole run, and the picture at which playback holds shows it.
+
+use std::rc::Rc;
+
+use expect_test::expect_file;
+use highwater_answers::changed::Change;
+use highwater_phrase::Lang::En;
+use highwater_playground::comparison::{Comparison, FailureScenario};
+use highwater_playground::milestones;
+use highwater_playground::playback::{Motion, Pace, Playback};
+use highwater_playground::result::{RunResult, Side, write_state};
+use highwater_playground::stage::Stage;
+use highwater_playground::steps::Step;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Settings, Timeline, library};
+use highwater_scene::SceneSnapshot;
+use highwater_scene::diagram::{PictureSize, Subject};
+use highwater_scene::model::{MembershipView, ProcessView};
+use highwater_scene::svg::{self, PictureHead};
+
+/// Every step of one setting from 3 / 2 / all.
+const STEPS: [&str; 9] =
+    ["rf=1", "rf=2", "rf=4", "rf=5", "min=1", "min=3", "unclean=on", "acks=1", "acks=0"];
+const PHONE: PictureSize = PictureSize { width: 368, height: 316 };
+const DESKTOP: PictureSize = PictureSize { width: 880, height: 380 };
+
+fn play(scenario: &Rc<Scenario>, settings: &str) -> Timeline {
+    Timeline::run(Rc::clone(scenario), Settings::read(&format!("kafka=4.4&{settings}")).unwrap())
+        .unwrap()
+}
+
+fn compare(before: &Timeline, now: &Timeline) -> Option<RunResult> {
+    RunResult::of_change(before, now, Rc::new(Change::new(before, now)))
+}
+
+fn said(result: &RunResult) -> String {
+    result.lines(En).map(|it| format!("{} {}", it.lead, it.text).trim().to_owned()).join(" | ")
+}
+
+/// The held picture of one run, as SVG.
+fn picture(run: &Timeline, side: &Side, stage: Stage) -> String {
+    let record = side.record.as_ref();
+    let scene =
+        SceneSnapshot::around(&run.state_at(side.position), &[], record.map(|it| it.offset));
+    let subject = Subject::of(run.last(), run.events());
+    let [_, height] = stage.heights([stage.least_height_of(&scene, &subject, En); 2]);
+    let drawing =
+        stage.diagram(&scene, &subject, height, En).marking(record.map(|it| &*it.name)).draw();
+    svg::document(
+        &drawing.picture,
+        &[],
+        PictureHead { title: "", style: "" },
+        run.last().node_ids(),
+    )
+}
+
+/// Whether each outlined copy of a record is drawn as lost.
+fn marks(svg: &str, name: &str) -> Vec<bool> {
+    let copies = svg
+        .split("<g ")
+        .filter(|it| it.contains(" changed\"") && it.contains(&format!(">{name}<")));
+    copies.map(|it| it.contains("d-tile lost")).collect()
+}
+
+#[track_caller]
+fn assert_shows_its_record(run: &Timeline, side: &Side, has_two: bool, case: &str) {
+    let Some(record) = &side.record else { return };
+    for size in [PHONE, DESKTOP] {
+        let marks =
+            marks(&picture(run, side, Stage { size, has_two, has_details: false }), &record.name);
+        assert!(marks.contains(&record.is_lost), "{case}: {record:?} at {size:?}");
+    }
+}
+
+/// Whether a log has lost a record. With acks=0, one can also be lost before it reaches any.
+fn has_lost_from_a_log(run: &Timeline) -> bool {
+    run.last().lost_records().keys().any(|id| run.last().ledger().batch(*id).acked_append.is_some())
+}
+
+#[test]
+fn where_outcomes_differ_the_held_pictures_show_how() {
+    let (mut losses, mut outages, mut sentences) = (0, 0, String::new());
+    for failure in Failure::COMPARED.iter().chain(Failure::OTHERS) {
+        let scenario = Rc::new(failure.scenario());
+        let before = play(&scenario, "");
+        sentences += &format!("{}: {}\n", failure.name, said(&RunResult::of(&before).unwrap()));
+        for step in STEPS {
+            let (now, case) = (play(&scenario, step), format!("{} {step}", failure.name));
+            let result = compare(&before, &now).unwrap();
+            let (text, sides) =
+                (said(&result), [(&before, result.before().unwrap()), (&now, &result.now)]);
+            sentences +=
+                &format!("  {step} at {} s: {text}\n", now.time_at(result.now.position) / 1_000);
+            for (run, side) in sides {
+                assert_shows_its_record(run, side, true, &case);
+            }
+            let (old, new) = (before.outcome(), now.outcome());
+            if (old.lost > 0) != (new.lost > 0) {
+                let (run, side) = sides[usize::from(new.lost > 0)];
+                assert_eq!(
+                    side.record.as_ref().is_some_and(|it| it.is_lost),
+                    has_lost_from_a_log(run),
+                    "{case}"
+                );
+                assert!(text.contains("lost"), "{case}: {text}");
+                losses += 1;
+            } else if old.lost == new.lost
+                && old.without_writes.abs_diff(new.without_writes) >= 2_000
+            {
+                let [a, b] = sides.map(|(run, side)| write_state(run, side.position, En));
+                assert_ne!(a, b, "{case}");
+                outages += 1;
+            }
+            if !text.contains("no difference") {
+                let [a, b] = sides.map(|(run, side)| {
+                    (
+                        result.verdicts(side, run, En),
+                        picture(
+                            run,
+                            side,
+                            Stage { size: DESKTOP, has_two: true, has_details: false },
+                        ),
+                    )
+                });
+                assert!(a != b, "{case}: {text}");
+            }
+        }
+    }
+    assert!(losses >= 20 && outages >= 30, "{losses} losses, {outages} outages");
+    expect_file!["result.txt"].assert_eq(&sentences);
+}
+
+#[test]
+fn a_failure_holds_within_ten_seconds_and_its_result_covers_the_whole_run() {
+    for (failure, step) in
+        Failure::COMPARED.iter().flat_map(|it| ["", "rf=1", "acks=1"].map(|step| (it, step)))
+    {
+        let (run, case) =
+            (play(&Rc::new(failure.scenario()), step), format!("{} {step}", failure.name));
+        let result = RunResult::of(&run).unwrap();
+        assert_eq!(said(&result).contains("nothing is lost"), run.outcome().lost == 0, "{case}");
+        assert_eq!(result.now.record.is_some(), has_lost_from_a_log(&run), "{case}");
+        assert_shows_its_record(&run, &result.now, false, &case);
+
+        let (mut stops, start) = (Vec::new(), result.start.unwrap());
+        milestones::extend(&mut stops, &run, 0);
+        let after = |seconds: u64| {
+            let micros = seconds * 10_000 * u64::from(result.speed(&run, &stops));
+            Playback::at(start).play(
+                &run,
+                run.position_at(start),
+                Pace::Milestones(&stops),
+                Motion::Full,
+                micros,
+            )
+        };
+        assert!(after(2) < result.now.position && result.now.position <= after(10), "{case}");
+    }
+}
+
+#[test]
+fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
+    let failures = Comparison::scenarios(None);
+    let named = |name| -> &FailureScenario { failures.iter().find(|it| it.name == name).unwrap() };
+    let latest = Settings::read("kafka=4.4").unwrap();
+    let mut step = Step::after(&failures[1], &latest);
+    for (gain, cost) in [
+        ("acks in 20 ms instead of 40 ms", "1 acknowledged record is lost (#F)"),
+        ("1× storage", "everything"),
+        ("2× storage", "writes fail"),
+        ("writes stop for 17 s instead of 32 s", "everything"),
+        ("nothing is lost", "writes stop"),
+        ("none", "writes fail"),
+        ("writes stop for 28 s", "20 acknowledged records are lost"),
+    ] {
+        let (failure, settings) = (named(step.failure()), step.settings(&latest));
+        let now = Timeline::run(Rc::clone(&failure.scenario), settings).unwrap();
+        let [gained, paid] = compare(&play(&failure.scenario, ""), &now).unwrap().lines(En);
+        assert!(
+            gained.text.contains(gain) && paid.text.contains(cost),
+            "{step:?}: {gained:?} {paid:?}"
+        );
+        step = Step::after(failure, &settings);
+    }
+    assert_eq!(step, Step::WhatToSet);
+}
+
+fn own_faults(lines: &str, settings: &str) -> Option<String> {
+    let text = format!("{}{}\nwait 60s", Failure::NONE.text(), lines.replace("; ", "\n"));
+    let scenario = Rc::new(Scenario::parse(&text).unwrap());
+    compare(&play(&scenario, ""), &play(&scenario, settings)).as_ref().map(said)
+}
+
+#[test]
+fn before_any_fault_there_is_one_picture() {
+    assert_eq!(own_faults("", "rf=5"), None);
+}
+
+#[test]
+fn a_run_that_skips_a_fault_claims_no_gain() {
+    let text = own_faults("stop followers crash", "rf=1").unwrap();
+    assert!(text.contains("can’t be compared") && !text.contains("nothing is lost"), "{text}");
+}
+
+#[test]
+fn a_partition_that_stays_offline_gets_no_all_clear() {
+    let text = own_faults("stop all crash", "acks=1").unwrap();
+    assert!(text.contains("does not show") && !text.contains("none in this"), "{text}");
+}
+
+#[test]
+fn a_script_without_traffic_holds_at_its_end() {
+    let scenario = Rc::new(library::scenario("kip101-loss").unwrap());
+    let [old, new] = ["gen=hw", "gen=kip101"]
+        .map(|it| Timeline::run(Rc::clone(&scenario), Settings::read(it).unwrap()).unwrap());
+    let result = compare(&old, &new).unwrap();
+    assert_eq!((result.before().unwrap().position, result.now.position), (old.len(), new.len()));
+    assert!(
+        said(&result).starts_with("Gain: nothing is lost (before: 1 lost)"),
+        "{}",
+        said(&result)
+    );
+}
+
+#[test]
+fn a_dead_disk_is_drawn_as_a_member_of_the_isr_that_counts_it() {
+    let run = play(&Rc::new(Failure::named("disk-dies").unwrap().scenario()), "");
+    let scene = SceneSnapshot::of(&run.state_at(run.position_at(6_000)), &[]);
+    let lanes = scene.brokers.iter().flat_map(|it| &it.lanes);
+    assert_eq!(lanes.filter(|it| it.membership == MembershipView::Isr).count(), 3);
+    assert_eq!(scene.brokers[0].process, ProcessView::DiskFailed);
+}

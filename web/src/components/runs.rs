@@ -1,0 +1,64 @@
+//! The picture of the run, or those of the runs before and now, each below its heading.
+
+use highwater_phrase::result as words;
+use highwater_playground::result::write_state;
+use highwater_playground::stage::HEADING;
+use yew::prelude::*;
+
+use super::cell::severity_class;
+use super::diagram::{DiagramStage, test_id};
+use super::{Ui, WithClock};
+use crate::intent::Intent;
+use crate::store::Which;
+
+#[component]
+pub(crate) fn Runs(WithClock { ui, micros }: &WithClock) -> Html {
+    let stage = ui.store().stage();
+    let run = |which| {
+        html! {
+            <div>
+                if stage.has_two { <Heading ui={ui.clone()} {which} /> }
+                <DiagramStage ui={ui.clone()} micros={*micros} {which} />
+            </div>
+        }
+    };
+    let class = classes!("runs", (stage.has_two && !stage.is_stacked()).then_some("paired"));
+    html! {
+        <div {class} ~style={format!("--heading:{HEADING};--width:{}", stage.picture_width())}>
+            if stage.has_two { { run(Which::Before) } }
+            { run(Which::Now) }
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct HeadingProps {
+    ui: Ui,
+    which: Which,
+}
+
+#[component]
+fn Heading(HeadingProps { ui, which }: &HeadingProps) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let names = use_memo((store.run(), lang), |_| {
+        store.change().map(|it| it.settings(lang)).unwrap_or_default()
+    });
+    let settings = &names[*which as usize];
+    let (run, position) = store.shown(*which);
+    let verdicts = match store.result().zip(store.held_side(*which)) {
+        Some((result, side)) => result.verdicts(side, run, lang),
+        None => Vec::from_iter(write_state(run, position, lang)),
+    };
+    html! {
+        <div class="run-heading" data-testid={test_id(*which, "heading")}>
+            <h2 title={settings.clone()}>
+                <span>{ if *which == Which::Before { words::before(lang) } else { words::now(lang) } }</span>{ " " }{ settings }
+            </h2>
+            for line in &verdicts { <b class={severity_class(line.severity)}>{ &line.lead }</b> }
+            if *which == Which::Before {
+                <button type="button" data-testid="close-before" aria-label={words::close(lang)} title={words::close(lang)}
+                    onclick={ui.send(Intent::CloseBefore)}>{ "✕" }</button>
+            }
+        </div>
+    }
+}

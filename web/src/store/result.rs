@@ -1,0 +1,115 @@
+//! Playing a failure up to its result, and what that result offers next.
+
+use highwater_phrase::result as words;
+use highwater_playground::comparison::{FailureScenario, baseline};
+use highwater_playground::label::Severity;
+use highwater_playground::playback::Motion;
+use highwater_playground::result::{Line, RunResult};
+use highwater_playground::steps::Step;
+
+use super::Store;
+
+/// What a result suggests doing next.
+pub enum Offer<'a> {
+    /// Another position of the controls.
+    Step(Step),
+    /// A failure in which the last change matters more.
+    Failure(&'a FailureScenario),
+    /// The running cluster.
+    BreakIt,
+}
+
+impl Store {
+    /// The result that playback holds at. The detailed view and the embedded form have room for neither it nor two pictures.
+    #[must_use]
+    pub fn result(&self) -> Option<&RunResult> {
+        self.result.as_ref().filter(|_| !self.options.detailed && !self.options.embed)
+    }
+
+    /// Whether playback holds at the result.
+    #[must_use]
+    pub fn is_held(&self) -> bool {
+        !self.is_playing && self.result().is_some_and(|it| it.now.position == self.position)
+    }
+
+    /// The lines that take the place of the caption while playback holds.
+    #[must_use]
+    pub fn result_lines(&self) -> Option<[Line; 2]> {
+        let (result, lang) = (self.result().filter(|_| self.is_held())?, self.lang);
+        if !self.wants_advice {
+            return Some(result.lines(lang));
+        }
+        let survival = self.comparison(self.dial_settings()).map(|it| it.survival(lang));
+        Some([
+            Line {
+                severity: Severity::Good,
+                lead: words::start_with(lang),
+                text: words::usual(lang),
+            },
+            Line {
+                severity: Severity::Unknown,
+                lead: String::new(),
+                text: survival.unwrap_or_default(),
+            },
+        ])
+    }
+
+    /// The next step after the result.
+    #[must_use]
+    pub fn offer(&self) -> Offer<'_> {
+        let (failure, settings) =
+            (self.failure.and_then(|it| self.failure_named(it)), self.dial_settings());
+        let is_step = failure.is_some_and(|it| Step::showing(it, &settings).is_some());
+        if self.wants_advice {
+            Offer::BreakIt
+        } else if !is_step
+            && !self.result().is_some_and(RunResult::shows_trade_off)
+            && let Some(clearer) = self.clearer_failure()
+        {
+            Offer::Failure(clearer)
+        } else {
+            Offer::Step(failure.map_or(Step::WhatToSet, |it| Step::after(it, &settings)))
+        }
+    }
+
+    pub(super) fn take_step(&mut self, step: Step) {
+        let present = self.chosen_settings();
+        self.open_failure_beside(step.failure(), step.settings(&present), Some(baseline(&present)));
+        if step == Step::WhatToSet {
+            self.wants_advice = true;
+            self.go_to_result();
+        }
+    }
+
+    pub(super) fn go_to_result(&mut self) {
+        if let Some(result) = self.result() {
+            self.go_to(result.now.position);
+        }
+    }
+
+    /// Shows what a setting has changed, once its control is released.
+    pub(super) fn show_change(&mut self) {
+        if self.plays_finding {
+            return self.search_again();
+        }
+        match self.result().map(|it| it.start) {
+            None => return,
+            Some(_) if self.motion == Motion::Reduced => return self.go_to_result(),
+            Some(Some(time)) => self.go_to_time(time),
+            Some(None) => self.go_to(0),
+        }
+        self.play();
+    }
+
+    /// The position of the result and the speed on the way there, unless playback is past it.
+    pub(super) fn way_to_result(&self) -> Option<(usize, u32)> {
+        let result = self.result().filter(|it| self.position < it.now.position)?;
+        let speed = match self.motion {
+            Motion::Full => *self
+                .result_speed
+                .get_or_init(|| result.speed(&self.timeline, &self.live.milestones)),
+            Motion::Reduced => 100,
+        };
+        Some((result.now.position, speed))
+    }
+}

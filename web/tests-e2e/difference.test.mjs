@@ -1,0 +1,151 @@
+// The front page as a newcomer gets it: a failure holds at its result, and a changed setting shows two runs.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { path: "", lang: "en", width: 1366, height: 768 } });
+const PHONE = { width: 390, height: 664, touch: true };
+const MOVING = { motion: "no-preference", held: true };
+
+const text = (page, id) => page.getByTestId(id).innerText();
+const click = (page, id) => page.getByTestId(id).click();
+const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
+const pictures = (page) => page.getByTestId(/^(before-)?diagram$/).evaluateAll((all) => all.map((it) => it.ariaLabel));
+
+/** Fails unless these are wholly on the screen, and no frame cuts them. */
+async function assertInView(page, ids, state) {
+  await reader.shown(page);
+  for (const id of ids) {
+    const share = await page.getByTestId(id).evaluate((element) => new Promise((resolve) => {
+      new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(element);
+    }));
+    assert.ok(share > 0.99, `${state}: ${share} of ${id}`);
+  }
+  assert.equal(await page.evaluate(() => scrollY), 0, state);
+}
+
+for (const [way, options, press] of [
+  ["touch in Korean", { ...PHONE, lang: "ko", theme: "dark" }, (page) => page.locator(".next").tap()],
+  ["keyboard in English", { ...PHONE, touch: false }, (page) => page.keyboard.press("Enter")],
+]) {
+  test(`by ${way}, the offered steps lead to what to set`, async (t) => {
+    const { page } = await open(t, options);
+    if (!options.touch) await reader.tabTo(page, "to-result");
+    const settings = [];
+    for (let stop = 0; stop <= 8; stop += 1) {
+      await press(page);
+      await assertInView(page, ["rf", "diagram", "result", "play", ...(stop % 8 ? ["before-diagram"] : [])], `stop ${stop}`);
+      await assertAccessible(page, `stop ${stop}`);
+      await shows(page, "live", await page.locator(".result p").first().innerText());
+      const controls = page.locator(".dials :is(input, [aria-pressed=true])");
+      settings.push(await controls.evaluateAll((all) => all.map((it) => it.value || it.dataset.testid.split("-")[1]).join(" ")));
+    }
+    assert.deepEqual(settings, ["3 2 off all", "3 2 off 1", "1 1 off all", "2 2 off all", "3 1 off all", "3 3 off all", "3 3 off all", "3 2 on all", "3 2 off all"]);
+    await shows(page, "result", /replication.factor=3, min.insync.replicas=2, acks=all.*5.*5/);
+    await press(page);
+    await page.getByTestId("score-lost").waitFor();
+  });
+}
+
+test("it opens on the crash and holds; a drag shows both runs at once, and its release replays them", async (t) => {
+  const { page } = await open(t, MOVING);
+  await page.clock.runFor(12_000);
+  await shows(page, "result", /nothing is lost.*wait 10 s, then succeed/);
+  await shows(page, "next", "What if acks=1?");
+  const { x, y, width, height } = await page.getByTestId("rf").boundingBox();
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 4, y + height / 2);
+  await shows(page, "result", "2× storage instead of 3×");
+  const held = await reader.position(page);
+  await page.mouse.up();
+  await shows(page, "clock", /^3 s$/);
+  await page.clock.runFor(11_000);
+  assert.equal(await reader.position(page), held);
+  await click(page, "play");
+  await page.clock.runFor(3_000);
+  assert.ok((await reader.position(page)) > held);
+});
+
+test("Before outlasts further changes, and is in the link and in undo", async (t) => {
+  const { page } = await open(t);
+  await click(page, "acks-1");
+  await page.getByTestId("rf").fill("4");
+  await shows(page, "before-heading", /RF 3, acks=all.*#F kept/);
+  await assertInView(page, ["before-diagram", "diagram", "result"], "side by side");
+  const both = await pictures(page);
+  assert.ok(await reader.comes(page, () => page.url().includes("rf=4")));
+  const linked = await open(t, { hash: new URL(page.url()).hash, motion: "no-preference" });
+  assert.deepEqual([await pictures(linked.page), await text(linked.page, "result")], [both, await text(page, "result")]);
+  for (const id of ["close-before", "failure-disk-dies"]) {
+    await click(page, id);
+    await page.getByTestId("before-diagram").waitFor({ state: "detached" });
+    assert.equal(await page.getByTestId("rf").inputValue(), "4");
+    await click(page, "undo");
+    await page.getByTestId("before-diagram").waitFor();
+    assert.deepEqual(await pictures(page), both);
+  }
+});
+
+test("there is one picture before any fault, and an action applies to both runs", async (t) => {
+  const { page } = await open(t, { held: true });
+  await click(page, "own-faults");
+  await page.getByTestId("rf").fill("4");
+  assert.equal((await pictures(page)).length, 1);
+  await click(page, "power-1");
+  await page.getByTestId("rf").fill("3");
+  await click(page, "power-2");
+  await click(page, "to-result");
+  assert.deepEqual((await pictures(page)).map((it) => it.match(/crashed/gi).length), [2, 2]);
+  await shows(page, "result", "Cost: writes do not resume");
+});
+
+test("a library scenario and a release are compared in the same way", async (t) => {
+  const { page } = await open(t, { hash: "kip101-loss" });
+  await reader.under(page, "4.4");
+  await shows(page, "before-heading", "m2 lost");
+  await shows(page, "heading", "Kafka 4.4");
+});
+
+test("on a phone, the result of five replicas stays in view", async (t) => {
+  const { page } = await open(t, { ...PHONE, hash: "first-two-disks-die?kafka=4.4&rf=4" });
+  await page.getByTestId("rf").fill("5");
+  await assertInView(page, ["result", "play"], "RF 5");
+  await page.getByTestId("menu-4").tap();
+  await page.locator(".menu").waitFor();
+});
+
+test("the first screen has at most 140 words and 35 controls, and Details is remembered", async (t) => {
+  const { page } = await open(t);
+  await shows(page, "summary", "No loss in 5 of 5 everyday failures");
+  await click(page, "to-result");
+  await page.getByTestId("result").waitFor();
+  const { words, controls } = await page.locator(".page").evaluate((root) => {
+    const visible = [...root.querySelectorAll("*")].filter((it) => it.checkVisibility() && !it.closest(".out-of-sight, option"));
+    const own = (it) => it.selectedOptions?.[0].text ?? [...it.childNodes].filter((node) => node instanceof Text).map((node) => node.data).join(" ");
+    return {
+      // Numbers and the names of records are not words.
+      words: visible.flatMap((it) => own(it).split(/\s+/)).filter((it) => /^[^#]*\p{L}/u.test(it)).length,
+      controls: visible.filter((it) => it.matches("a, button, input, select") && !it.dataset.mark?.startsWith("rec-")).length,
+    };
+  });
+  t.diagnostic(`${words} words, ${controls} controls`);
+  assert.ok(words > 50 && words <= 140 && controls <= 35, `${words} words, ${controls} controls`);
+  await click(page, "summary");
+  await page.getByTestId("failure-table").waitFor();
+  await click(page, "details");
+  await page.getByTestId("chart-isr").waitFor();
+  await page.reload();
+  await page.getByTestId("chart-isr").waitFor();
+});
+
+test("a press on off leaves unclean election off", async (t) => {
+  const { page } = await open(t);
+  await click(page, "unclean-off");
+  await reader.shown(page);
+  assert.equal(await page.getByTestId("unclean-off").getAttribute("aria-pressed"), "true");
+});
