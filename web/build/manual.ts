@@ -58,7 +58,7 @@ function pageValues(original: Source, index: Source, lang: Lang): object {
 
 export function writeManual(): void {
   const names = readdirSync(inRepository("docs"));
-  for (const name of names.filter((name) => /\.(png|svg)$/.test(name))) write(`docs/${name}`, readFileSync(inRepository(`docs/${name}`)));
+  for (const name of names.filter((name) => /\.(gif|png|svg)$/.test(name))) write(`docs/${name}`, readFileSync(inRepository(`docs/${name}`)));
   const originals = names.filter((name) => name.endsWith(".md")).map((name) => readSource(`docs/${name}`));
   for (const [lang, folder] of [["en", "docs"], ["ko", "docs/ko"]] as const) {
     const index = translated(readSource("docs/README.md"), lang);

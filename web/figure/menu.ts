@@ -25,7 +25,7 @@ export interface Context extends Source {
 
 const LANGUAGES = { ko: "한국어", en: "English" };
 
-function workbenchUrl({ slug, text, lang, player, scene }: Context): string {
+export function workbenchUrl({ slug, text, lang, player, scene }: Context): string {
   const query = player.query(scene) + (slug ? "" : `&text=${encodeURIComponent(text)}`);
   return `${base}workbench.html?lang=${lang}#${slug ?? "own-text"}?${query}`;
 }

@@ -4,7 +4,7 @@ import type { Outline, Player, Question } from "wasm:player";
 
 import { element } from "./dom.ts";
 import type { FigureState } from "./figure.d.ts";
-import { type Context, menu, share, type Source } from "./menu.ts";
+import { type Context, menu, share, type Source, workbenchUrl } from "./menu.ts";
 import { Picture } from "./picture.ts";
 import { View } from "./view.ts";
 
@@ -109,6 +109,8 @@ export class Playback {
     this.view.update(this.outline, this.scene, change);
     this.picture.draw(this.scene, this.outline.scenes[this.scene].steps - 1, compared);
     this.showCaption();
+    // The link below the figure on a scenario's page carries the reader's choices.
+    this.host.closest("main")?.querySelector("a.highwater-try-it")?.setAttribute("href", workbenchUrl(this.context));
     this.host.dispatchEvent(new CustomEvent("highwater-scene", { detail: this.state, bubbles: true, composed: true }));
   }
 

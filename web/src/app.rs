@@ -210,6 +210,8 @@ impl Component for App {
                     } else if matches!(intent, Intent::Operate(_)) {
                         // Once the panel is drawn.
                         Timeout::new(0, || page::scroll_to(".operations")).forget();
+                    } else if intent == Intent::Show(None) && !self.store.borrow().has_drawer() {
+                        Timeout::new(0, || page::scroll_to("#drawer")).forget();
                     }
                 }
                 self.store.borrow_mut().apply(intent);

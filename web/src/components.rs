@@ -22,6 +22,7 @@ mod notices;
 mod now;
 mod operate;
 mod outcome;
+mod placement;
 mod prediction;
 mod result;
 mod runs;
@@ -49,6 +50,7 @@ pub(crate) use {
     now::Narration,
     operate::Operate,
     outcome::Outcome,
+    placement::Placement,
     prediction::Quiz,
     result::{NextStep, ResultLines},
     runs::Runs,

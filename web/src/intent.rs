@@ -130,7 +130,7 @@ pub enum Intent {
     /// Another value of a setting, or the scenario's own.
     Set(Setting, Option<u32>),
     /// The slider of a setting was released.
-    Release,
+    SliderReleased,
     /// To the moment that shows the result.
     ToResult,
     /// Show the present run alone.
@@ -165,6 +165,8 @@ pub enum Intent {
     Adjust(Action),
     /// Replay the history on a changed cluster.
     ChangeCluster(ClusterChange),
+    /// Draw this one of several partitions.
+    OpenPartition(PartitionId),
     /// Show the operations on a partition.
     Operate(PartitionId),
     /// Begin the challenge with this id.

@@ -211,6 +211,8 @@ pub struct Store {
     pub menu: Option<Menu>,
     /// The partition whose operations are shown.
     pub operated: PartitionId,
+    /// The partition that the user has opened beside a result.
+    opened: Option<PartitionId>,
     /// The heights that the pictures before and now need to show everything.
     least_heights: [i32; 2],
     /// The run before a slider of the cluster's menu began to move.
@@ -300,6 +302,7 @@ impl Store {
             run: 0,
             menu: None,
             operated: PartitionId(0),
+            opened: None,
             least_heights: [0; 2],
             shape_drag: None,
             searching: Searching::default(),
@@ -325,7 +328,7 @@ impl Store {
         self.invalid_text = None;
         (self.outcome, self.outcome_until) = (self.timeline.outcome(), self.timeline.last().now());
         self.inquiry.is_old = true;
-        self.wants_advice = false;
+        (self.wants_advice, self.opened) = (false, None);
         self.update_history();
         self.update_change();
         self.live = Live::of(&self.timeline);

@@ -236,6 +236,7 @@ test("a snapshot opens, and its topic gets the table of failures with the cluste
   assert.match(await section.textContent(), /The playground runs Kafka 4\.4/);
   const [playground] = await Promise.all([page.context().waitForEvent("page"), section.getByRole("link", { name: "pair" }).click()]);
   await playground.getByTestId("diagram").filter({ hasText: "pair" }).waitFor();
+  await playground.getByTestId("summary").click();
   await playground.getByTestId("tradeoff").waitFor();
   assert.deepEqual([await playground.getByTestId("rf").inputValue(), await playground.getByTestId("min-isr").inputValue()], ["2", "2"]);
   assert.equal(await playground.locator("[data-broker='4']").count(), 1);

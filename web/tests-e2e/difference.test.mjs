@@ -48,6 +48,7 @@ for (const [way, options, press] of [
     await shows(page, "result", /replication.factor=3, min.insync.replicas=2, acks=all.*5.*5/);
     await press(page);
     await page.getByTestId("score-lost").waitFor();
+    await assertInView(page, ["diagram", "now", "play"], "the running cluster");
   });
 }
 
@@ -60,7 +61,7 @@ test("it opens on the crash and holds; a drag shows both runs at once, and its r
   await page.mouse.move(x + width / 2, y + height / 2);
   await page.mouse.down();
   await page.mouse.move(x + width / 4, y + height / 2);
-  await shows(page, "result", "2× storage instead of 3×");
+  await shows(page, "result", "less storage (2× instead of 3×)");
   const held = await reader.position(page);
   await page.mouse.up();
   await shows(page, "clock", /^3 s$/);
@@ -148,4 +149,31 @@ test("a press on off leaves unclean election off", async (t) => {
   await click(page, "unclean-off");
   await reader.shown(page);
   assert.equal(await page.getByTestId("unclean-off").getAttribute("aria-pressed"), "true");
+});
+
+test("a disk that the user destroys dies in both runs", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=4.4", held: true });
+  await click(page, "menu-0");
+  await assertInView(page, ["broker-destroy-disk", "broker-menu-close"], "the menu");
+  await click(page, "broker-destroy-disk");
+  await page.getByTestId("rf").fill("1");
+  await shows(page, "heading", "everything lost");
+  await shows(page, "before-diagram", "disk failed");
+});
+
+test("the link below a library figure carries the reader's choice", async (t) => {
+  const { page } = await open(t, { path: "en/too-many-consumers.html", started: false });
+  await page.getByText("consumers=8", { exact: true }).click();
+  await page.locator("main > nav a[href*='consumers=8']").click();
+  await page.getByTestId("power-g8").waitFor();
+});
+
+test("a failure on a large cluster opens one partition, and the play controls stay on the screen", async (t) => {
+  const { page } = await open(t);
+  await reader.shape(page, { brokers: 6, partitions: 6, consumers: 4, "sites-three": true });
+  await reader.fail(page, "zone-power-cut");
+  await assertInView(page, ["open-partition-5", "diagram", "result", "play"], "six partitions");
+  await click(page, "open-partition-4");
+  await page.locator("[data-testid=diagram][aria-label*=orders-4]:not([aria-label*=orders-0])").waitFor();
+  await assertAccessible(page, "six partitions");
 });

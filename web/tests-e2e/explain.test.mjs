@@ -37,7 +37,8 @@ test("a docker-compose file opens in the playground, and a failure keeps its clu
   const { page, answer } = await paste(t, (await example("compose.yaml")).replaceAll("NODE_ID: ", "NODE_ID: 70"));
   const tab = await follow(page, answer.getByRole("link", { name: "Open this cluster" }));
   await tab.getByTestId("min-isr").fill("3");
-  for (const failure of ["zone-lost", "crash-mid-write"]) {
+  await tab.getByTestId("summary").click();
+  for (const failure of ["zone-power-cut", "crash-mid-write"]) {
     await tab.getByTestId(`yours-${failure}`).click();
     await tab.locator(`[data-testid="yours-${failure}"][aria-current="true"]`).waitFor();
     assert.match(await tab.getByTestId("diagram").textContent(), /703/);

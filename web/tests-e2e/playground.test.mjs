@@ -48,7 +48,7 @@ test("records flow without any input", async (t) => {
   }
   assert.ok(frames.size > 6, `${frames.size} different frames`);
   assert.ok(Number(await text(page, "score-acknowledged")) >= before + 2);
-  assert.equal(new URL(page.url()).hash, "");
+  assert.equal(new URL(page.url()).hash, "#playground?kafka=4.4");
 });
 
 test("with reduced motion it starts paused and steps", async (t) => {
@@ -103,11 +103,10 @@ test("a few presses from arrival lose a record, explain it and cure it", async (
   await shows(page, "advice", /replication.factor=3 would have lost nothing.*storage for 3 replicas.*this failure only/);
   await click(page, "why-lost");
   await page.getByTestId("answer").locator(".chain, .fate").first().waitFor();
-  const moment = await reader.position(page);
   await page.getByTestId("rf").fill("3");
   assert.equal(await text(page, "score-lost"), "0");
-  assert.equal(await reader.position(page), moment);
-  assert.match(await text(page, "unfinished"), /replication.factor=3/);
+  await shows(page, "heading", "replication.factor=3");
+  await playUntil(page, "result", "Gain: nothing is lost");
 });
 
 /** Crashes two leaders in turn, and starts the first one again. */
@@ -126,6 +125,7 @@ test("a slider replays the user's actions, and a shared link restores them", asy
   const seen = [];
   for (const rf of ["3", "5", "3"]) {
     await page.getByTestId("rf").fill(rf);
+    await toSecond(page, 55);
     const state = [await score(page), await picture(page)];
     const other = await open(t, { hash: new URL(await copied(page, "Link")).hash });
     assert.deepEqual([await score(other.page), await picture(other.page)], state);
@@ -179,11 +179,11 @@ test("a failure keeps the settings, and its advice can be watched", async (t) =>
   await click(page, "show-grid");
   await reader.toEnd(page);
   assert.ok(Number(await text(page, "score-lost")) > 0);
-  assert.equal(await page.locator(".track .lost").count(), 1);
+  assert.equal(await page.locator(".strip:not(:has(+ .strip)) .lost").count(), 1);
   await click(page, "apply-advice");
   await reader.toEnd(page);
   assert.equal(await text(page, "score-lost"), "0");
-  assert.equal(await page.locator(".track .lost").count(), 0);
+  assert.equal(await page.locator(".strip:not(:has(+ .strip)) .lost").count(), 0);
 });
 
 test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (t) => {
@@ -201,6 +201,15 @@ test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (
   await shows(page, "notice", "They are not among the faults");
   await reader.toEnd(page);
   await shows(page, "now", /lost/);
+  // The links that it cuts would count as an outage under other settings.
+  const found = await page.getByTestId("script").textContent();
+  await click(page, "acks-1");
+  await page.getByTestId("search-play").waitFor({ timeout: 90_000 });
+  assert.notEqual(await page.getByTestId("script").textContent(), found);
+  assert.equal(await page.getByTestId("before-diagram").count(), 0);
+  await reader.fail(page, "disk-dies");
+  await shows(page, "title", "A disk dies");
+  assert.equal(await page.getByTestId("generation").inputValue(), "4.4");
 });
 
 test("a challenge is judged as it is played", async (t) => {

@@ -62,6 +62,7 @@ test("every other page starts", async (t) => {
     if (path.startsWith("played/")) {
       assert.equal(await page.evaluate(() => getComputedStyle(document.querySelector("table")).borderCollapse), "collapse", path);
     } else if (path === "index.html") {
+      await page.getByTestId("summary").click();
       await page.getByTestId("tradeoff").waitFor();
     } else if (path === "write.html") {
       await page.getByTestId("share").click();

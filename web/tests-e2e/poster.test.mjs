@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
 
-const { open } = useBrowser();
+const { open } = useBrowser({ defaults: { path: "" } });
 
 /** Opens the page without its program ever arriving. */
 async function withoutProgram(t, options) {

@@ -43,9 +43,8 @@ test("the ISR, the ELR, a high watermark, a log end offset and an epoch are defi
   await shows(page, "answer", "Leader epoch: ");
 });
 
-test("the first screen has few stops for the keyboard", async (t) => {
-  const { page } = await open(t);
-  await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
+test("the running cluster has few stops for the keyboard", async (t) => {
+  const { page } = await open(t, { path: "", hash: "playground?kafka=4.4" });
   const stops = await page.locator("main").evaluate((main) =>
     [...main.querySelectorAll("button, select, input, a")].filter((it) => it.checkVisibility() && it.tabIndex >= 0 && !it.disabled).map((it) => it.dataset.testid));
   assert.ok(stops.length <= 50, stops.join());
@@ -91,12 +90,12 @@ test("a setting that the script has changed shows its value", async (t) => {
   await shows(page, "unclean-now", /now on/i);
 });
 
-test("when a change stops writes, the sentence says that first", async (t) => {
+test("when a change stops writes, that is its cost", async (t) => {
   const { page } = await open(t, { hash: "playground?kafka=4.4&rf=5" });
   for (const id of ["power-1", "power-2"]) await click(page, id);
   await reader.toSecond(page, 20);
   await page.getByTestId("rf").fill("3");
-  await shows(page, "unfinished", /^[^;]*writes[^;]*; .*nothing is lost/);
+  await shows(page, "result", "Cost: writes do not resume");
 });
 
 test("a challenge is in the menu, has its own caption, and leads to the next", async (t) => {
@@ -132,7 +131,7 @@ test("on arrival, red is only in the table of failures, whose rows name another 
   await page.locator("[data-testid=failure-table][aria-busy=false]").waitFor();
   const red = page.locator("main :is(.loss, .alarm, .track .lost)").filter({ visible: true });
   const places = await red.evaluateAll((all) => all.map((it) => it.closest("tr")?.querySelector("th").textContent));
-  assert.deepEqual([...new Set(places)], ["Two disks die in maintenance", "Power cut everywhere"]);
+  assert.deepEqual([...new Set(places)], ["One down, two disks die", "Power cut everywhere"]);
 });
 
 test("the timeline shows a rebalance, and records that were processed twice", async (t) => {

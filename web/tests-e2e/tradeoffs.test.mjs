@@ -25,7 +25,7 @@ test("the table equals `highwater failures`", async (t) => {
   await click(page, "acks-1");
   const { failures, summary } = await command("failures --kafka 4.4 --rf 2 --acks 1");
   await shows(page, "tradeoff", summary);
-  for (const { scenario, outcome, baseline } of failures) {
+  for (const { scenario, outcome, baseline } of atLeast(11, failures.filter((it) => !it.replacedBy))) {
     for (const [column, { acknowledged, lost }] of [["yours", outcome], ["reference", baseline.outcome]]) {
       const title = await page.getByTestId(`${column}-${scenario}`).getAttribute("title");
       assert.ok(title.startsWith(`acknowledged: ${acknowledged}\nlost: ${lost}\n`), `${column}-${scenario}: ${title}`);
@@ -38,7 +38,7 @@ test("both columns can be watched, and watching the reference keeps the user's s
   await click(page, "acks-1");
   await click(page, "yours-crash-mid-write");
   await toSecond(page, 5);
-  await shows(page, "now", "The moment is chosen");
+  await shows(page, "now", "in the middle of a write");
   await reader.toEnd(page);
   assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["1", "20 ms"]);
   await click(page, "reference-crash-mid-write");
@@ -64,10 +64,10 @@ test("a change that makes no difference is one press from a failure where it doe
   await click(page, "failure-disk-dies");
   await click(page, "unclean-on");
   await shows(page, "cost-unclean", "may lose records");
-  await shows(page, "unfinished", "the outcome is the same");
+  await shows(page, "result", "makes no difference");
   await click(page, "clearer");
-  assert.equal(await text(page, "title"), "A stale replica returns");
-  await shows(page, "unfinished", /20 acknowledged records are lost.*Reads stop for 12/);
+  assert.equal(await text(page, "title"), "Stale brokers return first");
+  await shows(page, "result", /28 s instead of 86 s.*20 acknowledged records are lost/);
   assert.equal(await page.getByTestId("clearer").count(), 0);
 });
 

@@ -94,6 +94,7 @@ test("an action on an added broker survives a slider move", async (t) => {
   await reader.seek(page, 80);
   const before = await picture(page);
   for (const value of ["1", "2"]) await page.getByTestId("min-isr").fill(value);
+  await reader.seek(page, 80);
   assert.equal(await picture(page), before);
   await (await reader.control(page, "brokers")).fill("3");
   await shows(page, "notice", "Steps left out");

@@ -67,7 +67,7 @@ test("both sides of a contrast follow the cursor, and the side that gets stuck i
 });
 
 test("the playground's actions and settings open as text, and so does the old address", async (t) => {
-  const { page } = await open(t, { path: "index.html", hash: "playground?rf=5&min=3&do=40:k0", started: true, expectProblems: true });
+  const { page } = await open(t, { path: "index.html?details=1", hash: "playground?rf=5&min=3&do=40:k0", started: true, expectProblems: true });
   await page.getByTestId("show-more").selectOption("scenario");
   const href = await page.getByRole("link", { name: "Write" }).getAttribute("href");
   assert.equal(await page.getByTestId("script-edit").getAttribute("href"), href);

@@ -21,14 +21,14 @@ try {
   const diagramShows = (text: string) =>
     page.waitForFunction((text) => document.querySelector("[data-testid=diagram]")?.textContent.includes(text), {}, text);
 
-  await page.goto(`${host.url}index.html?lang=en`);
+  await page.goto(`${host.url}index.html?lang=en&details=1#playground`);
   await diagramShows("HW 5");
   await page.click("[data-testid=power-0]");
   await diagramShows("epoch 1");
   await page.focus("[data-testid=rf]");
   await page.keyboard.press("End");
   await diagramShows("Broker 4");
-  await page.waitForSelector("[data-testid=advice]");
+  await page.waitForSelector("[data-testid=tradeoff]");
   if (screenshot) await page.screenshot({ path: screenshot });
 
   for (const path of ["en/learn.html", EMBEDDING_PAGE]) {

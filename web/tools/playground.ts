@@ -56,7 +56,7 @@ function instrument(): void {
 async function open(hash: string): Promise<Page> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });
   await page.addInitScript(instrument);
-  await page.goto(`${host.url}workbench.html?lang=en#${hash}`);
+  await page.goto(`${host.url}workbench.html?lang=en&details=1#${hash}`);
   await page.getByTestId("tradeoff").waitFor();
   return page;
 }
@@ -65,13 +65,20 @@ async function open(hash: string): Promise<Page> {
 const playMinute = (page: Page) => page.evaluate(async () => {
   const costs = [];
   for (let frame = 0; frame < 3_600; frame += 1) {
+    // Playback holds at a result.
+    if (document.querySelector("[data-testid=result]")) {
+      document.querySelector<HTMLElement>("[data-testid=play]")?.click();
+      await new Promise((done) => setTimeout(done, 50));
+    }
     const [start, callback] = [performance.now(), window.nextFrame];
     if (!callback) throw new Error("the playground has stopped");
     window.nextFrame = undefined;
     callback((window.pageTime += 1_000 / 60));
     // Yew renders in a microtask.
     await Promise.resolve();
-    while (!window.nextFrame && performance.now() - start < 1_000) await new Promise((done) => setTimeout(done));
+    while (!window.nextFrame && !document.querySelector("[data-testid=result]") && performance.now() - start < 1_000) {
+      await new Promise((done) => setTimeout(done));
+    }
     document.body.getBoundingClientRect();
     costs.push(performance.now() - start);
     if (frame % 120 === 0) await new Promise((done) => setTimeout(done));
@@ -142,7 +149,8 @@ for (const [name, text, rf, seconds] of [["five replicas", HISTORY, 5, 300], ["s
   await page.getByTestId("scrubber").fill(String(seconds * 4 - 5));
   const [sliders, grids]: number[][] = [[], []];
   for (let move = 0; move < 21; move += 1) {
-    const min = String(3 - (move % 2));
+    // Neither is the value before the drag, so there are always two runs.
+    const min = move % 2 === 0 ? "3" : "1";
     sliders.push(await timeInput(page, "min-isr", min, `[data-testid=cell-${rf}-${min}][aria-current=true]`));
     await page.getByTestId("advice").waitFor();
   }

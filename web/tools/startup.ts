@@ -34,7 +34,7 @@ const TARGETS: Target[] = [
   { path: "ko/two-crashes.html", ...FIGURE },
   { path: EMBEDDING_PAGE, ...FIGURE },
   { ...PLAYGROUND, effect: "[data-testid=scrubber]" },
-  { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff]" },
+  { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff], [data-testid=summary] span:not(:empty)" },
   // The editor has no main button. It works once its preview is drawn.
   { path: "write.html", picture: ".picture svg", button: "body", effect: ".picture svg" },
   { path: "before.html", picture: "form", button: "#example", effect: "#answer h2" },

@@ -17,7 +17,8 @@ function keepEarlyPresses(early: HTMLElement): void {
     const step = document.querySelector<HTMLElement>("[data-testid=step]");
     if (!step) return;
     observer.disconnect();
-    if (presses > 0) step.focus();
+    // Beside a result, that button is under Details.
+    if (presses > 0) (step.offsetParent ? step : document.querySelector<HTMLElement>("[data-testid=play]"))?.focus();
     for (let press = 0; press < presses; press += 1) step.click();
   }).observe(document.body, { childList: true, subtree: true });
 }

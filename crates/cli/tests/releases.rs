@@ -34,8 +34,26 @@ fn an_upgrade_names_the_rule_behind_a_difference() {
     let text = output("upgrade 3.6 3.9 --unclean true --min-isr 1 --lang en", 0);
     let worse = section(&text, "Failures that lose more");
     assert!(worse.contains("reads unclean.leader.election.enable"), "{text}");
-    assert!(worse.contains("A stale replica returns: lost 0 → "), "{text}");
+    assert!(worse.contains("Stale brokers return first: lost 0 → "), "{text}");
     assert!(output("upgrade 4.4 4.4 --lang en", 0).contains(": 0 of"));
+}
+
+#[test]
+fn a_replaced_failure_keeps_its_row_and_names_its_replacement() {
+    let report: serde_json::Value = serde_json::from_str(&output("failures --json", 0)).unwrap();
+    let rows = report["failures"].as_array().unwrap();
+    assert_eq!([&rows[4]["scenario"], &rows[4]["class"]], ["long-maintenance", "everyday"]);
+    let (current, replaced): (Vec<_>, Vec<_>) =
+        rows.iter().partition(|it| it["replacedBy"].is_null());
+    assert_eq!((current.len(), replaced.len()), (11, 7));
+    for old in replaced {
+        assert!(
+            current
+                .iter()
+                .any(|it| it["scenario"] == old["replacedBy"] && it["class"] == old["class"]),
+            "{old}"
+        );
+    }
 }
 
 #[test]
@@ -82,7 +100,7 @@ fn the_default_of_an_old_java_producer_is_pointed_out() {
 #[test]
 fn settings_without_an_effect_get_no_all_clear() {
     let text = output("failures --kafka 3.6 --unclean true --lang en", 0);
-    assert!(text.contains("lose records in") && text.contains("ignores unclean"), "{text}");
+    assert!(text.contains("3 of 6 disasters") && text.contains("ignores unclean"), "{text}");
 }
 
 #[test]

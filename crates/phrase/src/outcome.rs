@@ -18,6 +18,8 @@ use crate::step::{Clause, Records, joined};
 pub enum Finding {
     NothingLost,
     Lost(u32),
+    #[doc(hidden)]
+    SentLost(u32),
     Rejected(u32),
     Unknown(u32),
     Duplicated(u32),
@@ -27,8 +29,14 @@ pub enum Finding {
     LostCommits(bool),
     WentOffline(bool),
     EndsWithoutLeader(bool),
-    WithoutWrites { now: Millis, before: Millis },
-    WithoutLeader { now: Millis, before: Millis },
+    WithoutWrites {
+        now: Millis,
+        before: Millis,
+    },
+    WithoutLeader {
+        now: Millis,
+        before: Millis,
+    },
 }
 
 impl Finding {
@@ -41,6 +49,8 @@ impl Finding {
             Finding::Lost(0) => text!(lang, NoRecordLost),
             Finding::Lost(1) => text!(lang, OneLost),
             Finding::Lost(count) => text!(lang, ManyLost { count }),
+            Finding::SentLost(1) => text!(lang, OneSentLost),
+            Finding::SentLost(count) => text!(lang, ManySentLost { count }),
             Finding::Rejected(0) => text!(lang, NoneRejected),
             Finding::Rejected(1) => text!(lang, OneRejected),
             Finding::Rejected(count) => text!(lang, ManyRejected { count }),
@@ -112,7 +122,7 @@ pub fn comparison(
 ) -> String {
     // Two numbers must not meet: "With replication.factor=3, 2 acknowledged records are lost."
     let is_same = relation == Relation::Same && others.is_empty();
-    let needs_comma = matches!(loss, Finding::Lost(1..)) && !is_same;
+    let needs_comma = matches!(loss, Finding::Lost(1..) | Finding::SentLost(_)) && !is_same;
     let settings = &if needs_comma {
         text!(lang, SettingsBeforeNumber { settings })
     } else {

@@ -6,6 +6,7 @@ messages! {
     show() = ResultShow;
     before() = ResultBefore;
     now() = ResultNow;
+    unset() = ResultUnset;
     close() = ResultClose;
     gain() = ResultGain;
     cost() = ResultCost;
@@ -40,10 +41,21 @@ messages! {
     rebalancing(time, before) = ResultRebalancing;
     stay_stopped() = ResultStayStopped;
     resume() = ResultResume;
+    shorter_outage(time, before) = ResultShorterOutage;
+    lucky() = ResultLucky;
+    none_written() = ResultNoneWritten;
+    never_work() = ResultNeverWork;
+    rejects_all() = ResultRejectsAll;
+    empty_leader() = ResultEmptyLeader;
+    sent() = ResultSent;
+    sent_and_lost() = ResultSentAndLost;
+    destroy_disk() = ResultDestroyDisk;
+    disk_dies(brokers) = ResultDiskDies;
+    disks_die(brokers) = ResultDisksDie;
+    upgrade(release) = ResultUpgrade;
     blocked() = ResultBlocked;
     one_failed() = ResultOneFailed;
     many_failed(count) = ResultManyFailed;
-    storage(count, before) = ResultStorage;
     latency(time, before) = ResultLatency;
     ack(time) = ResultAck;
     no_ack() = ResultNoAck;
@@ -67,4 +79,6 @@ messages! {
     library() = ResultLibrary;
     searching() = ResultSearching;
     epoch_colours() = ResultEpochColours;
+    placement() = ResultPlacement;
+    placed(partition, replicas, leader, isr) = ResultPlaced;
 }

@@ -12,7 +12,7 @@ use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
 use highwater_phrase::outcome::duration;
-use highwater_phrase::{Label, Lang, Locale, hosts};
+use highwater_phrase::{Label, Lang, Locale, hosts, result};
 use highwater_protocol::BrokerId;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
@@ -38,6 +38,8 @@ pub enum Action {
     Do(Command),
     /// Crashes a process that runs, and starts one that doesn't.
     CrashOrStart(Node),
+    /// Crashes a broker if it runs, and empties its disk.
+    DestroyDisk(BrokerId),
     /// Cuts a link, or heals it if it is cut.
     ToggleLink(Node, Node),
     /// Sends a record with a new name.
@@ -62,6 +64,11 @@ impl Action {
                 }
                 other => Vec::from_iter(other.map(|(crash, _)| crash)),
             },
+            Action::DestroyDisk(id) => {
+                let crash =
+                    Some(Command::Stop(id, Stop::Crash)).filter(|it| cluster.check(it).is_ok());
+                crash.into_iter().chain([Command::ReplaceDisk(id)]).collect()
+            }
             Action::ToggleLink(a, b) if cluster.is_cut(a, b) => vec![Command::HealLink(a, b)],
             Action::ToggleLink(a, b) => vec![Command::CutLink(a, b)],
             Action::Produce => Vec::from_iter(one_record(cluster, settings).map(Command::Produce)),
@@ -155,6 +162,7 @@ pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuIt
         Some(item(name, menu_label(&command, lang)?, Action::Do(command)))
     };
     let mut items: Vec<MenuItem> = commands.into_iter().filter_map(fixed).collect();
+    items.push(item("destroy-disk", result::destroy_disk(lang), Action::DestroyDisk(id)));
     items.extend(sites::items(cluster, id, lang));
     let others = cluster.brokers().iter().filter(|other| other.id != id).map(Broker::node);
     let clients = [
@@ -189,6 +197,7 @@ pub fn menu_label(command: &Command, lang: Lang) -> Option<String> {
         Command::Slow(_, ms) => {
             return Some(format!("{} ({})", Label::MakeSlow.text(lang), duration(lang, *ms)));
         }
+        Command::ReplaceDisk(_) => return Some(result::destroy_disk(lang)),
         Command::Flush(_) => Label::Flush,
         Command::Host(_, action) => return Some(hosts::menu_item(lang, *action)),
         Command::Elect(_, Election::Unclean) => Label::ElectUnclean,

@@ -6,7 +6,7 @@ use highwater_answers::narration;
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
 use highwater_phrase::status::{earlier, producer_down, recovered};
-use highwater_phrase::{Label, Lang, Sentence, tell};
+use highwater_phrase::{Label, Lang, Locale, Sentence, result, tell};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{Direction, Timeline};
@@ -250,7 +250,7 @@ fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang:
         };
     };
     let mut events = events_between(run, milestone.from, position);
-    events.retain(|event| wait_for(event, run.last()).is_some());
+    events.retain(|event| wait_for(event, run).is_some());
     let mut visible = events.clone();
     visible.retain(|event| {
         let is_internal =
@@ -266,11 +266,28 @@ fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang:
     let sentence = match headline.filter(is_whole) {
         Some(event) => narration::sentence(run, event, lang),
         None => {
-            let what = narration::between(run, milestone.from, position, lang);
+            let what = lost_disks(run.last(), &events, lang)
+                .unwrap_or_else(|| narration::between(run, milestone.from, position, lang));
             Sentence { what, why: String::new() }
         }
     };
     Caption::new(sentence, headline, at)
+}
+
+/// Names the brokers whose disks die in these events of a milestone.
+fn lost_disks(cluster: &Cluster, events: &[&Event], lang: Lang) -> Option<String> {
+    let locale = Locale::of(lang, cluster);
+    let brokers = events.iter().filter_map(|event| match event.fact {
+        Fact::CopyDeleted { broker, .. } => Some(locale.id(broker)),
+        _ => None,
+    });
+    let mut brokers: Vec<String> = brokers.collect();
+    brokers.dedup();
+    match &brokers[..] {
+        [] => None,
+        [only] => Some(result::disk_dies(lang, only)),
+        several => Some(result::disks_die(lang, several.join(", "))),
+    }
 }
 
 /// Whether an event gets its own sentence with an explanation. Otherwise the whole milestone is summarized.
@@ -285,7 +302,7 @@ fn is_explained(category: Category) -> bool {
         | Category::Response => true,
         // Several of these come at once, as when a rack loses power.
         Category::Fault | Category::SessionTimeout | Category::Truncation => false,
-        // These are never milestones.
+        // These are no milestones, apart from the deletion of a log with its disk.
         Category::Protocol
         | Category::Replication
         | Category::HighWatermark

@@ -178,9 +178,14 @@ impl<'a> Comparison<'a> {
     /// A failure that tells the two settings apart better than the one with these results does.
     #[must_use]
     pub fn clearer_failure(&self, cell: &Cell, reference: &Cell) -> Option<&'a FailureScenario> {
-        // Of equally clear failures, `max_by_key` takes the last.
+        // A new loss comes before one that is avoided. Of equally clear failures, `max_by_key` takes the last.
         let rows = self.rows.iter().rev();
-        let best = rows.max_by_key(|row| Contrast::of(&row.cell, &row.reference))?;
+        let best = rows.max_by_key(|row| {
+            (
+                Contrast::of(&row.cell, &row.reference),
+                row.cell.is_harmed() && row.reference.is_clear(),
+            )
+        })?;
         (Contrast::of(&best.cell, &best.reference) > Contrast::of(cell, reference))
             .then_some(best.failure)
     }

@@ -1,11 +1,12 @@
 //! The moments of a run that stand out from its steady traffic.
 
 use highwater_engine::event::IsrChangedBy;
-use highwater_engine::{Category, Cluster, Event, EventId, Fact};
+use highwater_engine::{Category, Command, Event, EventId, Fact};
 use highwater_phrase::playground::Text;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
+use highwater_scenario::recording::FrameCause;
 
 /// Events within this time of the first belong to one milestone.
 const MERGE_MS: Millis = 150;
@@ -32,7 +33,7 @@ pub fn extend(milestones: &mut Vec<Milestone>, run: &Timeline, after: usize) {
         |id| run.event(id).is_some_and(|event| event.fact.category() == Category::Violation);
     for to in after + 1..=run.len() {
         for event in run.events_at(to) {
-            let Some(wait) = wait_for(event, run.last()) else { continue };
+            let Some(wait) = wait_for(event, run) else { continue };
             match milestones.last_mut() {
                 Some(last) if event.at <= last.at + MERGE_MS => {
                     (last.to, last.event) = (to, event.id);
@@ -55,12 +56,14 @@ pub fn extend(milestones: &mut Vec<Milestone>, run: &Timeline, after: usize) {
 }
 
 /// What a countdown to an event is called. `None` for the events of steady traffic, which are no milestones.
-pub(crate) fn wait_for(event: &Event, end: &Cluster) -> Option<Text> {
+pub(crate) fn wait_for(event: &Event, run: &Timeline) -> Option<Text> {
+    let end = run.last();
     let is_named_write = || {
         let batch = event.fact.batch().map(|id| end.ledger().batch(id));
         batch.is_some_and(|batch| !batch.is_traffic() && is_data(end, batch))
     };
     match event.fact.category() {
+        Category::Cleanup if is_lost_disk(event, run) => Some(Text::NextEvent),
         Category::SessionTimeout => Some(Text::SessionTimeout),
         Category::Membership if is_shrink_for_lag(&event.fact) => Some(Text::LagCheck),
         Category::Fault
@@ -82,6 +85,13 @@ pub(crate) fn wait_for(event: &Event, end: &Cluster) -> Option<Text> {
         | Category::Cleanup
         | Category::Flush => None,
     }
+}
+
+/// Whether a log is deleted with its disk, rather than by a reassignment.
+fn is_lost_disk(event: &Event, run: &Timeline) -> bool {
+    let cause =
+        run.position_of(event.id).and_then(|it| run.frame(it.checked_sub(1)?)).map(|it| &it.cause);
+    matches!(cause, Some(FrameCause::Command(command)) if matches!(**command, Command::ReplaceDisk(_)))
 }
 
 pub(crate) fn is_shrink_for_lag(fact: &Fact) -> bool {

@@ -15,6 +15,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
+use crate::advice::OUTAGE_MS;
 use crate::grid::Cell;
 use crate::label::slow_ack;
 use crate::milestones::Milestone;
@@ -52,6 +53,20 @@ impl Side {
         }
     }
 
+    /// Whether no write of its traffic succeeded, which leaves nothing to lose.
+    fn never_writes(&self) -> bool {
+        self.cell.is_live && self.cell.outcome.acknowledged == 0
+    }
+
+    /// Whether a leader failed while it acknowledged writes alone, and only the timing prevented a loss.
+    fn was_lucky(&self) -> bool {
+        let outcome = &self.cell.outcome;
+        self.acks != Acks::All
+            && outcome.lost == 0
+            && outcome.storage_factor > 1
+            && outcome.without_leader >= OUTAGE_MS
+    }
+
     /// The time to acknowledge, apart from outages.
     fn ack_time(&self) -> Option<Millis> {
         slow_ack(&self.cell).or(self.first_ack)
@@ -77,9 +92,12 @@ impl RunResult {
         Some(RunResult { now, before: None, start })
     }
 
-    /// The same for two runs of one script.
+    /// The same for two runs of one script; also `None` if their settings amount to the same.
     #[must_use]
     pub fn of_change(before: &Timeline, now: &Timeline, change: Rc<Change>) -> Option<RunResult> {
+        if now.model().plays_alike(before.settings(), now.settings()) {
+            return None;
+        }
         let start = start(&[before, now])?;
         let [before, now] = moment::decisive([before, now], start);
         Some(RunResult { now, before: Some((before, change)), start })

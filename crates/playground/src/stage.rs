@@ -88,6 +88,9 @@ impl Stage {
     ) -> Diagram<'a> {
         let (mut subject, width) = (subject.clone(), self.picture_width());
         subject.producer &= !self.is_stacked();
+        if scene.group.is_none() {
+            subject.members.clear();
+        }
         subject.consumer &= !self.is_stacked();
         let diagram =
             Diagram::of(scene, &subject, PictureSize { width, height }, lang).interactive();

@@ -49,6 +49,12 @@ fn the_same_machines_fail_at_the_same_times_and_one_has_the_only_replica() {
                 (faults(&single), single.last().registration(PartitionId(0)).unwrap().replicas[0]);
             assert!(hit.iter().any(|(_, id)| *id == replica), "{case}");
             assert_eq!(hit.len() == 1, failure.class() == FailureClass::Everyday, "{case}");
+            if (*failure, layout) == (Failure::ZONE_LOST, SiteLayout::Two) {
+                assert!(
+                    scenario.to_string().contains("stop rack:a"),
+                    "the rack with the quorum's majority"
+                );
+            }
             for text in ["rf=2", "min=3", "rf=4&unclean=on", "rf=5&acks=1"] {
                 assert_eq!(faults(&play(text)), hit, "{case} {text}");
             }

@@ -301,7 +301,7 @@ fn a_producer_that_cannot_start_is_not_called_safe() {
     assert!(
         comparison.rows.iter().all(|row| row.cell.outcome.completion == Completion::EndedEarly)
     );
-    assert!(comparison.sentence(Lang::En).contains("no verdict for 11"));
+    assert!(comparison.sentence(Lang::En).contains("no write succeeds"));
 }
 
 #[test]

@@ -167,12 +167,12 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
     let mut step = Step::after(&failures[1], &latest);
     for (gain, cost) in [
         ("acks in 20 ms instead of 40 ms", "1 acknowledged record is lost (#F)"),
-        ("1× storage", "everything"),
-        ("2× storage", "writes fail"),
-        ("writes stop for 17 s instead of 32 s", "everything"),
+        ("less storage (1×", "everything"),
+        ("less storage (2×", "writes fail"),
+        ("a shorter outage, 17 s instead of 32 s", "everything"),
         ("nothing is lost", "writes stop"),
         ("none", "writes fail"),
-        ("writes stop for 28 s", "20 acknowledged records are lost"),
+        ("a shorter outage, 28 s", "20 acknowledged records are lost"),
     ] {
         let (failure, settings) = (named(step.failure()), step.settings(&latest));
         let now = Timeline::run(Rc::clone(&failure.scenario), settings).unwrap();
@@ -230,4 +230,41 @@ fn a_dead_disk_is_drawn_as_a_member_of_the_isr_that_counts_it() {
     let lanes = scene.brokers.iter().flat_map(|it| &it.lanes);
     assert_eq!(lanes.filter(|it| it.membership == MembershipView::Isr).count(), 3);
     assert_eq!(scene.brokers[0].process, ProcessView::DiskFailed);
+}
+
+#[test]
+fn a_run_is_not_compared_with_itself() {
+    assert_eq!(own_faults("stop leader crash", "acks=all&rf=3"), None);
+}
+
+#[test]
+fn weaker_acks_are_not_free_because_a_crash_came_between_two_writes() {
+    assert!(own_faults("stop leader crash", "acks=1").unwrap().ends_with("can lose a record"));
+}
+
+#[test]
+fn settings_that_reject_every_write_get_no_credit_for_losing_nothing() {
+    let scenario = Rc::new(Failure::named("power-cut").unwrap().scenario());
+    // Before 3.7 the minimum is not capped at the replication factor.
+    let settings = ["kafka=2.8", "kafka=2.8&min=4"].map(|it| Settings::read(it).unwrap());
+    let [before, now] = settings.map(|it| Timeline::run(Rc::clone(&scenario), it).unwrap());
+    let text = said(&compare(&before, &now).unwrap());
+    assert!(text.contains("no write ever succeeds") && !text.contains("nothing is lost"), "{text}");
+    let failures = Comparison::scenarios(None);
+    let table =
+        Comparison::new(&failures, settings[1], settings[0], FailureScenario::play).unwrap();
+    assert!(table.survival(En).contains("no write succeeds"));
+}
+
+#[test]
+fn with_acks_0_nothing_is_called_acknowledged() {
+    let run = play(&Rc::new(Failure::COMPARED[0].scenario()), "acks=0");
+    let stage = Stage { size: DESKTOP, has_two: false, has_details: false };
+    let svg = picture(&run, &RunResult::of(&run).unwrap().now, stage);
+    assert!(svg.contains("sent, lost") && !svg.contains("acknowledged") && !svg.contains(" acked"));
+    let headline = Change::new(&play(run.model(), "acks=1"), &run).headline(En);
+    assert!(
+        headline.contains("1 sent record is lost") && !headline.contains("known"),
+        "{headline}"
+    );
 }

@@ -46,7 +46,9 @@ impl Scenario {
     }
 
     /// Whether two settings give the same cluster and the same commands.
-    pub(crate) fn plays_alike(&self, a: &Settings, b: &Settings) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub fn plays_alike(&self, a: &Settings, b: &Settings) -> bool {
         let mut actions = self.script.iter().map(|statement| &statement.action);
         a == b
             || self.explicit_config(a) == self.explicit_config(b)

@@ -224,6 +224,7 @@ impl<'a> Writer<'a> {
             | Command::Restart(..)
             | Command::Slow(..)
             | Command::Host(..)
+            | Command::ReplaceDisk(_)
             | Command::Flush(_) => 1,
             _ => 0,
         };
@@ -249,7 +250,10 @@ impl<'a> Writer<'a> {
     fn name(&mut self, state: &Cluster, command: &Command, broker: BrokerId) -> Option<String> {
         let is_start = matches!(command, Command::Start(_));
         let is_repair = is_start
-            || matches!(command, Command::HealLink(..) | Command::Slow(_, 0))
+            || matches!(
+                command,
+                Command::HealLink(..) | Command::Slow(_, 0) | Command::ReplaceDisk(_)
+            )
             || matches!(command, Command::Host(_, action) if action.is_repair());
         if is_repair && let Some(name) = self.names.get(&broker) {
             return Some(name.clone());

@@ -73,6 +73,21 @@ pub struct SceneSnapshot {
     pub(crate) panels: Vec<ApplicationPanel>,
 }
 
+impl SceneSnapshot {
+    /// One partition on the brokers that have it, without the consumer groups, whose figures cover all partitions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_partition(mut self, id: u16) -> SceneSnapshot {
+        self.scene.partitions.retain(|it| it.id == id);
+        self.scene.brokers.retain_mut(|broker| {
+            Rc::make_mut(broker).lanes.retain(|lane| lane.partition == id);
+            !broker.lanes.is_empty()
+        });
+        self.scene.group = None;
+        SceneSnapshot { groups: Vec::new(), panels: Vec::new(), ..self }
+    }
+}
+
 impl Deref for SceneSnapshot {
     type Target = Scene;
 

@@ -28,8 +28,10 @@ mod target;
 mod text;
 mod window;
 
-use highwater_phrase::{Lang, Locale};
+use highwater_phrase::picture::Term;
+use highwater_phrase::{Lang, Locale, result};
 use highwater_protocol::node_ids::NodeIds;
+use highwater_protocol::produce::Acks;
 
 use crate::application::{ApplicationPanel, ProducerError, SceneSnapshot};
 use crate::describe;
@@ -262,6 +264,16 @@ impl<'a> Diagram<'a> {
     /// The colour of a leader epoch.
     fn hue(&self, epoch: u32, first: u32) -> Style {
         hue(if self.subject.omitted.epoch { first } else { epoch }, first)
+    }
+
+    /// What a lost record is called. With `acks=0` it was never acknowledged.
+    fn lost_text(&self) -> String {
+        let writes = &self.scene.producer.batches;
+        if !writes.is_empty() && writes.iter().all(|it| it.acks == Acks::None) {
+            result::sent_and_lost(self.locale.lang)
+        } else {
+            Term::AckedAndLost.text(self.locale.lang)
+        }
     }
 
     /// The tone of a broker that is down, and of a partition that can't be written. Beside a result, red means a loss.

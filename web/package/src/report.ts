@@ -48,10 +48,18 @@ export interface FailuresReport extends Version {
   minIsr: number;
   unclean: boolean;
   acks: "0" | "1" | "all";
-  /** One English sentence on gain and cost against the baseline. */
+  /** In English: what the settings survive, and their gain and cost against the baseline. */
   summary: string;
   /** `baseline` is the same failure with replication factor 3, minimum 2, unclean election off and `acks=all`. */
-  failures: ({ scenario: string; title: string; baseline: FailureRun } & FailureRun)[];
+  failures: ({
+    scenario: string;
+    title: string;
+    /** Whether one broker fails, or several. */
+    class: "everyday" | "disaster";
+    /** The row that takes its place in the summary and on the page. */
+    replacedBy?: string;
+    baseline: FailureRun;
+  } & FailureRun)[];
 }
 
 export interface FailureRun {

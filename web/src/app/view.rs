@@ -8,8 +8,8 @@ use super::App;
 use crate::components::{
     About, Actions, Answer, ChallengeBanner, Dials, Explorer, FailureTable, Failures, Header,
     InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu, Operate, Outcome,
-    Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid, StressTest, Summary, Tabs,
-    Transport, Ui, Verdict,
+    Placement, Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid, StressTest,
+    Summary, Tabs, Transport, Ui, Verdict,
 };
 use crate::intent::Panel;
 use crate::store::{Slot, Which};
@@ -89,6 +89,7 @@ impl App {
                         <ChallengeBanner ..moment() />
                         if !embed { <Failures ..run() /> }
                         <div class="screen">
+                            <Placement ..moment() />
                             <div class="stage-frame" ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
                                 <div class="ruler" aria-hidden="true" />
                                 <Runs ui={moment()} micros={store.micros()} />

@@ -42,7 +42,7 @@ impl Drawn {
             let view = View { recent: &recent, course: &store.course, pan: store.pan };
             SceneSnapshot::detailed(&state, view)
         } else {
-            SceneSnapshot::around(&state, &recent, record.map(|it| it.offset))
+            store.drawn_part(SceneSnapshot::around(&state, &recent, record.map(|it| it.offset)))
         };
         let diagram = |height| store.diagram(&scene, height).marking(record.map(|it| &*it.name));
         let full = diagram(store.picture_height(which));
@@ -189,11 +189,24 @@ fn Targets(TargetsProps { ui, drawing, which }: &TargetsProps) -> Html {
             "target",
             broker.filter(|id| store.inquiry.endangered().contains(id)).map(|_| "endangered")
         );
+        let intent = match target.kind {
+            // A dead disk has no log in which to look the record up.
+            TargetKind::Record { mark: Mark::Record { broker, partition, .. }, is_lost: true }
+                if store
+                    .timeline()
+                    .state_at(store.position())
+                    .replica(BrokerId(broker), PartitionId(partition))
+                    .is_none() =>
+            {
+                Intent::AskWhyLost
+            }
+            _ => intent(&target.kind, ids),
+        };
         html! {
             <button type="button" key={target.id(ids)} {class} ~{style} data-testid={test_id(*which, &target.id(ids))} data-mark={mark}
                 aria-label={target.label.clone()} title={target.label.clone()} tabindex={is_skipped.then_some("-1")}
                 data-broker={broker.filter(|_| *which == Which::Now).map(|id| id.to_string())} aria-haspopup={popup}
-                onclick={ui.send(intent(&target.kind, ids))} />
+                onclick={ui.send(intent)} />
         }
     };
     let is_offered = |target: &&Target| match intent(&target.kind, ids) {

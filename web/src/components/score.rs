@@ -46,7 +46,11 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
             if timed_out > 0 { <span>{ words::unknown(lang, timed_out) }</span> }
         </small>
     };
-    let latency = score.ack_latency_p50.map_or("–".to_owned(), |ms| ack_latency(lang, ms));
+    // With acks=0 nothing is acknowledged.
+    let latency = score
+        .ack_latency_p50
+        .filter(|ms| *ms > 0)
+        .map_or("–".to_owned(), |ms| ack_latency(lang, ms));
     let simulated = html! { <small class="hint" title={words::latency_note(lang)}>{ words::simulated(lang) }</small> };
     let (writes, reads) = (score.without_writes, score.without_reads);
     html! {

@@ -131,7 +131,7 @@ fn count(ui: &Ui, setting: Setting, badge: Html, (value, most): (u8, u8)) -> Htm
             <span>{ label }{ badge }</span><b>{ value }</b>
             <Range {id} {label} min={1} max={u64::from(most.max(value))} value={u64::from(value)}
                 oninput={ui.on.reform(move |value| Intent::Set(setting, Some(value as u32)))}
-                onchange={ui.on.reform(|_| Intent::Release)} />
+                onchange={ui.on.reform(|_| Intent::SliderReleased)} />
         </label>
     }
 }
@@ -153,7 +153,7 @@ pub(crate) fn MoreSettings(ui: &Ui) -> Html {
             <label class="slider">
                 <span>{ label }</span><b>{ caption::millis(lag) }</b>
                 <Range id="lag" {label} max={LAGS.len() as u64 - 1} value={stop as u64} text={caption::millis(lag)} {oninput}
-                    onchange={ui.on.reform(|_| Intent::Release)} />
+                    onchange={ui.on.reform(|_| Intent::SliderReleased)} />
             </label>
             <div class="row">
                 { ui.toggle("acks-script", &scripted, store.overrides().acks().is_none(), Intent::Set(Setting::Acks, None)) }

@@ -27,6 +27,10 @@ impl Store {
                 self.operated = partition;
                 self.show_panel(Some(Panel::Operations));
             }
+            Intent::OpenPartition(id) => {
+                self.opened = Some(id);
+                self.update_least_height();
+            }
             Intent::Challenge(id) => self.open_challenge(id),
             Intent::SetKafka(kafka) => self.set_kafka(kafka),
             Intent::ResetSettings => self.reset_settings(),
@@ -77,7 +81,7 @@ impl Store {
             Intent::TableFailure(name) => self.open_failure(name, self.dial_settings()),
             Intent::ReferenceFailure(name) => self.open_reference_failure(name),
             Intent::ClearerFailure(name) => self.open_clearer_failure(name),
-            Intent::Release => self.show_change(),
+            Intent::SliderReleased => self.show_change(),
             Intent::ToResult => self.go_to_result(),
             Intent::CloseBefore => self.close_before(),
             Intent::TakeStep(step) => self.take_step(step),

@@ -6,6 +6,7 @@ use highwater_playground::label::Severity;
 use highwater_playground::playback::Motion;
 use highwater_playground::result::{Line, RunResult};
 use highwater_playground::steps::Step;
+use highwater_protocol::KafkaVersion;
 
 use super::Store;
 
@@ -40,6 +41,9 @@ impl Store {
             return Some(result.lines(lang));
         }
         let survival = self.comparison(self.dial_settings()).map(|it| it.survival(lang));
+        let latest = KafkaVersion::latest();
+        let upgrade = (self.kafka().generation() != latest.generation())
+            .then(|| words::upgrade(lang, latest.label()));
         Some([
             Line {
                 severity: Severity::Good,
@@ -48,7 +52,7 @@ impl Store {
             },
             Line {
                 severity: Severity::Unknown,
-                lead: String::new(),
+                lead: upgrade.unwrap_or_default(),
                 text: survival.unwrap_or_default(),
             },
         ])
@@ -62,10 +66,7 @@ impl Store {
         let is_step = failure.is_some_and(|it| Step::showing(it, &settings).is_some());
         if self.wants_advice {
             Offer::BreakIt
-        } else if !is_step
-            && !self.result().is_some_and(RunResult::shows_trade_off)
-            && let Some(clearer) = self.clearer_failure()
-        {
+        } else if !is_step && let Some(clearer) = self.clearer_failure() {
             Offer::Failure(clearer)
         } else {
             Offer::Step(failure.map_or(Step::WhatToSet, |it| Step::after(it, &settings)))

@@ -152,6 +152,7 @@ impl Store {
             (self.searching, self.searched_from) = (searching, from);
             // The script cuts links to hold fetches back. That is not part of the failure.
             self.stops_at_captions = !self.options.detailed;
+            self.update_least_height();
             self.notice = self.subject.has_broker_cuts().then_some(super::Notice::Finding);
             self.play();
         }

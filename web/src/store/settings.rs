@@ -101,8 +101,8 @@ impl Store {
         };
         if overrides != self.overrides {
             self.rerun(overrides, Setting::Kafka);
-            self.show_change();
         }
+        self.show_change();
     }
 
     pub(super) fn reset_settings(&mut self) {

@@ -1,9 +1,11 @@
 //! How the picture is drawn, and how much room it needs.
 
+use highwater_engine::PartitionId;
 use highwater_playground::caption::has_controller_acted;
 use highwater_playground::result::Side;
 use highwater_playground::stage::Stage;
 use highwater_scenario::Timeline;
+use highwater_scenario::outcome::user_partitions;
 use highwater_scene::diagram::{Diagram, PictureSize};
 use highwater_scene::{SceneSnapshot, View};
 
@@ -43,16 +45,46 @@ impl Store {
         !self.is_calm() || self.is_table_open || self.panel.is_some()
     }
 
-    /// Whether the pictures are fitted to one screen with their result.
+    /// Whether the pictures are fitted to one screen with their caption or result.
     #[must_use]
     pub fn is_fitted(&self) -> bool {
-        self.result().is_some_and(|it| self.is_calm() || it.before().is_some())
+        let is_small_run = (self.timeline.is_live() || self.stops_at_captions)
+            && self.timeline.last().partitions().count() == 1;
+        self.before_run().is_some()
+            || self.is_calm() && (self.result().is_some() || self.is_narrow() && is_small_run)
     }
 
     /// Whether the picture is as narrow as on a phone.
     #[must_use]
     pub fn is_narrow(&self) -> bool {
         self.size.0 < TOUCH_WIDTH
+    }
+
+    /// The one of several partitions that is drawn beside a result: the user's choice, or that of the record which the
+    /// result names, or the first, at which the failures are aimed.
+    #[must_use]
+    pub fn opened_partition(&self) -> Option<PartitionId> {
+        let is_about_group =
+            self.before_settings().is_some_and(|it| it.of_group() != self.overrides.of_group());
+        let has_several = user_partitions(self.timeline.last()).nth(1).is_some();
+        let result = self.result().filter(|_| {
+            has_several && !is_about_group && self.is_calm() && self.timeline.is_live()
+        })?;
+        let mut records =
+            result.before().into_iter().chain([&result.now]).flat_map(|it| &it.record);
+        let chosen = self.opened.or(records.next().map(|it| it.partition));
+        let exists =
+            |id: &PartitionId| self.timeline.state_at(self.position).registration(*id).is_some();
+        Some(chosen.filter(exists).unwrap_or(PartitionId(0)))
+    }
+
+    /// The part of a scene that is drawn.
+    #[must_use]
+    pub fn drawn_part(&self, scene: SceneSnapshot) -> SceneSnapshot {
+        match self.opened_partition() {
+            Some(id) => scene.of_partition(id.0),
+            None => scene,
+        }
     }
 
     /// A run, and the position at which it is shown.
@@ -123,7 +155,11 @@ impl Store {
         } else if self.is_fitted() {
             let mut subject = self.subject.clone();
             subject.controller |= !self.stage().is_stacked();
-            self.stage().least_height_of(&SceneSnapshot::of(last, &[]), &subject, self.lang)
+            self.stage().least_height_of(
+                &self.drawn_part(SceneSnapshot::of(last, &[])),
+                &subject,
+                self.lang,
+            )
         } else {
             self.diagram(&SceneSnapshot::of(last, &[]), 0).least_height()
         }

@@ -1,5 +1,6 @@
 // The playground's settings and their results.
 
+import "../difference.test.mjs";
 import "../machines.test.mjs";
 import "../own-cluster.test.mjs";
 import "../releases.test.mjs";

@@ -2,7 +2,7 @@
 
 use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang, releases, step, tradeoffs as words};
+use highwater_phrase::{Label, Lang, releases, result, step, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
@@ -21,6 +21,8 @@ pub(crate) fn headline(
     (new_settings, now): (&Settings, &RunOutcome),
     lang: Lang,
 ) -> String {
+    // With acks=0 nothing is acknowledged, and no result is known.
+    let has_no_acks = scenario.effective_settings(new_settings).acks() == Some(Acks::None);
     let loss = match now.lost {
         0 if now.unprocessed == 0
             && !now.diverged
@@ -29,9 +31,11 @@ pub(crate) fn headline(
         {
             Finding::NothingLost
         }
+        lost @ 1.. if has_no_acks => Finding::SentLost(lost),
         lost => Finding::Lost(lost),
     };
-    let (worse, better) = findings(before, now);
+    let (worse, mut better) = findings(before, now);
+    better.retain(|it| !(has_no_acks && matches!(it, Finding::Unknown(_))));
     let costs = changed_costs(before, now, lang);
     let (relation, others) = if now.completion == Completion::EndedEarly {
         (Relation::Unknown, Vec::new())
@@ -166,7 +170,8 @@ pub(super) fn short_settings(
         }
         _ => by_kafka_name(setting, value),
     };
-    differing(scenario, before, now, name).join(", ")
+    let names = differing(scenario, before, now, name);
+    if names.is_empty() { result::unset(lang) } else { names.join(", ") }
 }
 
 fn by_kafka_name(setting: Setting, value: u32) -> String {

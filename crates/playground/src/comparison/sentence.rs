@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use highwater_answers::changed::differing_settings;
 use highwater_answers::outcome::ack_latency;
-use highwater_phrase::{Lang, step, tradeoffs as words};
+use highwater_phrase::{Lang, result, step, tradeoffs as words};
 use highwater_scenario::failures::FailureClass;
 
 use super::{Comparison, Row};
@@ -35,6 +35,9 @@ impl Comparison<'_> {
     /// How many failures of each class lose nothing.
     #[must_use]
     pub fn survival(&self, lang: Lang) -> String {
+        if self.healthy.cell.outcome.acknowledged == 0 {
+            return result::rejects_all(lang);
+        }
         let [(everyday, of_everyday), (disasters, of_disasters)] =
             [FailureClass::Everyday, FailureClass::Disaster].map(|class| {
                 let rows = || self.rows.iter().filter(|row| row.failure.class == class);

@@ -63,7 +63,9 @@ impl Effect {
         let times = |a, b| if differs(a, b) { a.cmp(&b) } else { Ordering::Equal };
         match self {
             // A loss shows only once there is a leader.
-            Effect::Loss if a.lost < b.lost && a.ends_without_leader => Ordering::Equal,
+            Effect::Loss if a.lost < b.lost && (a.ends_without_leader || now.never_writes()) => {
+                Ordering::Equal
+            }
             Effect::Loss => own.loss_size().cmp(&other.loss_size()),
             Effect::Divergence => a.diverged.cmp(&b.diverged),
             Effect::Unprocessed => own.unprocessed().cmp(&other.unprocessed()),
@@ -102,15 +104,16 @@ impl Effect {
             Effect::Divergence => words::agree(lang),
             Effect::Unprocessed => counted(Cell::unprocessed, menus::harm_skipped),
             Effect::LostCommits => counted(|it| it.outcome.lost_commits, words::lost_commits),
+            Effect::WriteOutage if now.never_writes() => words::never_work(lang),
             Effect::WriteOutage => match (own.ends_stopped, other.ends_stopped) {
                 (true, false) => words::stay_stopped(lang),
                 (false, true) => words::resume(lang),
+                _ if a.without_writes < b.without_writes => {
+                    words::shorter_outage(lang, time(a.without_writes), time(b.without_writes))
+                }
                 _ => words::outage(lang, time(a.without_writes), time(b.without_writes)),
             },
-            Effect::FailedWrites => counted(Cell::failed, |lang, count| match count {
-                1 => words::one_failed(lang),
-                _ => words::many_failed(lang, count),
-            }),
+            Effect::FailedWrites => counted(Cell::failed, failed_writes),
             Effect::ReadOutage => {
                 words::read_outage(lang, time(a.without_reads), time(b.without_reads))
             }
@@ -119,7 +122,10 @@ impl Effect {
             Effect::Rebalancing => {
                 words::rebalancing(lang, time(a.rebalancing), time(b.rebalancing))
             }
-            Effect::Storage => words::storage(lang, a.storage_factor, b.storage_factor),
+            Effect::Storage if a.storage_factor < b.storage_factor => {
+                tradeoffs::less_storage(lang, a.storage_factor, b.storage_factor)
+            }
+            Effect::Storage => tradeoffs::more_storage(lang, a.storage_factor, b.storage_factor),
             Effect::AckTime if now.acks == Acks::None => tradeoffs::no_wait(lang),
             Effect::AckTime => {
                 let [now, before] =
@@ -128,4 +134,8 @@ impl Effect {
             }
         }
     }
+}
+
+pub(super) fn failed_writes(lang: Lang, count: u32) -> String {
+    if count == 1 { words::one_failed(lang) } else { words::many_failed(lang, count) }
 }

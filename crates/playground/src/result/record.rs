@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_engine::Cluster;
 use highwater_engine::ledger::BatchId;
+use highwater_engine::{Cluster, PartitionId};
 use highwater_phrase::record_label;
 use highwater_protocol::RecordId;
 use highwater_scenario::Timeline;
@@ -17,6 +17,8 @@ use highwater_scene::model::Fate;
 pub struct MarkedRecord {
     /// Its name, which is the same in every run of a script.
     pub name: Rc<str>,
+    /// Its partition.
+    pub partition: PartitionId,
     /// Where it was appended.
     pub offset: u32,
     /// Whether it is lost at the end of the run.
@@ -34,7 +36,12 @@ impl MarkedRecord {
         let mut cells = scene.brokers.iter().flat_map(|it| &it.lanes).flat_map(|it| &it.cells);
         let fate = if is_lost { Fate::Lost } else { Fate::Here };
         let cell = cells.find(|cell| *cell.name == *name && cell.fate == fate)?;
-        Some(MarkedRecord { name: Rc::clone(&cell.name), offset, is_lost })
+        Some(MarkedRecord {
+            name: Rc::clone(&cell.name),
+            partition: end.ledger().batch(id).partition,
+            offset,
+            is_lost,
+        })
     }
 }
 

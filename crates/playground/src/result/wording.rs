@@ -8,7 +8,7 @@ use highwater_scenario::availability::Availability;
 use highwater_scenario::outcome::LostLogs;
 use highwater_scenario::{Completion, Timeline};
 
-use super::effects::Effect;
+use super::effects::{Effect, failed_writes};
 use super::{RunResult, Side};
 use crate::advice::OUTAGE_MS;
 use crate::label::{CellLabel, Severity, loss, short_duration, slow_ack};
@@ -52,31 +52,30 @@ impl RunResult {
             };
             return [same, records];
         }
-        let harm =
-            if costs.iter().any(|it| it.is_harm()) { Severity::Loss } else { Severity::Outage };
-        [(Severity::Good, words::gain(lang), gains), (harm, words::cost(lang), costs)].map(
-            |(severity, lead, effects)| {
-                let said: Vec<String> =
-                    named(&effects).iter().map(|it| it.say(now, before, lang)).collect();
-                if !said.is_empty() {
-                    Line::new(severity, lead, said.join(lang.pick(", ", "; ")))
-                } else if now.severity() == Severity::Unknown {
-                    records.clone()
-                } else if now.cell.outcome.lost > 0 && !self.losses_differ() {
-                    Line::new(Severity::Loss, lead, words::in_both(lang, &records.text))
-                } else {
-                    Line::new(Severity::Unknown, lead, words::none(lang))
-                }
-            },
-        )
-    }
-
-    /// Whether two runs show both a gain and a cost.
-    #[must_use]
-    pub fn shows_trade_off(&self) -> bool {
-        self.before().is_some_and(|before| {
-            Effect::between(before, &self.now).iter().all(|it| !it.is_empty())
-        })
+        let line = |severity, lead, effects: &[Effect]| {
+            let said: Vec<String> = named(effects).map(|it| it.say(now, before, lang)).collect();
+            if !said.is_empty() {
+                Line::new(severity, lead, said.join(lang.pick(", ", "; ")))
+            } else if now.severity() == Severity::Unknown {
+                records.clone()
+            } else if now.cell.outcome.lost > 0 && !self.losses_differ() {
+                Line::new(Severity::Loss, lead, words::in_both(lang, &records.text))
+            } else {
+                Line::new(Severity::Unknown, lead, words::none(lang))
+            }
+        };
+        let cost = if costs.iter().any(|it| it.is_harm()) {
+            line(Severity::Loss, words::cost(lang), &costs)
+        } else if costs.is_empty()
+            && now.acks < before.acks
+            && now.cell.is_clear()
+            && now.was_lucky()
+        {
+            Line::new(Severity::Outage, words::cost(lang), words::lucky(lang))
+        } else {
+            line(Severity::Outage, words::cost(lang), &costs)
+        };
+        [line(Severity::Good, words::gain(lang), &gains), cost]
     }
 
     /// What stands above one of two pictures while playback holds: how that run's writes and records fare.
@@ -87,6 +86,9 @@ impl RunResult {
         let writes = match side.ack_time() {
             // A loss is shown at the moment of an election, when whether writes work says little.
             _ if self.losses_differ() => None,
+            _ if cell.failed() > 0 && !effects.contains(&Effect::WriteOutage) => {
+                Some(Line::short(Severity::Outage, failed_writes(lang, cell.failed())))
+            }
             Some(time)
                 if effects.contains(&Effect::AckTime)
                     && !effects.contains(&Effect::WriteOutage) =>
@@ -104,7 +106,7 @@ impl RunResult {
                 Some(words::record_lost(lang, &record.name))
             }
             _ if cell.is_harmed() => Some(CellLabel::of(cell, lang).headline),
-            _ if !cell.is_clear() => None,
+            _ if side.severity() == Severity::Unknown => None,
             Some(record) => Some(words::record_kept(lang, &record.name)),
             None => self.losses_differ().then(|| loss(cell, lang)),
         };
@@ -112,12 +114,15 @@ impl RunResult {
     }
 }
 
-/// The effects that one line has room for. A loss stands alone, and the time to acknowledge gives way to any other.
-fn named(effects: &[Effect]) -> &[Effect] {
-    match effects {
-        [Effect::Loss, ..] | [_, Effect::AckTime] => &effects[..1],
-        _ => &effects[..effects.len().min(2)],
-    }
+/// The effects that one line has room for: the most important, and the next unless that is minor beside it.
+fn named(effects: &[Effect]) -> impl Iterator<Item = &Effect> {
+    let second = match effects {
+        [Effect::Loss, rest @ ..] => {
+            rest.iter().find(|it| matches!(it, Effect::FailedWrites | Effect::Storage))
+        }
+        _ => effects.get(1).filter(|it| **it != Effect::AckTime),
+    };
+    effects.first().into_iter().chain(second)
 }
 
 impl Side {
@@ -126,7 +131,7 @@ impl Side {
     }
 
     fn severity(&self) -> Severity {
-        match (self.cell.is_harmed(), self.cell.is_clear()) {
+        match (self.cell.is_harmed(), self.cell.is_clear() && !self.never_writes()) {
             (true, _) => Severity::Loss,
             (false, true) => Severity::Good,
             (false, false) => Severity::Unknown,
@@ -138,6 +143,7 @@ impl Side {
         let cell = &self.cell;
         let loss = match (cell.lost_logs, cell.outcome.lost, self.acks) {
             (_, 0, _) if cell.is_harmed() => return CellLabel::of(cell, lang).headline,
+            (_, 0, _) if self.never_writes() => return words::none_written(lang),
             (_, 0, _) if cell.is_clear() => return words::nothing_lost(lang),
             (_, 0, _) => return words::undecided(lang),
             (LostLogs::All, ..) => return words::log_lost(lang),
@@ -158,7 +164,9 @@ impl Side {
         let cell = &self.cell;
         let time = short_duration(lang, cell.outcome.without_writes);
         let has_outage = cell.outcome.without_writes >= OUTAGE_MS;
-        let text = if cell.ends_stopped {
+        let text = if self.never_writes() {
+            words::never_work(lang)
+        } else if cell.ends_stopped {
             words::never_resumed(lang)
         } else if cell.failed() > 0 {
             words::failed(lang, time, cell.failed())

@@ -2,7 +2,7 @@
 
 use highwater_engine::Node;
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, hosts};
+use highwater_phrase::{Label, hosts, result};
 use highwater_protocol::BrokerId;
 
 use super::canvas::{CROWN, Canvas, class, crown, rect, when};
@@ -97,6 +97,15 @@ fn is_listed_leader(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
         .partitions
         .iter()
         .any(|it| (it.id, it.leader) == (lane.partition, Some(lane.broker)))
+}
+
+/// Whether a replica leads without any record, so that the others must truncate theirs.
+fn is_empty_leader(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
+    let mut lanes = diagram.scene.brokers.iter().flat_map(|it| &it.lanes);
+    diagram.is_interactive
+        && lane.leo == 0
+        && matches!(lane.role, RoleView::Leader | RoleView::Elected)
+        && lanes.any(|other| other.partition == lane.partition && other.leo > 0)
 }
 
 /// What there is to say about a broker, most important first.
@@ -203,9 +212,11 @@ fn remark(
     let x = column.window.after(last.map_or(0, |cell| cell.offset + 1).max(lane.leo)) + 10;
     let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
     let wordings = if is_lost {
-        vec![Term::AckedAndLost.text(lang), Label::LostRecord.text(lang).to_owned()]
+        vec![diagram.lost_text(), Label::LostRecord.text(lang).to_owned()]
     } else if diagram.is_interactive && !partition.replicas.contains(&lane.broker) {
         vec![picture::removed_replica(lang)]
+    } else if is_empty_leader(diagram, lane) {
+        vec![result::empty_leader(lang)]
     } else if lane.role == RoleView::Offline {
         vec![hosts::dir_offline(lang), hosts::HostState::Offline.text(lang).to_lowercase()]
     } else if lane.role == RoleView::Down && crown_style(diagram, lane).is_some() {

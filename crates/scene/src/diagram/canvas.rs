@@ -52,10 +52,30 @@ impl<'a> Canvas<'a> {
         let state = when(!is_up, Style::Off);
         let r = area.w / 4;
         let side = r * 2 / 3;
-        let icon = [cx, cy - r - 1, r + 1, cx - side, cy - side, r, r, 2 * side];
+        // It kills a process, which is not a power cut, so only the button that starts one has the power symbol.
+        let icon = if is_up {
+            trace(
+                "M# #L# #M# #L# #",
+                &[
+                    cx - side,
+                    cy - side,
+                    cx + side,
+                    cy + side,
+                    cx - side,
+                    cy + side,
+                    cx + side,
+                    cy - side,
+                ],
+            )
+        } else {
+            trace(
+                "M# #v#M# #a# # 0 1 0 # 0",
+                &[cx, cy - r - 1, r + 1, cx - side, cy - side, r, r, 2 * side],
+            )
+        };
         [
             Shape::Circle { class: class([Style::Power, state]), cx, cy, r: area.w / 2 - 2 },
-            Shape::path(class([Style::PowerIcon, state]), trace("M# #v#M# #a# # 0 1 0 # 0", &icon)),
+            Shape::path(class([Style::PowerIcon, state]), icon),
         ]
     }
 

@@ -135,9 +135,8 @@ impl Columns {
         };
 
         let hw_width = hw_width(diagram, label);
-        let is_below = !diagram.is_touch
-            && !diagram.is_compact
-            && body.h >= if diagram.is_interactive { 54 } else { 42 };
+        let is_below =
+            !diagram.is_touch && !is_menu && body.h >= if diagram.is_interactive { 54 } else { 42 };
         let mut partitions = Vec::new();
         for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {
             let area = Box4 { x: body.x + body.w / count * index, w: body.w / count - 2, ..body };

@@ -82,10 +82,15 @@ pub(super) fn least_height(diagram: &Diagram<'_>) -> i32 {
     tall.size.height = 10_000;
     let (frame, peers) = (Frame::new(&tall), Peers::of(diagram));
     let row = least_row(diagram, frame.card.w);
-    let (row, axis) = if diagram.is_compact { (row, 0) } else { (row.max(ROW), LINE) };
+    let footer = if needs_footer(diagram) || frame.partitions < diagram.scene.partitions.len() {
+        FOOTER
+    } else {
+        0
+    };
+    let (row, extra) = if diagram.is_compact { (row, footer) } else { (row.max(ROW), LINE) };
     let cards = tall.size.height - frame.centre.h
         + headings_height(&tall)
-        + axis
+        + extra
         + row_count(diagram) * row;
     let column = (peers.producer.len() + peers.controllers.len()).max(peers.consumers.len()) as i32;
     if frame.is_narrow { cards } else { cards.max(column * NODE) }

@@ -3,9 +3,11 @@
 use highwater_engine::Node;
 use highwater_phrase::application::ApplicationLabel;
 use highwater_phrase::picture::{self, Term};
+use highwater_phrase::result::sent;
 use highwater_phrase::status::retrying;
 use highwater_phrase::{Label, Lang, caption};
 use highwater_protocol::ErrorCode;
+use highwater_protocol::produce::Acks;
 
 use super::canvas::{Canvas, chevron, rect, when};
 use super::peers::Peers;
@@ -56,7 +58,7 @@ impl Status {
             Some(FetchError::NoConnection) => picture::no_connection(diagram.locale.lang),
             None => return self,
         };
-        self.lines.insert(0, (vec![text], Style::Bad));
+        self.lines.insert(0, (vec![text], diagram.outage_tone()));
         Status { error_line: Some(0), ..self }
     }
 
@@ -75,7 +77,8 @@ impl Status {
             let parts = wrap_constant(&lines[index].0.concat(), Style::Note, width);
             let kept = if self.ends_with_lag { lines.len() - 1 } else { index };
             if kept + parts.len() <= room {
-                lines.splice(index..=index, parts.into_iter().map(|part| (vec![part], Style::Bad)));
+                let tone = lines[index].1;
+                lines.splice(index..=index, parts.into_iter().map(|part| (vec![part], tone)));
             }
         }
         lines
@@ -94,7 +97,9 @@ fn producer(diagram: &Diagram<'_>) -> Status {
         let retry = error.retry.map(|limit| (retrying(limit, diagram.locale.lang), Style::None));
         let name =
             error.name.map_or_else(|| picture::no_connection(diagram.locale.lang), str::to_owned);
-        status.lines.splice(line..line, [(vec![name], Style::Bad)].into_iter().chain(retry));
+        status
+            .lines
+            .splice(line..line, [(vec![name], diagram.outage_tone())].into_iter().chain(retry));
         status.error_line = Some(line);
     }
     status
@@ -104,7 +109,7 @@ fn last_write(diagram: &Diagram<'_>) -> Status {
     let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
     let lost = producer.batches.iter().find(|batch| batch.state == BatchState::Lost);
     let Some(batch) = lost.or(producer.batches.first()) else { return Status::default() };
-    let (word, sign, tone) = result(batch.state, lang);
+    let (word, sign, tone) = result(batch, lang);
     let name = &batch.name;
     let wordings = vec![
         format!("{name} {word} {sign}"),
@@ -124,7 +129,7 @@ fn last_write(diagram: &Diagram<'_>) -> Status {
 fn recent_writes(diagram: &Diagram<'_>) -> Status {
     let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
     let line = |batch: &BatchView| {
-        let (word, sign, tone) = result(batch.state, lang);
+        let (word, sign, tone) = result(batch, lang);
         let acks = caption::acks(batch.acks);
         let name = match batch.count {
             1 => batch.name.to_string(),
@@ -150,8 +155,9 @@ fn recent_writes(diagram: &Diagram<'_>) -> Status {
 }
 
 /// The result of a write as a word and as a sign, with its tone.
-fn result(state: BatchState, lang: Lang) -> (String, &'static str, Style) {
-    match state {
+fn result(batch: &BatchView, lang: Lang) -> (String, &'static str, Style) {
+    match batch.state {
+        BatchState::Acked if batch.acks == Acks::None => (sent(lang), "→", Style::None),
         BatchState::Pending => (Label::Pending.text(lang).to_owned(), "…", Style::None),
         BatchState::Acked => (Label::Acked.text(lang).to_owned(), "✓", Style::Healthy),
         BatchState::Refused(_) => (Term::Rejected.text(lang), "✗", Style::Bad),
@@ -183,7 +189,7 @@ fn controller(diagram: &Diagram<'_>) -> Status {
         Some(leader) => Status::new(vec![diagram.locale.leader_label(leader)], Style::None),
         None => Status::new(
             vec![Label::NoLeaderToFollow.text(diagram.locale.lang).to_owned()],
-            Style::Bad,
+            diagram.outage_tone(),
         ),
     }
 }
@@ -194,7 +200,7 @@ fn voter(diagram: &Diagram<'_>, id: u8) -> Status {
         return Status::default();
     };
     let (wordings, tone) = match (voter.is_up, voter.is_active, voter.votes) {
-        (false, ..) => (vec![Term::Down.text(lang)], Style::Bad),
+        (false, ..) => (vec![Term::Down.text(lang)], diagram.outage_tone()),
         (_, true, _) => (vec![Label::Active.text(lang).to_owned()], Style::Healthy),
         (_, _, true) => (vec![Term::Standby.text(lang)], Style::None),
         _ => (vec![Label::Observer.text(lang).to_owned(), Term::Observer.text(lang)], Style::None),

@@ -115,7 +115,12 @@ pub(super) fn log(
     let omitted = canvas.diagram.subject.omitted;
     let process = canvas.diagram.scene.broker(lane.broker).map(|it| it.process);
     let has_no_log = lane.leo == 0 && process == Some(ProcessView::DiskFailed);
-    if has_no_log || omitted.high_watermark || omitted.flush && lane.role == RoleView::Down {
+    let is_unlabelled = canvas.diagram.is_compact && column.hw_label == HwLabel::Hidden;
+    if has_no_log
+        || is_unlabelled
+        || omitted.high_watermark
+        || omitted.flush && lane.role == RoleView::Down
+    {
         return shapes;
     }
     let line = Shape::line(class([Style::Watermark]), (0, log.y - 2), (0, log.bottom() + 2));
@@ -169,7 +174,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     let is_lost = cell.scar || cell.fate == Fate::Lost;
     let label = || {
         let state = match state {
-            Style::Lost => Term::AckedAndLost.text(lang),
+            Style::Lost => diagram.lost_text(),
             Style::Truncated => Term::Truncated.text(lang),
             _ if cell.scar => Term::ReplacedLost.text(lang),
             Style::Committed => Label::Committed.text(lang).to_owned(),
@@ -233,7 +238,7 @@ fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32)
     let above = if column.hw_label == HwLabel::Below { 2 } else { (TARGET - LINE) / 2 };
     let touch = Box4 { y: own.y - above, h: TARGET, ..own };
     let label = || format!("{}, {}: {}", diagram.locale.broker(lane.broker), lane.name, names[0]);
-    if !diagram.is_touch || !diagram.has_several_partitions() {
+    if !(diagram.is_compact || diagram.is_touch && diagram.has_several_partitions()) {
         canvas.target(TargetKind::HighWatermark(mark), Box4 { x, ..touch }.down(top), label);
     }
 

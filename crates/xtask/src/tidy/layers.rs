@@ -100,6 +100,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-phrase",
             "highwater-protocol",
             "highwater-scenario",
+            "highwater-scene",
         ],
     ),
     (

@@ -1,0 +1,48 @@
+//! Where the partitions of the present run are, while the picture shows one of them.
+
+use highwater_phrase::result as words;
+use highwater_protocol::BrokerId;
+use highwater_scenario::outcome::user_partitions;
+use yew::prelude::*;
+
+use super::Ui;
+use crate::intent::Intent;
+
+#[component]
+pub(crate) fn Placement(ui: &Ui) -> Html {
+    let (store, locale) = (ui.store(), ui.locale());
+    let Some(opened) = store.opened_partition() else { return Html::default() };
+    let state = store.timeline().state_at(store.position());
+    let lost = state.lost_records();
+    let ids = |brokers: &[BrokerId]| match brokers {
+        [] => "–".to_owned(),
+        _ => state.node_ids().join(brokers.iter().copied()),
+    };
+    let button = |id| {
+        let (partition, name) = (state.registration(id)?, state.config().partition_name(id));
+        let title = words::placed(
+            ui.lang,
+            &name,
+            ids(&partition.replicas),
+            ids(partition.leader.as_slice()),
+            ids(&partition.isr),
+        );
+        let has_loss = lost.keys().any(|batch| state.ledger().batch(*batch).partition == id);
+        let replicas = partition.replicas.iter().map(|broker| {
+            let leads = (partition.leader == Some(*broker)).then_some("leads");
+            let class = classes!(leads, (!partition.isr.contains(broker)).then_some("behind"));
+            html! { <span {class}>{ locale.id(*broker) }</span> }
+        });
+        Some(html! {
+            <button type="button" data-testid={format!("open-partition-{}", id.0)} {title} aria-pressed={(id == opened).to_string()}
+                onclick={ui.send(Intent::OpenPartition(id))}>
+                <b class={classes!(has_loss.then_some("loss"))}>{ name }if has_loss { { " ✗" } }</b>{ for replicas }
+            </button>
+        })
+    };
+    html! {
+        <div class="placement scroll" role="group" aria-label={words::placement(ui.lang)}>
+            { for user_partitions(&state).filter_map(button) }
+        </div>
+    }
+}
