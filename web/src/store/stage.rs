@@ -4,8 +4,8 @@ use highwater_engine::PartitionId;
 use highwater_playground::caption::has_controller_acted;
 use highwater_playground::result::Side;
 use highwater_playground::stage::Stage;
-use highwater_scenario::Timeline;
 use highwater_scenario::outcome::user_partitions;
+use highwater_scenario::{Settings, Timeline};
 use highwater_scene::diagram::{Diagram, PictureSize};
 use highwater_scene::{SceneSnapshot, View};
 
@@ -64,8 +64,9 @@ impl Store {
     /// result names, or the first, at which the failures are aimed.
     #[must_use]
     pub fn opened_partition(&self) -> Option<PartitionId> {
+        let group = |settings: &Settings| settings.filter(|setting, _| setting.is_of_group());
         let is_about_group =
-            self.before_settings().is_some_and(|it| it.of_group() != self.overrides.of_group());
+            self.before_settings().is_some_and(|it| group(&it) != group(&self.overrides));
         let has_several = user_partitions(self.timeline.last()).nth(1).is_some();
         let result = self.result().filter(|_| {
             has_several && !is_about_group && self.is_calm() && self.timeline.is_live()
