@@ -14,10 +14,11 @@ import { writeLibrary } from "./library.ts";
 import { writeManual } from "./manual.ts";
 import { writeMetadata } from "./metadata.ts";
 import { writePage } from "./page.ts";
+import { readPosters } from "./posters.ts";
 import { writeSearchEntries } from "./search.ts";
 import { hash, isRelease, staging } from "./site.ts";
 
-const buildId = await writeApp();
+const buildId = await writeApp(readPosters());
 writeAssets(buildId);
 await writeApi();
 writePage("write.html", "write", "ko", { buildId, bundleId: hash(["write.js", "write.css", "figure.js"]) });

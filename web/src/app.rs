@@ -114,11 +114,6 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> App {
         let mut store = Store::new(ctx.props().beginning.clone());
-        // On a phone the first frame has its width from the beginning, so that nothing has to move.
-        let around = page::element("app").map_or(0, |around| around.client_width());
-        if (1..520).contains(&around) {
-            store.size.0 = around - 18;
-        }
         if store.options.detailed && !page::is_small() {
             store.panel.get_or_insert(Panel::Settings);
         }
@@ -162,6 +157,11 @@ impl Component for App {
         };
         let is_frame = matches!(told, RootMessage::Frame(_));
         match told {
+            RootMessage::Intent(Intent::Resize(width, height))
+                if (width, height) == self.store.borrow().size =>
+            {
+                return false;
+            }
             RootMessage::Intent(Intent::Share) => {
                 self.store.borrow_mut().apply(Intent::Share);
                 share::open(&self.store.borrow(), &self.on);

@@ -10,6 +10,7 @@ mod cell;
 mod charts;
 mod client_menus;
 mod cluster_menu;
+mod compare;
 mod comparison;
 mod controls;
 mod diagram;
@@ -41,6 +42,7 @@ pub(crate) use {
     actions::Actions,
     answer::{Answer, Questions},
     breaking::Explorer,
+    compare::Compare,
     comparison::{FailureTable, Summary},
     failures::{ChallengeBanner, Failures},
     grid::SettingsGrid,

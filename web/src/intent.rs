@@ -135,6 +135,8 @@ pub enum Intent {
     ToResult,
     /// Show the present run alone.
     CloseBefore,
+    /// Show the run under these settings as "Before".
+    CompareWith(highwater_scenario::Settings),
     /// The step that a result offers.
     TakeStep(Step),
     /// Replays the history with another version of Kafka.
@@ -165,8 +167,8 @@ pub enum Intent {
     Adjust(Action),
     /// Replay the history on a changed cluster.
     ChangeCluster(ClusterChange),
-    /// Draw this one of several partitions.
-    OpenPartition(PartitionId),
+    /// Draw these partitions.
+    OpenPartitions(Partitions),
     /// Show the operations on a partition.
     Operate(PartitionId),
     /// Begin the challenge with this id.
@@ -213,12 +215,23 @@ pub enum Intent {
     Share,
 }
 
+/// What the picture of a cluster with several partitions shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Partitions {
+    /// Every partition and every broker.
+    All,
+    /// One partition, on the brokers that have it.
+    One(PartitionId),
+}
+
 impl Intent {
     /// Whether it plays something that the user wants to watch. In one column, its control is far from the picture.
     pub(crate) fn starts_playback(&self) -> bool {
         matches!(
             self,
             Intent::Watch(_)
+                | Intent::CompareWith(_)
+                | Intent::Show(Some(Panel::Comparing))
                 | Intent::TableFailure(_)
                 | Intent::ReferenceFailure(_)
                 | Intent::Incident(..)

@@ -3,6 +3,8 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 
+use crate::store::LoadingScreen;
+
 fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
@@ -21,6 +23,20 @@ pub(crate) fn entitle(title: &str, lang: &str) {
             let _ = root.set_attribute("lang", lang);
         }
     }
+}
+
+/// The state of the loading screen, which `web/workbench/film.ts` keeps in its attributes.
+pub(crate) fn loading_screen() -> Option<LoadingScreen> {
+    let (screen, frame) = (element("loading")?, first("#loading .stage-frame")?);
+    Some(LoadingScreen {
+        size: Some((frame.client_width(), frame.client_height()))
+            .filter(|(width, _)| *width > 0)?,
+        played_ms: screen
+            .get_attribute("data-played-ms")
+            .and_then(|it| it.parse().ok())
+            .unwrap_or(0),
+        wants_next: screen.has_attribute("data-wants-next"),
+    })
 }
 
 /// Leaves for another page of the site.

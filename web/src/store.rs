@@ -35,6 +35,7 @@ use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::playback::{Motion, Playback};
 use highwater_playground::result::RunResult;
+use highwater_playground::steps::first_link;
 use highwater_playground::strip::{self, Tick};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
@@ -44,9 +45,9 @@ use highwater_scenario::settings::Setting;
 use highwater_scenario::{RunOutcome, Timeline};
 use highwater_scene::diagram::Subject;
 
-use crate::intent::{Menu, Panel, StepMode};
+use crate::intent::{Menu, Panel, Partitions, StepMode};
 
-pub use asking::{Inquiry, Slot, Wish};
+pub use asking::{COMPARE, Inquiry, Slot, Wish};
 pub use grid::Grid;
 pub use live::Live;
 pub use opening::WRITE;
@@ -82,6 +83,19 @@ pub struct Beginning {
     pub file: Option<String>,
     /// What the query asks for.
     pub options: Options,
+    /// What the page takes over from.
+    pub screen: Option<LoadingScreen>,
+}
+
+/// The loading screen at the moment when the page replaces it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct LoadingScreen {
+    /// The room for its picture.
+    pub size: (i32, i32),
+    /// How much of its film it has played.
+    pub played_ms: u32,
+    /// Whether the user has pressed the next step at the end of the film.
+    pub wants_next: bool,
 }
 
 /// The options in the query of the address.
@@ -211,8 +225,8 @@ pub struct Store {
     pub menu: Option<Menu>,
     /// The partition whose operations are shown.
     pub operated: PartitionId,
-    /// The partition that the user has opened beside a result.
-    opened: Option<PartitionId>,
+    /// The partitions that the user has chosen to see.
+    opened: Option<Partitions>,
     /// The heights that the pictures before and now need to show everything.
     least_heights: [i32; 2],
     /// The run before a slider of the cluster's menu began to move.
@@ -239,7 +253,7 @@ impl Store {
     /// Never: what can't be opened is replaced by what always can.
     #[must_use]
     pub fn new(beginning: Beginning) -> Store {
-        let Beginning { mut link, lang, motion, file, options } = beginning;
+        let Beginning { mut link, lang, motion, file, options, screen } = beginning;
         let challenge = options.challenge.as_deref().and_then(Challenge::by_id);
         if let Some(challenge) = challenge.filter(|_| link == Link::default()) {
             link = Link::read(challenge.start);
@@ -249,13 +263,13 @@ impl Store {
             && !options.detailed
             && options.challenge.is_none()
         {
-            link = opening::first_link();
+            link = first_link();
         }
         let opened = opening::open(&link, file.as_deref());
         let mut store = Store {
             lang,
             motion,
-            size: (720, 340),
+            size: screen.map_or((720, 340), |it| it.size),
             options,
             is_visible: true,
             challenge: challenge.map(|it| (it, false)),
@@ -316,6 +330,9 @@ impl Store {
         store.new_run();
         store.look_over(&link);
         store.start_at(opened.at);
+        if let Some(screen) = screen.filter(|_| link == first_link()) {
+            store.continue_film(screen);
+        }
         if store.options.challenge.is_some() && challenge.is_none() {
             store.notice = Some(Notice::Text(Text::UnknownChallenge));
         }
@@ -328,7 +345,7 @@ impl Store {
         self.invalid_text = None;
         (self.outcome, self.outcome_until) = (self.timeline.outcome(), self.timeline.last().now());
         self.inquiry.is_old = true;
-        (self.wants_advice, self.opened) = (false, None);
+        self.wants_advice = false;
         self.update_history();
         self.update_change();
         self.live = Live::of(&self.timeline);

@@ -50,7 +50,7 @@ test("the card's button loads the page again", async (t) => {
   const { page, card } = await openWithout(t, "**/*.wasm*");
   await page.unroute("**/*.wasm*");
   await card.getByRole("button").click();
-  await page.waitForSelector("#app:not(:has(.boot)) > *");
+  await page.waitForSelector("#app:not(:has(.boot, .loading)) > *");
 });
 
 test("without JavaScript the page says what it needs", async (t) => {

@@ -47,7 +47,7 @@ const CACHING = { "cache-control": "max-age=600" };
 export const DETAILED = { defaults: { hash: "two-crashes", query: { view: "detailed" } } };
 
 /** Matches once the playground has replaced its poster. */
-export const STARTED = "#app:not(:has(.boot)) > *";
+export const STARTED = "#app:not(:has(.boot, .loading)) > *";
 
 /** Starts Chromium: the one in $CHROME, else the one Debian installs. */
 export function launch() {

@@ -177,3 +177,54 @@ test("a failure on a large cluster opens one partition, and the play controls st
   await page.locator("[data-testid=diagram][aria-label*=orders-4]:not([aria-label*=orders-0])").waitFor();
   await assertAccessible(page, "six partitions");
 });
+
+for (const [name, options] of [["a phone", PHONE], ["a laptop with Details", { query: { details: "1" } }]]) {
+  test(`on ${name}, a large running cluster keeps its consumers, the opened partition and the play controls`, async (t) => {
+    const { page } = await open(t, { ...options, hash: "playground?kafka=4.4" });
+    await reader.shape(page, { brokers: 6, partitions: 6, consumers: 4 });
+    await click(page, "open-partition-3");
+    await click(page, "power-3");
+    await page.locator("[data-testid=diagram][aria-label*=orders-3][aria-label*='P0 P1']:not([aria-label*=orders-0])").waitFor();
+    await assertInView(page, ["play"], "one partition");
+    await click(page, "open-partitions");
+    await page.locator("[data-testid=diagram][aria-label*=orders-3][aria-label*=orders-0]").waitFor();
+    await assertInView(page, ["play"], "all partitions");
+  });
+}
+
+test("Compare shows the previous and the present settings as two runs, and then another release", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=4.4", query: { details: "1" } });
+  await click(page, "acks-1");
+  await reader.show(page, "comparing");
+  await shows(page, "before-heading", "acks=all");
+  await assertInView(page, ["before-diagram", "diagram", "result"], "Compare");
+  await page.getByTestId("compare-with").filter({ hasText: "2.8" }).click();
+  await shows(page, "before-heading", "2.8");
+  await assertAccessible(page, "Compare");
+  await click(page, "undo");
+  await shows(page, "before-heading", "acks=all");
+});
+
+test("a finding neither draws nor scores the links that its script cuts", async (t) => {
+  const { page } = await open(t, { hash: "playground?kafka=4.4&acks=1" });
+  await click(page, "find-worst");
+  await page.getByTestId("score-outage").waitFor({ state: "detached" });
+  await reader.toEnd(page);
+  await shows(page, "score-lost", "1");
+  await shows(page, "diagram", "2 in sync");
+  await reader.seek(page, 10);
+  const cuts = page.locator("[data-testid=diagram] .d-link.d-stalled");
+  assert.equal(await cuts.count(), 0);
+  // They decide what follows from the user's own action.
+  await click(page, "power-2");
+  await cuts.first().waitFor({ state: "attached" });
+});
+
+test("time goes on while the producer is down", async (t) => {
+  const { page } = await open(t, { ...MOVING, hash: "playground?kafka=4.4" });
+  await click(page, "menu-producer");
+  await click(page, "producer-power");
+  await page.clock.runFor(8_000);
+  await shows(page, "clock", /^[12]\d s$/);
+  await shows(page, "now", "The producer is down");
+});

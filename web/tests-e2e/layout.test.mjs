@@ -99,6 +99,7 @@ test("the drawer widens for a comparison, which shows both sides", async (t) => 
   const width = async () => (await page.locator("#drawer").boundingBox()).width;
   const usual = await width();
   await reader.show(page, "comparing");
+  await page.getByTestId("ask-compare").click();
   const columns = page.getByTestId("answer").locator(".column");
   await columns.first().waitFor();
   assert.ok((await width()) > usual * 1.2);

@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { useBrowser } from "./browser.mjs";
+import { DETAILED, useBrowser } from "./browser.mjs";
 
 const { open } = useBrowser();
 const TEXTS = "**/scenarios/**";
 
 test("a scenario that does not arrive is said so, and the one on the page stays", async (t) => {
-  const { page } = await open(t, { lang: "en", expectProblems: true });
+  const { page } = await open(t, { ...DETAILED.defaults, lang: "en", expectProblems: true });
   const title = await page.getByTestId("title").innerText();
   await page.route(TEXTS, (route) => route.abort());
   await page.getByTestId("scenario-picker").selectOption("acks-min-isr");
@@ -29,7 +29,7 @@ test("a page whose scenario does not arrive starts without a script", async (t) 
 });
 
 test("of two scenarios asked for in a row, the later one is shown even if it comes first", async (t) => {
-  const { page } = await open(t, { lang: "en" });
+  const { page } = await open(t, { ...DETAILED.defaults, lang: "en" });
   let release;
   const held = new Promise((resolve) => (release = resolve));
   await page.route("**/acks-min-isr.hw", async (route) => {

@@ -122,6 +122,9 @@ export async function fail(page, name) {
   await ((await button.count()) ? button.click() : page.getByTestId("scenario-picker").selectOption(name));
 }
 
+/** Opens a library scenario in the same page, by its address. */
+export const visit = (page, slug) => page.evaluate((hash) => (location.hash = hash), slug);
+
 /** Presses a control that stands in a panel. */
 export const press = async (page, id) => (await control(page, id)).click();
 

@@ -65,7 +65,7 @@ test("harm to consumers is named, without a grid of replication factors", async 
   const { page } = await open(t);
   await click(page, "show-grid");
   for (const [slug, harm] of [["retention", /\d+ unprocessed/], ["effect-and-commit", /\d+ twice/]]) {
-    await reader.fail(page, slug);
+    await reader.visit(page, slug);
     await shows(page, "no-grid", harm);
   }
 });
@@ -139,7 +139,7 @@ test("the timeline shows a rebalance, and records that were processed twice", as
   await page.locator(".track .rebalancing").first().waitFor();
   assert.equal(await page.locator(".ticks .alarm").count(), 0);
   await page.locator(".legend", { hasText: "rebalancing" }).waitFor();
-  await reader.fail(page, "effect-and-commit");
+  await reader.visit(page, "effect-and-commit");
   await page.locator(".ticks .alarm").first().waitFor({ state: "attached" });
 });
 

@@ -41,6 +41,7 @@ test("Back restores a replaced run, and Forward the new one", async (t) => {
   const own = await script(page);
   await reader.fail(page, "rolling-restart");
   const failure = await script(page);
+  await page.getByTestId("detailed").click();
   await reader.fail(page, "two-crashes");
   assert.ok(await reader.comes(page, async () => (await script(page)).includes("scenario two-crashes")));
   for (const [direction, expected] of [["goBack", failure], ["goBack", own], ["goForward", failure]]) {

@@ -14,12 +14,14 @@ interface Target {
   path: string;
   /** What is waited for, if a page has several rows. */
   note?: string;
-  /** The first picture: a poster, or else the live one. */
+  /** The first picture: a poster, or else the live one. In motion, it is the first record in transit. */
   picture: string;
   /** Pressed as soon as it exists. */
   button: string;
   /** Exists once the press has taken effect. */
   effect: string;
+  /** Whether the page may move by itself. */
+  hasMotion?: boolean;
 }
 
 interface Timing {
@@ -34,6 +36,7 @@ const TARGETS: Target[] = [
   { path: "ko/two-crashes.html", ...FIGURE },
   { path: EMBEDDING_PAGE, ...FIGURE },
   { ...PLAYGROUND, effect: "[data-testid=scrubber]" },
+  { ...PLAYGROUND, note: ", in motion", hasMotion: true, picture: ".d-packet", button: "[data-testid=acks-all]", effect: "[data-testid=scrubber]" },
   { ...PLAYGROUND, note: ", with its table", effect: "[data-testid=tradeoff], [data-testid=summary] span:not(:empty)" },
   // The editor has no main button. It works once its preview is drawn.
   { path: "write.html", picture: ".picture svg", button: "body", effect: ".picture svg" },
@@ -44,6 +47,7 @@ const LINKS: Link[] = [{ megabits: 1.6, latencyMs: 150 }, { megabits: 20, latenc
 /** Runs in the page, checking once per frame. */
 async function observe(target: Target): Promise<void> {
   let picture = 0;
+  let press = 0;
   let isParsed = false;
   let isPressed = false;
   addEventListener("DOMContentLoaded", () => (isParsed = true));
@@ -54,18 +58,19 @@ async function observe(target: Target): Promise<void> {
       (selector) => shadow?.querySelector<HTMLElement>(selector) ?? document.querySelector<HTMLElement>(selector),
     );
     if (image instanceof HTMLImageElement ? image.naturalWidth > 0 : image) picture ||= performance.now();
-    if (isPressed && (effect instanceof HTMLInputElement ? effect.value !== "0" : effect)) break;
+    if (isPressed && (effect instanceof HTMLInputElement ? effect.value !== "0" : effect)) press ||= performance.now();
+    if (picture && press) break;
     if (button && isParsed && !isPressed) {
       button.click();
       isPressed = true;
     }
   }
-  console.info(JSON.stringify({ picture, press: performance.now() }));
+  console.info(JSON.stringify({ picture, press }));
 }
 
 async function measure(host: Host, target: Target, link?: Link): Promise<Timing> {
   host.link = link;
-  const page = await browser.newPage({ locale: "ko-KR", reducedMotion: "reduce" });
+  const page = await browser.newPage({ locale: "ko-KR", reducedMotion: target.hasMotion ? "no-preference" : "reduce" });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
   await page.addInitScript(observe, target);

@@ -4,8 +4,9 @@ import init, { mount, Player } from "wasm:web";
 
 import { openShare } from "../share/open.ts";
 import type { SharedRun } from "../share/subject.ts";
+import { playFilm } from "./film.ts";
 
-/** Counts presses of the loading screen's "step" button, and repeats them on the real one when it appears. */
+/** Counts presses of the loading screen's "step" button, and repeats them on the real one when it appears. The focus follows. */
 function keepEarlyPresses(early: HTMLElement): void {
   let presses = 0;
   early.hidden = false;
@@ -13,10 +14,13 @@ function keepEarlyPresses(early: HTMLElement): void {
     presses += 1;
     early.setAttribute("aria-busy", "true");
   });
+  let hasPressedNext = false;
+  document.getElementById("early-next")?.addEventListener("click", () => (hasPressedNext = true));
   new MutationObserver((_, observer) => {
     const step = document.querySelector<HTMLElement>("[data-testid=step]");
     if (!step) return;
     observer.disconnect();
+    if (hasPressedNext) document.querySelector<HTMLElement>(".next")?.focus();
     // Beside a result, that button is under Details.
     if (presses > 0) (step.offsetParent ? step : document.querySelector<HTMLElement>("[data-testid=play]"))?.focus();
     for (let press = 0; press < presses; press += 1) step.click();
@@ -25,6 +29,8 @@ function keepEarlyPresses(early: HTMLElement): void {
 
 const early = document.getElementById("early-step");
 if (early) keepEarlyPresses(early);
+const loading = document.getElementById("loading");
+if (loading) void playFilm(loading);
 
 // <highwater-play> passes on the theme of the page around it.
 addEventListener("message", ({ source, data }: MessageEvent<{ type?: string; theme: string } | null>) => {

@@ -1,9 +1,12 @@
 //! Gives a scenario that the explorer found its title, its captions and the user's broker ids.
 
+use std::rc::Rc;
+
+use highwater_engine::Node;
 use highwater_phrase::{Lang, Locale, schedule};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::{Action, Text};
+use highwater_scenario::{Action, Settings, Text, Timeline};
 
 /// The text of the scenario in these languages. `question` is the explorer's name for what was searched,
 /// and `caption` words the step with an index.
@@ -25,4 +28,18 @@ pub fn with_captions(
         *action = Action::Say(text(&|lang| caption(index, &Locale::new(lang, ids))));
     }
     Some(scenario.with_node_ids(ids).to_string())
+}
+
+/// A finding that ends by healing the links between brokers, which it has cut only to hold fetches back. Otherwise the
+/// followers would leave the ISR after its last step.
+#[doc(hidden)]
+#[must_use]
+pub fn with_healed_links(found: &str) -> Option<String> {
+    let scenario = Rc::new(Scenario::parse(found).ok()?);
+    let run = Timeline::run_to_end(Rc::clone(&scenario), Settings::NONE).ok()?;
+    let cuts =
+        run.last().cut_links().filter(|link| matches!(link, (Node::Broker(_), Node::Broker(_))));
+    let ids = scenario.node_ids();
+    let lines = cuts.map(|(a, b)| format!("heal {} {}\n", a.name(ids), b.name(ids)));
+    Some([found.to_owned()].into_iter().chain(lines).collect())
 }

@@ -33,6 +33,7 @@ messages! {
     went_on() = ResultWentOn;
     slowed(time) = ResultSlowed;
     waited(time) = ResultWaited;
+    waited_for_restart(time) = ResultWaitedForRestart;
     paused(time) = ResultPaused;
     failed(time, count) = ResultFailed;
     never_resumed() = ResultNeverResumed;
@@ -81,4 +82,10 @@ messages! {
     epoch_colours() = ResultEpochColours;
     placement() = ResultPlacement;
     placed(partition, replicas, leader, isr) = ResultPlaced;
+    compare_with() = ResultCompareWith;
+    compare_further() = ResultCompareFurther;
+    compare_states() = ResultCompareStates;
+    all_partitions() = ResultAllPartitions;
+    outage_until_restart(time, before) = ResultOutageUntilRestart;
+    not_survived(failures) = ResultNotSurvived;
 }

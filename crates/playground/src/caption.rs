@@ -5,7 +5,7 @@
 use highwater_answers::narration;
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
-use highwater_phrase::status::{earlier, producer_down, recovered};
+use highwater_phrase::status::{earlier, recovered};
 use highwater_phrase::{Label, Lang, Locale, Sentence, result, tell};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
@@ -107,15 +107,6 @@ impl Caption {
             }
         };
         let event = generated.event.and_then(|id| run.event(id));
-        if level == Level::Lesson
-            && event.is_some_and(|it| is_routine(it.fact.category()))
-            && run.last().traffic().records > 0
-            && run.captions().all(|it| it.position != position)
-            && !run.state_at(position).producer().is_up()
-        {
-            let sentence = Sentence { what: producer_down(lang), why: String::new() };
-            return Caption { sentence, others: Vec::new(), kind: Kind::Status, ..generated };
-        }
         let stays =
             level == Level::Lesson && event.is_some_and(|it| is_beside_groups(run.last(), it));
         let mut told =
@@ -184,15 +175,6 @@ impl Caption {
     fn fixed(what: &str, why: &str, at: Millis) -> Caption {
         Caption::new(Sentence { what: what.to_owned(), why: why.to_owned() }, None, at)
     }
-}
-
-/// Whether events of a category belong to the flow of records.
-fn is_routine(category: Category) -> bool {
-    use Category::{Append, Flush, HighWatermark, Poll, Processing, Read, Replication, Response};
-    matches!(
-        category,
-        Append | Response | Replication | HighWatermark | Read | Poll | Processing | Flush
-    )
 }
 
 /// Whether an event is routine replication in a run that is about its consumers.

@@ -3,6 +3,8 @@
 pub mod actions;
 pub mod advice;
 #[doc(hidden)]
+pub mod alternatives;
+#[doc(hidden)]
 pub mod caption;
 #[doc(hidden)]
 pub mod caveats;

@@ -8,7 +8,7 @@ use highwater_scenario::Timeline;
 
 use crate::milestones::Milestone;
 pub use pace::Pace;
-pub use packets::{Packet, packets};
+pub use packets::{Packet, packet_shapes, packets};
 
 /// The playground opens with a few records in its logs, and the next one about to be written.
 pub const OPENING_MS: Millis = 2_900;

@@ -40,6 +40,8 @@ pub struct Side {
     acks: Acks,
     /// The time to acknowledge the first record, before any fault.
     first_ack: Option<Millis>,
+    /// Whether its outage lasts for as long as a broker stays away.
+    waits_for_restart: bool,
 }
 
 impl Side {
@@ -48,6 +50,7 @@ impl Side {
             cell: Cell::of_run(run),
             position: run.len(),
             record: None,
+            waits_for_restart: moment::waits_for_restart(run),
             acks: run.acks(),
             first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
         }

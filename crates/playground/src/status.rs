@@ -28,6 +28,12 @@ pub(crate) fn status(cluster: &Cluster, lang: Lang) -> Option<Sentence> {
         };
         words(lang, running, quorum.len())
     });
+    if !cluster.producer().is_up() {
+        return Some(Sentence {
+            what: words::producer_down(lang),
+            why: no_controller.unwrap_or_default(),
+        });
+    }
     let mut traffic = cluster.traffic().running();
     let found =
         traffic.find_map(|it| Some((it.partition, cluster.obstacle(it.partition, it.acks)?)));

@@ -2,11 +2,20 @@
 //! follows from what is shown, however the user got there.
 
 use highwater_phrase::{Lang, result as words};
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
+use highwater_scenario::link::Link;
 
 use crate::comparison::{FailureScenario, baseline};
+
+/// What the page opens on: the failure of the first step, under the usual settings and the latest release.
+#[must_use]
+pub fn first_link() -> Link {
+    let slug = Step::LeaderAcks.failure().to_owned();
+    Link { slug, settings: Settings::of_kafka(KafkaVersion::latest()), ..Link::default() }
+}
 
 /// A failure under settings that differ from the usual ones in one respect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -62,7 +62,7 @@ fn the_table_names_a_producer_and_brokers_that_its_headings_do_not() {
         (caveats::of_table(&table, En).join(" "), crash.details.join(" "))
     };
     let (text, cell) = below(ClusterChange::Retries(Some(0)));
-    assert!(text.contains("(retries=0)") && cell.contains("timed out"), "{text} {cell}");
+    assert!(text.contains("(retries=0)") && cell.contains("unknown"), "{text} {cell}");
     assert!(below(ClusterChange::Brokers(1)).0.contains("adds brokers for its 3 replicas"));
     assert!(below(ClusterChange::Controllers(3, true)).0.contains("did not recover by itself"));
     assert_eq!(below(ClusterChange::Brokers(4)), (String::new(), String::new()));

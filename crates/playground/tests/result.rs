@@ -5,6 +5,7 @@ use std::rc::Rc;
 use expect_test::expect_file;
 use highwater_answers::changed::Change;
 use highwater_phrase::Lang::En;
+use highwater_playground::alternatives::alternatives;
 use highwater_playground::comparison::{Comparison, FailureScenario};
 use highwater_playground::milestones;
 use highwater_playground::playback::{Motion, Pace, Playback};
@@ -267,4 +268,50 @@ fn with_acks_0_nothing_is_called_acknowledged() {
         headline.contains("1 sent record is lost") && !headline.contains("known"),
         "{headline}"
     );
+}
+
+fn failure(name: &str) -> Rc<Scenario> {
+    Rc::new(Scenario::parse(highwater_scenario::failures::text(name).unwrap()).unwrap())
+}
+
+#[test]
+fn an_outage_is_said_to_last_until_a_restart_only_if_a_later_restart_prolongs_it() {
+    let text = highwater_scenario::failures::text("crash-mid-write").unwrap();
+    let later =
+        Rc::new(Scenario::parse(&text.replace("wait 15s\nstart", "wait 45s\nstart")).unwrap());
+    for settings in STEPS {
+        let [run, later] = [&failure("crash-mid-write"), &later].map(|it| play(it, settings));
+        let is_prolonged = later.outcome().without_writes > run.outcome().without_writes + 20_000;
+        assert_eq!(
+            said(&RunResult::of(&run).unwrap()).contains("until a broker returns"),
+            is_prolonged,
+            "{settings}"
+        );
+    }
+}
+
+#[test]
+fn compare_offers_the_usual_and_the_previous_settings_once_each() {
+    let run = play(&failure("disk-dies"), "acks=1");
+    let names = |previous| {
+        let [usual, previous] = ["kafka=4.4", previous].map(|it| Settings::read(it).unwrap());
+        let all = alternatives(&run, usual, Some(previous), En).into_iter().map(|(name, _)| name);
+        all.partition::<Vec<_>, _>(|it| it.contains("Kafka"))
+    };
+    assert_eq!(names("kafka=4.4&rf=3").1, ["acks=all"]);
+    let (releases, others) = names("kafka=4.4&acks=0");
+    assert_eq!(others, ["acks=all", "acks=0"]);
+    assert!(releases.len() > 2 && releases.iter().all(|it| !it.contains("4.4")), "{releases:?}");
+}
+
+#[test]
+fn time_goes_on_after_a_crash_of_the_producer_if_it_was_writing() {
+    for (stop, is_live) in [("", true), ("traffic off\n", false)] {
+        let text = format!(
+            "scenario s\ncluster brokers=3\ntopic t rf=3\ntraffic 1/s\nwait 3s\n{stop}stop producer crash\n"
+        );
+        let mut run = play(&Rc::new(Scenario::parse(&text).unwrap()), "");
+        run.extend_until(30_000);
+        assert_eq!(run.last().now() > 29_000, is_live);
+    }
 }

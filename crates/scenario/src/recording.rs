@@ -85,6 +85,8 @@ pub(crate) struct Recording {
     pub(crate) availability: AvailabilityLog,
     /// The first position at which the controller had found no leader for a user's partition.
     offline_from: Option<usize>,
+    /// The first position at which a crash of the producer had interrupted its traffic.
+    interrupted_from: Option<usize>,
 }
 
 impl Recording {
@@ -94,6 +96,7 @@ impl Recording {
         Recording {
             keep,
             offline_from: None,
+            interrupted_from: None,
             chunks: Vec::new(),
             availability: AvailabilityLog::default().forked_at(&start),
             len: 0,
@@ -132,13 +135,15 @@ impl Recording {
         }
     }
 
-    /// Steps up to a position, as long as traffic runs.
+    /// Steps up to a position, as long as the run is live.
     pub(crate) fn extend_to(&mut self, position: usize) {
         while self.len < position && self.is_live() && !self.is_full() && self.step() {}
     }
 
+    /// Whether traffic runs, or waits for its producer to be started again.
     pub(crate) fn is_live(&self) -> bool {
         self.head.traffic().running().next().is_some()
+            || self.interrupted_from.is_some() && !self.head.producer().is_up()
     }
 
     /// Whether the controller ever found no replica to elect for a user's partition.
@@ -250,6 +255,7 @@ impl Recording {
         let mut fork = Recording {
             keep: self.keep,
             offline_from: self.offline_from.filter(|from| *from <= len),
+            interrupted_from: self.interrupted_from.filter(|from| *from <= position),
             availability: self.availability.forked_at(&self.state_at(len)),
             chunks,
             len,
@@ -286,8 +292,11 @@ impl Recording {
         if self.is_full() {
             return Err(Refusal::Full);
         }
-        let mut events = Vec::new();
+        let (mut events, was_live) = (Vec::new(), self.is_live());
         self.head.submit(&command, &mut events)?;
+        if was_live && !self.head.producer().is_up() {
+            self.interrupted_from.get_or_insert(self.len + 1);
+        }
         self.scratch.append(&mut events);
         self.push(FrameCause::Command(Rc::new(command)), StepKind::Other);
         Ok(())

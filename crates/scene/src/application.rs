@@ -9,7 +9,7 @@ use highwater_engine::obstacle::RetryLimit;
 use highwater_phrase::application::ApplicationLabel;
 
 use crate::draw::Style;
-use crate::model::{GroupView, Scene};
+use crate::model::{GroupView, PartitionView, Scene};
 
 /// A short text and its tone.
 pub(crate) type Chip = (ApplicationLabel, Style);
@@ -51,6 +51,8 @@ pub(crate) enum FetchError {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SceneSnapshot {
     pub(crate) scene: Scene,
+    /// The partitions that are left out of the scene.
+    pub(crate) other_partitions: Vec<Rc<PartitionView>>,
     pub(crate) groups: Vec<AddedGroup>,
     pub(crate) members: BTreeMap<u8, Chip>,
     /// The lag of each consumer that reads something.
@@ -74,17 +76,36 @@ pub struct SceneSnapshot {
 }
 
 impl SceneSnapshot {
-    /// One partition on the brokers that have it, without the consumer groups, whose figures cover all partitions.
+    /// One partition on the brokers that have it. Consumers still list all their partitions.
     #[doc(hidden)]
     #[must_use]
     pub fn of_partition(mut self, id: u16) -> SceneSnapshot {
-        self.scene.partitions.retain(|it| it.id == id);
+        self.other_partitions = self.scene.partitions.extract_if(.., |it| it.id != id).collect();
         self.scene.brokers.retain_mut(|broker| {
             Rc::make_mut(broker).lanes.retain(|lane| lane.partition == id);
             !broker.lanes.is_empty()
         });
+        let added = self.groups.iter_mut().map(|it| &mut it.view);
+        for group in added.chain(self.scene.group.as_mut().map(Rc::make_mut)) {
+            group.lanes.retain(|lane| lane.partition == id);
+        }
+        self
+    }
+
+    /// The same scene without the consumer groups.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_groups(mut self) -> SceneSnapshot {
         self.scene.group = None;
         SceneSnapshot { groups: Vec::new(), panels: Vec::new(), ..self }
+    }
+
+    /// The same scene with every link between brokers drawn whole.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_broker_cuts(mut self) -> SceneSnapshot {
+        self.scene.cuts.retain(|link| !matches!(link, (Node::Broker(_), Node::Broker(_))));
+        self
     }
 }
 

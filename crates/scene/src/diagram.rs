@@ -278,7 +278,7 @@ impl<'a> Diagram<'a> {
 
     /// The tone of a broker that is down, and of a partition that can't be written. Beside a result, red means a loss.
     fn outage_tone(&self) -> Style {
-        if self.is_compact { Style::Stalled } else { Style::Bad }
+        if self.is_interactive { Style::Stalled } else { Style::Bad }
     }
 
     /// The least width and height of a button.

@@ -10,6 +10,7 @@ mod exports;
 mod library;
 mod listing;
 mod myths;
+mod opening;
 mod played;
 mod scenarios;
 mod search;
@@ -25,5 +26,6 @@ fn main() -> Result<(), Box<dyn Error>> {
     data::write(&folder)?;
     exports::write(&folder)?;
     listing::write(&folder)?;
+    opening::write(&folder)?;
     Ok(())
 }

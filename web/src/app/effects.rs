@@ -36,6 +36,7 @@ pub(crate) async fn beginning() -> Result<Beginning, &'static str> {
         },
         link,
         file: file.text().await,
+        screen: page::loading_screen(),
         lang,
         motion: if page::reduced_motion() { Motion::Reduced } else { Motion::Full },
     })

@@ -6,10 +6,10 @@ use yew::prelude::*;
 
 use super::App;
 use crate::components::{
-    About, Actions, Answer, ChallengeBanner, Dials, Explorer, FailureTable, Failures, Header,
-    InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu, Operate, Outcome,
-    Placement, Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid, StressTest,
-    Summary, Tabs, Transport, Ui, Verdict,
+    About, Actions, Answer, ChallengeBanner, Compare, Dials, Explorer, FailureTable, Failures,
+    Header, InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu, Operate,
+    Outcome, Placement, Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid,
+    StressTest, Summary, Tabs, Transport, Ui, Verdict,
 };
 use crate::intent::Panel;
 use crate::store::{Slot, Which};
@@ -127,6 +127,7 @@ impl App {
                 if !store.options.embed { <Tabs ..run() /> }
                 <div class="panel">
                     if store.panel.is_none() && store.has_drawer() && !store.options.embed { <FailureTable ..run() /> }
+                    if !closed(Panel::Comparing) && store.inquiry.question.is_none() { <Compare ..run() /> }
                     if !closed(Panel::Grid) { <SettingsGrid ..run() /> }
                     if !closed(Panel::Stress) { <StressTest ..run() /> }
                     if !closed(Panel::Operations) { <Operate ..self.ui(self.revisions.position) /> }

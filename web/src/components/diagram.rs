@@ -6,7 +6,7 @@ use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Label;
 use highwater_playground::actions::Action;
 use highwater_playground::caption::recent_events;
-use highwater_playground::playback::{self, Motion, Packet};
+use highwater_playground::playback::{self, Motion};
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::diagram::{Drawing, Target, TargetKind};
@@ -116,12 +116,8 @@ fn packets(store: &Store, which: Which, drawing: &Drawing, micros: u64) -> Vec<S
     if store.motion() == Motion::Reduced || store.countdown().is_some() || store.is_held() {
         return Vec::new();
     }
-    let dot = |it: &Packet| {
-        let route = drawing.route(it.from, it.to, it.partition.0, it.offset)?;
-        Some(drawing.packet(it.id, route.at(it.progress), it.epoch))
-    };
     let (run, position) = store.shown(which);
-    playback::packets(run, position, micros).iter().filter_map(dot).collect()
+    playback::packet_shapes(run, position, micros, drawing)
 }
 
 #[derive(PartialEq, Properties)]

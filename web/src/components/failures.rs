@@ -43,7 +43,6 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         Source::FreePlay => FREE_PLAY,
         _ => OWN_TEXT,
     };
-    let lists_library = !store.is_calm() || library::entry(value).is_some();
     let titles: Vec<_> =
         library::slugs().zip(Label::LibraryTitles.text(lang).split(" | ")).collect();
     let option = |entry: &library::LibraryEntry| {
@@ -51,8 +50,10 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         let indent = if entry.variant_of().is_some() { "– " } else { "" };
         Some((entry.slug.to_owned(), format!("{indent}{title}")))
     };
+    // Beside a library scenario, the menu has the others of its group.
     let scenarios = library::GROUPS
         .iter()
+        .filter(|group| store.options.detailed || group.entries().any(|it| it.slug == value))
         .map(|it| (lang.pick(it.ko, it.en).to_owned(), it.entries().filter_map(option).collect()));
     let of_class = |class| {
         let failures = in_menu().filter(|it| it.class() == class);
@@ -69,7 +70,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
                 .collect(),
         ),
     ];
-    let groups: Vec<_> = groups.into_iter().chain(scenarios.filter(|_| lists_library)).collect();
+    let groups: Vec<_> = groups.into_iter().chain(scenarios).collect();
     let options = vec![
         (
             OWN_TEXT.to_owned(),

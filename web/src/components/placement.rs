@@ -1,4 +1,4 @@
-//! Where the partitions of the present run are, while the picture shows one of them.
+//! Where the partitions of the present run are. A press opens one of them.
 
 use highwater_phrase::result as words;
 use highwater_protocol::BrokerId;
@@ -6,12 +6,15 @@ use highwater_scenario::outcome::user_partitions;
 use yew::prelude::*;
 
 use super::Ui;
-use crate::intent::Intent;
+use crate::intent::{Intent, Partitions};
 
 #[component]
 pub(crate) fn Placement(ui: &Ui) -> Html {
     let (store, locale) = (ui.store(), ui.locale());
-    let Some(opened) = store.opened_partition() else { return Html::default() };
+    if !store.has_placement() {
+        return Html::default();
+    }
+    let opened = store.opened_partition();
     let state = store.timeline().state_at(store.position());
     let lost = state.lost_records();
     let ids = |brokers: &[BrokerId]| match brokers {
@@ -34,14 +37,15 @@ pub(crate) fn Placement(ui: &Ui) -> Html {
             html! { <span {class}>{ locale.id(*broker) }</span> }
         });
         Some(html! {
-            <button type="button" data-testid={format!("open-partition-{}", id.0)} {title} aria-pressed={(id == opened).to_string()}
-                onclick={ui.send(Intent::OpenPartition(id))}>
+            <button type="button" data-testid={format!("open-partition-{}", id.0)} {title} aria-pressed={(Some(id) == opened).to_string()}
+                onclick={ui.send(Intent::OpenPartitions(Partitions::One(id)))}>
                 <b class={classes!(has_loss.then_some("loss"))}>{ name }if has_loss { { " ✗" } }</b>{ for replicas }
             </button>
         })
     };
     html! {
         <div class="placement scroll" role="group" aria-label={words::placement(ui.lang)}>
+            { ui.toggle("open-partitions", &words::all_partitions(ui.lang), opened.is_none(), Intent::OpenPartitions(Partitions::All)) }
             { for user_partitions(&state).filter_map(button) }
         </div>
     }

@@ -52,10 +52,15 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
         .filter(|ms| *ms > 0)
         .map_or("–".to_owned(), |ms| ack_latency(lang, ms));
     let simulated = html! { <small class="hint" title={words::latency_note(lang)}>{ words::simulated(lang) }</small> };
+    let lost = figure("lost", grouped(score.lost.into()), lost_of, tone, why);
+    // The times of a finding are those for which its script holds fetches back.
+    if ui.store().is_finding() {
+        return lost;
+    }
     let (writes, reads) = (score.without_writes, score.without_reads);
     html! {
         <>
-            { figure("lost", grouped(score.lost.into()), lost_of, tone, why) }
+            { lost }
             { figure("outage", short_duration(lang, writes), Label::OutcomeWithoutWrites.text(lang), warn(writes > 0), failed) }
             { figure("reads", short_duration(lang, reads), words::without_reads(lang), warn(reads > 0), Html::default()) }
             { figure("latency", latency, words::to_acknowledge(lang), None, simulated) }

@@ -30,7 +30,9 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
     let marks = use_memo(key, |_| {
         html! {
             <>
-                for shown in before.into_iter().chain([run]) { <div class="strip">{ periods(shown, Axis(run)) }</div> }
+                for shown in before.into_iter().chain([run]) {
+                    <div class="strip">if !store.is_finding() { { periods(shown, Axis(run)) } }</div>
+                }
                 { ticks(&store, Axis(run)) }
             </>
         }
@@ -48,7 +50,7 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
     let wait = store.countdown().filter(|_| !store.is_held());
     html! {
         <div class="scrub" ~style={format!("--now:{}", percent(value, max.max(1)))}>
-            if !store.options.embed && !store.is_calm() { <Charts ..ui.clone() /> }
+            if !store.options.embed && !store.is_calm() && !store.is_finding() { <Charts ..ui.clone() /> }
             <p class="clock">
                 <span data-testid="clock">{ if run.is_live() { short_duration(lang, now) } else { caption::time(lang, now) } }</span>
                 if let Some((next, _)) = wait {

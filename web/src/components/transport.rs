@@ -64,7 +64,7 @@ pub(crate) fn Transport(ui: &Ui) -> Html {
             </div>
             if !store.options.embed {
                 <div class="tools">
-                    if has_all {
+                    if has_all && !store.is_finding() {
                         <ul class="legend">
                             for (class, name) in LEGEND { <li><i {class} />{ name.text(lang) }</li> }
                             if store.scenario().group().is_some() { <li><i class="rebalancing" />{ tradeoffs::rebalancing(lang) }</li> }

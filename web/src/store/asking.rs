@@ -11,7 +11,7 @@ use super::Store;
 use crate::intent::Panel;
 
 /// The question that puts several settings side by side.
-const COMPARE: &str = "compare";
+pub const COMPARE: &str = "compare";
 
 /// What is asked, and the last answer to it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -112,20 +112,22 @@ impl Store {
 
     pub(super) fn ask_no_more(&mut self) {
         self.inquiry = Inquiry::default();
-        if self.panel == Some(Panel::Comparing) {
+        if self.panel == Some(Panel::Comparing) && self.options.detailed {
             self.panel = Some(Panel::Answers);
         }
     }
 
-    /// Shows another panel. Comparing is a question like others, with a panel of its own.
+    /// Shows another panel. The detailed view has no room for two runs, so there Compare is an answer.
     pub(super) fn show_panel(&mut self, panel: Option<Panel>) {
-        if panel == Some(Panel::Comparing) {
-            return self.ask(COMPARE.into());
-        }
-        if self.panel == Some(Panel::Comparing) {
+        if [self.panel, panel].contains(&Some(Panel::Comparing)) {
             self.ask_no_more();
         }
         (self.panel, self.is_table_open) = (panel, true);
+        match panel {
+            Some(Panel::Comparing) if self.options.detailed => self.ask(COMPARE.into()),
+            Some(Panel::Comparing) => self.start_comparing(),
+            _ => {}
+        }
     }
 
     /// What is to be asked for a place on the page, if anything is.

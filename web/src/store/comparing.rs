@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
+use highwater_playground::alternatives::alternatives;
 use highwater_playground::result::RunResult;
-use highwater_scenario::failures::HEALTHY;
+use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::{Settings, Timeline};
 
 use super::Store;
@@ -77,6 +78,44 @@ impl Store {
         self.compare_with(Some(before), true);
         self.new_run();
         self.go_to(self.position);
+    }
+
+    /// What the present settings can be compared with, by name.
+    #[must_use]
+    pub fn alternatives(&self) -> Vec<(String, Settings)> {
+        let failure = self.failure.and_then(|it| self.failure_named(it));
+        let usual =
+            failure.map_or_else(|| self.usual_settings(), |it| it.settings(&self.reference()));
+        alternatives(
+            &self.timeline,
+            usual,
+            self.compared_with.as_ref().map(|it| *it.settings()),
+            self.lang,
+        )
+    }
+
+    /// Shows two runs, unless they are shown already: with the previous settings, or else with the first alternative.
+    pub(super) fn start_comparing(&mut self) {
+        let previous = self.compared_with.as_ref().map(|it| *it.settings());
+        let previous = previous.filter(|it| !self.scenario.plays_alike(it, &self.overrides));
+        let first = || self.alternatives().first().map(|(_, it)| *it);
+        if self.before_run().is_none()
+            && let Some(settings) = previous.or_else(first)
+        {
+            self.show_beside(settings);
+        }
+    }
+
+    /// Shows the run under other settings as "Before". If nothing has failed, both play a failure.
+    pub(super) fn show_beside(&mut self, before: Settings) {
+        if self.failure == Some(HEALTHY) || self.is_finding() {
+            let failure = self.clearer_failure().map_or(Failure::COMPARED[0].name, |it| it.name);
+            let before = self.scenario.effective_settings(&before);
+            return self.open_failure_beside(failure, self.dial_settings(), Some(before));
+        }
+        self.undo_stack.push(self.snapshot());
+        self.act_on_before(before);
+        self.show_change();
     }
 
     pub(super) fn close_before(&mut self) {

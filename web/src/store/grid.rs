@@ -34,7 +34,8 @@ impl Store {
         }
         self.failure = self.find_failure();
         let is_healthy = self.failure == Some(failures::HEALTHY);
-        let example = self.failure_named(EXAMPLE).filter(|_| is_healthy).cloned();
+        let example =
+            self.failure_named(EXAMPLE).filter(|_| is_healthy || self.is_finding()).cloned();
         let text = example.as_ref().map(|it| Rc::clone(&it.text)).or(self.history.clone());
         let text = text.unwrap_or_default();
         if self.grid.text != text {

@@ -27,8 +27,8 @@ impl Store {
                 self.operated = partition;
                 self.show_panel(Some(Panel::Operations));
             }
-            Intent::OpenPartition(id) => {
-                self.opened = Some(id);
+            Intent::OpenPartitions(partitions) => {
+                self.opened = Some(partitions);
                 self.update_least_height();
             }
             Intent::Challenge(id) => self.open_challenge(id),
@@ -83,6 +83,7 @@ impl Store {
             Intent::ClearerFailure(name) => self.open_clearer_failure(name),
             Intent::SliderReleased => self.show_change(),
             Intent::ToResult => self.go_to_result(),
+            Intent::CompareWith(settings) => self.show_beside(settings),
             Intent::CloseBefore => self.close_before(),
             Intent::TakeStep(step) => self.take_step(step),
             Intent::TogglePin => self.pinned = self.pinned.xor(Some(self.dial_settings())),

@@ -30,12 +30,6 @@ pub(super) struct Opened {
     pub(super) before: Option<Settings>,
 }
 
-/// What the page opens on: the first failure, under the latest release.
-pub(super) fn first_link() -> Link {
-    let slug = failures::Failure::COMPARED[0].name.to_owned();
-    Link { slug, settings: Settings::of_kafka(KafkaVersion::latest()), ..Link::default() }
-}
-
 /// The scenario of the library whose text is needed for what a link asks for, if any is.
 #[must_use]
 pub fn wanted(link: &Link) -> Option<&'static LibraryEntry> {
@@ -179,7 +173,7 @@ impl Store {
         self.compare_as_linked(opened.before, shows_change);
         self.plays_finding = false;
         self.menu = None;
-        self.pan = None;
+        (self.pan, self.opened) = (None, None);
         self.position = 0;
         self.stops_at_captions = false;
         self.new_run();

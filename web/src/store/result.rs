@@ -9,6 +9,7 @@ use highwater_playground::steps::Step;
 use highwater_protocol::KafkaVersion;
 
 use super::Store;
+use crate::intent::Partitions;
 
 /// What a result suggests doing next.
 pub enum Offer<'a> {
@@ -40,7 +41,7 @@ impl Store {
         if !self.wants_advice {
             return Some(result.lines(lang));
         }
-        let survival = self.comparison(self.dial_settings()).map(|it| it.survival(lang));
+        let survival = self.comparison(self.dial_settings()).map(|it| it.survival_and_losses(lang));
         let latest = KafkaVersion::latest();
         let upgrade = (self.kafka().generation() != latest.generation())
             .then(|| words::upgrade(lang, latest.label()));
@@ -92,6 +93,10 @@ impl Store {
     pub(super) fn show_change(&mut self) {
         if self.plays_finding {
             return self.search_again();
+        }
+        // The record that the result names has to be in the picture.
+        if self.result().is_some() && self.opened.take_if(|it| *it != Partitions::All).is_some() {
+            self.update_least_height();
         }
         match self.result().map(|it| it.start) {
             None => return,

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_answers::found::with_captions;
+use highwater_answers::found::{with_captions, with_healed_links};
 use highwater_answers::searching::{FAULTS_MAX, SearchStage, Searching, Under, step_caption};
 use highwater_explorer::kafka::Forbidden;
 use highwater_explorer::map::MapBounds;
@@ -115,6 +115,12 @@ impl Store {
         first_partition_ids(&self.scenario, &self.overrides)
     }
 
+    /// Whether a finding is played, and the user has not acted in it.
+    #[must_use]
+    pub fn is_finding(&self) -> bool {
+        self.stops_at_captions && self.timeline.deeds().is_empty()
+    }
+
     /// Leaves a finding before a setting changes. Its script cuts links to hold fetches back, which would count as an
     /// outage under other settings. [`Store::search_again`] finds the script for those.
     pub(super) fn leave_finding(&mut self) {
@@ -145,15 +151,18 @@ impl Store {
         let ids = self.searched_ids();
         let caption = |index, locale: &Locale| step_caption(steps, index, locale);
         let question = self.searching.asked().name();
-        if let Some(text) = with_captions(text, question, (&[self.lang], &ids), caption) {
+        let text = with_captions(text, question, (&[self.lang], &ids), caption);
+        if let Some(text) = text.as_deref().and_then(with_healed_links) {
             let searching = std::mem::take(&mut self.searching);
             let from = self.searched_kafka().release().map(|_| self.dial_settings());
             self.show_text(Rc::from(text));
             (self.searching, self.searched_from) = (searching, from);
             // The script cuts links to hold fetches back. That is not part of the failure.
             self.stops_at_captions = !self.options.detailed;
+            self.update_history();
             self.update_least_height();
-            self.notice = self.subject.has_broker_cuts().then_some(super::Notice::Finding);
+            let shows_cuts = self.options.detailed && self.subject.has_broker_cuts();
+            self.notice = shows_cuts.then_some(super::Notice::Finding);
             self.play();
         }
     }

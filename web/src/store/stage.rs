@@ -10,11 +10,17 @@ use highwater_scene::diagram::{Diagram, PictureSize};
 use highwater_scene::{SceneSnapshot, View};
 
 use super::Store;
+use crate::intent::Partitions;
 
 /// A narrower picture is assumed to be on a phone.
 const TOUCH_WIDTH: i32 = 520;
 /// A detailed picture that is higher scrolls within its frame.
 const DETAILED_HEIGHT_MAX: i32 = 460;
+
+/// What the lowest row of a broker needs in addition to have a button for a finger.
+const BUTTON_ROOM: i32 = 16;
+/// With more partitions side by side, a log would show only a record or two.
+const PARTITIONS_TOGETHER: usize = 3;
 
 /// One of the two runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -49,7 +55,7 @@ impl Store {
     #[must_use]
     pub fn is_fitted(&self) -> bool {
         let is_small_run = (self.timeline.is_live() || self.stops_at_captions)
-            && self.timeline.last().partitions().count() == 1;
+            && (self.timeline.last().partitions().count() == 1 || self.has_placement());
         self.before_run().is_some()
             || self.is_calm() && (self.result().is_some() || self.is_narrow() && is_small_run)
     }
@@ -60,31 +66,54 @@ impl Store {
         self.size.0 < TOUCH_WIDTH
     }
 
-    /// The one of several partitions that is drawn beside a result: the user's choice, or that of the record which the
-    /// result names, or the first, at which the failures are aimed.
+    /// Whether the partitions are listed above the picture, where one of them can be opened.
+    #[must_use]
+    pub fn has_placement(&self) -> bool {
+        let has_several = user_partitions(self.timeline.last()).nth(1).is_some();
+        has_several && self.timeline.is_live() && !self.options.detailed && !self.options.embed
+    }
+
+    /// The partition that is drawn alone: the user's choice, or that of the record which the result names, or the first,
+    /// at which the failures are aimed. A few partitions are all drawn while there is no result.
     #[must_use]
     pub fn opened_partition(&self) -> Option<PartitionId> {
-        let group = |settings: &Settings| settings.filter(|setting, _| setting.is_of_group());
-        let is_about_group =
-            self.before_settings().is_some_and(|it| group(&it) != group(&self.overrides));
-        let has_several = user_partitions(self.timeline.last()).nth(1).is_some();
-        let result = self.result().filter(|_| {
-            has_several && !is_about_group && self.is_calm() && self.timeline.is_live()
-        })?;
-        let mut records =
-            result.before().into_iter().chain([&result.now]).flat_map(|it| &it.record);
-        let chosen = self.opened.or(records.next().map(|it| it.partition));
+        let id = match (self.opened, self.result()) {
+            _ if !self.has_placement() => return None,
+            (Some(Partitions::All), _) => return None,
+            (Some(Partitions::One(id)), _) => Some(id),
+            (None, Some(result)) => {
+                let mut sides = result.before().into_iter().chain([&result.now]);
+                sides.find_map(|it| Some(it.record.as_ref()?.partition))
+            }
+            (None, None) => {
+                let most = if self.is_narrow() && self.is_calm() { 1 } else { PARTITIONS_TOGETHER };
+                user_partitions(self.timeline.last()).nth(most)?;
+                None
+            }
+        };
         let exists =
             |id: &PartitionId| self.timeline.state_at(self.position).registration(*id).is_some();
-        Some(chosen.filter(exists).unwrap_or(PartitionId(0)))
+        Some(id.filter(exists).unwrap_or(PartitionId(0)))
     }
 
     /// The part of a scene that is drawn.
     #[must_use]
     pub fn drawn_part(&self, scene: SceneSnapshot) -> SceneSnapshot {
         match self.opened_partition() {
-            Some(id) => scene.of_partition(id.0),
+            Some(id) if self.shows_groups() => scene.of_partition(id.0),
+            Some(id) => scene.of_partition(id.0).without_groups(),
+            // Its script cuts them only to hold fetches back.
+            None if self.is_finding() => scene.without_broker_cuts(),
             None => scene,
+        }
+    }
+
+    /// Where a result leaves little room, consumers are drawn only if their settings are compared.
+    fn shows_groups(&self) -> bool {
+        let group = |settings: &Settings| settings.filter(|setting, _| setting.is_of_group());
+        match self.before_settings() {
+            Some(before) => group(&before) != group(&self.overrides),
+            None => !(self.is_fitted() && self.is_narrow() && self.result().is_some()),
         }
     }
 
@@ -111,6 +140,8 @@ impl Store {
     pub fn picture_height(&self, which: Which) -> i32 {
         if self.is_fitted() {
             self.stage().heights(self.least_heights)[which as usize]
+        } else if self.has_placement() {
+            self.size.1.max(self.least_height())
         } else {
             self.size.1
         }
@@ -156,13 +187,13 @@ impl Store {
         } else if self.is_fitted() {
             let mut subject = self.subject.clone();
             subject.controller |= !self.stage().is_stacked();
-            self.stage().least_height_of(
-                &self.drawn_part(SceneSnapshot::of(last, &[])),
-                &subject,
-                self.lang,
-            )
+            let scene = self.drawn_part(SceneSnapshot::of(last, &[]));
+            let least = self.stage().least_height_of(&scene, &subject, self.lang);
+            // Without a result, the user is about to press the brokers' buttons, which the lowest rows lack.
+            least
+                + if self.result().is_none() { BUTTON_ROOM * scene.brokers.len() as i32 } else { 0 }
         } else {
-            self.diagram(&SceneSnapshot::of(last, &[]), 0).least_height()
+            self.diagram(&self.drawn_part(SceneSnapshot::of(last, &[])), 0).least_height()
         }
     }
 }

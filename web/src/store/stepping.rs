@@ -3,7 +3,7 @@
 use highwater_playground::playback::Pace;
 use highwater_scenario::Direction;
 
-use super::{Notice, Source, Store};
+use super::{LoadingScreen, Notice, Offer, Source, Store};
 use crate::intent::{Intent, StepMode};
 
 /// How long time goes on when somebody wants more of a run that has come to rest, in ms.
@@ -42,6 +42,19 @@ impl Store {
     pub(super) fn play(&mut self) {
         self.is_playing = true;
         self.clock.skip_pause();
+    }
+
+    /// Goes on from where the film of the loading screen is.
+    pub(super) fn continue_film(
+        &mut self,
+        LoadingScreen { played_ms, wants_next, .. }: LoadingScreen,
+    ) {
+        for from in (0..played_ms).step_by(TICK_MAX_MS as usize) {
+            self.tick(played_ms - from);
+        }
+        if wants_next && let Offer::Step(step) = self.offer() {
+            self.apply(Intent::TakeStep(step));
+        }
     }
 
     fn tick(&mut self, ms: u32) {

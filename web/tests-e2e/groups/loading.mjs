@@ -7,5 +7,6 @@ import "../compat.test.mjs";
 import "../library.test.mjs";
 import "../loading.test.mjs";
 import "../policy.test.mjs";
+import "../film.test.mjs";
 import "../poster.test.mjs";
 import "../scenarios.test.mjs";

@@ -47,6 +47,20 @@ impl Comparison<'_> {
         self.with_reservations(counts, lang)
     }
 
+    /// The same, followed by the failures that lose records if they are few enough to name.
+    #[must_use]
+    pub fn survival_and_losses(&self, lang: Lang) -> String {
+        let lost = self.rows.iter().filter(|row| row.cell.outcome.lost > 0);
+        let titles: Vec<String> =
+            lost.map(|row| format!("“{}”", row.failure.title(lang))).collect();
+        match titles.len() {
+            1..=2 => {
+                format!("{} {}", self.survival(lang), result::not_survived(lang, titles.join(", ")))
+            }
+            _ => self.survival(lang),
+        }
+    }
+
     /// A line for the gain and one for the cost, or one that says that there is neither. Equal settings have no lines.
     #[must_use]
     pub fn gain_and_cost(&self, lang: Lang) -> Vec<String> {

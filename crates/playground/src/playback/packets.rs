@@ -3,6 +3,8 @@
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
+use highwater_scene::diagram::Drawing;
+use highwater_scene::draw::Shape;
 
 /// The time of one network hop.
 pub(super) fn hop(run: &Timeline) -> Millis {
@@ -43,6 +45,22 @@ pub fn packets(run: &Timeline, position: usize, micros: u64) -> Vec<Packet> {
     arrivals(run, position, micros / 1_000)
         .filter_map(|event| packet(run, &state, event, progress(event)))
         .collect()
+}
+
+/// The same as dots in a drawing.
+#[doc(hidden)]
+#[must_use]
+pub fn packet_shapes(
+    run: &Timeline,
+    position: usize,
+    micros: u64,
+    drawing: &Drawing,
+) -> Vec<Shape> {
+    let dot = |it: &Packet| {
+        let route = drawing.route(it.from, it.to, it.partition.0, it.offset)?;
+        Some(drawing.packet(it.id, route.at(it.progress), it.epoch))
+    };
+    packets(run, position, micros).iter().filter_map(dot).collect()
 }
 
 fn packet(run: &Timeline, state: &Cluster, event: &Event, progress: i32) -> Option<Packet> {

@@ -111,6 +111,13 @@ impl Effect {
                 _ if a.without_writes < b.without_writes => {
                     words::shorter_outage(lang, time(a.without_writes), time(b.without_writes))
                 }
+                _ if now.waits_for_restart && !before.waits_for_restart => {
+                    words::outage_until_restart(
+                        lang,
+                        time(a.without_writes),
+                        time(b.without_writes),
+                    )
+                }
                 _ => words::outage(lang, time(a.without_writes), time(b.without_writes)),
             },
             Effect::FailedWrites => counted(Cell::failed, failed_writes),

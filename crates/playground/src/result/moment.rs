@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use highwater_engine::Fact;
+use highwater_engine::obstacle::Obstacle;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{RunOutcome, Timeline};
@@ -96,6 +98,22 @@ fn longest_difference(a: &Timeline, b: &Timeline) -> Option<Range<Millis>> {
     let (_, longest) =
         overlaps.max_by_key(|(is_about_writes, it)| (*is_about_writes, length(it)))?;
     Some(longest).filter(|it| !it.is_empty())
+}
+
+/// Whether the longest outage ends because a broker is started again.
+pub(super) fn waits_for_restart(run: &Timeline) -> bool {
+    let Some(outage) = outages(run).into_iter().max_by_key(length) else { return false };
+    let repair = outage.end.saturating_sub(REPAIR_MS).max(outage.start + 1)..outage.end;
+    // A leader that is down and not yet fenced is replaced whether it returns or not.
+    let is_stuck = |time| {
+        let state = run.state_at(run.position_at(time));
+        let mut obstacles =
+            state.traffic().running().filter_map(|it| state.obstacle(it.partition, it.acks));
+        obstacles.any(|it| matches!(it, Obstacle::NoLeader | Obstacle::TooFewInSync { .. }))
+    };
+    run.events().any(|it| {
+        matches!(it.fact, Fact::Started { .. }) && repair.contains(&it.at) && is_stuck(it.at)
+    })
 }
 
 fn outages(run: &Timeline) -> Vec<Range<Millis>> {

@@ -172,6 +172,8 @@ impl Side {
             words::failed(lang, time, cell.failed())
         } else if has_outage && self.acks == Acks::None {
             words::paused(lang, time)
+        } else if has_outage && self.waits_for_restart {
+            words::waited_for_restart(lang, time)
         } else if has_outage {
             words::waited(lang, time)
         } else if let Some(ms) = slow_ack(cell) {
@@ -191,5 +193,6 @@ pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> 
         Availability::Blocked => (Severity::Outage, words::blocked(lang)),
         Availability::NoLeader => (Severity::Outage, Text::NoLeader.text(lang).to_owned()),
     };
-    run.is_live().then(|| Line::short(severity, text))
+    (run.is_live() && run.state_at(position).producer().is_up())
+        .then(|| Line::short(severity, text))
 }

@@ -8,7 +8,7 @@ use super::Timeline;
 use crate::availability::Availability;
 
 impl Timeline {
-    /// Whether traffic is running at the end of the selected branch.
+    /// Whether traffic is running at the end of the selected branch, or has stopped only because its producer is down.
     #[must_use]
     pub fn is_live(&self) -> bool {
         self.recording().is_live()

@@ -57,7 +57,7 @@ impl Timeline {
                 .deviations()
                 .any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
                 || self.skipped_user_actions().next().is_some(),
-            is_live: self.is_live(),
+            is_live: self.last().has_traffic(),
             timed_out: timed_out(self.last()),
             lost_logs: if self.is_live() { LostLogs::of(self.last()) } else { LostLogs::None },
             spares_replicas: self.spares_replicas(),

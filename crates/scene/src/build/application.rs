@@ -63,6 +63,7 @@ impl SceneSnapshot {
             blocking_lso: super::clients::blocking_lso(cluster),
             producer_is_up: Some(cluster.producer().is_up())
                 .filter(|is_up| !is_up || cluster.ledger().has_transactions()),
+            other_partitions: Vec::new(),
             panels: panels
                 .chain(publisher_panels(cluster))
                 .chain(retention_panels(cluster))

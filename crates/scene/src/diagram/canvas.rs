@@ -54,19 +54,7 @@ impl<'a> Canvas<'a> {
         let side = r * 2 / 3;
         // It kills a process, which is not a power cut, so only the button that starts one has the power symbol.
         let icon = if is_up {
-            trace(
-                "M# #L# #M# #L# #",
-                &[
-                    cx - side,
-                    cy - side,
-                    cx + side,
-                    cy + side,
-                    cx - side,
-                    cy + side,
-                    cx + side,
-                    cy - side,
-                ],
-            )
+            trace("M# #H#V#H#z", &[cx - side, cy - side, cx + side, cy + side, cx - side])
         } else {
             trace(
                 "M# #v#M# #a# # 0 1 0 # 0",
@@ -106,9 +94,9 @@ pub(super) fn rect<const N: usize>(styles: [Style; N], area: Box4, r: i32) -> Sh
 }
 
 /// A cross on a disc: a cut link, or a lost record.
-pub(super) fn cross((cx, cy): (i32, i32), r: i32) -> [Shape; 2] {
+pub(super) fn cross((cx, cy): (i32, i32), r: i32, tone: Style) -> [Shape; 2] {
     [
-        Shape::Circle { class: class([Style::Badge]), cx, cy, r },
+        Shape::Circle { class: class([Style::Badge, when(tone != Style::Bad, tone)]), cx, cy, r },
         Shape::path(class([Style::BadgeIcon]), trace("M# #l6 6m0 -6l-6 6", &[cx - 3, cy - 3])),
     ]
 }

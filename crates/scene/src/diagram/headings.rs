@@ -76,7 +76,13 @@ fn leader_epoch(diagram: &Diagram<'_>, partition: &PartitionView) -> String {
 /// A partition's name without its topic, unless that would be ambiguous.
 pub(super) fn short_name(diagram: &Diagram<'_>, partition: &PartitionView) -> String {
     let (topic, index) = partition.name.rsplit_once('-').unwrap_or_default();
-    let mut names = diagram.scene.partitions.iter().filter_map(|other| other.name.rsplit_once('-'));
+    let others = diagram.applications.into_iter().flat_map(|it| &it.other_partitions);
+    let mut names = diagram
+        .scene
+        .partitions
+        .iter()
+        .chain(others)
+        .filter_map(|other| other.name.rsplit_once('-'));
     if names.all(|(other, _)| other == topic) {
         format!("P{index}")
     } else {

@@ -209,7 +209,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         for end in ends {
             let Some((finish, y)) = branch(frame, track, end, x) else { continue };
             let is_cut = cut.contains(&end);
-            let style = class([Style::Link, when(is_cut, Style::Bad)]);
+            let style = class([Style::Link, when(is_cut, diagram.outage_tone())]);
             lines.push(Shape::path(style, format!("{start}V{y}{finish}")));
             // Records flow to the follower.
             for (to, from, y) in [(end, track.hub, y), (track.hub, end, hub_y)] {
@@ -224,7 +224,11 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             let is_client = matches!(track.hub, Node::Producer | Node::Consumer);
             let y = if frame.is_narrow && is_client && track.ends.len() == 1 { hub_y } else { y };
             if is_cut {
-                signs.extend(cross((x, y), if has_buttons(diagram) { 9 } else { 7 }));
+                signs.extend(cross(
+                    (x, y),
+                    if has_buttons(diagram) { 9 } else { 7 },
+                    diagram.outage_tone(),
+                ));
             } else if has_buttons(diagram) {
                 signs.push(Shape::Circle { class: class([Style::Knob]), cx: x, cy: y, r: 6 });
             }

@@ -92,7 +92,9 @@ fn producer(diagram: &Diagram<'_>) -> Status {
     // A loss stays in the first line.
     let line = usize::from(diagram.scene.producer.lost > 0).min(status.lines.len());
     if is_up == Some(false) {
-        status.lines.insert(line, (vec![Term::Down.text(diagram.locale.lang)], Style::Bad));
+        status
+            .lines
+            .insert(line, (vec![Term::Down.text(diagram.locale.lang)], diagram.outage_tone()));
     } else if let Some(error) = diagram.producer_error() {
         let retry = error.retry.map(|limit| (retrying(limit, diagram.locale.lang), Style::None));
         let name =
@@ -217,7 +219,10 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
         let text = state.map_or(Label::Stopped.text(lang).to_owned(), |(it, _)| it.text(lang));
         return Status { is_up: Some(false), ..Status::new(vec![text], Style::None) };
     };
-    let assigned = scene.partitions.iter().filter(|partition| {
+    let others = diagram.applications.into_iter().flat_map(|it| &it.other_partitions);
+    let mut partitions: Vec<_> = scene.partitions.iter().chain(others).collect();
+    partitions.sort_by_key(|it| it.id);
+    let assigned = partitions.iter().filter(|partition| {
         // A partition without a leader has no lane, and is still assigned.
         let mut all = diagram.applications.into_iter().flat_map(|it| &it.assignments);
         match group.lanes.iter().find(|lane| lane.partition == partition.id) {
@@ -232,7 +237,12 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
     status.lines.extend(state.map(|(label, tone)| (vec![label.text(lang)], *tone)));
     if !names.is_empty() && (state.is_none() || diagram.is_interactive) {
         let tight = short.join(",").replace(",P", ",");
-        status.lines.push((vec![names.join(", "), short.join(" "), tight], Style::Healthy));
+        // If one member has several partitions, all use the short names.
+        let is_short = diagram.is_interactive && partitions.len() > group.running.len();
+        let full = (!is_short).then(|| names.join(", "));
+        status
+            .lines
+            .push((full.into_iter().chain([short.join(" "), tight]).collect(), Style::Healthy));
     } else if state.is_none() {
         status.lines.push((vec![Label::Idle.text(lang).to_owned()], Style::None));
     }

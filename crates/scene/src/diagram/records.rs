@@ -66,7 +66,7 @@ fn slash(area: Box4, tone: Style) -> Shape {
 }
 
 fn lost_sign(area: Box4) -> [Shape; 2] {
-    cross((area.right() - 3, area.y + 2), 6)
+    cross((area.right() - 3, area.y + 2), 6, Style::Bad)
 }
 
 /// An opening bracket before the first record of a segment.

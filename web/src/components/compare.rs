@@ -1,0 +1,38 @@
+//! The Compare panel, which chooses the run that is drawn as "Before".
+
+use highwater_phrase::{releases, result as words};
+use yew::prelude::*;
+
+use super::Ui;
+use crate::intent::Intent;
+use crate::store::COMPARE;
+
+#[component]
+pub(crate) fn Compare(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let choices = store.alternatives().into_iter().map(|(name, settings)| {
+        let is_shown = store
+            .before_run()
+            .is_some_and(|it| store.scenario().plays_alike(it.settings(), &settings));
+        ui.toggle("compare-with", &name, is_shown, Intent::CompareWith(settings))
+    });
+    let upgrade = store.before_run().and_then(|before| {
+        let mut both = [before.last().kafka(), store.kafka()];
+        both.sort_by_key(|it| (it.release(), it.mode()));
+        let [old, new] = both;
+        let question = Intent::Ask(format!("upgrade {} {}", old.name(), new.name()));
+        let text = format!("{} {old} → {new}", releases::question(lang));
+        (old != new && old.release().is_some()).then(|| ui.button("ask-upgrade", &text, question))
+    });
+    html! {
+        <section class="card compare" data-testid="compare">
+            <h2>{ words::compare_with(lang) }</h2>
+            <div class="row">{ for choices }</div>
+            <h2>{ words::compare_further(lang) }</h2>
+            <div class="row">
+                { upgrade.unwrap_or_default() }
+                { ui.button("ask-compare", &words::compare_states(lang), Intent::Ask(COMPARE.to_owned())) }
+            </div>
+        </section>
+    }
+}

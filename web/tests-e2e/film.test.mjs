@@ -1,0 +1,70 @@
+// The first failure plays before the module arrives, and the live page goes on from the same moment.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+
+const { open } = useBrowser({ defaults: { path: "", lang: "en", width: 1366, height: 768, motion: "no-preference", started: false } });
+
+/** Opens the page with its module held back until `release`. */
+async function openDelayed(t, options = {}) {
+  let release;
+  const released = new Promise((resolve) => (release = resolve));
+  const prepare = async (page) => {
+    await page.route("**/*.wasm*", (route) => released.then(() => route.continue()));
+    await options.prepare?.(page);
+  };
+  return { ...(await open(t, { pool: null, ...options, prepare })), release };
+}
+
+const records = async (picture) => (await picture.locator("text").allTextContents()).filter((it) => /^#|crashed/.test(it));
+
+test("the live page takes over in the middle of the film, with its picture and caption", async (t) => {
+  const { page, release } = await openDelayed(t, { held: true });
+  await page.locator("#early-next").waitFor();
+  while (!(await page.locator(".what").innerText()).includes("crashes")) await page.clock.runFor(200);
+  const [picture, caption] = [await records(page.locator(".playing")), await page.locator(".what").innerText()];
+  assert.ok(picture.includes("crashed"));
+  release();
+  while (!(await page.getByTestId("now").count()) || !(await page.getByTestId("diagram").count())) await page.clock.runFor(1);
+  assert.deepEqual(await records(page.getByTestId("diagram")), picture);
+  assert.ok((await page.getByTestId("now").innerText()).includes(caption));
+  await page.clock.runFor(8_000);
+  await page.getByTestId("result").waitFor();
+});
+
+test("the film ends at the result, and a press on its next step is kept", async (t) => {
+  const { page, release } = await openDelayed(t, { width: 390, height: 664 });
+  await page.getByRole("button", { name: "Show the result" }).click();
+  assert.match(await page.locator(".now").innerText(), /nothing is lost\s+Writes: they wait 10 s/);
+  await assertAccessible(page, "the end of the film");
+  await page.getByRole("button", { name: "What if acks=1?" }).click();
+  release();
+  await page.getByTestId("heading").filter({ hasText: "acks=1" }).waitFor();
+  await page.locator(".next:focus").waitFor();
+});
+
+test("a film that has ended hands over a page that holds at the result", async (t) => {
+  const { page, release } = await openDelayed(t);
+  await page.locator("#early-next").click();
+  const picture = await records(page.locator(".playing"));
+  release();
+  await page.getByTestId("result").waitFor();
+  assert.deepEqual(await records(page.getByTestId("diagram")), picture);
+});
+
+test("the film is not fetched for another run or with reduced motion, and the page starts without it", async (t) => {
+  for (const [options, count] of [[{ hash: "playground" }, 0], [{ query: { embed: "1" } }, 0], [{ motion: "reduce" }, 0], [{}, 1]]) {
+    let requests = 0;
+    const prepare = (page) => page.route("**/film/*", (route) => {
+      requests += 1;
+      return route.fulfill({ body: "<p>Not found" });
+    });
+    const { page, close } = await open(t, { ...options, prepare });
+    await page.getByTestId("diagram").waitFor();
+    assert.equal(requests, count, JSON.stringify(options));
+    await close();
+  }
+});
