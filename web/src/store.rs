@@ -34,8 +34,8 @@ use highwater_phrase::{Label, Lang};
 use highwater_playground::challenge::Challenge;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::playback::{Motion, Playback};
-use highwater_playground::result::RunResult;
-use highwater_playground::steps::first_link;
+use highwater_playground::result::{Line, RunResult};
+use highwater_playground::steps::{Step, first_link};
 use highwater_playground::strip::{self, Tick};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
@@ -126,6 +126,8 @@ pub enum Notice {
     NotFetched,
     /// The user acted before the script's end.
     ScriptStopped,
+    /// A further change has left the gain and the cost as they were.
+    SameResult,
     /// A finding of the explorer is played.
     Finding,
     /// So many commands don't apply to a changed cluster.
@@ -188,6 +190,10 @@ pub struct Store {
     result: Option<RunResult>,
     /// The speed of playback up to that result, in percent.
     result_speed: OnceCell<u32>,
+    /// The gain and the cost before the last change, if two runs were shown then.
+    earlier_lines: Option<[Line; 2]>,
+    /// The steps that have been shown.
+    seen_steps: Vec<Step>,
     /// Whether the user has asked what to set.
     wants_advice: bool,
     /// The outcome of the whole run.
@@ -296,6 +302,8 @@ impl Store {
             shows_before: false,
             result: None,
             result_speed: OnceCell::new(),
+            earlier_lines: None,
+            seen_steps: Vec::new(),
             wants_advice: false,
             outcome: RunOutcome::default(),
             outcome_until: 0,

@@ -228,3 +228,29 @@ test("time goes on while the producer is down", async (t) => {
   await shows(page, "clock", /^[12]\d s$/);
   await shows(page, "now", "The producer is down");
 });
+
+test("a second change that alters nothing says so, and the steps go on with that setting", async (t) => {
+  const { page } = await open(t, PHONE);
+  await click(page, "acks-1");
+  await click(page, "unclean-on");
+  await shows(page, "notice", "does not alter this result");
+  await shows(page, "next", "unclean election on?");
+  await click(page, "next");
+  await shows(page, "next", "is one replica enough?");
+});
+
+test("before any fault, a change gets no verdict but a failure to try", async (t) => {
+  const { page } = await open(t, { ...PHONE, hash: "playground?kafka=4.4" });
+  await click(page, "acks-1");
+  await shows(page, "unfinished", /^Now acks=1\. Nothing has failed yet\.$/);
+  await assertInView(page, ["clearer"], "the suggestion");
+});
+
+test("with several partitions, the user's fault hits the same broker in both runs", async (t) => {
+  const { page } = await open(t, { height: 1000, hash: "playground?kafka=4.4" });
+  await reader.shape(page, { brokers: 6, partitions: 6 });
+  await click(page, "power-2");
+  await page.getByTestId("rf").fill("5");
+  await click(page, "open-partition-0");
+  for (const id of ["power-2", "before-power-2"]) await page.getByTestId(id).and(page.getByLabel(/start/i)).waitFor({ state: "attached" });
+});

@@ -198,7 +198,6 @@ test("Find the worst plays the explorer's answer", { timeout: 240_000 }, async (
   }
   assert.equal(await text(page, "score-lost"), "1");
   assert.deepEqual([...sentences].filter((sentence) => sentence.includes("The link") || sentence.includes("Nothing has happened")), []);
-  await shows(page, "notice", "They are not among the faults");
   await reader.toEnd(page);
   await shows(page, "now", /lost/);
   // The links that it cuts would count as an outage under other settings.

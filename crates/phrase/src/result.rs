@@ -88,4 +88,12 @@ messages! {
     all_partitions() = ResultAllPartitions;
     outage_until_restart(time, before) = ResultOutageUntilRestart;
     not_survived(failures) = ResultNotSurvived;
+    no_fault_yet(settings) = ResultNoFaultYet;
+    one_copy() = ResultOneCopy;
+    one_unread_copy() = ResultOneUnreadCopy;
+    last_change_same() = ResultLastChangeSame;
+    stopped_partitions(count, before) = ResultStoppedPartitions;
+    some_stopped(count, total) = ResultSomeStopped;
+    failed_count(count) = ResultFailedCount;
+    compare_hint() = ResultCompareHint;
 }

@@ -5,12 +5,13 @@
 mod effects;
 mod moment;
 mod record;
+mod service;
 mod wording;
 
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
-use highwater_engine::Category;
+use highwater_engine::{Category, PartitionId};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
@@ -21,6 +22,7 @@ use crate::label::slow_ack;
 use crate::milestones::Milestone;
 use crate::playback::{Motion, Pace, Playback};
 pub use record::MarkedRecord;
+use service::Service;
 pub use wording::{Line, write_state};
 
 /// A replay begins so long before the first fault.
@@ -37,6 +39,8 @@ pub struct Side {
     pub position: usize,
     /// The record that the result is about, if this run has it in the picture there.
     pub record: Option<MarkedRecord>,
+    /// How its partitions accept writes there.
+    service: Service,
     acks: Acks,
     /// The time to acknowledge the first record, before any fault.
     first_ack: Option<Millis>,
@@ -50,6 +54,7 @@ impl Side {
             cell: Cell::of_run(run),
             position: run.len(),
             record: None,
+            service: Service::default(),
             waits_for_restart: moment::waits_for_restart(run),
             acks: run.acks(),
             first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
@@ -110,6 +115,16 @@ impl RunResult {
     #[must_use]
     pub fn before(&self) -> Option<&Side> {
         self.before.as_ref().map(|(side, _)| side)
+    }
+
+    /// The partition that it is about: that of its record, or one that accepts no writes, in only one run if possible.
+    #[must_use]
+    pub fn partition(&self) -> Option<PartitionId> {
+        let sides = || self.before().into_iter().chain([&self.now]);
+        let stopped = sides().flat_map(|it| it.service.stopped.iter().copied());
+        let of_record = sides().find_map(|it| Some(it.record.as_ref()?.partition));
+        of_record
+            .or_else(|| stopped.min_by_key(|id| sides().all(|it| it.service.stopped.contains(id))))
     }
 
     /// Whether one run loses more than the other.

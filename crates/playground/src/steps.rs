@@ -1,5 +1,5 @@
-//! The next step that a result offers. A step is a failure and a position of the controls, so which one comes next
-//! follows from what is shown, however the user got there.
+//! The next step that a result offers. A step is a failure and a position of the controls, so it counts as seen
+//! however the user got there.
 
 use highwater_phrase::{Lang, result as words};
 use highwater_protocol::KafkaVersion;
@@ -7,6 +7,7 @@ use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
+use highwater_scenario::settings::Setting;
 
 use crate::comparison::{FailureScenario, baseline};
 
@@ -100,14 +101,27 @@ impl Step {
         })
     }
 
-    /// The step to offer after a failure under these settings.
+    /// The setting that it is about.
+    fn setting(self) -> Option<Setting> {
+        Some(match self {
+            Step::LeaderAcks => Setting::Acks,
+            Step::OneReplica | Step::TwoReplicas => Setting::ReplicationFactor,
+            Step::MinimumOne | Step::MinimumThree | Step::MinimumThreeInMaintenance => {
+                Setting::MinInsyncReplicas
+            }
+            Step::Unclean => Setting::UncleanElection,
+            Step::WhatToSet => return None,
+        })
+    }
+
+    /// The first step that has not been seen, preferring one about the setting that the user has just changed. The very
+    /// first step stays with the failure that is shown, if it can.
     #[must_use]
-    pub fn after(failure: &FailureScenario, settings: &Settings) -> Step {
-        let mut steps = Step::ALL.into_iter();
-        if failure.plays_alike(&baseline(settings), settings) {
-            return steps.find(|it| it.failure() == failure.name).unwrap_or(Step::LeaderAcks);
-        }
-        let shown = Step::showing(failure, settings);
-        steps.skip_while(|it| Some(*it) != shown).nth(1).unwrap_or(Step::WhatToSet)
+    pub fn next(seen: &[Step], failure: Option<&str>, changed: Option<Setting>) -> Step {
+        let unseen =
+            Step::ALL.into_iter().filter(|it| *it != Step::WhatToSet && !seen.contains(it));
+        let rank =
+            |it: &Step| (it.setting() != changed, seen.is_empty() && Some(it.failure()) != failure);
+        unseen.min_by_key(rank).unwrap_or(Step::WhatToSet)
     }
 }

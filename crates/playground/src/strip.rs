@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Category, Cluster, Fact, Weight};
+use highwater_protocol::ErrorCode;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
@@ -32,6 +33,16 @@ pub fn waiting(state: &Cluster) -> u32 {
     let pending = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
     let stalled = pending.filter(|batch| !state.accepts_writes(batch.partition, batch.acks));
     state.traffic().buffered() + stalled.map(|batch| batch.count).sum::<u32>()
+}
+
+/// Whether a write has failed without an answer from a broker, as in a crash of the producer.
+#[doc(hidden)]
+#[must_use]
+pub fn has_failed_unanswered(state: &Cluster) -> bool {
+    state
+        .ledger()
+        .batches()
+        .any(|(_, it)| it.outcome == ProduceOutcome::Refused(ErrorCode::NetworkException))
 }
 
 /// A mark on the timeline.

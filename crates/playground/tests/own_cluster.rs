@@ -248,11 +248,11 @@ fn a_setting_from_now_on_outlasts_a_slider() {
 #[test]
 fn a_restarted_producer_writes_again() {
     let mut run = play(&Failure::NONE.scenario(), latest(), 5_000);
-    for is_live in [false, true] {
+    for is_writing in [false, true] {
         for command in Action::CrashOrStart(Node::Producer).commands(run.last(), run.settings()) {
             run.act(run.len(), command).unwrap();
         }
-        assert_eq!(run.is_live(), is_live);
+        assert_eq!(run.last().has_traffic(), is_writing);
     }
 }
 

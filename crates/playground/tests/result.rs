@@ -165,7 +165,7 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
     let failures = Comparison::scenarios(None);
     let named = |name| -> &FailureScenario { failures.iter().find(|it| it.name == name).unwrap() };
     let latest = Settings::read("kafka=4.4").unwrap();
-    let mut step = Step::after(&failures[1], &latest);
+    let (mut step, mut seen) = (Step::next(&[], Some(failures[1].name), None), Vec::new());
     for (gain, cost) in [
         ("acks in 20 ms instead of 40 ms", "1 acknowledged record is lost (#F)"),
         ("less storage (1×", "everything"),
@@ -182,7 +182,8 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
             gained.text.contains(gain) && paid.text.contains(cost),
             "{step:?}: {gained:?} {paid:?}"
         );
-        step = Step::after(failure, &settings);
+        seen.extend(Step::showing(failure, &settings));
+        step = Step::next(&seen, Some(failure.name), None);
     }
     assert_eq!(step, Step::WhatToSet);
 }
@@ -308,10 +309,51 @@ fn compare_offers_the_usual_and_the_previous_settings_once_each() {
 fn time_goes_on_after_a_crash_of_the_producer_if_it_was_writing() {
     for (stop, is_live) in [("", true), ("traffic off\n", false)] {
         let text = format!(
-            "scenario s\ncluster brokers=3\ntopic t rf=3\ntraffic 1/s\nwait 3s\n{stop}stop producer crash\n"
+            "scenario s\ncluster kafka=4.4 brokers=3\ntopic t rf=3\ntraffic 1/s\nwait 3s\n{stop}stop producer crash\n"
         );
         let mut run = play(&Rc::new(Scenario::parse(&text).unwrap()), "");
         run.extend_until(30_000);
         assert_eq!(run.last().now() > 29_000, is_live);
     }
+}
+
+#[test]
+fn the_brokers_of_an_opened_partition_stay_in_their_racks() {
+    let text =
+        "scenario s\ncluster kafka=4.4 brokers=6 broker.rack=a,b,c\ntopic t partitions=6 rf=3\n";
+    let run = play(&Rc::new(Scenario::parse(text).unwrap()), "");
+    let stage = Stage { size: DESKTOP, has_two: false, has_details: true };
+    for partition in 0..6 {
+        let scene = SceneSnapshot::of(run.last(), &[]).of_partition(partition);
+        let said =
+            stage.diagram(&scene, &Subject::of(run.last(), run.events()), 380, En).describe();
+        assert_eq!(scene.brokers.len(), 3);
+        for broker in &scene.brokers {
+            let rack = ["a", "b", "c"][usize::from(broker.id) % 3];
+            assert!(said.contains(&format!("Broker {}, rack {rack}", broker.id)), "{said}");
+        }
+    }
+}
+
+#[test]
+fn writing_on_with_one_replica_is_a_cost() {
+    let text = |settings| own_faults("stop followers crash", settings).unwrap();
+    assert!(text("min=1").ends_with("Cost: new records have only one copy"));
+    assert!(text("acks=1").ends_with("only one copy, and consumers don’t get them"));
+}
+
+#[test]
+fn outages_of_equal_length_differ_by_their_partitions() {
+    let text = "scenario s\ncluster kafka=4.4 brokers=6\ntopic t partitions=6 rf=3 min.insync.replicas=2\n\
+        traffic 6/s to t\nwait 3s\nstop 3,4 crash\nwait 60s\n";
+    let scenario = Rc::new(Scenario::parse(text).unwrap());
+    let (before, now) = (play(&scenario, ""), play(&scenario, "min=3"));
+    let result = compare(&before, &now).unwrap();
+    assert!(
+        said(&result).contains("Cost: partitions without writes: 4 instead of 2"),
+        "{}",
+        said(&result)
+    );
+    assert_eq!(result.partition().map(|it| it.0), Some(1));
+    assert_eq!(write_state(&now, result.now.position, En).unwrap().lead, "4 of 6 stopped");
 }

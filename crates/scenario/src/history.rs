@@ -258,6 +258,10 @@ impl<'a> Writer<'a> {
         if is_repair && let Some(name) = self.names.get(&broker) {
             return Some(name.clone());
         }
+        // With several partitions a broker has several roles, which fall to different brokers at another replication factor.
+        if self.timeline.model().is_own_cluster() && user_partitions(state).nth(1).is_some() {
+            return None;
+        }
         let (word, selector) = self.role(state, broker, is_start)?;
         if is_start {
             return Some(selector);

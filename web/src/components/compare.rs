@@ -28,6 +28,7 @@ pub(crate) fn Compare(ui: &Ui) -> Html {
         <section class="card compare" data-testid="compare">
             <h2>{ words::compare_with(lang) }</h2>
             <div class="row">{ for choices }</div>
+            <p class="hint">{ words::compare_hint(lang) }</p>
             <h2>{ words::compare_further(lang) }</h2>
             <div class="row">
                 { upgrade.unwrap_or_default() }

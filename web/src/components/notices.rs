@@ -3,11 +3,11 @@
 use highwater_answers::{changed, remarks};
 use highwater_phrase::Locale;
 use highwater_phrase::fault::MistakeWord;
-use highwater_phrase::{Label, caption, menus, playground, tradeoffs};
+use highwater_phrase::{Label, caption, menus, playground, result, tradeoffs};
 use highwater_playground::actions::menu_label;
 use highwater_playground::shape;
 use highwater_scenario::ScriptEnd;
-use highwater_scenario::failures::Failure;
+use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::link::Note;
 use yew::prelude::*;
 
@@ -20,9 +20,15 @@ use crate::store::{Notice, Store};
 pub(crate) fn Notices(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let result = match store.timeline().script_end() {
-        ScriptEnd::Finished => {
-            store.change().filter(|_| store.result().is_none()).map(|change| change.headline(lang))
-        }
+        ScriptEnd::Finished => store.change().filter(|_| store.result().is_none()).map(|change| {
+            // "Nothing is lost" would read as a verdict on the setting.
+            let is_untested = store.failure == Some(HEALTHY) && store.outcome.without_writes == 0;
+            if is_untested {
+                result::no_fault_yet(lang, &change.settings(lang)[1])
+            } else {
+                change.headline(lang)
+            }
+        }),
         end => Some(
             changed::script_end(end, &ui.locale(), |line, _| numbered_line(store.text(), line))
                 .say(lang),
@@ -54,7 +60,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
         (
             "searching",
             if store.searching.is_working() && store.is_narrow() {
-                highwater_phrase::result::searching(lang)
+                result::searching(lang)
             } else {
                 String::new()
             },
@@ -97,6 +103,7 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
         Notice::ActionsDropped => highwater_phrase::status::actions_dropped(locale.lang),
         Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
         Notice::ScriptStopped => playground::script_stopped(locale.lang),
+        Notice::SameResult => result::last_change_same(locale.lang),
         Notice::Finding => highwater_phrase::status::finding_cuts(locale.lang),
         Notice::Dropped(count) => menus::dropped(locale.lang, count),
         Notice::Text(text) => text.text(locale.lang).into(),

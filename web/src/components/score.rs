@@ -3,7 +3,7 @@
 use highwater_answers::outcome::ack_latency;
 use highwater_engine::Cluster;
 use highwater_phrase::playground::{self, Text};
-use highwater_phrase::{Label, grouped, tradeoffs as words};
+use highwater_phrase::{Label, grouped, result, tradeoffs as words};
 use highwater_playground::label::short_duration;
 use highwater_playground::{caveats, strip};
 use highwater_scenario::RunOutcome;
@@ -39,10 +39,12 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
         else if let Some(harm) = harms.first() { <small data-testid="score-retries">{ harm }</small> }
     };
     let tone = (score.lost > 0).then_some("loss").or(warn(!harms.is_empty()));
+    let rejected =
+        if strip::has_failed_unanswered(state) { result::failed_count } else { words::rejected };
     let failed = html! {
         <small>
             if waiting > 0 { <span data-testid="score-waiting">{ playground::waiting(lang, waiting) }</span> }
-            if score.rejected > 0 { <span data-testid="score-rejected">{ words::rejected(lang, score.rejected) }</span> }
+            if score.rejected > 0 { <span data-testid="score-rejected">{ rejected(lang, score.rejected) }</span> }
             if timed_out > 0 { <span>{ words::unknown(lang, timed_out) }</span> }
         </small>
     };

@@ -59,25 +59,37 @@ impl Store {
         ])
     }
 
+    pub(super) fn gain_and_cost(&self) -> Option<[Line; 2]> {
+        self.result().filter(|it| it.before().is_some()).map(|it| it.lines(self.lang))
+    }
+
     /// The next step after the result.
     #[must_use]
     pub fn offer(&self) -> Offer<'_> {
-        let (failure, settings) =
-            (self.failure.and_then(|it| self.failure_named(it)), self.dial_settings());
-        let is_step = failure.is_some_and(|it| Step::showing(it, &settings).is_some());
+        let shown = self.shown_step();
         if self.wants_advice {
             Offer::BreakIt
-        } else if !is_step && let Some(clearer) = self.clearer_failure() {
+        } else if shown.is_none()
+            && let Some(clearer) = self.clearer_failure()
+        {
             Offer::Failure(clearer)
         } else {
-            Offer::Step(failure.map_or(Step::WhatToSet, |it| Step::after(it, &settings)))
+            let seen: Vec<Step> = self.seen_steps.iter().copied().chain(shown).collect();
+            Offer::Step(Step::next(&seen, self.failure, self.last_set))
         }
+    }
+
+    fn shown_step(&self) -> Option<Step> {
+        self.before_run()?;
+        Step::showing(self.failure_named(self.failure?)?, &self.dial_settings())
     }
 
     pub(super) fn take_step(&mut self, step: Step) {
         let present = self.chosen_settings();
+        self.seen_steps.extend(self.shown_step().into_iter().chain([step]));
         self.open_failure_beside(step.failure(), step.settings(&present), Some(baseline(&present)));
         if step == Step::WhatToSet {
+            self.seen_steps.clear();
             self.wants_advice = true;
             self.go_to_result();
         }
@@ -94,6 +106,7 @@ impl Store {
         if self.plays_finding {
             return self.search_again();
         }
+        self.seen_steps.extend(self.shown_step());
         // The record that the result names has to be in the picture.
         if self.result().is_some() && self.opened.take_if(|it| *it != Partitions::All).is_some() {
             self.update_least_height();

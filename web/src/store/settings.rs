@@ -156,6 +156,7 @@ impl Store {
         let is_new_change = !is_slider(setting) || self.last_set != Some(setting);
         if is_new_change {
             self.undo_stack.push(snapshot);
+            self.earlier_lines = self.gain_and_cost();
         }
         let place = StoryPlace::of(&self.timeline, self.position);
         let was_playing = self.is_playing;
@@ -170,6 +171,9 @@ impl Store {
         self.menu = None;
         self.forget_search();
         self.new_run();
+        if self.earlier_lines.is_some() && self.earlier_lines == self.gain_and_cost() {
+            self.notice = Some(Notice::SameResult);
+        }
         if was_held && self.result().is_some() {
             self.go_to_result();
         } else if is_live {

@@ -17,8 +17,6 @@ const TOUCH_WIDTH: i32 = 520;
 /// A detailed picture that is higher scrolls within its frame.
 const DETAILED_HEIGHT_MAX: i32 = 460;
 
-/// What the lowest row of a broker needs in addition to have a button for a finger.
-const BUTTON_ROOM: i32 = 16;
 /// With more partitions side by side, a log would show only a record or two.
 const PARTITIONS_TOGETHER: usize = 3;
 
@@ -73,7 +71,7 @@ impl Store {
         has_several && self.timeline.is_live() && !self.options.detailed && !self.options.embed
     }
 
-    /// The partition that is drawn alone: the user's choice, or that of the record which the result names, or the first,
+    /// The partition that is drawn alone: the user's choice, or the one that the result is about, or the first,
     /// at which the failures are aimed. A few partitions are all drawn while there is no result.
     #[must_use]
     pub fn opened_partition(&self) -> Option<PartitionId> {
@@ -81,10 +79,7 @@ impl Store {
             _ if !self.has_placement() => return None,
             (Some(Partitions::All), _) => return None,
             (Some(Partitions::One(id)), _) => Some(id),
-            (None, Some(result)) => {
-                let mut sides = result.before().into_iter().chain([&result.now]);
-                sides.find_map(|it| Some(it.record.as_ref()?.partition))
-            }
+            (None, Some(result)) => result.partition(),
             (None, None) => {
                 let most = if self.is_narrow() && self.is_calm() { 1 } else { PARTITIONS_TOGETHER };
                 user_partitions(self.timeline.last()).nth(most)?;
@@ -188,10 +183,9 @@ impl Store {
             let mut subject = self.subject.clone();
             subject.controller |= !self.stage().is_stacked();
             let scene = self.drawn_part(SceneSnapshot::of(last, &[]));
-            let least = self.stage().least_height_of(&scene, &subject, self.lang);
-            // Without a result, the user is about to press the brokers' buttons, which the lowest rows lack.
-            least
-                + if self.result().is_none() { BUTTON_ROOM * scene.brokers.len() as i32 } else { 0 }
+            // Without a result, the user is about to press the brokers' buttons, which need rows of the full height.
+            let has_details = self.stage().has_details || self.result().is_none();
+            Stage { has_details, ..self.stage() }.least_height_of(&scene, &subject, self.lang)
         } else {
             self.diagram(&self.drawn_part(SceneSnapshot::of(last, &[])), 0).least_height()
         }

@@ -18,6 +18,7 @@ pub(super) enum Effect {
     Unprocessed,
     LostCommits,
     WriteOutage,
+    StoppedPartitions,
     FailedWrites,
     ReadOutage,
     Duplicates,
@@ -29,12 +30,13 @@ pub(super) enum Effect {
 
 impl Effect {
     /// The most important first.
-    const ALL: [Effect; 12] = [
+    const ALL: [Effect; 13] = [
         Effect::Loss,
         Effect::Divergence,
         Effect::Unprocessed,
         Effect::LostCommits,
         Effect::WriteOutage,
+        Effect::StoppedPartitions,
         Effect::FailedWrites,
         Effect::ReadOutage,
         Effect::Duplicates,
@@ -74,6 +76,15 @@ impl Effect {
                 .ends_stopped
                 .cmp(&other.ends_stopped)
                 .then(times(a.without_writes, b.without_writes)),
+            // An outage lasts while any partition is stopped, so equal outages can differ in extent.
+            Effect::StoppedPartitions => match [now, before].map(|it| it.service.stopped.len()) {
+                [own, other]
+                    if own.min(other) > 0 && Effect::WriteOutage.compare(now, before).is_eq() =>
+                {
+                    own.cmp(&other)
+                }
+                _ => Ordering::Equal,
+            },
             // Its producer is not told of a failure.
             Effect::FailedWrites if now.acks == Acks::None && a.lost > b.lost => Ordering::Equal,
             Effect::FailedWrites => own.failed().cmp(&other.failed()),
@@ -120,6 +131,11 @@ impl Effect {
                 }
                 _ => words::outage(lang, time(a.without_writes), time(b.without_writes)),
             },
+            Effect::StoppedPartitions => words::stopped_partitions(
+                lang,
+                now.service.stopped.len(),
+                before.service.stopped.len(),
+            ),
             Effect::FailedWrites => counted(Cell::failed, failed_writes),
             Effect::ReadOutage => {
                 words::read_outage(lang, time(a.without_reads), time(b.without_reads))

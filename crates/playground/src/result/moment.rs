@@ -9,8 +9,8 @@ use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{RunOutcome, Timeline};
 
-use super::Side;
 use super::record::{MarkedRecord, first_lost};
+use super::{Service, Side};
 use crate::advice::OUTAGE_MS;
 use crate::label::{LONG_OUTAGE_MS, differs};
 
@@ -46,6 +46,7 @@ pub(super) fn decisive<const N: usize>(runs: [&Timeline; N], start: Option<Milli
     });
     for (side, run) in sides.iter_mut().zip(runs) {
         side.position = time.map_or(run.len(), |time| run.position_at(time));
+        side.service = Service::at(run, side.position);
         side.record = name.as_ref().and_then(|name| MarkedRecord::shown(run, side.position, name));
     }
     sides

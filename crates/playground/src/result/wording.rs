@@ -9,7 +9,7 @@ use highwater_scenario::outcome::LostLogs;
 use highwater_scenario::{Completion, Timeline};
 
 use super::effects::{Effect, failed_writes};
-use super::{RunResult, Side};
+use super::{RunResult, Service, Side};
 use crate::advice::OUTAGE_MS;
 use crate::label::{CellLabel, Severity, loss, short_duration, slow_ack};
 
@@ -67,11 +67,10 @@ impl RunResult {
         let cost = if costs.iter().any(|it| it.is_harm()) {
             line(Severity::Loss, words::cost(lang), &costs)
         } else if costs.is_empty()
-            && now.acks < before.acks
             && now.cell.is_clear()
-            && now.was_lucky()
+            && let Some(risk) = now.added_risk(before, lang)
         {
-            Line::new(Severity::Outage, words::cost(lang), words::lucky(lang))
+            Line::new(Severity::Outage, words::cost(lang), risk)
         } else {
             line(Severity::Outage, words::cost(lang), &costs)
         };
@@ -128,6 +127,19 @@ fn named(effects: &[Effect]) -> impl Iterator<Item = &Effect> {
 impl Side {
     fn is_complete(&self) -> bool {
         !self.cell.is_partial && self.cell.outcome.completion == Completion::Complete
+    }
+
+    /// A risk that this run has taken without harm, and the other has not.
+    fn added_risk(&self, before: &Side, lang: Lang) -> Option<String> {
+        if self.service.has_one_copy && !before.service.has_one_copy {
+            Some(if self.service.is_uncommitted {
+                words::one_unread_copy(lang)
+            } else {
+                words::one_copy(lang)
+            })
+        } else {
+            (self.acks < before.acks && self.was_lucky()).then(|| words::lucky(lang))
+        }
     }
 
     fn severity(&self) -> Severity {
@@ -188,7 +200,11 @@ impl Side {
 /// Whether a run with traffic accepts writes at a position.
 #[must_use]
 pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> {
+    let Service { stopped, total, .. } = Service::at(run, position);
     let (severity, text) = match Availability::of(&run.state_at(position), run.acks()) {
+        _ if (1..total).contains(&stopped.len()) => {
+            (Severity::Outage, words::some_stopped(lang, stopped.len(), total))
+        }
         Availability::Writable => (Severity::Unknown, Text::Writable.text(lang).to_owned()),
         Availability::Blocked => (Severity::Outage, words::blocked(lang)),
         Availability::NoLeader => (Severity::Outage, Text::NoLeader.text(lang).to_owned()),

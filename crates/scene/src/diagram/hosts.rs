@@ -35,6 +35,10 @@ pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
     racks.chain(diagram.subject.is_unreleased.then(|| hosts::unreleased(lang)))
 }
 
-fn brokers(diagram: &Diagram<'_>) -> Vec<BrokerId> {
-    diagram.scene.brokers.iter().map(|broker| BrokerId(broker.id)).collect()
+/// The brokers of the cluster, whether or not they are drawn.
+pub(super) fn brokers(diagram: &Diagram<'_>) -> Vec<BrokerId> {
+    match diagram.applications {
+        Some(snapshot) => snapshot.all_brokers.clone(),
+        None => diagram.scene.brokers.iter().map(|broker| BrokerId(broker.id)).collect(),
+    }
 }

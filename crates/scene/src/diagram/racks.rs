@@ -7,7 +7,7 @@ use highwater_protocol::BrokerId;
 use super::Diagram;
 use super::canvas::{Canvas, cross, rect, when};
 use super::frame::HEADING;
-use super::hosts::rack;
+use super::hosts::{brokers, rack};
 use super::text::{Line, prefixes};
 use crate::draw::{Style, key};
 
@@ -34,7 +34,7 @@ fn voters(diagram: &Diagram<'_>) -> impl Iterator<Item = Node> + Clone {
 
 /// The brokers and controllers of a rack.
 fn nodes(diagram: &Diagram<'_>, name: &str) -> Vec<Node> {
-    let brokers = diagram.scene.brokers.iter().map(|it| Node::Broker(BrokerId(it.id)));
+    let brokers = brokers(diagram).into_iter().map(Node::Broker);
     brokers.chain(voters(diagram)).filter(|it| rack(diagram, *it) == Some(name)).collect()
 }
 
