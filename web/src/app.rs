@@ -6,6 +6,7 @@ mod effects;
 mod focus;
 mod observers;
 mod port;
+mod scroll;
 mod share;
 mod view;
 mod workers;
@@ -204,16 +205,7 @@ impl Component for App {
                 if intent.opens_another_run() {
                     self.wanted = None;
                 }
-                if page::is_small() && !self.store.borrow().options.embed {
-                    if intent.starts_playback() {
-                        page::scroll_to(".stage-frame");
-                    } else if matches!(intent, Intent::Operate(_)) {
-                        // Once the panel is drawn.
-                        Timeout::new(0, || page::scroll_to(".operations")).forget();
-                    } else if intent == Intent::Show(None) && !self.store.borrow().has_drawer() {
-                        Timeout::new(0, || page::scroll_to("#drawer")).forget();
-                    }
-                }
+                scroll::follow(&intent, &self.store.borrow());
                 self.store.borrow_mut().apply(intent);
             }
             RootMessage::Key(event) => {

@@ -212,7 +212,8 @@ test("a finding neither draws nor scores the links that its script cuts", async 
   await reader.toEnd(page);
   await shows(page, "score-lost", "1");
   await shows(page, "diagram", "2 in sync");
-  await reader.seek(page, 10);
+  assert.match(await page.getByTestId("script").textContent(), /^cut /m);
+  await reader.seek(page, Math.floor((await reader.length(page)) * 0.8));
   const cuts = page.locator("[data-testid=diagram] .d-link.d-stalled");
   assert.equal(await cuts.count(), 0);
   // They decide what follows from the user's own action.
@@ -234,9 +235,9 @@ test("a second change that alters nothing says so, and the steps go on with that
   await click(page, "acks-1");
   await click(page, "unclean-on");
   await shows(page, "notice", "does not alter this result");
-  await shows(page, "next", "unclean election on?");
+  await shows(page, "next", "unclean election");
   await click(page, "next");
-  await shows(page, "next", "is one replica enough?");
+  await shows(page, "next", "with one replica");
 });
 
 test("before any fault, a change gets no verdict but a failure to try", async (t) => {
@@ -253,4 +254,13 @@ test("with several partitions, the user's fault hits the same broker in both run
   await page.getByTestId("rf").fill("5");
   await click(page, "open-partition-0");
   for (const id of ["power-2", "before-power-2"]) await page.getByTestId(id).and(page.getByLabel(/start/i)).waitFor({ state: "attached" });
+});
+
+test("on a phone, closing Why? brings the settings back into view", async (t) => {
+  const { page } = await open(t, PHONE);
+  await click(page, "acks-1");
+  await click(page, "result-why");
+  await page.waitForFunction(() => scrollY > 200);
+  await click(page, "answer-close");
+  await page.waitForFunction(() => document.querySelector(".dials").getBoundingClientRect().top >= -1);
 });

@@ -27,14 +27,14 @@ function opensOnFailure(): boolean {
   return isPlain && !matchMedia("(prefers-reduced-motion: reduce)").matches;
 }
 
-/** Sets the visible poster in motion. Without the film, it stays as it is. */
-export async function playFilm(screen: HTMLElement): Promise<void> {
+/** Sets the visible poster in motion, until the module has arrived and needs the processor. Without the film, it stays as it is. */
+export async function playFilm(screen: HTMLElement, arrival: AbortSignal): Promise<void> {
   const poster = [...screen.querySelectorAll<HTMLElement>(".poster")].find((it) => it.offsetParent);
   if (!poster || !opensOnFailure()) return;
   const response = fetch(`${poster.dataset.film}?${BUILD_ID}`);
   const film = await response.then((it) => it.json() as Promise<Film>).catch(() => undefined);
   const wasStepped = screen.querySelector("[aria-busy]");
-  if (film && !wasStepped) new Projector(film, screen, poster).start();
+  if (film && !wasStepped && !arrival.aborted) new Projector(film, screen, poster, arrival).start();
 }
 
 /** `web/src/page.rs` reads `data-played-ms` and `data-wants-next` from the screen, and goes on from there. */
@@ -42,7 +42,12 @@ class Projector {
   private shown = 0;
   private readonly packets = document.createElementNS("http://www.w3.org/2000/svg", "g");
 
-  constructor(private readonly film: Film, private readonly screen: HTMLElement, private readonly poster: HTMLElement) {}
+  constructor(
+    private readonly film: Film,
+    private readonly screen: HTMLElement,
+    private readonly poster: HTMLElement,
+    private readonly arrival: AbortSignal,
+  ) {}
 
   start(): void {
     this.packets.classList.add("diagram");
@@ -70,7 +75,7 @@ class Projector {
   }
 
   private tick(playedMs: number, at: number): void {
-    if (this.hasEnded || !this.screen.isConnected) return;
+    if (this.hasEnded || this.arrival.aborted) return;
     this.showUpTo(Math.floor(playedMs / this.film.frameMs));
     requestAnimationFrame((now) => this.tick(playedMs + Math.min(Math.max(now - at, 0), TICK_MAX_MS), now));
   }

@@ -30,7 +30,8 @@ function keepEarlyPresses(early: HTMLElement): void {
 const early = document.getElementById("early-step");
 if (early) keepEarlyPresses(early);
 const loading = document.getElementById("loading");
-if (loading) void playFilm(loading);
+const arrival = new AbortController();
+if (loading) void playFilm(loading, arrival.signal);
 
 // <highwater-play> passes on the theme of the page around it.
 addEventListener("message", ({ source, data }: MessageEvent<{ type?: string; theme: string } | null>) => {
@@ -48,5 +49,6 @@ Object.assign(window, { highwaterShareRun });
 
 // boot.js reports a failure, and listens for the event.
 void init({ module_or_path: new URL(`web_bg.wasm?${BUILD_ID}`, import.meta.url) })
+  .finally(() => arrival.abort())
   .then(mount)
   .then(() => dispatchEvent(new Event("TrunkApplicationStarted")));

@@ -96,4 +96,5 @@ messages! {
     some_stopped(count, total) = ResultSomeStopped;
     failed_count(count) = ResultFailedCount;
     compare_hint() = ResultCompareHint;
+    everyday_writes_fail(count) = ResultEverydayWritesFail;
 }

@@ -357,3 +357,13 @@ fn outages_of_equal_length_differ_by_their_partitions() {
     assert_eq!(result.partition().map(|it| it.0), Some(1));
     assert_eq!(write_state(&now, result.now.position, En).unwrap().lead, "4 of 6 stopped");
 }
+
+#[test]
+fn the_summary_says_that_minimum_3_fails_writes_on_an_ordinary_day() {
+    let failures = Comparison::scenarios(None);
+    for (min, fails) in [(2, false), (3, true)] {
+        let settings = Settings::read(&format!("kafka=4.4&min={min}")).unwrap();
+        let table = Comparison::new(&failures, settings, settings, FailureScenario::play).unwrap();
+        assert_eq!(table.survival(En).contains("Writes fail in 1 of the everyday"), fails);
+    }
+}

@@ -115,7 +115,7 @@ impl App {
         }
     }
 
-    /// Closed panels stay in the document, so that an answer is still there when they open again.
+    /// Panels with an answer stay in the document, so that it is still there when they open again.
     fn drawer(&self) -> Html {
         let store = self.store.borrow();
         let run = || self.ui(self.revisions.run);
@@ -124,26 +124,28 @@ impl App {
             if closed(Panel::Settings) { run() } else { self.ui(self.revisions.position) };
         html! {
             <div class="drawer tile" id="drawer" hidden={!store.has_drawer() || store.options.embed && store.inquiry.question.is_none()}>
-                if !store.options.embed { <Tabs ..run() /> }
+                if store.has_drawer() && !store.options.embed { <Tabs ..run() /> }
                 <div class="panel">
                     if store.panel.is_none() && store.has_drawer() && !store.options.embed { <FailureTable ..run() /> }
                     if !closed(Panel::Comparing) && store.inquiry.question.is_none() { <Compare ..run() /> }
                     if !closed(Panel::Grid) { <SettingsGrid ..run() /> }
                     if !closed(Panel::Stress) { <StressTest ..run() /> }
                     if !closed(Panel::Operations) { <Operate ..self.ui(self.revisions.position) /> }
-                    <div hidden={closed(Panel::Settings)}>
-                        <MoreSettings ..run() />
-                        <Outcome ..run() />
-                        <Verdict ..verdict />
-                    </div>
-                    <div hidden={closed(Panel::Answers) || store.options.embed}><Questions ..run() /></div>
+                    if store.has_drawer() {
+                        <div hidden={closed(Panel::Settings)}>
+                            <MoreSettings ..run() />
+                            <Outcome ..run() />
+                            <Verdict ..verdict />
+                        </div>
+                        <div hidden={closed(Panel::Answers) || store.options.embed}><Questions ..run() /></div>
+                        <div hidden={closed(Panel::Breaking)}><Explorer ..run() /><Actions ..run() /></div>
+                    }
                     <div hidden={closed(Panel::Answers) && closed(Panel::Comparing)}>
                         <Answer ui={run()} slot={self.place(Slot::Question)} />
                     </div>
-                    <div hidden={closed(Panel::Breaking)}><Explorer ..run() /><Actions ..run() /></div>
                     <div hidden={closed(Panel::Scenario)}>
                         <Script ui={run()} slot={self.place(Slot::Mistakes)} />
-                        <About ..run() />
+                        if store.has_drawer() { <About ..run() /> }
                     </div>
                 </div>
             </div>

@@ -44,7 +44,16 @@ impl Comparison<'_> {
                 (rows().filter(|row| row.cell.is_clear()).count(), rows().count())
             });
         let counts = words::survival(lang, everyday, of_everyday, disasters, of_disasters);
-        self.with_reservations(counts, lang)
+        // Otherwise a minimum that equals the replication factor would look best.
+        let failing = self
+            .rows
+            .iter()
+            .filter(|row| row.failure.class == FailureClass::Everyday && row.cell.failed() > 0);
+        let sentence = match failing.count() {
+            0 => counts,
+            count => format!("{counts} {}", result::everyday_writes_fail(lang, count)),
+        };
+        self.with_reservations(sentence, lang)
     }
 
     /// The same, followed by the failures that lose records if they are few enough to name.
