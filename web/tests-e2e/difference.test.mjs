@@ -213,7 +213,8 @@ test("a finding neither draws nor scores the links that its script cuts", async 
   await shows(page, "score-lost", "1");
   await shows(page, "diagram", "2 in sync");
   assert.match(await page.getByTestId("script").textContent(), /^cut /m);
-  await reader.seek(page, Math.floor((await reader.length(page)) * 0.8));
+  // The script idles for 41 s, and has its cuts just before the end.
+  await reader.seek(page, Math.floor((await reader.length(page)) * 0.98));
   const cuts = page.locator("[data-testid=diagram] .d-link.d-stalled");
   assert.equal(await cuts.count(), 0);
   // They decide what follows from the user's own action.
