@@ -64,7 +64,7 @@ fn regions_hold_the_members_of_the_isr_and_the_elr() {
     assert_eq!(region(&enough, Style::Eligible), None);
     // The effective minimum is capped by the replication factor.
     let short = draw(&play(3, "min.insync.replicas=4", script));
-    assert_eq!(region(&short, Style::Bad), Some(vec![0, 2]));
+    assert_eq!(region(&short, Style::Stalled), Some(vec![0, 2]));
     assert_eq!(region(&short, Style::Eligible), Some(vec![1]));
     assert!(has_label(&short, "2 in sync (ISR) · below the minimum of 3"));
     let keys =
