@@ -19,16 +19,24 @@ async function openDelayed(t, options = {}) {
   return { ...(await open(t, { pool: null, ...options, prepare })), release };
 }
 
+/** Advances the held clock until a condition holds. */
+async function runUntil(page, stepMs, holds) {
+  for (let steps = 0; !(await holds()); steps += 1) {
+    assert.ok(steps < 2_000, `never true: ${holds}`);
+    await page.clock.runFor(stepMs);
+  }
+}
+
 const records = async (picture) => (await picture.locator("text").allTextContents()).filter((it) => /^#|crashed/.test(it));
 
 test("the live page takes over in the middle of the film, with its picture and caption", async (t) => {
   const { page, release } = await openDelayed(t, { held: true });
   await page.locator("#early-next").waitFor();
-  while (!(await page.locator(".what").innerText()).includes("crashes")) await page.clock.runFor(200);
+  await runUntil(page, 200, async () => (await page.locator(".what").innerText()).includes("crashes"));
   const [picture, caption] = [await records(page.locator(".playing")), await page.locator(".what").innerText()];
   assert.ok(picture.includes("crashed"));
   release();
-  while (!(await page.getByTestId("now").count()) || !(await page.getByTestId("diagram").count())) await page.clock.runFor(1);
+  await runUntil(page, 1, async () => (await page.getByTestId(/^(now|diagram)$/).count()) === 2);
   assert.deepEqual(await records(page.getByTestId("diagram")), picture);
   assert.ok((await page.getByTestId("now").innerText()).includes(caption));
   await page.clock.runFor(8_000);
@@ -50,6 +58,7 @@ test("a film that has ended hands over a page that holds at the result", async (
   const { page, release } = await openDelayed(t);
   await page.locator("#early-next").click();
   const picture = await records(page.locator(".playing"));
+  assert.ok(picture.includes("#P"));
   release();
   await page.getByTestId("result").waitFor();
   assert.deepEqual(await records(page.getByTestId("diagram")), picture);

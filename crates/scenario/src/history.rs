@@ -1,7 +1,8 @@
 //! A run with its user's actions as a scenario text that can be replayed under other settings.
 //!
 //! The script is kept up to where the user took over. Each action follows after its simulated delay and names
-//! brokers by role, so a crash of the leader is one at any replication factor.
+//! brokers by role, so a crash of the leader is one at any replication factor. On a user's own cluster with several
+//! partitions, they use ids.
 
 use std::collections::BTreeMap;
 
