@@ -265,3 +265,9 @@ test("on a phone, closing Why? brings the settings back into view", async (t) =>
   await click(page, "answer-close");
   await page.waitForFunction(() => document.querySelector(".dials").getBoundingClientRect().top >= -1);
 });
+
+test("More leads to the library", async (t) => {
+  const { page } = await open(t);
+  await page.getByTestId("scenario-picker").selectOption("page:library");
+  await page.waitForURL(/\/en\/library\.html/);
+});

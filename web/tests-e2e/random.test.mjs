@@ -24,7 +24,8 @@ function act([first, second, third]) {
   if (!target) return "nothing to use";
   const name = target.dataset.testid ?? target.getAttribute("data-broker") ?? target.tagName;
   if (target instanceof HTMLSelectElement) {
-    target.value = pick([...target.options], second).value;
+    // Like a link, an entry that names another page would end the test.
+    target.value = pick([...target.options].filter((it) => !it.value.startsWith("page:")), second).value;
     target.dispatchEvent(new Event("change", { bubbles: true }));
   } else if (target instanceof HTMLInputElement && target.type === "range") {
     const ends = [target.min, target.max, String(Math.round(+target.min + second * (target.max - target.min)))];
