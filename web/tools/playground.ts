@@ -7,6 +7,7 @@ import { resolve } from "node:path";
 import type { Page } from "playwright-core";
 
 import { launch } from "./browser.ts";
+import { HISTORY, LARGE } from "./histories.ts";
 import { Host } from "./host.ts";
 
 declare global {
@@ -16,23 +17,6 @@ declare global {
     pageTime: number;
   }
 }
-
-/** Five simulated minutes with five failovers. */
-const HISTORY = `scenario benchmark
-cluster brokers=5 generation=elr
-topic orders rf=5 min.insync.replicas=2
-consume from 0
-traffic 1/s
-${"wait 20s\nstop leader crash as old\nwait 20s\nstart old\nwait 20s\n".repeat(5)}`;
-
-/** Two simulated minutes with two failovers, on a cluster as the menus build it. */
-const LARGE = `scenario benchmark
-cluster brokers=6 kafka=4.4
-own-cluster
-topic orders partitions=6 rf=3 min.insync.replicas=2
-group orders consumers=3 commit=auto auto.offset.reset=earliest
-traffic 6/s to orders
-${"wait 20s\nstop leader:orders-0 crash as old\nwait 20s\nstart old\nwait 20s\n".repeat(2)}`;
 
 const quantile = (values: number[], share: number) => values.sort((a, b) => a - b)[Math.floor(values.length * share)];
 const mean = (values: number[]) => values.reduce((sum, value) => sum + value) / values.length;
