@@ -271,3 +271,11 @@ test("More leads to the library", async (t) => {
   await page.getByTestId("scenario-picker").selectOption("page:library");
   await page.waitForURL(/\/en\/library\.html/);
 });
+
+test("on a small phone, both runs, the next step and pause fit too", async (t) => {
+  for (const lang of ["en", "ko"]) {
+    const { page } = await open(t, { ...PHONE, width: 344, lang });
+    await click(page, "acks-1");
+    await assertInView(page, ["before-diagram", "diagram", "result", "next", "play"], lang);
+  }
+});

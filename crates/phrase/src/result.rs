@@ -44,10 +44,14 @@ messages! {
     resume() = ResultResume;
     shorter_outage(time, before) = ResultShorterOutage;
     lucky() = ResultLucky;
+    also_lucky(risk) = ResultAlsoLucky;
     none_written() = ResultNoneWritten;
     never_work() = ResultNeverWork;
     rejects_all() = ResultRejectsAll;
     empty_leader() = ResultEmptyLeader;
+    former_isr(size) = ResultFormerIsr;
+    empty_log() = ResultEmptyLog;
+    empty_last_leader() = ResultEmptyLastLeader;
     sent() = ResultSent;
     sent_and_lost() = ResultSentAndLost;
     destroy_disk() = ResultDestroyDisk;

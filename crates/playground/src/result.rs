@@ -22,7 +22,7 @@ use crate::label::slow_ack;
 use crate::milestones::Milestone;
 use crate::playback::{Motion, Pace, Playback};
 pub use record::MarkedRecord;
-use service::Service;
+use service::{OneCopy, Service};
 pub use wording::{Line, write_state};
 
 /// A replay begins so long before the first fault.
@@ -41,6 +41,10 @@ pub struct Side {
     pub record: Option<MarkedRecord>,
     /// How its partitions accept writes there.
     service: Service,
+    /// Whether a leader accepts writes alone at any time.
+    one_copy: Option<OneCopy>,
+    /// Whether the controller falls back on a last leader that has lost its log.
+    elects_empty_leader: bool,
     acks: Acks,
     /// The time to acknowledge the first record, before any fault.
     first_ack: Option<Millis>,
@@ -56,6 +60,8 @@ impl Side {
             record: None,
             service: Service::default(),
             waits_for_restart: moment::waits_for_restart(run),
+            one_copy: OneCopy::first(run),
+            elects_empty_leader: record::elects_empty_leader(run),
             acks: run.acks(),
             first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
         }

@@ -340,6 +340,23 @@ fn writing_on_with_one_replica_is_a_cost() {
     let text = |settings| own_faults("stop followers crash", settings).unwrap();
     assert!(text("min=1").ends_with("Cost: new records have only one copy"));
     assert!(text("acks=1").ends_with("only one copy, and consumers don’t get them"));
+    let both = own_faults("stop 0,1 crash", "acks=1").unwrap();
+    assert!(both.contains("only one copy") && both.ends_with("can lose one"), "{both}");
+}
+
+#[test]
+fn the_held_picture_tells_a_dead_disk_an_empty_log_and_a_stale_one_apart() {
+    let held = |name, settings| {
+        let [before, now] = ["", settings].map(|it| play(&failure(name), it));
+        let result = compare(&before, &now).unwrap();
+        let stage = Stage { size: PHONE, has_two: true, has_details: false };
+        [picture(&before, result.before().unwrap(), stage), picture(&now, &result.now, stage)]
+    };
+    let [_, dead] = held("disk-dies", "rf=1");
+    assert!(dead.contains("1 formerly in sync") && !dead.contains("eligible to lead"));
+    let [waiting, _] = held("stale-and-empty-return", "unclean=on");
+    assert!(waiting.contains("1 eligible to lead") && waiting.contains(">empty log"));
+    assert_eq!(waiting.matches(">#D<").count(), 2, "the last record of the stale log");
 }
 
 #[test]

@@ -109,7 +109,7 @@ impl Effect {
             before => words::was(lang, say(lang, count(own)), before),
         };
         match self {
-            Effect::Loss if b.lost == 0 => now.records(lang),
+            Effect::Loss if b.lost == 0 => now.records_with_cause(lang),
             Effect::Loss => words::was(lang, now.records(lang), loss(other, lang)),
             Effect::Divergence if a.diverged => words::diverged(lang),
             Effect::Divergence => words::agree(lang),

@@ -3,8 +3,9 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use highwater_engine::fact::ElectedFrom;
 use highwater_engine::ledger::BatchId;
-use highwater_engine::{Cluster, PartitionId};
+use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_phrase::record_label;
 use highwater_protocol::RecordId;
 use highwater_scenario::Timeline;
@@ -65,4 +66,19 @@ fn acknowledged(state: &Cluster) -> impl Iterator<Item = (BatchId, u32)> {
 fn label(state: &Cluster, (id, index): (BatchId, u32)) -> String {
     let ledger = state.ledger();
     record_label(&ledger.record_name(RecordId(ledger.batch(id).first.0 + index)))
+}
+
+/// Whether the last known leader is elected with an empty log, although unclean election is off and another replica has records.
+pub(super) fn elects_empty_leader(run: &Timeline) -> bool {
+    run.events().any(|event| match event.fact {
+        Fact::LeaderElected { partition, leader, from: ElectedFrom::LastKnownLeader, .. } => {
+            let state = run.state_at(run.position_of(event.id).unwrap_or_default());
+            let has_records =
+                |id| state.replica(id, partition).is_some_and(|it| !it.log.entries().is_empty());
+            !state.elects_uncleanly(partition)
+                && !has_records(leader)
+                && state.brokers().iter().any(|it| has_records(it.id))
+        }
+        _ => false,
+    })
 }

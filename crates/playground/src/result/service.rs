@@ -1,7 +1,7 @@
-//! How the partitions of a run accept writes at a moment.
+//! How the partitions of a run accept writes.
 
-use highwater_engine::PartitionId;
 use highwater_engine::obstacle::Obstacle;
+use highwater_engine::{Fact, PartitionId};
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::user_partitions;
 
@@ -11,28 +11,52 @@ pub(super) struct Service {
     pub(super) stopped: Vec<PartitionId>,
     /// How many partitions there are.
     pub(super) total: usize,
-    /// Whether one accepts them on its leader alone.
-    pub(super) has_one_copy: bool,
-    /// Whether such a partition also holds its high watermark back.
-    pub(super) is_uncommitted: bool,
 }
 
 impl Service {
     pub(super) fn at(run: &Timeline, position: usize) -> Service {
-        let (state, acks) = (run.state_at(position), run.acks());
+        let state = run.state_at(position);
         let (served, stopped): (Vec<_>, Vec<_>) =
-            user_partitions(&state).partition(|id| state.serves_producer(*id, acks));
-        let mut alone = served
-            .iter()
-            .filter(|id| state.registration(**id).is_some_and(|it| it.isr.len() <= 1))
-            .peekable();
-        Service {
-            total: served.len() + stopped.len(),
-            stopped,
-            has_one_copy: alone.peek().is_some(),
-            is_uncommitted: alone.any(|id| {
-                matches!(state.obstacle(*id, acks), Some(Obstacle::HighWatermarkHeld { .. }))
-            }),
+            user_partitions(&state).partition(|id| state.serves_producer(*id, run.acks()));
+        Service { total: served.len() + stopped.len(), stopped }
+    }
+}
+
+/// What becomes of the writes that a leader accepts while it is alone in the ISR.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum OneCopy {
+    Committed,
+    /// The leader holds its high watermark back.
+    Uncommitted,
+}
+
+impl OneCopy {
+    /// That of the first such write of a run.
+    pub(super) fn first(run: &Timeline) -> Option<OneCopy> {
+        let start = run.state_at(0);
+        let mut alone: Vec<PartitionId> = user_partitions(&start)
+            .filter(|id| start.registration(*id).is_some_and(|it| it.isr.len() == 1))
+            .collect();
+        for event in run.events() {
+            match &event.fact {
+                Fact::IsrChanged { partition, to, .. } => {
+                    alone.retain(|it| it != partition);
+                    let is_alone = to.len() == 1 && !start.config().is_internal(*partition);
+                    alone.extend(is_alone.then_some(partition));
+                }
+                Fact::Appended { partition, .. } if alone.contains(partition) => {
+                    let state = run.state_at(run.position_of(event.id)?);
+                    match state.obstacle(*partition, run.acks()) {
+                        Some(Obstacle::HighWatermarkHeld { .. }) => {
+                            return Some(OneCopy::Uncommitted);
+                        }
+                        None => return Some(OneCopy::Committed),
+                        Some(_) => {}
+                    }
+                }
+                _ => {}
+            }
         }
+        None
     }
 }

@@ -9,7 +9,7 @@ use highwater_scenario::outcome::LostLogs;
 use highwater_scenario::{Completion, Timeline};
 
 use super::effects::{Effect, failed_writes};
-use super::{RunResult, Service, Side};
+use super::{OneCopy, RunResult, Service, Side};
 use crate::advice::OUTAGE_MS;
 use crate::label::{CellLabel, Severity, loss, short_duration, slow_ack};
 
@@ -39,7 +39,7 @@ impl RunResult {
     #[must_use]
     pub fn lines(&self, lang: Lang) -> [Line; 2] {
         let now = &self.now;
-        let records = Line::new(now.severity(), words::records(lang), now.records(lang));
+        let records = Line::new(now.severity(), words::records(lang), now.records_with_cause(lang));
         let Some((before, change)) = &self.before else { return [records, now.writes(lang)] };
         if !before.is_complete() || !now.is_complete() {
             return [Line::short(Severity::Unknown, words::not_comparable(lang)), records];
@@ -59,7 +59,7 @@ impl RunResult {
             } else if now.severity() == Severity::Unknown {
                 records.clone()
             } else if now.cell.outcome.lost > 0 && !self.losses_differ() {
-                Line::new(Severity::Loss, lead, words::in_both(lang, &records.text))
+                Line::new(Severity::Loss, lead, words::in_both(lang, now.records(lang)))
             } else {
                 Line::new(Severity::Unknown, lead, words::none(lang))
             }
@@ -131,14 +131,14 @@ impl Side {
 
     /// A risk that this run has taken without harm, and the other has not.
     fn added_risk(&self, before: &Side, lang: Lang) -> Option<String> {
-        if self.service.has_one_copy && !before.service.has_one_copy {
-            Some(if self.service.is_uncommitted {
-                words::one_unread_copy(lang)
-            } else {
-                words::one_copy(lang)
-            })
-        } else {
-            (self.acks < before.acks && self.was_lucky()).then(|| words::lucky(lang))
+        let one_copy = self.one_copy.filter(|_| before.one_copy.is_none()).map(|it| match it {
+            OneCopy::Committed => words::one_copy(lang),
+            OneCopy::Uncommitted => words::one_unread_copy(lang),
+        });
+        match (one_copy, self.acks < before.acks && self.was_lucky()) {
+            (Some(one_copy), true) => Some(words::also_lucky(lang, one_copy)),
+            (None, true) => Some(words::lucky(lang)),
+            (one_copy, false) => one_copy,
         }
     }
 
@@ -147,6 +147,15 @@ impl Side {
             (true, _) => Severity::Loss,
             (false, true) => Severity::Good,
             (false, false) => Severity::Unknown,
+        }
+    }
+
+    /// What happened to the records, with the cause of a loss that the settings seem to rule out.
+    pub(super) fn records_with_cause(&self, lang: Lang) -> String {
+        if self.elects_empty_leader && self.cell.lost_logs == LostLogs::All {
+            words::empty_last_leader(lang)
+        } else {
+            self.records(lang)
         }
     }
 

@@ -99,12 +99,11 @@ fn is_listed_leader(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
         .any(|it| (it.id, it.leader) == (lane.partition, Some(lane.broker)))
 }
 
-/// Whether a replica leads without any record, so that the others must truncate theirs.
-fn is_empty_leader(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
+/// Whether a replica has no record, although another has.
+fn is_left_empty(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
     let mut lanes = diagram.scene.brokers.iter().flat_map(|it| &it.lanes);
     diagram.is_interactive
         && lane.leo == 0
-        && matches!(lane.role, RoleView::Leader | RoleView::Elected)
         && lanes.any(|other| other.partition == lane.partition && other.leo > 0)
 }
 
@@ -215,7 +214,9 @@ fn remark(
         vec![diagram.lost_text(), Label::LostRecord.text(lang).to_owned()]
     } else if diagram.is_interactive && !partition.replicas.contains(&lane.broker) {
         vec![picture::removed_replica(lang)]
-    } else if is_empty_leader(diagram, lane) {
+    } else if is_left_empty(diagram, lane)
+        && matches!(lane.role, RoleView::Leader | RoleView::Elected)
+    {
         vec![result::empty_leader(lang)]
     } else if lane.role == RoleView::Offline {
         vec![hosts::dir_offline(lang), hosts::HostState::Offline.text(lang).to_lowercase()]
@@ -228,6 +229,9 @@ fn remark(
         let behind = leader.map_or(0, |leader| leader.leo.saturating_sub(lane.leo));
         let mut notes =
             Vec::from_iter((behind >= FAR_BEHIND).then(|| picture::behind(lang, behind)));
+        if behind == 0 && is_left_empty(diagram, lane) && !broker.process.is_down() {
+            notes.push(result::empty_log(lang));
+        }
         let rate = if let RoleView::Throttled(_, rate) = lane.role { Some(rate) } else { None };
         notes.extend(rate.map(|rate| hosts::throttled(lang, rate)));
         // The details of a single partition already say it.

@@ -68,6 +68,15 @@ fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> 
     noted.into_iter().chain(plain).collect()
 }
 
+/// Wordings of the ELR's size, longest first. The controller lists a broker whose disk has failed until it registers again.
+fn elr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> {
+    let (lang, size) = (diagram.locale.lang, partition.elr.len() as u32);
+    let [eligible, short] = picture::elr(lang, size);
+    let mut members = partition.elr.iter().filter_map(|id| diagram.scene.broker(*id));
+    let has_failed_disk = members.any(|it| it.process == ProcessView::DiskFailed);
+    vec![if has_failed_disk { result::former_isr(lang, size) } else { eligible }, short]
+}
+
 /// The leader epoch that the controller has.
 fn leader_epoch(diagram: &Diagram<'_>, partition: &PartitionView) -> String {
     caption::epoch(diagram.locale.lang, partition.epoch)
@@ -153,7 +162,7 @@ fn heading(
     let (wordings, members) = if is_isr {
         (isr_heading(diagram, partition), &partition.isr)
     } else {
-        (picture::elr(diagram.locale.lang, partition.elr.len() as u32).into(), &partition.elr)
+        (elr_heading(diagram, partition), &partition.elr)
     };
     let Some(line) = Line::fit(&wordings, Style::Strong, room) else { return shapes };
     if let Some(broker) = members.first().or(partition.replicas.first().filter(|_| is_isr))

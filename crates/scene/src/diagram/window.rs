@@ -176,10 +176,11 @@ fn by_importance(
     if diagram.is_detailed {
         wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
     }
-    if is_following {
+    // A picture that is held at a record shows where the other logs end, rather than the latest writes.
+    if is_following && diagram.marked.is_none() {
         wanted.extend([last.saturating_sub(1), last.saturating_sub(2)]);
     }
-    wanted.extend(lanes.iter().map(|lane| lane.leo.saturating_sub(1)));
+    wanted.extend(lanes.iter().filter_map(|lane| lane.leo.checked_sub(1)));
     wanted.extend(lost.iter().take(3));
     if !is_following {
         wanted.extend(partition.guide.map(|guide| guide.offset));
