@@ -58,5 +58,6 @@ test(`${ACTIONS} random actions break nothing`, async (t) => {
   }
   const kinds = new Set(done);
   assert.ok(kinds.size > 40, `only ${kinds.size} different controls were used`);
-  await page.getByTestId("now").waitFor();
+  // A result takes the place of the caption.
+  await page.locator("[data-testid=now]:visible, [data-testid=result]").first().waitFor();
 });

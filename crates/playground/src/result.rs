@@ -54,14 +54,15 @@ pub struct Side {
 
 impl Side {
     fn at_end(run: &Timeline) -> Side {
+        let cell = Cell::of_run(run);
         Side {
-            cell: Cell::of_run(run),
+            cell,
             position: run.len(),
             record: None,
             service: Service::default(),
             waits_for_restart: moment::waits_for_restart(run),
             one_copy: OneCopy::first(run),
-            elects_empty_leader: record::elects_empty_leader(run),
+            elects_empty_leader: cell.outcome.lost > 0 && record::elects_empty_leader(run),
             acks: run.acks(),
             first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
         }

@@ -176,8 +176,10 @@ fn by_importance(
     if diagram.is_detailed {
         wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
     }
-    // A picture that is held at a record shows where the other logs end, rather than the latest writes.
-    if is_following && diagram.marked.is_none() {
+    // A picture that is held at a record shows losses and the ends of the other logs, rather than the latest writes.
+    if diagram.marked.is_some() {
+        wanted.extend(lost.iter().take(3));
+    } else if is_following {
         wanted.extend([last.saturating_sub(1), last.saturating_sub(2)]);
     }
     wanted.extend(lanes.iter().filter_map(|lane| lane.leo.checked_sub(1)));
