@@ -279,3 +279,15 @@ test("on a small phone, both runs, the next step and pause fit too", async (t) =
     await assertInView(page, ["before-diagram", "diagram", "result", "next", "play"], lang);
   }
 });
+
+test("an offer names another failure, and does not blame the last change for an earlier one", async (t) => {
+  const { page } = await open(t, PHONE);
+  await page.getByTestId("scenario-picker").selectOption("power-cut");
+  await shows(page, "next", "the leader crashes, with acks=1");
+  await page.getByTestId("scenario-picker").selectOption("disk-dies");
+  await page.getByTestId("rf").fill("2");
+  await shows(page, "clearer", "It matters more in");
+  await click(page, "unclean-on");
+  await page.locator(".summary span:not(:empty)").waitFor();
+  await shows(page, "next", "unclean election");
+});

@@ -69,6 +69,8 @@ messages! {
     lost_commits(count) = ResultLostCommits;
     reprocessed(count) = ResultReprocessed;
     try_acks() = ResultTryAcks;
+    try_acks_in_crash() = ResultTryAcksInCrash;
+    all_kept() = ResultAllKept;
     try_one_replica() = ResultTryOneReplica;
     try_two_replicas() = ResultTryTwoReplicas;
     try_min_one() = ResultTryMinOne;

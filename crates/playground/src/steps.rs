@@ -78,11 +78,12 @@ impl Step {
         }
     }
 
-    /// The text of its button.
+    /// The text of its button, below the failure that is shown.
     #[must_use]
-    pub fn question(self, lang: Lang) -> String {
+    pub fn question(self, shown: Option<&str>, lang: Lang) -> String {
         match self {
-            Step::LeaderAcks => words::try_acks(lang),
+            Step::LeaderAcks if shown == Some(self.failure()) => words::try_acks(lang),
+            Step::LeaderAcks => words::try_acks_in_crash(lang),
             Step::OneReplica => words::try_one_replica(lang),
             Step::TwoReplicas => words::try_two_replicas(lang),
             Step::MinimumOne => words::try_min_one(lang),

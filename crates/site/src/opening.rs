@@ -103,7 +103,7 @@ impl Opening {
             "title": lang.pick(title.korean(), title.english()),
             "settings": words::usual(lang),
             "showResult": words::show(lang),
-            "nextStep": Step::LeaderAcks.question(lang),
+            "nextStep": Step::LeaderAcks.question(Some(&first_link().slug), lang),
             "frameMs": FRAME_MS,
             "frames": Value::from_iter(frames.chain([end])),
         })

@@ -35,7 +35,9 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let (id, text, intent) = match store.is_held().then(|| store.offer()) {
         None => ("to-result", words::show(lang), Intent::ToResult),
-        Some(Offer::Step(step)) => ("next", step.question(lang), Intent::TakeStep(step)),
+        Some(Offer::Step(step)) => {
+            ("next", step.question(store.failure, lang), Intent::TakeStep(step))
+        }
         Some(Offer::Failure(it)) => {
             ("clearer", words::try_failure(lang, it.title(lang)), Intent::ClearerFailure(it.name))
         }

@@ -7,6 +7,7 @@ use highwater_playground::playback::Motion;
 use highwater_playground::result::{Line, RunResult};
 use highwater_playground::steps::Step;
 use highwater_protocol::KafkaVersion;
+use highwater_scenario::Settings;
 
 use super::Store;
 use crate::intent::Partitions;
@@ -70,6 +71,7 @@ impl Store {
         if self.wants_advice {
             Offer::BreakIt
         } else if shown.is_none()
+            && !self.has_earlier_change()
             && let Some(clearer) = self.clearer_failure()
         {
             Offer::Failure(clearer)
@@ -77,6 +79,14 @@ impl Store {
             let seen: Vec<Step> = self.seen_steps.iter().copied().chain(shown).collect();
             Offer::Step(Step::next(&seen, self.failure, self.last_set))
         }
+    }
+
+    /// Whether the runs differ by more than the last change, which would get the blame for a difference in another failure.
+    fn has_earlier_change(&self) -> bool {
+        let Some((before, last)) = self.before_settings().zip(self.last_set) else { return false };
+        let others = |it: &Settings| it.filter(|setting, _| setting != last);
+        !last.is_of_version()
+            && !self.scenario.plays_alike(&others(&before), &others(&self.overrides))
     }
 
     fn shown_step(&self) -> Option<Step> {

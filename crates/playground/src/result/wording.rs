@@ -106,6 +106,9 @@ impl RunResult {
             }
             _ if cell.is_harmed() => Some(CellLabel::of(cell, lang).headline),
             _ if side.severity() == Severity::Unknown => None,
+            Some(_) if before.cell.outcome.lost.max(self.now.cell.outcome.lost) > 1 => {
+                Some(words::all_kept(lang))
+            }
             Some(record) => Some(words::record_kept(lang, &record.name)),
             None => self.losses_differ().then(|| loss(cell, lang)),
         };
