@@ -4,8 +4,10 @@ mod headline;
 
 use std::rc::Rc;
 
+use highwater_engine::Cluster;
 use highwater_engine::config::ClusterConfig;
 use highwater_phrase::difference::{AnswerWord, DifferenceWord, EndWord, FateWord};
+use highwater_phrase::outcome::Finding;
 use highwater_phrase::{Label, Lang, Locale};
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet};
@@ -63,6 +65,14 @@ impl Change {
     pub fn headline(&self, lang: Lang) -> String {
         let (before, now) = (&self.before, &self.now);
         headline(&self.scenario, (&before.0, &before.1), (&now.0, &now.1), lang)
+    }
+
+    /// What the headline can say about the second run.
+    #[must_use]
+    pub fn findings(&self) -> Vec<Finding> {
+        let (settings, now) = &self.now;
+        let (worse, better) = headline::findings(&self.before.1, now);
+        [vec![headline::loss(&self.scenario, settings, now)], worse, better].concat()
     }
 
     /// The values of the settings that differ, before and now.
@@ -189,6 +199,18 @@ fn difference(
 
 fn members(set: BrokerSet) -> Vec<u8> {
     set.iter().map(|id| id.0).collect()
+}
+
+/// Where the batch of this name is in a state.
+pub(crate) fn fate_in(cluster: &Cluster, name: &Rc<str>) -> FateWord {
+    fate(differences::fate(cluster, name))
+}
+
+/// What its producer has been told there.
+#[doc(hidden)]
+#[must_use]
+pub fn answer_in(cluster: &Cluster, name: &str) -> AnswerWord {
+    answer(differences::answer(cluster, name))
 }
 
 /// What became of a batch.

@@ -12,6 +12,7 @@ use std::cmp::Reverse;
 use highwater_engine::{Category, Cluster, Event, EventId, PartitionId, Weight};
 use highwater_phrase::Locale;
 use highwater_phrase::step::Clause;
+use highwater_phrase::tell::Reason;
 use highwater_phrase::{Lang, Sentence, tell};
 use highwater_protocol::control::UncleanElection;
 use highwater_scenario::Timeline;
@@ -115,17 +116,11 @@ pub fn caption(timeline: &Timeline, caption: &Caption, lang: Lang) -> String {
 #[must_use]
 pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> String {
     let locale = &Locale::of(lang, timeline.last());
-    let (before, after) = (timeline.state_at(from), timeline.state_at(to));
     if to == 0 {
-        return opening(&after, lang).unwrap_or_default();
+        return opening(&timeline.state_at(0), lang).unwrap_or_default();
     }
-    let events: Vec<&Event> = (from + 1..=to).flat_map(|at| timeline.events_at(at)).collect();
-    let mut step = Step { before: &before, after: &after, events: &events, clauses: Vec::new() };
-    let others = step.describe_nodes();
-    step.describe_records();
-    step.describe_applications();
-    user_partitions(&after).for_each(|partition| step.describe_partition(partition));
-    let clauses = step.chosen();
+    let events = events_between(timeline, from, to);
+    let (clauses, others) = clauses(timeline, from, to);
     // A fault that has no clause is not left out: it gets a sentence of its own.
     let other = others.last().map(|event| sentence(timeline, event, lang).what);
     let joined = (!clauses.is_empty()).then(|| locale.join_clauses(&clauses));
@@ -143,12 +138,42 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
     }
 }
 
+/// The clauses of that sentence, and the faults that have none.
+#[doc(hidden)]
+#[must_use]
+pub fn clauses(timeline: &Timeline, from: usize, to: usize) -> (Vec<Clause>, Vec<&Event>) {
+    let (before, after) = (timeline.state_at(from), timeline.state_at(to));
+    let events = events_between(timeline, from, to);
+    let mut step = Step { before: &before, after: &after, events: &events, clauses: Vec::new() };
+    let others = step.describe_nodes().iter().filter_map(|it| timeline.event(it.id)).collect();
+    step.describe_records();
+    step.describe_applications();
+    user_partitions(&after).for_each(|partition| step.describe_partition(partition));
+    (step.chosen(), others)
+}
+
+/// The events that lead from one position to another.
+#[doc(hidden)]
+#[must_use]
+pub fn events_between(timeline: &Timeline, from: usize, to: usize) -> Vec<&Event> {
+    (from + 1..=to).flat_map(|at| timeline.events_at(at)).collect()
+}
+
 /// One event of a run, and its explanation.
 #[doc(hidden)]
 #[must_use]
 pub fn sentence(timeline: &Timeline, event: &Event, lang: Lang) -> Sentence {
     let state = timeline.state_at(timeline.position_of(event.id).unwrap_or(timeline.len()));
-    tell::sentence(&state, event, &|id| tell::removed_by(timeline.event(id)?), lang)
+    let (reason, removed_by) =
+        (reason(timeline, &state, event), |id| tell::removed_by(timeline.event(id)?));
+    tell::sentence_with_reason(&state, event, reason.as_ref(), &removed_by, lang)
+}
+
+/// The reason that its sentence gives, from the state after it.
+#[doc(hidden)]
+#[must_use]
+pub fn reason(timeline: &Timeline, state: &Cluster, event: &Event) -> Option<Reason> {
+    Reason::of(state, &event.fact, &|id| tell::removed_by(timeline.event(id)?))
 }
 
 /// The first sentence of a text, and the rest.

@@ -4,6 +4,8 @@
 //! verdict; who held the last copy is said beside it.
 
 mod copies;
+mod history;
+mod replicas;
 mod subject;
 mod terms;
 
@@ -12,11 +14,14 @@ use std::iter;
 use highwater_phrase::fate::{RecordStatement, Term};
 use highwater_phrase::record_label;
 use highwater_phrase::{Label, caption, cause};
-use highwater_scenario::differences;
 
 use crate::changed;
 use crate::document::{Answer, Block, Line, Piece, Row};
 use crate::moment::Moment;
+#[doc(hidden)]
+pub use history::{History, Statement};
+#[doc(hidden)]
+pub use replicas::{ReplicaHistory, When};
 use subject::RecordSubject;
 
 /// The fate of a batch, by its name or the mark of one of its records; `None` if there is none.
@@ -29,13 +34,21 @@ pub fn record(moment: Moment<'_>, name: &str) -> Option<Answer> {
     let others = others.filter(|(id, _)| *id != subject.batch || subject.is_a_part());
     let others =
         others.map(|(_, batch)| (record_label(&batch.name), format!("record {}", batch.name)));
+    let history = History::of(&subject);
     let blocks = vec![
-        Block::Terms(terms::of(&subject)),
-        copies::table(&subject),
+        Block::Terms(terms::of(&subject, &history)),
+        copies::table(&subject, &history.replicas),
         Block::Choices(iter::once(all).chain(others).collect()),
     ];
     let title = subject.titled(cause::ask_record(lang, &subject.name()));
     Some(Answer { title, blocks, ..Answer::default() })
+}
+
+/// The same before it is worded.
+#[doc(hidden)]
+#[must_use]
+pub fn history(moment: Moment<'_>, name: &str) -> Option<History> {
+    RecordSubject::find(moment, name).map(|subject| History::of(&subject))
 }
 
 /// The fate of every batch.
@@ -71,9 +84,7 @@ fn row(subject: &RecordSubject<'_>) -> Row {
         Line::text(batch.acks.name()),
         Line::text(answer(subject)),
         Line::text(match batch.committed_at {
-            Some(_) if terms::is_preloaded(subject) => {
-                RecordStatement::FromTheStart.localize(locale)
-            }
+            Some(_) if subject.is_preloaded() => RecordStatement::FromTheStart.localize(locale),
             Some(at) => caption::time(lang, at),
             None => RecordStatement::NotPassed.localize(locale),
         }),
@@ -84,15 +95,14 @@ fn row(subject: &RecordSubject<'_>) -> Row {
 
 /// What the producer was told.
 fn answer(subject: &RecordSubject<'_>) -> String {
-    let told = differences::answer(&subject.state, &subject.ledger().name);
-    changed::answer(told).say(subject.lang())
+    changed::answer_in(&subject.state, &subject.ledger().name).say(subject.lang())
 }
 
 /// Where the records are now, in a few words: for the leader, and by broker.
 fn now(subject: &RecordSubject<'_>) -> String {
     let locale = &subject.locale();
     let lang = subject.lang();
-    let word = changed::fate(differences::fate(&subject.state, &subject.ledger().name));
+    let word = changed::fate_in(&subject.state, &subject.ledger().name);
     let holders = subject.holders();
     match holders.as_slice() {
         [] => word.text(lang).to_owned(),

@@ -10,13 +10,17 @@ pub(crate) mod past;
 mod root;
 pub(crate) mod steps;
 
-use highwater_engine::EventId;
+use highwater_engine::fact::Root;
 use highwater_engine::ledger::BatchId;
-use highwater_phrase::cause;
-use highwater_phrase::record_label;
+use highwater_engine::{Event, EventId};
+use highwater_phrase::cause::{self, Detail};
+use highwater_phrase::{Sentence, record_label};
+use highwater_scene::Mark;
 
 use crate::document::{Answer, Block};
 use crate::moment::Moment;
+#[doc(hidden)]
+pub use marks::Present;
 use past::Past;
 
 /// Why an event happened; `None` if it has not, yet.
@@ -34,7 +38,37 @@ pub fn event(moment: Moment<'_>, number: u32) -> Option<Answer> {
 /// Why what stands at a mark is as it is; `None` for a mark of something that isn't there.
 #[must_use]
 pub fn mark(moment: Moment<'_>, mark: &str) -> Option<Answer> {
-    marks::answer(moment, mark)
+    let locale = moment.locale();
+    mark_worded_by(moment, Mark::named(mark, &locale.ids)?, &|it| it.localize(&locale))
+}
+
+/// The same, with another wording of what it says about the present.
+#[doc(hidden)]
+pub fn mark_worded_by(
+    moment: Moment<'_>,
+    mark: Mark,
+    say: &dyn Fn(Present<'_>) -> Sentence,
+) -> Option<Answer> {
+    marks::answer(moment, mark, say)
+}
+
+/// What a chain adds to the sentence of an event.
+#[doc(hidden)]
+pub fn detail_worded_by(
+    moment: Moment<'_>,
+    event: &Event,
+    say: &dyn Fn(Detail<'_>) -> String,
+) -> Option<String> {
+    let past = Past::of(moment);
+    detail::of(past, event, &past.after(event.id), say)
+}
+
+/// The events that explain one, nearest first, and the root cause with its event.
+#[doc(hidden)]
+#[must_use]
+pub fn causes(moment: Moment<'_>, event: EventId) -> (Vec<EventId>, Option<(EventId, Root)>) {
+    let chain = chain::of(Past::of(moment), event);
+    (chain.events, chain.root)
 }
 
 fn ask_record(moment: Moment<'_>, batch: BatchId) -> Block {

@@ -190,3 +190,14 @@ pub fn down(lang: Lang, state: &str) -> String {
 pub fn lost_without_verdict(lang: Lang) -> String {
     text!(lang, FateLostWithoutVerdict)
 }
+
+/// A broker, and how records left its log.
+#[doc(hidden)]
+#[must_use]
+pub fn removed(locale: &Locale, broker: BrokerId, state: CopyState) -> String {
+    let broker = highwater_engine::Node::Broker(broker);
+    match state {
+        CopyState::PowerCut => text!(locale, CardLostByPowerCut { broker }),
+        state => text!(locale, CardLostByCut { broker, rule: &state.say(locale.lang) }),
+    }
+}

@@ -1,16 +1,16 @@
-//! Events as sentences: each fact is said here, with the numbers of the state around it.
-//!
-//! One arm a fact, without a wildcard, so that a new fact asks for its sentence. What takes more than a line
-//! is in the module of its family. Numbers are looked up and nothing is decided; what is said under a key
-//! stands in `words/`.
+//! Events as sentences, with the numbers of the state around them. The texts are in `words/`.
 
 mod clients;
 mod control;
+mod facts;
 mod group;
 mod limits;
+mod reason;
 mod replication;
 mod verdict;
 
+#[doc(hidden)]
+pub use reason::{LossCause, Reason};
 pub use replication::log_ends;
 pub(crate) use replication::said as log_ends_said;
 pub use verdict::Card;
@@ -18,19 +18,17 @@ pub use verdict::Card;
 pub use verdict::loss_cause;
 pub(crate) use verdict::{cut_short, who_lost};
 
-use highwater_engine::event::{Event, Fact, HighWatermarkCause, RemovedBy, Weight};
-use highwater_engine::idempotence::Idempotence;
+use highwater_engine::event::{Event, Fact, RemovedBy, Weight};
 use highwater_engine::ledger::BatchId;
 use highwater_engine::verdict::Verdict;
-use highwater_engine::{Cluster, EventId, Node, Stop};
+use highwater_engine::{Cluster, EventId};
 use highwater_protocol::ErrorCode;
-use highwater_protocol::control::{PreviousShutdown, UncleanElection};
 use highwater_protocol::generation::IsrChange;
 
 use crate::Locale;
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::tell::held;
-use crate::compose::{TextValue, sentence, text};
+use crate::compose::TextValue;
 
 use crate::lang::Lang;
 
@@ -70,8 +68,25 @@ pub fn sentence(
     removed_by: RemovedByEvent<'_>,
     lang: Lang,
 ) -> Sentence {
+    let reason = Reason::of(cluster, &event.fact, removed_by);
+    sentence_with_reason(cluster, event, reason.as_ref(), removed_by, lang)
+}
+
+/// The same for a caller that has chosen the reason.
+#[doc(hidden)]
+#[must_use]
+pub fn sentence_with_reason(
+    cluster: &Cluster,
+    event: &Event,
+    reason: Option<&Reason>,
+    removed_by: RemovedByEvent<'_>,
+    lang: Lang,
+) -> Sentence {
     let locale = &Locale::of(lang, cluster);
     let mut sentence = Teller { cluster, removed_by, locale }.fact(&event.fact);
+    if let Some(reason) = reason {
+        sentence = reason.explain(locale, sentence);
+    }
     if let Some(id) = event.fact.partition()
         && cluster.config().must_name(id)
     {
@@ -139,310 +154,5 @@ impl Teller<'_> {
 
     fn isr_change(&self) -> IsrChange {
         self.cluster.kafka().isr_change()
-    }
-
-    fn fact(&self, fact: &Fact) -> Sentence {
-        let locale = self.locale;
-        match fact {
-            Fact::ProduceSent { batch, to, attempt, .. } => self.sent(*batch, *to, *attempt),
-            Fact::Appended { batch, broker, first, end, epoch, .. } => {
-                let (records, offsets) = (self.records(*batch), TextValue::Offsets(first.0, end.0));
-                sentence!(locale, Appended { broker, records, offsets, epoch, end })
-            }
-            Fact::Recognized { batch, broker, first, .. } => {
-                let end = first.plus(self.cluster.ledger().batch(*batch).count);
-                let (records, offsets) = (self.records(*batch), TextValue::Offsets(first.0, end.0));
-                sentence!(locale, Recognized { broker, records, offsets })
-            }
-            Fact::Acked { batch } => self.acked(*batch),
-            Fact::Refused { batch, error } => self.refused(*batch, *error),
-            Fact::Unknown { batch, error } => self.unknown(*batch, *error),
-            Fact::WillRetry { batch, error } => self.will_retry(*batch, *error),
-            Fact::LeaderLearned { client, leader, epoch, .. } => match (client, leader) {
-                (Node::Consumer, Some(leader)) => {
-                    sentence!(locale, ConsumerLearnedLeader { leader, epoch })
-                }
-                (Node::Consumer, None) => sentence!(locale, ConsumerLearnedNoLeader),
-                (_, Some(leader)) => sentence!(locale, ProducerLearnedLeader { leader, epoch }),
-                (_, None) => sentence!(locale, ProducerLearnedNoLeader),
-            },
-            Fact::Consumed { from, to, broker, hidden, .. } => {
-                let offsets = TextValue::Offsets(from.0, to.0);
-                match hidden {
-                    0 => sentence!(locale, Consumed { offsets, broker }),
-                    _ => sentence!(locale, ConsumedWithHidden { offsets, hidden }),
-                }
-            }
-            Fact::ConsumerStarted { edge, to, .. } => {
-                sentence!(locale, ReadingStarted { edge: edge.name(), offset: to })
-            }
-            Fact::OffsetWithheld { broker, error, .. } => self.withheld(*broker, *error),
-            Fact::ConsumerReset { from, to, .. } => sentence!(locale, Reset { from, to }),
-            Fact::TransactionEnded { transaction, end } => self.ended(transaction, *end),
-            Fact::TransactionBegun { transaction, after } => {
-                sentence!(locale, TransactionBegun { transaction, after })
-            }
-            Fact::DelayedEndApplied { transaction, end, ended } => {
-                sentence!(locale, DelayedEndApplied { transaction, end: end.name(), ended })
-            }
-            Fact::DelayedEndIgnored { transaction, end } => {
-                sentence!(locale, DelayedEndIgnored { transaction, end: end.name() })
-            }
-            Fact::MaxInFlightSet { value } => sentence!(locale, MaxInFlightSet { value }),
-            Fact::ProducerCrashed => sentence!(locale, ProducerCrashed),
-            Fact::ProducerStarted => sentence!(locale, ProducerStarted),
-
-            Fact::FetchSent { follower, leader } => {
-                sentence!(locale, FetchSent { follower, leader })
-            }
-            Fact::FetchNoted { leader, follower, log_end, .. } => {
-                sentence!(locale, FetchNoted { leader, follower, leo: log_end })
-            }
-            Fact::FetchAnswered { follower, leader } => {
-                sentence!(locale, FetchAnswered { leader, follower })
-            }
-            Fact::FetchRefused { leader, follower, error, .. } => Sentence::new(
-                text!(locale, FetchRefused { leader, follower, error: self.error(*error) }),
-                replication::refused(locale.lang, *error),
-            ),
-            Fact::DivergenceReported { leader, follower, at, .. } => {
-                sentence!(locale, Diverged { leader, follower, epoch: at.epoch, end: at.end })
-            }
-            Fact::EpochAsked { follower, leader, epoch, .. } => {
-                sentence!(locale, EpochAsked { follower, leader, epoch })
-            }
-            Fact::EpochAnswered { leader, asked, answer, .. } => match answer {
-                Some(at) if at.epoch == *asked => {
-                    sentence!(locale, EpochEndsAt { leader, epoch: at.epoch, end: at.end })
-                }
-                Some(at) => {
-                    let (epoch, end) = (at.epoch, at.end);
-                    sentence!(locale, EpochUnknownEndsAt { leader, asked, epoch, end })
-                }
-                None => sentence!(locale, EpochUnknown { leader, asked }),
-            },
-            Fact::Replicated { broker, from, to, .. } => {
-                sentence!(
-                    locale,
-                    Replicated { broker, offsets: TextValue::Offsets(from.0, to.0), leo: to }
-                )
-            }
-            Fact::FollowerSettled { broker, log_end, .. } => {
-                sentence!(locale, Settled { broker, leo: log_end })
-            }
-            Fact::Removed { partition, broker, by, from, to } => {
-                let records = self.removed(*partition, *broker, *from, *to);
-                match by {
-                    RemovedBy::PowerCut => {
-                        sentence!(locale, PowerCut { broker, records: &records })
-                    }
-                    RemovedBy::Cut(rule) if from == to => {
-                        replication::nothing_cut(locale, *broker, *to, *rule)
-                    }
-                    RemovedBy::Cut(rule) => Sentence::new(
-                        text!(locale, Cut { broker, records: &records }),
-                        replication::why_cut(locale.lang, *to, *rule),
-                    ),
-                }
-            }
-            Fact::HighWatermarkMoved { partition, broker, from, to, cause } => match cause {
-                HighWatermarkCause::LeaderMinimum { held_by } => {
-                    let ends = log_ends(self.cluster, *partition, *broker, *held_by);
-                    let ends = log_ends_said(locale, &ends);
-                    sentence!(locale, LeaderHw { broker, from, to, ends: &ends })
-                }
-                HighWatermarkCause::FollowerResponse { leader_value: leaders_hw } => {
-                    let replica = self.cluster.replica(*broker, *partition);
-                    let leo = replica.map_or(*to, |replica| replica.log.end());
-                    sentence!(locale, FollowerHw { broker, from, to, leaders_hw, leo })
-                }
-            },
-            Fact::LastStable { broker, at: lso, high_watermark: hw, .. } if lso < hw => {
-                sentence!(locale, LastStableBehind { broker, lso, hw })
-            }
-            Fact::LastStable { broker, at: lso, high_watermark: hw, .. } => {
-                sentence!(locale, LastStableAtHw { broker, lso, hw })
-            }
-            Fact::HighWatermarkHeld { broker, at, why, .. } => {
-                locale.held_high_watermark(*broker, *at, *why)
-            }
-
-            Fact::IsrChangeProposed { leader, isr, .. } => match self.isr_change() {
-                IsrChange::AlterPartition | IsrChange::ZooKeeperController => {
-                    sentence!(locale, IsrProposed { leader, isr })
-                }
-                IsrChange::ZooKeeperWrite => sentence!(locale, IsrWritten { leader, isr }),
-            },
-            Fact::IsrChangeRefused { leader, error, .. } => match self.isr_change() {
-                IsrChange::AlterPartition | IsrChange::ZooKeeperController => {
-                    sentence!(locale, IsrRefused { leader, error })
-                }
-                IsrChange::ZooKeeperWrite => sentence!(locale, IsrConflict { leader }),
-            },
-            Fact::IsrChanged { from, to, elr, by, .. } => Sentence::new(
-                control::isr_changed(locale, from, to),
-                self.why_isr_changed(from, to, elr, *by),
-            ),
-            Fact::ElrChanged { to, .. } if to.is_empty() => sentence!(locale, ElrEmpty),
-            Fact::ElrChanged { to, .. } => sentence!(locale, ElrChanged { to }),
-            Fact::LeaderElected { leader, before, epoch, from, .. } => {
-                if *before == Some(*leader) {
-                    return sentence!(locale, EpochRaised { leader, epoch });
-                }
-                Sentence::new(
-                    text!(locale, Elected { leader, epoch }),
-                    control::elected(locale.lang, *from),
-                )
-            }
-            Fact::WentOffline { partition, .. } => self.offline(*partition),
-            Fact::ReplicasChanged { replicas, adding, removing, .. } => {
-                if adding.is_empty() && removing.is_empty() {
-                    return sentence!(locale, ReplicasNow { replicas });
-                }
-                sentence!(locale, Moving { adding, removing })
-            }
-            Fact::PartitionCreated { partition, replicas } => {
-                let known = self.cluster.registration(*partition);
-                let leader = known.and_then(|known| known.leader).map_or(0, |id| id.0);
-                sentence!(locale, PartitionCreated { replicas, leader })
-            }
-            Fact::CopyDeleted { broker, .. } => sentence!(locale, CopyDeleted { broker }),
-            Fact::RequestRefused { error, .. } => sentence!(locale, RequestRefused { error }),
-            Fact::ElectionRefused { error, .. } => self.election_refused(*error),
-            Fact::BecameLeader { broker, epoch, log_end: leo, high_watermark: hw, .. } => {
-                sentence!(locale, BecameLeader { broker, epoch, leo, hw })
-            }
-            Fact::BecameFollower { broker, leader, epoch, log_end: leo, .. } => match leader {
-                Some(leader) => sentence!(locale, BecameFollower { broker, leader, epoch, leo }),
-                None => sentence!(locale, BecameIdle { broker, leo }),
-            },
-
-            Fact::CutRefused { broker, log_end, leader_end, .. } => {
-                sentence!(locale, CutRefused { broker, leo: log_end, end: leader_end })
-            }
-
-            Fact::ShutdownStarted { broker } => sentence!(locale, ShutdownStarted { broker }),
-            Fact::ShutdownAccepted { broker } => sentence!(locale, ShutdownAccepted { broker }),
-            Fact::Stopped { broker, how } => match how {
-                Stop::Clean => sentence!(locale, StoppedClean { broker }),
-                Stop::Crash => sentence!(locale, StoppedCrash { broker }),
-                Stop::PowerCut => sentence!(locale, StoppedPowerCut { broker }),
-            },
-            Fact::Started { broker } => sentence!(locale, Started { broker }),
-            Fact::Registered { broker, .. } if self.has_zookeeper() => {
-                sentence!(locale, RegisteredZk { broker })
-            }
-            Fact::Registered { broker, previous, .. } => match previous {
-                PreviousShutdown::Clean => sentence!(locale, RegisteredClean { broker }),
-                PreviousShutdown::Unclean => sentence!(locale, RegisteredUnclean { broker }),
-            },
-            Fact::RestartUnnoticed { broker } => sentence!(locale, RestartUnnoticed { broker }),
-            Fact::RegistrationRefused { broker, .. } if self.has_zookeeper() => {
-                sentence!(locale, RegisteredTwice { broker })
-            }
-            Fact::RegistrationRefused { broker, error } => {
-                sentence!(locale, RegistrationRefused { broker, error })
-            }
-            Fact::Fenced { broker } if self.has_zookeeper() => {
-                sentence!(locale, SessionEnded { broker })
-            }
-            Fact::Fenced { broker } => sentence!(locale, WasFenced { broker }),
-            Fact::Unregistered { broker } => sentence!(locale, Unregistered { broker }),
-            Fact::Unfenced { broker } if self.has_zookeeper() => {
-                sentence!(locale, SessionNoticed { broker })
-            }
-            Fact::Unfenced { broker } => sentence!(locale, Unfenced { broker }),
-            Fact::MetadataApplied { broker } => {
-                Sentence::new(text!(locale, MetadataApplied { broker }), "")
-            }
-            Fact::LinkCut { a, b } => sentence!(locale, LinkWasCut { a, b }),
-            Fact::LinkHealed { a, b } => Sentence::new(text!(locale, LinkHealed { a, b }), ""),
-            Fact::Slowed { broker, extra: 0 } => {
-                Sentence::new(text!(locale, NormalSpeed { broker }), "")
-            }
-            Fact::Slowed { broker, extra: millis } => sentence!(locale, Slowed { broker, millis }),
-            Fact::MinInsyncReplicasSet { topic, value } => {
-                sentence!(locale, MinIsrSet { topic, value })
-            }
-            Fact::UncleanElectionSet { topic, value } => match value {
-                UncleanElection::Enabled if !self.cluster.kafka().supports_unclean_setting() => {
-                    sentence!(locale, UncleanOnIgnored { topic })
-                }
-                UncleanElection::Enabled => sentence!(locale, UncleanOn { topic }),
-                UncleanElection::Disabled => sentence!(locale, UncleanOff { topic }),
-            },
-            Fact::IdempotenceSet { value } => match value {
-                Idempotence::On => sentence!(locale, IdempotenceOn),
-                Idempotence::Off => sentence!(locale, IdempotenceOff),
-            },
-            Fact::Flushed { broker } => sentence!(locale, Flushed { broker }),
-            Fact::HostChanged { broker, action } => crate::hosts::event(locale, *broker, *action),
-            Fact::LogDirOffline { broker, dir } => self.log_dir_offline(*broker, *dir),
-            Fact::HaltedByLogDir { broker, dir } => {
-                sentence!(locale, HaltedByLogDir { broker, dir })
-            }
-            Fact::ReadReplicaChosen { broker, .. } => {
-                sentence!(locale, ReadReplicaChosen { broker })
-            }
-            Fact::RecoveryStrategySet { topic, value } => {
-                sentence!(locale, RecoveryStrategySet { topic, value: value.name() })
-            }
-            Fact::UncleanRecovery { broker, log_end: leo, .. } => {
-                sentence!(locale, UncleanRecovery { broker, leo })
-            }
-
-            Fact::ControllerStopped { controller, how: _ } => {
-                sentence!(locale, ControllerStopped { controller })
-            }
-            Fact::ControllerStarted { controller } => {
-                Sentence::new(text!(locale, ControllerStarted { controller }), "")
-            }
-            Fact::ControllerLost { controller } => sentence!(locale, ControllerLost { controller }),
-            Fact::VotersChanged { voters } => {
-                // Controllers have numbers of their own.
-                let ids: Vec<String> = voters.iter().map(|id| id.0.to_string()).collect();
-                sentence!(locale, VotersChanged { voters: &crate::step::list(locale.lang, &ids) })
-            }
-            Fact::VotersRefused { controller, error } => {
-                sentence!(locale, VotersRefused { controller, error })
-            }
-            Fact::ControllerEmptied { controller } => {
-                sentence!(locale, ControllerEmptied { controller })
-            }
-            Fact::ControllerElected { controller, epoch } => {
-                sentence!(locale, ControllerElected { controller, epoch })
-            }
-
-            fact @ (Fact::MemberStarted { .. }
-            | Fact::MemberStopped { .. }
-            | Fact::MemberSlowed { .. }
-            | Fact::MemberGone { .. }
-            | Fact::GroupRebalanced { .. }
-            | Fact::ReadsOn { .. }
-            | Fact::LogCompacted { .. }
-            | Fact::RecordsDeleted { .. }
-            | Fact::PositionUnknown { .. }
-            | Fact::PositionReset { .. }
-            | Fact::Polled { .. }
-            | Fact::WorkFailed { .. }
-            | highwater_engine::application_fact!()
-            | Fact::PutAside { .. }
-            | Fact::WorkDone { .. }
-            | Fact::OffsetCommitted { .. }) => group::said(locale, fact),
-            Fact::OffsetCommitRefused { member, offset, error, .. } => {
-                sentence!(locale, OffsetCommitRefused { member, offset, error: self.error(*error) })
-            }
-
-            Fact::WrittenBack { broker, from, to, .. } => self.written_back(*broker, *from, *to),
-            Fact::LogFlushed { broker, from, to, .. } => self.log_flushed(*broker, *from, *to),
-            Fact::BrokerTimedOut { broker, timeout } => self.timed_out(*broker, *timeout),
-            Fact::CoordinatorUnavailable { shortage } => self.shortage(*shortage),
-            Fact::SessionTimeoutRejected { member, session_timeout, limit } => {
-                self.session_rejected(*member, *session_timeout, *limit)
-            }
-            Fact::OffsetExpired { offset, .. } => sentence!(locale, OffsetExpired { offset }),
-            Fact::ClientSet { value } => self.client(*value),
-            Fact::Broken(verdict) => self.verdict(verdict),
-        }
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! It depends only on the run and the position, so scrubbing to a position shows the same as playing to it.
 
-use highwater_answers::narration;
+use highwater_answers::narration::{self, events_between};
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
 use highwater_phrase::status::{earlier, recovered};
@@ -13,7 +13,7 @@ use highwater_scenario::{Direction, Timeline};
 
 use crate::label::short_duration;
 use crate::milestones::{Milestone, wait_for};
-use crate::status::{status, working};
+use crate::status::StatusLine;
 
 /// The most further events that a caption lists.
 const OTHERS_MAX: usize = 3;
@@ -82,10 +82,6 @@ pub fn recent_events(run: &Timeline, position: usize) -> Vec<&Event> {
     events_between(run, run.step_meaningful(position, Direction::Backward), position)
 }
 
-fn events_between(run: &Timeline, from: usize, to: usize) -> Vec<&Event> {
-    (from + 1..=to).flat_map(|position| run.events_at(position)).collect()
-}
-
 impl Caption {
     /// The caption at a position. What the script says there comes before what the engine says.
     #[must_use]
@@ -133,11 +129,11 @@ impl Caption {
         };
         let state = run.state_at(position);
         let is_old = shown_until.max(recovery().unwrap_or(self.at) + OLD_MS) < now;
-        match status(&state, lang) {
+        match StatusLine::of_obstacle(&state).map(|it| it.sentence(&state, lang)) {
             Some(sentence) if shown_until < now => return self.replaced(sentence, lang),
             Some(sentence) if self.sentence.why.is_empty() => caption.sentence.why = sentence.what,
             None if is_old && (self.event.is_some() || is_important) && state.has_traffic() => {
-                return self.replaced(working(&state, lang), lang);
+                return self.replaced(StatusLine::of_working(&state).sentence(&state, lang), lang);
             }
             None if let Some(at) = recovery() => {
                 let sentence = Sentence { what: recovered(lang), why: String::new() };

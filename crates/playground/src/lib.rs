@@ -29,7 +29,8 @@ pub mod result;
 pub mod shape;
 #[doc(hidden)]
 pub mod stage;
-mod status;
+#[doc(hidden)]
+pub mod status;
 #[doc(hidden)]
 pub mod steps;
 #[doc(hidden)]

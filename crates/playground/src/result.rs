@@ -6,6 +6,7 @@ mod effects;
 mod moment;
 mod record;
 mod service;
+mod statements;
 mod wording;
 
 use std::rc::Rc;
@@ -21,8 +22,11 @@ use crate::grid::Cell;
 use crate::label::slow_ack;
 use crate::milestones::Milestone;
 use crate::playback::{Motion, Pace, Playback};
+pub use effects::Effect;
 pub use record::MarkedRecord;
-use service::{OneCopy, Service};
+pub use service::OneCopy;
+use service::Service;
+pub use statements::{RecordsResult, WritesResult};
 pub use wording::{Line, write_state};
 
 /// A replay begins so long before the first fault.

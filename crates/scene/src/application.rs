@@ -40,8 +40,9 @@ pub(crate) struct ProducerError {
 }
 
 /// Why a consumer retries.
+#[doc(hidden)]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum FetchError {
+pub enum FetchError {
     /// The partition has no leader.
     NoLeader,
     /// The leader is down, or the link to it is cut.
@@ -63,7 +64,8 @@ pub struct SceneSnapshot {
     /// Each running consumer with each of its partitions.
     pub(crate) assignments: Vec<(Node, u16)>,
     /// The consumers that can't fetch from one of their partitions.
-    pub(crate) fetch_errors: BTreeMap<Node, FetchError>,
+    #[doc(hidden)]
+    pub fetch_errors: BTreeMap<Node, FetchError>,
     /// Where segments begin, by broker and partition, in the topics whose segments have a size.
     pub(crate) segments: BTreeMap<(u8, u16), Vec<u32>>,
     /// The names of the drawn records that have no value.

@@ -22,6 +22,7 @@ mod panels;
 mod peers;
 mod racks;
 mod records;
+mod remarks;
 mod requests;
 mod subject;
 mod target;
@@ -37,7 +38,7 @@ use crate::application::{ApplicationPanel, ProducerError, SceneSnapshot};
 use crate::describe;
 use crate::draw::{Picture, Style, hue};
 use crate::mark::Mark;
-use crate::model::{GroupView, Scene, Span};
+use crate::model::{GroupView, PartitionView, Scene, Span};
 pub use crate::sketch::PictureSize;
 use canvas::Canvas;
 use columns::Columns;
@@ -45,6 +46,8 @@ pub use flights::Route;
 use frame::Frame;
 #[doc(hidden)]
 pub use legend::legend;
+#[doc(hidden)]
+pub use remarks::Remark;
 #[doc(hidden)]
 pub use subject::Omitted;
 pub use subject::Subject;
@@ -225,6 +228,13 @@ impl<'a> Diagram<'a> {
         parts.extend(panels::describe(self));
         parts.extend(nodes::describe(self));
         parts.join(". ")
+    }
+
+    /// What the heading of an ISR counts besides its size: the minimum, and the members that don't respond.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn isr_counts(&self, partition: &PartitionView) -> (usize, usize) {
+        (headings::minimum(self, partition), headings::stalled(self, partition))
     }
 
     /// The ids that it shows for brokers.

@@ -21,6 +21,8 @@ pub mod model;
 pub mod sketch;
 pub mod svg;
 
+#[doc(hidden)]
+pub use application::FetchError;
 pub use application::SceneSnapshot;
 pub use build::{View, course};
 pub use mark::Mark;

@@ -21,19 +21,8 @@ pub(crate) fn headline(
     (new_settings, now): (&Settings, &RunOutcome),
     lang: Lang,
 ) -> String {
-    // With acks=0 nothing is acknowledged, and no result is known.
-    let has_no_acks = scenario.effective_settings(new_settings).acks() == Some(Acks::None);
-    let loss = match now.lost {
-        0 if now.unprocessed == 0
-            && !now.diverged
-            && now.lost_commits == 0
-            && !now.ends_without_leader =>
-        {
-            Finding::NothingLost
-        }
-        lost @ 1.. if has_no_acks => Finding::SentLost(lost),
-        lost => Finding::Lost(lost),
-    };
+    let has_no_acks = has_no_acks(scenario, new_settings);
+    let loss = loss(scenario, new_settings, now);
     let (worse, mut better) = findings(before, now);
     better.retain(|it| !(has_no_acks && matches!(it, Finding::Unknown(_))));
     let costs = changed_costs(before, now, lang);
@@ -71,6 +60,25 @@ pub(crate) fn headline(
     sentences.join(" ")
 }
 
+/// With `acks=0` nothing is acknowledged, and no result is known.
+fn has_no_acks(scenario: &Scenario, settings: &Settings) -> bool {
+    scenario.effective_settings(settings).acks() == Some(Acks::None)
+}
+
+pub(super) fn loss(scenario: &Scenario, settings: &Settings, now: &RunOutcome) -> Finding {
+    match now.lost {
+        0 if now.unprocessed == 0
+            && !now.diverged
+            && now.lost_commits == 0
+            && !now.ends_without_leader =>
+        {
+            Finding::NothingLost
+        }
+        lost @ 1.. if has_no_acks(scenario, settings) => Finding::SentLost(lost),
+        lost => Finding::Lost(lost),
+    }
+}
+
 /// A sentence for each cost that has changed and is no [`Finding`].
 fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<String> {
     let mut costs = Vec::new();
@@ -96,7 +104,7 @@ fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<Strin
 }
 
 /// What is worse than before or must be said in any case, and what is better.
-fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, Vec<Finding>) {
+pub(super) fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, Vec<Finding>) {
     let (mut worse, mut better) = (Vec::new(), Vec::new());
     let mut note = |is_worse: bool, is_better: bool, finding| {
         if is_worse {

@@ -67,9 +67,8 @@ impl ComparedMoment {
             let loses =
                 self.known().any(|known| differences::fate(known, &name) == BatchFate::Lost);
             let row = self.row(name.to_string(), |cluster| {
-                let answer =
-                    changed::answer(differences::answer(cluster, &name)).say(self.locale.lang);
-                let fate = changed::fate(differences::fate(cluster, &name)).text(self.locale.lang);
+                let answer = changed::answer_in(cluster, &name).say(self.locale.lang);
+                let fate = changed::fate_in(cluster, &name).text(self.locale.lang);
                 Some(format!("{answer}, {fate}"))
             });
             Facts { loses, ..row }

@@ -12,6 +12,7 @@ use highwater_protocol::log::Entry;
 use highwater_protocol::{BrokerId, Offset, RecordId};
 use highwater_scene::mark::Mark;
 
+use super::replicas::When;
 use crate::moment::Moment;
 use crate::why::past::Past;
 
@@ -107,6 +108,20 @@ impl<'a> RecordSubject<'a> {
     /// Where a copy holds the records at the moment, ascending.
     pub(super) fn held(&self, broker: BrokerId) -> Vec<u32> {
         held(self, &self.state, broker)
+    }
+
+    /// The same at another position.
+    pub(super) fn held_at(&self, position: usize, broker: BrokerId) -> Vec<u32> {
+        held(self, &self.moment.timeline.state_at(position), broker)
+    }
+
+    /// Whether the run began with the records.
+    pub(super) fn is_preloaded(&self) -> bool {
+        self.state.config().preloads.iter().any(|preload| preload.name == self.ledger().name)
+    }
+
+    pub(super) fn when(&self, event: EventId) -> When {
+        When { position: self.past.position_of(event), event: Some(event) }
     }
 
     /// Who holds any of the records at the moment.

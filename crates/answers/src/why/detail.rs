@@ -4,7 +4,6 @@ use highwater_engine::command::Node;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::BatchId;
 use highwater_engine::{Cluster, Event, Fact, PartitionId};
-use highwater_phrase::Locale;
 use highwater_phrase::cause::Detail;
 use highwater_protocol::control::{PartitionRegistration, isr_needs_no_elr};
 use highwater_protocol::isr::BrokerStanding;
@@ -13,42 +12,40 @@ use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset};
 
 use super::past::Past;
 
+/// Words a detail.
+type Say<'a> = &'a dyn Fn(Detail<'_>) -> String;
+
 /// What the numbers around an event add to it.
-pub(super) fn of(
-    past: Past<'_>,
-    event: &Event,
-    state: &Cluster,
-    locale: &Locale,
-) -> Option<String> {
+pub(super) fn of(past: Past<'_>, event: &Event, state: &Cluster, say: Say<'_>) -> Option<String> {
     match &event.fact {
         Fact::LeaderElected { partition, from, .. } => {
             let with_elr = *from != ElectedFrom::AnyReplica || state.kafka().has_elr();
-            candidates(past, event, *partition, with_elr, locale)
+            candidates(past, event, *partition, with_elr, say)
         }
-        Fact::WentOffline { partition, .. } => candidates(past, event, *partition, true, locale),
-        Fact::Fenced { .. } => session(past, event, state, locale),
-        Fact::Stopped { broker, .. } => checkpoint(past, event, *broker, locale),
+        Fact::WentOffline { partition, .. } => candidates(past, event, *partition, true, say),
+        Fact::Fenced { .. } => session(past, event, state, say),
+        Fact::Stopped { broker, .. } => checkpoint(past, event, *broker, say),
         Fact::IsrChanged { partition, to, elr, .. } => {
             let kept: BrokerSet = to.iter().chain(elr).copied().collect();
-            left_elr(past, event, *partition, kept, locale)
+            left_elr(past, event, *partition, kept, say)
         }
         Fact::Consumed { broker, partition, .. } if reads_committed(state) => {
             let hw = state.replica(*broker, *partition)?.log.high_watermark().0;
             let lso = state.last_stable(*broker, *partition).0;
-            Some(Detail::ReadsUpTo { lso, hw }.localize(locale)).filter(|_| lso < hw)
+            Some(say(Detail::ReadsUpTo { lso, hw })).filter(|_| lso < hw)
         }
         Fact::Unknown { batch, .. } | Fact::WillRetry { batch, .. }
             if let Some(broker) = silent(past, event, *batch) =>
         {
             let millis = past.before(event.id).request_timeout_of(*batch)?;
-            Some(Detail::Silent { broker: broker.0, millis }.localize(locale))
+            Some(say(Detail::Silent { broker: broker.0, millis }))
         }
         Fact::Unknown { batch, error: ErrorCode::RequestTimedOut } => {
             let batch = state.ledger().batch(*batch);
             let append = batch.appends.last()?;
             let log = &state.replica(append.broker, batch.partition)?.log;
             let required = append.first.plus(batch.count);
-            waited_for(required, log.high_watermark(), locale)
+            waited_for(required, log.high_watermark(), say)
         }
         _ => None,
     }
@@ -65,8 +62,8 @@ fn silent(past: Past<'_>, event: &Event, batch: BatchId) -> Option<BrokerId> {
     before.is_cut(Node::Producer, Node::Broker(to)).then_some(to)
 }
 
-fn waited_for(required: Offset, at: Offset, locale: &Locale) -> Option<String> {
-    (at < required).then(|| Detail::WaitedFor { required: required.0, at: at.0 }.localize(locale))
+fn waited_for(required: Offset, at: Offset, say: Say<'_>) -> Option<String> {
+    (at < required).then(|| say(Detail::WaitedFor { required: required.0, at: at.0 }))
 }
 
 /// Whom the controller could choose from, as it was before it wrote.
@@ -75,7 +72,7 @@ fn candidates(
     event: &Event,
     id: PartitionId,
     with_elr: bool,
-    locale: &Locale,
+    say: Say<'_>,
 ) -> Option<String> {
     let (before, after) = (past.before(event.id), past.after(event.id));
     let known: &PartitionRegistration = before.registration(id)?;
@@ -85,11 +82,11 @@ fn candidates(
     let elr = ids(&known.elr);
     let elr = (with_elr && before.kafka().has_elr()).then_some(elr.as_slice());
     let (replicas, isr) = (ids(&known.replicas), ids(&known.isr));
-    Some(Detail::Candidates { replicas: &replicas, isr: &isr, elr, alive: &alive }.localize(locale))
+    Some(say(Detail::Candidates { replicas: &replicas, isr: &isr, elr, alive: &alive }))
 }
 
 /// That no heartbeat came, unless the broker was let go in order.
-fn session(past: Past<'_>, event: &Event, state: &Cluster, locale: &Locale) -> Option<String> {
+fn session(past: Past<'_>, event: &Event, state: &Cluster, say: Say<'_>) -> Option<String> {
     let cause = event.cause.and_then(|id| past.event(id)).map(|event| &event.fact);
     if matches!(cause, Some(Fact::ShutdownAccepted { .. })) {
         return None;
@@ -100,11 +97,11 @@ fn session(past: Past<'_>, event: &Event, state: &Cluster, locale: &Locale) -> O
         "broker.session.timeout.ms"
     };
     let millis = state.config().timings.session_timeout;
-    Some(Detail::SessionOver { setting, millis }.localize(locale))
+    Some(say(Detail::SessionOver { setting, millis }))
 }
 
 /// That a high watermark falls back to the checkpoint's, where one copy is concerned.
-fn checkpoint(past: Past<'_>, event: &Event, home: BrokerId, locale: &Locale) -> Option<String> {
+fn checkpoint(past: Past<'_>, event: &Event, home: BrokerId, say: Say<'_>) -> Option<String> {
     let (before, after) = (past.before(event.id), past.after(event.id));
     let hw =
         |state: &Cluster, id| state.replica(home, id).map(|replica| replica.log.high_watermark().0);
@@ -113,7 +110,7 @@ fn checkpoint(past: Past<'_>, event: &Event, home: BrokerId, locale: &Locale) ->
         (hw != checkpoint).then_some(Detail::HwFromCheckpoint { hw, checkpoint })
     });
     let only = changed.next().filter(|_| changed.next().is_none())?;
-    Some(only.localize(locale))
+    Some(say(only))
 }
 
 /// Who left the ELR without joining the ISR, and why.
@@ -122,7 +119,7 @@ fn left_elr(
     event: &Event,
     id: PartitionId,
     kept: BrokerSet,
-    locale: &Locale,
+    say: Say<'_>,
 ) -> Option<String> {
     let (before, after) = (past.before(event.id), past.after(event.id));
     let left = before.registration(id)?.elr.iter().filter(|id| !kept.contains(**id));
@@ -138,5 +135,5 @@ fn left_elr(
     } else {
         Detail::ElrLeft { brokers }
     };
-    Some(detail.localize(locale))
+    Some(say(detail))
 }

@@ -8,10 +8,10 @@ use highwater_engine::event::HeldBack;
 use highwater_engine::fact::Rule;
 use highwater_engine::{Cluster, Event, EventId, Fact, PartitionId};
 use highwater_phrase::cause::{self, StandingWord, Title};
-use highwater_phrase::{Lang, caption, picture, tell};
+use highwater_phrase::{Lang, Locale, Sentence, caption, picture, tell};
 use highwater_protocol::leader::HighWatermarkRule;
 use highwater_protocol::replica::{Replica, Role};
-use highwater_protocol::{BrokerId, BrokerList};
+use highwater_protocol::{BrokerId, BrokerList, Offset};
 use highwater_scene::mark::Mark;
 
 use super::past::Past;
@@ -19,10 +19,33 @@ use super::steps;
 use crate::document::{Answer, Block, ChainStep, Line};
 use crate::moment::Moment;
 
+/// What an answer says about the present state of a replica.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub enum Present<'a> {
+    Title(Title),
+    State(StandingWord<'a>),
+    /// A leader's high watermark can't advance.
+    Held(BrokerId, Offset, HeldBack),
+}
+
+impl Present<'_> {
+    pub(super) fn localize(self, locale: &Locale) -> Sentence {
+        let what = match self {
+            Present::Title(title) => title.localize(locale),
+            Present::State(state) => state.localize(locale),
+            Present::Held(broker, hw, why) => return locale.held_high_watermark(broker, hw, why),
+        };
+        Sentence { what, why: String::new() }
+    }
+}
+
 /// The answer for a mark, if there is such a thing.
-pub(super) fn answer(moment: Moment<'_>, mark: &str) -> Option<Answer> {
-    let locale = &moment.locale();
-    let mark = Mark::named(mark, &locale.ids)?;
+pub(super) fn answer(
+    moment: Moment<'_>,
+    mark: Mark,
+    say: &dyn Fn(Present<'_>) -> Sentence,
+) -> Option<Answer> {
     let (broker, partition) = match mark {
         Mark::HighWatermark { broker, partition }
         | Mark::Leo { broker, partition }
@@ -33,7 +56,7 @@ pub(super) fn answer(moment: Moment<'_>, mark: &str) -> Option<Answer> {
     let (home, partition) = (BrokerId(broker), PartitionId(partition));
     let state = moment.cluster();
     state.replica(home, partition)?;
-    let place = CopyPlace { moment, past: Past::of(moment), state, home, partition };
+    let place = CopyPlace { moment, past: Past::of(moment), state, home, partition, say };
     let is_eligible = place.state.registration(partition).is_some_and(|it| it.elr.contains(&home));
     let (answer, definition): (_, fn(Lang) -> String) = match mark {
         Mark::HighWatermark { .. } => (place.high_watermark(), picture::hw_definition),
@@ -54,6 +77,7 @@ struct CopyPlace<'a> {
     state: Rc<Cluster>,
     home: BrokerId,
     partition: PartitionId,
+    say: &'a dyn Fn(Present<'_>) -> Sentence,
 }
 
 impl CopyPlace<'_> {
@@ -70,8 +94,7 @@ impl CopyPlace<'_> {
     }
 
     fn answer(&self, title: Title, blocks: Vec<Block>) -> Option<Answer> {
-        let locale = &self.moment.locale();
-        let mut title = title.localize(locale);
+        let mut title = (self.say)(Present::Title(title)).what;
         if self.state.config().must_name(self.partition) {
             title = format!("[{}] {title}", self.state.config().partition_name(self.partition));
         }
@@ -95,11 +118,10 @@ impl CopyPlace<'_> {
     }
 
     fn chain_or(&self, last: Option<EventId>, state: StandingWord<'_>) -> Vec<Block> {
-        let locale = &self.moment.locale();
         match last {
             Some(id) => vec![self.steps(id)],
             None => {
-                let step = self.stands(state.localize(locale), String::new(), None);
+                let step = self.stands((self.say)(Present::State(state)).what, String::new(), None);
                 vec![Block::Steps(vec![step])]
             }
         }
@@ -234,7 +256,7 @@ impl CopyPlace<'_> {
         let locale = &self.moment.locale();
         let lang = self.lang();
         let (at, log_end) = (replica.log.high_watermark().0, replica.log.end().0);
-        let held = |why| locale.held_high_watermark(self.home, replica.log.high_watermark(), why);
+        let held = |why| (self.say)(Present::Held(self.home, replica.log.high_watermark(), why));
         let (step, behind) = match rule {
             HighWatermarkRule::BelowMinIsr { isr, min_isr } => {
                 let (isr, min_isr) = (isr as u8, min_isr as u8);
@@ -265,7 +287,7 @@ impl CopyPlace<'_> {
                     .filter_map(|id| self.past.hindrance(self.partition, id));
                 let mut step = self.stands(String::new(), String::new(), Some(Rule::LeaderMinimum));
                 let words = steps::ends_in_words(&ends, self.partition, locale);
-                step.what = Line::marking(&state.localize(locale), &words);
+                step.what = Line::marking(&(self.say)(Present::State(state)).what, &words);
                 (step, hindered.max())
             }
         };
@@ -291,7 +313,6 @@ impl CopyPlace<'_> {
     }
 
     fn followers(&self, replica: &Replica) -> ChainStep {
-        let locale = &self.moment.locale();
         let at = replica.log.high_watermark().0;
         let state = match self.leaders_high_watermark() {
             Some((leader, leaders)) if at != leaders => {
@@ -302,6 +323,6 @@ impl CopyPlace<'_> {
             None => StandingWord::Down { at },
         };
         let rule = if self.is_up() { Rule::FollowerHw } else { Rule::Load };
-        self.stands(state.localize(locale), String::new(), Some(rule))
+        self.stands((self.say)(Present::State(state)).what, String::new(), Some(rule))
     }
 }

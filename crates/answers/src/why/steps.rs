@@ -17,6 +17,7 @@ use super::detail;
 use super::past::Past;
 use super::root;
 use crate::document::{ChainStep, Line, Piece};
+use crate::narration;
 
 /// Words of a text with the places in the picture that they stand for.
 type Words = Vec<(String, Mark)>;
@@ -71,14 +72,14 @@ fn tells_its_time(fact: &Fact) -> bool {
 pub(crate) fn step(past: Past<'_>, id: EventId, lang: Lang) -> Option<ChainStep> {
     let event = past.event(id)?;
     let state = past.after(id);
-    let removed_by = |id| tell::removed_by(past.timeline.event(id)?);
+
     let locale = &Locale::of(lang, &state);
-    let sentence = tell::sentence(&state, event, &removed_by, lang);
+    let sentence = narration::sentence(past.timeline, event, lang);
     let mut why = match root::told_by(past, id) {
         Some(root) => joined(&root::say(past, root, locale), &sentence.why),
         None => sentence.why,
     };
-    if let Some(detail) = detail::of(past, event, &state, locale) {
+    if let Some(detail) = detail::of(past, event, &state, &|it| it.localize(locale)) {
         why = joined(&why, &detail);
     }
     let position = past.position_of(id);

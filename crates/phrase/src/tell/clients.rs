@@ -2,7 +2,6 @@
 
 use highwater_engine::ledger::BatchId;
 use highwater_engine::transactions::{EndedBy, TransactionEnd};
-use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, ErrorCode};
 
@@ -46,24 +45,15 @@ impl Teller<'_> {
         )
     }
 
-    /// A write that was refused, and why, as far as the state says it.
     pub(super) fn refused(&self, batch: BatchId, error: ErrorCode) -> Sentence {
         let locale = self.locale;
         if !self.cluster.producer().is_up() {
             return sentence!(locale, WriteUnsentAtCrash { records: self.records(batch) });
         }
-        let too_few = match error {
-            ErrorCode::NotEnoughReplicas => {
-                self.isr_and_minimum(batch).filter(|(isr, min_isr)| isr < min_isr)
-            }
-            _ => None,
-        };
+
         Sentence::new(
             text!(locale, WriteRefused { records: self.records(batch), error: self.error(error) }),
-            match too_few {
-                Some((isr, min_isr)) => text!(locale, RefusedTooFewInSync { isr, min_isr }),
-                None => text!(locale, RefusedNothingWritten),
-            },
+            text!(locale, RefusedNothingWritten),
         )
     }
 
@@ -98,18 +88,6 @@ impl Teller<'_> {
 
     fn marker_sender(&self, batch: BatchId) -> Option<BrokerId> {
         self.cluster.ledger().transactions().marker_sender(batch)
-    }
-
-    fn isr_and_minimum(&self, batch: BatchId) -> Option<(u32, u32)> {
-        let id = self.cluster.ledger().batch(batch).partition;
-        let registration = self.cluster.registration(id)?;
-        let (topic, _) = self.cluster.config().partition(id)?;
-        let least = effective_min_isr(
-            usize::from(topic.min_insync_replicas),
-            registration.replicas.len(),
-            self.cluster.kafka(),
-        );
-        Some((registration.isr.len() as u32, least as u32))
     }
 
     pub(super) fn withheld(&self, broker: BrokerId, error: ErrorCode) -> Sentence {

@@ -1,10 +1,8 @@
 //! Why the controller wrote what it wrote.
 
-use highwater_engine::PartitionId;
 use highwater_engine::event::{ElectedFrom, IsrChangedBy};
 use highwater_protocol::BrokerId;
 use highwater_protocol::ErrorCode;
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::shrink_check_period;
 
 use super::{Sentence, Teller};
@@ -75,22 +73,5 @@ impl Teller<'_> {
             out.push_str(&text!(locale, ElrKeeps { elr: elr }));
         }
         out
-    }
-
-    pub(super) fn offline(&self, id: PartitionId) -> Sentence {
-        let (locale, config) = (self.locale, self.cluster.config());
-        let unclean = config.partition(id).map(|(topic, _)| config.unclean(topic));
-        if unclean == Some(UncleanElection::Enabled) {
-            if !self.cluster.kafka().supports_unclean_setting() {
-                return sentence!(locale, OfflineUncleanIgnored);
-            }
-            return sentence!(locale, OfflineForAll);
-        }
-        let isr = self.cluster.registration(id).map(|known| known.isr.as_slice());
-        let isr = isr.unwrap_or_default();
-        if self.cluster.kafka().has_elr() {
-            return sentence!(locale, OfflineWithElr { isr });
-        }
-        sentence!(locale, Offline { isr })
     }
 }

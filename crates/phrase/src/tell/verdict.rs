@@ -7,6 +7,7 @@ use highwater_engine::verdict::{Loss, LostBy, Verdict};
 use highwater_protocol::follower::CutRule;
 use highwater_protocol::{BrokerId, BrokerSet, RecordId};
 
+use super::reason::{LossCause, short_log};
 use super::{Sentence, Teller};
 use crate::Locale;
 use crate::argument::List;
@@ -33,21 +34,18 @@ impl Teller<'_> {
             }
             Verdict::AckedRecordLost(loss) => {
                 let (broker, by) = self.loser(loss);
-                let batch = self.cluster.ledger().batch(loss.batch);
                 let what =
                     text!(locale, VerdictLost { acks: acks(loss.acks), records: self.lost(loss) });
-                if batch.acked_append.is_none() {
-                    return Sentence::new(what, text!(locale, WhyLostUnappended { broker }));
-                }
-                let mut why = match by {
-                    Some(RemovedBy::Cut(rule)) => {
+                let mut why = match LossCause::of(self.cluster.ledger(), loss, by) {
+                    LossCause::Truncated(rule) => {
                         text!(locale, WhyLostCut { broker, rule: cut_short(rule) })
                     }
-                    Some(RemovedBy::PowerCut) => text!(locale, WhyLostPowerCut { broker }),
-                    None if self.cluster.ledger().was_log_deleted(broker, batch) => {
-                        text!(locale, WhyLostEmptyLog { broker })
+                    LossCause::PowerCut => text!(locale, WhyLostPowerCut { broker }),
+                    LossCause::EmptyLog => text!(locale, WhyLostEmptyLog { broker }),
+                    LossCause::NeverHad => text!(locale, WhyLostNeverHad { broker }),
+                    LossCause::NotAppended => {
+                        return Sentence::new(what, text!(locale, WhyLostUnappended { broker }));
                     }
-                    None => text!(locale, WhyLostNeverHad { broker }),
                 };
                 why.push(' ');
                 why.push_str(&match ids(loss.last_copies).as_slice() {
@@ -67,8 +65,7 @@ impl Teller<'_> {
                 sentence!(locale, VerdictConsumedLost { offset, leader })
             }
             Verdict::HighWatermarkWentBack { leader, from, to, .. } => {
-                let sentence = sentence!(locale, VerdictHwWentBack { leader, from, to });
-                Sentence { why: self.lost_below_hw(verdict).unwrap_or(sentence.why), ..sentence }
+                sentence!(locale, VerdictHwWentBack { leader, from, to })
             }
             Verdict::TransactionEndedEarly { transaction } => {
                 sentence!(locale, VerdictEndedEarly { transaction })
@@ -136,23 +133,9 @@ impl Teller<'_> {
         self.cluster.config().group.0.is_some_and(|group| group.offsets == loss.partition)
     }
 
-    /// Why a high watermark went back, if the new leader lacks committed records and is not merely a round behind.
     fn lost_below_hw(&self, verdict: &Verdict) -> Option<String> {
-        let Verdict::HighWatermarkWentBack { partition, leader, from, .. } = *verdict else {
-            return None;
-        };
-        let (event, _) = self.cluster.verdicts().iter().rfind(|(_, it)| it == verdict)?;
-        let end = self.cluster.log_end_at_verdict(*event)?;
-        let count = from.0.checked_sub(end.0).filter(|count| *count > 0)?;
-        let is_power_cut = self.cluster.ledger().removals.iter().any(|removal| {
-            (removal.broker, removal.partition, removal.first) == (leader, partition, end)
-                && (self.removed_by)(removal.event) == Some(RemovedBy::PowerCut)
-        });
-        Some(if is_power_cut {
-            text!(self.locale, WhyHwBackPowerCut { count })
-        } else {
-            text!(self.locale, WhyHwBackShortLog { count })
-        })
+        let reason = short_log(self.cluster, verdict, self.removed_by)?;
+        Some(reason.explain(self.locale, Sentence::default()).why)
     }
 
     /// What records are called.
@@ -231,11 +214,13 @@ fn ids(brokers: BrokerSet) -> Vec<u8> {
 #[must_use]
 pub fn loss_cause(locale: &Locale, ledger: &Ledger, loss: &Loss, by: Option<RemovedBy>) -> String {
     let (LostBy::NeverHad(loser) | LostBy::Removal(loser, _)) = loss.by;
-    let (batch, broker) = (ledger.batch(loss.batch), Node::Broker(loser));
-    match by {
-        None if batch.acked_append.is_none() => text!(locale, CardUnappended { broker }),
-        None if ledger.was_log_deleted(loser, batch) => text!(locale, CardEmptyLog { broker }),
-        by => who_lost(locale, loser, by),
+    let broker = Node::Broker(loser);
+    match LossCause::of(ledger, loss, by) {
+        LossCause::NotAppended => text!(locale, CardUnappended { broker }),
+        LossCause::EmptyLog => text!(locale, CardEmptyLog { broker }),
+        LossCause::Truncated(_) | LossCause::PowerCut | LossCause::NeverHad => {
+            who_lost(locale, loser, by)
+        }
     }
 }
 

@@ -12,7 +12,7 @@ use crate::label::{differs, loss, reads_compared, short_duration};
 
 /// Something that a change of settings can affect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Effect {
+pub enum Effect {
     Loss,
     Divergence,
     Unprocessed,

@@ -24,7 +24,7 @@ impl Service {
 
 /// What becomes of the writes that a leader accepts while it is alone in the ISR.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum OneCopy {
+pub enum OneCopy {
     Committed,
     /// The leader holds its high watermark back.
     Uncommitted,

@@ -5,13 +5,11 @@ use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, result as words};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::Availability;
-use highwater_scenario::outcome::LostLogs;
 use highwater_scenario::{Completion, Timeline};
 
 use super::effects::{Effect, failed_writes};
-use super::{OneCopy, RunResult, Service, Side};
-use crate::advice::OUTAGE_MS;
-use crate::label::{CellLabel, Severity, loss, short_duration, slow_ack};
+use super::{OneCopy, RecordsResult, RunResult, Service, Side, WritesResult};
+use crate::label::{CellLabel, Severity, loss, short_duration};
 
 /// A line of a result.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,10 +39,9 @@ impl RunResult {
         let now = &self.now;
         let records = Line::new(now.severity(), words::records(lang), now.records_with_cause(lang));
         let Some((before, change)) = &self.before else { return [records, now.writes(lang)] };
-        if !before.is_complete() || !now.is_complete() {
+        let Some([gains, costs]) = self.effects() else {
             return [Line::short(Severity::Unknown, words::not_comparable(lang)), records];
-        }
-        let [gains, costs] = Effect::between(before, now);
+        };
         if gains.is_empty() && costs.is_empty() {
             let same = match change.details(lang).into_iter().next() {
                 Some(detail) => Line::new(Severity::Unknown, words::same_costs(lang), detail),
@@ -128,7 +125,7 @@ fn named(effects: &[Effect]) -> impl Iterator<Item = &Effect> {
 }
 
 impl Side {
-    fn is_complete(&self) -> bool {
+    pub(super) fn is_complete(&self) -> bool {
         !self.cell.is_partial && self.cell.outcome.completion == Completion::Complete
     }
 
@@ -155,7 +152,7 @@ impl Side {
 
     /// What happened to the records, with the cause of a loss that the settings seem to rule out.
     pub(super) fn records_with_cause(&self, lang: Lang) -> String {
-        if self.elects_empty_leader && self.cell.lost_logs == LostLogs::All {
+        if self.records_result() == RecordsResult::EmptyLastLeader {
             words::empty_last_leader(lang)
         } else {
             self.records(lang)
@@ -165,17 +162,19 @@ impl Side {
     /// What happened to the records.
     pub(super) fn records(&self, lang: Lang) -> String {
         let cell = &self.cell;
-        let loss = match (cell.lost_logs, cell.outcome.lost, self.acks) {
-            (_, 0, _) if cell.is_harmed() => return CellLabel::of(cell, lang).headline,
-            (_, 0, _) if self.never_writes() => return words::none_written(lang),
-            (_, 0, _) if cell.is_clear() => return words::nothing_lost(lang),
-            (_, 0, _) => return words::undecided(lang),
-            (LostLogs::All, ..) => return words::log_lost(lang),
-            (LostLogs::Some, ..) => return words::partition_lost(lang),
-            (_, 1, Acks::None) => words::one_sent_lost(lang),
-            (_, count, Acks::None) => words::many_sent_lost(lang, count),
-            (_, 1, _) => words::one_lost(lang),
-            (_, count, _) => words::many_lost(lang, count),
+        let loss = match self.records_result() {
+            RecordsResult::OtherHarm => return CellLabel::of(cell, lang).headline,
+            RecordsResult::NoneWritten => return words::none_written(lang),
+            RecordsResult::NothingLost => return words::nothing_lost(lang),
+            RecordsResult::Undecided => return words::undecided(lang),
+            RecordsResult::LogLost | RecordsResult::EmptyLastLeader => {
+                return words::log_lost(lang);
+            }
+            RecordsResult::PartitionLost => return words::partition_lost(lang),
+            RecordsResult::SentLost(1) => words::one_sent_lost(lang),
+            RecordsResult::SentLost(count) => words::many_sent_lost(lang, count),
+            RecordsResult::Lost(1) => words::one_lost(lang),
+            RecordsResult::Lost(count) => words::many_lost(lang, count),
         };
         match self.record.as_ref().filter(|it| it.is_lost) {
             Some(record) if cell.outcome.lost == 1 => words::naming(lang, loss, &record.name),
@@ -185,25 +184,18 @@ impl Side {
     }
 
     fn writes(&self, lang: Lang) -> Line {
-        let cell = &self.cell;
-        let time = short_duration(lang, cell.outcome.without_writes);
-        let has_outage = cell.outcome.without_writes >= OUTAGE_MS;
-        let text = if self.never_writes() {
-            words::never_work(lang)
-        } else if cell.ends_stopped {
-            words::never_resumed(lang)
-        } else if cell.failed() > 0 {
-            words::failed(lang, time, cell.failed())
-        } else if has_outage && self.acks == Acks::None {
-            words::paused(lang, time)
-        } else if has_outage && self.waits_for_restart {
-            words::waited_for_restart(lang, time)
-        } else if has_outage {
-            words::waited(lang, time)
-        } else if let Some(ms) = slow_ack(cell) {
-            words::slowed(lang, ack_latency(lang, ms))
-        } else {
-            return Line::new(Severity::Good, words::writes(lang), words::went_on(lang));
+        let time = |ms| short_duration(lang, ms);
+        let text = match self.writes_result() {
+            WritesResult::WentOn => {
+                return Line::new(Severity::Good, words::writes(lang), words::went_on(lang));
+            }
+            WritesResult::Slowed(ms) => words::slowed(lang, ack_latency(lang, ms)),
+            WritesResult::Waited(ms) => words::waited(lang, time(ms)),
+            WritesResult::WaitedForRestart(ms) => words::waited_for_restart(lang, time(ms)),
+            WritesResult::Paused(ms) => words::paused(lang, time(ms)),
+            WritesResult::Failed(ms, count) => words::failed(lang, time(ms), count),
+            WritesResult::NeverResumed => words::never_resumed(lang),
+            WritesResult::NeverWork => words::never_work(lang),
         };
         Line::new(Severity::Outage, words::writes(lang), text)
     }

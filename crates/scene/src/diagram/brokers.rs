@@ -2,24 +2,19 @@
 
 use highwater_engine::Node;
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, hosts, result};
+use highwater_phrase::{Label, hosts};
 use highwater_protocol::BrokerId;
 
 use super::canvas::{CROWN, Canvas, class, crown, rect, when};
 use super::columns::{Column, has_header};
 use super::target::TargetKind;
 use super::text::{LINE, Line, prefixes};
-use super::{Diagram, details, headings, links, records};
+use super::{Diagram, details, headings, records, remarks};
 use crate::describe;
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
-use crate::model::{
-    BrokerView, Fate, LaneView, MembershipView, PartitionView, ProcessView, RoleView,
-};
-
-/// A replica that lacks so many records is labelled with their number.
-const FAR_BEHIND: u32 = 3;
+use crate::model::{BrokerView, LaneView, MembershipView, PartitionView, ProcessView, RoleView};
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame, columns) = (canvas.diagram, canvas.frame, canvas.columns);
@@ -61,7 +56,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                     replica = membership(diagram, partition, lane, column);
                 }
                 replica.extend(records::log(canvas, lane, column, top));
-                replica.extend(remark(diagram, broker, partition, lane, column));
+                replica.extend(remarks::draw(diagram, partition, lane, column));
                 if diagram.is_detailed {
                     let notes =
                         if is_beside { status_wordings(diagram, broker) } else { Vec::new() };
@@ -97,14 +92,6 @@ fn is_listed_leader(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
         .partitions
         .iter()
         .any(|it| (it.id, it.leader) == (lane.partition, Some(lane.broker)))
-}
-
-/// Whether a replica has no record, although another has.
-fn is_left_empty(diagram: &Diagram<'_>, lane: &LaneView) -> bool {
-    let mut lanes = diagram.scene.brokers.iter().flat_map(|it| &it.lanes);
-    diagram.is_interactive
-        && lane.leo == 0
-        && lanes.any(|other| other.partition == lane.partition && other.leo > 0)
 }
 
 /// What there is to say about a broker, most important first.
@@ -196,63 +183,4 @@ fn membership(
             .map(|style| crown(column.area.x + 4, column.log.centre().1, style)),
     );
     shapes
-}
-
-/// What is wrong with a replica, in the free space after its records.
-fn remark(
-    diagram: &Diagram<'_>,
-    broker: &BrokerView,
-    partition: &PartitionView,
-    lane: &LaneView,
-    column: &Column,
-) -> Option<Shape> {
-    let (scene, lang) = (diagram.scene, diagram.locale.lang);
-    let last = lane.cells.iter().rfind(|cell| column.cell(cell.offset).is_some());
-    let x = column.window.after(last.map_or(0, |cell| cell.offset + 1).max(lane.leo)) + 10;
-    let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
-    let wordings = if is_lost {
-        vec![diagram.lost_text(), Label::LostRecord.text(lang).to_owned()]
-    } else if diagram.is_interactive && !partition.replicas.contains(&lane.broker) {
-        vec![picture::removed_replica(lang)]
-    } else if is_left_empty(diagram, lane)
-        && matches!(lane.role, RoleView::Leader | RoleView::Elected)
-    {
-        vec![result::empty_leader(lang)]
-    } else if lane.role == RoleView::Offline {
-        vec![hosts::dir_offline(lang), hosts::HostState::Offline.text(lang).to_lowercase()]
-    } else if lane.role == RoleView::Down && crown_style(diagram, lane).is_some() {
-        vec![hosts::still_listed_as_leader(lang), hosts::still_leader(lang)]
-    } else {
-        let leader = partition.leader.and_then(|id| scene.broker(id));
-        let leader = leader
-            .and_then(|leader| leader.lanes.iter().find(|other| other.partition == lane.partition));
-        let behind = leader.map_or(0, |leader| leader.leo.saturating_sub(lane.leo));
-        let mut notes =
-            Vec::from_iter((behind >= FAR_BEHIND).then(|| picture::behind(lang, behind)));
-        if behind == 0 && is_left_empty(diagram, lane) && !broker.process.is_down() {
-            notes.push(result::empty_log(lang));
-        }
-        let rate = if let RoleView::Throttled(_, rate) = lane.role { Some(rate) } else { None };
-        notes.extend(rate.map(|rate| hosts::throttled(lang, rate)));
-        // The details of a single partition already say it.
-        let is_said = diagram.is_detailed && !diagram.has_several_partitions();
-        let omitted = diagram.subject.omitted;
-        if !is_said && !omitted.isr {
-            notes.extend(match lane.membership {
-                MembershipView::Outside => Some(Label::OutOfIsr.text(lang).to_owned()),
-                MembershipView::Elr if omitted.elr => Some(picture::last_in_sync(lang)),
-                _ => None,
-            });
-        }
-        notes.extend(diagram.locale.cut_links(&links::neighbours(
-            &super::racks::single_cuts(diagram),
-            Node::Broker(BrokerId(broker.id)),
-        )));
-        prefixes(&notes).into_iter().chain(rate.map(|rate| hosts::rate(lang, rate))).collect()
-    };
-    let line = Line::first(&wordings, Style::Note, column.log.right() - x)?;
-    Some(
-        line.tone(when(is_lost || lane.role == RoleView::Offline, Style::Bad))
-            .at(x, column.log.centre().1),
-    )
 }

@@ -15,12 +15,12 @@ use crate::layout::Box4;
 use crate::mark::Mark;
 use crate::model::{MembershipView, PartitionView, ProcessView};
 
-fn minimum(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
+pub(super) fn minimum(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
     effective_min_isr(partition.min_isr.into(), partition.replicas.len(), diagram.scene.generation)
 }
 
 /// How many members of the ISR are down or frozen, which the controller has not noticed yet.
-fn stalled(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
+pub(super) fn stalled(diagram: &Diagram<'_>, partition: &PartitionView) -> usize {
     let members = partition.isr.iter().filter_map(|id| diagram.scene.broker(*id));
     members.filter(|it| it.process.is_down() || it.process == ProcessView::Frozen).count()
 }

@@ -1,0 +1,192 @@
+//! The history of a batch or record as values, before it is worded.
+
+use highwater_engine::event::{HighWatermarkCause, RemovedBy};
+use highwater_engine::ledger::{Append, ProduceOutcome};
+use highwater_engine::verdict::{Loss, LostBy, Verdict};
+use highwater_engine::{Event, EventId, Fact};
+use highwater_phrase::difference::FateWord;
+use highwater_phrase::fate::{CopyState, Term};
+use highwater_phrase::tell;
+use highwater_protocol::BrokerId;
+
+use super::replicas::{self, ReplicaHistory, When};
+use super::subject::RecordSubject;
+use crate::changed;
+
+/// Something that a history says about its records.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Statement {
+    Appended(Append),
+    NeverAppended,
+    /// The run began with them.
+    Preloaded,
+    /// A leader's high watermark passed them when it reached this offset.
+    Committed(u32),
+    NotCommitted,
+    /// The consumer read them from this broker.
+    Read(BrokerId),
+    /// The consumer fetched them from this broker, and did not deliver them.
+    Hidden(BrokerId),
+    NotRead,
+    Removed(BrokerId, CopyState),
+    NotRemoved,
+    /// The verdict, and what removed them from its broker.
+    Lost(Loss, Option<RemovedBy>),
+    LostWithoutVerdict,
+    NotAcknowledged,
+    /// They were acknowledged, and the leader has them.
+    Kept,
+    Undecided,
+    HeldBy(Vec<u8>),
+    HeldLastBy(Vec<u8>),
+    Nowhere,
+}
+
+/// A statement, and the moment that it is about.
+type Entry = (Statement, Option<When>);
+
+/// What became of a batch or record.
+#[doc(hidden)]
+#[derive(Clone, Debug)]
+pub struct History {
+    pub terms: Vec<(Term, Vec<Entry>)>,
+    pub replicas: Vec<ReplicaHistory>,
+    pub fate: FateWord,
+}
+
+impl History {
+    pub(super) fn of(subject: &RecordSubject<'_>) -> History {
+        let replicas = replicas::of(subject);
+        let or = |entries: Vec<Entry>, otherwise| {
+            if entries.is_empty() { vec![(otherwise, None)] } else { entries }
+        };
+        let removals = removals(&replicas);
+        let last_copy = last_copy(subject, &removals).map(|entry| (Term::LastCopy, vec![entry]));
+        let terms = [
+            (Term::Appended, or(appends(subject), Statement::NeverAppended)),
+            (Term::Committed, vec![committed(subject)]),
+            (
+                Term::ReadBy,
+                or(
+                    subject.events().filter_map(|it| read(subject, it)).collect(),
+                    Statement::NotRead,
+                ),
+            ),
+            (Term::GoneFrom, or(removals, Statement::NotRemoved)),
+            (Term::Loser, vec![verdict(subject)]),
+        ];
+        let fate = changed::fate_in(&subject.state, &subject.ledger().name);
+        History { terms: terms.into_iter().chain(last_copy).collect(), replicas, fate }
+    }
+}
+
+fn appends(subject: &RecordSubject<'_>) -> Vec<Entry> {
+    let mut events = subject.events().filter(
+        |event| matches!(event.fact, Fact::Appended { batch, .. } if batch == subject.batch),
+    );
+    let entry = |append: &Append| {
+        (Statement::Appended(*append), events.next().map(|it| subject.when(it.id)))
+    };
+    subject.ledger().appends.iter().map(entry).collect()
+}
+
+/// When a leader's high watermark first passed the last of the records.
+fn committed(subject: &RecordSubject<'_>) -> Entry {
+    let passed = subject.events().find_map(|event| match event.fact {
+        Fact::HighWatermarkMoved {
+            partition,
+            broker,
+            from,
+            to,
+            cause: HighWatermarkCause::LeaderMinimum { .. },
+        } if partition == subject.partition() && subject.was_in(event.id, broker, from.0..to.0) => {
+            let state = subject.past.after(event.id);
+            let log = &state.replica(broker, partition)?.log;
+            let has_last = log.range(log.start(), to).iter().any(|it| subject.is_last(it));
+            has_last.then(|| (Statement::Committed(to.0), Some(subject.when(event.id))))
+        }
+        _ => None,
+    });
+    let was_committed = subject.is_preloaded() && subject.ledger().committed_at.is_some();
+    passed.unwrap_or((
+        if was_committed { Statement::Preloaded } else { Statement::NotCommitted },
+        None,
+    ))
+}
+
+fn read(subject: &RecordSubject<'_>, event: &Event) -> Option<Entry> {
+    let statement = match event.fact {
+        Fact::Consumed { partition, from, to, broker, .. }
+            if partition == subject.partition()
+                && subject.was_in(event.id, broker, from.0..to.0) =>
+        {
+            let is_delivered =
+                subject.past.after(event.id).consumer()?.read.iter().any(|(_, it)| subject.is(it));
+            if is_delivered { Statement::Read(broker) } else { Statement::Hidden(broker) }
+        }
+        _ => return None,
+    };
+    Some((statement, Some(subject.when(event.id))))
+}
+
+fn removals(replicas: &[ReplicaHistory]) -> Vec<Entry> {
+    let all = replicas.iter().flat_map(|it| {
+        it.removals.iter().map(|(state, when)| (Statement::Removed(it.broker, *state), Some(*when)))
+    });
+    let mut all: Vec<Entry> = all.collect();
+    all.sort_by_key(|(_, when)| *when);
+    all
+}
+
+/// The verdict that says that the records are lost, if there is one.
+pub(super) fn loss<'s>(subject: &'s RecordSubject<'_>) -> Option<(EventId, &'s Loss)> {
+    let batch = subject.ledger();
+    subject.state.verdicts().iter().find_map(|(event, verdict)| match verdict {
+        Verdict::AckedRecordLost(loss) if loss.batch == subject.batch => {
+            let offsets = subject.offsets(batch.acked_append.map_or(loss.first, |at| at.first));
+            let concerns = offsets.start < loss.end.0 && loss.first.0 < offsets.end;
+            concerns.then_some((*event, loss))
+        }
+        _ => None,
+    })
+}
+
+/// Who lost the records, or why nobody did.
+fn verdict(subject: &RecordSubject<'_>) -> Entry {
+    if let Some((event, loss)) = loss(subject) {
+        let by = match loss.by {
+            LostBy::Removal(_, removal) => subject.past.event(removal).and_then(tell::removed_by),
+            LostBy::NeverHad(_) => None,
+        };
+        return (Statement::Lost(loss.clone(), by), Some(subject.when(event)));
+    }
+    let (state, batch) = (&subject.state, subject.ledger());
+    let statement = match state.acting_leader(batch.partition) {
+        _ if subject.is_lost() => Statement::LostWithoutVerdict,
+        _ if !matches!(batch.outcome, ProduceOutcome::Acked(_)) => Statement::NotAcknowledged,
+        Some(leader) if !subject.held(leader.broker).is_empty() => Statement::Kept,
+        _ => Statement::Undecided,
+    };
+    (statement, None)
+}
+
+/// Who held the last copy, where the leader has none: those of the verdict, or who removed it last.
+fn last_copy(subject: &RecordSubject<'_>, removals: &[Entry]) -> Option<Entry> {
+    let holders = subject.holders();
+    if let Some((_, loss)) = loss(subject) {
+        let last: Vec<u8> = loss.last_copies.iter().map(|id| id.0).collect();
+        let statement = match last[..] {
+            [] => Statement::Nowhere,
+            _ if last.iter().any(|id| holders.contains(id)) => Statement::HeldBy(last),
+            _ => Statement::HeldLastBy(last),
+        };
+        return Some((statement, None));
+    }
+    match removals.last()? {
+        (Statement::Removed(broker, _), when) if holders.is_empty() => {
+            Some((Statement::HeldLastBy(vec![broker.0]), *when))
+        }
+        _ => None,
+    }
+}

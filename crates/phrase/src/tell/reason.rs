@@ -1,0 +1,153 @@
+//! The explanations of an event that depend on the state around it.
+
+use highwater_engine::event::{Fact, HighWatermarkCause, RemovedBy};
+use highwater_engine::ledger::{BatchId, Ledger};
+use highwater_engine::verdict::{Loss, LostBy, Verdict};
+use highwater_engine::{Cluster, PartitionId};
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::follower::CutRule;
+use highwater_protocol::leader::effective_min_isr;
+use highwater_protocol::{BrokerList, ErrorCode, Offset};
+
+use super::{RemovedByEvent, Sentence, log_ends, log_ends_said};
+use crate::Locale;
+use crate::compose::{sentence, text};
+
+/// What is said of an event in place of the usual explanation of its kind.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reason {
+    /// A write was rejected by `min.insync.replicas`.
+    TooFewInSync { isr: u32, min_isr: u32 },
+    /// A leader's high watermark is the least of these log end offsets.
+    MinimumOf { ends: Vec<(u8, u32)>, hw: Offset },
+    /// There is no leader although unclean election is on.
+    NoReplicaAvailable,
+    /// The controller ignores that unclean election is on.
+    UncleanIgnored,
+    /// There is no leader, and unclean election is off.
+    NoEligibleReplica { isr: BrokerList, has_elr: bool },
+    /// A new leader's log ends so many records below the former high watermark.
+    ShortLog { count: u32, is_power_cut: bool },
+}
+
+impl Reason {
+    /// The reason for a fact, given the state after it.
+    #[must_use]
+    pub fn of(cluster: &Cluster, fact: &Fact, removed_by: RemovedByEvent<'_>) -> Option<Reason> {
+        match *fact {
+            Fact::Refused { batch, error: ErrorCode::NotEnoughReplicas } => {
+                too_few_in_sync(cluster, batch)
+            }
+            Fact::HighWatermarkMoved {
+                partition,
+                broker,
+                to,
+                cause: HighWatermarkCause::LeaderMinimum { held_by },
+                ..
+            } => {
+                let ends = log_ends(cluster, partition, broker, held_by);
+                Some(Reason::MinimumOf { ends, hw: to })
+            }
+            Fact::WentOffline { partition, .. } => offline(cluster, partition),
+            Fact::Broken(ref verdict) => short_log(cluster, verdict, removed_by),
+            _ => None,
+        }
+    }
+
+    /// The sentence of its event, given the usual one.
+    pub(super) fn explain(&self, locale: &Locale, usual: Sentence) -> Sentence {
+        let why = match self {
+            Reason::TooFewInSync { isr, min_isr } => {
+                text!(locale, RefusedTooFewInSync { isr, min_isr })
+            }
+            Reason::MinimumOf { ends, hw } => {
+                let ends = &log_ends_said(locale, ends);
+                format!("{} {}", text!(locale, LeaderHwMinimum { ends, hw }), usual.why)
+            }
+            Reason::ShortLog { count, is_power_cut: true } => {
+                text!(locale, WhyHwBackPowerCut { count })
+            }
+            Reason::ShortLog { count, is_power_cut: false } => {
+                text!(locale, WhyHwBackShortLog { count })
+            }
+            Reason::NoReplicaAvailable => return sentence!(locale, OfflineForAll),
+            Reason::UncleanIgnored => return sentence!(locale, OfflineUncleanIgnored),
+            Reason::NoEligibleReplica { isr, has_elr: true } => {
+                return sentence!(locale, OfflineWithElr { isr });
+            }
+            Reason::NoEligibleReplica { isr, has_elr: false } => {
+                return sentence!(locale, Offline { isr });
+            }
+        };
+        Sentence { why, ..usual }
+    }
+}
+
+fn too_few_in_sync(cluster: &Cluster, batch: BatchId) -> Option<Reason> {
+    let id = cluster.ledger().batch(batch).partition;
+    let state = cluster.registration(id).filter(|_| cluster.producer().is_up())?;
+    let configured = cluster.config().partition(id)?.0.min_insync_replicas.into();
+    let min_isr = effective_min_isr(configured, state.replicas.len(), cluster.kafka()) as u32;
+    let isr = state.isr.len() as u32;
+    (isr < min_isr).then_some(Reason::TooFewInSync { isr, min_isr })
+}
+
+fn offline(cluster: &Cluster, id: PartitionId) -> Option<Reason> {
+    let (state, kafka) = (cluster.registration(id)?, cluster.kafka());
+    Some(match cluster.config().unclean(cluster.config().partition(id)?.0) {
+        UncleanElection::Enabled if kafka.supports_unclean_setting() => Reason::NoReplicaAvailable,
+        UncleanElection::Enabled => Reason::UncleanIgnored,
+        UncleanElection::Disabled => {
+            Reason::NoEligibleReplica { isr: state.isr.clone(), has_elr: kafka.has_elr() }
+        }
+    })
+}
+
+/// Why a high watermark went back, if the new leader lacks committed records and is not merely a round behind.
+pub(super) fn short_log(
+    cluster: &Cluster,
+    verdict: &Verdict,
+    removed_by: RemovedByEvent<'_>,
+) -> Option<Reason> {
+    let Verdict::HighWatermarkWentBack { partition, leader, from, .. } = *verdict else {
+        return None;
+    };
+    let (event, _) = cluster.verdicts().iter().rfind(|(_, it)| it == verdict)?;
+    let end = cluster.log_end_at_verdict(*event)?;
+    let count = from.0.checked_sub(end.0).filter(|count| *count > 0)?;
+    let is_power_cut = cluster.ledger().removals.iter().any(|removal| {
+        (removal.broker, removal.partition, removal.first) == (leader, partition, end)
+            && removed_by(removal.event) == Some(RemovedBy::PowerCut)
+    });
+    Some(Reason::ShortLog { count, is_power_cut })
+}
+
+/// Why the broker of a [`Loss`] lacks its records.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum LossCause {
+    Truncated(CutRule),
+    PowerCut,
+    /// Its whole log was deleted after they had been written.
+    EmptyLog,
+    NeverHad,
+    /// They were sent to it with `acks=0`.
+    NotAppended,
+}
+
+impl LossCause {
+    /// `by` is what removed the records, if anything did.
+    #[must_use]
+    pub fn of(ledger: &Ledger, loss: &Loss, by: Option<RemovedBy>) -> LossCause {
+        let (LostBy::NeverHad(broker) | LostBy::Removal(broker, _)) = loss.by;
+        let batch = ledger.batch(loss.batch);
+        match by {
+            Some(RemovedBy::Cut(rule)) => LossCause::Truncated(rule),
+            Some(RemovedBy::PowerCut) => LossCause::PowerCut,
+            None if batch.acked_append.is_none() => LossCause::NotAppended,
+            None if ledger.was_log_deleted(broker, batch) => LossCause::EmptyLog,
+            None => LossCause::NeverHad,
+        }
+    }
+}

@@ -1,0 +1,93 @@
+//! What a result says, before it is worded.
+
+use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::outcome::LostLogs;
+
+use super::{Effect, OneCopy, RunResult, Side};
+use crate::advice::OUTAGE_MS;
+use crate::label::slow_ack;
+
+/// What happened to the records.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum RecordsResult {
+    NothingLost,
+    NoneWritten,
+    Undecided,
+    /// None is lost, but some are harmed in another way.
+    OtherHarm,
+    Lost(u32),
+    /// So many that were sent with `acks=0`.
+    SentLost(u32),
+    PartitionLost,
+    LogLost,
+    /// The whole log, because the last leader was elected with an empty one.
+    EmptyLastLeader,
+}
+
+/// What happened to the writes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum WritesResult {
+    WentOn,
+    Slowed(Millis),
+    Waited(Millis),
+    WaitedForRestart(Millis),
+    /// They stopped for so long, and with `acks=0` their results are unknown.
+    Paused(Millis),
+    Failed(Millis, u32),
+    NeverResumed,
+    NeverWork,
+}
+
+impl Side {
+    #[must_use]
+    pub fn records_result(&self) -> RecordsResult {
+        let cell = &self.cell;
+        match (cell.lost_logs, cell.outcome.lost) {
+            (_, 0) if cell.is_harmed() => RecordsResult::OtherHarm,
+            (_, 0) if self.never_writes() => RecordsResult::NoneWritten,
+            (_, 0) if cell.is_clear() => RecordsResult::NothingLost,
+            (_, 0) => RecordsResult::Undecided,
+            (LostLogs::All, _) if self.elects_empty_leader => RecordsResult::EmptyLastLeader,
+            (LostLogs::All, _) => RecordsResult::LogLost,
+            (LostLogs::Some, _) => RecordsResult::PartitionLost,
+            (LostLogs::None, count) if self.acks == Acks::None => RecordsResult::SentLost(count),
+            (LostLogs::None, count) => RecordsResult::Lost(count),
+        }
+    }
+
+    #[must_use]
+    pub fn writes_result(&self) -> WritesResult {
+        let (cell, time) = (&self.cell, self.cell.outcome.without_writes);
+        if self.never_writes() {
+            WritesResult::NeverWork
+        } else if cell.ends_stopped {
+            WritesResult::NeverResumed
+        } else if cell.failed() > 0 {
+            WritesResult::Failed(time, cell.failed())
+        } else if time < OUTAGE_MS {
+            slow_ack(cell).map_or(WritesResult::WentOn, WritesResult::Slowed)
+        } else if self.acks == Acks::None {
+            WritesResult::Paused(time)
+        } else if self.waits_for_restart {
+            WritesResult::WaitedForRestart(time)
+        } else {
+            WritesResult::Waited(time)
+        }
+    }
+
+    /// Whether a leader accepts writes alone at any time.
+    #[must_use]
+    pub fn one_copy(&self) -> Option<OneCopy> {
+        self.one_copy
+    }
+}
+
+impl RunResult {
+    /// The gains and the costs of a change; `None` unless there are two complete runs.
+    #[must_use]
+    pub fn effects(&self) -> Option<[Vec<Effect>; 2]> {
+        let before = self.before().filter(|it| it.is_complete() && self.now.is_complete())?;
+        Some(Effect::between(before, &self.now))
+    }
+}
