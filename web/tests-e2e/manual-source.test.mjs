@@ -131,6 +131,12 @@ test("every link to a file of the repository leads to one", () => {
   }
 });
 
+test("examples name a release, except those of the explorer", () => {
+  const lines = EXAMPLES.filter(({ path }) => path !== "CONTRIBUTING.md").flatMap(({ text, place }) => text.split("\n").map((line) => `${place}: ${line}`));
+  atLeast(15, lines.filter((line) => line.includes("kafka=")));
+  assert.deepEqual(lines.filter((line) => /--generation|\bgen(eration)?[=:]/.test(line) && !line.includes("highwater explore")), []);
+});
+
 test("both indexes list every page", () => {
   for (const index of ["docs/README.md", "docs/ko/README.md"]) {
     const unlisted = pagesIn("docs").map((path) => basename(path)).filter((name) => name !== "README.md" && !new RegExp(`^- \\[.*[(/]${name}\\)`, "m").test(read(index)));

@@ -8,6 +8,7 @@ use highwater_scenario::{Alternative, Held, ScriptEnd, Timeline};
 
 const DOCUMENT: &str = concat!(
     include_str!("../../../docs/scenario-language.md"),
+    include_str!("../../../docs/scenario-guide.md"),
     include_str!("../../../docs/machines.md"),
     include_str!("../../../docs/consumers.md")
 );
@@ -99,7 +100,8 @@ fn every_word_of_the_language_is_in_an_example() {
         assert!(used, "no example of the condition `{condition}`");
         assert!(DOCUMENT.contains(&format!("`{condition}")), "`{condition}` is not explained");
     }
+    let settings = include_str!("../../../docs/settings.md");
     for timing in accepted(&format!("{setup}set nonsense=1")) {
-        assert!(DOCUMENT.contains(&format!("`{timing}`")), "`{timing}` is not explained");
+        assert!(settings.contains(&format!("`{timing}`")), "`{timing}` is not explained");
     }
 }
