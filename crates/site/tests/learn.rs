@@ -40,8 +40,9 @@ fn all_between<'t>(text: &'t str, start: &str, end: &str) -> Vec<&'t str> {
 /// The figure of a mark, on each side of its switch.
 fn sides(mark: &str) -> impl Iterator<Item = Figure> {
     let scenario = Rc::new(library::scenario(between(mark, "slug: \"", "\"")).expect(mark));
+    let settings = Settings::read(between(mark, "settings: \"", "\"")).expect(mark);
     (0..2).map(move |side| {
-        let mut figure = Figure::new(Rc::clone(&scenario), Settings::default());
+        let mut figure = Figure::new(Rc::clone(&scenario), settings);
         figure.choose(side);
         figure
     })
