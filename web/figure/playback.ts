@@ -141,7 +141,8 @@ export class Playback {
     // The feedback is about one scene of one side, which the user may have left.
     if (!feedback || this.scene !== scene || this.outline !== outline) return;
     if (feedback.correct) return this.showCaption(element("b", { class: "right" }, "✓ "));
-    this.phase = "correction";
+    // Continue first shows the caption, unless the correction already includes it.
+    if (!feedback.text.includes(outline.scenes[scene].lead)) this.phase = "correction";
     this.view.setCaption(element("b", { class: "wrong" }, "✗ "), feedback.text);
   }
 

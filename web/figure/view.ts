@@ -56,7 +56,8 @@ export class View {
     this.dots.setAttribute("aria-label", lost ? `${label}, ${labels.FigureLost}` : label);
     this.dots.replaceChildren(...scenes.map((scene, index) => {
       const dot = element("i");
-      dot.classList.toggle("loss", scene.lost);
+      // A later loss would give away the answer to a question.
+      dot.classList.toggle("loss", scene.lost && index <= current);
       dot.classList.toggle("was", index < current);
       dot.classList.toggle("now", index === current);
       return dot;

@@ -103,11 +103,30 @@ test("the loss that the story tells is the figure's own, and so is the rescue", 
   for (const chapter of ["vanish", "last"]) {
     const figure = await figureOf(page, chapter);
     const lost = () => figure.evaluate((element) => element.shadowRoot.querySelector(".dots .loss") !== null);
+    await figure.evaluate((element) => element.go(99));
     assert.equal(await lost(), true, `${chapter}: lost`);
     // The text says what to press, and that can be pressed as well.
     await page.locator(`#${chapter} kbd button`).click();
     assert.equal(await lost(), false, `${chapter}: kept`);
   }
+});
+
+test("the dots don't give away an answer, and Continue goes on after a wrong one", async (t) => {
+  const figure = await figureOf(await read(t, "en"), "acknowledgements");
+  await figure.evaluate((element) => element.go(3));
+  await figure.locator(".go").click();
+  assert.equal(await figure.locator(".dots .loss").count(), 0);
+  await figure.locator(".choices button").last().click();
+  await figure.locator(".say .wrong").waitFor();
+  assert.equal(await figure.locator(".dots .loss").count(), 1);
+  await figure.locator(".go").click();
+  assert.equal((await state(figure)).scene, 5);
+});
+
+test("a figure plays a release, and passes it on to the playground", async (t) => {
+  const figure = await figureOf(await read(t, "en"), "minimum");
+  await figure.locator(".more").click();
+  assert.match(await figure.locator(".panel a").first().getAttribute("href"), /kafka=4\.4/);
 });
 
 test("a word explains itself, by key and by pointer", async (t) => {
