@@ -53,12 +53,19 @@ function manualSections(address: string): Entry[] {
   return entries;
 }
 
+function libraryEntries(learn: HTMLElement, lang: Lang): Entry[] {
+  const elements = learn.querySelectorAll("highwater-figure, #part-2");
+  const firstPart = elements.slice(0, elements.findIndex(({ id }) => id === "part-2"));
+  const introductions = firstPart.map((figure) => `${lang}/${figure.getAttribute("scenario")}.html`);
+  return data[lang].searchEntries.map((entry) => (introductions.includes(entry.address) ? { ...entry, isIntroduction: true } : entry));
+}
+
 function entries(lang: Lang): Entry[] {
   const [learn, manual] = lang === "ko" ? ["learn.html", "docs/ko"] : ["en/learn.html", "docs"];
   const learnAddress = address("learn", lang);
   const pages = readdirSync(join(staging, manual)).filter((name) => name.endsWith(".html") && name !== "index.html").sort();
   return [
-    ...data[lang].searchEntries,
+    ...libraryEntries(readPage(learn), lang),
     ...terms(readPage(learn), learnAddress),
     ...chapters(readPage(learn), learnAddress),
     ...chapters(readPage(`${lang}/myths.html`), `${lang}/myths.html`),

@@ -12,4 +12,6 @@ export interface Entry {
   /** Not shown, and weighted above `text`. */
   keywords: string;
   text: string;
+  /** Set for the scenarios of Learn's first part. */
+  isIntroduction?: boolean;
 }

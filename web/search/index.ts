@@ -4,6 +4,7 @@ import MiniSearch from "minisearch";
 
 import type { Entry } from "./entry.ts";
 import { ERROR_NAME, terms } from "./terms.ts";
+import { correctTypos, FUZZINESS } from "./typos.ts";
 
 const RESULTS_MAX = 20;
 const QUERY_LENGTH_MAX = 2_000;
@@ -15,6 +16,8 @@ const SCORE_SHARE_MIN = 0.08;
 
 /** The manual is mostly about Highwater, and a query mostly about Kafka. */
 const WEIGHTS: Record<Entry["kind"], number> = { term: 1.3, scenario: 1.2, page: 1, chapter: 1, manual: 0.75 };
+/** Of the scenarios about one subject, the introduction comes first. */
+const INTRODUCTION_WEIGHT = 1.5;
 
 export interface Result {
   entry: Entry;
@@ -42,13 +45,14 @@ export class Index {
 
   search(query: string): Result[] {
     const isKnown = (term: string) => this.index.search(term, { tokenize: (text) => [text] }).length > 0;
-    const found = this.index.search(query.slice(0, QUERY_LENGTH_MAX), {
+    const corrected = correctTypos(query.slice(0, QUERY_LENGTH_MAX), (word) => terms(word).every(isKnown));
+    const found = this.index.search(corrected, {
       tokenize: queryTerms,
       boost: { title: 3, keywords: 2, summary: 1.5 },
-      boostDocument: (id: number) => WEIGHTS[this.entries[id].kind],
+      boostDocument: (id: number) => (this.entries[id].isIntroduction ? INTRODUCTION_WEIGHT : WEIGHTS[this.entries[id].kind]),
       // An unknown word is unfinished or misspelled.
       prefix: (term) => !isKnown(term),
-      fuzzy: (term) => (term.length > 4 && !isKnown(term) ? 0.2 : false),
+      fuzzy: (term) => (term.length > 4 && !isKnown(term) ? FUZZINESS : false),
     });
     const sectionCounts = new Map<string, number>();
     const isWorthShowing = ({ id, score }: { id: number; score: number }) => {

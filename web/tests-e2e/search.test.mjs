@@ -28,9 +28,22 @@ test("at least 38 of the 40 queries have a fitting result among the first three"
   assert.ok(misses.length <= 2, report);
 });
 
+test("a beginner's question finds its answer first", () => {
+  for (const [query, first] of [
+    ["hight watermak", "isr-and-high-watermark"],
+    ["what happens if the leader dies", "replicas-and-failover"],
+    ["why is my producer timing out", "ack-lost"],
+  ]) {
+    assert.equal(found("en", query)[0], first, query);
+  }
+});
+
 test("spellings of one thing find the same", () => {
   for (const [lang, ...spellings] of [
     ["en", "NOT_ENOUGH_REPLICAS", "NotEnoughReplicasException", "not_enough_replicas", "notenoughreplicasexception"],
+    ["en", "high watermark", "hight watermak"],
+    ["en", "replication factor", "replication facter"],
+    ["en", "message loss", "mesage loss"],
     ["ko", "리밸런스", "리벨런싱", "리밸런스가", "rebalancing", "리밸런스".normalize("NFD")],
     ["ko", "하이 워터마크", "하이워터마크", "High Watermark", "HW"],
   ]) {
