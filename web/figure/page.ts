@@ -22,6 +22,11 @@ document.head.append(
 
 whenParsed(() => {
   const figure = document.querySelector("highwater-figure");
+  // The page's release belongs to its own scenario and settings.
+  if (["scenario", "settings", "text"].some((name) => parameters.has(name))) {
+    figure?.removeAttribute("settings");
+    document.querySelector(".release")?.remove();
+  }
   for (const [name, value] of parameters) {
     if (["scenario", "settings", "controls", "side", "scene", "lang", "theme"].includes(name)) figure?.setAttribute(name, value);
   }

@@ -203,14 +203,26 @@ fn members(set: BrokerSet) -> Vec<u8> {
 
 /// Where the batch of this name is in a state.
 pub(crate) fn fate_in(cluster: &Cluster, name: &Rc<str>) -> FateWord {
-    fate(differences::fate(cluster, name))
+    let partition = cluster.ledger().by_name(name).map(|id| cluster.ledger().batch(id).partition);
+    let unserved = partition
+        .filter(|id| cluster.acting_leader(*id).is_none())
+        .and_then(|id| cluster.registration(id));
+    match (differences::fate(cluster, name), unserved) {
+        (BatchFate::Elsewhere, Some(state)) if state.leader.is_some() => FateWord::LeaderDown,
+        (BatchFate::Elsewhere, Some(_)) => FateWord::NoLeader,
+        (found, _) => fate(found),
+    }
 }
 
 /// What its producer has been told there.
 #[doc(hidden)]
 #[must_use]
 pub fn answer_in(cluster: &Cluster, name: &str) -> AnswerWord {
-    answer(differences::answer(cluster, name))
+    let acks = cluster.ledger().by_name(name).map(|id| cluster.ledger().batch(id).acks);
+    match differences::answer(cluster, name) {
+        Told::Acked if acks == Some(Acks::None) => AnswerWord::Sent,
+        told => answer(told),
+    }
 }
 
 /// What became of a batch.

@@ -9,7 +9,7 @@ mod records;
 
 use std::cmp::Reverse;
 
-use highwater_engine::{Category, Cluster, Event, EventId, PartitionId, Weight};
+use highwater_engine::{Category, Cluster, Event, EventId, Fact, PartitionId, Weight};
 use highwater_phrase::Locale;
 use highwater_phrase::step::Clause;
 use highwater_phrase::tell::Reason;
@@ -173,6 +173,14 @@ pub fn sentence(timeline: &Timeline, event: &Event, lang: Lang) -> Sentence {
 #[doc(hidden)]
 #[must_use]
 pub fn reason(timeline: &Timeline, state: &Cluster, event: &Event) -> Option<Reason> {
+    // A script writes a dead disk as two commands.
+    if let Fact::Stopped { broker: id, .. } = event.fact {
+        let later = (event.id.0..).map_while(|id| timeline.event(EventId(id)));
+        let mut at_once = later.take_while(|it| it.at == event.at);
+        if at_once.any(|it| matches!(it.fact, Fact::CopyDeleted { broker, .. } if broker == id)) {
+            return Some(Reason::StoppedWithDisk(id));
+        }
+    }
     Reason::of(state, &event.fact, &|id| tell::removed_by(timeline.event(id)?))
 }
 

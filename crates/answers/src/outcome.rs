@@ -1,7 +1,7 @@
 //! The outcome of a run in words.
 
 use highwater_phrase::outcome::duration;
-use highwater_phrase::{Label, Lang, caption, grouped, tradeoffs as words};
+use highwater_phrase::{Label, Lang, caption, grouped, result, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Completion, RunOutcome};
 
@@ -31,6 +31,9 @@ pub fn all_figures(outcome: &RunOutcome, lang: Lang) -> Vec<(String, String)> {
     let latency = |ms: Option<Millis>| ms.map_or("–".to_owned(), |ms| ack_latency(lang, ms));
     let mut all: Vec<_> =
         figures(outcome, lang).map(|(name, value)| (name.text(lang).to_owned(), value)).into();
+    if outcome.aborted_by_timeout > 0 {
+        all.insert(2, (result::aborted_by_timeout(lang), count(outcome.aborted_by_timeout)));
+    }
     all.extend([
         (words::without_reads(lang), duration(lang, outcome.without_reads)),
         (words::ack_p50(lang), latency(outcome.ack_latency_p50)),

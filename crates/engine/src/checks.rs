@@ -99,9 +99,17 @@ impl Checks {
                 }
                 self.due.insert(partition, event);
             }
-            // A follower that goes on under a new epoch of its leader settles nothing anew: it is seen when it joins.
-            Fact::FollowerSettled { partition, .. } | Fact::IsrChanged { partition, .. } => {
+            Fact::FollowerSettled { partition, .. } => {
                 self.due.insert(partition, event);
+            }
+            // A follower that goes on under a new epoch of its leader settles nothing anew: it is seen when it joins.
+            Fact::IsrChanged { partition, ref from, ref to, .. } => {
+                self.due.insert(partition, event);
+                let joined = to.iter().filter(|it| !from.contains(it));
+                let found = joined.filter_map(|it| check_tombstones(*it, partition, view));
+                broken.extend(
+                    found.filter(|new| self.verdicts.iter().all(|(_, known)| known != new)),
+                );
             }
             Fact::Removed { partition, broker, to, .. } => {
                 if let Some(agreed) = self.agreed.get_mut(&(partition, broker)) {
@@ -251,6 +259,32 @@ impl Checks {
     }
 }
 
+/// A replica has joined the ISR: does it still have a value whose tombstone was cleaned before it could fetch that?
+/// A replica that only cleans later than the others has the tombstone for as long as it has the value.
+fn check_tombstones(
+    broker: BrokerId,
+    partition: PartitionId,
+    view: Watched<'_>,
+) -> Option<Verdict> {
+    let (ledger, log) = (view.ledger, &view.replica(broker, partition)?.log);
+    ledger.keys.0.iter().filter(|(_, key)| key.is_tombstone).find_map(|(id, deleted)| {
+        let tombstone = Some(ledger.batch(*id))
+            .filter(|it| it.partition == partition && it.committed_at.is_some())?;
+        let at = tombstone.appends.last().map(|it| it.first).filter(|at| log.has_gap(*at))?;
+        let (offset, record, key) =
+            (log.start().0..log.end().0).rev().map(Offset).find_map(|offset| {
+                let record = log.entry(offset)?.record;
+                Some((offset, record, ledger.key_of(record).filter(|it| it.name == deleted.name)?))
+            })?;
+        (offset < at && !key.is_tombstone).then(|| Verdict::TombstoneMissed {
+            partition,
+            broker,
+            key: Rc::clone(&key.name),
+            record,
+        })
+    })
+}
+
 /// A batch was just acknowledged: is it in the present leader's log?
 fn check_acked(id: BatchId, view: Watched<'_>) -> Option<Verdict> {
     let batch = view.ledger.batch(id);
@@ -265,10 +299,10 @@ fn check_batch(leader: BrokerId, id: BatchId, view: Watched<'_>) -> Option<Verdi
     let (append, partition) = (batch.acked_append?, batch.partition);
     // What was deleted is not lost.
     let log = &view.replica(leader, partition)?.log;
-    let mut places = (log.start().0.saturating_sub(append.first.0).min(batch.count))..batch.count;
-    let missing = places.find(|place| {
+    let missing = (0..batch.count).find(|place| {
         let record = RecordId(batch.first.0 + place);
-        !view.holds(leader, partition, append, record) && !log.has_gap(append.first.plus(*place))
+        !view.holds(leader, partition, append, record)
+            && !batch.is_cleaned(log, append.first.plus(*place))
     })?;
     let record = RecordId(batch.first.0 + missing);
     let holds = |broker: &BrokerId| view.holds(*broker, partition, append, record);

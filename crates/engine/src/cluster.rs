@@ -21,6 +21,7 @@ mod producer;
 mod publisher;
 mod quorum;
 mod recovery;
+mod replica_requests;
 mod settle;
 mod shares;
 mod shutdown;

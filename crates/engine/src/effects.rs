@@ -68,6 +68,8 @@ pub(crate) enum Timer {
     Writeback(BrokerId, PartitionId),
     /// The group coordinator looks for expired offsets.
     OffsetsRetention,
+    /// A follower has waited long enough for a response.
+    ReplicaRequestTimeout { follower: BrokerId, leader: BrokerId },
 }
 
 /// What a broker does at a time.

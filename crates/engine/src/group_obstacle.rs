@@ -19,6 +19,9 @@ pub enum GroupObstacle {
     MemberRemoved(u8),
     /// No member is running.
     NoMembers,
+    /// This member has restarted, and its former process keeps these partitions until its session expires.
+    #[doc(hidden)]
+    MemberRestarted(u8, Vec<PartitionId>),
 }
 
 impl GroupStatus<'_> {
@@ -38,7 +41,11 @@ impl GroupStatus<'_> {
         {
             Some(GroupObstacle::NoCoordinator)
         } else if let Some(down) = down.filter(|down| !down.assigned.is_empty()) {
-            Some(GroupObstacle::MemberDown(down.claim.member.consumer, down.assigned.clone()))
+            let (id, partitions) = (down.claim.member.consumer, down.assigned.clone());
+            Some(match running().any(|it| it.id.consumer == id) {
+                true => GroupObstacle::MemberRestarted(id, partitions),
+                false => GroupObstacle::MemberDown(id, partitions),
+            })
         } else if !self.is_rebalancing() {
             removed.map(|member| GroupObstacle::MemberRemoved(member.id.consumer))
         } else if self.config().assignor.is_eager() && !self.config().has_shares(cluster.kafka()) {

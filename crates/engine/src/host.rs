@@ -71,6 +71,8 @@ pub struct Hosts {
     pub(crate) dirty: SmallSet<(BrokerId, PartitionId)>,
     /// When a broker last flushed a log by itself.
     pub(crate) flushed_at: SmallMap<(BrokerId, PartitionId), Millis>,
+    /// The incarnation of each broker when its disk was last replaced.
+    pub(crate) new_disks: SmallMap<BrokerId, u32>,
     /// The `client.rack` in the fetches of the consumer without a group.
     pub(crate) client_rack: Option<RackId>,
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use highwater_protocol::lag::Millis;
-use highwater_protocol::log::Entry;
+use highwater_protocol::log::{Entry, ReplicaLog};
 use highwater_protocol::produce::Acks;
 use highwater_protocol::producer_state::NumberedBatch;
 use highwater_protocol::{BrokerId, ErrorCode, LeaderEpoch, Offset, RecordId};
@@ -16,7 +16,7 @@ use crate::config::PartitionId;
 use crate::group::{OffsetCommit, Outside};
 use crate::ids::{EventId, TransactionId};
 use crate::table::{Rare, SmallMap};
-use crate::transactions::{TransactionLog, TransactionPart};
+use crate::transactions::{EndedBy, TransactionLog, TransactionPart};
 
 pub use crate::ids::BatchId;
 
@@ -88,6 +88,17 @@ impl Batch {
     #[must_use]
     pub fn is_traffic(&self) -> bool {
         self.name.starts_with(crate::traffic::NAME_PREFIX)
+    }
+
+    /// Whether retention or compaction has removed its acknowledged record at this offset from a log. What they removed there
+    /// can also be the record of another leader.
+    pub(crate) fn is_cleaned(&self, log: &ReplicaLog, offset: Offset) -> bool {
+        match log.range(offset, offset.plus(1)) {
+            [entry] => {
+                log.has_gap(offset) && self.acked_append.is_some_and(|it| it.epoch == entry.epoch)
+            }
+            _ => offset < log.start() && self.committed_at.is_some(),
+        }
     }
 }
 
@@ -219,6 +230,20 @@ impl Ledger {
         })
     }
 
+    /// Whether a broker's log of a partition was ever deleted.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_deleted_log(&self, broker: BrokerId, partition: PartitionId) -> bool {
+        self.deleted_logs.0.iter().any(|it| (it.0, it.1) == (broker, partition))
+    }
+
+    /// Whether a batch was acknowledged, and then aborted because its transaction timed out.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_aborted_by_timeout(&self, batch: &Batch) -> bool {
+        matches!((batch.part, batch.outcome), (TransactionPart::Of(id), ProduceOutcome::Acked(_)) if self.transactions.get(id).ended_by == Some(EndedBy::Timeout))
+    }
+
     /// The batch of this name, or `None`.
     #[must_use]
     pub fn by_name(&self, name: &str) -> Option<BatchId> {
@@ -336,13 +361,24 @@ impl Ledger {
         }
     }
 
-    /// Notes which batches of a partition lie below a high watermark for the first time.
-    pub(crate) fn note_committed(&mut self, partition: PartitionId, to: Offset, now: Millis) {
+    /// Notes which batches in a leader's log lie below its high watermark for the first time.
+    pub(crate) fn note_committed(
+        &mut self,
+        partition: PartitionId,
+        log: &ReplicaLog,
+        to: Offset,
+        now: Millis,
+    ) {
         let batches = &mut self.batches;
         self.uncommitted.retain(|id| {
             let batch = &mut batches[usize::from(id.0)];
-            let reached = batch.partition == partition
-                && batch.appends.last().is_some_and(|a| a.first.plus(batch.count) <= to);
+            let last = batch.count - 1;
+            let is_below = |append: &Append| {
+                let offset = append.first.plus(last);
+                offset < to
+                    && log.entry(offset).is_some_and(|it| it.record.0 == batch.first.0 + last)
+            };
+            let reached = batch.partition == partition && batch.appends.iter().any(is_below);
             if reached {
                 batch.committed_at = Some(now);
             }

@@ -65,9 +65,8 @@ impl Cluster {
         };
         let (offset, record) = (append.first.plus(index), RecordId(batch.first.0 + index));
         !self.deciding_logs(batch.partition).any(|log| {
-            offset < log.start()
-                || log.has_gap(offset)
-                || log.entry(offset).is_some_and(|entry| entry.record == record)
+            log.entry(offset).is_some_and(|entry| entry.record == record)
+                || batch.is_cleaned(log, offset)
         })
     }
 

@@ -201,6 +201,8 @@ pub(crate) struct Network {
     pub(crate) frozen: BrokerSet,
     pub(crate) headless: Headless,
     pub(crate) held_back: Rare<Stalled>,
+    /// When a follower's request to a leader times out, if it is slow enough for that.
+    pub(crate) request_deadlines: Rare<SmallMap<(BrokerId, BrokerId), Millis>>,
 }
 
 /// Whether packets between two nodes wait for a cut link to be mended.

@@ -33,6 +33,15 @@ pub enum Obstacle {
     MinimumIgnored { isr: Vec<BrokerId>, min: usize, acks: Acks },
     /// These members of the ISR don't get the leader's records.
     StalledFollowers(Vec<BrokerId>),
+    /// The controller has no leader for it, but a client still uses the former one.
+    #[doc(hidden)]
+    FencedLeader(BrokerId),
+    /// The producer uses a broker that is not the leader, and gets no response from it.
+    #[doc(hidden)]
+    SilentBroker(BrokerId),
+    /// The fetches of some members of the ISR take so long, because this broker is slow or far away.
+    #[doc(hidden)]
+    SlowFetches { slow: BrokerId, round_trip: Millis },
 }
 
 /// The error after which the producer retries its oldest incomplete batch, and for how long it will.
@@ -61,7 +70,11 @@ impl Cluster {
     /// What keeps writes with these `acks` from being acknowledged or read. A backoff alone is no obstacle.
     #[must_use]
     pub fn obstacle(&self, partition: PartitionId, acks: Acks) -> Option<Obstacle> {
-        let Some(id) = self.elected_leader(partition) else { return Some(Obstacle::NoLeader) };
+        let Some(id) = self.elected_leader(partition) else {
+            return Some(
+                self.fenced_leader(partition).map_or(Obstacle::NoLeader, Obstacle::FencedLeader),
+            );
+        };
         let leader = self.broker(id)?;
         let written = self.producer.metadata.leader(partition).and_then(|known| known.leader);
         let consumer = self.consumer().filter(|consumer| consumer.partition == partition);
@@ -77,17 +90,50 @@ impl Cluster {
                     .then_some(Obstacle::LeaderUnreachable { client, leader: id }),
             }
         };
-        if !leader.is_up() {
+        let of_producer = of_client(Node::Producer, written);
+        if let Some(Obstacle::FormerLeader { .. }) = of_producer {
+            of_producer
+        } else if !leader.is_up() {
             Some(Obstacle::LeaderDown(id))
         } else if self.network.frozen.contains(id) {
             Some(Obstacle::LeaderFrozen(id))
         } else if self.hosts.is_unwritable(id, partition) {
             Some(Obstacle::LeaderDiskFault(id))
         } else {
-            of_client(Node::Producer, written)
+            of_producer
+                .or_else(|| self.silent_broker(partition).map(Obstacle::SilentBroker))
                 .or_else(|| self.isr_obstacle(id, partition, acks))
                 .or_else(|| of_client(Node::Consumer, consumer?.waits_for))
         }
+    }
+
+    /// The broker that a client still uses as the leader of a partition that has none.
+    #[must_use]
+    pub fn fenced_leader(&self, partition: PartitionId) -> Option<BrokerId> {
+        let written = self.producer.metadata.leader(partition).and_then(|known| known.leader);
+        let read =
+            self.consumer().filter(|it| it.partition == partition).and_then(|it| it.waits_for);
+        [(Node::Producer, written), (Node::Consumer, read)].into_iter().find_map(
+            |(client, used)| {
+                self.broker(used?)?.acting_leader(partition)?;
+                used.filter(|id| !self.network.is_silent(client, *id))
+            },
+        )
+    }
+
+    /// The broker to which the producer sends a partition's writes in vain, or from which it awaits a response in vain.
+    #[must_use]
+    pub fn silent_broker(&self, partition: PartitionId) -> Option<BrokerId> {
+        let pending = self
+            .producer
+            .pending
+            .iter()
+            .filter(|(id, _)| self.ledger.batch(**id).partition == partition);
+        let known = self.producer.metadata.leader(partition).and_then(|known| known.leader);
+        pending
+            .filter_map(|(_, it)| it.to)
+            .chain(known)
+            .find(|id| self.network.is_silent(Node::Producer, *id))
     }
 
     fn isr_obstacle(&self, id: BrokerId, partition: PartitionId, acks: Acks) -> Option<Obstacle> {
@@ -103,12 +149,17 @@ impl Cluster {
         if is_short && self.kafka().gates_high_watermark() {
             return Some(Obstacle::HighWatermarkHeld { isr, min });
         }
-        let stalled = isr.iter().copied().filter(|it| !self.replicates(leader, partition, *it));
-        match Vec::from_iter(stalled) {
-            stalled if stalled.is_empty() => {
-                is_short.then_some(Obstacle::MinimumIgnored { isr, min, acks })
-            }
-            stalled => Some(Obstacle::StalledFollowers(stalled)),
+        let lagging = isr.iter().copied().filter(|it| !self.replicates(leader, partition, *it));
+        let (slow, stalled): (Vec<_>, Vec<_>) = lagging.partition(|it| {
+            self.network.reaches(leader.node(), *it) && !self.is_stalled(*it, partition)
+        });
+        match slow.first().and_then(|it| self.broker(*it)) {
+            _ if !stalled.is_empty() => Some(Obstacle::StalledFollowers(stalled)),
+            Some(follower) => Some(Obstacle::SlowFetches {
+                slow: if follower.slow < leader.slow { id } else { follower.id },
+                round_trip: 2 * self.extra_delay(leader.node(), follower.node()),
+            }),
+            None => is_short.then_some(Obstacle::MinimumIgnored { isr, min, acks }),
         }
     }
 

@@ -84,9 +84,11 @@ impl Cluster {
                 true
             }
             Timer::Voter(id) => !self.awaits_change(*id),
-            Timer::Group | Timer::Transactions | Timer::Writeback(..) | Timer::OffsetsRetention => {
-                true
-            }
+            Timer::Group
+            | Timer::Transactions
+            | Timer::ReplicaRequestTimeout { .. }
+            | Timer::Writeback(..)
+            | Timer::OffsetsRetention => true,
             Timer::FetchTimeout(id, since) => !self.is_frozen_since(*id, *since),
             Timer::UncleanRecovery(_) => false,
         }

@@ -3,6 +3,7 @@
 //! Scripts wait for these. They compare the controller's view with what is true of processes and links.
 
 use highwater_protocol::isr::BrokerStanding;
+use highwater_protocol::lag::replica_request_timeout;
 use highwater_protocol::{BrokerId, PartitionId};
 
 use crate::broker::{Broker, Process};
@@ -94,11 +95,12 @@ impl Cluster {
             && !self.is_cut(Node::Broker(id), Node::Controller)
     }
 
-    /// Whether a follower's fetches make their round trip within `replica.lag.time.max.ms`.
+    /// Whether a follower's fetches make their round trip within `replica.lag.time.max.ms`, and before they time out.
     pub(crate) fn keeps_up(&self, leader: &Broker, follower: &Broker) -> bool {
+        let round_trip = 2 * self.extra_delay(leader.node(), follower.node());
         !self.is_cut(leader.node(), follower.node())
-            && 2 * self.extra_delay(leader.node(), follower.node())
-                < self.config.timings.replica_lag_time_max
+            && round_trip < self.config.timings.replica_lag_time_max
+            && replica_request_timeout(self.kafka).is_none_or(|timeout| round_trip < timeout)
     }
 
     /// Whether a follower that does not fetch stays in the ISR, since nothing is written.

@@ -152,9 +152,9 @@ impl Cluster {
         for id in self.partitions() {
             let leader = self.registration(id).and_then(|known| known.leader);
             let replica = leader.and_then(|leader| self.replica(leader, id));
-            let end = replica.map(|replica| replica.log.end()).unwrap_or_default();
-            self.checks.note_exposed(id, end);
-            self.ledger.note_committed(id, end, 0);
+            let log = replica.map(|replica| replica.log.clone()).unwrap_or_default();
+            self.checks.note_exposed(id, log.end());
+            self.ledger.note_committed(id, &log, log.end(), 0);
         }
     }
 

@@ -60,6 +60,9 @@ pub enum Verdict {
         /// Its name.
         transaction: Rc<str>,
     },
+    /// An in-sync replica still has a record whose key was deleted, because the tombstone was cleaned before it could fetch it.
+    #[doc(hidden)]
+    TombstoneMissed { partition: PartitionId, broker: BrokerId, key: Rc<str>, record: RecordId },
 }
 
 /// How a record came to be missing.
@@ -102,6 +105,19 @@ impl Verdict {
             Verdict::HighWatermarkWentBack { .. } => "high-watermark-went-back",
             Verdict::KeyOrderBroken { .. } => "key-order-broken",
             Verdict::TransactionEndedEarly { .. } => "transaction-ended-early",
+            Verdict::TombstoneMissed { .. } => "tombstone-missed",
+        }
+    }
+
+    /// The partition whose replicas disagree about committed records, if that is what it says.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn diverged_partition(&self) -> Option<PartitionId> {
+        match *self {
+            Verdict::Diverged { partition, .. } | Verdict::TombstoneMissed { partition, .. } => {
+                Some(partition)
+            }
+            _ => None,
         }
     }
 

@@ -15,6 +15,7 @@ mod picture;
 mod presentation;
 mod reason;
 mod sequence;
+mod sides;
 mod take;
 pub mod words;
 
@@ -26,14 +27,17 @@ pub use take::{Shot, Take};
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::version::MetadataMode;
 use highwater_scenario::ScenarioError;
-use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
+use highwater_scenario::{Fit, Settings};
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::sketch::PictureSize;
+
+use sides::Side;
 
 /// The colours and strokes of a figure's pictures.
 pub const STYLE: &str =
@@ -63,21 +67,14 @@ impl Figure {
     /// Plays a scenario under what it compares.
     #[must_use]
     pub fn new(scenario: Rc<Scenario>, settings: Settings) -> Figure {
-        // A value that is on neither side of the switch takes the place of the switch.
-        let sides = match scenario.contrast() {
-            Some(sides) if sides.iter().any(|side| side.over(&settings) == settings.over(side)) => {
-                sides.to_vec()
-            }
-            _ => vec![Settings::default()],
-        };
-        let play = |side: &Settings| {
-            let mut take = Take::play(&scenario, side.over(&settings))?;
-            take.compare_with(*side);
+        let sides = sides::of(&scenario, &settings);
+        let play = |side: &Side| {
+            let mut take = Take::play(&scenario, side.played)?;
+            take.compare_with(side.written);
             Some(take)
         };
         let takes: Vec<Take> = sides.iter().filter_map(play).collect();
-        let wanted = scenario.effective_settings(&settings);
-        let own = sides.iter().position(|side| side.over(&wanted) == wanted);
+        let own = sides.iter().position(|side| side.is_chosen);
         let mut figure = Figure {
             scenario,
             settings,
@@ -87,6 +84,24 @@ impl Figure {
         };
         figure.align();
         figure
+    }
+
+    /// Plays a scenario that names a generation under a release, unless that changes its story.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_release(scenario: Rc<Scenario>) -> Figure {
+        let release = Settings::of_kafka(KafkaVersion::typical_of(scenario.generation()));
+        let figure = scenario
+            .kafka()
+            .release()
+            .is_none()
+            .then(|| Figure::new(Rc::clone(&scenario), release));
+        let sides = scenario.contrast().map_or(1, |sides| sides.len());
+        figure
+            .filter(|it| {
+                it.takes.iter().filter(|it| it.timeline().fit() != Fit::Changed).count() == sides
+            })
+            .unwrap_or_else(|| Figure::new(scenario, Settings::NONE))
     }
 
     /// All takes have the same axis and nodes, so that a switch moves nothing that is the same.

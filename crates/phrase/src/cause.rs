@@ -206,6 +206,9 @@ pub enum StandingWord<'a> {
     IsrAsBegun { isr: &'a [u8] },
     /// A copy has been outside the ISR since the run began.
     OutsideAsBegun { isr: &'a [u8] },
+    /// A leader's high watermark is not the minimum of the log ends that it knows now.
+    #[doc(hidden)]
+    NotRecomputed { at: u32 },
 }
 
 impl StandingWord<'_> {
@@ -233,6 +236,7 @@ impl StandingWord<'_> {
             StandingWord::LikeLeader { at, leader } => {
                 text!(locale, StateLikeLeader { hw: at, leader })
             }
+            StandingWord::NotRecomputed { at } => text!(locale, StateNotRecomputed { hw: at }),
             StandingWord::Still { at } => text!(locale, StateStill { hw: at }),
             StandingWord::Down { at } => text!(locale, StateDown { hw: at }),
             StandingWord::LogAsBegun { at: 0 } => text!(locale, StateLogEmpty),

@@ -20,6 +20,12 @@ pub enum FateWord {
     Elsewhere,
     /// Nobody has it.
     Absent,
+    /// Some replica has it, and the leader is down or has not taken over.
+    #[doc(hidden)]
+    LeaderDown,
+    /// Some replica has it, and there is no leader.
+    #[doc(hidden)]
+    NoLeader,
 }
 
 /// What the producer was told.
@@ -35,6 +41,9 @@ pub enum AnswerWord {
     Refused(&'static str),
     /// It may or may not exist.
     Unknown(&'static str),
+    /// It was sent with `acks=0`.
+    #[doc(hidden)]
+    Sent,
 }
 
 /// How a script ended.
@@ -176,6 +185,8 @@ fn fate(fate: FateWord) -> Key {
         FateWord::Kept => Key::FateKept,
         FateWord::Lost => Key::FateLost,
         FateWord::Elsewhere => Key::FateElsewhere,
+        FateWord::LeaderDown => Key::FateLeaderDown,
+        FateWord::NoLeader => Key::FateNoLeader,
         FateWord::Absent => Key::Nowhere,
     }
 }
@@ -185,6 +196,7 @@ fn answer(lang: Lang, answer: AnswerWord) -> String {
         AnswerWord::NotSent => text!(lang, AnswerNotSent),
         AnswerWord::Pending => text!(lang, AnswerPending),
         AnswerWord::Acked => text!(lang, AnswerAcked),
+        AnswerWord::Sent => text!(lang, ResultSent),
         AnswerWord::Refused(error) => text!(lang, AnswerRefused { error }),
         AnswerWord::Unknown(error) => text!(lang, AnswerUnknown { error }),
     }

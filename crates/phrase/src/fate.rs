@@ -8,7 +8,7 @@ use highwater_protocol::follower::CutRule;
 
 use crate::Locale;
 use crate::argument::List;
-use crate::compose::{TextValue, said, text};
+use crate::compose::{TextValue, messages, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
 use crate::tell::{cut_short, who_lost};
@@ -152,6 +152,15 @@ pub enum CopyState {
     CopyDeleted,
     /// Never there.
     NeverHad,
+    /// Gone with the disk.
+    #[doc(hidden)]
+    DiskLost,
+    /// Below the log start offset.
+    #[doc(hidden)]
+    Deleted,
+    /// Removed by the log cleaner.
+    #[doc(hidden)]
+    Compacted,
 }
 
 impl CopyState {
@@ -165,6 +174,9 @@ impl CopyState {
             CopyState::PowerCut => text!(lang, FatePowerCut),
             CopyState::CopyDeleted => text!(lang, FateCopyDeleted),
             CopyState::NeverHad => text!(lang, FateNeverHad),
+            CopyState::DiskLost => text!(lang, FateDiskLost),
+            CopyState::Deleted => text!(lang, FateDeleted),
+            CopyState::Compacted => text!(lang, FateCompacted),
         }
     }
 }
@@ -200,4 +212,10 @@ pub fn removed(locale: &Locale, broker: BrokerId, state: CopyState) -> String {
         CopyState::PowerCut => text!(locale, CardLostByPowerCut { broker }),
         state => text!(locale, CardLostByCut { broker, rule: &state.say(locale.lang) }),
     }
+}
+
+messages! {
+    #[doc(hidden)] polled(member) = FatePolled;
+    #[doc(hidden)] cleaned() = FateCleaned;
+    #[doc(hidden)] aborted() = FateAborted;
 }

@@ -66,6 +66,7 @@ messages! {
     operate_grow_hint() = OperateGrowHint;
     operate_refresh() = OperateRefresh;
     operate_set(setting) = OperateSet;
+    operate_set_clears_elr() = OperateSetClearsElr;
     operate_set_hint() = OperateSetHint;
     operate_tools(release) = OperateTools;
     operate_no_tool(release) = OperateNoTool;

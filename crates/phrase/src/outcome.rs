@@ -37,6 +37,8 @@ pub enum Finding {
         now: Millis,
         before: Millis,
     },
+    #[doc(hidden)]
+    Aborted(u32),
 }
 
 impl Finding {
@@ -46,6 +48,7 @@ impl Finding {
     pub fn say(self, lang: Lang) -> String {
         match self {
             Finding::NothingLost => text!(lang, NothingLost),
+            Finding::Aborted(count) => text!(lang, FoundAborted { count }),
             Finding::Lost(0) => text!(lang, NoRecordLost),
             Finding::Lost(1) => text!(lang, OneLost),
             Finding::Lost(count) => text!(lang, ManyLost { count }),

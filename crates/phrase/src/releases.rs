@@ -86,6 +86,8 @@ pub fn rule(lang: Lang, rule: Rule) -> &'static str {
         Rule::CancelReassignment => Key::VersionCancelReassignment,
         Rule::ReassignInSteps => Key::VersionReassignInSteps,
         Rule::ReassignToLiveBrokers => Key::VersionReassignToLiveBrokers,
+        Rule::PlaceOnLiveBrokers => Key::VersionPlaceOnLiveBrokers,
+        Rule::ReplicaRequestTimeout => Key::VersionReplicaRequestTimeout,
         Rule::CompleteWithAllTargets => Key::VersionCompleteWithAllTargets,
         Rule::ShrinkWithAllTargets => Key::VersionShrinkWithAllTargets,
         Rule::Writeback => Key::VersionWriteback,

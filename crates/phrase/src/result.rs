@@ -50,6 +50,7 @@ messages! {
     rejects_all() = ResultRejectsAll;
     empty_leader() = ResultEmptyLeader;
     former_isr(size) = ResultFormerIsr;
+    new_disk() = ResultNewDisk;
     empty_log() = ResultEmptyLog;
     empty_last_leader() = ResultEmptyLastLeader;
     sent() = ResultSent;
@@ -67,6 +68,8 @@ messages! {
     diverged() = ResultDiverged;
     agree() = ResultAgree;
     lost_commits(count) = ResultLostCommits;
+    aborted(count) = ResultAborted;
+    aborted_by_timeout() = OutcomeAborted;
     reprocessed(count) = ResultReprocessed;
     try_acks() = ResultTryAcks;
     try_acks_in_crash() = ResultTryAcksInCrash;

@@ -17,6 +17,7 @@ messages! {
     quorum_lost(count, total) = StatusQuorumLost;
     quorum_disks_lost(count, total) = StatusQuorumDisksLost;
     actions_dropped() = StatusActionsDropped;
+    key_required() = StatusKeyRequired;
     producer_down() = StatusProducerDown;
     behind_append() = StatusBehindAppend;
     recovered() = StatusRecovered;
@@ -69,6 +70,14 @@ pub fn obstacle(locale: &Locale, obstacle: &Obstacle) -> Sentence {
                 StatusSingleCopy { cause: &in_sync(isr, *min), acks: acks.name() }
             );
         }
+        Obstacle::FencedLeader(broker) => return sentence!(locale, StatusFencedLeader { broker }),
+        Obstacle::SilentBroker(broker) => text!(locale, StatusSilentBroker { broker }),
+        Obstacle::SlowFetches { slow, round_trip } => {
+            return sentence!(
+                locale,
+                StatusSlowFetches { broker: slow, time: &duration(locale.lang, *round_trip) }
+            );
+        }
         Obstacle::StalledFollowers(brokers) => {
             return sentence!(locale, StatusStalled { nodes: &names(brokers) });
         }
@@ -108,6 +117,10 @@ pub fn producer_errors(cluster: &Cluster, partition: PartitionId, lang: Lang) ->
 pub fn group_obstacle(cluster: &Cluster, group: GroupStatus<'_>, lang: Lang) -> Option<Sentence> {
     let name =
         |error: ErrorCode| format!("{} ({})", error.name(), cluster.kafka().exception_name(error));
+    let names = |ids: &[PartitionId]| {
+        ids.iter().map(|id| cluster.config().partition_name(*id)).collect::<Vec<_>>().join(", ")
+    };
+    let time = &duration(lang, group.config().session_timeout);
     let mut sentence = match group.obstacle()? {
         GroupObstacle::NoCoordinator => {
             sentence!(
@@ -116,11 +129,10 @@ pub fn group_obstacle(cluster: &Cluster, group: GroupStatus<'_>, lang: Lang) -> 
             )
         }
         GroupObstacle::MemberDown(member, partitions) => {
-            let names: Vec<_> =
-                partitions.iter().map(|id| cluster.config().partition_name(*id)).collect();
-            let (member, time) =
-                (u32::from(member), &duration(lang, group.config().session_timeout));
-            sentence!(lang, StatusMemberDown { member, partitions: &names.join(", "), time })
+            sentence!(lang, StatusMemberDown { member, partitions: &names(&partitions), time })
+        }
+        GroupObstacle::MemberRestarted(member, partitions) => {
+            sentence!(lang, StatusMemberRestarted { member, partitions: &names(&partitions), time })
         }
         GroupObstacle::EagerRebalance => {
             sentence!(lang, StatusEagerRebalance { error: &name(ErrorCode::RebalanceInProgress) })

@@ -79,6 +79,12 @@ pub enum Clause {
         racks: [String; 2],
         is_cut: bool,
     },
+    #[doc(hidden)]
+    SentLost(Records),
+    #[doc(hidden)]
+    NewLeaderDown(BrokerId),
+    #[doc(hidden)]
+    TombstoneMissed(BrokerId, String),
 }
 
 impl Clause {
@@ -112,6 +118,13 @@ impl Clause {
             }
             Clause::Elected(leader, _) => text!(locale, StepElected { leader }),
             Clause::Leader(leader) => text!(locale, FoundLeader { leader }),
+            Clause::SentLost(records) => {
+                text!(locale, StepSentLost { records: &records.say(locale.lang) })
+            }
+            Clause::NewLeaderDown(leader) => text!(locale, StepNewLeaderDown { leader }),
+            Clause::TombstoneMissed(broker, key) => {
+                text!(locale, StepTombstoneMissed { broker, key })
+            }
             Clause::NoLeader => text!(locale, StepNoLeader),
             Clause::NoEligibleLeader => text!(locale, StepNoEligibleLeader),
             Clause::AwaitingElection => text!(locale, StepAwaitingElection),

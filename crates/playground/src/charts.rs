@@ -4,10 +4,15 @@
 
 use std::fmt::Write;
 
+use highwater_answers::outcome::ack_latency;
 use highwater_engine::Cluster;
+use highwater_engine::age::Unfinished;
+use highwater_phrase::{Label, Lang};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::{group_lag, user_partitions};
+
+use crate::strip;
 
 /// The width of every chart's coordinates.
 pub const WIDTH: u64 = 1_000;
@@ -122,6 +127,19 @@ pub fn latency(run: &Timeline) -> Option<Chart> {
 #[must_use]
 pub fn latest_latency(state: &Cluster) -> Option<Millis> {
     state.ledger().ack_latencies().next_back().map(|(_, ms)| ms)
+}
+
+/// The value of that chart in a state. While writes wait longer than the last one did, it is not known yet.
+#[must_use]
+pub fn latency_label(state: &Cluster, lang: Lang) -> String {
+    let waited = user_partitions(state).filter_map(|id| state.oldest(Unfinished::Writes, id)).max();
+    match latest_latency(state) {
+        latest if latest < waited && strip::waiting(state) > 0 => {
+            Label::Pending.text(lang).to_owned()
+        }
+        Some(ms) if ms > 0 => ack_latency(lang, ms),
+        _ => "–".to_owned(),
+    }
 }
 
 fn end(run: &Timeline) -> u64 {

@@ -91,12 +91,14 @@ impl Cell {
         if self.is_live { self.outcome.skipped } else { self.outcome.unprocessed }
     }
 
-    /// Whether records were lost or left unprocessed, or replicas diverged. Lost offset commits count too, unless the
+    /// Whether records were lost, aborted by a timeout or left unprocessed, or replicas diverged. Lost offset commits count too, unless the
     /// run is about its traffic.
     #[must_use]
     pub fn is_harmed(&self) -> bool {
         let RunOutcome { lost, lost_commits, diverged, .. } = self.outcome;
-        lost + self.unprocessed() > 0 || diverged || lost_commits > 0 && !self.is_live
+        lost + self.unprocessed() + self.outcome.aborted_by_timeout > 0
+            || diverged
+            || lost_commits > 0 && !self.is_live
     }
 
     /// Whether the run shows that the whole failure loses nothing.

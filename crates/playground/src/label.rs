@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use highwater_answers::outcome::ack_latency;
 use highwater_phrase::outcome::duration;
 use highwater_phrase::playground::{Text, lost};
-use highwater_phrase::{Lang, menus, tradeoffs as words};
+use highwater_phrase::{Lang, menus, result, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Completion;
 use highwater_scenario::failures::FailureClass;
@@ -58,6 +58,9 @@ impl CellLabel {
         let (severity, mut headline) = match outcome.lost {
             1.. => (Severity::Loss, loss(cell, lang)),
             _ if outcome.diverged => (Severity::Loss, menus::harm_diverged(lang)),
+            _ if outcome.aborted_by_timeout > 0 => {
+                (Severity::Loss, result::aborted(lang, outcome.aborted_by_timeout))
+            }
             _ if cell.unprocessed() > 0 => {
                 (Severity::Loss, menus::harm_skipped(lang, cell.unprocessed()))
             }

@@ -4,9 +4,10 @@ use highwater_engine::application::ApplicationCommand;
 use highwater_engine::command::Election;
 use highwater_engine::{Cluster, Command, PartitionId, Refusal};
 use highwater_kafka_text::{commands, topics};
-use highwater_phrase::{Lang, Locale, menus as words};
+use highwater_phrase::{Lang, Locale, before, menus as words};
 use highwater_protocol::BrokerList;
 use highwater_protocol::control::UncleanElection;
+use highwater_protocol::isr::BrokerStanding;
 use highwater_scenario::own_cluster::PARTITIONS_MAX;
 
 use crate::actions::Action;
@@ -80,7 +81,11 @@ impl Operations<'_> {
         let (lang, id) = (self.lang, self.partition);
         let is_new = self.cluster.registration(id).is_some_and(|it| it.replicas != replicas)
             && !replicas.is_empty();
+        let down =
+            replicas.iter().filter(|it| self.cluster.standing(**it) == BrokerStanding::Fenced);
+        let down: Vec<String> = down.map(|it| Locale::of(lang, self.cluster).id(*it)).collect();
         let hint = match self.cluster.registration(id) {
+            _ if is_new && !down.is_empty() => before::plan_names_down(lang, down.join(", ")),
             Some(now) if (1..now.replicas.len()).contains(&replicas.len()) => {
                 let (fewer, min) = (
                     words::operate_fewer_replicas(lang, replicas.len()),
@@ -145,7 +150,16 @@ impl Operations<'_> {
         let (lang, topic) = (self.lang, self.topic());
         let label = words::operate_set(lang, format!("min.insync.replicas={min_isr}"));
         let command = Command::SetMinInsyncReplicas(topic, min_isr);
-        let minimum = self.operation("set-min-isr", label, words::operate_set_hint(lang), command);
+        let mut partitions =
+            self.cluster.topic_partitions(topic).filter_map(|id| self.cluster.registration(id));
+        let is_risky =
+            self.cluster.kafka().has_elr() && partitions.any(|it| it.isr.len() < it.replicas.len());
+        let hint = if is_risky {
+            words::operate_set_clears_elr(lang)
+        } else {
+            words::operate_set_hint(lang)
+        };
+        let minimum = self.operation("set-min-isr", label, hint, command);
         let enables =
             self.cluster.unclean_election(self.partition) != Some(UncleanElection::Enabled);
         let value = if enables { UncleanElection::Enabled } else { UncleanElection::Disabled };

@@ -54,12 +54,22 @@ pub struct Side {
     first_ack: Option<Millis>,
     /// Whether its outage lasts for as long as a broker stays away.
     waits_for_restart: bool,
+    /// Whether any of its lost records was sent with `acks=0`.
+    loses_without_ack: bool,
+    /// Whether the producer ends up sending to a broker that does not respond, which `acks=0` hides from it.
+    ends_at_silent_broker: bool,
 }
 
 impl Side {
     fn at_end(run: &Timeline) -> Side {
-        let cell = Cell::of_run(run);
+        let (cell, end) = (Cell::of_run(run), run.last());
         Side {
+            loses_without_ack: cell.outcome.lost > 0
+                && end.lost_records().keys().any(|id| end.ledger().batch(*id).acks == Acks::None),
+            ends_at_silent_broker: end
+                .traffic()
+                .running()
+                .any(|it| end.silent_broker(it.partition).is_some()),
             cell,
             position: run.len(),
             record: None,

@@ -6,6 +6,7 @@ use highwater_engine::group_obstacle::GroupObstacle;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::BrokerId;
+use highwater_protocol::compaction::check_key;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::is_majority;
 use highwater_scenario::outcome::user_partitions;
@@ -26,6 +27,8 @@ pub enum Status {
         total: usize,
     },
     ProducerDown,
+    /// A compacted topic rejects the traffic.
+    KeyRequired(PartitionId),
     Obstacle(PartitionId, Obstacle),
     /// The obstacle of the group with this index.
     Group(usize, GroupObstacle),
@@ -75,6 +78,11 @@ impl StatusLine {
         let no_controller = no_controller(cluster);
         if !cluster.producer().is_up() {
             return Some(StatusLine::new(Status::ProducerDown, no_controller));
+        }
+        if let Some(traffic) =
+            cluster.traffic().running().find(|it| lacks_keys(cluster, it.partition))
+        {
+            return Some(StatusLine::new(Status::KeyRequired(traffic.partition), None));
         }
         let mut traffic = cluster.traffic().running();
         let found =
@@ -139,14 +147,20 @@ fn no_controller(cluster: &Cluster) -> Option<Status> {
     })
 }
 
+/// Traffic uses its keys only to choose partitions, and stores none.
+fn lacks_keys(cluster: &Cluster, id: PartitionId) -> bool {
+    cluster
+        .config()
+        .partition(id)
+        .is_some_and(|(topic, _)| check_key(topic.retention.0.policy, false).is_err())
+}
+
 /// A broker answers the requests of one connection in order, whichever partition they are for.
 fn has_waiting_write(cluster: &Cluster, partition: PartitionId) -> bool {
-    let leader = |id| cluster.registration(id).and_then(|it| it.leader);
-    user_partitions(cluster)
-        .filter(|id| leader(*id) == leader(partition))
-        .filter_map(|id| cluster.acting_leader(id))
-        .any(|it| it.log.high_watermark() < it.log.end())
-        && !cluster.producer().pending.is_empty()
+    let leader = cluster.registration(partition).and_then(|it| cluster.broker(it.leader?));
+    leader.is_some_and(|it| {
+        it.delayed_produce.iter().any(|it| cluster.producer().pending.contains_key(&it.batch))
+    })
 }
 
 fn healthy(cluster: &Cluster) -> StatusLine {

@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use highwater_engine::age::Unfinished;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Category, Cluster, Fact, Weight};
 use highwater_protocol::ErrorCode;
@@ -27,11 +28,18 @@ pub fn losses(state: &Cluster, width: Millis) -> Vec<Range<Millis>> {
         .collect()
 }
 
-/// How many records the producer has buffered or has no answer for, while writes are stopped.
+/// No write to a healthy cluster takes so long.
+const OVERDUE_MS: Millis = 250;
+
+/// How many records the producer has buffered or has no answer for. A write on its usual round trip is left out.
 #[must_use]
 pub fn waiting(state: &Cluster) -> u32 {
+    let is_overdue = |id: &_| state.oldest(Unfinished::Writes, *id) >= Some(OVERDUE_MS);
+    let overdue: Vec<_> = state.partitions().filter(is_overdue).collect();
     let pending = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
-    let stalled = pending.filter(|batch| !state.accepts_writes(batch.partition, batch.acks));
+    let stalled = pending.filter(|it| {
+        overdue.contains(&it.partition) || !state.accepts_writes(it.partition, it.acks)
+    });
     state.traffic().buffered() + stalled.map(|batch| batch.count).sum::<u32>()
 }
 

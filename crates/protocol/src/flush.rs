@@ -1,6 +1,7 @@
 //! When appended records reach the disk. By default Kafka leaves that to the operating system, except for a segment
 //! that it rolls (`UnifiedLog.roll`).
 
+use crate::ids::Offset;
 use crate::lag::Millis;
 
 /// Linux's default of `vm.dirty_expire_centisecs`, in ms.
@@ -36,4 +37,12 @@ impl FlushPolicy {
     pub fn is_due_by_time(self, since_last_flush: Millis) -> bool {
         self.interval.is_some_and(|limit| since_last_flush >= limit)
     }
+}
+
+/// Where a roll flushes up to, if the new segment would begin with the record at this position of its batch. Kafka rolls
+/// before a batch, never within one. Source: `UnifiedLog.maybeRoll`.
+#[doc(hidden)]
+#[must_use]
+pub fn roll_offset(base: Offset, position_in_batch: u32) -> Offset {
+    Offset(base.0.saturating_sub(position_in_batch))
 }

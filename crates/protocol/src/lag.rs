@@ -102,3 +102,11 @@ impl FetchTimes {
 pub fn shrink_check_period(lag_max: Millis) -> Millis {
     (lag_max / 2).max(1)
 }
+
+/// How long a follower waits for a response: the default of the broker's `request.timeout.ms`.
+/// Source: `BrokerBlockingSender`.
+#[doc(hidden)]
+#[must_use]
+pub fn replica_request_timeout(kafka: crate::KafkaVersion) -> Option<Millis> {
+    kafka.times_out_replica_requests().then_some(30_000)
+}

@@ -23,7 +23,7 @@ use crate::version::KafkaVersion;
 
 /// What a leader can look up about its followers at one moment.
 #[derive(Clone, Copy)]
-pub struct Outlook<'a> {
+pub struct Outlook<'a, Version = Generation> {
     /// What the leader's metadata says of a broker.
     pub standing: &'a dyn Fn(BrokerId) -> BrokerStanding,
     /// The times of a follower's fetches.
@@ -33,15 +33,15 @@ pub struct Outlook<'a> {
     /// `replica.lag.time.max.ms`.
     pub lag_max: Millis,
     /// The rules in force.
-    pub generation: Generation,
+    pub generation: Version,
 }
 
-impl Outlook<'_> {
+impl<Version: Copy + Into<KafkaVersion>> Outlook<'_, Version> {
     /// Whether a follower is caught up with a leader whose log ends at `leader_log_end`. Before
     /// 2.1 only the time counted. Source: `ReplicaState.isCaughtUp`.
     #[must_use]
     pub fn is_caught_up(&self, remote: &RemoteReplica, leader_log_end: Offset) -> bool {
-        let equal_end = remote.log_end.filter(|_| self.generation.equal_end_is_caught_up());
+        let equal_end = remote.log_end.filter(|_| self.generation.into().equal_end_is_caught_up());
         let times = (self.times)(remote.id);
         times.is_caught_up(equal_end, leader_log_end, self.now, self.lag_max)
     }
@@ -90,7 +90,11 @@ impl Replica {
     /// has what a member must have, and the metadata lets it. Looked at only when it fetches.
     /// Source: `Partition.maybeExpandIsr`, `Partition.isFollowerInSync`.
     #[must_use]
-    pub fn may_join(&self, follower: BrokerId, outlook: &Outlook<'_>) -> bool {
+    pub fn may_join(
+        &self,
+        follower: BrokerId,
+        outlook: &Outlook<'_, impl Copy + Into<KafkaVersion>>,
+    ) -> bool {
         let Some(leadership) = self.leadership() else {
             return false;
         };
@@ -111,7 +115,7 @@ impl Replica {
     /// change is in flight. The leader never counts itself.
     /// Source: `Partition.maybeShrinkIsr`, `Partition.getOutOfSyncReplicas`.
     #[must_use]
-    pub fn out_of_sync(&self, outlook: &Outlook<'_>) -> BrokerSet {
+    pub fn out_of_sync(&self, outlook: &Outlook<'_, impl Copy + Into<KafkaVersion>>) -> BrokerSet {
         let Some(leadership) = self.leadership().filter(|l| l.isr.may_propose()) else {
             return BrokerSet::EMPTY;
         };
@@ -128,7 +132,7 @@ impl Replica {
     /// they are caught up and may join; otherwise they could never reach it.
     /// Source: `Partition.maybeIncrementLeaderHW`.
     #[must_use]
-    pub fn outsiders(&self, outlook: &Outlook<'_>) -> BrokerSet {
+    pub fn outsiders(&self, outlook: &Outlook<'_, impl Copy + Into<KafkaVersion>>) -> BrokerSet {
         let Some(leadership) = self.leadership() else {
             return BrokerSet::EMPTY;
         };

@@ -107,6 +107,19 @@ impl KafkaVersion {
         [KafkaVersion::latest()].into_iter().chain(older.filter_map(KafkaVersion::by_name))
     }
 
+    /// The release that readers are shown in place of a generation.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn typical_of(generation: Generation) -> KafkaVersion {
+        let version = match generation {
+            Generation::Strict | Generation::Elr => {
+                KafkaVersion::new(Release::LATEST, None, Some(generation.has_elr())).ok()
+            }
+            _ => KafkaVersion::by_name(generation.known_release()),
+        };
+        version.expect("each generation spans a release")
+    }
+
     /// Every release in every mode, with and without ELR, oldest first.
     pub fn all_releases() -> impl Iterator<Item = KafkaVersion> {
         Release::ALL.iter().flat_map(|release| {

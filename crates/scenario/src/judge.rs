@@ -6,10 +6,10 @@ mod group;
 
 use std::ops::Range;
 
+use highwater_engine::command::{ProducerRefusal, Refusal};
 use highwater_engine::config::PartitionId;
 use highwater_engine::consumer::Seeking;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
-use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Command, Fact};
 use highwater_protocol::control::LeaderRecoveryState;
 use highwater_protocol::follower::FollowPhase;
@@ -54,7 +54,8 @@ fn is_true(cluster: &Cluster, claim: &Claim) -> bool {
         Claim::Gone(record) => is_gone(cluster, record),
         Claim::Has(broker, record) => find(cluster, record).is_some_and(|found| {
             let replica = cluster.replica(*broker, found.batch.partition);
-            replica.is_some_and(|replica| has_all(&replica.log, &found.records, replica.log.end().0))
+            replica
+                .is_some_and(|replica| has_all(&replica.log, &found.records, replica.log.end().0))
         }),
         Claim::IsrHas(partition, broker) => cluster
             .registration(*partition)
@@ -68,10 +69,11 @@ fn is_true(cluster: &Cluster, claim: &Claim) -> bool {
         Claim::Fenced(broker) => {
             cluster.broker(*broker).is_some() && cluster.standing(*broker) == BrokerStanding::Fenced
         }
-        Claim::Diverged(partition) => cluster.verdicts().iter().any(|(_, verdict)| {
-            matches!(verdict, Verdict::Diverged { partition: found, .. } if found == partition)
-        }),
-Claim::Application(claim) if let Some(holds) = group::state_holds(cluster, claim) => holds,
+        Claim::Diverged(partition) => cluster
+            .verdicts()
+            .iter()
+            .any(|(_, verdict)| verdict.diverged_partition() == Some(*partition)),
+        Claim::Application(claim) if let Some(holds) = group::state_holds(cluster, claim) => holds,
         Claim::Quiet => cluster.is_quiet(),
         Claim::Answered(record) => {
             outcome(cluster, record).is_some_and(|outcome| outcome != ProduceOutcome::Pending)
@@ -179,8 +181,23 @@ fn measured(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
 /// Whether a command would be refused now, and with which error, if it is Kafka that refuses it.
 fn refusal(cluster: &Cluster, command: &Command) -> Option<Option<ErrorCode>> {
     let mut events = Vec::new();
-    if cluster.clone().submit(command, &mut events).is_err() {
-        return Some(None);
+    match cluster.clone().submit(command, &mut events) {
+        // These are limits of the model. Kafka could accept the command.
+        Err(
+            Refusal::NoRoom(_)
+            | Refusal::Full
+            | Refusal::FixedVoters
+            | Refusal::MetadataAtRisk
+            | Refusal::BadCount(_)
+            | Refusal::BadRate(_)
+            | Refusal::NameTaken(_),
+        ) => return None,
+        Err(Refusal::StillRunning(_)) if matches!(command, Command::Unregister(_)) => return None,
+        Err(Refusal::Producer(ProducerRefusal::Fenced(_))) => {
+            return Some(Some(ErrorCode::ProducerFenced));
+        }
+        Err(_) => return Some(None),
+        Ok(()) => {}
     }
     events.iter().find_map(|event| match event.fact {
         Fact::RequestRefused { error, .. }

@@ -3,7 +3,6 @@
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
-use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
@@ -30,6 +29,9 @@ pub struct RunOutcome {
     pub unknown: u32,
     /// In the leader's log more than once.
     pub duplicated: u32,
+    /// Acknowledged, and then aborted because their transaction timed out.
+    #[serde(default)]
+    pub aborted_by_timeout: u32,
     /// For how long the producer could not get a write with the run's strongest `acks` acknowledged by some partition.
     #[serde(rename = "withoutWritesMs")]
     pub without_writes: Millis,
@@ -52,7 +54,7 @@ pub struct RunOutcome {
     pub went_offline: bool,
     /// Whether some partition has no running leader at the end.
     pub ends_without_leader: bool,
-    /// Whether replicas differ below the high watermark.
+    /// Whether replicas differ below the high watermark, or disagree about a deleted key.
     pub diverged: bool,
     /// Acknowledged offset commits that were lost.
     pub lost_commits: u32,
@@ -155,6 +157,9 @@ impl RunOutcome {
             ..RunOutcome::default()
         };
         for batch in written(cluster) {
+            if cluster.ledger().is_aborted_by_timeout(batch) {
+                outcome.aborted_by_timeout += batch.count;
+            }
             match batch.outcome {
                 ProduceOutcome::Acked(_) => outcome.acknowledged += batch.count,
                 ProduceOutcome::Refused(_) => outcome.rejected += batch.count,
@@ -182,10 +187,8 @@ impl RunOutcome {
         }
         outcome.duplicated =
             user_partitions(cluster).map(|id| cluster.duplicated_records(id).len() as u32).sum();
-        outcome.diverged = cluster
-            .verdicts()
-            .iter()
-            .any(|(_, verdict)| matches!(verdict, Verdict::Diverged { .. }));
+        outcome.diverged =
+            cluster.verdicts().iter().any(|(_, verdict)| verdict.diverged_partition().is_some());
         outcome
     }
 }

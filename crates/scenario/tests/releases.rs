@@ -61,6 +61,9 @@ fn a_case_ends_differently_without_its_cause() {
         ("kraft-ignores-unclean", "kafka=3.6", "kafka=3.9"),
         ("kraft-ignores-unclean", "kafka=3.6", "generation=kip320"),
         ("log-dir-report-timeout", "wait 45s", "wait 5s"),
+        ("fetch-slower-than-timeout", "slow 3 20s\nuntil not isr has 3", "slow 3 14s"),
+        ("grow-with-broker-down", "kafka=2.0", "kafka=4.4"),
+        ("transaction-outlives-outage", "wait 2min", "wait 2s"),
         ("rolled-segment", " segment.records=1", ""),
         ("zookeeper-quick-restart", "metadata=zookeeper", "metadata=kraft"),
         ("zookeeper-quick-restart", "kafka=3.9", "kafka=2.4"),
@@ -260,4 +263,33 @@ fn a_part_of_a_link_that_the_release_lacks_has_a_reason() {
     assert_eq!(link.notes, [Note::left_out("metadata=zookeeper")]);
     assert!(reason("metadata=zookeeper").unwrap().contains("no ZooKeeper mode"));
     assert_eq!(reason("rf=none"), None);
+}
+
+#[test]
+fn a_limit_of_the_model_is_no_refusal() {
+    for lines in
+        ["topic t rf=3\nexpect refused grow t to=2", "topic t rf=3\nexpect refused unregister 0"]
+    {
+        assert!(!holds(&format!("scenario s\ncluster kafka=4.4 brokers=3\n{lines}")), "{lines}");
+    }
+    assert!(holds(&changed("grow-with-broker-down", "\ngrow t to=2", "")));
+}
+
+#[test]
+fn only_a_replica_that_missed_a_tombstone_disagrees_about_its_key() {
+    let diverges = |from, to| play(&changed("tombstone-missed", from, to)).outcome().diverged;
+    assert!(diverges("kafka=4.1", "kafka=3.9"));
+    assert!(!diverges("delete.retention.ms=10000", "delete.retention.ms=1000000"));
+    assert!(!diverges("produce f4 to t key=x", "produce f4 to t key=k"));
+}
+
+#[test]
+fn the_outcome_counts_what_a_timeout_aborts() {
+    let aborted = |end| {
+        play(&changed("transaction-outlives-outage", "wait 2min", end)).outcome().aborted_by_timeout
+    };
+    assert_eq!(
+        ["wait 2min", "abort t1\nwait 2min", "commit t1\nwait 2min"].map(aborted),
+        [5, 0, 0]
+    );
 }

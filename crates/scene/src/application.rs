@@ -7,7 +7,7 @@ use std::rc::Rc;
 use highwater_engine::Node;
 use highwater_engine::obstacle::RetryLimit;
 use highwater_phrase::application::ApplicationLabel;
-use highwater_protocol::BrokerId;
+use highwater_protocol::{BrokerId, BrokerSet};
 
 use crate::draw::Style;
 use crate::model::{GroupView, PartitionView, Scene};
@@ -57,6 +57,7 @@ pub struct SceneSnapshot {
     pub(crate) other_partitions: Vec<Rc<PartitionView>>,
     /// Every broker, even if the scene leaves it out. Racks and combined controllers go by the place in this list.
     pub(crate) all_brokers: Vec<BrokerId>,
+    pub(crate) replaced_disks: BrokerSet,
     pub(crate) groups: Vec<AddedGroup>,
     pub(crate) members: BTreeMap<u8, Chip>,
     /// The lag of each consumer that reads something.

@@ -40,6 +40,8 @@ pub enum Property {
     Worded,
     /// Every event can be drawn.
     Drawn,
+    /// What is said and drawn about a run is true of it.
+    Meaning,
 }
 
 /// A property that does not hold.

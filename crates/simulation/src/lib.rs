@@ -11,6 +11,8 @@ mod exceptions;
 mod failure;
 mod generate;
 mod invariants;
+#[doc(hidden)]
+pub mod meaning;
 mod preconditions;
 mod presentation;
 mod random;
@@ -21,17 +23,21 @@ mod shrink;
 mod topics;
 
 use highwater_protocol::Generation;
+use highwater_scenario::Timeline;
 
 pub use coverage::Coverage;
 pub use failure::{Failure, Property};
 pub use generate::Faults;
 
-use failure::catch_panic;
+use failure::{Checked, catch_panic};
 use run::Run;
 
 /// Wording and drawing cost many times more than playing. They are checked for one seed in so many, and for
 /// every run with a new kind of event.
 const PRESENT_EVERY: u64 = 40;
+
+/// What is said about a run is checked for those, and for one seed in so many.
+const MEANING_EVERY: u64 = 4;
 
 /// One seed in so many plays [`Faults::Failovers`]. Among all commands, several failovers in a row are rare.
 const FAILOVERS_EVERY: u64 = 10;
@@ -74,10 +80,13 @@ impl Simulation {
     /// # Errors
     /// The run, not yet shrunk, if it fails.
     pub fn run(&mut self, seed: u64) -> Result<(), Counterexample> {
+        std::env::var("ALL").map(|_| eprintln!("SEED {seed}")).ok(); // TEMP
         let faults = if seed % FAILOVERS_EVERY == 1 { Faults::Failovers } else { Faults::Any };
         let run = self.play(&generate::scenario(seed, None, faults))?;
         if seed.is_multiple_of(PRESENT_EVERY) || self.coverage.lacks_any(&run.events) {
             present(&run)?;
+        } else if seed.is_multiple_of(MEANING_EVERY) {
+            on_timeline(&run, check_meaning)?;
         }
         self.coverage.add(&run);
         Ok(())
@@ -124,8 +133,20 @@ impl Simulation {
 }
 
 fn present(run: &Run) -> Result<(), Counterexample> {
-    let result = catch_panic(|| presentation::check(&run.on_timeline()?));
-    result.map_err(|failure| counterexample(run, failure))
+    on_timeline(run, |timeline| {
+        check_meaning(timeline).and_then(|()| presentation::check(timeline))
+    })
+}
+
+#[rustfmt::skip] // TEMP
+fn check_meaning(timeline: &Timeline) -> Checked {
+if std::env::var("ALL").is_ok() { for it in meaning::of_run(timeline).failures { eprintln!("FALSE {}", it.message); } return Ok(()); } // TEMP
+if let Ok(kind) = std::env::var("KIND") { return meaning::of_run(timeline).failures.into_iter().find(|it| it.message.starts_with(&kind)).map_or(Ok(()), Err); } // TEMP
+meaning::of_run(timeline).failures.into_iter().next().map_or(Ok(()), Err)
+}
+
+fn on_timeline(run: &Run, check: impl Fn(&Timeline) -> Checked) -> Result<(), Counterexample> {
+    catch_panic(|| check(&run.on_timeline()?)).map_err(|failure| counterexample(run, failure))
 }
 
 fn counterexample(run: &Run, failure: Failure) -> Counterexample {

@@ -14,9 +14,6 @@ use highwater_scenario::{Held, ScriptEnd, Timeline};
 use highwater_simulation::{Faults, Property, Simulation, find_historical_bug};
 use rayon::prelude::*;
 
-#[global_allocator]
-static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
-
 #[test]
 fn fixed_seeds_pass_and_reach_every_command_and_event() {
     let missing_in = |seeds: Range<u64>| {

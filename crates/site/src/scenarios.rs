@@ -1,5 +1,6 @@
 //! The texts and pictures of each scenario's page.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::rc::Rc;
 use std::{fs, io};
@@ -15,7 +16,7 @@ pub(crate) fn figures() -> Result<Vec<(&'static str, Figure)>, String> {
     let figure = |slug| {
         let scenario = library::scenario(slug)
             .ok_or_else(|| format!("{slug} has errors: run `highwater check` on its file"))?;
-        Ok((slug, Figure::new(Rc::new(scenario), Settings::default())))
+        Ok((slug, Figure::with_release(Rc::new(scenario))))
     };
     library::slugs().map(figure).collect()
 }
@@ -79,8 +80,17 @@ fn page_texts(slug: &str, figure: &Figure, lang: Lang) -> Value {
         "lesson": said(&notes.lesson, lang),
         "questions": Value::from_iter(notes.questions.iter().map(|it| said(it, lang))),
         "procedures": Value::from_iter(procedures),
+        "settings": Some(figure.current_settings().write()).filter(|it| !it.is_empty()),
+        "kafka": versions(figure),
         "firstCaption": figure.take().map(|take| take.text(0, lang)),
     })
+}
+
+/// The versions of Kafka that a figure plays.
+fn versions(figure: &Figure) -> String {
+    let sides = figure.take().into_iter().chain(figure.other());
+    let versions = BTreeSet::from_iter(sides.map(|it| it.timeline().last().kafka()));
+    versions.iter().map(|it| it.label()).collect::<Vec<_>>().join(" / ")
 }
 
 pub(crate) fn said(text: &Text, lang: Lang) -> &str {
@@ -98,12 +108,30 @@ mod tests {
             ("replicas-and-failover", "elects broker 1"),
             ("acks-min-isr", "a3 is rejected"),
         ] {
-            let figure =
-                Figure::new(Rc::new(library::scenario(slug).unwrap()), Settings::default());
+            let figure = Figure::with_release(Rc::new(library::scenario(slug).unwrap()));
             assert!(
                 figure.take().unwrap().text(decisive_scene(&figure), Lang::En).contains(caption),
                 "{slug}"
             );
         }
+    }
+
+    #[test]
+    fn the_library_plays_releases_unless_a_script_needs_its_generation() {
+        let figures = figures().unwrap();
+        let has_generation = |figure: &Figure| {
+            figure
+                .take()
+                .into_iter()
+                .chain(figure.other())
+                .any(|it| it.timeline().last().kafka().release().is_none())
+        };
+        let listed =
+            figures.iter().filter(|(slug, _)| crate::listing::slugs().any(|it| it == *slug));
+        let left: BTreeSet<_> =
+            listed.filter(|(_, it)| has_generation(it)).map(|(slug, _)| *slug).collect();
+        assert_eq!(left, ["cut-link", "divergence-200", "hw-after-failover", "kip101-loss"].into());
+        let (_, switch) = figures.iter().find(|(slug, _)| *slug == "two-crashes").unwrap();
+        assert_eq!(versions(switch), "0.10 ZooKeeper / 0.11 ZooKeeper");
     }
 }

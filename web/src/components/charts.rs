@@ -52,7 +52,7 @@ pub(super) fn Charts(ui: &Ui) -> Html {
     let state = run.state_at(store.position());
     let now = Sample::of(&state);
     let unknown = || "–".to_owned();
-    let latency = charts::latest_latency(&state).map_or_else(unknown, |ms| ack_latency(lang, ms));
+    let latency = charts::latency_label(&state, lang);
     let labels = [
         ("isr", words::chart_isr(lang, now.isr, now.min_isr), now.isr < now.min_isr),
         ("latency", words::chart_latency(lang, latency), false),

@@ -102,7 +102,8 @@ impl Store {
             Intent::Brought(link, None) if wanted(&link).is_none() => self.show(&link, None),
             Intent::Brought(_, None) => self.notice = Some(Notice::NotFetched),
             Intent::OpenFreePlay => {
-                self.show(&Link { slug: FREE_PLAY.to_owned(), ..Link::default() }, None);
+                let settings = Settings::of_kafka(KafkaVersion::latest());
+                self.show(&Link { slug: FREE_PLAY.to_owned(), settings, ..Link::default() }, None);
             }
             _ => {}
         }

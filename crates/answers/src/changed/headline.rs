@@ -68,6 +68,7 @@ fn has_no_acks(scenario: &Scenario, settings: &Settings) -> bool {
 pub(super) fn loss(scenario: &Scenario, settings: &Settings, now: &RunOutcome) -> Finding {
     match now.lost {
         0 if now.unprocessed == 0
+            && now.aborted_by_timeout == 0
             && !now.diverged
             && now.lost_commits == 0
             && !now.ends_without_leader =>
@@ -116,6 +117,11 @@ pub(super) fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, 
     note(now.diverged, before.diverged, Finding::Diverged(now.diverged));
     note(now.lost_commits > 0, before.lost_commits > 0, Finding::LostCommits(now.lost_commits > 0));
     note(now.unprocessed > 0, before.unprocessed > 0, Finding::Unprocessed(now.unprocessed));
+    note(
+        now.aborted_by_timeout > 0,
+        before.aborted_by_timeout > 0,
+        Finding::Aborted(now.aborted_by_timeout),
+    );
     for (now, before, finding) in [
         (now.reprocessed, before.reprocessed, Finding::Reprocessed(now.reprocessed)),
         (now.rejected, before.rejected, Finding::Rejected(now.rejected)),

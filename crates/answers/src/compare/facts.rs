@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use highwater_engine::{Cluster, PartitionId};
 use highwater_phrase::Locale;
-use highwater_phrase::{Label, Lang, caption};
+use highwater_phrase::{Label, Lang, caption, record_label};
 use highwater_protocol::control::PartitionRegistration;
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerId, BrokerSet};
@@ -66,7 +66,7 @@ impl ComparedMoment {
         let row = |name: Rc<str>| {
             let loses =
                 self.known().any(|known| differences::fate(known, &name) == BatchFate::Lost);
-            let row = self.row(name.to_string(), |cluster| {
+            let row = self.row(record_label(&name), |cluster| {
                 let answer = changed::answer_in(cluster, &name).say(self.locale.lang);
                 let fate = changed::fate_in(cluster, &name).text(self.locale.lang);
                 Some(format!("{answer}, {fate}"))
@@ -151,7 +151,7 @@ fn held(cluster: &Cluster, replica: &Replica, lang: Lang) -> String {
         }
     }
     let run = |(name, count, epoch): &(Rc<str>, u32, u32)| {
-        let epoch = caption::epoch(lang, *epoch);
+        let (name, epoch) = (record_label(name), caption::epoch(lang, *epoch));
         match count {
             1 => format!("{name} ({epoch})"),
             count => format!("{name} {count} ({epoch})"),

@@ -222,6 +222,7 @@ fn is_same(a: &Verdict, b: &Verdict) -> bool {
             Verdict::Diverged { partition: p, offset: a, .. },
             Verdict::Diverged { partition: q, offset: b, .. },
         ) => (p, a) == (q, b),
+        (Verdict::TombstoneMissed { .. }, _) => a == b,
         _ => false,
     }
 }

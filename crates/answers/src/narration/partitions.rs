@@ -49,7 +49,10 @@ impl Step<'_> {
             return self.add_in(id, Rank::Cause, AT_END, clause);
         };
         if !is_up(leader) {
-            return self.add_in(id, Rank::Result, AT_END, Clause::AwaitingElection);
+            let is_new = self.last(id, |fact| matches!(fact, Fact::LeaderElected { .. })).is_some();
+            let clause =
+                if is_new { Clause::NewLeaderDown(leader) } else { Clause::AwaitingElection };
+            return self.add_in(id, Rank::Result, AT_END, clause);
         }
         let election = self.events.iter().rev().find_map(|event| match event.fact {
             Fact::LeaderElected { partition, from, .. } if partition == id => {

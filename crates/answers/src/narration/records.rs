@@ -112,20 +112,28 @@ impl Step<'_> {
                     let is_commit = after.ledger().commit_in(batch.first).is_some();
                     let kept = batch.count - (loss.end.0 - loss.first.0);
                     lost.extend(
-                        ids(batch).skip(kept as usize).map(|record| (is_commit, event.id, record)),
+                        ids(batch)
+                            .skip(kept as usize)
+                            .map(|record| ((is_commit, loss.acks == Acks::None), event.id, record)),
                     );
                 }
                 Fact::Broken(Verdict::Diverged { offset, .. }) => {
                     diverged = Some((event.id, *offset))
                 }
+                Fact::Broken(Verdict::TombstoneMissed { broker, key, .. }) => self.add(
+                    Rank::Loss,
+                    event.id,
+                    Clause::TombstoneMissed(*broker, key.to_string()),
+                ),
                 _ => {}
             }
         }
-        for (is_commit, at, lost) in grouped(lost) {
+        for ((is_commit, has_no_ack), at, lost) in grouped(lost) {
+            let clause = if has_no_ack { Clause::SentLost } else { Clause::Lost };
             self.add(
                 Rank::Loss,
                 at,
-                if is_commit { Clause::LostCommit } else { Clause::Lost(records(after, lost)) },
+                if is_commit { Clause::LostCommit } else { clause(records(after, lost)) },
             );
         }
         if let Some((at, offset)) = diverged {

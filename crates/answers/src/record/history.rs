@@ -2,12 +2,14 @@
 
 use highwater_engine::event::{HighWatermarkCause, RemovedBy};
 use highwater_engine::ledger::{Append, ProduceOutcome};
+use highwater_engine::transactions::TransactionPart;
 use highwater_engine::verdict::{Loss, LostBy, Verdict};
 use highwater_engine::{Event, EventId, Fact};
 use highwater_phrase::difference::FateWord;
 use highwater_phrase::fate::{CopyState, Term};
 use highwater_phrase::tell;
 use highwater_protocol::BrokerId;
+use highwater_protocol::produce::Acks;
 
 use super::replicas::{self, ReplicaHistory, When};
 use super::subject::RecordSubject;
@@ -28,6 +30,8 @@ pub enum Statement {
     Read(BrokerId),
     /// The consumer fetched them from this broker, and did not deliver them.
     Hidden(BrokerId),
+    /// This member of a group polled them.
+    Polled(u8),
     NotRead,
     Removed(BrokerId, CopyState),
     NotRemoved,
@@ -37,6 +41,9 @@ pub enum Statement {
     NotAcknowledged,
     /// They were acknowledged, and the leader has them.
     Kept,
+    /// Retention or compaction has removed them from the leader.
+    Cleaned,
+    AbortedByTimeout,
     Undecided,
     HeldBy(Vec<u8>),
     HeldLastBy(Vec<u8>),
@@ -117,13 +124,39 @@ fn committed(subject: &RecordSubject<'_>) -> Entry {
 
 fn read(subject: &RecordSubject<'_>, event: &Event) -> Option<Entry> {
     let statement = match event.fact {
-        Fact::Consumed { partition, from, to, broker, .. }
-            if partition == subject.partition()
-                && subject.was_in(event.id, broker, from.0..to.0) =>
+        Fact::Consumed { partition, from, to, broker, hidden }
+            if partition == subject.partition() && subject.was_appended_in(from.0..to.0) =>
         {
-            let is_delivered =
-                subject.past.after(event.id).consumer()?.read.iter().any(|(_, it)| subject.is(it));
-            if is_delivered { Statement::Read(broker) } else { Statement::Hidden(broker) }
+            let earlier = subject.past.before(event.id).consumer()?.read.len();
+            if subject
+                .past
+                .after(event.id)
+                .consumer()?
+                .read
+                .iter()
+                .skip(earlier)
+                .any(|(_, it)| subject.is(it))
+            {
+                Statement::Read(broker)
+            } else {
+                let is_transactional = subject.ledger().part != TransactionPart::None;
+                (hidden > 0 && is_transactional && subject.was_in(event.id, broker, from.0..to.0))
+                    .then_some(Statement::Hidden(broker))?
+            }
+        }
+        Fact::Polled { partition, from, to, member }
+            if partition == subject.partition() && subject.was_appended_in(from.0..to.0) =>
+        {
+            let state = subject.past.after(event.id);
+            let consumer = state.members().iter().find(|it| it.id.consumer == member)?;
+            // A consumer that exits at once keeps nothing of what it has polled.
+            let is_polled = match consumer.is_up {
+                true => consumer.work.iter().any(|it| subject.contains(it.record)),
+                false => {
+                    subject.was_in(event.id, state.registration(partition)?.leader?, from.0..to.0)
+                }
+            };
+            is_polled.then_some(Statement::Polled(member))?
         }
         _ => return None,
     };
@@ -164,9 +197,13 @@ fn verdict(subject: &RecordSubject<'_>) -> Entry {
     let (state, batch) = (&subject.state, subject.ledger());
     let statement = match state.acting_leader(batch.partition) {
         _ if subject.is_lost() => Statement::LostWithoutVerdict,
-        _ if !matches!(batch.outcome, ProduceOutcome::Acked(_)) => Statement::NotAcknowledged,
+        _ if batch.acks == Acks::None || !matches!(batch.outcome, ProduceOutcome::Acked(_)) => {
+            Statement::NotAcknowledged
+        }
+        _ if state.ledger().is_aborted_by_timeout(batch) => Statement::AbortedByTimeout,
         Some(leader) if !subject.held(leader.broker).is_empty() => Statement::Kept,
-        _ => Statement::Undecided,
+        Some(_) => Statement::Cleaned,
+        None => Statement::Undecided,
     };
     (statement, None)
 }
@@ -177,8 +214,8 @@ fn last_copy(subject: &RecordSubject<'_>, removals: &[Entry]) -> Option<Entry> {
     if let Some((_, loss)) = loss(subject) {
         let last: Vec<u8> = loss.last_copies.iter().map(|id| id.0).collect();
         let statement = match last[..] {
+            _ if !holders.is_empty() => Statement::HeldBy(holders),
             [] => Statement::Nowhere,
-            _ if last.iter().any(|id| holders.contains(id)) => Statement::HeldBy(last),
             _ => Statement::HeldLastBy(last),
         };
         return Some((statement, None));

@@ -44,15 +44,30 @@ pub(super) fn of(subject: &RecordSubject<'_>) -> Vec<ReplicaHistory> {
 
 fn of_broker(subject: &RecordSubject<'_>, broker: BrokerId) -> ReplicaHistory {
     let arrival = arrival(subject, broker);
-    let removals = subject.removals().filter(|it| it.broker == broker).filter_map(|removal| {
-        let state = match subject.past.event(removal.event)?.fact {
-            Fact::Removed { by: RemovedBy::Cut(rule), .. } => CopyState::Cut(rule),
-            _ => CopyState::PowerCut,
-        };
-        Some((state, subject.when(removal.event)))
-    });
-    let removals: Vec<_> = removals.collect();
+    let truncations = subject.removals().filter(|it| it.broker == broker);
+    let mut positions: Vec<usize> = truncations.map(|it| subject.when(it.event).position).collect();
+    let deletions = subject
+        .events()
+        .filter(|it| it.fact == Fact::CopyDeleted { partition: subject.partition(), broker });
+    positions.extend(
+        deletions
+            .map(|it| subject.when(it.id).position)
+            .filter(|at| !subject.held_at(at - 1, broker).is_empty()),
+    );
+    positions.sort_unstable();
     let held = subject.held(broker);
+    // A follower's retention and compaction have no event, so the step in which the last record went is searched for.
+    if let Some(arrival) = arrival.filter(|_| held.is_empty())
+        && positions
+            .last()
+            .is_none_or(|at| *at < arrival.position || !subject.held_at(*at, broker).is_empty())
+    {
+        let since = Vec::from_iter(arrival.position..subject.moment.position);
+        positions.push(
+            arrival.position + since.partition_point(|at| !subject.held_at(*at, broker).is_empty()),
+        );
+    }
+    let removals: Vec<_> = positions.into_iter().map(|at| removal(subject, broker, at)).collect();
     let states = match subject.state.replica(broker, subject.partition()) {
         Some(replica) if !held.is_empty() => {
             let (disk, cache): (Vec<u32>, _) =
@@ -60,10 +75,40 @@ fn of_broker(subject: &RecordSubject<'_>, broker: BrokerId) -> ReplicaHistory {
             let parts = [(CopyState::OnDisk, disk), (CopyState::InPageCache, cache)];
             parts.into_iter().filter(|(_, offsets)| !offsets.is_empty()).collect()
         }
-        None if arrival.is_some() => vec![(CopyState::CopyDeleted, held)],
+
         _ => vec![(removals.last().map_or(CopyState::NeverHad, |(state, _)| *state), held)],
     };
     ReplicaHistory { broker, arrival, removals, states }
+}
+
+/// How records left a broker's log in the step that led to a position.
+fn removal(subject: &RecordSubject<'_>, id: BrokerId, position: usize) -> (CopyState, When) {
+    let (run, partition) = (subject.moment.timeline, subject.partition());
+    let (held, state) = (subject.held_at(position - 1, id), run.state_at(position));
+    let is_below_start =
+        state.replica(id, partition).is_some_and(|it| held.last() < Some(&it.log.start().0));
+    let cleaned = if is_below_start { CopyState::Deleted } else { CopyState::Compacted };
+    let mut events =
+        run.events_at(position).iter().filter(|it| it.fact.partition() == Some(partition));
+    let found = events.find_map(|event| {
+        let (broker, how) = match event.fact {
+            Fact::Removed { broker, from, to, .. } if from <= to => (broker, cleaned),
+            Fact::Removed { broker, by: RemovedBy::Cut(rule), .. } => {
+                (broker, CopyState::Cut(rule))
+            }
+            Fact::Removed { broker, by: RemovedBy::PowerCut, .. } => (broker, CopyState::PowerCut),
+            Fact::CopyDeleted { broker, .. } if state.has_new_disk(state.broker(broker)?) => {
+                (broker, CopyState::DiskLost)
+            }
+            Fact::CopyDeleted { broker, .. } => (broker, CopyState::CopyDeleted),
+            Fact::RecordsDeleted { broker, .. } | Fact::LogCompacted { broker, .. } => {
+                (broker, cleaned)
+            }
+            _ => return None,
+        };
+        (broker == id).then_some((how, When { position, event: Some(event.id) }))
+    });
+    found.unwrap_or((cleaned, When { position, event: None }))
 }
 
 fn arrival(subject: &RecordSubject<'_>, broker: BrokerId) -> Option<When> {

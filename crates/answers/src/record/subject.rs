@@ -96,8 +96,12 @@ impl<'a> RecordSubject<'a> {
 
     /// Whether an entry is one of the records.
     pub(super) fn is(&self, entry: &Entry) -> bool {
+        self.contains(entry.record)
+    }
+
+    pub(super) fn contains(&self, record: RecordId) -> bool {
         let first = self.ledger().first.0;
-        (first + self.places.start..first + self.places.end).contains(&entry.record.0)
+        (first + self.places.start..first + self.places.end).contains(&record.0)
     }
 
     /// The last of the records.
@@ -145,17 +149,19 @@ impl<'a> RecordSubject<'a> {
         (0..past.until.0).filter_map(move |id| past.event(EventId(id)))
     }
 
-    /// Whether the log of a copy had one of the records in a range right after an event.
+    /// Whether a leader appended one of the records in a range. This needs no replay.
+    pub(super) fn was_appended_in(&self, range: Range<u32>) -> bool {
+        let mut appended = self.ledger().appends.iter().map(|it| self.offsets(it.first));
+        appended.any(|offsets| offsets.start < range.end && range.start < offsets.end)
+    }
+
+    /// Whether a broker's log had one of the records in a range right after an event.
     pub(super) fn was_in(&self, event: EventId, broker: BrokerId, range: Range<u32>) -> bool {
-        let near = |append: &highwater_engine::ledger::Append| {
-            let offsets = self.offsets(append.first);
-            offsets.start < range.end && range.start < offsets.end
-        };
-        if !self.ledger().appends.iter().any(near) {
-            return false;
-        }
-        let state = self.past.after(event);
-        held(self, &state, broker).iter().any(|offset| range.contains(offset))
+        self.was_appended_in(range.clone())
+            && self
+                .held_at(self.past.position_of(event), broker)
+                .iter()
+                .any(|it| range.contains(it))
     }
 }
 

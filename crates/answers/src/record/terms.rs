@@ -41,6 +41,9 @@ fn say(subject: &RecordSubject<'_>, statement: &Statement) -> String {
             return tell::loss_cause(locale, subject.state.ledger(), loss, *by);
         }
         Statement::LostWithoutVerdict => return fate::lost_without_verdict(lang),
+        Statement::Polled(member) => return fate::polled(lang, member),
+        Statement::Cleaned => return fate::cleaned(lang),
+        Statement::AbortedByTimeout => return fate::aborted(lang),
         Statement::NeverAppended => Said::NeverAppended,
         Statement::Preloaded => Said::FromTheStart,
         Statement::Committed(hw) => Said::Passed { hw: *hw },

@@ -5,12 +5,14 @@ use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::BatchId;
 use highwater_engine::{Cluster, Event, Fact, PartitionId};
 use highwater_phrase::cause::Detail;
+use highwater_phrase::tell::Reason;
 use highwater_protocol::control::{PartitionRegistration, isr_needs_no_elr};
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::read::Isolation;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset};
 
 use super::past::Past;
+use crate::narration;
 
 /// Words a detail.
 type Say<'a> = &'a dyn Fn(Detail<'_>) -> String;
@@ -23,7 +25,8 @@ pub(super) fn of(past: Past<'_>, event: &Event, state: &Cluster, say: Say<'_>) -
             candidates(past, event, *partition, with_elr, say)
         }
         Fact::WentOffline { partition, .. } => candidates(past, event, *partition, true, say),
-        Fact::Fenced { .. } => session(past, event, state, say),
+        Fact::Fenced { broker } => session(past, event, *broker, say),
+        Fact::Stopped { .. } if is_disk_failure(past, event, state) => None,
         Fact::Stopped { broker, .. } => checkpoint(past, event, *broker, say),
         Fact::IsrChanged { partition, to, elr, .. } => {
             let kept: BrokerSet = to.iter().chain(elr).copied().collect();
@@ -32,7 +35,7 @@ pub(super) fn of(past: Past<'_>, event: &Event, state: &Cluster, say: Say<'_>) -
         Fact::Consumed { broker, partition, .. } if reads_committed(state) => {
             let hw = state.replica(*broker, *partition)?.log.high_watermark().0;
             let lso = state.last_stable(*broker, *partition).0;
-            Some(say(Detail::ReadsUpTo { lso, hw })).filter(|_| lso < hw)
+            (lso < hw).then(|| say(Detail::ReadsUpTo { lso, hw }))
         }
         Fact::Unknown { batch, .. } | Fact::WillRetry { batch, .. }
             if let Some(broker) = silent(past, event, *batch) =>
@@ -51,6 +54,11 @@ pub(super) fn of(past: Past<'_>, event: &Event, state: &Cluster, say: Say<'_>) -
     }
 }
 
+/// Whether a broker stopped because its disk died.
+pub(super) fn is_disk_failure(past: Past<'_>, event: &Event, state: &Cluster) -> bool {
+    matches!(narration::reason(past.timeline, state, event), Some(Reason::StoppedWithDisk(_)))
+}
+
 fn reads_committed(state: &Cluster) -> bool {
     state.consumer().is_some_and(|consumer| consumer.isolation == Isolation::ReadCommitted)
 }
@@ -59,7 +67,8 @@ fn reads_committed(state: &Cluster) -> bool {
 fn silent(past: Past<'_>, event: &Event, batch: BatchId) -> Option<BrokerId> {
     let before = past.before(event.id);
     let to = before.producer().pending.get(&batch)?.to?;
-    before.is_cut(Node::Producer, Node::Broker(to)).then_some(to)
+    (before.is_cut(Node::Producer, Node::Broker(to)) && past.command_of(event.id).is_none())
+        .then_some(to)
 }
 
 fn waited_for(required: Offset, at: Offset, say: Say<'_>) -> Option<String> {
@@ -86,7 +95,8 @@ fn candidates(
 }
 
 /// That no heartbeat came, unless the broker was let go in order.
-fn session(past: Past<'_>, event: &Event, state: &Cluster, say: Say<'_>) -> Option<String> {
+fn session(past: Past<'_>, event: &Event, broker: BrokerId, say: Say<'_>) -> Option<String> {
+    let state = past.before(event.id);
     let cause = event.cause.and_then(|id| past.event(id)).map(|event| &event.fact);
     if matches!(cause, Some(Fact::ShutdownAccepted { .. })) {
         return None;
@@ -97,7 +107,8 @@ fn session(past: Past<'_>, event: &Event, state: &Cluster, say: Say<'_>) -> Opti
         "broker.session.timeout.ms"
     };
     let millis = state.config().timings.session_timeout;
-    Some(say(Detail::SessionOver { setting, millis }))
+    (state.last_heard(broker) + millis <= event.at)
+        .then(|| say(Detail::SessionOver { setting, millis }))
 }
 
 /// That a high watermark falls back to the checkpoint's, where one copy is concerned.

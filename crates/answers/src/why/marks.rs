@@ -118,13 +118,27 @@ impl CopyPlace<'_> {
     }
 
     fn chain_or(&self, last: Option<EventId>, state: StandingWord<'_>) -> Vec<Block> {
-        match last {
+        match last.or_else(|| self.assignment()) {
             Some(id) => vec![self.steps(id)],
             None => {
                 let step = self.stands((self.say)(Present::State(state)).what, String::new(), None);
                 vec![Block::Steps(vec![step])]
             }
         }
+    }
+
+    /// The event that gave the broker this replica, unless it had it from the start.
+    fn assignment(&self) -> Option<EventId> {
+        if self.moment.timeline.state_at(0).replica(self.home, self.partition).is_some() {
+            return None;
+        }
+        self.last(|fact| match fact {
+            Fact::PartitionCreated { partition, replicas }
+            | Fact::ReplicasChanged { partition, replicas, .. } => {
+                *partition == self.partition && replicas.contains(&self.home)
+            }
+            _ => false,
+        })
     }
 
     fn log_end(&self) -> Option<Answer> {
@@ -136,6 +150,7 @@ impl CopyPlace<'_> {
             | Fact::Removed { partition, broker, from, to, .. } => {
                 (*partition, *broker) == (id, home) && from != to
             }
+            Fact::CopyDeleted { partition, broker } => (*partition, *broker) == (id, home),
             _ => false,
         });
         let title = Title::LogEnd { broker: home.0, at };
@@ -149,6 +164,9 @@ impl CopyPlace<'_> {
             Fact::BecameLeader { partition, broker, .. }
             | Fact::BecameFollower { partition, broker, .. } => (*partition, *broker) == (id, home),
             Fact::Stopped { broker, .. } => *broker == home,
+            Fact::ShutdownStarted { broker } | Fact::LogDirOffline { broker, .. } => {
+                *broker == home && replica.role == Role::Idle
+            }
             _ => false,
         });
         let epoch = replica.leader_epoch.map_or(0, |epoch| epoch.0);
@@ -274,9 +292,12 @@ impl CopyPlace<'_> {
                 )
             }
             HighWatermarkRule::At { held_by, .. } => {
-                let holders: Vec<u8> = held_by.iter().map(|id| id.0).collect();
                 let ends = tell::log_ends(&self.state, self.partition, self.home, held_by);
-                let state = if at < log_end && !holders.is_empty() {
+                let holders: Vec<u8> =
+                    ends.iter().filter(|(_, end)| *end == at).map(|(id, _)| *id).collect();
+                let state = if ends.iter().map(|(_, end)| *end).min() != Some(at) {
+                    StandingWord::NotRecomputed { at }
+                } else if at < log_end {
                     StandingWord::HeldBy { ends: &ends, at, log_end, holders: &holders }
                 } else {
                     StandingWord::AllCommitted { ends: &ends, at }

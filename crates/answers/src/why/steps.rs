@@ -76,8 +76,10 @@ pub(crate) fn step(past: Past<'_>, id: EventId, lang: Lang) -> Option<ChainStep>
     let locale = &Locale::of(lang, &state);
     let sentence = narration::sentence(past.timeline, event, lang);
     let mut why = match root::told_by(past, id) {
-        Some(root) => joined(&root::say(past, root, locale), &sentence.why),
-        None => sentence.why,
+        Some(root) if !detail::is_disk_failure(past, event, &state) => {
+            joined(&root::say(past, root, locale), &sentence.why)
+        }
+        _ => sentence.why,
     };
     if let Some(detail) = detail::of(past, event, &state, &|it| it.localize(locale)) {
         why = joined(&why, &detail);
@@ -124,7 +126,7 @@ fn places(fact: &Fact, state: &Cluster, lang: Lang) -> [Words; 2] {
             [vec![hw(broker, partition)], Vec::new()]
         }
         Fact::Appended { batch, broker, partition, first, .. } => {
-            let name = state.ledger().batch(*batch).name.to_string();
+            let name = record_label(&state.ledger().batch(*batch).name);
             let (partition_index, offset) = (partition.0, first.0);
             let record = Mark::Record { partition: partition_index, offset, broker: broker.0 };
             [vec![(name, record)], vec![leo(broker, partition)]]

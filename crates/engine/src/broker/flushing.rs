@@ -1,6 +1,6 @@
 //! How a broker's logs reach the disk. The rules are in `highwater_protocol::flush`.
 
-use highwater_protocol::flush::{FlushPolicy, writeback_at};
+use highwater_protocol::flush::{FlushPolicy, roll_offset, writeback_at};
 use highwater_protocol::log::ReplicaLog;
 use highwater_protocol::{Offset, PartitionId};
 
@@ -15,10 +15,9 @@ fn flush_policy(partition: PartitionId, turn: &Turn<'_>) -> FlushPolicy {
     topic.and_then(|(topic, _)| policies.get(&topic.name)).copied().unwrap_or_default()
 }
 
-/// Kafka rolls before a batch, never within one.
 fn batch_start(log: &ReplicaLog, offset: Offset, turn: &Turn<'_>) -> Offset {
     let position = log.entry(offset).map_or(0, |entry| turn.ledger.position_in_batch(entry.record));
-    Offset(offset.0.saturating_sub(position))
+    roll_offset(offset, position)
 }
 
 impl Broker {

@@ -2,12 +2,12 @@
 //!
 //! Where it may go is decided in `highwater_protocol::leader`.
 
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::HighWatermarkRule;
 use highwater_protocol::leading::Outlook;
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerSet, Offset, PartitionId};
-use highwater_protocol::{Generation, KafkaVersion};
 
 use super::state::Broker;
 use crate::config::ClusterConfig;
@@ -36,7 +36,7 @@ impl Broker {
         &self,
         partition: PartitionId,
         (now, config, kafka): (Millis, &ClusterConfig, KafkaVersion),
-        ask: impl FnOnce(&Replica, &Outlook<'_>) -> T,
+        ask: impl FnOnce(&Replica, &Outlook<'_, KafkaVersion>) -> T,
     ) -> Option<T> {
         let known = |follower| self.fetch_times.get(&(partition, follower)).copied();
         let outlook = Outlook {
@@ -44,12 +44,7 @@ impl Broker {
             times: &|follower| known(follower).unwrap_or_default(),
             now: wall_clock(now),
             lag_max: config.timings.replica_lag_time_max,
-            // The released type takes a generation, which it asks for this one rule.
-            generation: if kafka.equal_end_is_caught_up() {
-                Generation::Kip320
-            } else {
-                Generation::Kip279
-            },
+            generation: kafka,
         };
         Some(ask(self.replica(partition)?, &outlook))
     }

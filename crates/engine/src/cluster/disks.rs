@@ -1,8 +1,8 @@
 //! When a broker notices that a disk is full or has failed. What follows is decided in `highwater_protocol::log_dirs`.
 
-use highwater_protocol::BrokerId;
 use highwater_protocol::fetch::FetchReply;
 use highwater_protocol::log_dirs::{self, Dir};
+use highwater_protocol::{BrokerId, BrokerSet};
 
 use super::{Cluster, Handling};
 use crate::broker::Broker;
@@ -56,6 +56,20 @@ impl Cluster {
             self.effects.fact(Fact::LogDirOffline { broker, dir });
             self.at_broker(broker, Broker::stop_offline_replicas);
         }
+    }
+
+    /// Whether a broker's disk has been replaced since it last ran.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_new_disk(&self, broker: &Broker) -> bool {
+        !broker.has_process() && self.hosts.new_disks.get(&broker.id) == Some(&broker.incarnation)
+    }
+
+    /// The brokers whose disk was replaced at any time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn replaced_disks(&self) -> BrokerSet {
+        self.hosts.new_disks.keys().copied().collect()
     }
 
     /// Whether a running broker has a disk fault that it has not noticed yet.

@@ -218,6 +218,9 @@ impl Cluster {
                     broker.write_back(partition, &mut turn);
                 }
             }
+            Timer::ReplicaRequestTimeout { follower, leader } => {
+                self.time_out_replica_request(follower, leader)
+            }
             Timer::OffsetsRetention => self.expire_offsets(),
             Timer::UncleanRecovery(partition) => self.finish_recovery(partition),
             Timer::Broker { id, incarnation, timer } => {

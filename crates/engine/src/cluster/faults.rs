@@ -51,7 +51,7 @@ impl Cluster {
     }
 
     /// A follower's connection to a leader breaks.
-    fn break_connection(&mut self, follower: BrokerId, leader: BrokerId) {
+    pub(super) fn break_connection(&mut self, follower: BrokerId, leader: BrokerId) {
         let (mut turn, mut nodes) = self.turn(Node::Broker(follower));
         if let Some(broker) = nodes.broker(follower) {
             broker.connection_lost(leader, &mut turn);

@@ -174,9 +174,15 @@ impl Cluster {
         }
     }
 
+    /// A release without KIP-853 has no other kind of quorum.
+    fn has_static_quorum(&self) -> bool {
+        self.deployment().has_static_quorum
+            || self.kafka.release().is_some() && !self.kafka.changes_voters()
+    }
+
     /// Committed metadata is never lost here. An emptied voter of a static quorum could elect one that lacks some.
     pub(super) fn check_empty_voter(&self, id: BrokerId) -> Result<(), Refusal> {
-        if !self.deployment().has_static_quorum {
+        if !self.has_static_quorum() {
             return if self.kafka().changes_voters() { Ok(()) } else { Err(Refusal::FixedVoters) };
         }
         let own = self.quorum.node(id).map_or(&[][..], |node| node.voter.log.entries());
@@ -188,9 +194,10 @@ impl Cluster {
     /// The disk of a controller that is off is replaced by an empty one.
     pub(crate) fn empty_voter(&mut self, controller: BrokerId) {
         self.effects.fact(Fact::ControllerEmptied { controller });
+        let is_static = self.has_static_quorum();
         let mut nodes = self.quorum.voters.iter_mut();
         if let Some(node) = nodes.find(|node| node.voter.id == controller) {
-            if self.hosts.deployment.has_static_quorum {
+            if is_static {
                 node.voter.replace_disk_in_static_quorum();
             } else {
                 node.voter.replace_disk();

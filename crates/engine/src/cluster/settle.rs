@@ -4,10 +4,11 @@
 use std::rc::Rc;
 
 use highwater_protocol::BrokerId;
+use highwater_protocol::Offset;
 use highwater_protocol::lag::Millis;
 
 use super::{Causes, Cluster};
-use crate::broker;
+use crate::broker::{self, Broker};
 use crate::checks::{Checks, Watched};
 use crate::command::Node;
 use crate::digest;
@@ -111,7 +112,7 @@ impl Cluster {
         let id = self.emit(fact, cause, handling.out);
         handling.causes.note(id, about);
         let fact = &handling.out[handling.out.len() - 1].fact;
-        note(&mut self.ledger, fact, self.now);
+        note(&mut self.ledger, &self.brokers, fact, self.now);
         let mut broken = Vec::new();
         let (checks, view) = self.watch();
         checks.look(id, fact, view, &mut broken);
@@ -147,7 +148,9 @@ impl Cluster {
         let fact = Fact::Removed { partition, broker, by, from, to };
         let event = self.happen(fact, handling);
         if !entries.is_empty() {
-            let removal = ledger::Removal { broker, partition, first: to, entries, event };
+            // A log that restarts at its leader's start offset ends later than before.
+            let first = Offset(from.0 - entries.len() as u32);
+            let removal = ledger::Removal { broker, partition, first, entries, event };
             self.ledger.removals.push(removal);
         }
     }
@@ -164,6 +167,7 @@ impl Cluster {
         if is_cut {
             return self.network.hold_back(message);
         }
+        self.time_replica_request(&message);
         let id = self.agenda.enter_message(due);
         self.network.in_flight.insert(id, message);
     }
@@ -271,7 +275,7 @@ impl Cluster {
 }
 
 /// Notes what a fact says of the batches. What producers were told they write down themselves.
-fn note(ledger: &mut Ledger, fact: &Fact, now: Millis) {
+fn note(ledger: &mut Ledger, brokers: &[Broker], fact: &Fact, now: Millis) {
     match *fact {
         Fact::Appended { batch, broker, first, epoch, .. } => {
             ledger.note_append(batch, Append { broker, first, epoch, at: now });
@@ -282,10 +286,15 @@ fn note(ledger: &mut Ledger, fact: &Fact, now: Millis) {
         Fact::HighWatermarkMoved {
             partition,
             to,
+            broker,
             cause: HighWatermarkCause::LeaderMinimum { .. },
             ..
         } => {
-            ledger.note_committed(partition, to, now);
+            if let Some(leader) =
+                broker::position(brokers, broker).and_then(|it| brokers[it].replica(partition))
+            {
+                ledger.note_committed(partition, &leader.log, to, now);
+            }
         }
         _ => {}
     }
@@ -312,6 +321,7 @@ fn is_periodic(timer: Timer) -> bool {
         | Timer::Transactions
         | Timer::Voter(_)
         | Timer::FetchTimeout(..)
+        | Timer::ReplicaRequestTimeout { .. }
         | Timer::UncleanRecovery(_) => false,
     }
 }

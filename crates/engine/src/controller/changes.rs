@@ -42,7 +42,9 @@ pub(super) fn tell_change(
         effects.fact(Fact::WentOffline { partition, before: before_leader, epoch });
         return None;
     };
-    let from = elected_from(before, leader);
+    // A leader's request leads to an election when it adds the last replica of a reassignment to the ISR.
+    let from =
+        if by == IsrChangedBy::Leader { ElectedFrom::Isr } else { elected_from(before, leader) };
     let recovery = after.recovery;
     effects.fact(Fact::LeaderElected {
         partition,

@@ -145,8 +145,8 @@ macro_rules! control {
         name: "copy-deleted",
         category: Category::Cleanup,
         weight: Meaningful,
-        rule: Rule::Reassignment,
-        because: past.found(past.moved(*partition)),
+        rule: if past.command().is_some() { Rule::Load } else { Rule::Reassignment },
+        because: if past.command().is_some() { past.asked() } else { past.found(past.moved(*partition)) },
     }
     /// The controller refused a request about partitions' replicas or number.
     RequestRefused { partition: PartitionId, error: ErrorCode } => {

@@ -58,7 +58,19 @@ impl Before<'_> {
                         Explanation::new(Ground::Event(removal)).with(elected)
                     }
                     LostBy::NeverHad(id) => {
-                        self.found(elected).with(self.hindrance(loss.partition, id))
+                        let ledger = self.history.latest().ledger();
+                        let appended_at = ledger.batch(loss.batch).acked_append.map(|it| it.at);
+                        let deletion = self.last(|it| {
+                            *it == Fact::CopyDeleted { partition: loss.partition, broker: id }
+                        });
+                        match deletion
+                            .filter(|it| appended_at <= self.history.event(*it).map(|it| it.at))
+                        {
+                            Some(deletion) => {
+                                Explanation::new(Ground::Event(deletion)).with(elected)
+                            }
+                            None => self.found(elected).with(self.hindrance(loss.partition, id)),
+                        }
                     }
                 }
             }
@@ -83,6 +95,19 @@ impl Before<'_> {
                         if p == partition && broker != leader && to == from)
                 });
                 self.found(self.elected_at(*partition)).with(seen)
+            }
+            Verdict::TombstoneMissed { partition, broker, .. } => {
+                let cleaned = self.last(
+                    |it| matches!(it, Fact::LogCompacted { partition: id, .. } if id == partition),
+                );
+                let left = self.last(|it| {
+                    matches!(
+                        it,
+                        Fact::IsrChanged { partition: id, from, to, .. }
+                            if id == partition && from.contains(broker) && !to.contains(broker)
+                    )
+                });
+                self.found(left).with(cleaned)
             }
             Verdict::KeyOrderBroken { .. } | Verdict::TransactionEndedEarly { .. } => self.caused(),
         }

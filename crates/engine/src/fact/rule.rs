@@ -3,14 +3,37 @@
 //! The words are Kafka's own (a KIP, an issue, a class, a setting, and the release that brought it) and
 //! are the same in every language. No rule is decided here: a fact names the one that did.
 
+use std::sync::LazyLock;
+
 use highwater_protocol::control::PreviousShutdown;
 use highwater_protocol::follower::CutRule;
+use highwater_protocol::version::{self, MetadataMode};
 use highwater_protocol::{BrokerId, ErrorCode, KafkaVersion};
 
 use super::{IsrChangedBy, RemovedBy};
 
+/// A source, with the first release that has a row of the version table.
+macro_rules! source {
+    ($source:literal) => {
+        $source
+    };
+    ($source:literal, $row:ident) => {{
+        static DATED: LazyLock<String> = LazyLock::new(|| dated($source, version::Rule::$row));
+        &DATED
+    }};
+}
+
+fn dated(source: &str, row: version::Rule) -> String {
+    let (first, _) = MetadataMode::ALL
+        .into_iter()
+        .filter_map(|mode| row.releases(mode))
+        .min()
+        .expect("some release has the rule");
+    format!("{source} · Kafka {first}")
+}
+
 macro_rules! rules {
-    ($($name:ident = $source:literal;)*) => {
+    ($($name:ident = $source:literal $(since $row:ident)?;)*) => {
         /// A rule of Kafka that can be named as the reason of an event.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
         #[expect(missing_docs, reason = "what a rule is, its source says")]
@@ -26,7 +49,7 @@ macro_rules! rules {
             pub fn source(self) -> &'static str {
                 match self {
                     Rule::Nobodys => "",
-                    $(Rule::$name => $source,)*
+                    $(Rule::$name => source!($source $(, $row)?),)*
                 }
             }
         }
@@ -37,7 +60,7 @@ rules! {
     // Clients.
     Produce = "ProduceRequest, acks · Kafka 0.8";
     Append = "Partition.appendRecordsToLeader · Kafka 0.8";
-    ExactlyOnce = "KIP-98 · Kafka 0.11";
+    ExactlyOnce = "KIP-98" since Transactions;
     AckNone = "acks=0 · Kafka 0.8";
     AckLeader = "acks=1 · Kafka 0.8";
     AckAll = "acks=all, DelayedProduce · Kafka 0.8";
@@ -48,31 +71,31 @@ rules! {
     Retry = "RetriableException, retries";
     ClientMetadata = "Metadata.requestUpdate · Kafka 0.8";
     ReadBound = "FetchIsolation.HIGH_WATERMARK · Kafka 0.8";
-    ReadCommitted = "isolation.level=read_committed, KIP-98 · Kafka 0.11";
+    ReadCommitted = "isolation.level=read_committed, KIP-98" since Transactions;
     ListOffsets = "ListOffsets, auto.offset.reset";
-    LatestGuard = "KIP-207 · Kafka 2.2";
+    LatestGuard = "KIP-207" since MonotonicOffsets;
     // Replication.
     Fetch = "ReplicaFetcherThread · Kafka 0.8";
     FetchState = "Partition.updateFollowerFetchState · Kafka 0.8";
-    FetchFencing = "KIP-320 · Kafka 2.1";
+    FetchFencing = "KIP-320" since FetchFencing;
     WrongBroker = "NOT_LEADER_OR_FOLLOWER, Partition.getLocalLog · Kafka 0.8";
     FetchRange = "OFFSET_OUT_OF_RANGE, AbstractFetcherThread · Kafka 0.8";
-    EpochEnd = "KIP-101, OffsetsForLeaderEpoch · Kafka 0.11";
-    EpochAndEnd = "KIP-279, OffsetsForLeaderEpoch · Kafka 2.0";
-    Diverging = "KIP-595, KAFKA-10554 · Kafka 2.8";
+    EpochEnd = "KIP-101, OffsetsForLeaderEpoch" since LeaderEpochs;
+    EpochAndEnd = "KIP-279, OffsetsForLeaderEpoch" since EpochInResponse;
+    Diverging = "KIP-595, KAFKA-10554" since TruncateOnFetch;
     CutOwnHighWatermark = "ReplicaManager.makeFollowers · Kafka 0.8 – 0.10";
-    CutNoEpoch = "KIP-101 · Kafka 0.11";
+    CutNoEpoch = "KIP-101" since LeaderEpochs;
     NoFsync = "log.flush.interval.messages = 9223372036854775807";
     LeaderMinimum = "Partition.maybeIncrementLeaderHW · Kafka 0.8";
-    MinIsrGate = "KAFKA-15583 (KIP-966) · Kafka 3.7";
+    MinIsrGate = "KAFKA-15583 (KIP-966)" since StrictMinIsr;
     FollowerHw = "ReplicaFetcherThread.processPartitionData · Kafka 0.8";
     // The controller.
     IsrGrow = "Partition.maybeExpandIsr · Kafka 0.8";
     IsrShrink = "Partition.maybeShrinkIsr, replica.lag.time.max.ms · Kafka 0.8";
     IsrConflictZk = "Partition.updateIsr, zkVersion · Kafka 0.8";
-    AlterPartitionGrow = "Partition.maybeExpandIsr, KIP-497 · Kafka 2.7";
-    AlterPartitionShrink = "Partition.maybeShrinkIsr, KIP-497 · Kafka 2.7";
-    AlterPartition = "KIP-497 · Kafka 2.7";
+    AlterPartitionGrow = "Partition.maybeExpandIsr, KIP-497" since AlterPartition;
+    AlterPartitionShrink = "Partition.maybeShrinkIsr, KIP-497" since AlterPartition;
+    AlterPartition = "KIP-497" since AlterPartition;
     IsrBrokerGone = "ReplicationControlManager.generateLeaderAndIsrUpdates · KRaft";
     IsrBrokerGoneZk = "KafkaController.onBrokerFailure · ZooKeeper";
     Elr = "KIP-966 · Kafka 4.0";
@@ -80,28 +103,28 @@ rules! {
     ElectZk = "PartitionStateMachine · ZooKeeper";
     Unclean = "unclean.leader.election.enable, KAFKA-1028 · Kafka 0.8.2";
     CleanByDefault = "unclean.leader.election.enable=false, KIP-106 · Kafka 0.11";
-    ElectLeaders = "KIP-460 · Kafka 2.4";
-    Reassignment = "KIP-455 · Kafka 2.4";
+    ElectLeaders = "KIP-460" since UncleanRequest;
+    Reassignment = "KIP-455" since CancelReassignment;
     Growth = "KIP-195 · Kafka 1.0";
     MakeLeader = "Partition.makeLeader · Kafka 0.8";
-    EpochCache = "Partition.makeLeader, KIP-101 · Kafka 0.11";
-    EpochAtElection = "Partition.makeLeader, KAFKA-7415 · Kafka 2.1";
+    EpochCache = "Partition.makeLeader, KIP-101" since LeaderEpochs;
+    EpochAtElection = "Partition.makeLeader, KAFKA-7415" since EpochAtElection;
     MakeFollower = "Partition.makeFollower · Kafka 0.8";
     // Processes.
     Shutdown = "controlled.shutdown.enable · Kafka 0.8";
     Load = "replication-offset-checkpoint, LogLoader";
     Register = "ClusterControlManager.registerBroker · KRaft";
     RegisterZk = "/brokers/ids · ZooKeeper";
-    UnseenRestart = "KIP-380 · Kafka 2.2";
+    UnseenRestart = "KIP-380" since BrokerEpochs;
     Session = "broker.session.timeout.ms, KIP-631 · Kafka 2.8";
     SessionZk = "zookeeper.session.timeout.ms · ZooKeeper";
     Heartbeat = "BrokerHeartbeat, KIP-631 · Kafka 2.8";
     Quorum = "KafkaRaftClient, KIP-595 · Kafka 2.8";
-    Voters = "AddRaftVoter, RemoveRaftVoter, KIP-853 · Kafka 3.9";
+    Voters = "AddRaftVoter, RemoveRaftVoter, KIP-853" since DynamicQuorum;
     // Machines.
-    LogDirFailure = "ReplicaManager.handleLogDirFailure, KIP-112 · Kafka 1.0";
+    LogDirFailure = "ReplicaManager.handleLogDirFailure, KIP-112" since SurviveLogDirFailure;
     Throttle = "follower.replication.throttled.rate, KIP-73 · Kafka 0.10.1";
-    FollowerFetch = "RackAwareReplicaSelector, KIP-392 · Kafka 2.4";
+    FollowerFetch = "RackAwareReplicaSelector, KIP-392" since FetchFromFollowers;
     UncleanRecovery = "unclean.recovery.strategy · KIP-966";
 
     // Consumer groups.
@@ -111,16 +134,16 @@ rules! {
     Retention = "retention.ms, DeleteRecords (KIP-107) · Kafka 0.8, 0.11";
     Compaction = "cleanup.policy=compact, LogCleaner · Kafka 0.8.1";
     OffsetCommit = "OffsetCommit, __consumer_offsets · Kafka 0.9";
-    OffsetsRetention = "offsets.retention.minutes, KIP-211 · Kafka 2.1";
+    OffsetsRetention = "offsets.retention.minutes, KIP-211" since OffsetsExpireWithGroup;
     SessionLimits = "group.min.session.timeout.ms, group.max.session.timeout.ms · Kafka 0.9";
-    InternalTopics = "COORDINATOR_NOT_AVAILABLE, KIP-115 · Kafka 0.11";
+    InternalTopics = "COORDINATOR_NOT_AVAILABLE, KIP-115" since OffsetsTopicNeedsReplicas;
 
     // Disks and timeouts.
     Writeback = "vm.dirty_expire_centisecs, vm.dirty_writeback_centisecs · Linux";
     ScheduledFlush = "flush.ms, log.flush.scheduler.interval.ms";
     RegistrationTimeout = "initial.broker.registration.timeout.ms · KRaft";
     ConnectionTimeoutZk = "zookeeper.connection.timeout.ms · ZooKeeper";
-    LogDirReportTimeout = "log.dir.failure.timeout.ms · Kafka 3.8";
+    LogDirReportTimeout = "log.dir.failure.timeout.ms" since LogDirReportTimeout;
 }
 
 /// Rules that depend on more than which fact it is.

@@ -137,6 +137,7 @@ impl Field for Verdict {
         match self {
             Verdict::AckedRecordLost(loss) => Some(loss.batch),
             Verdict::Diverged { .. }
+            | Verdict::TombstoneMissed { .. }
             | Verdict::ConsumedRecordLost { .. }
             | Verdict::HighWatermarkWentBack { .. }
             | Verdict::KeyOrderBroken { .. }

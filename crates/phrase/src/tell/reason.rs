@@ -1,34 +1,58 @@
 //! The explanations of an event that depend on the state around it.
 
-use highwater_engine::event::{Fact, HighWatermarkCause, RemovedBy};
+use highwater_engine::event::{ElectedFrom, Fact, HighWatermarkCause, RemovedBy};
 use highwater_engine::ledger::{BatchId, Ledger};
 use highwater_engine::verdict::{Loss, LostBy, Verdict};
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::follower::CutRule;
+use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::leader::effective_min_isr;
-use highwater_protocol::{BrokerList, ErrorCode, Offset};
+use highwater_protocol::produce::Acks;
+use highwater_protocol::{BrokerId, BrokerList, ErrorCode, Offset};
 
 use super::{RemovedByEvent, Sentence, log_ends, log_ends_said};
 use crate::Locale;
-use crate::compose::{sentence, text};
+use crate::compose::{TextValue, sentence, text};
 
 /// What is said of an event in place of the usual explanation of its kind.
 #[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Reason {
     /// A write was rejected by `min.insync.replicas`.
-    TooFewInSync { isr: u32, min_isr: u32 },
+    TooFewInSync {
+        isr: u32,
+        min_isr: u32,
+    },
     /// A leader's high watermark is the least of these log end offsets.
-    MinimumOf { ends: Vec<(u8, u32)>, hw: Offset },
+    MinimumOf {
+        ends: Vec<(u8, u32)>,
+        hw: Offset,
+    },
     /// There is no leader although unclean election is on.
     NoReplicaAvailable,
     /// The controller ignores that unclean election is on.
     UncleanIgnored,
     /// There is no leader, and unclean election is off.
-    NoEligibleReplica { isr: BrokerList, has_elr: bool },
+    NoEligibleReplica {
+        isr: BrokerList,
+        has_elr: bool,
+    },
     /// A new leader's log ends so many records below the former high watermark.
-    ShortLog { count: u32, is_power_cut: bool },
+    ShortLog {
+        count: u32,
+        is_power_cut: bool,
+    },
+    /// With `acks=0` a write succeeds without a response.
+    NotAwaited(String, u32),
+    /// The elected broker is down or frozen.
+    ElectedUnresponsive,
+    /// A broker's disk died as it went down. Only the rest of the run shows that.
+    StoppedWithDisk(BrokerId),
+    DiskLost(BrokerId),
+    StartedEmpty,
+    /// A follower's log ended before its leader's began.
+    LogRestarted(BrokerId, Offset),
 }
 
 impl Reason {
@@ -47,7 +71,28 @@ impl Reason {
                 ..
             } => {
                 let ends = log_ends(cluster, partition, broker, held_by);
-                Some(Reason::MinimumOf { ends, hw: to })
+                // The ISR can have changed again in the same step.
+                (ends.iter().map(|(_, end)| *end).min() == Some(to.0))
+                    .then_some(Reason::MinimumOf { ends, hw: to })
+            }
+            Fact::Acked { batch } => {
+                let batch = cluster.ledger().batch(batch);
+                (batch.acks == Acks::None)
+                    .then(|| Reason::NotAwaited(batch.name.to_string(), batch.count))
+            }
+            Fact::LeaderElected { leader, from: ElectedFrom::Isr, .. } => {
+                let responds = cluster.broker(leader)?.has_process()
+                    && !cluster.frozen_brokers().contains(leader);
+                (!responds).then_some(Reason::ElectedUnresponsive)
+            }
+            Fact::CopyDeleted { broker, .. } => {
+                cluster.has_new_disk(cluster.broker(broker)?).then_some(Reason::DiskLost(broker))
+            }
+            Fact::Started { broker } => {
+                cluster.broker(broker)?.replicas.is_empty().then_some(Reason::StartedEmpty)
+            }
+            Fact::Removed { broker, from, to, .. } => {
+                (from < to).then_some(Reason::LogRestarted(broker, to))
             }
             Fact::WentOffline { partition, .. } => offline(cluster, partition),
             Fact::Broken(ref verdict) => short_log(cluster, verdict, removed_by),
@@ -71,6 +116,19 @@ impl Reason {
             Reason::ShortLog { count, is_power_cut: false } => {
                 text!(locale, WhyHwBackShortLog { count })
             }
+            Reason::ElectedUnresponsive => text!(locale, ElectedUnresponsive),
+            Reason::StartedEmpty => text!(locale, StartedEmpty),
+            Reason::NotAwaited(name, count) => {
+                let records = TextValue::Records(name, *count);
+                return Sentence { what: text!(locale, WriteNotAwaited { records }), ..usual };
+            }
+            Reason::StoppedWithDisk(broker) => {
+                return sentence!(locale, StoppedWithDisk { broker });
+            }
+            Reason::DiskLost(broker) => return sentence!(locale, DiskLost { broker }),
+            Reason::LogRestarted(broker, offset) => {
+                return sentence!(locale, LogRestarted { broker, offset });
+            }
             Reason::NoReplicaAvailable => return sentence!(locale, OfflineForAll),
             Reason::UncleanIgnored => return sentence!(locale, OfflineUncleanIgnored),
             Reason::NoEligibleReplica { isr, has_elr: true } => {
@@ -87,7 +145,7 @@ impl Reason {
 fn too_few_in_sync(cluster: &Cluster, batch: BatchId) -> Option<Reason> {
     let id = cluster.ledger().batch(batch).partition;
     let state = cluster.registration(id).filter(|_| cluster.producer().is_up())?;
-    let configured = cluster.config().partition(id)?.0.min_insync_replicas.into();
+    let configured = cluster.min_insync_replicas(id).into();
     let min_isr = effective_min_isr(configured, state.replicas.len(), cluster.kafka()) as u32;
     let isr = state.isr.len() as u32;
     (isr < min_isr).then_some(Reason::TooFewInSync { isr, min_isr })
@@ -95,7 +153,15 @@ fn too_few_in_sync(cluster: &Cluster, batch: BatchId) -> Option<Reason> {
 
 fn offline(cluster: &Cluster, id: PartitionId) -> Option<Reason> {
     let (state, kafka) = (cluster.registration(id)?, cluster.kafka());
-    Some(match cluster.config().unclean(cluster.config().partition(id)?.0) {
+    let is_active = |it: &BrokerId| matches!(cluster.standing(*it), BrokerStanding::Active(_));
+    Some(match cluster.unclean_election(id)? {
+        // The same step can elect a leader, and a recovery strategy overrides the setting.
+        _ if state.leader.is_some() || cluster.recovery_strategy(id).is_some() => return None,
+        UncleanElection::Enabled
+            if cluster.elects_uncleanly(id) && state.replicas.iter().any(is_active) =>
+        {
+            return None;
+        }
         UncleanElection::Enabled if kafka.supports_unclean_setting() => Reason::NoReplicaAvailable,
         UncleanElection::Enabled => Reason::UncleanIgnored,
         UncleanElection::Disabled => {

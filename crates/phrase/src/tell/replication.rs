@@ -3,7 +3,7 @@
 use highwater_engine::event::HeldBack;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::follower::CutRule;
-use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset};
+use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset, RecordId};
 
 use super::{Sentence, Teller};
 use crate::Locale;
@@ -31,6 +31,7 @@ impl Teller<'_> {
             let names = removal
                 .entries
                 .iter()
+                .filter(|entry| entry.record != RecordId::GAP)
                 .map(|entry| crate::record_label(&ledger.record_name(entry.record)));
             names.collect::<Vec<_>>().join(", ")
         });

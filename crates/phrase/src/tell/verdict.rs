@@ -5,6 +5,7 @@ use highwater_engine::event::RemovedBy;
 use highwater_engine::ledger::Ledger;
 use highwater_engine::verdict::{Loss, LostBy, Verdict};
 use highwater_protocol::follower::CutRule;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet, RecordId};
 
 use super::reason::{LossCause, short_log};
@@ -34,8 +35,13 @@ impl Teller<'_> {
             }
             Verdict::AckedRecordLost(loss) => {
                 let (broker, by) = self.loser(loss);
-                let what =
-                    text!(locale, VerdictLost { acks: acks(loss.acks), records: self.lost(loss) });
+                let what = match loss.acks {
+                    Acks::None => text!(locale, VerdictSentLost { records: self.lost(loss) }),
+                    _ => text!(
+                        locale,
+                        VerdictLost { acks: acks(loss.acks), records: self.lost(loss) }
+                    ),
+                };
                 let mut why = match LossCause::of(self.cluster.ledger(), loss, by) {
                     LossCause::Truncated(rule) => {
                         text!(locale, WhyLostCut { broker, rule: cut_short(rule) })
@@ -70,6 +76,10 @@ impl Teller<'_> {
             Verdict::TransactionEndedEarly { transaction } => {
                 sentence!(locale, VerdictEndedEarly { transaction })
             }
+            Verdict::TombstoneMissed { broker, key, record, .. } => {
+                let [record] = &self.names_of([record]);
+                sentence!(locale, VerdictTombstoneMissed { broker, key, record })
+            }
             Verdict::KeyOrderBroken { key, record, later } => {
                 let [record, later] = &self.names_of([record, later]);
                 sentence!(locale, VerdictKeyOrder { key, record, later })
@@ -87,6 +97,13 @@ impl Teller<'_> {
                 Card { title: text!(locale, CardCommitLost), ..self.loss(loss) }
             }
             Verdict::AckedRecordLost(loss) => self.loss(loss),
+            Verdict::TombstoneMissed { broker: id, key, record, .. } => {
+                let [record] = self.names_of([record]);
+                Card {
+                    title: text!(locale, CardTombstoneMissed { key }),
+                    rows: vec![(record, broker(id))],
+                }
+            }
             Verdict::TransactionEndedEarly { transaction } => Card {
                 title: text!(locale, CardEndedEarly),
                 rows: vec![row(Key::CardWhere, transaction.to_string())],
@@ -139,7 +156,7 @@ impl Teller<'_> {
     }
 
     /// What records are called.
-    fn names_of(&self, records: [&RecordId; 2]) -> [String; 2] {
+    fn names_of<const N: usize>(&self, records: [&RecordId; N]) -> [String; N] {
         records.map(|record| crate::record_label(&self.cluster.ledger().record_name(*record)))
     }
 
@@ -163,6 +180,7 @@ impl Teller<'_> {
         };
         Card {
             title: match count {
+                _ if loss.acks == Acks::None => text!(locale, CardSentLost { count }),
                 1 => text!(locale, CardLostOne { acks }),
                 _ => text!(locale, CardLostMany { acks, count }),
             },

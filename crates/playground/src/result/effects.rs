@@ -15,6 +15,7 @@ use crate::label::{differs, loss, reads_compared, short_duration};
 pub enum Effect {
     Loss,
     Divergence,
+    Aborted,
     Unprocessed,
     LostCommits,
     WriteOutage,
@@ -30,9 +31,10 @@ pub enum Effect {
 
 impl Effect {
     /// The most important first.
-    const ALL: [Effect; 13] = [
+    const ALL: [Effect; 14] = [
         Effect::Loss,
         Effect::Divergence,
+        Effect::Aborted,
         Effect::Unprocessed,
         Effect::LostCommits,
         Effect::WriteOutage,
@@ -55,7 +57,7 @@ impl Effect {
 
     /// Whether records are harmed, rather than delayed or stored.
     pub(super) fn is_harm(self) -> bool {
-        matches!(self, Effect::Loss | Effect::Divergence | Effect::Unprocessed)
+        matches!(self, Effect::Loss | Effect::Divergence | Effect::Aborted | Effect::Unprocessed)
     }
 
     /// Less is better.
@@ -70,6 +72,7 @@ impl Effect {
             }
             Effect::Loss => own.loss_size().cmp(&other.loss_size()),
             Effect::Divergence => a.diverged.cmp(&b.diverged),
+            Effect::Aborted => a.aborted_by_timeout.cmp(&b.aborted_by_timeout),
             Effect::Unprocessed => own.unprocessed().cmp(&other.unprocessed()),
             Effect::LostCommits => a.lost_commits.cmp(&b.lost_commits),
             Effect::WriteOutage => own
@@ -113,6 +116,7 @@ impl Effect {
             Effect::Loss => words::was(lang, now.records(lang), loss(other, lang)),
             Effect::Divergence if a.diverged => words::diverged(lang),
             Effect::Divergence => words::agree(lang),
+            Effect::Aborted => counted(|it| it.outcome.aborted_by_timeout, words::aborted),
             Effect::Unprocessed => counted(Cell::unprocessed, menus::harm_skipped),
             Effect::LostCommits => counted(|it| it.outcome.lost_commits, words::lost_commits),
             Effect::WriteOutage if now.never_writes() => words::never_work(lang),

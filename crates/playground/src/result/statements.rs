@@ -17,7 +17,7 @@ pub enum RecordsResult {
     /// None is lost, but some are harmed in another way.
     OtherHarm,
     Lost(u32),
-    /// So many that were sent with `acks=0`.
+    /// So many, and not all of them were acknowledged.
     SentLost(u32),
     PartitionLost,
     LogLost,
@@ -51,7 +51,7 @@ impl Side {
             (LostLogs::All, _) if self.elects_empty_leader => RecordsResult::EmptyLastLeader,
             (LostLogs::All, _) => RecordsResult::LogLost,
             (LostLogs::Some, _) => RecordsResult::PartitionLost,
-            (LostLogs::None, count) if self.acks == Acks::None => RecordsResult::SentLost(count),
+            (LostLogs::None, count) if self.loses_without_ack => RecordsResult::SentLost(count),
             (LostLogs::None, count) => RecordsResult::Lost(count),
         }
     }
@@ -61,7 +61,7 @@ impl Side {
         let (cell, time) = (&self.cell, self.cell.outcome.without_writes);
         if self.never_writes() {
             WritesResult::NeverWork
-        } else if cell.ends_stopped {
+        } else if cell.ends_stopped || self.ends_at_silent_broker {
             WritesResult::NeverResumed
         } else if cell.failed() > 0 {
             WritesResult::Failed(time, cell.failed())

@@ -48,6 +48,7 @@ impl Status {
             Status::QuorumDisksLost { running, total } => {
                 words::quorum_disks_lost(lang, running, total)
             }
+            Status::KeyRequired(_) => words::key_required(lang),
             Status::ProducerDown => words::producer_down(lang),
             Status::BehindAppend(_) => words::behind_append(lang),
             Status::ConsumersWait(_) => words::consumers_wait(lang),

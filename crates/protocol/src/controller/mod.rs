@@ -67,6 +67,7 @@ pub struct Controller {
     ignores_unclean_setting: bool,
     reassigns_in_steps: bool,
     reassigns_to_live_brokers: bool,
+    places_on_live_brokers: bool,
 }
 
 /// What a controller knows of brokers by their heartbeats.
@@ -111,6 +112,7 @@ impl Controller {
             ignores_unclean_setting: false,
             reassigns_in_steps: false,
             reassigns_to_live_brokers: false,
+            places_on_live_brokers: false,
         }
     }
 
@@ -123,6 +125,7 @@ impl Controller {
             ignores_unclean_setting,
             reassigns_in_steps: kafka.reassigns_in_steps(),
             reassigns_to_live_brokers: kafka.reassigns_to_live_brokers(),
+            places_on_live_brokers: kafka.places_on_live_brokers(),
             ..Controller::with_image(ControllerRules::of(kafka), image)
         }
     }

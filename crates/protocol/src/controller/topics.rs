@@ -20,7 +20,9 @@ impl Controller {
     ) -> ControllerResult<Result<(), ApiError>> {
         let known = self.image.slots_of(topic).filter_map(|id| self.partition(id).cloned());
         let existing: Vec<PartitionRegistration> = known.collect();
-        match create_partitions(request, &existing, &self.image.brokers, random) {
+        let brokers =
+            self.image.brokers.iter().filter(|it| !(it.fenced && self.places_on_live_brokers));
+        match create_partitions(request, &existing, &brokers.cloned().collect(), random) {
             Err(error) => ControllerResult::without_records(Err(error)),
             Ok(created) => {
                 let free = self.image.slots_of(topic).skip(existing.len());

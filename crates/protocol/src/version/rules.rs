@@ -119,6 +119,8 @@ rules! {
     EqualEndIsInSync, equal_end_is_caught_up: since(2, 1), ALWAYS, [Kip320 | Strict | Elr], "Partition.getOutOfSyncReplicas";
     /// `replica.lag.time.max.ms` defaults to 30 s instead of 10 s.
     LongReplicaLagTime, has_long_replica_lag_time: since(2, 5), ALWAYS, [Kip320 | Strict | Elr], "KIP-537";
+    /// A follower closes the connection if its request gets no response in time.
+    ReplicaRequestTimeout, times_out_replica_requests: ALWAYS, ALWAYS, [], "NetworkClient.handleTimedOutRequests";
     /// A leader asks the controller to change the ISR, instead of writing to ZooKeeper.
     AlterPartition, has_alter_partition: since(2, 7), ALWAYS, [Kip320 | Strict | Elr], "KIP-497";
     /// When the controller confirms an ISR shrink, the high watermark stays until the next append or replicated record.
@@ -144,6 +146,8 @@ rules! {
     ReassignInSteps, reassigns_in_steps: ALWAYS, NEVER, [], "KafkaController.onPartitionReassignment";
     /// A reassignment is rejected if it adds a broker that is down.
     ReassignToLiveBrokers, reassigns_to_live_brokers: since(2, 4), NEVER, [], "KafkaController.validateReplicas";
+    /// New partitions are placed on running brokers only.
+    PlaceOnLiveBrokers, places_on_live_brokers: ALWAYS, NEVER, [], "AdminZkClient.getBrokerMetadatas";
     /// A reassignment completes only when every target replica is in the ISR.
     CompleteWithAllTargets, completes_with_all_targets: ALWAYS, since(3, 8).before(4, 3), [Hw | Kip101 | Kip279], "KafkaController.onPartitionReassignment, KAFKA-15665";
     /// It needs them all if it lowers the replication factor, and otherwise only the added ones.

@@ -53,6 +53,12 @@ pub(super) enum Details {
         record: String,
         done_after: String,
     },
+    TombstoneMissed {
+        partition: String,
+        broker: u32,
+        key: String,
+        record: String,
+    },
 }
 
 #[derive(Serialize)]
@@ -102,6 +108,12 @@ pub(super) fn fields(cluster: &Cluster, verdict: &Verdict) -> Details {
         Verdict::TransactionEndedEarly { transaction } => {
             Details::TransactionEndedEarly { transaction: transaction.to_string() }
         }
+        Verdict::TombstoneMissed { partition, broker, key, record } => Details::TombstoneMissed {
+            partition: name(*partition),
+            broker: cluster.node_ids().get(*broker),
+            key: key.to_string(),
+            record: cluster.ledger().record_name(*record),
+        },
         Verdict::KeyOrderBroken { key, record, later } => Details::KeyOrderBroken {
             key: key.to_string(),
             record: cluster.ledger().record_name(*record),

@@ -133,6 +133,8 @@ const REFUSALS: &[ErrorCode] = &[
     ErrorCode::UnsupportedVersion,
     ErrorCode::DuplicateVoter,
     ErrorCode::VoterNotFound,
+    ErrorCode::InvalidReplicationFactor,
+    ErrorCode::ProducerFenced,
 ];
 
 /// `refused reassign orders-0 = 9 [ERROR]`, unless a record is called as the command.
@@ -276,8 +278,13 @@ fn grow(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(PartitionId, u32)> {
     Ok((topic, cursor.value(Setting::Partitions)?))
 }
 
-/// Makes room for the partitions that a `grow` asks for: they are numbered before anything happens.
-pub(crate) fn make_room(mut cursor: Cursor<'_>, names: &mut Names) {
+/// Makes room for the partitions that a `grow` or an `expect refused grow` asks for: they are numbered before anything happens.
+pub(crate) fn make_room(head: ScriptHead, mut cursor: Cursor<'_>, names: &mut Names) {
+    let is_expected = head == ScriptHead::Expect
+        && ["refused", "grow"].into_iter().all(|word| cursor.choice(&[(word, ())]).is_ok());
+    if head != ScriptHead::Grow && !is_expected {
+        return;
+    }
     // What is wrong with the line is said when its turn comes.
     let Ok((id, count)) = grow(&mut cursor, names) else { return };
     names.make_room(id, count as usize);

@@ -312,9 +312,7 @@ impl ScenarioReader<'_> {
         }
         finish::topics(draft, &mut self.names, self.errors);
         for (head, cursor) in script {
-            if *head == ScriptHead::Grow {
-                actions::make_room(cursor.clone(), &mut self.names);
-            }
+            actions::make_room(*head, cursor.clone(), &mut self.names);
         }
         finish::references(draft, &mut self.names, self.errors)
     }

@@ -109,7 +109,7 @@ impl Timeline {
         if tells_apart || !self.played.is_as_expected() {
             return Ok(self.played.is_as_expected());
         }
-        let own = self.settings.with_generation(None);
+        let own = self.settings.without_version();
         let own = Timeline::play_as(Rc::clone(&self.scenario), own, Fit::Authored, Keep::Outcome)?;
         Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last()))
     }

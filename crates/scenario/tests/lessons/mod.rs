@@ -3,7 +3,7 @@
 use std::fs;
 use std::rc::Rc;
 
-use highwater_protocol::Generation;
+use highwater_protocol::KafkaVersion;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Action, Fit, Held, ScriptEnd, Settings, Timeline, library};
 
@@ -37,16 +37,8 @@ fn figures() -> Vec<(Rc<Scenario>, Settings)> {
 
 /// A side under the page's release, or under the release that its generation stands for.
 fn with_release(side: Settings, page: Settings) -> Settings {
-    let release = match side.generation() {
-        None => return side.over(&page),
-        Some(Generation::Hw) => "kafka=0.10",
-        Some(Generation::Kip101) => "kafka=0.11",
-        Some(Generation::Kip279) => "kafka=2.0",
-        Some(Generation::Kip320) => "kafka=3.6",
-        Some(Generation::Strict) => "kafka=4.4&elr=off",
-        Some(Generation::Elr) => "kafka=4.4",
-    };
-    Settings::read(release).expect(release)
+    side.generation()
+        .map_or(side.over(&page), |it| Settings::of_kafka(KafkaVersion::typical_of(it)))
 }
 
 fn words(text: &str) -> impl Iterator<Item = &str> {

@@ -84,7 +84,7 @@ pub(super) fn lags(cluster: &Cluster) -> BTreeMap<Node, u32> {
 pub(super) fn fetch_errors(cluster: &Cluster) -> BTreeMap<Node, FetchError> {
     let error = |(node, id)| {
         let Some(leader) = cluster.registration(id)?.leader else {
-            return Some((node, FetchError::NoLeader));
+            return cluster.fenced_leader(id).is_none().then_some((node, FetchError::NoLeader));
         };
         let leader = cluster.broker(leader)?;
         // A follower in its rack serves the consumer without the leader.

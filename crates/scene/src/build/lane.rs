@@ -299,7 +299,7 @@ fn removed(
         for offset in spans.iter().flat_map(|span| span.from.max(first)..span.to.min(end)) {
             let entry = &removal.entries[(offset - first) as usize];
             let kept = gone.get(&offset).is_some_and(|old| is_lost(cluster, old.record));
-            if !kept {
+            if !kept && entry.record != RecordId::GAP {
                 gone.insert(offset, *entry);
             }
         }

@@ -15,7 +15,7 @@ pub(super) fn has_lost_log(cluster: &Cluster, home: &Broker, partition: &Partiti
     let (ledger, id) = (cluster.ledger(), PartitionId(partition.id));
     home.replica(id).is_none()
         && partition.replicas.contains(&home.id.0)
-        && ledger.batches().any(|(_, it)| it.partition == id && ledger.was_log_deleted(home.id, it))
+        && ledger.has_deleted_log(home.id, id)
 }
 
 /// The empty replica, with the first of the lost records that this broker had appended as the leader.

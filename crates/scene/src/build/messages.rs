@@ -8,6 +8,7 @@ use highwater_engine::consumer::{Asks, ConsumerAnswer, ConsumerRequest};
 use highwater_engine::network::EpochQuestion;
 use highwater_engine::network::{InFlight, Message, MessageId, MetadataUpdate};
 use highwater_phrase::caption::MessageWord;
+use highwater_phrase::record_label;
 use highwater_protocol::ErrorCode;
 use highwater_protocol::control::heartbeat::HeartbeatWish;
 use highwater_protocol::epoch_cache::EpochEnd;
@@ -161,11 +162,14 @@ fn produce(cluster: &Cluster, message: &Message) -> Said {
     match message {
         Message::Produce { batch, .. } => {
             let batch = cluster.ledger().batch(*batch);
-            Said::request(MessageWord::Produce { name: batch.name.to_string(), count: batch.count })
+            Said::request(MessageWord::Produce {
+                name: record_label(&batch.name),
+                count: batch.count,
+            })
         }
         Message::ProduceAnswer { result: Err(error), .. } => Said::refusal(error.name()),
         Message::ProduceAnswer { batch, .. } => {
-            let name = cluster.ledger().batch(*batch).name.to_string();
+            let name = record_label(&cluster.ledger().batch(*batch).name);
             Said::answer(MessageWord::Ack { name })
         }
         _ => Said::request(MessageWord::Metadata),

@@ -204,7 +204,9 @@ fn broker(
                     DiskFault::Failed => ProcessView::DiskFailed,
                 }
             }
-            Process::Down(_) if partitions.iter().any(is_lost) => ProcessView::DiskFailed,
+            Process::Down(_) if look.extent != Extent::Whole && cluster.has_new_disk(home) => {
+                ProcessView::DiskFailed
+            }
             Process::Running => ProcessView::Running,
             Process::Starting => ProcessView::Starting,
             Process::ShuttingDown => ProcessView::ShuttingDown,

@@ -105,6 +105,11 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
         _ if broker.process != ProcessView::Running => notes.insert(0, role),
         _ if diagram.has_several_partitions() || diagram.subject.omitted.leader => {}
         RoleView::Follower(_) | RoleView::Leader if diagram.is_compact => notes.push(role),
+        RoleView::Follower(Some(leader))
+            if diagram.scene.broker(leader).is_some_and(|it| it.process.is_down()) =>
+        {
+            notes.push(role)
+        }
         RoleView::Follower(Some(leader)) => {
             notes.extend([role, picture::fetches_from(lang, diagram.locale.id(BrokerId(leader)))]);
         }

@@ -26,6 +26,8 @@ pub enum Remark {
     StillLeader,
     Behind(u32),
     EmptyLog,
+    /// Its broker runs again after its disk was replaced, and it has no records.
+    NewDisk,
     Throttled(u32),
     OutOfIsr,
     LastInSync,
@@ -60,9 +62,14 @@ impl Diagram<'_> {
             _ => {}
         }
         let leader = replicas().find(|it| Some(it.broker) == partition.leader);
+        let has_new_disk =
+            self.applications.is_some_and(|it| it.replaced_disks.contains(BrokerId(lane.broker)));
         let mut remarks = match leader.map_or(0, |leader| leader.leo.saturating_sub(lane.leo)) {
             behind @ FAR_BEHIND.. => vec![Remark::Behind(behind)],
             0 if is_left_empty && lane.role != RoleView::Down => vec![Remark::EmptyLog],
+            _ if has_new_disk && lane.leo == 0 && lane.role != RoleView::Down => {
+                vec![Remark::NewDisk]
+            }
             _ => Vec::new(),
         };
         if let RoleView::Throttled(_, rate) = lane.role {
@@ -73,7 +80,10 @@ impl Diagram<'_> {
         remarks.extend(match lane.membership {
             _ if is_said || omitted.isr => None,
             MembershipView::Outside => Some(Remark::OutOfIsr),
-            MembershipView::Elr if omitted.elr => Some(Remark::LastInSync),
+            MembershipView::Elr if omitted.elr && partition.isr.is_empty() => {
+                Some(Remark::LastInSync)
+            }
+            MembershipView::Elr if omitted.elr => Some(Remark::OutOfIsr),
             MembershipView::Isr | MembershipView::Elr => None,
         });
         let cut = links::neighbours(&racks::single_cuts(self), Node::Broker(BrokerId(lane.broker)));
@@ -101,6 +111,7 @@ impl Remark {
             Remark::Throttled(rate) => {
                 (hosts::throttled(lang, *rate), Some(hosts::rate(lang, *rate)))
             }
+            Remark::NewDisk => (result::new_disk(lang), Some(result::empty_log(lang))),
             Remark::OutOfIsr => (Label::OutOfIsr.text(lang).to_owned(), None),
             Remark::LastInSync => (picture::last_in_sync(lang), None),
             Remark::NoLink(nodes) => (diagram.locale.cut_links(nodes).unwrap_or_default(), None),

@@ -37,6 +37,7 @@ pub(super) fn check_verdict(run: &Invariants, cluster: &Cluster, event: &Event) 
         Verdict::AckedRecordLost(_)
         | Verdict::ConsumedRecordLost { .. }
         | Verdict::Diverged { .. }
+        | Verdict::TombstoneMissed { .. }
         | Verdict::TransactionEndedEarly { .. }
         | Verdict::HighWatermarkWentBack { .. }
         | Verdict::KeyOrderBroken { .. } => Ok(()),

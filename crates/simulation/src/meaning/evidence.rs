@@ -1,0 +1,191 @@
+//! What has happened to each record so far, collected from the events and the logs right after them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use highwater_engine::event::HighWatermarkCause;
+use highwater_engine::ledger::{BatchId, ProduceOutcome};
+use highwater_engine::transactions::{EndedBy, TransactionPart};
+use highwater_engine::{Event, Fact};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, Offset, RecordId};
+use highwater_scenario::Timeline;
+
+use super::state::{State, records};
+
+pub(super) struct Evidence<'a> {
+    pub(super) run: &'a Timeline,
+    /// The events so far, without fetch requests and responses.
+    pub(super) events: Vec<&'a Event>,
+    /// Each record with each broker whose log ever had it.
+    pub(super) stored: BTreeSet<(RecordId, BrokerId)>,
+    /// The records that a leader's high watermark has passed.
+    pub(super) committed: BTreeSet<RecordId>,
+    /// The records that any consumer has fetched.
+    pub(super) fetched: BTreeSet<RecordId>,
+    /// The acknowledged records that a leader lacked where they had been appended.
+    pub(super) missed: BTreeSet<RecordId>,
+    /// When each batch was first sent.
+    pub(super) sent: BTreeMap<BatchId, Millis>,
+}
+
+impl<'a> Evidence<'a> {
+    pub(super) fn at_start(run: &'a Timeline) -> Evidence<'a> {
+        let (mut stored, mut committed) = (BTreeSet::new(), BTreeSet::new());
+        for broker in run.state_at(0).brokers() {
+            for log in broker.replicas.values().map(|it| &it.log) {
+                stored.extend(log.entries().iter().map(|it| (it.record, broker.id)));
+                committed.extend(
+                    log.range(log.start(), log.high_watermark()).iter().map(|it| it.record),
+                );
+            }
+        }
+        let (events, fetched, missed, sent) = Default::default();
+        Evidence { run, events, stored, committed, fetched, missed, sent }
+    }
+
+    pub(super) fn at_end(run: &'a Timeline) -> Evidence<'a> {
+        let mut evidence = Evidence::at_start(run);
+        for position in 1..=run.len() {
+            evidence.add(State(&run.state_at(position)), run.events_at(position));
+        }
+        evidence
+    }
+
+    /// Adds the events of the next step, given the state after it.
+    pub(super) fn add(&mut self, state: State<'_>, events: &'a [Event]) {
+        let range = |broker, id, from, to| {
+            state
+                .log(broker, id)
+                .into_iter()
+                .flat_map(move |log| log.range(from, to))
+                .map(|it| it.record)
+        };
+        for event in events {
+            match event.fact {
+                Fact::FetchSent { .. } | Fact::FetchAnswered { .. } => continue,
+                Fact::ProduceSent { batch, .. } => _ = self.sent.entry(batch).or_insert(event.at),
+                Fact::Appended { broker, partition, first: from, end: to, .. }
+                | Fact::Replicated { broker, partition, from, to } => {
+                    self.stored.extend(range(broker, partition, from, to).map(|it| (it, broker)));
+                }
+                Fact::HighWatermarkMoved {
+                    broker,
+                    partition,
+                    from,
+                    to,
+                    cause: HighWatermarkCause::LeaderMinimum { .. },
+                } => {
+                    self.committed.extend(range(broker, partition, from, to));
+                }
+                Fact::Consumed { broker, partition, from, to, .. } => {
+                    {
+                        // The broker can have lost the records since it responded.
+                        let delivered = state
+                            .consumer()
+                            .into_iter()
+                            .flat_map(|it| it.read.iter().rev().take((to.0 - from.0) as usize));
+                        let hidden = range(broker, partition, from, to)
+                            .filter(|it| state.ledger().part_of(*it) != TransactionPart::None);
+                        self.fetched.extend(delivered.map(|(_, it)| it.record).chain(hidden));
+                    }
+                }
+                Fact::Polled { member, partition, from, to }
+                    if state.members().iter().any(|it| it.id.consumer == member && !it.is_up) =>
+                {
+                    self.fetched.extend(
+                        state
+                            .leader(partition)
+                            .into_iter()
+                            .flat_map(|it| range(it, partition, from, to)),
+                    );
+                }
+                Fact::Polled { .. } => self
+                    .fetched
+                    .extend(state.members().iter().flat_map(|it| &it.work).map(|it| it.record)),
+                Fact::BecameLeader { broker, partition, .. } => {
+                    for (id, _) in
+                        state.ledger().batches().filter(|(_, it)| it.partition == partition)
+                    {
+                        self.missed.extend(self.missing(state, id, &[broker]));
+                    }
+                }
+                _ => {}
+            }
+            if let Fact::Acked { batch } | Fact::Appended { batch, .. } = event.fact
+                && let Some(leader) = state.acting_leader(state.ledger().batch(batch).partition)
+            {
+                self.missed.extend(self.missing(state, batch, &[leader.broker]));
+            }
+            self.events.push(event);
+        }
+    }
+
+    /// The acknowledged records of a batch that none of these brokers has, unless it cleaned them up.
+    fn missing(&self, state: State<'_>, id: BatchId, brokers: &[BrokerId]) -> Vec<RecordId> {
+        let batch = state.ledger().batch(id);
+        let Some(append) = batch.acked_append else { return Vec::new() };
+        let is_kept = |record, offset| {
+            brokers.iter().filter_map(|it| state.log(*it, batch.partition)).any(|log| {
+                match log.entry(offset) {
+                    Some(entry) => entry.record == record,
+                    None if offset < log.start() => self.committed.contains(&record),
+                    None => log
+                        .range(offset, offset.plus(1))
+                        .iter()
+                        .any(|gap| gap.epoch == append.epoch),
+                }
+            })
+        };
+        records(batch)
+            .zip(append.first.0..)
+            .filter(|(record, offset)| !is_kept(*record, Offset(*offset)))
+            .map(|(record, _)| record)
+            .collect()
+    }
+
+    /// The records that count as written for their producer, and that a leader has lacked or no log has.
+    pub(super) fn lost(&self, state: State<'_>) -> BTreeSet<RecordId> {
+        let mut lost = self.missed.clone();
+        let all: Vec<BrokerId> = state.brokers().iter().map(|it| it.id).collect();
+        for (id, batch) in state.ledger().batches() {
+            let leader = state.acting_leader(batch.partition).map(|it| [it.broker]);
+            lost.extend(self.missing(state, id, leader.as_ref().map_or(&all, |it| it)));
+            let is_in_flight = || {
+                state.in_flight().any(|(_, it)| {
+                    matches!(
+                        it.message,
+                        highwater_engine::network::Message::Produce { batch, .. }
+                            if batch == id
+                    )
+                })
+            };
+            if matches!(batch.outcome, ProduceOutcome::Acked(_))
+                && batch.appends.is_empty()
+                && !is_in_flight()
+            {
+                lost.extend(records(batch));
+            }
+        }
+        lost
+    }
+
+    pub(super) fn has_timed_out_transaction(&self, state: State<'_>) -> bool {
+        let ended_by = |name: &str| state.ledger().transactions().ended_by(name);
+        self.has(|it| {
+            matches!(
+                it,
+                Fact::TransactionEnded { transaction, .. }
+                    if ended_by(transaction) == Some(EndedBy::Timeout)
+            )
+        })
+    }
+
+    /// The last event with such a fact.
+    pub(super) fn last(&self, is_meant: impl Fn(&Fact) -> bool) -> Option<&'a Event> {
+        self.events.iter().rev().find(|it| is_meant(&it.fact)).copied()
+    }
+
+    pub(super) fn has(&self, is_meant: impl Fn(&Fact) -> bool) -> bool {
+        self.last(is_meant).is_some()
+    }
+}

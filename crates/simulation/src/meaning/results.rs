@@ -1,0 +1,199 @@
+//! The score at a moment, and the result of a run.
+
+use std::collections::BTreeSet;
+
+use highwater_answers::Moment;
+use highwater_engine::Fact;
+use highwater_engine::event::ElectedFrom;
+use highwater_engine::ledger::ProduceOutcome;
+use highwater_phrase::record_label;
+use highwater_playground::result::{RecordsResult, RunResult, Side, WritesResult};
+use highwater_playground::strip;
+use highwater_protocol::RecordId;
+use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
+
+use super::evidence::Evidence;
+use super::state::State;
+use super::{Report, claims_nothing};
+
+/// A write that was sent less than so long ago is in flight, and need not be counted as waiting.
+const IN_FLIGHT_MS: Millis = 1_000;
+
+/// Pauses between acknowledgements differ from an outage by the time between two records and by a backoff.
+pub(super) const TOLERANCE_MS: Millis = 2_500;
+
+/// The producer's records, counted from the events.
+#[derive(Default)]
+pub(super) struct Tally {
+    pub(super) acknowledged: u32,
+    pub(super) rejected: u32,
+    pub(super) unknown: u32,
+    pub(super) lost: BTreeSet<RecordId>,
+    /// The times of the acknowledgements of batches that were appended.
+    ack_times: Vec<Millis>,
+}
+
+impl Tally {
+    pub(super) fn of(evidence: &Evidence<'_>, state: State<'_>) -> Tally {
+        let mut tally = Tally { lost: evidence.lost(state), ..Tally::default() };
+        tally.lost.retain(|it| state.batch_of(*it).is_some_and(|it| state.is_data(it)));
+        for event in &evidence.events {
+            let Some(batch) = event
+                .fact
+                .batch()
+                .map(|id| state.0.ledger().batch(id))
+                .filter(|it| state.is_data(it))
+            else {
+                continue;
+            };
+            match event.fact {
+                Fact::Acked { .. } => {
+                    tally.acknowledged += batch.count;
+                    tally.ack_times.extend(batch.acked_append.map(|it| it.at.max(event.at)));
+                }
+                Fact::Refused { .. } => tally.rejected += batch.count,
+                Fact::Unknown { .. } => tally.unknown += batch.count,
+                _ => {}
+            }
+        }
+        tally.ack_times.sort_unstable();
+        tally
+    }
+
+    /// The long pauses between acknowledgements, up to the end of a run.
+    pub(super) fn pauses(&self, end: Millis) -> Vec<Millis> {
+        let times: Vec<Millis> = [&[0][..], &self.ack_times, &[end]].concat();
+        times.windows(2).map(|it| it[1] - it[0]).filter(|it| *it > TOLERANCE_MS).collect()
+    }
+}
+
+/// Whether a run's pauses show its outages: it has one partition, with traffic from start to end.
+pub(super) fn has_steady_traffic(evidence: &Evidence<'_>) -> bool {
+    let run = evidence.run;
+    State(run.last()).data_partitions().count() == 1
+        && run.last().has_traffic()
+        && run.state_at(run.position_at(0)).has_traffic()
+        && !evidence.has(|it| *it == Fact::ProducerCrashed)
+}
+
+/// Every record that was sent is in exactly one count.
+pub(super) fn check_counts(report: &mut Report, evidence: &Evidence<'_>, moment: Moment<'_>) {
+    let (cluster, score) = (moment.cluster(), evidence.run.score_at(moment.position));
+    let state = State(&cluster);
+    let tally = Tally::of(evidence, state);
+    let answered = [score.acknowledged, score.rejected, strip::timed_out(&state)];
+    report.check(
+        state,
+        &("The answered records", answered),
+        answered == [tally.acknowledged, tally.rejected, tally.unknown],
+    );
+    report.check(state, &("The lost records", score.lost), score.lost as usize == tally.lost.len());
+    let (mut overdue, mut in_flight) = (state.traffic().buffered(), 0);
+    for (id, batch) in state
+        .ledger()
+        .batches()
+        .filter(|(_, it)| it.outcome == ProduceOutcome::Pending && state.is_data(it))
+    {
+        let is_new = evidence.sent.get(&id).is_none_or(|at| state.now() < at + IN_FLIGHT_MS);
+        *(if is_new { &mut in_flight } else { &mut overdue }) += batch.count;
+    }
+    let waiting = strip::waiting(&state);
+    report.check(
+        state,
+        &("The waiting records", waiting),
+        (overdue..=overdue + in_flight).contains(&waiting),
+    );
+}
+
+pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>) {
+    if let Some(result) = RunResult::of(evidence.run) {
+        check_side(report, evidence, &result.now);
+    }
+}
+
+pub(super) fn check_side(report: &mut Report, evidence: &Evidence<'_>, side: &Side) {
+    let state = State(evidence.run.last());
+    let tally = Tally::of(evidence, state);
+    let (records, writes) = (side.records_result(), side.writes_result());
+    report.check(state, &records, records_hold(evidence, &tally, records));
+    report.check(state, &writes, writes_hold(evidence, &tally, writes));
+    if let Some(record) = &side.record {
+        let is_lost = tally
+            .lost
+            .iter()
+            .any(|it| *record.name == record_label(&state.ledger().record_name(*it)));
+        report.check(state, record, record.is_lost == is_lost);
+    }
+    if let Some(one_copy) = side.one_copy() {
+        let start = evidence.run.state_at(0);
+        let is_ever_alone = start.partitions().any(|id| State(&start).isr(id).len() == 1)
+            || evidence.has(|it| matches!(it, Fact::IsrChanged { to, .. } if to.len() == 1));
+        report.check(state, &one_copy, is_ever_alone);
+    }
+}
+
+fn records_hold(evidence: &Evidence<'_>, tally: &Tally, result: RecordsResult) -> bool {
+    let (state, lost) = (State(evidence.run.last()), &tally.lost);
+    let lost_acks = || lost.iter().filter_map(|it| state.batch_of(*it)).map(|it| it.acks);
+    let oldest = || {
+        let of = |id| {
+            evidence
+                .committed
+                .iter()
+                .find(|it| state.batch_of(**it).is_some_and(|it| it.partition == id))
+        };
+        state.data_partitions().filter_map(of)
+    };
+    let is_all_lost = !lost.is_empty() && oldest().all(|it| lost.contains(it));
+    match result {
+        RecordsResult::NothingLost => {
+            lost.is_empty() && state.data_partitions().all(|id| state.leader(id).is_some())
+        }
+        RecordsResult::NoneWritten => tally.acknowledged == 0,
+        RecordsResult::Undecided => claims_nothing("it says that the run does not show the answer"),
+        RecordsResult::OtherHarm => {
+            lost.is_empty()
+                && (state.groups().next().is_some()
+                    || state.ledger().has_transactions()
+                    || evidence.has(|it| matches!(it, Fact::Broken(_))))
+        }
+        RecordsResult::Lost(count) => {
+            count as usize == lost.len() && lost_acks().all(|it| it != Acks::None)
+        }
+        RecordsResult::SentLost(count) => {
+            count as usize == lost.len() && lost_acks().any(|it| it == Acks::None)
+        }
+        RecordsResult::PartitionLost => oldest().any(|it| lost.contains(it)),
+        RecordsResult::LogLost => is_all_lost,
+        RecordsResult::EmptyLastLeader => {
+            is_all_lost
+                && evidence.has(|it| {
+                    matches!(it, Fact::LeaderElected { from: ElectedFrom::LastKnownLeader, .. })
+                })
+        }
+    }
+}
+
+fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> bool {
+    let (end, failed) = (evidence.run.last().now(), tally.rejected + tally.unknown);
+    let (pauses, is_steady) = (tally.pauses(end), has_steady_traffic(evidence));
+    let pause_for = |ms: Millis| {
+        !is_steady || ms.abs_diff(pauses.iter().sum()) <= TOLERANCE_MS * pauses.len().max(1) as u64
+    };
+    match result {
+        WritesResult::WentOn => failed == 0 && pause_for(0),
+        WritesResult::Slowed(ms) => {
+            failed == 0 && evidence.run.last().ledger().ack_latencies().any(|(_, it)| it == ms)
+        }
+        WritesResult::Waited(ms) | WritesResult::Paused(ms) => failed == 0 && pause_for(ms),
+        WritesResult::WaitedForRestart(ms) => {
+            failed == 0 && pause_for(ms) && evidence.has(|it| matches!(it, Fact::Started { .. }))
+        }
+        WritesResult::Failed(ms, count) => failed == count && pause_for(ms),
+        WritesResult::NeverResumed => {
+            !is_steady || tally.ack_times.last().is_none_or(|at| at + IN_FLIGHT_MS < end)
+        }
+        WritesResult::NeverWork => tally.acknowledged == 0,
+    }
+}

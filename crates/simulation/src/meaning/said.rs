@@ -1,0 +1,132 @@
+//! An event in its step, and the longer predicates of `facts`.
+
+use highwater_engine::event::{ElectedFrom, HeldBack};
+use highwater_engine::{Event, Fact, PartitionId};
+use highwater_protocol::{BrokerId, Offset};
+use highwater_scenario::FrameCause;
+
+use super::evidence::Evidence;
+use super::state::State;
+
+/// An event with the state after its step.
+pub(super) struct Said<'a> {
+    pub(super) evidence: &'a Evidence<'a>,
+    pub(super) state: State<'a>,
+    pub(super) event: &'a Event,
+    /// Whether a reason takes the place of the usual explanation.
+    pub(super) has_reason: bool,
+}
+
+impl Said<'_> {
+    fn position(&self) -> usize {
+        self.evidence.run.position_of(self.event.id).unwrap_or_default()
+    }
+
+    pub(super) fn is_commanded(&self) -> bool {
+        self.evidence
+            .run
+            .frame(self.position() - 1)
+            .is_some_and(|it| matches!(it.cause, FrameCause::Command(_)))
+    }
+
+    /// Whether such a fact comes later in the same step.
+    pub(super) fn is_followed_by(&self, is_meant: impl Fn(&Fact) -> bool) -> bool {
+        self.evidence
+            .run
+            .events_at(self.position())
+            .iter()
+            .any(|it| it.id > self.event.id && is_meant(&it.fact))
+    }
+
+    /// Whether the controller changes the same field again in this step, so that the state no longer shows the event.
+    pub(super) fn is_superseded(&self) -> bool {
+        let field = |fact: &Fact| match *fact {
+            Fact::IsrChanged { partition, .. } | Fact::ElrChanged { partition, .. } => {
+                Some((partition, "isr"))
+            }
+            Fact::LeaderElected { partition, .. } | Fact::WentOffline { partition, .. } => {
+                Some((partition, "leader"))
+            }
+            Fact::ReplicasChanged { partition, .. } | Fact::PartitionCreated { partition, .. } => {
+                Some((partition, "replicas"))
+            }
+            _ => None,
+        };
+        self.is_followed_by(|it| field(it) == field(&self.event.fact))
+    }
+
+    pub(super) fn is_flushed(&self, broker: BrokerId) -> Option<bool> {
+        let mut replicas = self.state.broker(broker)?.replicas.iter();
+        Some(replicas.all(|(id, it)| {
+            it.log.entries().is_empty()
+                || it.log.on_disk() == it.log.end()
+                || self.state.has_disk_fault(broker, *id)
+        }))
+    }
+
+    pub(super) fn is_elected(
+        &self,
+        id: PartitionId,
+        leader: BrokerId,
+        from: ElectedFrom,
+    ) -> Option<bool> {
+        let (state, before) = (self.state, self.evidence.run.state_at(self.position() - 1));
+        let (old, new) = (before.registration(id)?, state.registration(id)?);
+        let has_other = |brokers: &[BrokerId]| {
+            brokers.iter().any(|it| {
+                *it != leader && State(&before).is_available(*it, id) && state.is_available(*it, id)
+            })
+        };
+        let is_explained = match from {
+            ElectedFrom::Isr => {
+                let mut earlier = new
+                    .replicas
+                    .iter()
+                    .take_while(|it| **it != leader)
+                    .filter(|it| !new.removing.contains(it));
+                state.has_process(leader)
+                    && !state.is_frozen(leader)
+                    && earlier.all(|it| !new.isr.contains(it) || !state.is_available(*it, id))
+            }
+            ElectedFrom::Elr => state.kafka().has_elr() && !has_other(&old.isr),
+            ElectedFrom::LastKnownLeader => !has_other(&old.isr) && !has_other(&old.elr),
+            ElectedFrom::AnyReplica => {
+                let was_proposed = |it: &Event| {
+                    matches!(
+                        &it.fact,
+                        Fact::IsrChangeProposed { isr, .. }
+                            if isr.contains(&leader) && old.adding.contains(&leader)
+                    )
+                };
+                let proposal = self.evidence.last(|it| {
+                    it.partition() == Some(id) && matches!(it, Fact::IsrChangeProposed { .. })
+                });
+                let is_reassigned = proposal.is_some_and(was_proposed)
+                    && old.leader.is_some_and(|it| state.is_available(it, id));
+                !is_reassigned && !has_other(&old.isr)
+            }
+        };
+        Some(new.leader == Some(leader) && (self.has_reason || is_explained))
+    }
+}
+
+/// Whether a leader's high watermark stays at an offset for this reason.
+pub(super) fn is_held(
+    state: State<'_>,
+    broker: BrokerId,
+    id: PartitionId,
+    at: Offset,
+    why: HeldBack,
+) -> Option<bool> {
+    let replica = state.replica(broker, id)?;
+    let leadership = replica.leadership()?;
+    let is_reason = match why {
+        HeldBack::BelowMinIsr { isr, min_isr } => {
+            isr < min_isr && leadership.isr.committed().len() == usize::from(isr)
+        }
+        HeldBack::Unknown { replica } => {
+            leadership.remote(replica).is_none_or(|it| it.log_end.is_none())
+        }
+    };
+    Some(is_reason && replica.log.high_watermark() == at)
+}

@@ -1,0 +1,7 @@
+//! The integration tests, as one binary.
+
+mod meaning;
+mod simulation;
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;

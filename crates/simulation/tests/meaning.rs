@@ -1,0 +1,127 @@
+//! What is said about the playground's failures, the faults of its menus and the library is true.
+
+use std::rc::Rc;
+
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::sweep::Position;
+use highwater_scenario::{Settings, Timeline, library};
+use highwater_simulation::meaning::{self, Report};
+use rayon::prelude::*;
+
+const ACKS: [Acks; 3] = [Acks::All, Acks::Leader, Acks::None];
+const USUAL: Position = Position { rf: 3, min_isr: 2, unclean: false };
+
+fn play(scenario: Scenario, position: Position, acks: Acks) -> Timeline {
+    let settings = Settings::NONE.with_kafka(KafkaVersion::latest()).with_acks(Some(acks));
+    let settings = position.apply(&scenario, &settings);
+    Timeline::run(Rc::new(scenario), settings).expect("it starts")
+}
+
+fn offered() -> Vec<Failure> {
+    [Failure::COMPARED, Failure::OTHERS].concat()
+}
+
+/// Checks every case, and that at least so many statements were found.
+fn assert_true<T: Sync>(
+    cases: &[T],
+    at_least: usize,
+    check: impl Fn(&T) -> (String, Report) + Sync + Send,
+) {
+    let reports: Vec<_> = cases.par_iter().map(check).collect();
+    let failures = reports.iter().flat_map(|(name, it)| {
+        it.failures.iter().map(move |it| format!("{} in {name}\n", it.message))
+    });
+    let failures: String = failures.collect();
+    assert!(failures.is_empty(), "{failures}");
+    let checked: usize = reports.iter().map(|(_, it)| it.checked).sum();
+    assert!(checked >= at_least, "only {checked} statements were checked");
+}
+
+#[test]
+fn every_failure_at_every_slider_position_and_acks() {
+    let positions =
+        |failure| Position::all().flat_map(move |it| ACKS.map(|acks| (failure, it, acks)));
+    let cases: Vec<_> = offered().into_iter().flat_map(positions).collect();
+    assert_true(&cases, 1_000_000, |&(failure, position, acks): &(Failure, _, _)| {
+        (
+            format!("{} {position:?} {acks:?}", failure.name),
+            meaning::of_run(&play(failure.scenario(), position, acks)),
+        )
+    });
+}
+
+#[test]
+fn every_failure_beside_one_changed_setting() {
+    let is_one_step = |it: &Position| {
+        it.rf.abs_diff(3) + it.min_isr.abs_diff(2) + u8::from(it.unclean) == 1 || it.rf == 1
+    };
+    let changes = || {
+        Position::all()
+            .filter(is_one_step)
+            .map(|it| (it, Acks::All))
+            .chain([(USUAL, Acks::Leader), (USUAL, Acks::None)])
+    };
+    let cases: Vec<_> =
+        offered().into_iter().flat_map(|failure| changes().map(move |it| (failure, it))).collect();
+    assert_true(&cases, 1_000, |&(failure, (position, acks))| {
+        let (before, now) =
+            (play(failure.scenario(), USUAL, Acks::All), play(failure.scenario(), position, acks));
+        (format!("{} {position:?} {acks:?}", failure.name), meaning::of_change(&before, &now))
+    });
+}
+
+#[test]
+fn the_faults_of_a_brokers_menu() {
+    let faults = [
+        "slow N 15s",
+        "cut N controller",
+        "cut N 2",
+        "cut N producer",
+        "freeze N",
+        "stop N clean",
+        "stop N crash\nreplace-disk N",
+    ];
+    let faults = faults.into_iter().flat_map(|it| ["0", "1"].map(|broker| it.replace('N', broker)));
+    let cases: Vec<_> = faults.flat_map(|fault| ACKS.map(|acks| (fault.clone(), acks))).collect();
+    assert_true(&cases, 10_000, |(fault, acks)| {
+        let text = format!("{}\nwait 5s\n{fault}\nwait 100s\n", Failure::NONE.text());
+        (
+            format!("{fault:?} {acks:?}"),
+            meaning::of_run(&play(Scenario::parse(&text).expect(&text), USUAL, *acks)),
+        )
+    });
+}
+
+#[test]
+fn the_library_alone_and_beside_an_old_release() {
+    let slugs: Vec<_> = library::slugs().chain(Failure::all().map(|it| it.name)).collect();
+    assert_true(&slugs, 100_000, |slug| {
+        let scenario = Rc::new(
+            library::scenario(slug).or_else(|| Some(Failure::named(slug)?.scenario())).expect(slug),
+        );
+        let run = Timeline::run(Rc::clone(&scenario), Settings::NONE).expect(slug);
+        let mut report = meaning::of_run(&run);
+        if let Ok(old) =
+            Timeline::run(scenario, Settings::of_generation(highwater_protocol::Generation::Kip279))
+        {
+            report.failures.extend(meaning::of_change(&run, &old).failures);
+        }
+        (slug.to_string(), report)
+    });
+}
+
+#[test]
+fn the_cases_of_releases() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../scenario/tests/releases");
+    let files: Vec<_> =
+        std::fs::read_dir(folder).expect(folder).flatten().map(|it| it.path()).collect();
+    assert_true(&files, 10_000, |path| {
+        let scenario =
+            Scenario::parse(&std::fs::read_to_string(path).expect(folder)).expect("it parses");
+        let run = Timeline::run(Rc::new(scenario), Settings::NONE).expect("it starts");
+        (run.model().slug().to_owned(), meaning::of_run(&run))
+    });
+}
