@@ -237,7 +237,7 @@ pub fn leader_epochs(
 /// `partition.metadata` of a replica; `None` before there were topic ids (2.8).
 #[must_use]
 pub fn partition_metadata(cluster: &Cluster, partition: PartitionId) -> Option<String> {
-    if !topics::has_topic_ids(cluster.kafka()) {
+    if !cluster.kafka().has_topic_ids() {
         return None;
     }
     let (topic, _) = cluster.config().partition(partition)?;

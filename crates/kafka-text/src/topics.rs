@@ -5,12 +5,10 @@ use std::hash::{Hash, Hasher};
 use highwater_engine::config::TopicConfig;
 use highwater_engine::digest::StableHasher;
 use highwater_engine::{Cluster, PartitionId};
-use highwater_protocol::KafkaVersion;
+use highwater_protocol::BrokerId;
 use highwater_protocol::control::{PartitionRegistration, UncleanElection};
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::retention::CleanupPolicy;
-use highwater_protocol::version::Release;
-use highwater_protocol::{BrokerId, Generation};
 
 /// An option of `--describe` that prints only some partitions, without headers.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -89,13 +87,6 @@ pub fn topic_id(name: &str) -> String {
     (0..22).map(|index| char::from(DIGITS[digit(index)])).collect()
 }
 
-/// Whether topics have ids: from 2.8 on.
-pub(crate) fn has_topic_ids(kafka: KafkaVersion) -> bool {
-    kafka
-        .release()
-        .map_or(Generation::Kip320 <= kafka.generation(), |it| Release::FIRST_WITH_TOPIC_IDS <= it)
-}
-
 fn topics(cluster: &Cluster) -> Vec<(&TopicConfig, PartitionId)> {
     let mut first = 0;
     let mut topics = Vec::new();
@@ -145,7 +136,7 @@ fn configs(cluster: &Cluster, topic: &TopicConfig, first: PartitionId) -> String
 
 fn header(cluster: &Cluster, topic: &TopicConfig, first: PartitionId) -> String {
     let replicas = cluster.registration(first).map_or(0, replication_factor);
-    let id = if has_topic_ids(cluster.kafka()) {
+    let id = if cluster.kafka().has_topic_ids() {
         format!("\tTopicId: {}", topic_id(&topic.name))
     } else {
         String::new()
@@ -203,10 +194,7 @@ fn partition(cluster: &Cluster, topic: &TopicConfig, number: usize, id: Partitio
             list_of(cluster, &partition.removing)
         ));
     }
-    let kafka = cluster.kafka();
-    if kafka.release().map_or(Generation::Strict <= kafka.generation(), |it| {
-        Release::FIRST_WITH_ELR_COLUMNS <= it
-    }) {
+    if cluster.kafka().has_elr_columns() {
         let last_known = partition.last_known_elr.text(cluster.node_ids());
         line.push_str(&format!(
             "\tElr: {}\tLastKnownElr: {last_known}",

@@ -2,7 +2,9 @@
 
 mod api_versions;
 mod release;
+mod replication;
 mod rules;
+mod tools;
 
 use std::fmt;
 

@@ -1,10 +1,8 @@
 //! Finds the brokers of one cluster on which an event has the same outcome.
 
-use highwater_protocol::control::LastKnownElr;
 use highwater_protocol::{BrokerId, BrokerSet};
 
 use super::{Event, Play};
-use crate::shape::slots;
 
 impl Play<'_> {
     /// The same event on the first broker that is interchangeable with the one that it affects.
@@ -43,21 +41,7 @@ impl Play<'_> {
             layout.leader.or(layout.last_to_stop()).into_iter().collect(),
         ];
         for known in cluster.partitions().filter_map(|partition| cluster.registration(partition)) {
-            let lists = [&known.replicas, &known.isr, &known.elr, &known.adding, &known.removing];
-            roles.extend(lists.map(|list| list.iter().copied().collect::<BrokerSet>()));
-            roles.push(known.leader.into_iter().collect());
-            let brokers = slots(0..cluster.brokers().len()).iter();
-            roles.push(
-                brokers.filter(|id| known.last_known_elr == LastKnownElr::of(Some(*id))).collect(),
-            );
-        }
-        // An unclean election chooses the first replica that runs.
-        if let Some(known) =
-            cluster.registration(self.shape.partition()).filter(|known| known.leader.is_none())
-        {
-            let in_order = known.replicas.iter().copied();
-            roles.push(in_order.clone().take_while(|id| !running.contains(*id)).collect());
-            roles.push(in_order.filter(|id| running.contains(*id)).take(1).collect());
+            roles.extend(known.election_roles(running));
         }
         roles
     }

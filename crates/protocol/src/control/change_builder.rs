@@ -210,6 +210,7 @@ impl<'a> ChangeBuilder<'a> {
         eligible && self.context.acceptable.contains(broker)
     }
 
+    /// [`PartitionRegistration::election_roles`] must have every distinction between brokers that this makes.
     fn election_result(&self) -> ElectionResult {
         let clean = |leader| ElectionResult { leader, cleanness: Cleanness::Clean };
         let unclean = |leader| ElectionResult { leader, cleanness: Cleanness::Unclean };
@@ -321,6 +322,40 @@ impl<'a> ChangeBuilder<'a> {
         if self.adding != self.current.adding {
             change.adding = Some(self.adding.clone());
         }
+    }
+}
+
+impl PartitionRegistration {
+    /// Every set of brokers that an election treats differently from the others, apart from the order of equally eligible replicas.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn election_roles(&self, acceptable: BrokerSet) -> Vec<BrokerSet> {
+        // Without `..`, so that a new field has to be considered here.
+        let PartitionRegistration {
+            replicas,
+            isr,
+            elr,
+            last_known_elr,
+            removing,
+            adding,
+            leader,
+            recovery: _,
+            leader_epoch: _,
+            partition_epoch: _,
+        } = self;
+        let mut roles = vec![acceptable];
+        roles.extend(
+            [replicas, isr, elr, adding, removing]
+                .map(|ids| ids.iter().copied().collect::<BrokerSet>()),
+        );
+        roles.extend([*leader, last_known_elr.leader()].map(BrokerSet::from_iter));
+        // An unclean election chooses the first acceptable replica.
+        if leader.is_none() {
+            let in_order = replicas.iter().copied();
+            roles.push(in_order.clone().take_while(|id| !acceptable.contains(*id)).collect());
+            roles.push(in_order.filter(|id| acceptable.contains(*id)).take(1).collect());
+        }
+        roles
     }
 }
 

@@ -22,7 +22,7 @@ impl Analysis {
         let is_named = versions.iter().all(|kafka| kafka.release().is_some());
         let mut release = versions.iter().copied().map(release_of).max().unwrap_or(Release::LATEST);
         if !is_named && self.model.paste.hints.contains(&Hint::EarlyTool) {
-            release = release.min(Release(2, 1));
+            release = release.min(Release::LAST_WITH_ZOOKEEPER_ONLY_TOOLS);
         }
         let may_use_kraft = !is_named || versions.iter().any(|kafka| !kafka.uses_zookeeper());
         Tools { release, has_kraft: may_use_kraft && release >= Release::FIRST_WITH_KRAFT_TOOLS }
