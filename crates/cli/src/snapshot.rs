@@ -9,7 +9,7 @@ use highwater_before::cluster::absence_text;
 use highwater_kafka_text::commands::shell_quote;
 use highwater_kafka_text::snapshot::{Absence, Fact, Snapshot};
 use highwater_phrase::{Lang, before, grouped, snapshot as text};
-use highwater_snapshot::{Address, ClientConfig, ConfigError};
+use highwater_snapshot::{Address, ClientConfig};
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;
@@ -52,8 +52,14 @@ impl ClusterArgs {
     pub(crate) fn take(&self, lang: Lang) -> Result<Snapshot, CommandResult> {
         let config = self.command_config.as_deref().map(|path| self.config(path, lang)).transpose();
         let config = config.map_err(CommandResult::bad_input)?.unwrap_or_default();
-        highwater_snapshot::take(&self.bootstrap_server, &config)
-            .map_err(|error| CommandResult::bad_input(error.say(lang)))
+        highwater_snapshot::take(&self.bootstrap_server, &config).map_err(|error| {
+            CommandResult::bad_input(match &self.command_config {
+                Some(path) if error.is_unsupported() => {
+                    format!("{}\n\n{}", error.say(lang), self.kafka_commands(path, lang))
+                }
+                _ => error.say(lang),
+            })
+        })
     }
 
     fn config(&self, path: &Path, lang: Lang) -> Result<ClientConfig, String> {
@@ -65,11 +71,11 @@ impl ClusterArgs {
             Ok(_) => return Err(format!("{name}: larger than {} MiB", MAX_CONFIG_BYTES >> 20)),
             Err(error) => return Err(format!("{name}: {error}")),
         }
-        ClientConfig::parse(&bytes).map_err(|error| match error {
-            ConfigError::Unsupported(_) => {
+        ClientConfig::parse(&bytes).map_err(|error| match error.is_unsupported() {
+            true => {
                 format!("{name}: {}\n\n{}", error.say(lang), self.kafka_commands(path, lang))
             }
-            _ => format!("{name}: {}", error.say(lang)),
+            false => format!("{name}: {}", error.say(lang)),
         })
     }
 
@@ -79,6 +85,7 @@ impl ClusterArgs {
             (shell_quote(&self.name().unwrap_or_default()), shell_quote(&config.to_string_lossy()));
         let to = format!("--bootstrap-server {server} --command-config {config}");
         [
+            text::use_kafka_tools(lang),
             format!("kafka-topics.sh {to} --describe > cluster.txt 2>&1"),
             format!(
                 "kafka-configs.sh {to} --describe --all --entity-type brokers >> cluster.txt 2>&1"

@@ -357,4 +357,11 @@ messages! {
     not_reached(ids) = BeforeNotReached;
     #[doc(hidden)]
     may_list_brokers(line, ids) = BeforeMayListBrokers;
+
+    // Logs beside a snapshot, and replicas in transition
+    outdated_lines(count) = BeforeOutdatedLines;
+    assumed_utc() = BeforeAssumedUtc;
+    unknown_zone() = BeforeUnknownZone;
+    offline_in_isr(partition, id) = BeforeOfflineInIsr;
+    title_state() = BeforeTitleState;
 }

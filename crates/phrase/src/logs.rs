@@ -66,4 +66,36 @@ messages! {
     truncated_committed(offset, hw) = LogsTruncatedCommitted;
     truncation_refused() = LogsTruncationRefused;
     about_committed_lost() = LogsAboutCommittedLost;
+
+    // Nodes, connections and requests
+    wrong_broker() = LogsWrongBroker;
+    about_wrong_broker() = LogsAboutWrongBroker;
+    clean_election(leader) = LogsCleanElection;
+    about_clean_election() = LogsAboutCleanElection;
+    connection_failed(node) = LogsConnectionFailed;
+    about_connection_failed() = LogsAboutConnectionFailed;
+    unknown_partition() = LogsUnknownPartition;
+    about_unknown_partition() = LogsAboutUnknownPartition;
+    too_few_brokers() = LogsTooFewBrokers;
+    about_too_few_brokers() = LogsAboutTooFewBrokers;
+    restart_refused(broker) = LogsRestartRefused;
+    about_restart_refused() = LogsAboutRestartRefused;
+    fetcher_failed() = LogsFetcherFailed;
+    about_fetcher_failed() = LogsAboutFetcherFailed;
+    heartbeat_timed_out() = LogsHeartbeatTimedOut;
+    about_heartbeat_timed_out() = LogsAboutHeartbeatTimedOut;
+    fatal_error() = LogsFatalError;
+    about_fatal_error() = LogsAboutFatalError;
+    missing_listener() = LogsMissingListener;
+    about_missing_listener() = LogsAboutMissingListener;
+    no_majority() = LogsNoMajority;
+    about_no_majority() = LogsAboutNoMajority;
+    out_of_order_sequence() = LogsOutOfOrderSequence;
+    about_out_of_order_sequence() = LogsAboutOutOfOrderSequence;
+    no_connection() = LogsNoConnection;
+    request_failed() = LogsRequestFailed;
+    rebalanced() = LogsRebalanced;
+
+    // Beside a snapshot
+    before_snapshot(event) = LogsBeforeSnapshot;
 }

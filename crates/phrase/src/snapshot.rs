@@ -52,4 +52,14 @@ messages! {
     kraft_only() = SnapshotKraftOnly;
     same_file(file) = SnapshotSameFile;
     sees_no_topic() = SnapshotSeesNoTopic;
+
+    // Certificates, and TLS set-ups that are not supported
+    expired() = SnapshotExpired;
+    not_valid_yet() = SnapshotNotValidYet;
+    certificate_algorithm() = SnapshotCertificateAlgorithm;
+    ca_as_broker() = SnapshotCaAsBroker;
+    no_common_tls() = SnapshotNoCommonTls;
+    config_nothing_allowed(name) = SnapshotConfigNothingAllowed;
+    config_unsupported_key(name) = SnapshotConfigUnsupportedKey;
+    use_kafka_tools() = SnapshotUseKafkaTools;
 }

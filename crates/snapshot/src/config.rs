@@ -1,7 +1,8 @@
 //! Kafka's `client.properties`, as far as it concerns the connection.
 
 mod jaas;
-mod jks_checks;
+mod jks;
+mod security;
 mod stores;
 
 use std::collections::BTreeMap;
@@ -18,6 +19,9 @@ const PROTOCOL: &str = "security.protocol";
 const MECHANISM: &str = "sasl.mechanism";
 const JAAS: &str = "sasl.jaas.config";
 const TIMEOUT: &str = "request.timeout.ms";
+
+/// Kafka's tools support these.
+const OTHER_MECHANISMS: [&str; 3] = ["GSSAPI", "OAUTHBEARER", "AWS_MSK_IAM"];
 
 /// With these, ignoring the setting would end in a misleading error.
 const LIBRDKAFKA: [&str; 4] =
@@ -109,14 +113,14 @@ impl Properties {
                 false => ConfigError::Unsupported(format!("GSSAPI (default {MECHANISM})")),
             });
         };
+        if let Some(name) = OTHER_MECHANISMS.iter().find(|it| it.eq_ignore_ascii_case(name)) {
+            return Err(ConfigError::Unsupported(format!("{MECHANISM}={name}")));
+        }
+        self.refuse_plugins(security::SASL_PLUGINS)?;
+        // The value is not quoted: a stray backslash can join the next line, which may hold a password.
         let mechanism = Mechanism::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name));
-        // A stray backslash can join the next line, which may hold a password.
-        let name = name
-            .split(|c: char| !c.is_ascii_uppercase() && !c.is_ascii_digit() && !"-_".contains(c))
-            .next();
-        let unsupported =
-            || ConfigError::Unsupported(format!("{MECHANISM}={}", name.unwrap_or_default()));
-        let mechanism = mechanism.ok_or_else(unsupported)?;
+        let mechanism = mechanism
+            .ok_or(ConfigError::Invalid(MECHANISM, "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512"))?;
         let invalid =
             || ConfigError::Invalid(JAAS, "…LoginModule required username=\"…\" password=\"…\";");
         let mut options = jaas::options(self.get(JAAS)?.ok_or(ConfigError::Missing(JAAS))?)
@@ -131,7 +135,8 @@ impl Properties {
     fn tls(&self) -> Result<Arc<rustls::ClientConfig>, ConfigError> {
         let checks_name =
             self.0.get("ssl.endpoint.identification.algorithm").is_none_or(|it| !it.is_empty());
-        tls::config(self.trusted()?, self.identity()?, checks_name)
+        self.refuse_plugins(security::TLS_PLUGINS)?;
+        tls::config(self.tls_builder()?, self.trusted()?, self.identity()?, checks_name)
     }
 }
 
@@ -182,6 +187,11 @@ mod tests {
             error(&PLAIN.replace("=PLAIN", "=AWS_MSK_IAM")),
             unsupported("sasl.mechanism=AWS_MSK_IAM")
         );
+        for typo in ["=PLAIN.", "=ＰＬＡＩＮ", "=SCRAM-SHA256"] {
+            let accepted = ConfigError::Invalid(MECHANISM, "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512");
+            assert_eq!(error(&PLAIN.replace("=PLAIN", typo)), accepted);
+        }
+        assert_eq!(error(&format!("{PLAIN}sasl.login.class=a.B")), unsupported("sasl.login.class"));
         let provided = format!("{PLAIN}config.providers=env\nsasl.jaas.config=${{env:JAAS}}");
         assert_eq!(error(&provided), unsupported("config.providers (sasl.jaas.config)"));
         assert!(matches!(

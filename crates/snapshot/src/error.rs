@@ -29,6 +29,14 @@ pub(crate) enum Cause {
     LacksTls,
     Untrusted,
     WrongHostName,
+    Expired,
+    NotValidYet,
+    /// A certificate has a signature or a key that rustls can't verify.
+    CertificateAlgorithm,
+    /// The broker's certificate has `CA:TRUE`.
+    CaAsBroker,
+    /// The two sides share no version, cipher suite or signature scheme.
+    NoCommonTls,
     ClientCertificate(String),
     Tls(String),
     LacksSasl,
@@ -50,6 +58,13 @@ pub(crate) enum Cause {
 }
 
 impl Error {
+    /// Whether Kafka's own tools may connect with the same settings.
+    #[must_use]
+    pub fn is_unsupported(&self) -> bool {
+        use Cause::{CaAsBroker, CertificateAlgorithm, NoCommonTls, Tls};
+        matches!(self.cause, CertificateAlgorithm | CaAsBroker | NoCommonTls | Tls(_))
+    }
+
     /// The address and the cause.
     #[must_use]
     pub fn say(&self, lang: Lang) -> String {
@@ -66,6 +81,11 @@ impl Error {
             Cause::Untrusted => text::untrusted(lang),
             Cause::WrongHostName => text::wrong_host_name(lang),
             Cause::ClientCertificate(alert) => text::client_certificate(lang, alert),
+            Cause::Expired => text::expired(lang),
+            Cause::NotValidYet => text::not_valid_yet(lang),
+            Cause::CertificateAlgorithm => text::certificate_algorithm(lang),
+            Cause::CaAsBroker => text::ca_as_broker(lang),
+            Cause::NoCommonTls => text::no_common_tls(lang),
             Cause::Tls(reason) => text::tls(lang, reason),
             Cause::LacksSasl => text::lacks_sasl(lang),
             Cause::Mechanism(offered) => text::mechanism(lang, offered),
@@ -95,6 +115,10 @@ pub enum ConfigError {
     Invalid(&'static str, &'static str),
     /// A setting that Kafka's own tools support.
     Unsupported(String),
+    /// A setting that leaves no supported TLS version or cipher suite.
+    NothingAllowed(&'static str),
+    /// The setting of a private key that can't be used for signing.
+    UnsupportedKey(&'static str),
     /// A setting of librdkafka.
     NotJava(&'static str),
     /// A setting, and why its file or text can't be used.
@@ -107,6 +131,12 @@ pub enum ConfigError {
 }
 
 impl ConfigError {
+    /// Whether Kafka's own tools may accept the file.
+    #[must_use]
+    pub fn is_unsupported(&self) -> bool {
+        matches!(self, Self::Unsupported(_) | Self::NothingAllowed(_) | Self::UnsupportedKey(_))
+    }
+
     /// The setting and the cause.
     #[must_use]
     pub fn say(&self, lang: Lang) -> String {
@@ -115,6 +145,8 @@ impl ConfigError {
             ConfigError::Missing(name) => text::config_missing(lang, name),
             ConfigError::Invalid(name, values) => text::config_invalid(lang, name, values),
             ConfigError::Unsupported(what) => text::config_unsupported(lang, what),
+            ConfigError::NothingAllowed(name) => text::config_nothing_allowed(lang, name),
+            ConfigError::UnsupportedKey(name) => text::config_unsupported_key(lang, name),
             ConfigError::NotJava(name) => text::config_not_java(lang, name),
             ConfigError::Store(name, reason) => text::config_store(lang, name, reason),
             ConfigError::Damaged(name, path) => text::config_damaged(lang, name, path),

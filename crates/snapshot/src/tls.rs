@@ -13,8 +13,8 @@ use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime};
 use rustls::server::ParsedCertificate;
 use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use rustls::{
-    AlertDescription, CertificateError, ClientConfig, DigitallySignedStruct, Error, RootCertStore,
-    SignatureScheme,
+    AlertDescription, CertificateError, ClientConfig, ConfigBuilder, DigitallySignedStruct, Error,
+    RootCertStore, SignatureScheme, WantsVerifier,
 };
 
 use crate::error::{Cause, ConfigError};
@@ -37,21 +37,21 @@ impl Identity {
         } else {
             CertifiedKey::from_der(chain, key, provider)
         };
-        certified.map(Into::into).map_err(|error| ConfigError::Store(setting, error.to_string()))
+        certified.map(Into::into).map_err(|error| match error {
+            Error::General(_) => ConfigError::UnsupportedKey(setting),
+            other => ConfigError::Store(setting, other.to_string()),
+        })
     }
 }
 
 pub(crate) fn config(
+    builder: ConfigBuilder<ClientConfig, WantsVerifier>,
     trusted: Vec<CertificateDer<'static>>,
     identity: Option<Identity>,
     checks_name: bool,
 ) -> Result<Arc<ClientConfig>, ConfigError> {
-    #[allow(
-        deprecated,
-        reason = "the other provider adds post-quantum key exchange, but also a large C library to every build"
-    )]
-    let provider = rustls::crypto::ring::default_provider();
-    let identity = identity.map(|identity| identity.load(&provider)).transpose()?;
+    let provider = builder.crypto_provider();
+    let identity = identity.map(|identity| identity.load(provider)).transpose()?;
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(trusted.iter().cloned());
     let verifier = Verifier {
@@ -60,11 +60,7 @@ pub(crate) fn config(
         checks_name,
         algorithms: provider.signature_verification_algorithms,
     };
-    let builder = ClientConfig::builder_with_provider(provider.into())
-        .with_safe_default_protocol_versions()
-        .expect("ring supports TLS 1.2 and 1.3")
-        .dangerous()
-        .with_custom_certificate_verifier(Arc::new(verifier));
+    let builder = builder.dangerous().with_custom_certificate_verifier(Arc::new(verifier));
     Ok(Arc::new(match identity {
         Some(identity) => builder.with_client_cert_resolver(Arc::new(identity)),
         None => builder.with_no_client_auth(),
@@ -73,17 +69,35 @@ pub(crate) fn config(
 
 /// What a TLS error means to an operator.
 pub(crate) fn cause(error: &Error) -> Cause {
-    use AlertDescription::{BadCertificate, CertificateRequired, CertificateUnknown, UnknownCA};
-    use CertificateError::{BadSignature, NotValidForName, NotValidForNameContext, UnknownIssuer};
+    use AlertDescription::{
+        BadCertificate, CertificateRequired, CertificateUnknown, HandshakeFailure,
+        InsufficientSecurity, ProtocolVersion, UnknownCA,
+    };
     match error {
-        Error::InvalidCertificate(UnknownIssuer | BadSignature) => Cause::Untrusted,
-        Error::InvalidCertificate(NotValidForName | NotValidForNameContext { .. }) => {
-            Cause::WrongHostName
-        }
         Error::AlertReceived(
             alert @ (BadCertificate | CertificateRequired | CertificateUnknown | UnknownCA),
         ) => Cause::ClientCertificate(format!("{alert:?}")),
+        Error::InvalidCertificate(error) => certificate_cause(error),
+        Error::AlertReceived(HandshakeFailure | InsufficientSecurity | ProtocolVersion)
+        | Error::PeerIncompatible(_) => Cause::NoCommonTls,
         Error::InvalidMessage(_) => Cause::LacksTls,
+        other => Cause::Tls(other.to_string()),
+    }
+}
+
+fn certificate_cause(error: &CertificateError) -> Cause {
+    use CertificateError as E;
+    match error {
+        E::UnknownIssuer | E::BadSignature => Cause::Untrusted,
+        E::NotValidForName | E::NotValidForNameContext { .. } => Cause::WrongHostName,
+        E::Expired | E::ExpiredContext { .. } => Cause::Expired,
+        E::NotValidYet | E::NotValidYetContext { .. } => Cause::NotValidYet,
+        E::UnsupportedSignatureAlgorithmContext { .. }
+        | E::UnsupportedSignatureAlgorithmForPublicKeyContext { .. } => Cause::CertificateAlgorithm,
+        E::Other(other) => match other.0.downcast_ref() {
+            Some(webpki::Error::CaUsedAsEndEntity) => Cause::CaAsBroker,
+            _ => Cause::Tls(other.to_string()),
+        },
         other => Cause::Tls(other.to_string()),
     }
 }
@@ -108,6 +122,7 @@ impl ServerCertVerifier for Verifier {
         now: UnixTime,
     ) -> Result<ServerCertVerified, Error> {
         let is_trusted = self.trusted.iter().any(|trusted| trusted.as_ref() == end_entity.as_ref());
+        legacy::check_key_size(end_entity)?;
         let checks_name = self.checks_name && !legacy::has_common_name(end_entity, server_name);
         if let Some(certificate) = Version1::of(end_entity) {
             if !is_trusted {

@@ -69,7 +69,8 @@ pub(super) struct Node {
     pub(super) rank: usize,
     /// Whether it is in the ISR of a partition with a leader, or listed as running.
     pub(super) is_seen: bool,
-    is_being_added: bool,
+    /// Whether a reassignment is still copying a replica to it.
+    pub(super) is_being_added: bool,
     is_out_of_sync: bool,
 }
 
@@ -211,8 +212,9 @@ impl Model {
             node.replicas += 1;
             node.leaders += usize::from(partition.leader == Some(*id));
             node.is_seen |= is_in_sync;
-            node.is_out_of_sync |= !is_in_sync;
-            node.is_being_added |= partition.leader.is_some() && partition.adding.contains(id);
+            let is_being_added = partition.leader.is_some() && partition.adding.contains(id);
+            node.is_out_of_sync |= !is_in_sync && !is_being_added;
+            node.is_being_added |= !is_in_sync && is_being_added;
         }
     }
 

@@ -90,7 +90,7 @@ pub struct OpenQuestion {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum BrokerState {
-    /// It runs, and all its replicas are in sync.
+    /// It runs, and all its replicas are in sync or being added.
     Up,
     /// It runs, and is missing from some ISR.
     Lagging,

@@ -108,7 +108,8 @@ impl Analysis {
             self.model.brokers.keys().copied().partition(is_safe);
         order.sort_by_key(|id| (self.model.paste.controller == Some(*id), self.model.rack(*id)));
         let mut wait_for = self.quorum.down.clone();
-        wait_for.extend(self.model.ids(|node| node.state != BrokerState::Up));
+        wait_for
+            .extend(self.model.ids(|node| node.state != BrokerState::Up || node.is_being_added));
         RollingRestart { wait_for: wait_for.into_iter().collect(), order, blocked }
     }
 

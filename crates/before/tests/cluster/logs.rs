@@ -146,3 +146,67 @@ fn a_shutdown_is_not_hidden_behind_many_partitions() {
         "{said}"
     );
 }
+
+#[test]
+fn common_messages_of_servers_are_explained() {
+    for (name, expected) in [
+        ("too-few-brokers", "exceeds the number of available brokers"),
+        ("disk-full", "orders-0: A log directory fails"),
+        ("fetcher-failed", "[broker 3] A follower stops replicating"),
+        ("no-majority", "run quorum-majority"),
+        ("strimzi-roller", "orders-0: Strimzi refuses to restart broker 1"),
+    ] {
+        assert_answer(&read(&format!("logs/{name}.log")), json!({}), None, expected);
+    }
+}
+
+#[test]
+fn an_election_is_not_unclean_just_because_it_is_logged_so() {
+    let (clean, unclean) =
+        ("in a clean election|!unclean-election", "outside the ISR|run unclean-election");
+    assert_answer(&read("logs/clean-move.log"), json!({}), None, clean);
+    let line = |minute: u8, diff: &str, epoch: u8| {
+        format!(
+            "[2026-01-01 10:{minute}:00,000] INFO UNCLEAN partition change for a-0 with topic ID x: {diff}, partitionEpoch: {epoch} -> {}\n",
+            epoch + 1
+        )
+    };
+    let real = "isr: [1] -> [2], leader: -1 -> 2, leaderRecoveryState: RECOVERED -> RECOVERING";
+    for (diff, expected) in [
+        ("isr: [1] -> [2], addingReplicas: [2] -> [], leader: 1 -> 2", clean),
+        ("isr: [] -> [2], leader: -1 -> 2, elr: [1, 2] -> [1]", clean),
+        ("isr: [] -> [2], leader: -1 -> 2, elr: [12] -> [], lastKnownElr: [2] -> []", unclean),
+        ("isr: [1] -> [2], leader: -1 -> 2", unclean),
+        (real, unclean),
+    ] {
+        assert_answer(&line(10, diff, 4), json!({}), None, expected);
+    }
+    // A restarted controller replays the same record.
+    assert_answer(&(line(20, real, 4) + &line(10, real, 4)), json!({}), None, "10:10:00|!10:20:00");
+    assert_answer(&(line(10, real, 4) + &line(20, real, 7)), json!({}), None, "10:10:00|10:20:00");
+}
+
+#[test]
+fn a_truncation_is_compared_with_its_brokers_high_watermark() {
+    let log = read("logs/committed-lost.log");
+    let lost =
+        "offset 5, below its high watermark 7|run unclean-election|!uncommitted-tail|!2 times";
+    let lines = Vec::from_iter(log.split_inclusive('\n'));
+    let warning = "[2026-12-28 10:28:52,014] WARN [ReplicaFetcher replicaId=2] Truncating lossy-0 to offset 5 below high watermark 7";
+    for text in [log.clone(), [lines[2], lines[0]].concat(), log.clone() + warning] {
+        assert_answer(&text, json!({}), None, lost);
+    }
+    for (from, to) in [
+        ("watermark 7", "watermark 5"),
+        ("Broker id=2", "Broker id=1"),
+        ("Follower lossy-0", "Follower lossy-1"),
+    ] {
+        assert_answer(
+            &log.replace(from, to),
+            json!({}),
+            None,
+            "run uncommitted-tail|!unclean-election",
+        );
+    }
+    assert_eq!(answer(&[&read("logs/healthy.txt"), &log], json!({"restart": 1})).1, Some(false));
+}

@@ -6,6 +6,7 @@ mod any_paste;
 mod any_plan;
 mod cases;
 mod formats;
+mod log_ages;
 mod logs;
 mod pastes;
 mod playground;

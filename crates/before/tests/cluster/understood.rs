@@ -14,12 +14,12 @@ const JOURNAL: &str = "Dec 28 10:00:00 k1 kafka-server-start.sh[12]: ";
 const STRIMZI: &str =
     "kind: Kafka\nstatus:\n  conditions:\n  - type: Ready\n    status: \"True\"\n";
 
-fn file(name: &str) -> String {
+pub(super) fn file(name: &str) -> String {
     read(&format!("logs/{name}"))
 }
 
 /// The report on a restart of broker 1.
-fn restart(description: &str, log: &str) -> Report {
+pub(super) fn restart(description: &str, log: &str) -> Report {
     let inputs = [Input::new("topics.txt", description), Input::new("server.log", log)];
     let options = serde_json::from_value(json!({"restart": 1})).unwrap();
     match check(&inputs, &options, Lang::En, &mut |_| {}) {
@@ -181,14 +181,13 @@ fn the_isr_of_a_partition_that_is_not_described_counts_too() {
 }
 
 #[test]
-fn a_fault_is_not_missed_in_a_log_over_the_limit() {
+fn a_fault_is_not_missed_in_a_large_log() {
     let routine = "[2026-12-28 10:00:00,000] INFO [LocalLog partition=orders-0, dir=/data] Rolled new log segment at offset 100 in 1 ms. (kafka.log.LocalLog)\n".repeat(32_000);
     let shrink = "[2026-12-28 10:30:01,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.\n";
     let (healthy, log) = (file("healthy.txt"), format!("{routine}{shrink}"));
-    for inputs in [&[&*healthy, &*log][..], &[&*log]] {
-        let (said, passes) = answer(inputs, json!({"restart": 1}));
-        assert!(passes.is_none() && said.contains("at most 4 MiB"), "{said}");
-    }
+    assert!(restart(&healthy, &routine).passes);
+    assert!(restart(&healthy, &log).headline.starts_with("server.log: Line 32001 reports a fault"));
+    assert_answer(&log, json!({}), None, "shrinks the ISR from 1,2,3 to 1,2|32,000 of 32,001");
     assert_answer(
         &(healthy + &log),
         json!({"restart": 1}),
@@ -213,4 +212,45 @@ fn brokers_that_a_snapshot_did_not_reach_must_have_gone_on_fetching() {
         assert_answer(text, json!({"restart": 1}), Some(passes), expected);
         assert_eq!(restart(text, "").input.unreached_brokers, [2, 3]);
     }
+}
+
+#[test]
+fn an_offline_replica_in_the_isr_is_not_healthy() {
+    let snapshot = file("healthy.json").replacen("\"offline\":[]", "\"offline\":[3]", 1);
+    let text = file("healthy.txt").replacen("LastKnownElr: ", "LastKnownElr: \tOffline: 3", 1);
+    for input in [snapshot, text] {
+        assert_answer(
+            &input,
+            json!({"restart": 1}),
+            Some(false),
+            "-0 on broker 3 is reported as offline",
+        );
+    }
+}
+
+#[test]
+fn a_replica_that_is_being_added_is_not_broken() {
+    let moving = |state| {
+        topic("orders", 2, &[state])
+            .replace("\tElr", "\tAdding Replicas: 4\tRemoving Replicas: \tElr")
+    };
+    let expected = "Being reassigned: orders-0|!Broken|!out of sync|!get broker 4";
+    assert_answer(&moving("1,2,3,4/1,2,3"), json!({}), Some(true), expected);
+    assert_eq!(restart(&moving("1,2,3,4/1,2,3"), "").rolling_restart.wait_for, [4]);
+    assert_answer(&moving("1,2,3,4/1,2"), json!({"restart": 1}), Some(false), "Under-replicated");
+}
+
+#[test]
+fn a_brokers_exception_is_not_a_failed_tool() {
+    let log = "[2026-12-28 10:30:00,000] INFO Error processing describe configs request for resource DescribeConfigsResource(resourceType=4, resourceName='2') (kafka.server.ConfigHelper)\n\
+        org.apache.kafka.common.errors.InvalidRequestException: Unexpected broker id, expected 1 or empty string, but received 2\n";
+    assert_answer(&(file("healthy.txt") + log), json!({"restart": 1}), Some(true), "harmless");
+    let other = "[2026-12-28 10:30:00,000] ERROR Oops (kafka.server.KafkaApis)\njava.lang.IllegalStateException: x\n";
+    assert_answer(other, json!({}), None, "no known log message|!the format of");
+    assert_answer(
+        &(file("healthy.txt") + other),
+        json!({"restart": 1}),
+        Some(false),
+        "not understood|!incomplete",
+    );
 }

@@ -5,12 +5,15 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use bytes::{Bytes, BytesMut};
 use highwater_kafka_text::paste;
-use kacrab_protocol::generated::DescribeQuorumResponseData;
+use kacrab_protocol::generated::{
+    DescribeLogDirsResponseData, DescribeQuorumResponseData, ErrorCode,
+};
 use serde_json::{Value, json};
 
 use super::recording::replay;
 use super::server::{
-    API_VERSIONS, Cluster, DESCRIBE_QUORUM, METADATA, Reply, Request, edit_metadata,
+    API_VERSIONS, Cluster, DESCRIBE_CONFIGS, DESCRIBE_QUORUM, METADATA, Reply, Request,
+    edit_metadata,
 };
 use super::{FOLDER, assert_fails, file, highwater};
 
@@ -124,6 +127,7 @@ fn a_reassignment_in_progress_is_reported() {
         let cluster = unchanged(name);
         let (_, text, _) = highwater(&["before", "--bootstrap-server", &cluster.address(1)]);
         assert!(text.contains("Being reassigned: orders-0, orders-1."), "{name}: {text}");
+        assert!(!text.contains("Broken now") && !text.contains("out of sync"), "{name}: {text}");
     }
 }
 
@@ -235,4 +239,60 @@ fn with_later_fetches(response: Vec<u8>, version: i16, millis: i64) -> Vec<u8> {
     }
     quorum.write(&mut edited, version).unwrap();
     edited.to_vec()
+}
+
+#[test]
+fn the_quorum_is_read_again_after_a_change_of_its_leader() {
+    let is_repeated = AtomicBool::new(false);
+    let cluster = replay("4.4-healthy", move |request, reply| {
+        if request.key != DESCRIBE_QUORUM || is_repeated.swap(true, Ordering::Relaxed) {
+            return reply;
+        }
+        let (mut bytes, error_code) = (BytesMut::zeroed(1), ErrorCode::NotLeaderOrFollower.code());
+        let response = DescribeQuorumResponseData { error_code, ..Default::default() };
+        response.write(&mut bytes, request.version).unwrap();
+        Reply::Response(bytes.to_vec())
+    });
+    assert_restart(&cluster, 0, "can be restarted");
+}
+
+#[test]
+fn a_failed_log_directory_may_have_hidden_partitions() {
+    const DESCRIBE_LOG_DIRS: i16 = 35;
+    let cluster = replay("4.4-hidden-topic", |request, reply| match reply {
+        Reply::Response(bytes) if request.key == DESCRIBE_LOG_DIRS => {
+            let mut rest = Bytes::from(bytes);
+            let mut edited = BytesMut::from(rest.split_to(1));
+            let mut response =
+                DescribeLogDirsResponseData::read(&mut rest, request.version).unwrap();
+            for directory in &mut response.results {
+                (directory.error_code, directory.topics) =
+                    (ErrorCode::KafkaStorageError.code(), Vec::new());
+            }
+            response.write(&mut edited, request.version).unwrap();
+            Reply::Response(edited.to_vec())
+        }
+        other => other,
+    });
+    assert_restart(&cluster, 1, "ACLs may hide topics");
+}
+
+#[test]
+fn a_broker_behind_a_load_balancer_is_not_asked_for_the_settings_of_others() {
+    let recording = super::recording::Recording::load("4.4-healthy");
+    let cluster = replay("4.4-healthy", move |request, reply| match request.node {
+        0 => recording.reply(&Request { node: 3, ..request.clone() }),
+        _ => reply,
+    });
+    let result =
+        highwater(&["before", "--bootstrap-server", &cluster.address(0), "--restart", "4"]);
+    assert_eq!(result.0, 0, "{result:?}");
+    assert!(
+        cluster
+            .requests
+            .lock()
+            .unwrap()
+            .iter()
+            .all(|it| (it.node, it.key) != (0, DESCRIBE_CONFIGS))
+    );
 }

@@ -209,7 +209,7 @@ fn old_kinds_of_certificate_are_checked_as_in_java() {
         }
     }
     let of = |name| presenting(name, "broker-key.pem", &TLS13);
-    assert_fails(&of("version-1-expired.pem"), &ca, "Expired");
+    assert_fails(&of("version-1-expired.pem"), &ca, "has expired");
     assert_fails(&of("other-name.pem"), &ca, "not valid for this host name");
     let (key, chain) = (inline("broker-key.pem"), inline("version-1.pem"));
     assert_connects(
@@ -245,4 +245,46 @@ fn sasl_works_as_in_the_manual() {
     assert_fails(&by_name(&cluster(Some(tls(false)), None)), &config, "does not use SASL");
     let command = format!("kafka-topics.sh --bootstrap-server '{address}' --command-config");
     assert_fails(&address, &config.replace("mechanism=PLAIN", "mechanism=OAUTHBEARER"), &command);
+}
+
+#[test]
+fn an_unsupported_certificate_or_key_gets_its_cause_and_kafkas_commands() {
+    let (key, chain) = (inline("p521-key.pem"), inline("p521.pem"));
+    let identity = format!("ssl.keystore.key={key}\nssl.keystore.certificate.chain={chain}");
+    for (certificate, config, cause) in [
+        ("sha1.pem", trusting("other-ca.pem"), "uses an algorithm"),
+        ("by-p521.pem", trusting("p521.pem"), "uses an algorithm"),
+        ("rsa1024.pem", trusting("rsa1024.pem"), "uses an algorithm"),
+        ("marked-as-ca.pem", trusting("other-ca.pem"), "marked as a CA"),
+        ("broker.pem", trusting("ca.pem") + &identity, "private key in ssl.keystore.key"),
+    ] {
+        let address = presenting(certificate, "broker-key.pem", &TLS13);
+        assert_fails(&address, &config, cause);
+        assert_fails(&address, &config, "kafka-topics.sh --bootstrap-server");
+    }
+}
+
+#[test]
+fn a_tls_setting_is_honoured_or_refused() {
+    let [old, new] = [&TLS12, &TLS13].map(|it| presenting("broker.pem", "broker-key.pem", it));
+    for (setting, allowed, other) in [
+        ("ssl.enabled.protocols=TLSv1.3", &new, &old),
+        ("ssl.enabled.protocols=TLSv1.1, TLSv1.2", &old, &new),
+        ("ssl.protocol=TLSv1.2", &old, &new),
+        ("ssl.cipher.suites=TLS_AES_256_GCM_SHA384", &new, &old),
+        ("ssl.cipher.suites=TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256", &old, &new),
+    ] {
+        assert_connects(allowed, &(trusting("ca.pem") + setting));
+        assert_fails(other, &(trusting("ca.pem") + setting), "accepts none of the offered");
+    }
+    for (name, value) in [
+        ("ssl.enabled.protocols", "TLSv1.1"),
+        ("ssl.cipher.suites", "TLS_RSA_WITH_AES_128_CBC_SHA"),
+        ("ssl.engine.factory.class", "a.B"),
+        ("ssl.keystore.type", "PKCS11"),
+    ] {
+        for expected in [name, "kafka-topics.sh"] {
+            assert_fails(&new, &format!("{}{name}={value}", trusting("ca.pem")), expected);
+        }
+    }
 }

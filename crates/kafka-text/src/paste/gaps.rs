@@ -11,7 +11,7 @@ pub(super) fn is_failure(line: &str) -> bool {
 }
 
 /// `org.apache.kafka.common.errors.TimeoutException: …`, with or without its package.
-fn is_exception(line: &str) -> bool {
+pub(super) fn is_exception(line: &str) -> bool {
     let is_class = |(index, word): (usize, &str)| {
         let name = word.trim_end_matches([':', ';']);
         (name.ends_with("Exception") || name.ends_with("Error"))
@@ -19,6 +19,16 @@ fn is_exception(line: &str) -> bool {
             && name.chars().all(|c| c.is_ascii_alphanumeric() || ".$_".contains(c))
     };
     !is_prompt(line) && line.split_whitespace().enumerate().any(is_class)
+}
+
+/// Log4j 2 and Logback add the jar in brackets.
+pub(super) fn is_stack_frame(line: &str) -> bool {
+    line.starts_with("at ") && line.contains('(') && line.ends_with([')', ']'])
+}
+
+/// `... 12 more`
+pub(super) fn is_elided_frames(line: &str) -> bool {
+    line.starts_with("... ") && (line.ends_with(" more") || line.ends_with(" frames omitted"))
 }
 
 /// What shells, `kubectl`, Docker, systemd, `ssh` and the JVM print when a command does not finish.

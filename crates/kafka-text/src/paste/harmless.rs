@@ -73,9 +73,14 @@ pub(super) fn is_noise(line: &str) -> bool {
         || is_fence(line)
         || is_typed(line)
         || !line.contains(char::is_alphanumeric)
-        || words.len() <= 2 && line.starts_with('(') && has_kafka_logger(line)
+        || is_logger_name(line)
         || NOISE_STARTS.iter().any(|start| line.starts_with(start))
         || NOISE_PHRASES.iter().any(|phrase| line.contains(phrase))
+}
+
+/// The end of a message of several lines.
+pub(super) fn is_logger_name(line: &str) -> bool {
+    line.starts_with('(') && line.split_whitespace().count() <= 2 && has_kafka_logger(line)
 }
 
 /// Stricter than [`is_prompt`]: librdkafka's log, kcat's messages, a percentage and a remark after `#` look like prompts too.

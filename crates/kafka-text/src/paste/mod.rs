@@ -137,6 +137,9 @@ pub struct Paste {
     /// The running brokers that a snapshot could not connect to.
     #[doc(hidden)]
     pub unreached: Vec<u32>,
+    /// How the logs compare with the snapshot.
+    #[doc(hidden)]
+    pub log_ages: blocks::log::Ages,
     /// The name of each input, and the number of lines before it. Line numbers run through all of them.
     inputs: Vec<(String, usize)>,
 }
@@ -251,7 +254,7 @@ pub enum OtherFile {
 /// # Errors
 /// A data line is damaged, the text has no topic, or it is too large.
 pub fn read(text: &str) -> Result<Paste, DescriptionError> {
-    with_topics(reader::Reader::read(text)?.paste)
+    with_topics(reader::Reader::read(text, Default::default())?.paste)
 }
 
 fn with_topics(paste: Paste) -> Parsed<Paste> {

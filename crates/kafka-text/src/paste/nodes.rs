@@ -1,7 +1,7 @@
 //! Reads racks, features and running brokers (`ClusterTool`, `BrokerApiVersionsCommand`, `FeatureCommand`, ZooKeeper's shell).
 
 use super::reader::{Context, Reader};
-use super::{Parsed, error, gaps, harmless};
+use super::{Parsed, error, gaps, harmless, routine};
 use crate::described::Wanted;
 
 /// Whether a command line has ZooKeeper's shell list the running brokers, also in quotes or before a pipe.
@@ -133,8 +133,9 @@ impl Reader {
         } else {
             None
         };
-        if let Some(id) = id.and_then(|id| id.parse().ok()) {
-            self.paste.unreachable.insert(id);
+        if let Some(id) = id.and_then(|id| id.parse::<u32>().ok()) {
+            // A node logs this about its peers, and itself, whenever they start.
+            self.paste.unreachable.extend((!routine::is_from_server(text)).then_some(id));
             // It may be a controller, or another node that nothing else in the input mentions.
             self.other_lines.add_fault(self.line);
         }

@@ -4,16 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_input::is_log;
 
-use super::blocks::MAX_BYTES;
-use super::blocks::log::{Entry, Message, Patterns, may_be_message};
+use super::blocks::log::{Entry, Message};
 use super::{Doubt, PastedTopic, excerpt, harmless, routine};
 
 #[derive(Default)]
 pub(super) struct OtherLines {
-    /// Compiled when a line first needs them.
-    patterns: Option<Patterns>,
-    /// The size of the lines that were matched against them.
-    matched_bytes: usize,
     pub(super) is_listing_settings: bool,
     /// The first line that reports a fault.
     fault: Option<usize>,
@@ -26,16 +21,14 @@ pub(super) struct OtherLines {
 impl OtherLines {
     pub(super) fn read(&mut self, line: usize, text: &str) {
         self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
-        if self.is_listing_settings {
-            return;
+        if !self.is_listing_settings {
+            self.add(line, text, Entry::parse(line, text).as_ref());
         }
-        let is_understood = if may_be_message(text) {
-            self.matched_bytes += text.len();
-            self.matched_bytes <= MAX_BYTES && (self.read_message(line, text) || is_harmless(text))
-        } else {
-            is_harmless(text)
-        };
-        if !is_understood {
+    }
+
+    /// Adds a line whose message has been looked up.
+    pub(super) fn add(&mut self, line: usize, text: &str, entry: Option<&Entry>) {
+        if !entry.is_some_and(|entry| self.read_message(line, text, entry)) && !is_harmless(text) {
             self.add_unknown(line, text);
         }
     }
@@ -48,13 +41,12 @@ impl OtherLines {
     }
 
     pub(super) fn add_fault(&mut self, line: usize) {
-        self.fault.get_or_insert(line);
+        self.fault = Some(self.fault.map_or(line, |first| first.min(line)));
     }
 
-    /// Returns whether the line has a known message.
-    fn read_message(&mut self, line: usize, text: &str) -> bool {
-        let entry = self.patterns.get_or_insert_with(Patterns::new).entry(text);
-        let Some(Entry { message, partition, .. }) = entry else { return false };
+    /// Returns whether the message is whole.
+    fn read_message(&mut self, line: usize, text: &str, entry: &Entry) -> bool {
+        let Entry { message, partition, .. } = entry;
         // A pager has cut this line before its ISR. In older releases it has none, but names the previous epoch.
         if matches!(message, Message::BecameLeader { isr: None, .. }) && !text.contains("Previous")
         {
@@ -64,7 +56,7 @@ impl OtherLines {
             self.add_fault(line);
         } else if let Some(isr) = message.isr() {
             self.isrs
-                .entry(partition.unwrap_or_default())
+                .entry(partition.clone().unwrap_or_default())
                 .or_default()
                 .entry(isr.to_owned())
                 .or_insert(line);
@@ -83,7 +75,7 @@ impl OtherLines {
             .map(Doubt::LoggedFault)
             .or_else(|| self.smaller_isr(topics).map(Doubt::LoggedIsr));
         let count = self.unknown.len();
-        let unknown = self.unknown.into_iter().next().map(|(line, text)| Doubt::NotUnderstood {
+        let unknown = self.unknown.into_iter().min().map(|(line, text)| Doubt::NotUnderstood {
             line,
             text,
             count,

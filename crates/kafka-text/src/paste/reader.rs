@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
 use super::configs::{self, Owner};
+use super::gaps::is_stack_frame;
 use super::nodes::lists_brokers;
 use super::other_lines::OtherLines;
 use super::quorum::{QuorumOutput, Table};
@@ -59,12 +60,12 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    pub(super) fn read(text: &str) -> Parsed<Reader> {
+    pub(super) fn read(text: &str, other_lines: OtherLines) -> Parsed<Reader> {
         if text.len() > highwater_input::MAX_BYTES {
             return Err(error(1, "", Wanted::SmallerInput));
         }
         let text = &highwater_input::clean(text);
-        let mut reader = Reader { line: 1, ..Reader::default() };
+        let mut reader = Reader { line: 1, other_lines, ..Reader::default() };
         let mut rest = text.as_str();
         while !rest.is_empty() {
             let line = rest.split_inclusive('\n').next().unwrap_or(rest);
@@ -208,9 +209,7 @@ impl Reader {
         self.above().is_some_and(|above| {
             let is_in_trace = above.text.starts_with("at ")
                 || above.reason == SkipReason::Noise && above.text.starts_with("... ");
-            let is_elision = text.starts_with("... ")
-                && (text.ends_with(" more") || text.ends_with(" frames omitted"));
-            is_in_trace && (is_elision || text.starts_with("Caused by: "))
+            is_in_trace && (gaps::is_elided_frames(text) || text.starts_with("Caused by: "))
                 || is_log(&above.text) && CONNECTION_ERRORS.iter().any(|it| text.starts_with(it))
         })
     }
@@ -275,6 +274,22 @@ impl Reader {
             lists_inherited: false,
         });
         Ok(index)
+    }
+
+    /// Notes the first replica that is reported as offline while it is in the ISR of a partition with a leader.
+    pub(super) fn check_offline(
+        &mut self,
+        topic: usize,
+        partition: &DescribedPartition,
+        offline: &[u32],
+    ) {
+        if let Some(id) = offline.iter().find(|id| partition.isr.contains(id))
+            && partition.leader.is_some()
+            && !self.paste.doubts.iter().any(|it| matches!(it, Doubt::OfflineInIsr(..)))
+        {
+            let name = format!("{}-{}", self.paste.topics[topic].described.name, partition.number);
+            self.paste.doubts.insert(Doubt::OfflineInIsr(name, *id));
+        }
     }
 
     /// Adds a partition. It may be repeated, also by another tool, if its state is the same.
@@ -352,10 +367,6 @@ fn is_logged_output(line: &str) -> bool {
         || line.contains(", isrs:")
         || line.contains("topic \"") && line.contains(" partitions:")
         || line.contains(" sensitive=")
-}
-
-fn is_stack_frame(line: &str) -> bool {
-    line.starts_with("at ") && line.ends_with(')')
 }
 
 /// A partition whose punctuation or case was changed, or in another tool's format.

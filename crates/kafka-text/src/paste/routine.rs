@@ -172,6 +172,21 @@ pub(super) fn is_routine(line: &str) -> bool {
         && (is_neutral() || has(ROUTINE_PHRASES) || is_idle_fetcher())
 }
 
+/// Whether a broker or a controller logged a line, rather than a tool or a client.
+pub(super) fn is_from_server(line: &str) -> bool {
+    const MARKS: &[&str] = &[
+        "(kafka.cluster.",
+        "(kafka.coordinator.",
+        "(kafka.log.",
+        "(kafka.network.",
+        "(kafka.server.",
+        "(org.apache.kafka.storage.",
+        "[ReplicaFetcher",
+        "ToControllerChannelManager",
+    ];
+    [MARKS, STATE_COMPONENTS, KAFKA_CONTEXTS].into_iter().flatten().any(|mark| line.contains(mark))
+}
+
 /// Whether a warning or an error begins anywhere in a line, as it does after a missing line break.
 pub(super) fn has_warning(line: &str) -> bool {
     ["] WARN ", "] ERROR ", "] FATAL "].iter().any(|level| line.contains(level))

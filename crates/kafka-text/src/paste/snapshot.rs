@@ -24,6 +24,11 @@ pub(super) fn is_in(text: &str) -> bool {
     text.match_indices(FORMAT).any(is_value)
 }
 
+/// The time of what looks like a snapshot in a text.
+pub(super) fn taken_at(text: &str) -> Option<&str> {
+    text.split_once("\"takenAt\"").filter(|_| is_in(text))?.1.split('"').nth(1)
+}
+
 impl Reader {
     pub(super) fn snapshot(&mut self, json: &str) -> Parsed<()> {
         #[derive(Deserialize)]
@@ -169,6 +174,7 @@ impl Reader {
                         .and_then(|it| it.last_known_elr.first())
                         .map(|id| (*id).into()),
                 };
+                self.check_offline(index, &described, &partition.offline);
                 self.partition(index, described, self.line).map_err(|mut cause| {
                     cause.found = excerpt(&format!(
                         "{}-{}: {}",

@@ -201,6 +201,7 @@ impl Reader {
         if fields.get(Field::Elr) == Some("N/A") {
             self.paste.hints.insert(Hint::ElrUnsupported);
         }
+        self.check_offline(index, &partition, &offline);
         self.partition(index, partition, fields.line)?;
         fields.require(Field::Isr).map(drop)
     }

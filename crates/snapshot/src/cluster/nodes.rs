@@ -27,15 +27,12 @@ impl<'a> Nodes<'a> {
         addresses: &[Address],
         config: &'a ClientConfig,
     ) -> Result<Nodes<'a>, Error> {
-        let (mut first, view) = bootstrap(addresses, config)?;
-        let mut configs = BTreeMap::new();
-        if let Some((id, config)) = identify(&mut first, &view)? {
-            first.id = Some(id);
-            configs.insert(id, config);
-        }
-        let others: Vec<_> = view.brokers.iter().filter(|(id, _)| first.id != Some(**id)).collect();
-        let mut nodes =
-            Nodes { all: vec![first], controller: view.controller.try_into().ok(), configs };
+        let (first, view) = bootstrap(addresses, config)?;
+        let (address, controller) = (first.address.clone(), view.controller.try_into().ok());
+        let mut nodes = Nodes { all: vec![first], controller, configs: BTreeMap::new() };
+        nodes.identify(&view, |listed| listed.address == address)?;
+        let others: Vec<_> =
+            view.brokers.iter().filter(|(id, _)| !nodes.configs.contains_key(id)).collect();
         for brokers in others.chunks(PARALLEL_CONNECTIONS) {
             let view = &view;
             let results: Vec<_> = thread::scope(|scope| {
@@ -55,11 +52,39 @@ impl<'a> Nodes<'a> {
                 }
             }
         }
+        // Each wrong guess leaves an exception in the broker's log, so it is guessed only among those that were not reached.
+        if nodes.all[0].id.is_none() {
+            nodes.identify(&view, |listed| listed.address != address)?;
+        }
         // A broker with an unknown id can't confirm another: the two may be the same.
         if nodes.all[0].id.is_none() && nodes.all.len() > 1 {
             nodes.all.remove(0);
         }
         Ok(nodes)
+    }
+
+    /// Finds the id of the bootstrap server. No response has it, but a broker describes only its own settings.
+    fn identify(
+        &mut self,
+        view: &View,
+        is_candidate: impl Fn(&Listed) -> bool,
+    ) -> Result<(), Error> {
+        let node = &mut self.all[0];
+        let mut candidates = Vec::from_iter(&view.brokers);
+        candidates.retain(|(id, listed)| is_candidate(listed) && !self.configs.contains_key(id));
+        candidates.sort_by_key(|(_, listed)| listed.address.port != node.address.port);
+        for (id, listed) in candidates {
+            match optional(node.config_of(*id))? {
+                Err(Absence::Unreachable) => {}
+                Err(_) if listed.address != node.address => break,
+                config => {
+                    node.id = Some(*id);
+                    self.configs.insert(*id, config);
+                    break;
+                }
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn first(&mut self) -> &mut Node<'a> {
@@ -88,22 +113,6 @@ fn bootstrap<'a>(
         }
     }
     Err(first_error.expect("there is an address"))
-}
-
-/// No response names the broker that sent it, but a broker describes only its own settings.
-fn identify(node: &mut Node<'_>, view: &View) -> Result<Option<(u32, Config)>, Error> {
-    let mut candidates: Vec<_> = view.brokers.iter().collect();
-    candidates.sort_by_key(|(_, listed)| {
-        (listed.address != node.address, listed.address.port != node.address.port)
-    });
-    for (id, listed) in candidates {
-        match optional(node.config_of(*id))? {
-            Err(Absence::Unreachable) => {}
-            Err(_) if listed.address != node.address => break,
-            config => return Ok(Some((*id, config))),
-        }
-    }
-    Ok(None)
 }
 
 /// `None` unless the address leads to that broker: a forwarded port can lead to another one, or to another cluster.

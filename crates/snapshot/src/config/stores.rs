@@ -3,11 +3,10 @@
 use std::fs::File;
 use std::io::Read;
 
-use jks::{KeyStoreError, KeyStoreOptions};
 use p12_keystore::Pkcs12Archive;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer};
 
-use super::{Properties, jks_checks};
+use super::{Properties, jks};
 use crate::error::ConfigError;
 use crate::tls::Identity;
 
@@ -26,7 +25,7 @@ const MAX_BYTES: u64 = 16 << 20;
 enum Store {
     Pem(Vec<pem::Pem>),
     Pkcs12(Pkcs12Archive),
-    Jks(jks::KeyStore),
+    Jks(Vec<jks::Entry>),
 }
 
 impl Properties {
@@ -86,23 +85,14 @@ impl Properties {
         };
         match bytes[..] {
             [0xfe, 0xed, 0xfe, 0xed, ..] => {
-                if !jks_checks::is_complete(&bytes) {
-                    return Err(ConfigError::Damaged(name, path.to_owned()));
-                }
+                let file = jks::File::parse(&bytes)
+                    .ok_or_else(|| ConfigError::Damaged(name, path.to_owned()))?;
                 // Like Java, it skips the integrity check of a trust store without a password.
                 let is_checked = password.is_some() || name != TRUST_STORE;
-                if is_checked && !jks_checks::has_password(&bytes, password.unwrap_or_default()) {
+                if is_checked && !file.has_password(password.unwrap_or_default()) {
                     return Err(wrong_password());
                 }
-                let mut store = jks::KeyStore::with_options(KeyStoreOptions {
-                    password_bytes: jks_checks::utf16,
-                    ..KeyStoreOptions::default()
-                });
-                match store.load(&bytes[..], b"") {
-                    // The digest has been checked above.
-                    Ok(()) | Err(KeyStoreError::InvalidDigest) => Ok(Store::Jks(store)),
-                    Err(error) => Err(invalid(&error)),
-                }
+                Ok(Store::Jks(file.entries))
             }
             [0xce, 0xce, 0xce, 0xce, ..] => {
                 Err(ConfigError::Unsupported(format!("JCEKS ({name})")))
@@ -139,17 +129,9 @@ impl Store {
             Store::Pkcs12(archive) => {
                 archive.certs.iter().map(|bag| bag.cert.as_der().to_vec()).collect()
             }
-            Store::Jks(store) => {
-                // Java also trusts the certificate of each key in a trust store.
-                let of = |alias: &String| match store.get_trusted_certificate_entry(alias) {
-                    Ok(entry) => Some(entry.certificate),
-                    Err(_) => store
-                        .get_private_key_entry_certificate_chain(alias)
-                        .ok()?
-                        .into_iter()
-                        .next(),
-                };
-                store.aliases().iter().filter_map(of).map(|it| it.content).collect()
+            // Java also trusts the certificate of each key in a trust store.
+            Store::Jks(entries) => {
+                entries.iter().filter_map(|it| it.certificates.first().cloned()).collect()
             }
         };
         all.into_iter().map(CertificateDer::from).collect()
@@ -186,20 +168,11 @@ impl Store {
                 let chain = chain.take(archive.certs.len()).map(|it| it.as_der().to_vec().into());
                 Ok((key.key.as_der().to_vec(), chain.collect()))
             }
-            Store::Jks(store) => {
-                let alias = store
-                    .aliases()
-                    .into_iter()
-                    .filter(|it| store.is_private_key_entry(it))
-                    .min()
-                    .ok_or(no_key)?;
-                let entry = store
-                    .get_private_key_entry(&alias, password.as_bytes())
-                    .map_err(|_| wrong_password)?;
-                Ok((
-                    entry.private_key,
-                    entry.certificate_chain.into_iter().map(|it| it.content.into()).collect(),
-                ))
+            Store::Jks(entries) => {
+                let keys = entries.iter().filter(|it| it.encrypted_key.is_some());
+                let entry = keys.min_by_key(|it| &it.alias).ok_or(no_key)?;
+                let key = entry.key(password).ok_or(wrong_password)?;
+                Ok((key, entry.certificates.iter().cloned().map(Into::into).collect()))
             }
         }
     }

@@ -2,12 +2,15 @@
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
+use std::thread;
+use std::time::Duration;
 
 use highwater_kafka_text::snapshot::{Absence, FencedBroker, Mode, Quorum, QuorumMember};
 use highwater_protocol::version::Release;
 use kacrab_protocol::KafkaString;
 use kacrab_protocol::generated::describe_quorum_request::{PartitionData, TopicData};
 use kacrab_protocol::generated::describe_quorum_response::ReplicaState;
+use kacrab_protocol::generated::{DescribeQuorumResponseData, ErrorCode};
 
 use super::{Answer, Failure, Node, check};
 use crate::connection::Connection;
@@ -16,6 +19,10 @@ use crate::requests::{DescribeCluster, DescribeQuorum, Request};
 
 /// Only a controller that uses ZooKeeper sends it, so only such brokers offer it.
 const LEADER_AND_ISR: i16 = 4;
+
+/// Together they outlast an election with the default timeouts.
+const QUORUM_RETRIES: usize = 8;
+const QUORUM_BACKOFF: Duration = Duration::from_millis(500);
 
 impl Node<'_> {
     pub(crate) fn releases(&self) -> Option<RangeInclusive<Release>> {
@@ -59,7 +66,15 @@ impl Node<'_> {
             partitions: vec![PartitionData::default()],
             ..Default::default()
         };
-        let response = self.ask(&DescribeQuorum { topics: vec![topic], ..Default::default() })?;
+        let request = DescribeQuorum { topics: vec![topic], ..Default::default() };
+        let mut response = self.ask(&request)?;
+        for _ in 0..QUORUM_RETRIES {
+            if !is_from_former_leader(&response) {
+                break;
+            }
+            thread::sleep(QUORUM_BACKOFF);
+            response = self.ask(&request)?;
+        }
         check(response.error_code)?;
         let partition = response.topics.first().and_then(|topic| topic.partitions.first());
         let partition = partition.ok_or_else(|| self.damaged::<DescribeQuorum>("no partition"))?;
@@ -84,6 +99,14 @@ impl Node<'_> {
         });
         Ok(fenced.collect::<Result<_, Error>>()?)
     }
+}
+
+fn is_from_former_leader(response: &DescribeQuorumResponseData) -> bool {
+    let partitions = response.topics.iter().flat_map(|topic| &topic.partitions);
+    let mut codes = partitions.map(|it| it.error_code).chain([response.error_code]);
+    codes.any(|code| {
+        matches!(ErrorCode::from(code), ErrorCode::NotLeaderOrFollower | ErrorCode::NotController)
+    })
 }
 
 fn member(state: &ReplicaState) -> Option<QuorumMember> {

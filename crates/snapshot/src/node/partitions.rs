@@ -213,10 +213,15 @@ impl Node<'_> {
         }
         let topics = response.results.iter().flat_map(|directory| &directory.topics);
         let hidden = topics.filter(|topic| !view.topics.contains_key(topic.name.as_str()));
-        Ok(hidden
+        let hidden: Vec<_> = hidden
             .flat_map(|topic| {
                 topic.partitions.iter().map(|it| (topic.name.to_string(), it.partition_index))
             })
-            .collect())
+            .collect();
+        // A failed directory lists no partition, although it may have hidden ones.
+        if hidden.is_empty() {
+            response.results.iter().try_for_each(|directory| check(directory.error_code))?;
+        }
+        Ok(hidden)
     }
 }

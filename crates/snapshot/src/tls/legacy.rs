@@ -6,7 +6,8 @@ use rustls::client::danger::HandshakeSignatureValid;
 use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls13_signature_with_raw_key};
 use rustls::pki_types::{CertificateDer, ServerName, SubjectPublicKeyInfoDer, UnixTime};
 use rustls::{CertificateError, DigitallySignedStruct, Error};
-use x509_parser::prelude::{FromDer, GeneralName, X509Certificate, X509Version};
+use x509_parser::prelude::{FromDer, GeneralName, X509Certificate, X509Error, X509Version};
+use x509_parser::public_key::PublicKey;
 
 /// A certificate of X.509 version 1.
 pub(super) struct Version1<'a>(X509Certificate<'a>);
@@ -26,14 +27,20 @@ impl<'a> Version1<'a> {
         trusted: &[CertificateDer<'_>],
         now: UnixTime,
     ) -> Result<(), CertificateError> {
-        let has_signed = |issuer: X509Certificate<'_>| {
-            issuer.subject() == self.0.issuer()
-                && matches!(issuer.name_constraints(), Ok(None))
-                && self.0.verify_signature(Some(issuer.public_key())).is_ok()
+        let is_issuer = |issuer: &X509Certificate<'_>| {
+            issuer.subject() == self.0.issuer() && matches!(issuer.name_constraints(), Ok(None))
         };
+        let issuers = trusted.iter().filter_map(parse).filter(is_issuer);
+        let results =
+            Vec::from_iter(issuers.map(|it| self.0.verify_signature(Some(it.public_key()))));
         let (validity, now) = (self.0.validity(), now.as_secs().cast_signed());
-        if !trusted.iter().filter_map(parse).any(has_signed) {
-            Err(CertificateError::UnknownIssuer)
+        if !results.contains(&Ok(())) {
+            let is_unsupported = results.contains(&Err(X509Error::SignatureUnsupportedAlgorithm));
+            Err(if is_unsupported {
+                unsupported_algorithm()
+            } else {
+                CertificateError::UnknownIssuer
+            })
         } else if now < validity.not_before.timestamp() {
             Err(CertificateError::NotValidYet)
         } else if now > validity.not_after.timestamp() {
@@ -73,6 +80,22 @@ impl<'a> Version1<'a> {
         } else {
             Err(CertificateError::BadSignature.into())
         }
+    }
+}
+
+/// Java accepts a short RSA key. rustls would report its signature as wrong.
+pub(super) fn check_key_size(certificate: &CertificateDer<'_>) -> Result<(), CertificateError> {
+    const MIN_RSA_BYTES: usize = 2048 / 8;
+    let is_short = parse(certificate).is_some_and(|it| {
+        matches!(it.public_key().parsed(), Ok(PublicKey::RSA(key)) if key.modulus.len() < MIN_RSA_BYTES)
+    });
+    if is_short { Err(unsupported_algorithm()) } else { Ok(()) }
+}
+
+fn unsupported_algorithm() -> CertificateError {
+    CertificateError::UnsupportedSignatureAlgorithmContext {
+        signature_algorithm_id: Vec::new(),
+        supported_algorithms: Vec::new(),
     }
 }
 

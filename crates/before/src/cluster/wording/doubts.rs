@@ -41,6 +41,7 @@ impl Analysis {
             Doubt::MayListBrokers(line, ids) => self.at_line(*line, |line| {
                 text::may_list_brokers(lang, line, first_few(lang, &ranges(ids), 8))
             }),
+            Doubt::OfflineInIsr(partition, id) => text::offline_in_isr(lang, partition, id),
             Doubt::Behind => text::metadata_behind(lang),
             Doubt::Differs => text::metadata_differs(lang),
             Doubt::Unconfirmed => text::metadata_unconfirmed(lang),

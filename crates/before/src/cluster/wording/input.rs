@@ -1,5 +1,6 @@
 //! What was read, skipped, missing and assumed.
 
+use highwater_kafka_text::paste::blocks::log::{Ages, Zone};
 use highwater_kafka_text::paste::{Doubt, SkipReason};
 use highwater_phrase::{Lang, before as text, grouped};
 
@@ -36,6 +37,12 @@ impl Analysis {
         )];
         lines.extend(paste.taken_at.as_ref().map(|time| text::taken_at(lang, time)));
         lines.extend(about(lang, &paste.unreached, text::unreached));
+        let Ages { outdated, zones } = &paste.log_ages;
+        lines
+            .extend((*outdated > 0).then(|| text::outdated_lines(lang, grouped(*outdated as u64))));
+        lines.extend(zones.contains(&Zone::AssumedUtc).then(|| text::assumed_utc(lang)));
+        let may_matter = zones.contains(&Zone::Unknown) && !paste.doubts.is_empty();
+        lines.extend(may_matter.then(|| text::unknown_zone(lang)));
         let (noise, other): (Vec<_>, Vec<_>) =
             paste.skipped.iter().partition(|line| line.reason == SkipReason::Noise);
         let noise: Vec<_> = noise.iter().map(|it| paste.locate(it.line)).collect();

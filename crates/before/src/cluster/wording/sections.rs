@@ -69,7 +69,11 @@ impl Analysis {
     }
 
     fn now_section(&self, lang: Lang) -> Section {
-        let mut section = Section::new(Question::Now, text::title_now(lang));
+        // A reassignment is listed here, and is no fault.
+        let is_reassigning =
+            self.groups(Question::Now).any(|it| it.claim.effect == Effect::Reassigning);
+        let title = if is_reassigning { text::title_state(lang) } else { text::title_now(lang) };
+        let mut section = Section::new(Question::Now, title);
         let with = |state| self.model.ids(|node| node.state == state);
         let states = [
             about(lang, &with(BrokerState::Down), text::down),
@@ -195,10 +199,15 @@ impl Analysis {
                 harmful,
             ]));
         }
+        let (copying, missing): (Vec<u32>, Vec<u32>) = rolling.wait_for.iter().partition(|id| {
+            let is_up = self.model.brokers.get(id).is_some_and(|it| it.state == BrokerState::Up);
+            is_up && !self.quorum.down.contains(id)
+        });
         section.actions.extend(match rolling.order[..] {
             [] => (!rolling.blocked.is_empty()).then(|| text::rolling_impossible(lang)),
             _ => one_line([
-                about(lang, &rolling.wait_for, text::rolling_wait),
+                about(lang, &missing, text::rolling_wait),
+                (!copying.is_empty()).then(|| text::wait_for_replicas(lang)),
                 self.order_by_rack(rolling, lang)
                     .or_else(|| about(lang, &rolling.order, text::rolling_order)),
                 about(lang, &rolling.blocked, text::rolling_blocked),

@@ -6,16 +6,28 @@ use highwater_phrase::{Lang, logs as text};
 /// The messages that share an explanation, from the mildest to the most serious.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Subject {
+    WrongBroker,
     IsrChanged,
     Election,
+    CleanElection,
     ControlledShutdown,
     LeaderChanged,
+    ConnectionFailed,
+    UnknownPartition,
+    TooFewBrokers,
     IsrUpdateRejected,
     IsrShrank,
+    RestartRefused,
+    FetcherFailed,
     CommitFailed,
     LeftGroup,
     NoResponse,
+    HeartbeatTimedOut,
     Fenced,
+    FatalError,
+    MissingListener,
+    NoMajority,
+    OutOfOrderSequence,
     Expired,
     NoLeader,
     NotEnoughReplicas,
@@ -47,34 +59,61 @@ impl Subject {
             }
             Message::LogDirFailed => Subject::LogDirFailed,
             Message::BecameLeader { .. } => Subject::Election,
-            Message::UncleanElection => Subject::UncleanElection,
+            Message::UncleanElection { .. } => Subject::UncleanElection,
             Message::NoLeader => Subject::NoLeader,
             Message::NotEnoughReplicas { .. } => Subject::NotEnoughReplicas,
             Message::NotEnoughReplicasAfterAppend => Subject::AfterAppend,
             Message::LeaderChanged => Subject::LeaderChanged,
-            Message::NoProduceResponse => Subject::NoResponse,
+            Message::NoProduceResponse | Message::NoResponse => Subject::NoResponse,
             Message::BatchExpired => Subject::Expired,
-            Message::CommitRejected | Message::PollTimeout => Subject::LeftGroup,
+            Message::CommitRejected | Message::PollTimeout | Message::Rebalanced => {
+                Subject::LeftGroup
+            }
             Message::CommitFailed => Subject::CommitFailed,
             Message::ConsumerSawTruncation => Subject::ConsumerSawTruncation,
             Message::OffsetOutOfRange => Subject::OutOfRange,
-            Message::Routine | Message::BrokerLeaving => return None,
+            Message::WrongBroker => Subject::WrongBroker,
+            Message::CleanElection { .. } => Subject::CleanElection,
+            Message::ConnectionFailed { .. } | Message::BootstrapFailed => {
+                Subject::ConnectionFailed
+            }
+            Message::UnknownPartition => Subject::UnknownPartition,
+            Message::TooFewBrokers => Subject::TooFewBrokers,
+            Message::RestartRefused { .. } => Subject::RestartRefused,
+            Message::FetcherFailed => Subject::FetcherFailed,
+            Message::HeartbeatTimedOut => Subject::HeartbeatTimedOut,
+            Message::FatalError => Subject::FatalError,
+            Message::MissingListener => Subject::MissingListener,
+            Message::NoMajority => Subject::NoMajority,
+            Message::OutOfOrderSequence => Subject::OutOfOrderSequence,
+            Message::Routine
+            | Message::BrokerLeaving
+            | Message::BecameFollower { .. }
+            | Message::Truncating { .. } => return None,
         })
     }
 
-    /// Whether a planned restart does not explain it.
-    pub(super) fn needs_attention(self) -> bool {
-        self > Subject::LeaderChanged
+    /// Whether a planned restart does not explain it. A later snapshot shows that a fault is over, but not that nothing was lost.
+    pub(super) fn needs_attention(self, is_current: bool) -> bool {
+        if is_current { self > Subject::LeaderChanged } else { self >= Subject::OutOfRange }
     }
 
     /// Whether it is logged for each failed attempt.
     pub(super) fn is_repeated(self) -> bool {
-        use Subject::{
-            CommitFailed, Expired, LeaderChanged, NoLeader, NoResponse, NotEnoughReplicas,
-        };
+        use Subject as S;
         matches!(
             self,
-            LeaderChanged | CommitFailed | NoResponse | Expired | NoLeader | NotEnoughReplicas
+            S::LeaderChanged
+                | S::CommitFailed
+                | S::NoResponse
+                | S::Expired
+                | S::NoLeader
+                | S::NotEnoughReplicas
+                | S::ConnectionFailed
+                | S::HeartbeatTimedOut
+                | S::MissingListener
+                | S::UnknownPartition
+                | S::TooFewBrokers
         )
     }
 
@@ -83,32 +122,54 @@ impl Subject {
         self.row().0(lang)
     }
 
-    pub(super) fn scenario(self) -> &'static str {
+    pub(super) fn scenario(self) -> Option<&'static str> {
         self.row().1
     }
 
-    fn row(self) -> (fn(Lang) -> String, &'static str) {
+    fn row(self) -> (fn(Lang) -> String, Option<&'static str>) {
         match self {
-            Subject::IsrChanged => (text::about_isr_change, "isr-shrink-expand"),
-            Subject::Election => (text::about_election, "replicas-and-failover"),
-            Subject::ControlledShutdown => (text::about_shutdown, "restart-outruns-replication"),
-            Subject::LeaderChanged => (text::about_leader_changed, "replicas-and-failover"),
-            Subject::IsrUpdateRejected => (text::about_isr_rejected, "frozen-broker"),
-            Subject::IsrShrank => (text::about_isr_shrank, "isr-shrink-expand"),
-            Subject::CommitFailed => (text::about_commit_failed, "effect-and-commit"),
-            Subject::LeftGroup => (text::about_left_group, "polled-too-late"),
-            Subject::NoResponse => (text::about_no_response, "ack-lost"),
-            Subject::Fenced => (text::about_fenced, "clean-failover"),
-            Subject::Expired => (text::about_expired, "two-errors"),
-            Subject::NoLeader => (text::about_no_leader, "wait-or-lose"),
-            Subject::NotEnoughReplicas => (text::about_not_enough, "minimum-in-sync"),
-            Subject::AfterAppend => (text::about_after_append, "two-errors"),
-            Subject::LogDirFailed => (text::about_log_dir, "failed-log-dir"),
-            Subject::OutOfRange => (text::about_out_of_range, "deleted-unread"),
-            Subject::Truncated => (text::about_truncated, "uncommitted-tail"),
-            Subject::ConsumerSawTruncation => (text::about_consumer_truncation, "unclean-election"),
-            Subject::CommittedLost => (text::about_committed_lost, "unclean-election"),
-            Subject::UncleanElection => (text::about_unclean, "unclean-election"),
+            Subject::IsrChanged => (text::about_isr_change, Some("isr-shrink-expand")),
+            Subject::Election => (text::about_election, Some("replicas-and-failover")),
+            Subject::ControlledShutdown => {
+                (text::about_shutdown, Some("restart-outruns-replication"))
+            }
+            Subject::LeaderChanged => (text::about_leader_changed, Some("replicas-and-failover")),
+            Subject::IsrUpdateRejected => (text::about_isr_rejected, Some("frozen-broker")),
+            Subject::IsrShrank => (text::about_isr_shrank, Some("isr-shrink-expand")),
+            Subject::CommitFailed => (text::about_commit_failed, Some("effect-and-commit")),
+            Subject::LeftGroup => (text::about_left_group, Some("polled-too-late")),
+            Subject::NoResponse => (text::about_no_response, Some("ack-lost")),
+            Subject::Fenced => (text::about_fenced, Some("clean-failover")),
+            Subject::Expired => (text::about_expired, Some("two-errors")),
+            Subject::NoLeader => (text::about_no_leader, Some("wait-or-lose")),
+            Subject::NotEnoughReplicas => (text::about_not_enough, Some("minimum-in-sync")),
+            Subject::AfterAppend => (text::about_after_append, Some("two-errors")),
+            Subject::LogDirFailed => (text::about_log_dir, Some("failed-log-dir")),
+            Subject::OutOfRange => (text::about_out_of_range, Some("deleted-unread")),
+            Subject::Truncated => (text::about_truncated, Some("uncommitted-tail")),
+            Subject::ConsumerSawTruncation => {
+                (text::about_consumer_truncation, Some("unclean-election"))
+            }
+            Subject::CommittedLost => (text::about_committed_lost, Some("unclean-election")),
+            Subject::WrongBroker => (text::about_wrong_broker, None),
+            Subject::CleanElection => (text::about_clean_election, Some("replicas-and-failover")),
+            Subject::ConnectionFailed => {
+                (text::about_connection_failed, Some("replicas-and-failover"))
+            }
+            Subject::UnknownPartition => {
+                (text::about_unknown_partition, Some("topics-and-offsets"))
+            }
+            Subject::TooFewBrokers => (text::about_too_few_brokers, Some("placement-3x3")),
+            Subject::RestartRefused => (text::about_restart_refused, Some("minimum-in-sync")),
+            Subject::FetcherFailed => (text::about_fetcher_failed, Some("isr-shrink-expand")),
+            Subject::HeartbeatTimedOut => {
+                (text::about_heartbeat_timed_out, Some("isolated-leader"))
+            }
+            Subject::FatalError => (text::about_fatal_error, Some("replicas-and-failover")),
+            Subject::MissingListener => (text::about_missing_listener, Some("wait-or-lose")),
+            Subject::NoMajority => (text::about_no_majority, Some("quorum-majority")),
+            Subject::OutOfOrderSequence => (text::about_out_of_order_sequence, Some("ack-lost")),
+            Subject::UncleanElection => (text::about_unclean, Some("unclean-election")),
         }
     }
 }
@@ -131,7 +192,7 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::Stopped { broker } => text::stopped(lang, broker),
         Message::LogDirFailed => text::log_dir(lang),
         Message::BecameLeader { epoch, offset, .. } => text::became_leader(lang, epoch, offset),
-        Message::UncleanElection => text::unclean(lang),
+        Message::UncleanElection { .. } => text::unclean(lang),
         Message::NoLeader => text::no_leader(lang),
         Message::NotEnoughReplicas { isr: Some(isr), size: Some(size), min: Some(min) } => {
             text::not_enough_members(lang, size, isr, min)
@@ -149,6 +210,26 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::PollTimeout => text::poll_timeout(lang),
         Message::ConsumerSawTruncation => text::consumer_truncation(lang),
         Message::OffsetOutOfRange => text::out_of_range(lang),
-        Message::Routine | Message::BrokerLeaving => text::only_routine(lang),
+        Message::WrongBroker => text::wrong_broker(lang),
+        Message::CleanElection { leader, .. } => text::clean_election(lang, leader),
+        Message::ConnectionFailed { node: Some(node) } => text::connection_failed(lang, node),
+        Message::UnknownPartition => text::unknown_partition(lang),
+        Message::TooFewBrokers => text::too_few_brokers(lang),
+        Message::RestartRefused { broker } => text::restart_refused(lang, broker),
+        Message::FetcherFailed => text::fetcher_failed(lang),
+        Message::HeartbeatTimedOut => text::heartbeat_timed_out(lang),
+        Message::FatalError => text::fatal_error(lang),
+        Message::MissingListener => text::missing_listener(lang),
+        Message::NoMajority => text::no_majority(lang),
+        Message::OutOfOrderSequence => text::out_of_order_sequence(lang),
+        Message::ConnectionFailed { node: None } | Message::BootstrapFailed => {
+            text::no_connection(lang)
+        }
+        Message::NoResponse => text::request_failed(lang),
+        Message::Rebalanced => text::rebalanced(lang),
+        Message::Routine
+        | Message::BrokerLeaving
+        | Message::BecameFollower { .. }
+        | Message::Truncating { .. } => text::only_routine(lang),
     }
 }

@@ -11,22 +11,10 @@ use highwater_phrase::{Lang, grouped, logs as text};
 use super::view::{Kind, Section};
 use meaning::{Subject, event};
 
-/// The length of `2025-03-04 09:12:40`.
-const WITH_DATE: usize = 19;
-
 pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
-    let mut entries: Vec<&Entry> = log.entries.iter().collect();
-    // The KRaft controller logs an unclean election twice, once with only the topic's id.
-    let is_unclean = |entry: &Entry| entry.message == Message::UncleanElection;
-    let names_partition =
-        entries.iter().any(|entry| is_unclean(entry) && entry.partition.is_some());
-    entries.retain(|it| {
-        Subject::of(&it.message).is_some()
-            && !(names_partition && is_unclean(it) && it.partition.is_none())
-    });
-    let entries = in_order(entries);
+    let entries = log.entries.iter().filter(|it| Subject::of(&it.message).is_some());
     let mut partitions: BTreeMap<Option<&str>, Vec<&Entry>> = BTreeMap::new();
-    for entry in &entries {
+    for entry in entries {
         partitions.entry(entry.partition.as_deref()).or_default().push(entry);
     }
     let mut partitions = Vec::from_iter(partitions);
@@ -42,10 +30,12 @@ pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
         partitions[1..=index].rotate_right(1);
     }
 
+    let current = log.entries.iter().filter(|it| !it.is_outdated);
+    let current = current.filter_map(|it| Subject::of(&it.message)).collect();
     let mut explained = BTreeSet::new();
     let mut sections: Vec<Section> = partitions
         .iter()
-        .map(|(name, entries)| section(*name, entries, &mut explained, lang))
+        .map(|(name, entries)| section(*name, entries, &current, &mut explained, lang))
         .collect();
     if sections.is_empty() {
         sections.push(Section {
@@ -59,33 +49,19 @@ pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
     sections
 }
 
-/// Merges the logs of several nodes, if their times have dates. A line without a time stays below the one before it.
-fn in_order(entries: Vec<&Entry>) -> Vec<&Entry> {
-    if entries.iter().filter_map(|entry| entry.time.as_ref()).any(|time| time.len() < WITH_DATE) {
-        return entries;
-    }
-    let mut time = None;
-    let timed = entries.into_iter().map(|entry| {
-        time = entry.time.as_deref().or(time);
-        (time, entry)
-    });
-    let mut timed = Vec::from_iter(timed);
-    timed.sort_by_key(|(time, _)| *time);
-    timed.into_iter().map(|(_, entry)| entry).collect()
-}
-
 /// The most serious entry; of several, the first that has the most details.
 fn worst<'a>(entries: &[&'a Entry]) -> Option<(Subject, &'a Entry)> {
     let has_details =
         |entry: &Entry| matches!(entry.message, Message::NotEnoughReplicas { min: Some(_), .. });
     let all = entries.iter().rev().filter_map(|entry| Some((Subject::of(&entry.message)?, *entry)));
-    all.max_by_key(|(subject, entry)| (*subject, has_details(entry)))
+    all.max_by_key(|(subject, entry)| (*subject, !entry.is_outdated, has_details(entry)))
 }
 
-/// Each kind of message is explained where it first appears.
+/// Each kind of message is explained where it first appears. `current` has those that no snapshot outdates.
 fn section(
     partition: Option<&str>,
     entries: &[&Entry],
+    current: &BTreeSet<Subject>,
     explained: &mut BTreeSet<Subject>,
     lang: Lang,
 ) -> Section {
@@ -96,16 +72,19 @@ fn section(
     let source = partition
         .map_or_else(|| text::source_other(lang), |name| text::source_partition(lang, name));
     let mut section = Section::new(Kind::Log, source, &[], lang);
-    for subject in &subjects {
-        section.relate(subject.scenario(), lang);
+    for scenario in subjects.iter().filter_map(|subject| subject.scenario()) {
+        section.relate(scenario, lang);
     }
     if let Some((_, entry)) = worst(entries) {
         let sentence = event(&entry.message, lang);
         section.headline = partition.map_or(sentence.clone(), |name| format!("{name}: {sentence}"));
+        if entry.is_outdated {
+            section.headline = text::before_snapshot(lang, &section.headline);
+        }
     }
     section.timeline = timeline(entries, lang);
     for subject in subjects.into_iter().filter(|subject| explained.insert(*subject)) {
-        match subject.needs_attention() {
+        match subject.needs_attention(current.contains(&subject)) {
             false => section.note(subject.explain(lang)),
             true => section.warn(subject.explain(lang)),
         }

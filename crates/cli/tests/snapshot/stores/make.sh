@@ -30,3 +30,10 @@ LC_ALL=C.UTF-8 keytool -importkeystore -noprompt -srckeystore client.p12 -srcsto
 keytool -importcert -noprompt -file ca.pem -keystore trust.jks -storetype JKS -storepass store-secret
 keytool -importcert -noprompt -file ca.pem -keystore trust.p12 -storetype PKCS12 -storepass store-secret
 rm extensions ca-key.pem client-key.pem
+# Java accepts these, and rustls does not.
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-521 -noenc -days 36500 -subj /CN=p521 -keyout p521-key.pem -out p521.pem
+issue() { name=$1 ca=$2 && shift 2 && openssl req -x509 -key broker-key.pem -days 36500 -subj /CN=localhost -CA "$ca.pem" -CAkey "$ca-key.pem" -out "$name.pem" "$@"; }
+issue sha1 other-ca -sha1 -addext basicConstraints=CA:FALSE
+issue by-p521 p521 -addext basicConstraints=CA:FALSE
+issue marked-as-ca other-ca -addext basicConstraints=CA:TRUE
+openssl req -x509 -newkey rsa:1024 -noenc -days 36500 -subj /CN=localhost -keyout /dev/null -out rsa1024.pem

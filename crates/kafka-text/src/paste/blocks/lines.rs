@@ -16,11 +16,12 @@ pub(crate) struct Line<'a> {
 
 impl Line<'_> {
     pub(crate) fn all(text: &str) -> Vec<Line<'_>> {
-        (1..)
-            .zip(text.lines().map(|line| line.trim_start_matches('>')))
-            .filter(|(_, raw)| !raw.trim().is_empty())
-            .map(|(number, raw)| Line { number, raw, text: unquote(raw).trim() })
-            .collect()
+        (1..).zip(text.lines()).filter_map(|(number, raw)| Line::new(number, raw)).collect()
+    }
+
+    pub(crate) fn new(number: usize, raw: &str) -> Option<Line<'_>> {
+        let raw = raw.trim_start_matches('>');
+        (!raw.trim().is_empty()).then(|| Line { number, raw, text: unquote(raw).trim() })
     }
 
     pub(crate) fn indent(&self) -> usize {

@@ -21,8 +21,9 @@ use error::Parsed;
 pub use error::{Expected, FileError, Problem};
 use lines::Line;
 pub use lines::{excerpt, is_name};
+use log::Use;
 
-/// The largest total size of the inputs that contain such files.
+/// The largest total size of the inputs that contain such files, other than logs.
 pub const MAX_BYTES: usize = 4 << 20;
 
 /// A file or a paste.
@@ -42,14 +43,13 @@ impl<'a> Input<'a> {
     /// Whether it may have more than topics. A large description is not copied and searched line by line.
     fn may_have_files(&self) -> bool {
         let text = self.text.trim_start_matches('\u{feff}');
-        let has_marks =
-            || checkpoint::has_path(text) || properties::has_keys(text) || log::has_message(text);
-        text.len() <= MAX_BYTES && (!has_topic_data(text) || has_marks())
-            || text.len() > MAX_BYTES && !has_topic_data(text) && log::begins(text)
-            || group::has_header(text)
-            || compose::has_keys(text)
-            || checkpoint::has_first_line(text)
+        let has_marks = || checkpoint::has_path(text) || properties::has_keys(text);
+        text.len() <= MAX_BYTES && (!has_topic_data(text) || has_marks()) || has_file_start(text)
     }
+}
+
+fn has_file_start(text: &str) -> bool {
+    group::has_header(text) || compose::has_keys(text) || checkpoint::has_first_line(text)
 }
 
 /// A part of the inputs. `input` is the name of the one that it is in.
@@ -86,30 +86,38 @@ pub enum Block<'a> {
 /// The blocks of all inputs.
 #[must_use]
 pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
-    read_with(inputs, log::Log::of(inputs))
+    read_with(inputs, log::Context::of(inputs))
 }
 
-fn read_with<'a>(inputs: &[Input<'a>], log: log::Log) -> Vec<Block<'a>> {
-    let beside_topics = log.beside_topics();
-    let mut reader = Reader { log, ..Reader::default() };
+fn read_with<'a>(inputs: &[Input<'a>], context: log::Context) -> Vec<Block<'a>> {
+    let mut reader = Reader { log: log::Log::new(context), ..Reader::default() };
     let mut texts: Vec<Cow<'a, str>> = Vec::new();
     for input in inputs {
-        match input.may_have_files().then(|| reader.read(input)) {
-            None => texts.push(input.text.into()),
-            Some(Ok(rest)) => texts.push(rest.into()),
-            Some(Err(error)) => {
+        let rest = match context.has_log(input.text) {
+            true if input.text.len() > MAX_BYTES => reader.read_large_log(input).map(Cow::from),
+            false if !input.may_have_files() => Ok(input.text.into()),
+            _ => reader.read(input).map(Cow::from),
+        };
+        match rest {
+            Ok(rest) => {
+                reader.lines += rest.split('\n').count();
+                texts.push(rest);
+            }
+            Err(error) => {
                 reader.blocks.push(Block::Damaged { input: input.name, error });
                 return reader.blocks;
             }
         }
     }
-    let Reader { mut blocks, mut skipped, log, properties, .. } = reader;
+    let Reader { mut blocks, mut skipped, mut log, properties, .. } = reader;
     blocks.extend(properties.map(|(input, file)| Block::Cluster { input, file }));
-    blocks.extend(log.has_entries().then_some(Block::Log(log)));
-    if blocks.is_empty() {
+    if blocks.is_empty() && log.lines == 0 {
         texts = inputs.iter().map(|input| input.text.into()).collect();
     }
-    let mut paste = reader::Reader::read(&texts.join("\n")).and_then(|mut read| {
+    let (other_lines, log_ages) = (log.finish(), log.ages.clone());
+    blocks.extend((!log.entries.is_empty()).then_some(Block::Log(log)));
+    let mut paste = reader::Reader::read(&texts.join("\n"), other_lines).and_then(|mut read| {
+        read.paste.log_ages = log_ages;
         let mut lines = 0;
         for (input, text) in inputs.iter().zip(&texts) {
             read.paste.inputs.push((input.name.to_owned(), lines));
@@ -130,18 +138,27 @@ fn read_with<'a>(inputs: &[Input<'a>], log: log::Log) -> Vec<Block<'a>> {
         }
         with_topics(read.paste)
     });
-    if let (Ok(_), Some(log)) = (&paste, beside_topics) {
-        return read_with(inputs, log);
+    if let Some(actual) =
+        paste.as_ref().ok().map(|it| context.beside(it)).filter(|it| *it != context)
+    {
+        return read_with(inputs, actual);
     }
     if let Err(DescriptionError {
-        wanted: wanted @ (Wanted::DescribedLine | Wanted::Topics), ..
+        wanted: wanted @ (Wanted::DescribedLine | Wanted::Topics),
+        found,
+        ..
     }) = &mut paste
         && !texts.iter().any(|text| has_topic_data(text))
     {
         *wanted = Wanted::KnownFormat;
+        // A log lacks a known message, not a known format.
+        if inputs.iter().any(|input| log::has_log_line(input.text)) {
+            found.clear();
+        }
     }
     // Beside a file, lines that can't be read are only listed, unless they are damaged topics or too many to list.
-    let is_description = |text: &Cow<'_, str>| text.len() > MAX_BYTES || has_topic_data(text);
+    let is_description =
+        |text: &Cow<'_, str>| text.trim().len() > MAX_BYTES || has_topic_data(text);
     if paste.is_ok() || blocks.is_empty() || texts.iter().any(is_description) {
         blocks.push(Block::Topics { texts, paste: Box::new(paste) });
     } else {
@@ -159,9 +176,30 @@ struct Reader<'a> {
     properties: Option<(&'a str, compose::File)>,
     /// The size of `blocks` in the inputs.
     bytes: usize,
+    /// The number of lines in the inputs that have been read.
+    lines: usize,
 }
 
 impl<'a> Reader<'a> {
+    /// Like `read`, but line by line. The readers of other files need all lines at once, so those are refused here.
+    fn read_large_log(&mut self, input: &Input<'a>) -> Parsed<String> {
+        if input.text.len() > highwater_input::MAX_BYTES {
+            return Ok(input.text.to_owned());
+        }
+        let mut log = log::Reader::new(&mut self.log, input.text, self.lines);
+        let mut remainder = String::new();
+        for (number, raw) in (1..).zip(input.text.lines().flat_map(|it| it.split('\r'))) {
+            let cleaned = clean(raw);
+            if Line::new(number, &strip_markup(&cleaned))
+                .is_some_and(|it| log.read(&it) != Use::Log)
+            {
+                remainder.push_str(raw);
+            }
+            remainder.push('\n');
+        }
+        if has_file_start(&remainder) { Err(Problem::TooLarge.at(0)) } else { Ok(remainder) }
+    }
+
     /// Returns the text with the lines that were read left empty.
     fn read(&mut self, input: &Input<'a>) -> Parsed<String> {
         if input.text.len() > MAX_BYTES {
@@ -171,7 +209,7 @@ impl<'a> Reader<'a> {
         let lines = Line::all(&cleaned);
         let mut compose = compose::Finder::default();
         let mut properties = properties::Finder::default();
-        let mut log = log::Reader::new(&mut self.log, &lines);
+        let mut log = log::Reader::new(&mut self.log, &cleaned, self.lines);
         let mut checkpoints = checkpoint::Reader::new(input.name, has_topic_data(&cleaned));
         let mut groups = group::Reader::default();
         let mut remainder = vec![""; cleaned.split('\n').count()];
@@ -202,14 +240,14 @@ impl<'a> Reader<'a> {
                 labels.retain(|label: &&Line<'_>| harmless::may_be_logged(label.text));
                 length
             } else {
-                if log.read(line) {
-                    remainder[line.number - 1] =
-                        if log.concerns_topics(line.text) { line.raw } else { "" };
-                } else if !checkpoints.note_source(line.text) {
-                    remainder[line.number - 1] = line.raw;
-                    self.skipped.extend(skipped(input.name, line));
-                } else {
-                    labels.push(line);
+                match log.read(line) {
+                    Use::Log => {}
+                    Use::Shared => remainder[line.number - 1] = line.raw,
+                    Use::Other if checkpoints.note_source(line.text) => labels.push(line),
+                    Use::Other => {
+                        remainder[line.number - 1] = line.raw;
+                        self.skipped.extend(skipped(input.name, line));
+                    }
                 }
                 rest = &rest[1..];
                 continue;

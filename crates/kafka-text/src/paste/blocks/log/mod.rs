@@ -1,29 +1,49 @@
 //! Finds the messages about replication in the logs of brokers, controllers and clients.
 
+mod age;
+mod clients;
 mod messages;
+mod patterns;
+mod reader;
+mod servers;
+mod timeline;
+mod timestamp;
 
-use highwater_input::{clean, is_fence, is_log, is_prompt};
+use std::collections::BTreeSet;
 
-use super::lines::Line;
+use highwater_input::{clean, is_log, strip_colours, strip_markup, unquote};
+
 use super::{Input, MAX_BYTES};
-use crate::paste::{configs, harmless, has_topic_data, routine, topics};
+use crate::paste::other_lines::OtherLines;
+use crate::paste::{Paste, has_topic_data, routine, snapshot, topics};
+pub use age::Zone;
 pub use messages::Message;
-pub(crate) use messages::{Patterns, may_be_message};
+use patterns::may_be_message;
+pub(super) use reader::{Reader, Use};
+use timestamp::Timestamp;
 
 /// The logs of all inputs.
 #[derive(Default)]
 pub struct Log {
+    /// In the order of their times.
     pub entries: Vec<Entry>,
     /// The number of lines that are not blank, without stack frames.
     pub lines: usize,
     /// How many of them have no known message.
     pub unrecognized: usize,
-    /// Whether some input has a known message.
-    is_expected: bool,
-    /// Whether, beyond that, no input describes topics.
-    is_alone: bool,
-    /// Compiled when a line first needs them.
-    patterns: Option<Patterns>,
+    pub(super) ages: Ages,
+    pub(super) context: Context,
+    /// What the lines that the reader of topics doesn't get say against an all-clear.
+    other_lines: OtherLines,
+}
+
+/// How the logs compare with a snapshot.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Ages {
+    /// The number of lines that it outdates.
+    pub outdated: usize,
+    /// The time zones on which the age of some line depends.
+    pub zones: BTreeSet<Zone>,
 }
 
 /// A line with a known message.
@@ -35,115 +55,115 @@ pub struct Entry {
     pub broker: Option<u32>,
     /// As `orders-0`.
     pub partition: Option<String>,
+    /// Whether a snapshot shows the cluster after this event.
+    pub is_outdated: bool,
+    /// Counted through all inputs.
+    line: usize,
+}
+
+/// What a first look at all inputs shows.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub(super) struct Context {
+    /// Whether logs are read. A tool's few log lines without a known message are left to the reader of topics.
+    is_expected: bool,
+    /// Whether some input has a known message, and none describes topics.
+    is_alone: bool,
+    /// The time of a snapshot, and the time zone of the brokers' logs.
+    snapshot: Option<(i64, Zone)>,
+}
+
+impl Context {
+    pub(super) fn of(inputs: &[Input<'_>]) -> Context {
+        let texts = || inputs.iter().map(|input| input.text);
+        let has_message = texts()
+            .flat_map(candidates)
+            .any(|line| may_be_message(line) && Entry::parse(0, &clean(line)).is_some());
+        let is_data = |line| is_tool_output(line) || has_topic_data(line) && !is_log_line(line);
+        let snapshot = texts().find_map(snapshot::taken_at).and_then(utc).map(|taken_at| {
+            let logs = texts().filter(|text| is_server_log(text));
+            (taken_at, Zone::of(logs.flat_map(plain_lines), taken_at))
+        });
+        Context {
+            is_expected: has_message
+                || snapshot.is_some()
+                || texts().any(|it| it.len() > MAX_BYTES || is_server_log(it)),
+            is_alone: has_message && !texts().flat_map(str::lines).any(is_data),
+            snapshot,
+        }
+    }
+
+    /// What holds if the inputs turn out to have these topics.
+    pub(super) fn beside(self, paste: &Paste) -> Context {
+        let taken_at = paste.taken_at.as_deref().and_then(utc);
+        let snapshot = self.snapshot.filter(|(assumed, _)| taken_at == Some(*assumed));
+        Context { is_alone: false, snapshot, ..self }
+    }
+
+    /// Whether a text has lines that are read as a log.
+    pub(super) fn has_log(self, text: &str) -> bool {
+        self.is_expected && has_log_line(text)
+    }
+
+    /// A broker writes several files, of which only one shows the time zone.
+    fn zone_of(self, text: &str) -> Zone {
+        let Some((taken_at, of_servers)) = self.snapshot else { return Zone::Unknown };
+        match Zone::of(plain_lines(text), taken_at) {
+            Zone::AssumedUtc | Zone::Unknown if is_server_log(text) => of_servers,
+            own => own,
+        }
+    }
 }
 
 impl Log {
-    /// An empty log that is about to read these inputs.
-    pub(super) fn of(inputs: &[Input<'_>]) -> Log {
-        let mut log = Log::default();
-        let texts = inputs.iter().map(|input| input.text);
-        let mut lines = texts.clone().filter(|text| text.len() <= MAX_BYTES).flat_map(candidates);
-        log.is_expected = lines.any(|line| log.patterns().entry(&clean(line)).is_some());
-        let is_data = |line| {
-            topics::is_output(line)
-                || !is_log(line) && !may_be_message(line) && has_topic_data(line)
-        };
-        log.is_alone = log.is_expected && !texts.flat_map(str::lines).any(is_data);
-        log
+    pub(super) fn new(context: Context) -> Log {
+        Log { context, ..Log::default() }
     }
 
-    pub(super) fn has_entries(&self) -> bool {
-        !self.entries.is_empty()
-    }
-
-    /// The log with which to read the inputs again, if this one assumed that they have no topics.
-    pub(super) fn beside_topics(&self) -> Option<Log> {
-        self.is_alone.then(|| Log { is_expected: true, ..Log::default() })
-    }
-
-    fn patterns(&mut self) -> &Patterns {
-        self.patterns.get_or_insert_with(Patterns::new)
+    /// Orders the entries, and returns what the reader of topics has to know.
+    pub(super) fn finish(&mut self) -> OtherLines {
+        timeline::merge(&mut self.entries);
+        let is_loss = |it: &&Entry| matches!(it.message, Message::TruncatedCommitted { .. });
+        for entry in self.entries.iter().filter(is_loss).filter(|it| !it.is_outdated) {
+            self.other_lines.add_fault(entry.line);
+        }
+        std::mem::take(&mut self.other_lines)
     }
 }
 
-/// Whether a text may have a known message.
-pub(super) fn has_message(text: &str) -> bool {
-    candidates(text).next().is_some()
+fn utc(text: &str) -> Option<i64> {
+    let time = Timestamp::of_line(text)?;
+    Some(time.seconds - time.offset?)
 }
 
-/// Whether a log begins in the part of a text that is within the limit.
-pub(super) fn begins(text: &str) -> bool {
-    let start = &text[..text.floor_char_boundary(MAX_BYTES)];
-    may_be_message(start) || start.lines().any(is_log)
+pub(super) fn has_log_line(text: &str) -> bool {
+    candidates(text).any(is_log_line)
 }
 
-/// The lines that may have a known message. Those of partitions, which can be very many, are not searched.
+fn is_log_line(line: &str) -> bool {
+    is_log(&strip_colours(line)) || may_be_message(line) || Timestamp::of_line(line).is_some()
+}
+
+fn is_server_log(text: &str) -> bool {
+    candidates(text).any(routine::is_from_server)
+}
+
+/// kcat prints librdkafka's errors beside its topics and partitions.
+fn is_tool_output(line: &str) -> bool {
+    const STARTS: [&str; 3] = ["{\"partition\":", "topic \"", "\"error\":"];
+    let line = line.trim_start();
+    topics::is_output(line)
+        || STARTS.iter().any(|start| line.starts_with(start))
+        || line.starts_with("partition ") && line.contains(", leader ")
+        || line.contains("isrs:")
+        || line.contains("\"isrs\"")
+}
+
+/// The lines that may be from a log.
 fn candidates(text: &str) -> impl Iterator<Item = &str> {
-    const PARTITIONS: [&str; 3] = ["Topic:", "partition ", "{\"partition\":"];
-    let is_partition = |line: &str| PARTITIONS.iter().any(|start| line.starts_with(start));
-    text.lines().filter(move |line| !is_partition(line.trim_start()) && may_be_message(line))
+    // None is shorter than a time of day.
+    text.lines().filter(|line| line.len() >= 8 && !is_tool_output(line))
 }
 
-/// Reads one input.
-pub(super) struct Reader<'a> {
-    log: &'a mut Log,
-    /// Whether the input has log lines, and some input has a known message. Otherwise log lines are noise.
-    is_log: bool,
-    /// The latest line with a log level, unless it is a message by itself. An exception below it has its time and partition.
-    above: String,
-    is_listing_settings: bool,
-}
-
-impl<'a> Reader<'a> {
-    pub(super) fn new(log: &'a mut Log, lines: &[Line<'_>]) -> Reader<'a> {
-        let is_log_line = |line: &Line<'_>| is_log(line.text) || may_be_message(line.text);
-        let has_log = log.is_expected && lines.iter().any(is_log_line);
-        Reader { log, is_log: has_log, above: String::new(), is_listing_settings: false }
-    }
-
-    /// Whether the reader of topics must see the latest line too: it can prevent an all-clear.
-    pub(super) fn concerns_topics(&self, text: &str) -> bool {
-        let is_routine = routine::is_routine(text)
-            && !may_be_message(text)
-            && !has_topic_data(text)
-            && !text.contains(" sensitive=");
-        let matters = if self.is_listing_settings {
-            text.ends_with("KafkaConfig values:") || configs::mentions_setting(text)
-        } else {
-            !is_routine
-        };
-        !self.log.is_alone && matters
-    }
-
-    /// Whether the next line may belong to the settings that a broker or a client logs whenever it starts.
-    pub(super) fn is_listing_settings(&self) -> bool {
-        self.is_listing_settings
-    }
-
-    /// Returns whether the line belongs to the log.
-    pub(super) fn read(&mut self, line: &Line<'_>) -> bool {
-        let text = line.text;
-        self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
-        if !self.is_log || is_fence(text) {
-            return false;
-        }
-        if text.starts_with("at ") || text.starts_with("... ") {
-            return true;
-        }
-        let may_be_other_output = self.concerns_topics(text);
-        let (patterns, has_level) = (self.log.patterns(), is_log(text));
-        let mut entry = may_be_message(text).then(|| patterns.entry(text)).flatten();
-        if entry.is_none() && !has_level && (is_prompt(text) || may_be_other_output) {
-            return false;
-        }
-        if has_level {
-            self.above = if entry.is_none() { text.to_owned() } else { String::new() };
-        } else if let Some(entry) = entry.as_mut().filter(|entry| entry.time.is_none()) {
-            patterns.add_context(entry, &self.above);
-        }
-        self.log.lines += 1;
-        self.log.unrecognized += usize::from(entry.is_none());
-        self.log.entries.extend(entry);
-        true
-    }
+fn plain_lines(text: &str) -> impl Iterator<Item = String> {
+    candidates(text).map(|line| unquote(&strip_markup(&clean(line))).trim().to_owned())
 }

@@ -1,0 +1,125 @@
+//! Logs beside a snapshot. `healthy.json` was taken on 2026-12-28 at 10:25:38 UTC.
+
+use serde_json::json;
+
+use super::assert_answer;
+use super::understood::{file, restart};
+
+const SHRINK: &str =
+    "INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2. (kafka.cluster.Partition)";
+const FAILED: &str = "WARN [ReplicaFetcher replicaId=3] Partition orders-0 marked as failed";
+/// 08:00:00 UTC.
+const START: &str =
+    "INFO Kafka startTimeMs: 1798444800000 (org.apache.kafka.common.utils.AppInfoParser)";
+const EXCEPTION: &str = "a.NotEnoughReplicasException: x\n\tat a.B.c(B.java:1)\n";
+
+fn at(time: &str, message: &str) -> String {
+    format!("[2026-12-{time},000] {message}\n")
+}
+
+/// In two files, and in one paste.
+#[track_caller]
+fn assert_passes(log: &str, passes: bool) {
+    for report in [restart(&file("healthy.json"), log), restart(&(file("healthy.json") + log), "")]
+    {
+        assert_eq!(report.passes, passes, "{log}\n{}", report.headline);
+    }
+}
+
+#[test]
+fn a_starting_nodes_warnings_take_no_broker_down() {
+    let (log, options) = (file("first-start.log"), || json!({"restart": 1}));
+    let expected =
+        "all its replicas in sync|read as UTC|Before the snapshot: A connection|!Skipped|!\n! ";
+    assert_answer(&(file("healthy.json") + &log), options(), Some(true), expected);
+    // This description has no time.
+    assert_answer(
+        &(file("healthy.txt") + &log),
+        options(),
+        Some(false),
+        "Line 9 reports|!Apparently down",
+    );
+}
+
+#[test]
+fn a_fault_counts_until_the_metadata_can_show_it() {
+    for (time, message, passes) in [
+        ("28 10:25:30", SHRINK, true),
+        ("28 10:25:38", SHRINK, false),
+        ("28 10:25:00", FAILED, false),
+        ("28 10:24:50", FAILED, true),
+        ("28 10:25:30", "ERROR Something new", false),
+        ("28 10:25:00", "ERROR Something new", true),
+    ] {
+        assert_passes(&at(time, message), passes);
+    }
+}
+
+#[test]
+fn a_later_fault_in_another_time_zone_does_not_look_older() {
+    for (start, fault, passes) in [
+        (Some("28 00:00:00"), "28 02:20:00", true),
+        (Some("28 00:00:00"), "28 02:30:00", false),
+        (Some("28 00:00:00"), "28 10:20:00", false),
+        (Some("28 17:00:00"), "28 19:20:00", true),
+        (Some("28 17:00:00"), "28 19:30:00", false),
+        (None, "28 02:30:00", false),
+        (None, "27 22:00:00", true),
+    ] {
+        let start = start.map(|time| at(time, START)).unwrap_or_default();
+        assert_passes(&(start + &at(fault, SHRINK)), passes);
+    }
+    let unknown = file("healthy.json") + &at("28 02:30:00", SHRINK);
+    assert_answer(&unknown, json!({}), Some(false), "time zone is unknown");
+}
+
+#[test]
+fn the_times_of_each_layout_are_read() {
+    for (layout, earlier, later) in [
+        ("2026-12-28T{}:00.123456-08:00 WARN x", "02:20", "10:20"),
+        ("2026-12-28 {}:00 +0900 WARN x", "19:20", "19:30"),
+        ("[sarama] 2026/12/28 {}:00 kafka: x", "10:20", "10:30"),
+        ("kafka-1  | [2026-12-28 {}:00,000] WARN x", "10:20", "10:30"),
+        (
+            r#"{"level":"ERROR","timestamp":"2026-12-28T{}:00.000Z","message":"x"}"#,
+            "03:00",
+            "10:30",
+        ),
+        ("%3|{}.927|FAIL|rdkafka#producer-1| [thrd:c:9092/3]: x", "1798450000", "1798453540"),
+    ] {
+        assert_passes(&layout.replace("{}", earlier), true);
+        assert_passes(&layout.replace("{}", later), false);
+    }
+}
+
+#[test]
+fn only_a_lines_own_exception_shares_its_time() {
+    let error = at("20 10:00:00", "ERROR Send failed");
+    assert_passes(&format!("{error}{EXCEPTION}Caused by: {EXCEPTION}\t... 3 more\n"), true);
+    for log in [
+        format!("{error}\n{EXCEPTION}"),
+        format!("{error}broker 3 is being replaced"),
+        format!("{error}... (truncated)"),
+        at("20 10:00:00", SHRINK) + EXCEPTION,
+        "WARN No fetch since 2026-12-20 10:00:00".to_owned(),
+        format!("10:20:00 {SHRINK}"),
+    ] {
+        assert_passes(&log, false);
+    }
+}
+
+/// Excerpts from three nodes each. The brokers with ZooKeeper logged in UTC-8. Each snapshot was taken before the faults.
+#[test]
+fn recorded_faults_count_only_beside_an_earlier_snapshot() {
+    for cluster in ["3.9-zookeeper", "4.4"] {
+        let read = |name: &str| file(&format!("{cluster}/{name}"));
+        let (snapshot, start) = (read("snapshot.json"), read("start.log"));
+        assert!(restart(&snapshot, &start).passes, "{}", restart(&snapshot, &start).headline);
+        for fault in ["stop", "kill", "freeze", "disk", "quorum"] {
+            let log = start.clone() + &read(&format!("{fault}.log"));
+            assert!(!restart(&snapshot, &log).passes, "{cluster} {fault}");
+            let later = restart(&snapshot.replace("T02:0", "T02:2"), &log);
+            assert!(later.passes, "{cluster} {fault}: {}", later.headline);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+//! Decides whether a snapshot shows what became of a logged event. In doubt, the line counts as newer.
+
+use highwater_protocol::KafkaVersion;
+use highwater_protocol::lag::shrink_check_period;
+
+use super::Message;
+use super::timestamp::{HOUR, MINUTE, Timestamp};
+
+/// No time zone is further behind UTC.
+const WESTERNMOST: i64 = -12 * HOUR;
+
+/// Half the distance to the next time zone.
+const NEAR: i64 = 30 * MINUTE;
+
+/// What is known about the time zone of a log whose times have none.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Zone {
+    /// The log has one moment both in its own time and since 1970.
+    Known {
+        offset: i64,
+        at: i64,
+    },
+    /// Read as UTC, the log ends close to the snapshot.
+    AssumedUtc,
+    Unknown,
+}
+
+impl Zone {
+    pub(super) fn of(lines: impl Iterator<Item = impl AsRef<str>>, taken_at: i64) -> Zone {
+        let (mut known, mut end) = (Vec::new(), None);
+        for line in lines {
+            if let Some(Timestamp { seconds, offset: None }) = Timestamp::of_line(line.as_ref()) {
+                end = end.max(Some(seconds));
+                known.extend(start_offset(line.as_ref(), seconds).map(|offset| (offset, seconds)));
+            }
+        }
+        // Of several zones, the westernmost makes the lines newest.
+        match (known.into_iter().min_by_key(|(offset, at)| (*offset, -at)), end) {
+            (Some((offset, at)), _) => Zone::Known { offset, at },
+            (_, Some(end)) if (end - taken_at).abs() <= NEAR => Zone::AssumedUtc,
+            _ => Zone::Unknown,
+        }
+    }
+
+    /// The latest moment in UTC that a time can mean.
+    pub(super) fn latest(self, time: Timestamp) -> i64 {
+        let offset = match self {
+            Zone::Known { offset: 0, .. } | Zone::AssumedUtc => 0,
+            Zone::Known { offset, at } if (time.seconds - at).abs() < 24 * HOUR => offset,
+            // Summer time may have ended meanwhile.
+            Zone::Known { offset, .. } => offset - HOUR,
+            Zone::Unknown => WESTERNMOST,
+        };
+        time.seconds - time.offset.unwrap_or(offset)
+    }
+}
+
+/// Brokers and Java clients log when they started (`AppInfoParser`).
+fn start_offset(line: &str, logged_at: i64) -> Option<i64> {
+    const STEP: i64 = 15 * MINUTE;
+    let millis: i64 = line.split_once("Kafka startTimeMs: ")?.1.split(' ').next()?.parse().ok()?;
+    let difference = logged_at - millis / 1_000;
+    let delay = difference.rem_euclid(STEP);
+    (delay < MINUTE && difference.abs() < 15 * HOUR).then_some(difference - delay)
+}
+
+/// How many seconds an event can take to show in the metadata, with the longest default timeouts of any release.
+#[derive(Clone, Copy)]
+pub(super) struct Delays {
+    isr_shrink: i64,
+    session: i64,
+}
+
+impl Delays {
+    /// For a change that the controller has made to reach the brokers.
+    const PROPAGATION: i64 = 2;
+
+    pub(super) fn new() -> Delays {
+        let longest = |default: fn(KafkaVersion) -> u64| {
+            KafkaVersion::all_releases().map(default).max().unwrap_or_default()
+        };
+        let lag = longest(KafkaVersion::default_replica_lag_time);
+        let millis =
+            [lag + shrink_check_period(lag), longest(KafkaVersion::default_broker_session_timeout)];
+        let [isr_shrink, session] = millis.map(|it| (it / 1_000).cast_signed());
+        Delays { isr_shrink, session }
+    }
+
+    pub(super) fn of(self, line: &str, message: Option<&Message>) -> i64 {
+        let has = |words: &[&str]| words.iter().any(|word| line.contains(word));
+        // A new partition's follower can be ahead of its leader.
+        let is_fetch_error = has(&["[ReplicaFetcher"])
+            && has(&["WARN", "ERROR", "Error"])
+            && !has(&["UNKNOWN_TOPIC"]);
+        match message {
+            _ if is_fetch_error => self.isr_shrink,
+            Some(Message::FetcherFailed | Message::LogDirFailed) => self.isr_shrink,
+            Some(
+                Message::FatalError
+                | Message::NoMajority
+                | Message::HeartbeatTimedOut
+                | Message::ControlledShutdown { .. }
+                | Message::BrokerLeaving
+                | Message::IsrUpdateRejected,
+            ) => self.session,
+            None if has(&["ERROR", "FATAL"]) => self.session,
+            Some(_) => Delays::PROPAGATION,
+            None => 0,
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! Matches a line against the known messages.
+
+use std::sync::{LazyLock, OnceLock};
+
+use aho_corasick::automaton::Automaton;
+use aho_corasick::nfa::contiguous::NFA;
+use regex_lite::{Captures, Regex};
+
+use super::timestamp::Timestamp;
+use super::{Entry, Message, clients, servers};
+
+/// Words of the line, a pattern that must match too, and the message. The first row that matches counts.
+/// `{P}` is a partition, `{L}` a list of brokers, and `{S}` the prefix of a broker's own messages.
+pub(super) type Row = (&'static str, &'static str, Reading);
+pub(super) type Reading = fn(&Groups<'_>) -> Message;
+
+/// `orders-0`, or `[orders,0]` up to 0.11.
+const PARTITION: &str = r"\[?(?<topic>[\w.-]{1,249})[-,](?<number>\d{1,10})\b\]?";
+const SERVER: &str = r"\[(?:KafkaServer id=|BrokerServer id=|Kafka Server )(?<a>\d+)\],?";
+const LIST: &str = r"\d+(?:, ?\d+)*";
+
+/// Kafka's messages have their facts early, and can go on for very long.
+const MAX_LENGTH: usize = 2_000;
+
+pub(super) struct Groups<'a>(Captures<'a>);
+
+impl Groups<'_> {
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.0.name(name).is_some()
+    }
+
+    /// A group without its spaces, such as numbers between commas.
+    pub(super) fn list(&self, name: &str) -> String {
+        self.0.name(name).map_or("", |it| it.as_str()).replace(' ', "")
+    }
+
+    fn partition(&self) -> Option<String> {
+        self.has("topic").then(|| format!("{}-{}", self.list("topic"), self.list("number")))
+    }
+}
+
+struct Patterns {
+    /// Finds the words of all rows in one pass.
+    words: NFA,
+    /// A pattern is compiled when a line first needs it.
+    rows: Vec<(Row, OnceLock<Regex>)>,
+}
+
+static PATTERNS: LazyLock<Patterns> = LazyLock::new(|| {
+    let errors = clients::ERRORS
+        .iter()
+        .flat_map(|(all, reading)| all.iter().map(|words| (*words, "", *reading)));
+    let rows = servers::ROWS.iter().chain(clients::ROWS).copied().chain(errors);
+    let rows = Vec::from_iter(rows.map(|row| (row, OnceLock::new())));
+    let words = NFA::new(rows.iter().map(|((words, ..), _)| words)).expect("the words are few");
+    Patterns { words, rows }
+});
+
+static BROKER: LazyLock<Regex> = LazyLock::new(|| {
+    compile(r"(?:broker=|Broker(?:LifecycleManager|Server)? id=|replicaId=|\] on broker )(\d+)")
+});
+
+/// As Kafka, aiokafka and librdkafka name a partition, each after words that it needs.
+static PARTITIONS: LazyLock<[(&str, Regex); 3]> = LazyLock::new(|| {
+    [
+        ("artition", compile(r"[Pp]artition[ =]{P}")),
+        ("(topic='", compile(r"topic='(?<topic>[\w.-]+)', partition=(?<number>\d+)")),
+        ("[thrd:", compile(r" (?<topic>[\w.-]+) \[(?<number>\d+)\]")),
+    ]
+});
+
+fn compile(pattern: &str) -> Regex {
+    Regex::new(&pattern.replace("{P}", PARTITION).replace("{L}", LIST).replace("{S}", SERVER))
+        .expect("a test compiles each pattern")
+}
+
+/// The indices of the rows whose words a text has.
+fn candidates(text: &str) -> impl Iterator<Item = usize> {
+    let found = PATTERNS.words.try_find_overlapping_iter(text.into());
+    found.expect("the default automaton finds overlapping words").map(|it| it.pattern().as_usize())
+}
+
+pub(super) fn may_be_message(text: &str) -> bool {
+    candidates(text).next().is_some()
+}
+
+impl Entry {
+    pub(crate) fn parse(line: usize, text: &str) -> Option<Entry> {
+        let text = &text[..text.floor_char_boundary(MAX_LENGTH)];
+        let mut rows = Vec::from_iter(candidates(text));
+        rows.sort_unstable();
+        rows.dedup();
+        let (mut message, partition) = rows.into_iter().find_map(|index| {
+            let ((_, pattern, reading), regex) = &PATTERNS.rows[index];
+            let groups = Groups(regex.get_or_init(|| compile(pattern)).captures(text)?);
+            Some((reading(&groups), groups.partition()))
+        })?;
+        // Both exceptions have the same text.
+        if text.contains("NotEnoughReplicasAfterAppendException") {
+            message = Message::NotEnoughReplicasAfterAppend;
+        }
+        Some(
+            Entry { message, partition, line, time: None, broker: None, is_outdated: false }
+                .with_context(text),
+        )
+    }
+
+    /// Takes the time, the broker and the partition from a line, where the entry has none.
+    pub(super) fn with_context(mut self, text: &str) -> Entry {
+        let text = &text[..text.floor_char_boundary(MAX_LENGTH)];
+        self.time = self.time.or_else(|| Timestamp::text_in(text));
+        self.broker = self.broker.or_else(|| BROKER.captures(text)?[1].parse().ok());
+        self.partition = self.partition.or_else(|| {
+            let mut patterns = PARTITIONS.iter().filter(|(words, _)| text.contains(words));
+            patterns.find_map(|(_, regex)| Groups(regex.captures(text)?).partition())
+        });
+        self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_row_is_found_by_its_words_and_compiles() {
+        assert!(PATTERNS.rows.len() > 100);
+        for (index, ((words, pattern, _), _)) in PATTERNS.rows.iter().enumerate() {
+            assert!(candidates(words).any(|it| it == index), "{words}");
+            assert_eq!(compile(pattern).is_match(""), pattern.is_empty(), "{pattern}");
+        }
+    }
+}
