@@ -202,6 +202,12 @@ impl Layout {
             < now
     }
 
+    /// Whether one is planned or in progress, or has left a former replica in the ELR.
+    pub(crate) fn has_reassignment(&self) -> bool {
+        let former = self.elr.minus(self.complete());
+        self.target.is_some() || !self.adding.union(self.removing).union(former).is_empty()
+    }
+
     pub(crate) fn has_copies_to_make(&self) -> bool {
         !self.new_replicas().union(self.adding).is_empty()
     }

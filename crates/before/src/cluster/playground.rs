@@ -29,10 +29,16 @@ impl Analysis {
         indices
     }
 
-    /// The newest release of the likeliest generation.
+    /// The newest release of the likeliest generation, if possible with its default for ELR.
     fn playground_version(&self) -> KafkaVersion {
         let (all, generation) = (&self.simulator.versions, self.generation());
-        let kafka = *all.iter().rfind(|kafka| kafka.generation() == generation).unwrap_or(&all[0]);
+        let is_default =
+            |kafka: &&KafkaVersion| kafka.release().is_some_and(|it| it.generation() == generation);
+        let kafka = *all
+            .iter()
+            .filter(|kafka| kafka.generation() == generation)
+            .max_by_key(is_default)
+            .unwrap_or(&all[0]);
         let mode = kafka.release().map(|_| kafka.mode());
         KafkaVersion::new(release_of(kafka), mode, Some(kafka.has_elr())).unwrap_or(kafka)
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::{Paste, PastedTopic};
-use highwater_protocol::{Generation, KafkaVersion};
+use highwater_protocol::KafkaVersion;
 
 use super::inherited::Inherited;
 use super::{Options, Unknown};
@@ -102,6 +102,15 @@ pub(super) struct Condition {
 }
 
 impl Condition {
+    /// The same for every version that a simulated one stands for.
+    pub(super) fn for_groups(self, groups: &[Vec<KafkaVersion>]) -> Condition {
+        let holding =
+            groups.iter().filter(|group| self.versions.iter().any(|it| group.contains(it)));
+        let mut versions = Vec::from_iter(holding.flatten().copied());
+        versions.sort_unstable();
+        Condition { versions, ..self }
+    }
+
     pub(super) fn of(holding: &[Possibility], all: &[Possibility]) -> Condition {
         let mut unknowns = BTreeSet::new();
         for other in all.iter().filter(|other| !holding.contains(other)) {
@@ -146,13 +155,9 @@ fn narrowed<T: Ord>(
 }
 
 fn only_difference(a: Possibility, b: Possibility) -> Option<Unknown> {
-    let version = match (
-        a.kafka.generation().min(b.kafka.generation()),
-        a.kafka.has_elr() != b.kafka.has_elr(),
-    ) {
-        (Generation::Strict, true) => Some(Unknown::Elr),
-        (_, true) => None,
-        (_, false) => Some(Unknown::Version),
+    let version = match a.kafka.has_elr() == b.kafka.has_elr() {
+        true => Some(Unknown::Version),
+        false => (a.kafka.release() == b.kafka.release()).then_some(Unknown::Elr),
     };
     let neighbours = [
         (Possibility { kafka: b.kafka, ..a }, version),

@@ -1,11 +1,11 @@
 //! Groups equal partitions into cases, and simulates each shape once.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use foldhash::HashMap;
 use highwater_kafka_text::DescribedPartition;
-use highwater_protocol::{BrokerSet, KafkaVersion};
+use highwater_protocol::{BrokerSet, Generation, KafkaVersion};
 
 use super::effects::{self, Effects, Stage, State};
 use super::model::{Model, too_large};
@@ -17,6 +17,7 @@ use crate::play::{Event, Outcomes};
 use crate::shape::{Layout, Possibility, Setting, Shape};
 
 /// The most work of an analysis. A possibility of a case costs the square of its number of brokers.
+/// The releases of a generation count as one, so that a new rule does not lower the limit.
 const MAX_WORK: usize = 500_000;
 
 /// The target replicas of a topic's partitions, by number.
@@ -59,6 +60,7 @@ pub(super) struct Simulator {
     pub(super) versions: Vec<KafkaVersion>,
     pub(super) faults: Vec<EventKind>,
     pub(super) cases: Vec<Case>,
+    version_groups: versions::Groups,
     case_indices: HashMap<(Layout, Rc<Settings>), usize>,
     states: HashMap<Shape, Option<State>>,
     changes: HashMap<Shape, Option<Effects>>,
@@ -75,7 +77,12 @@ impl Case {
 
 impl Simulator {
     pub(super) fn new(versions: Vec<KafkaVersion>, faults: Vec<EventKind>) -> Simulator {
-        Simulator { versions, faults, ..Simulator::default() }
+        let version_groups = versions::Groups::new(&versions);
+        Simulator { versions, faults, version_groups, ..Simulator::default() }
+    }
+
+    pub(super) fn generations(&self) -> BTreeSet<Generation> {
+        self.versions.iter().map(|kafka| kafka.generation()).collect()
     }
 
     /// The partitions of a topic that a change can affect; all of them without a change.
@@ -126,10 +133,15 @@ impl Simulator {
         }
         let layout = key.0.clone();
         let power_can_fail = self.faults.contains(&EventKind::PowerFails);
-        let versions = versions::for_layout(&self.versions, &layout);
+        let versions = Vec::from_iter(
+            self.version_groups.of(&layout).iter().filter_map(|it| it.last().copied()),
+        );
         let possibilities = settings.possibilities(&layout, &versions, power_can_fail);
-        self.work =
-            self.work.saturating_add(possibilities.len() * usize::from(layout.brokers).pow(2));
+        // Within a generation, releases complete a reassignment to fewer replicas in two ways.
+        let generations = self.generations().len();
+        let weight = generations + usize::from(generations > 1 && layout.shrinks());
+        let count = possibilities.len() / versions.len() * weight;
+        self.work = self.work.saturating_add(count * usize::from(layout.brokers).pow(2));
         if self.work > MAX_WORK {
             return Err(too_large());
         }
@@ -188,13 +200,18 @@ impl Simulator {
             .into_iter()
             .map(|(rules, effects)| (rules, effects.unwrap_or_else(|| unknown.clone())))
             .collect();
-        let impacts: Rc<[Impact]> = combine(&layout, &results).into();
+        let impacts: Rc<[Impact]> =
+            combine(&layout, self.version_groups.of(&layout), &results).into();
         self.impacts.insert((case, query), impacts.clone());
         impacts
     }
 }
 
-fn combine(layout: &Layout, results: &[(Possibility, Effects)]) -> Vec<Impact> {
+fn combine(
+    layout: &Layout,
+    groups: &[Vec<KafkaVersion>],
+    results: &[(Possibility, Effects)],
+) -> Vec<Impact> {
     let all: Vec<Possibility> = results.iter().map(|(rules, _)| *rules).collect();
     let mut by_risk: BTreeMap<_, BTreeMap<Effect, Vec<Possibility>>> = BTreeMap::new();
     for (rules, effects) in results {
@@ -222,7 +239,9 @@ fn combine(layout: &Layout, results: &[(Possibility, Effects)]) -> Vec<Impact> {
                 stage,
                 event,
                 effect: *effect,
-                condition: Rc::new(Condition::of(if is_outage { &any } else { holding }, &all)),
+                condition: Rc::new(
+                    Condition::of(if is_outage { &any } else { holding }, &all).for_groups(groups),
+                ),
                 is_certain: results.iter().all(|(_, effects)| effects.iter().any(is_as_bad)),
                 example: Shape::new(
                     layout,

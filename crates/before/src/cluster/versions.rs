@@ -27,24 +27,23 @@ pub(super) fn allowed(
             mode = mode.or(version.rsplit([' ', '-']).next().and_then(mode_named));
             of_version(version).ok_or_else(|| Error::Version(version.clone()))?
         }
-        None if options.elr == Some(true) && paste.releases.is_none() => vec![Elr.into()],
+        None if options.elr == Some(true) && paste.releases.is_none() => releases_of(&[Elr]),
         None => in_text(paste, has_change),
     };
     for elr in [options.elr, elr_in(paste)].into_iter().flatten() {
         all.retain(|kafka| kafka.has_elr() == elr);
     }
     let all = match mode.or(paste.mode) {
-        Some(mode) => all.into_iter().filter_map(|kafka| in_mode(kafka, mode)).collect(),
+        Some(mode) => all.into_iter().filter(|kafka| kafka.mode() == mode).collect(),
         None => in_mode_of_text(all, paste),
     };
     if all.is_empty() { Err(Error::Contradiction) } else { Ok(all) }
 }
 
-/// The versions that the text allows. Generations stand for releases that it does not name.
+/// The versions that the text allows.
 pub(super) fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
     let named = of_snapshot(paste).or_else(|| of_version(paste.version.as_deref()?));
-    let mut all = named
-        .unwrap_or_else(|| by_format(paste, has_change).iter().map(|it| (*it).into()).collect());
+    let mut all = named.unwrap_or_else(|| releases_of(by_format(paste, has_change)));
     // With ELR the last member leaves the ISR of an offline partition; without, it stays.
     let mut partitions = paste.topics.iter().flat_map(|topic| &topic.described.partitions);
     let keeps_isr =
@@ -52,16 +51,43 @@ pub(super) fn in_text(paste: &Paste, has_change: bool) -> Vec<KafkaVersion> {
     if let Some(has_elr) = elr_in(paste).or(keeps_isr.then_some(false)) {
         all.retain(|kafka| kafka.has_elr() == has_elr);
     }
-    if all.is_empty() { vec![Elr.into()] } else { all }
+    if all.is_empty() { releases_of(&[Elr]) } else { all }
 }
 
-/// The versions to evaluate for a partition. No generation has the rule by which KRaft up to 3.7 completes a
-/// reassignment, which is the least safe where the replication factor shrinks.
-pub(super) fn for_layout(all: &[KafkaVersion], layout: &Layout) -> Vec<KafkaVersion> {
-    let is_open = [Kip320, Strict].iter().all(|generation| all.contains(&(*generation).into()));
-    let early_kraft =
-        in_mode(Kip320.into(), MetadataMode::KRaft).filter(|_| is_open && layout.shrinks());
-    early_kraft.into_iter().chain(all.iter().copied()).collect()
+/// The versions that are considered without being named: all but those of KRaft before it was ready for production.
+pub(super) fn in_production() -> impl Iterator<Item = KafkaVersion> {
+    KafkaVersion::all_releases().filter(|kafka| {
+        kafka.uses_zookeeper()
+            || kafka.release().is_some_and(|it| it.default_mode() == kafka.mode())
+    })
+}
+
+fn releases_of(generations: &[Generation]) -> Vec<KafkaVersion> {
+    in_production().filter(|kafka| generations.contains(&kafka.generation())).collect()
+}
+
+/// The versions, in groups that have the same rules for a partition. The last of a group is simulated for all of it.
+#[derive(Default)]
+pub(super) struct Groups([Vec<Vec<KafkaVersion>>; 2]);
+
+impl Groups {
+    pub(super) fn new(all: &[KafkaVersion]) -> Groups {
+        Groups([false, true].map(|has_reassignment| {
+            let mut groups: Vec<Vec<KafkaVersion>> = Vec::new();
+            for &kafka in all {
+                let known =
+                    groups.iter().position(|it| it[0].replicates_like(kafka, has_reassignment));
+                let mut group = known.map(|index| groups.remove(index)).unwrap_or_default();
+                group.push(kafka);
+                groups.push(group);
+            }
+            groups
+        }))
+    }
+
+    pub(super) fn of(&self, layout: &Layout) -> &[Vec<KafkaVersion>] {
+        &self.0[usize::from(layout.has_reassignment())]
+    }
 }
 
 fn of_snapshot(paste: &Paste) -> Option<Vec<KafkaVersion>> {
@@ -108,22 +134,10 @@ fn mode_named(name: &str) -> Option<MetadataMode> {
     MetadataMode::ALL.into_iter().find(|mode| mode.name().eq_ignore_ascii_case(name))
 }
 
-/// A version, if it can have this mode. A generation that spans both modes is replaced by its last release with both.
-fn in_mode(kafka: KafkaVersion, mode: MetadataMode) -> Option<KafkaVersion> {
-    let release = match (kafka.release(), kafka.generation(), mode) {
-        (None, generation @ Kip320, _) | (None, generation @ Strict, MetadataMode::ZooKeeper) => {
-            let mut releases = Release::ALL.iter().copied();
-            releases.rfind(|it| it.generation() == generation && it.supports_zookeeper())?
-        }
-        _ => return Some(kafka).filter(|kafka| kafka.mode() == mode),
-    };
-    KafkaVersion::new(release, Some(mode), None).ok()
-}
-
 /// Only KRaft has voters. A cluster that is being migrated has both, so a release without KRaft stays.
 fn in_mode_of_text(mut all: Vec<KafkaVersion>, paste: &Paste) -> Vec<KafkaVersion> {
     if paste.has_current_voters && all.iter().any(|kafka| !kafka.uses_zookeeper()) {
-        all.retain(|kafka| kafka.release().is_none() || !kafka.uses_zookeeper());
+        all.retain(|kafka| !kafka.uses_zookeeper());
     }
     all
 }
@@ -132,8 +146,11 @@ fn in_mode_of_text(mut all: Vec<KafkaVersion>, paste: &Paste) -> Vec<KafkaVersio
 fn of_version(version: &str) -> Option<Vec<KafkaVersion>> {
     let mut parts = version.trim().trim_start_matches('v').split(['.', '-', ' ']);
     let major = parts.next()?.parse().ok().filter(|major| *major <= 4)?;
+    let is_of_major = |kafka: &KafkaVersion| kafka.release().is_some_and(|it| it.0 == major);
     let release = match parts.next() {
-        None | Some("x") if major == 4 => return Some(vec![Strict.into(), Elr.into()]),
+        None | Some("x") if major == 4 => {
+            return Some(in_production().filter(is_of_major).collect());
+        }
         minor => Release(major, minor?.parse().ok()?).nearest(),
     };
     Some(KafkaVersion::all_releases().filter(|kafka| kafka.release() == Some(release)).collect())

@@ -66,7 +66,7 @@ fn states() {
         ("dynamic-only.txt", false, "unclean.leader.election.enable: kafka-configs.sh"),
         ("elr-off-39.txt", false, "power loss on broker 0 loses the newest"),
         ("elr-off-healthy.txt", true, "whether ELR is enabled: kafka-features.sh"),
-        ("elr-off-leaderless.txt", false, "Rules of Kafka 3.7+."),
+        ("elr-off-leaderless.txt", false, "Rules of Kafka 3.7 – 3.9, 4.0 – 4.4 (no ELR)."),
         ("header-23.txt", true, "one at a time: 0, 1, 2."),
         ("plan-with-dead-broker.txt", false, "start the brokers that are down|!--execute"),
         ("rf1-min2-36.txt", false, "rejected by orders-0, if Kafka is 2.1 – 3.6."),

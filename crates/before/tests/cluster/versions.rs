@@ -15,7 +15,7 @@ fn both_modes_are_tried_unless_one_is_stated() {
     assert!(!assumes(json!({ "kafka": "3.6", "metadata": "kraft" })).contains("ZooKeeper"));
     assert!(!assumes(json!({ "kafka": "3.6 ZooKeeper" })).contains("KRaft"));
     assert!(!assumes(json!({ "kafka": "2.4" })).contains("KRaft"));
-    assert!(assumes(json!({ "metadata": "zookeeper" })).contains("Kafka 3.9 ZooKeeper."));
+    assert!(assumes(json!({ "metadata": "zookeeper" })).contains("Kafka 3.7 – 3.9 ZooKeeper."));
 }
 
 #[test]
@@ -40,8 +40,10 @@ fn kraft_up_to_3_7_completes_a_reassignment_below_the_minimum() {
     let said = |options| shrink(options).findings.into_iter().map(|it| it.text).collect::<Vec<_>>();
     let on = |mode| said(json!({ "kafka": "3.6", "metadata": mode }));
     assert_ne!(on("kraft"), on("zookeeper"));
-    for options in [json!({ "kafka": "3.6" }), json!({})] {
+    for (options, releases) in
+        [(json!({ "kafka": "3.6" }), "3.6 KRaft"), (json!({}), "3.3 – 3.7 KRaft")]
+    {
         let findings = said(options);
-        assert!(findings.iter().any(|text| text.contains("3.6 KRaft")), "{findings:#?}");
+        assert!(findings.iter().any(|text| text.contains(releases)), "{findings:#?}");
     }
 }

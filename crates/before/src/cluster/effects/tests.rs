@@ -9,6 +9,7 @@ use proptest::sample::{select, subsequence};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 
 use super::*;
+use crate::cluster::versions::{Groups, in_production};
 use crate::shape::{Layout, Possibility, Setting, Size, intersection, slots, slots_where};
 
 /// A partition with a leader on up to five brokers, in any state and with any change.
@@ -168,15 +169,29 @@ fn a_shared_outcome_is_the_one_that_would_be_played() {
     });
 }
 
+fn effects(shape: &Shape) -> impl PartialEq + std::fmt::Debug + use<> {
+    let outcomes = &mut Outcomes::default();
+    let state = State::of(shape, outcomes).map(|it| (it.now, it.events, it.never_restartable));
+    (state, of_change(shape, outcomes))
+}
+
+#[test]
+fn the_releases_of_a_group_have_the_same_effects() {
+    let groups = Groups::new(&Vec::from_iter(in_production()));
+    check(|shapes| {
+        for (index, Shape { layout, rules }) in shapes.iter().enumerate() {
+            let mut shared = groups.of(layout).iter().filter(|group| group.len() > 1).cycle();
+            let group = shared.nth(index).unwrap();
+            let [oldest, newest] = [group[0], group[group.len() - 1]]
+                .map(|kafka| Shape::new(layout, Possibility { kafka, ..*rules }));
+            assert_eq!(effects(&oldest), effects(&newest), "{oldest:?}");
+        }
+    });
+}
+
 #[test]
 fn a_simplified_shape_has_the_same_effects() {
     check(|shapes| {
-        let effects = |shape: &Shape| {
-            let outcomes = &mut Outcomes::default();
-            let state =
-                State::of(shape, outcomes).map(|it| (it.now, it.events, it.never_restartable));
-            (state, of_change(shape, outcomes))
-        };
         for shape in shapes.iter().filter(|shape| shape.for_single_faults() != **shape) {
             assert_eq!(effects(&shape.for_single_faults()), effects(shape), "{shape:?}");
         }

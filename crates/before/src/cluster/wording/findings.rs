@@ -1,9 +1,9 @@
 //! The sentence of a finding.
 
 use highwater_phrase::{Lang, before as text};
-use highwater_protocol::{Generation, KafkaVersion};
 
 use super::lists::{alternatives, ranges};
+use super::releases;
 use crate::cluster::effects::Stage;
 use crate::cluster::groups::{Claim, Group};
 use crate::cluster::possibilities::Condition;
@@ -134,16 +134,11 @@ fn condition(lang: Lang, condition: &Condition) -> Option<String> {
     let mut parts = Vec::new();
     match versions[..] {
         [] => {}
-        [only] if only.has_elr() => parts.push(text::if_elr(lang)),
-        _ if !unknowns.contains(&Unknown::Version) => parts.push(text::if_no_elr(lang)),
-        _ => {
-            let is_implied = |one: &&KafkaVersion| {
-                one.has_elr() && versions.contains(&Generation::Strict.into())
-            };
-            let releases: Vec<String> =
-                versions.iter().filter(|one| !is_implied(one)).map(|one| one.label()).collect();
-            parts.push(text::if_version(lang, alternatives(lang, &releases)));
+        _ if unknowns.contains(&Unknown::Version) && !releases::are_those_with_elr(versions) => {
+            parts.push(text::if_version(lang, alternatives(lang, &releases::names(versions))));
         }
+        _ if versions.iter().all(|it| it.has_elr()) => parts.push(text::if_elr(lang)),
+        _ => parts.push(text::if_no_elr(lang)),
     }
     if !min_isr.is_empty() {
         let values: Vec<String> = min_isr.iter().map(u8::to_string).collect();

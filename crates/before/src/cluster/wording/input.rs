@@ -103,8 +103,7 @@ impl Analysis {
     }
 
     pub(super) fn assumptions(&self, lang: Lang) -> Vec<String> {
-        let releases: Vec<String> =
-            self.simulator.versions.iter().map(|kafka| kafka.label()).collect();
+        let releases = super::releases::names(&self.simulator.versions);
         let mut lines = vec![text::assume_basics(lang, releases.join(", "))];
         lines.extend((!self.quorum.is_known).then(|| text::assume_quorum(lang)));
         lines.extend(self.agreement(lang));

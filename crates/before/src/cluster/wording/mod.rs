@@ -6,6 +6,7 @@ mod findings;
 mod input;
 mod lists;
 mod recommendations;
+mod releases;
 mod sections;
 mod tools;
 
@@ -26,12 +27,7 @@ impl Analysis {
             input: self.input_summary(lang),
             headline: self.headline(&brokers, lang),
             passes: self.passes(&brokers),
-            generations: self
-                .simulator
-                .versions
-                .chunk_by(|a, b| a.generation() == b.generation())
-                .map(|same| same[0].generation().to_string())
-                .collect(),
+            generations: self.simulator.generations().iter().map(ToString::to_string).collect(),
             unknowns: self
                 .unknowns()
                 .into_iter()

@@ -7,6 +7,7 @@ use highwater_kafka_text::commands::{
 use highwater_kafka_text::paste::{Hint, MIN_ISR, UNCLEAN};
 use highwater_protocol::version::Release;
 
+use super::releases::is_one_release;
 use crate::cluster::Analysis;
 
 pub(super) struct Tools {
@@ -19,7 +20,8 @@ impl Analysis {
     /// Of a range of releases, the newest. The output of an early tool shows that the user's tools are early ones.
     pub(super) fn tools(&self) -> Tools {
         let versions = &self.simulator.versions;
-        let is_named = versions.iter().all(|kafka| kafka.release().is_some());
+        let is_named = self.model.paste.releases.is_some()
+            || is_one_release(versions) && versions[0].release().is_some();
         let mut release = versions.iter().copied().map(release_of).max().unwrap_or(Release::LATEST);
         if !is_named && self.model.paste.hints.contains(&Hint::EarlyTool) {
             release = release.min(Release::LAST_WITH_ZOOKEEPER_ONLY_TOOLS);
