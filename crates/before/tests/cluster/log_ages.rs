@@ -102,6 +102,7 @@ fn only_a_lines_own_exception_shares_its_time() {
         format!("{error}... (truncated)"),
         at("20 10:00:00", SHRINK) + EXCEPTION,
         "WARN No fetch since 2026-12-20 10:00:00".to_owned(),
+        error.trim_end().to_owned() + &at("28 10:30:00", SHRINK),
         format!("10:20:00 {SHRINK}"),
     ] {
         assert_passes(&log, false);

@@ -220,7 +220,8 @@ pub(super) fn has_kafka_logger(line: &str) -> bool {
 pub(super) fn suggests_fault(line: &str) -> bool {
     let mut words = line.split(|c: char| !c.is_alphanumeric() && !"-_.'".contains(c));
     let is_fault = |word: &str| {
-        FAULT_WORDS.iter().any(|it| word.trim_end_matches('.').eq_ignore_ascii_case(it))
+        let word = word.trim_end_matches('.');
+        FAULT_WORDS.iter().any(|it| word.eq_ignore_ascii_case(it))
     };
     words.any(is_fault) || FAULT_PHRASES.iter().any(|phrase| line.contains(phrase))
 }

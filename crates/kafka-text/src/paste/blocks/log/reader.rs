@@ -89,23 +89,23 @@ impl<'a> Reader<'a> {
         }
         let mut entry = Entry::parse(number, text);
         let message = entry.as_ref().map(|it| &it.message);
+        let has_level = is_log(text);
+        let may_have_exception = (has_level || time.is_some()) && may_have_exception(text, message);
         self.event = match time {
             Some(time) => Some(Event {
                 last_line: number,
                 is_outdated: self.is_outdated(time, text, message),
                 may_be_from_tool: self.has_tool_output && !routine::is_from_server(text),
-                may_have_exception: may_have_exception(text, message),
+                may_have_exception,
             }),
             None => adjacent.filter(|event| self.continues(*event, text)),
         };
-        let has_level = is_log(text);
         let is_unknown = entry.is_none() && !has_level && self.event.is_none();
         if is_unknown && (is_prompt(text) || self.concerns_topics(text, false)) {
             return Use::Other;
         }
         if has_level {
-            self.above =
-                if may_have_exception(text, message) { text.to_owned() } else { String::new() };
+            self.above = if may_have_exception { text.to_owned() } else { String::new() };
         } else {
             entry =
                 entry.map(|it| if it.time.is_none() { it.with_context(&self.above) } else { it });
@@ -130,7 +130,9 @@ impl<'a> Reader<'a> {
     fn is_outdated(&mut self, time: Timestamp, text: &str, message: Option<&Message>) -> bool {
         let Some((taken_at, _)) = self.log.context.snapshot else { return false };
         let delay = self.delays.of(text, message);
-        let is_outdated_in = |zone: Zone| zone.latest(time) + delay < taken_at;
+        let times = Vec::from_iter(Timestamp::of_joined_lines(text).chain([time]));
+        let is_outdated_in =
+            |zone: Zone| times.iter().all(|it| zone.latest(*it) + delay < taken_at);
         if time.offset.is_none()
             && !is_outdated_in(Zone::Unknown)
             && (self.zone == Zone::Unknown || is_outdated_in(self.zone))

@@ -48,6 +48,15 @@ impl Timestamp {
         Some(Timestamp { seconds, offset: offset(rest) })
     }
 
+    /// The times of the lines that follow a missing line break.
+    pub(super) fn of_joined_lines(line: &str) -> impl Iterator<Item = Timestamp> {
+        const MAX_LENGTH: usize = 40;
+        let starts = memchr::memchr_iter(b'[', line.as_bytes()).filter(|at| *at > 0);
+        starts.filter_map(|at| {
+            Timestamp::of_line(&line[at..line.floor_char_boundary(at + MAX_LENGTH)])
+        })
+    }
+
     /// The first time in a line, as `2025-03-04 09:12:40.118` or without the date.
     pub(super) fn text_in(line: &str) -> Option<String> {
         Some(line[find(line)?].replace('T', " ").replace(',', ".").replace('/', "-"))
