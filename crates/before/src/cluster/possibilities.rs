@@ -127,13 +127,17 @@ impl Condition {
                 ..Condition::of(&clean(holding), &clean(all))
             };
         }
+        // A release that ignores the setting says nothing about which value matters.
+        let with_setting = Vec::from_iter(
+            holding.iter().copied().filter(|one| one.kafka.supports_unclean_setting()),
+        );
         Condition {
             unknowns,
             or_unclean: false,
             lagging_voters: false,
             versions: narrowed(holding, all, |one| one.kafka),
             min_isr: narrowed(holding, all, |one| one.min_isr),
-            unclean: narrowed(holding, all, |one| one.unclean),
+            unclean: narrowed(&with_setting, all, |one| one.unclean),
             lost_power: narrowed(holding, all, |one| one.lost_power),
             unclean_shutdown: narrowed(holding, all, |one| one.unclean_shutdown),
             stale_elr: narrowed(holding, all, |one| one.stale_elr),

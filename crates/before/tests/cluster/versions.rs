@@ -47,3 +47,10 @@ fn kraft_up_to_3_7_completes_a_reassignment_below_the_minimum() {
         assert!(findings.iter().any(|text| text.contains(releases)), "{findings:#?}");
     }
 }
+
+#[test]
+fn releases_that_ignore_the_unclean_setting_are_told_apart() {
+    let expected = "3.3 – 3.8 ZooKeeper or 3.9 – 4.4 and unclean.leader.election.enable=true\
+        |stops writes to parcels-0, if unclean.leader.election.enable=false";
+    super::assert_answer(&super::read("cases/kcat-json.txt"), json!({}), Some(false), expected);
+}
