@@ -64,7 +64,7 @@ test("a change that makes no difference is one press from a failure where it doe
   await click(page, "failure-disk-dies");
   await click(page, "unclean-on");
   await shows(page, "cost-unclean", "may lose records");
-  await shows(page, "result", "makes no difference");
+  await shows(page, "result", "No difference");
   await click(page, "clearer");
   assert.equal(await text(page, "title"), "Stale brokers return first");
   await shows(page, "result", /28 s instead of 86 s.*20 acknowledged records are lost/);

@@ -97,7 +97,15 @@ impl Batch {
             [entry] => {
                 log.has_gap(offset) && self.acked_append.is_some_and(|it| it.epoch == entry.epoch)
             }
-            _ => offset < log.start() && self.committed_at.is_some(),
+            _ if log.start() <= offset => false,
+            // Only its first records may be committed. Then a verdict or the log has the rest.
+            _ => {
+                self.committed_at.is_some()
+                    || self.lost_in.is_some()
+                    || log.entry(log.start()).is_some_and(|it| {
+                        (self.first.0..self.first.0 + self.count).contains(&it.record.0)
+                    })
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, PartitionId};
 
+use crate::broker::{Broker, Process};
 use crate::client::errors::{FinalError, WriteError};
 use crate::cluster::Cluster;
 use crate::command::Node;
@@ -33,7 +34,7 @@ pub enum Obstacle {
     MinimumIgnored { isr: Vec<BrokerId>, min: usize, acks: Acks },
     /// These members of the ISR don't get the leader's records.
     StalledFollowers(Vec<BrokerId>),
-    /// The controller has no leader for it, but a client still uses the former one.
+    /// The controller has no leader for it, but a former one still serves clients.
     #[doc(hidden)]
     FencedLeader(BrokerId),
     /// The producer uses a broker that is not the leader, and gets no response from it.
@@ -42,6 +43,9 @@ pub enum Obstacle {
     /// The fetches of some members of the ISR take so long, because this broker is slow or far away.
     #[doc(hidden)]
     SlowFetches { slow: BrokerId, round_trip: Millis },
+    /// Its leader has not learned of its election.
+    #[doc(hidden)]
+    LeaderUnaware(BrokerId),
 }
 
 /// The error after which the producer retries its oldest incomplete batch, and for how long it will.
@@ -83,10 +87,11 @@ impl Cluster {
                 *other != id
                     && self.broker(*other).is_some_and(|it| it.acting_leader(partition).is_some())
             };
-            let source = used.unwrap_or(id);
+            // A consumer can read from a follower.
+            let needs_leader = client == Node::Producer || used.is_none_or(|it| it == id);
             match used.filter(still_leads) {
                 Some(former) => Some(Obstacle::FormerLeader { client, former, leader: id }),
-                None => (source == id && self.is_cut(leader.node(), client))
+                None => (needs_leader && self.is_cut(leader.node(), client))
                     .then_some(Obstacle::LeaderUnreachable { client, leader: id }),
             }
         };
@@ -99,6 +104,8 @@ impl Cluster {
             Some(Obstacle::LeaderFrozen(id))
         } else if self.hosts.is_unwritable(id, partition) {
             Some(Obstacle::LeaderDiskFault(id))
+        } else if leader.acting_leader(partition).is_none() {
+            Some(Obstacle::LeaderUnaware(id))
         } else {
             of_producer
                 .or_else(|| self.silent_broker(partition).map(Obstacle::SilentBroker))
@@ -107,18 +114,14 @@ impl Cluster {
         }
     }
 
-    /// The broker that a client still uses as the leader of a partition that has none.
+    /// A broker that still acts as the leader of a partition that has none, and that a client can reach.
     #[must_use]
     pub fn fenced_leader(&self, partition: PartitionId) -> Option<BrokerId> {
-        let written = self.producer.metadata.leader(partition).and_then(|known| known.leader);
-        let read =
-            self.consumer().filter(|it| it.partition == partition).and_then(|it| it.waits_for);
-        [(Node::Producer, written), (Node::Consumer, read)].into_iter().find_map(
-            |(client, used)| {
-                self.broker(used?)?.acting_leader(partition)?;
-                used.filter(|id| !self.network.is_silent(client, *id))
-            },
-        )
+        let mut acting =
+            self.brokers.iter().filter(|it| it.acting_leader(partition).is_some()).map(|it| it.id);
+        acting.find(|id| {
+            [Node::Producer, Node::Consumer].iter().any(|it| self.network.reaches(*it, *id))
+        })
     }
 
     /// The broker to which the producer sends a partition's writes in vain, or from which it awaits a response in vain.
@@ -149,18 +152,33 @@ impl Cluster {
         if is_short && self.kafka().gates_high_watermark() {
             return Some(Obstacle::HighWatermarkHeld { isr, min });
         }
-        let lagging = isr.iter().copied().filter(|it| !self.replicates(leader, partition, *it));
-        let (slow, stalled): (Vec<_>, Vec<_>) = lagging.partition(|it| {
-            self.network.reaches(leader.node(), *it) && !self.is_stalled(*it, partition)
-        });
-        match slow.first().and_then(|it| self.broker(*it)) {
-            _ if !stalled.is_empty() => Some(Obstacle::StalledFollowers(stalled)),
+        let followers = isr.iter().filter(|it| **it != id).filter_map(|it| self.broker(*it));
+        let (fetching, stalled): (Vec<_>, Vec<_>) =
+            followers.partition(|it| self.can_fetch(leader, it, partition));
+        match fetching.into_iter().find(|it| !self.keeps_up(leader, it)) {
+            _ if !stalled.is_empty() => {
+                Some(Obstacle::StalledFollowers(stalled.iter().map(|it| it.id).collect()))
+            }
             Some(follower) => Some(Obstacle::SlowFetches {
                 slow: if follower.slow < leader.slow { id } else { follower.id },
                 round_trip: 2 * self.extra_delay(leader.node(), follower.node()),
             }),
             None => is_short.then_some(Obstacle::MinimumIgnored { isr, min, acks }),
         }
+    }
+
+    /// Whether a follower fetches from the leader, however slowly, or is about to get the metadata for that.
+    fn can_fetch(&self, leader: &Broker, follower: &Broker, partition: PartitionId) -> bool {
+        let following = follower.replica(partition).and_then(|it| it.following());
+        let follows = following.is_some_and(|it| it.leader == Some(leader.id))
+            && (!self.kafka().fences_fetch()
+                || follower.leader_epoch(partition) == leader.leader_epoch(partition));
+        let will_follow = follower.process == Process::Running
+            && self.beats(follower.id)
+            && self.beats(leader.id);
+        self.network.reaches(leader.node(), follower.id)
+            && !self.is_stalled(follower.id, partition)
+            && (follows || will_follow)
     }
 
     /// The producer's retries in a partition, if it has had an error there since its last acknowledged write.

@@ -174,7 +174,7 @@ mod tests {
         assert_eq!(shelf.install(Lang::Ko, KO.to_owned()), Ok(()));
         assert_eq!(shelf.entry(Lang::Ko, label), Some(PackedText { what: "언어", why: "" }));
         let consumed = shelf.entry(Lang::Ko, consumed);
-        assert!(consumed.is_some_and(|entry| entry.why.starts_with("리더 브로커 {1b}")));
+        assert!(consumed.is_some_and(|entry| entry.why.starts_with("브로커 {1b}")));
         assert_eq!(shelf.words(Lang::En), None);
         assert_eq!(shelf.entry(Lang::Ko, usize::MAX), None);
     }

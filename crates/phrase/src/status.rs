@@ -21,6 +21,7 @@ messages! {
     producer_down() = StatusProducerDown;
     behind_append() = StatusBehindAppend;
     recovered() = StatusRecovered;
+    leader_unknown() = StatusLeaderUnknown;
     healthy() = StatusHealthy;
     under_replicated(count, total) = StatusUnderReplicated;
     single_replica() = StatusSingleReplica;
@@ -71,6 +72,7 @@ pub fn obstacle(locale: &Locale, obstacle: &Obstacle) -> Sentence {
             );
         }
         Obstacle::FencedLeader(broker) => return sentence!(locale, StatusFencedLeader { broker }),
+        Obstacle::LeaderUnaware(broker) => text!(locale, StatusLeaderUnaware { broker }),
         Obstacle::SilentBroker(broker) => text!(locale, StatusSilentBroker { broker }),
         Obstacle::SlowFetches { slow, round_trip } => {
             return sentence!(

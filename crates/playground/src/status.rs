@@ -36,6 +36,8 @@ pub enum Status {
     BehindAppend(PartitionId),
     ConsumersWait(PartitionId),
     ProducerErrors(PartitionId),
+    /// Writes wait because the producer's metadata is out of date.
+    LeaderUnknown(PartitionId),
     Healthy,
     /// A reassignment waits for these replicas.
     Reassigning(PartitionId, Vec<BrokerId>),
@@ -87,7 +89,12 @@ impl StatusLine {
         let mut traffic = cluster.traffic().running();
         let found =
             traffic.find_map(|it| Some((it.partition, cluster.obstacle(it.partition, it.acks)?)));
-        let Some((id, obstacle)) = found else {
+        let offline = || {
+            let id = user_partitions(cluster)
+                .find(|id| cluster.registration(*id).is_some_and(|it| it.leader.is_none()))?;
+            Some((id, cluster.obstacle(id, Acks::All)?))
+        };
+        let Some((id, obstacle)) = found.or_else(offline) else {
             let of_group = || {
                 cluster
                     .groups()
@@ -118,7 +125,8 @@ impl StatusLine {
             cluster.registration(*id).map_or(0, |it| it.replicas.len() - it.isr.len())
         };
         let worst = user_partitions(cluster).min_by_key(|id| std::cmp::Reverse(missing(id)));
-        let line = reassignment(cluster)
+        let line = leader_unknown(cluster)
+            .or_else(|| reassignment(cluster))
             .or_else(|| under_replicated(cluster, worst?))
             .or_else(|| slow_member(cluster))
             .unwrap_or_else(|| healthy(cluster));
@@ -161,6 +169,16 @@ fn has_waiting_write(cluster: &Cluster, partition: PartitionId) -> bool {
     leader.is_some_and(|it| {
         it.delayed_produce.iter().any(|it| cluster.producer().pending.contains_key(&it.batch))
     })
+}
+
+fn leader_unknown(cluster: &Cluster) -> Option<StatusLine> {
+    let mut waiting =
+        cluster.producer().pending.keys().map(|id| cluster.ledger().batch(*id).partition);
+    let id = waiting.find(|id| {
+        cluster.producer().metadata.leader(*id).map(|it| it.leader)
+            != cluster.registration(*id).map(|it| it.leader)
+    })?;
+    Some(StatusLine::new(Status::LeaderUnknown(id), None))
 }
 
 fn healthy(cluster: &Cluster) -> StatusLine {

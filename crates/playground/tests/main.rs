@@ -10,3 +10,4 @@ mod result;
 mod status;
 mod stress;
 mod tradeoffs;
+mod warnings;

@@ -113,7 +113,7 @@ fn where_outcomes_differ_the_held_pictures_show_how() {
                 assert_ne!(a, b, "{case}");
                 outages += 1;
             }
-            if !text.contains("no difference") {
+            if !text.contains("No difference") {
                 let [a, b] = sides.map(|(run, side)| {
                     (
                         result.verdicts(side, run, En),

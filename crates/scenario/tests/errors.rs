@@ -45,7 +45,7 @@ fn commands_that_are_to_be_refused() {
          until refused start 1\nexpect refused elect preferred NO\n",
         expect![[r#"
             4:22: there is no such broker: found `9`; accepted: 0, 1, 2
-            5:24: unexpected input: found `NOT_ENOUGH_REPLICAS`; accepted: UNKNOWN_SERVER_ERROR, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT, PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE, ELECTION_NOT_NEEDED, NO_REASSIGNMENT_IN_PROGRESS, REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, DUPLICATE_VOTER, VOTER_NOT_FOUND
+            5:24: unexpected input: found `NOT_ENOUGH_REPLICAS`; accepted: UNKNOWN_SERVER_ERROR, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT, PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE, ELECTION_NOT_NEEDED, NO_REASSIGNMENT_IN_PROGRESS, REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, DUPLICATE_VOTER, VOTER_NOT_FOUND, INVALID_REPLICATION_FACTOR, PRODUCER_FENCED
             6:16: no record with this name was written before this line: found `wait`
             7:15: no record with this name was written before this line: found `start`
             8:32: there is no such partition: found `NO`; accepted: orders-0

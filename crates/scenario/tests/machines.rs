@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_engine::PartitionId;
+use highwater_engine::{Command, PartitionId, Refusal};
 use highwater_protocol::BrokerId;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
@@ -74,10 +74,13 @@ fn an_emptied_controller_votes_only_in_a_static_quorum() {
             ),
         );
     }
-    holds(
+    let run = holds(
         "brokers=2 controllers=3 quorum=static generation=elr",
-        "topic t rf=2; stop c3 crash; stop 1 clean; until down 1; stop c2 crash
-         expect refused replace-disk c2",
+        "topic t rf=2; stop c3 crash; stop 1 clean; until down 1; stop c2 crash",
+    );
+    assert_eq!(
+        run.last().check(&Command::ReplaceControllerDisk(BrokerId(2))),
+        Err(Refusal::MetadataAtRisk)
     );
 }
 

@@ -80,7 +80,6 @@ impl Simulation {
     /// # Errors
     /// The run, not yet shrunk, if it fails.
     pub fn run(&mut self, seed: u64) -> Result<(), Counterexample> {
-        std::env::var("ALL").map(|_| eprintln!("SEED {seed}")).ok(); // TEMP
         let faults = if seed % FAILOVERS_EVERY == 1 { Faults::Failovers } else { Faults::Any };
         let run = self.play(&generate::scenario(seed, None, faults))?;
         if seed.is_multiple_of(PRESENT_EVERY) || self.coverage.lacks_any(&run.events) {
@@ -138,11 +137,8 @@ fn present(run: &Run) -> Result<(), Counterexample> {
     })
 }
 
-#[rustfmt::skip] // TEMP
 fn check_meaning(timeline: &Timeline) -> Checked {
-if std::env::var("ALL").is_ok() { for it in meaning::of_run(timeline).failures { eprintln!("FALSE {}", it.message); } return Ok(()); } // TEMP
-if let Ok(kind) = std::env::var("KIND") { return meaning::of_run(timeline).failures.into_iter().find(|it| it.message.starts_with(&kind)).map_or(Ok(()), Err); } // TEMP
-meaning::of_run(timeline).failures.into_iter().next().map_or(Ok(()), Err)
+    meaning::of_run(timeline).failures.into_iter().next().map_or(Ok(()), Err)
 }
 
 fn on_timeline(run: &Run, check: impl Fn(&Timeline) -> Checked) -> Result<(), Counterexample> {

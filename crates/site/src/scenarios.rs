@@ -8,7 +8,7 @@ use std::{fs, io};
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_phrase::Lang;
 use highwater_phrase::site::SiteText;
-use highwater_scenario::{Settings, Text, library};
+use highwater_scenario::{Text, library};
 use serde_json::{Value, json};
 
 /// The figure of each scenario, by its name.

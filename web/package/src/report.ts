@@ -112,6 +112,8 @@ export interface Outcome {
   /** Failed but possibly written, or unanswered at the end. */
   unknown: number;
   duplicated: number;
+  /** Acknowledged, and then aborted because their transaction timed out. */
+  abortedByTimeout: number;
   withoutWritesMs: number;
   withoutLeaderMs: number;
   withoutReadsMs: number;

@@ -107,8 +107,12 @@ fn session(past: Past<'_>, event: &Event, broker: BrokerId, say: Say<'_>) -> Opt
         "broker.session.timeout.ms"
     };
     let millis = state.config().timings.session_timeout;
-    (state.last_heard(broker) + millis <= event.at)
-        .then(|| say(Detail::SessionOver { setting, millis }))
+    // A new active controller has not heard a broker that asked its predecessor to shut down.
+    let shutdown = past
+        .last(event.id, |it| *it == Fact::ShutdownStarted { broker })
+        .and_then(|id| past.event(id));
+    let heard = state.last_heard(broker).max(shutdown.map_or(0, |it| it.at));
+    (heard + millis <= event.at).then(|| say(Detail::SessionOver { setting, millis }))
 }
 
 /// That a high watermark falls back to the checkpoint's, where one copy is concerned.

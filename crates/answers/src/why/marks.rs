@@ -55,8 +55,11 @@ pub(super) fn answer(
     };
     let (home, partition) = (BrokerId(broker), PartitionId(partition));
     let state = moment.cluster();
-    state.replica(home, partition)?;
+
     let place = CopyPlace { moment, past: Past::of(moment), state, home, partition, say };
+    if place.replica().is_none() {
+        return place.missing_log();
+    }
     let is_eligible = place.state.registration(partition).is_some_and(|it| it.elr.contains(&home));
     let (answer, definition): (_, fn(Lang) -> String) = match mark {
         Mark::HighWatermark { .. } => (place.high_watermark(), picture::hw_definition),
@@ -139,6 +142,16 @@ impl CopyPlace<'_> {
             }
             _ => false,
         })
+    }
+
+    /// Why a broker has no log of its replica: it was deleted, or has not been created yet.
+    fn missing_log(&self) -> Option<Answer> {
+        let (partition, broker) = (self.partition, self.home);
+        self.state
+            .registration(partition)
+            .filter(|it| it.replicas.contains(&broker) || it.isr.contains(&broker))?;
+        let deletion = self.last(|it| *it == Fact::CopyDeleted { partition, broker });
+        self.answer(Title::Event, vec![self.steps(deletion.or_else(|| self.assignment())?)])
     }
 
     fn log_end(&self) -> Option<Answer> {

@@ -397,8 +397,8 @@ fn the_cluster_reads_well() {
         say en "A producer is about to write m with acks=all. There are three replicas, and broker 0 is the leader."
         produce m
         wait 540ms
-        say ko "m이 세 레플리카에 모두 있고, ack도 나갔습니다. 하지만 아직 메모리에 있을 뿐, 디스크에는 없습니다."
-        say en "m is on all three replicas and is acknowledged. So far it is only in memory, though, not on any disk."
+        say ko "m이 세 레플리카에 모두 있고, ack도 나갔습니다. 하지만 아직 페이지 캐시에 있을 뿐, 디스크에는 없습니다."
+        say en "m is on all three replicas and is acknowledged. So far it is only in the page cache, though, not on any disk."
         stop 1 clean
         wait 10ms
         stop 2 clean
@@ -409,7 +409,7 @@ fn the_cluster_reads_well() {
         stop 0 power-cut
         wait 9554ms
         steps 1
-        say ko "브로커 0의 전원이 나가 메모리에 있던 m이 사라졌습니다. 중단된 브로커 1과 2의 디스크에는 m이 있습니다."
+        say ko "브로커 0의 전원이 나가 페이지 캐시에 있던 m이 사라졌습니다. 중단된 브로커 1과 2의 디스크에는 m이 있습니다."
         say en "Broker 0 loses power before it has flushed m. Brokers 1 and 2 are down, but they have m on disk."
         start 0
         wait 80ms

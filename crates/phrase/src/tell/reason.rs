@@ -198,6 +198,8 @@ pub enum LossCause {
     /// Its whole log was deleted after they had been written.
     EmptyLog,
     NeverHad,
+    /// It lacks the append that was acknowledged, and may have another.
+    Retried,
     /// They were sent to it with `acks=0`.
     NotAppended,
 }
@@ -213,6 +215,7 @@ impl LossCause {
             Some(RemovedBy::PowerCut) => LossCause::PowerCut,
             None if batch.acked_append.is_none() => LossCause::NotAppended,
             None if ledger.was_log_deleted(broker, batch) => LossCause::EmptyLog,
+            None if batch.appends.len() > 1 => LossCause::Retried,
             None => LossCause::NeverHad,
         }
     }

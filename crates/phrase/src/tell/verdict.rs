@@ -48,6 +48,7 @@ impl Teller<'_> {
                     }
                     LossCause::PowerCut => text!(locale, WhyLostPowerCut { broker }),
                     LossCause::EmptyLog => text!(locale, WhyLostEmptyLog { broker }),
+                    LossCause::Retried => text!(locale, WhyLostRetried { broker }),
                     LossCause::NeverHad => text!(locale, WhyLostNeverHad { broker }),
                     LossCause::NotAppended => {
                         return Sentence::new(what, text!(locale, WhyLostUnappended { broker }));
@@ -236,6 +237,7 @@ pub fn loss_cause(locale: &Locale, ledger: &Ledger, loss: &Loss, by: Option<Remo
     match LossCause::of(ledger, loss, by) {
         LossCause::NotAppended => text!(locale, CardUnappended { broker }),
         LossCause::EmptyLog => text!(locale, CardEmptyLog { broker }),
+        LossCause::Retried => text!(locale, CardRetried { broker }),
         LossCause::Truncated(_) | LossCause::PowerCut | LossCause::NeverHad => {
             who_lost(locale, loser, by)
         }

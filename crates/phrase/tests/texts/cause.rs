@@ -145,6 +145,7 @@ fn states(page: &mut Page) {
             .map(|leader| S::RoleAsBegun { replicas: &[1, 0], leader }),
         S::IsrAsBegun { .. } => [S::IsrAsBegun { isr: SETS[0] }],
         S::OutsideAsBegun { .. } => [S::OutsideAsBegun { isr: SETS[1] }],
+        S::NotRecomputed { .. } => [S::NotRecomputed { at: 4 }],
     }
 }
 

@@ -77,5 +77,6 @@ fn copies(page: &mut Page) {
         C::PowerCut => [C::PowerCut],
         C::CopyDeleted => [C::CopyDeleted],
         C::NeverHad => [C::NeverHad],
+        C::DiskLost | C::Deleted | C::Compacted => [C::DiskLost, C::Deleted, C::Compacted],
     }
 }

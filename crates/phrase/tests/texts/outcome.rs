@@ -35,6 +35,7 @@ fn verdicts(page: &mut Page) {
         V::HighWatermarkWentBack { .. } => rounds(|i| V::HighWatermarkWentBack { partition: P, leader: b(i), from: o(i + 1), to: o(i + 2) }),
         V::TransactionEndedEarly { .. } => vec![V::TransactionEndedEarly { transaction: "t2".into() }],
         V::KeyOrderBroken { .. } => vec![V::KeyOrderBroken { key: "order-1".into(), record: RecordId(0), later: RecordId(1) }],
+        V::TombstoneMissed { .. } => vec![V::TombstoneMissed { partition: P, broker: b(2), key: "order-1".into(), record: RecordId(0) }],
     }
 
     page.heading("cards of verdicts");

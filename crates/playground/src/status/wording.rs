@@ -53,6 +53,7 @@ impl Status {
             Status::BehindAppend(_) => words::behind_append(lang),
             Status::ConsumersWait(_) => words::consumers_wait(lang),
             Status::ProducerErrors(id) => words::producer_errors(cluster, *id, lang).join(" "),
+            Status::LeaderUnknown(_) => words::leader_unknown(lang),
             Status::Healthy => words::healthy(lang),
             Status::UnderReplicated { isr, replicas, .. } => {
                 words::under_replicated(lang, isr, replicas)

@@ -10,12 +10,12 @@ use super::lane::membership;
 use super::{TAIL, record_name};
 use crate::model::{Cell, Fate, LaneView, PartitionView, RoleView};
 
-/// Whether a broker is assigned a replica, and the log that it had is gone.
+/// Whether a broker has no log, although it is in the ISR or is still assigned the replica that it had.
 pub(super) fn has_lost_log(cluster: &Cluster, home: &Broker, partition: &PartitionView) -> bool {
     let (ledger, id) = (cluster.ledger(), PartitionId(partition.id));
     home.replica(id).is_none()
-        && partition.replicas.contains(&home.id.0)
-        && ledger.has_deleted_log(home.id, id)
+        && (partition.isr.contains(&home.id.0)
+            || partition.replicas.contains(&home.id.0) && ledger.has_deleted_log(home.id, id))
 }
 
 /// The empty replica, with the first of the lost records that this broker had appended as the leader.

@@ -216,25 +216,38 @@ fn partition_names(canvas: &mut Canvas<'_>) -> Vec<Shape> {
 
 fn axis(canvas: &Canvas<'_>) -> Vec<Shape> {
     let Some(y) = canvas.frame.axis else { return Vec::new() };
-    let mut shapes = Vec::new();
-    if let Some(first) = canvas.columns.partitions.first() {
-        let end = first.log.x - 6;
-        let name = [Label::Offset.text(canvas.diagram.locale.lang)];
-        if let Some(line) = Line::first(&name, Style::Note, end - canvas.frame.card.x) {
-            let x = end - line.width();
-            shapes.push(line.at(x, y));
-        }
-    }
+    let label = axis_label(canvas);
+    let covered = label.as_ref().map_or(0, |(x, line)| x + line.width());
+    let mut shapes = Vec::from_iter(label.map(|(x, line)| line.at(x, y)));
     for column in &canvas.columns.partitions {
         let number = |offset: u32| {
             let line = Line::first(&[offset.to_string()], Style::Note, column.window.pitch)?;
             let at = (column.cell(offset)?.centre().0, y);
-            Some(Shape::group(offset, class([Style::Slide]), at, vec![line.centred((0, 0))]))
+            (covered + 2 < at.0 - line.width() / 2).then(|| {
+                Shape::group(offset, class([Style::Slide]), at, vec![line.centred((0, 0))])
+            })
         };
         let numbers = column.window.offsets().filter_map(number).collect();
         shapes.push(Shape::group(column.partition.into(), class([]), (0, 0), numbers));
     }
     shapes
+}
+
+/// The name of the axis, and where it begins. A figure without room beside the logs joins it to the first number.
+fn axis_label(canvas: &Canvas<'_>) -> Option<(i32, Line)> {
+    let (first, name) =
+        (canvas.columns.partitions.first()?, Label::Offset.text(canvas.diagram.locale.lang));
+    let (start, end) = (canvas.frame.card.x, first.log.x - 6);
+    if let Some(line) = Line::first(&[name], Style::Note, end - start) {
+        return Some((end - line.width(), line));
+    }
+    let (offset, cell) = first
+        .window
+        .offsets()
+        .find_map(|it| Some((it, first.cell(it)?)))
+        .filter(|_| !canvas.diagram.is_interactive)?;
+    let line = Line::first(&[format!("{name} {offset}")], Style::Note, first.log.w)?;
+    Some(((cell.centre().0 + 4 - line.width()).max(start - 4), line))
 }
 
 /// Says what did not fit into the picture, or else explains the records' shapes.

@@ -103,10 +103,13 @@ impl<'a> Evidence<'a> {
                     .fetched
                     .extend(state.members().iter().flat_map(|it| &it.work).map(|it| it.record)),
                 Fact::BecameLeader { broker, partition, .. } => {
-                    for (id, _) in
+                    for (id, batch) in
                         state.ledger().batches().filter(|(_, it)| it.partition == partition)
                     {
-                        self.missed.extend(self.missing(state, id, &[broker]));
+                        // A batch gets one verdict.
+                        if !records(batch).any(|it| self.missed.contains(&it)) {
+                            self.missed.extend(self.missing(state, id, &[broker]));
+                        }
                     }
                 }
                 _ => {}

@@ -195,7 +195,9 @@ impl Said<'_> {
             }
             Fact::Unfenced { broker } => {
                 state.standing(broker) != highwater_protocol::isr::BrokerStanding::Fenced
-                    || self.is_followed_by(|it| *it == Fact::Fenced { broker })
+                    || self.is_followed_by(|it| {
+                        matches!(it, Fact::Fenced { .. } | Fact::Registered { .. })
+                    })
             }
             Fact::MetadataApplied { broker } => state.has_process(broker),
             Fact::HaltedByLogDir { broker, .. } => !state.has_process(broker),
@@ -218,14 +220,20 @@ impl Said<'_> {
             Fact::LinkHealed { a, b } => state.cut_links().all(|it| it != (a.min(b), a.max(b))),
             Fact::Slowed { broker, extra } => state.broker(broker)?.slow == extra,
             Fact::MinInsyncReplicasSet { topic: ref name, value } => {
-                self.is_commanded() || state.min_insync_replicas(topic(name)?) == value
+                self.is_commanded()
+                    || self.is_superseded()
+                    || state.min_insync_replicas(topic(name)?) == value
             }
             Fact::UncleanElectionSet { topic: ref name, value } => {
-                self.is_commanded() || state.unclean_election(topic(name)?)? == value
+                self.is_commanded()
+                    || self.is_superseded()
+                    || state.unclean_election(topic(name)?)? == value
             }
 
             Fact::RecoveryStrategySet { topic: ref name, value } => {
-                self.is_commanded() || state.recovery_strategy(topic(name)?)? == value
+                self.is_commanded()
+                    || self.is_superseded()
+                    || state.recovery_strategy(topic(name)?)? == value
             }
             Fact::ControllerStopped { controller, .. } => !voter(controller)?.is_up,
             Fact::ControllerStarted { controller } => voter(controller)?.is_up,

@@ -41,15 +41,7 @@ pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>, state: State<'
             || scene.brokers.iter().flat_map(|it| &it.lanes).filter(|it| it.partition == id.0);
         let framed: Vec<u8> =
             lanes().filter(|it| it.membership == MembershipView::Isr).map(|it| it.broker).collect();
-        // A broker has not created the log of a new partition until it gets the metadata.
-        let is_new = evidence
-            .has(|it| matches!(*it, Fact::PartitionCreated { partition, .. } if partition == id));
-        let members = state
-            .isr(id)
-            .iter()
-            .filter(|it| !is_new || framed.contains(&it.0) || state.log(*it, id).is_some());
-        let holds =
-            set_of_ids(&framed) == members.collect() && set_of_ids(&partition.isr) == state.isr(id);
+        let holds = [&framed, &partition.isr].iter().all(|it| set_of_ids(it) == state.isr(id));
         report.check(state, &("The ISR's frame", &framed), holds);
         let (min, stalled) = diagram.isr_counts(partition);
         let silent = state

@@ -177,6 +177,7 @@ fn loss_holds(evidence: &Evidence<'_>, state: State<'_>, loss: &Loss) -> Option<
         LossCause::EmptyLog => {
             evidence.has(|it| *it == Fact::CopyDeleted { partition: loss.partition, broker: id })
         }
+        LossCause::Retried => state.batch_of(record)?.appends.len() > 1,
         LossCause::NeverHad => !had_it,
     };
     Some(is_cause && evidence.missed.contains(&record))

@@ -40,19 +40,14 @@ impl Said<'_> {
 
     /// Whether the controller changes the same field again in this step, so that the state no longer shows the event.
     pub(super) fn is_superseded(&self) -> bool {
-        let field = |fact: &Fact| match *fact {
-            Fact::IsrChanged { partition, .. } | Fact::ElrChanged { partition, .. } => {
-                Some((partition, "isr"))
-            }
-            Fact::LeaderElected { partition, .. } | Fact::WentOffline { partition, .. } => {
-                Some((partition, "leader"))
-            }
-            Fact::ReplicasChanged { partition, .. } | Fact::PartitionCreated { partition, .. } => {
-                Some((partition, "replicas"))
-            }
-            _ => None,
+        let field = |fact: &Fact| match fact {
+            Fact::IsrChanged { .. } | Fact::ElrChanged { .. } => "isr",
+            Fact::LeaderElected { .. } | Fact::WentOffline { .. } => "leader",
+            Fact::ReplicasChanged { .. } | Fact::PartitionCreated { .. } => "replicas",
+            other => other.name(),
         };
-        self.is_followed_by(|it| field(it) == field(&self.event.fact))
+        let own = &self.event.fact;
+        self.is_followed_by(|it| (it.partition(), field(it)) == (own.partition(), field(own)))
     }
 
     pub(super) fn is_flushed(&self, broker: BrokerId) -> Option<bool> {

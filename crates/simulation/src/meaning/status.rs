@@ -119,6 +119,9 @@ fn holds<'a>(
             .ledger()
             .batches()
             .any(|(_, it)| it.is_traffic() && it.partition == id && !it.appends.is_empty()),
+        Status::LeaderUnknown(id) => {
+            state.producer().metadata.leader(id).and_then(|it| it.leader) != Some(state.leader(id)?)
+        }
         Status::ProducerDown => !state.producer().is_up(),
         Status::Obstacle(id, ref obstacle) => obstacle_holds(state, trial, id, obstacle)?,
         Status::Group(index, ref obstacle) => {
@@ -202,17 +205,25 @@ fn obstacle_holds<'a>(
             is_short(isr, min)? && acks != Acks::All && has_acks(acks)
         }
         Obstacle::FencedLeader(broker) => elected.is_none() && state.leads(broker, id),
+        Obstacle::LeaderUnaware(broker) => elected? == broker && !state.leads(broker, id),
         Obstacle::SilentBroker(broker) => !state.responds_to(broker, Node::Producer),
         Obstacle::SlowFetches { slow, round_trip } => {
             leaders_isr()?.contains(slow)
                 && (1..=round_trip).contains(&(2 * state.broker(slow)?.slow))
         }
         Obstacle::StalledFollowers(ref brokers) => {
-            let (isr, leader) = (leaders_isr()?, Node::Broker(elected?));
-            brokers.iter().all(|it| {
-                isr.contains(*it)
-                    && (!state.responds_to(*it, leader) || state.has_disk_fault(*it, id))
-            })
+            let (isr, leader) = (leaders_isr()?, state.replica(elected?, id)?);
+            let follows = |it| {
+                state.replica(it, id).is_some_and(|it| {
+                    it.following().is_some() && it.leader_epoch == leader.leader_epoch
+                })
+            };
+            let fetches = |it| {
+                follows(it)
+                    && state.responds_to(it, Node::Broker(leader.broker))
+                    && !state.has_disk_fault(it, id)
+            };
+            brokers.iter().all(|it| isr.contains(*it) && !fetches(*it))
         }
     })
 }

@@ -152,7 +152,7 @@ fn read_with<'a>(inputs: &[Input<'a>], context: log::Context) -> Vec<Block<'a>> 
     {
         *wanted = Wanted::KnownFormat;
         // A log lacks a known message, not a known format.
-        if inputs.iter().any(|input| log::has_log_line(input.text)) {
+        if inputs.iter().any(|input| log::has_log_format(input.text)) {
             found.clear();
         }
     }

@@ -101,7 +101,7 @@ impl Context {
 
     /// Whether a text has lines that are read as a log.
     pub(super) fn has_log(self, text: &str) -> bool {
-        self.is_expected && has_log_line(text)
+        self.is_expected && candidates(text).any(is_log_line)
     }
 
     /// A broker writes several files, of which only one shows the time zone.
@@ -135,12 +135,16 @@ fn utc(text: &str) -> Option<i64> {
     Some(time.seconds - time.offset?)
 }
 
-pub(super) fn has_log_line(text: &str) -> bool {
-    candidates(text).any(is_log_line)
+pub(super) fn has_log_format(text: &str) -> bool {
+    candidates(text).any(has_level_or_time)
+}
+
+fn has_level_or_time(line: &str) -> bool {
+    is_log(&strip_colours(line)) || Timestamp::of_line(line).is_some()
 }
 
 fn is_log_line(line: &str) -> bool {
-    is_log(&strip_colours(line)) || may_be_message(line) || Timestamp::of_line(line).is_some()
+    has_level_or_time(line) || may_be_message(line)
 }
 
 fn is_server_log(text: &str) -> bool {
