@@ -56,6 +56,15 @@ impl Cluster {
         })
     }
 
+    /// Whether the leader's high watermark stays because its ISR is below the minimum.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn holds_records(&self, partition: PartitionId) -> bool {
+        let leader = self.acting_leader(partition).and_then(|it| self.broker(it.broker));
+        self.kafka().gates_high_watermark()
+            && leader.is_some_and(|it| !self.admits(it, partition, Acks::All))
+    }
+
     pub(crate) fn elected_leader(&self, partition: PartitionId) -> Option<BrokerId> {
         self.registration(partition)?.leader
     }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use highwater_protocol::controller::MetadataImage;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::replica::Replica;
-use highwater_protocol::{BrokerId, BrokerSet, Offset, PartitionId, RecordId};
+use highwater_protocol::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionId, RecordId};
 
 use crate::broker::Broker;
 use crate::consumer::Consumer;
@@ -156,6 +156,29 @@ impl Checks {
         }
     }
 
+    /// Removes the verdicts on batches that a new leader has after all, and returns those batches.
+    pub(crate) fn withdraw_losses(
+        &mut self,
+        leader: BrokerId,
+        partition: PartitionId,
+        view: Watched<'_>,
+    ) -> Vec<BatchId> {
+        let mut restored = Vec::new();
+        self.verdicts.retain(|(_, verdict)| {
+            let Verdict::AckedRecordLost(loss) = verdict else { return true };
+            let batch = view.ledger.batch(loss.batch);
+            let mut records = (batch.first.0..batch.first.0 + batch.count).map(RecordId);
+            let is_back =
+                view.image.partition(partition).is_some_and(|it| it.leader == Some(leader))
+                    && batch
+                        .acked_append
+                        .is_some_and(|at| records.all(|it| view.holds(leader, partition, at, it)));
+            restored.extend(is_back.then_some(loss.batch));
+            !is_back
+        });
+        restored
+    }
+
     /// The work on a record was done for the first time: was it done on a later one with its key before?
     fn check_order(
         &mut self,
@@ -299,11 +322,13 @@ fn check_batch(leader: BrokerId, id: BatchId, view: Watched<'_>) -> Option<Verdi
     let (append, partition) = (batch.acked_append?, batch.partition);
     // What was deleted is not lost.
     let log = &view.replica(leader, partition)?.log;
-    let missing = (0..batch.count).find(|place| {
+    let is_missing = |place: &u32| {
         let record = RecordId(batch.first.0 + place);
         !view.holds(leader, partition, append, record)
             && !batch.is_cleaned(log, append.first.plus(*place))
-    })?;
+    };
+    // A log that has diverged can lack the start of a batch and have its end.
+    let (missing, last) = ((0..batch.count).find(is_missing)?, (0..batch.count).rfind(is_missing)?);
     let record = RecordId(batch.first.0 + missing);
     let holds = |broker: &BrokerId| view.holds(*broker, partition, append, record);
     let last_copies: BrokerSet =
@@ -312,18 +337,32 @@ fn check_batch(leader: BrokerId, id: BatchId, view: Watched<'_>) -> Option<Verdi
         batch: id,
         partition,
         first: append.first.plus(missing),
-        end: append.first.plus(batch.count),
+        end: append.first.plus(last + 1),
         acks: batch.acks,
-        by: blame(leader, partition, record, view.ledger),
+        by: blame(
+            leader,
+            partition,
+            (record, append.first.plus(missing), append.epoch),
+            view.ledger,
+        ),
         last_copies,
     }))
 }
 
-fn blame(leader: BrokerId, partition: PartitionId, record: RecordId, ledger: &Ledger) -> LostBy {
+fn blame(
+    leader: BrokerId,
+    partition: PartitionId,
+    (record, offset, epoch): (RecordId, Offset, LeaderEpoch),
+    ledger: &Ledger,
+) -> LostBy {
     let removal = ledger.removals.iter().rev().find(|removal| {
         removal.broker == leader
             && removal.partition == partition
-            && removal.entries.iter().any(|entry| entry.record == record)
+            && removal.entries.iter().zip(removal.first.0..).any(|(entry, at)| {
+                // Compaction may have left only its offset.
+                entry.record == record
+                    || (entry.record, at, entry.epoch) == (RecordId::GAP, offset.0, epoch)
+            })
     });
     match removal {
         Some(removal) => LostBy::Removal(leader, removal.event),

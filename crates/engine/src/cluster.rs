@@ -9,6 +9,7 @@ mod causes;
 mod combined;
 mod commands;
 mod connections;
+mod deferred;
 mod disks;
 mod dispatch;
 mod faults;

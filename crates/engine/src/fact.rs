@@ -45,6 +45,8 @@ mod hosts;
 mod applications;
 #[macro_use]
 mod limits;
+#[macro_use]
+mod restored;
 mod category;
 mod history;
 mod rule;
@@ -207,7 +209,8 @@ macro_rules! facts {
     };
 }
 
-clients!(replication control brokers promises quorum group voters producer hosts applications limits facts;);
+// The digests of released runs depend on this order, so a new fact goes last.
+clients!(replication control brokers promises quorum group voters producer hosts applications limits restored facts;);
 
 impl Fact {
     /// Whether its ids are those of controllers, which the brokers' `node.id` don't apply to.

@@ -14,7 +14,8 @@ use crate::verdict::Verdict;
 impl Cluster {
     /// The acknowledged batches with lost records, and how many those are.
     ///
-    /// A record is lost once a verdict has said so. A verdict needs a leader or a failed request, so a record also counts
+    /// A record is lost once a verdict has said so, unless a later leader has it.
+    /// A verdict needs a leader or a failed request, so a record also counts
     /// while no replica has it, and while its `acks=0` request is stuck behind a cut link or a frozen broker.
     #[must_use]
     pub fn lost_records(&self) -> BTreeMap<BatchId, u32> {
@@ -98,20 +99,24 @@ impl Cluster {
         duplicated
     }
 
-    /// How many records of the traffic first appear in the leader's log after one that was sent later.
+    /// How many records of the traffic first appear in the leader's log after one that their producer sent later.
     #[doc(hidden)]
     #[must_use]
     pub fn reordered_records(&self, partition: PartitionId) -> u32 {
         let entries = self.acting_leader(partition).into_iter().flat_map(|it| it.log.entries());
         let mut is_seen = vec![false; self.ledger().record_count() as usize];
-        let (mut newest, mut count) = (RecordId(0), 0);
+        let (mut newest, mut count) = (BTreeMap::new(), 0);
         for record in entries.map(|entry| entry.record).filter(|it| *it != RecordId::GAP) {
-            let is_traffic = |(id, _)| self.ledger.batch(id).is_traffic();
             if !std::mem::replace(&mut is_seen[record.0 as usize], true)
-                && self.ledger.batch_of(record).is_some_and(is_traffic)
+                && let Some(batch) =
+                    self.ledger.batch_of(record).map(|(id, _)| self.ledger.batch(id))
+                && batch.is_traffic()
             {
-                count += u32::from(record < newest);
-                newest = newest.max(record);
+                let changes = self.producer.replaced_at.0.partition_point(|first| *first <= record);
+                let newest =
+                    newest.entry((changes, batch.acks, batch.numbered.is_some())).or_insert(record);
+                count += u32::from(record < *newest);
+                *newest = record.max(*newest);
             }
         }
         count

@@ -3,6 +3,7 @@
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerId, PartitionId};
 
 use crate::broker::{Broker, Process};
@@ -40,12 +41,15 @@ pub enum Obstacle {
     /// The producer uses a broker that is not the leader, and gets no response from it.
     #[doc(hidden)]
     SilentBroker(BrokerId),
-    /// The fetches of some members of the ISR take so long, because this broker is slow or far away.
+    /// The fetches that the high watermark waits for take so long, because this broker is slow or far away.
     #[doc(hidden)]
     SlowFetches { slow: BrokerId, round_trip: Millis },
     /// Its leader has not learned of its election.
     #[doc(hidden)]
     LeaderUnaware(BrokerId),
+    /// A follower has caught up and then stopped fetching. It is not in the ISR, but holds the high watermark.
+    #[doc(hidden)]
+    StalledOutsideIsr(BrokerId),
 }
 
 /// The error after which the producer retries its oldest incomplete batch, and for how long it will.
@@ -65,6 +69,9 @@ pub enum RetryLimit {
     /// So many attempts after the current one.
     Count(u32),
 }
+
+/// With fetches this slow, writes queue up behind each other and can time out.
+const SLOW_FETCH_MS: Millis = 1_500;
 
 /// With at most this many retries, their number is assumed to run out before `delivery.timeout.ms` does.
 const FEW_RETRIES: u32 = 20;
@@ -141,10 +148,10 @@ impl Cluster {
 
     fn isr_obstacle(&self, id: BrokerId, partition: PartitionId, acks: Acks) -> Option<Obstacle> {
         let leader = self.broker(id)?;
-        let members = leader.acting_leader(partition)?.leadership()?.isr.committed();
-        let isr: Vec<BrokerId> = members.iter().collect();
-        let replicas = self.registration(partition)?.replicas.len();
-        let min = effective_min_isr(leader.min_insync(partition), replicas, self.kafka());
+        let leadership = leader.acting_leader(partition)?.leadership()?;
+        let isr: Vec<BrokerId> = leadership.isr.committed().iter().collect();
+        let min =
+            effective_min_isr(leader.min_insync(partition), leadership.assigned(), self.kafka());
         if !self.admits(leader, partition, acks) {
             return Some(Obstacle::TooFewInSync { isr, min });
         }
@@ -155,16 +162,37 @@ impl Cluster {
         let followers = isr.iter().filter(|it| **it != id).filter_map(|it| self.broker(*it));
         let (fetching, stalled): (Vec<_>, Vec<_>) =
             followers.partition(|it| self.can_fetch(leader, it, partition));
-        match fetching.into_iter().find(|it| !self.keeps_up(leader, it)) {
+        let (outside, stalled_outside): (Vec<_>, Vec<_>) = self
+            .awaited_outside_isr(leader, partition)?
+            .partition(|it| self.can_fetch(leader, it, partition));
+        let round_trip = |it: &Broker| 2 * self.extra_delay(leader.node(), it.node());
+        let is_slow = |it: &&Broker| !self.keeps_up(leader, it) || round_trip(it) >= SLOW_FETCH_MS;
+        match fetching.into_iter().chain(outside).find(is_slow) {
             _ if !stalled.is_empty() => {
                 Some(Obstacle::StalledFollowers(stalled.iter().map(|it| it.id).collect()))
             }
             Some(follower) => Some(Obstacle::SlowFetches {
                 slow: if follower.slow < leader.slow { id } else { follower.id },
-                round_trip: 2 * self.extra_delay(leader.node(), follower.node()),
+                round_trip: round_trip(follower),
             }),
-            None => is_short.then_some(Obstacle::MinimumIgnored { isr, min, acks }),
+            None => stalled_outside
+                .first()
+                .map(|it| Obstacle::StalledOutsideIsr(it.id))
+                .or(is_short.then_some(Obstacle::MinimumIgnored { isr, min, acks })),
         }
+    }
+
+    /// The followers outside the ISR for which the high watermark waits.
+    fn awaited_outside_isr(
+        &self,
+        leader: &Broker,
+        partition: PartitionId,
+    ) -> Option<impl Iterator<Item = &Broker>> {
+        let isr = &leader.replica(partition)?.leadership()?.isr;
+        let caught_up =
+            leader.judge(partition, (self.now, &self.config, self.kafka()), Replica::outsiders)?;
+        let proposed = isr.maximal().minus(isr.committed());
+        Some(caught_up.iter().chain(proposed.iter()).filter_map(|it| self.broker(it)))
     }
 
     /// Whether a follower fetches from the leader, however slowly, or is about to get the metadata for that.

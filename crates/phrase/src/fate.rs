@@ -217,5 +217,6 @@ pub fn removed(locale: &Locale, broker: BrokerId, state: CopyState) -> String {
 messages! {
     #[doc(hidden)] polled(member) = FatePolled;
     #[doc(hidden)] cleaned() = FateCleaned;
+    #[doc(hidden)] kept_without_ack() = FateKeptWithoutAck;
     #[doc(hidden)] aborted() = FateAborted;
 }

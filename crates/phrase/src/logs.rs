@@ -7,6 +7,7 @@ messages! {
     title_timeline() = LogsTitleTimeline;
     source_partition(name) = LogsSourcePartition;
     source_other() = LogsSourceOther;
+    source_all() = LogsSourceAll;
     on_broker(id) = LogsOnBroker;
     repeated(count) = LogsRepeated;
     repeated_until(count, time) = LogsRepeatedUntil;
@@ -76,6 +77,8 @@ messages! {
     about_connection_failed() = LogsAboutConnectionFailed;
     unknown_partition() = LogsUnknownPartition;
     about_unknown_partition() = LogsAboutUnknownPartition;
+    metadata_timeout() = LogsMetadataTimeout;
+    about_metadata_timeout() = LogsAboutMetadataTimeout;
     too_few_brokers() = LogsTooFewBrokers;
     about_too_few_brokers() = LogsAboutTooFewBrokers;
     restart_refused(broker) = LogsRestartRefused;

@@ -39,6 +39,8 @@ messages! {
     never_resumed() = ResultNeverResumed;
     outage(time, before) = ResultOutage;
     read_outage(time, before) = ResultReadOutage;
+    readable(time) = ResultReadable;
+    unreadable(time) = ResultUnreadable;
     rebalancing(time, before) = ResultRebalancing;
     stay_stopped() = ResultStayStopped;
     resume() = ResultResume;
@@ -60,9 +62,11 @@ messages! {
     disks_die(brokers) = ResultDisksDie;
     upgrade(release) = ResultUpgrade;
     blocked() = ResultBlocked;
+    at_former_leader() = ResultAtFormerLeader;
     one_failed() = ResultOneFailed;
     many_failed(count) = ResultManyFailed;
     latency(time, before) = ResultLatency;
+    waits_for_ack(time) = ResultWaitsForAck;
     ack(time) = ResultAck;
     no_ack() = ResultNoAck;
     diverged() = ResultDiverged;

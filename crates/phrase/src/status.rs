@@ -80,6 +80,9 @@ pub fn obstacle(locale: &Locale, obstacle: &Obstacle) -> Sentence {
                 StatusSlowFetches { broker: slow, time: &duration(locale.lang, *round_trip) }
             );
         }
+        Obstacle::StalledOutsideIsr(broker) => {
+            return sentence!(locale, StatusStalledOutsideIsr { broker });
+        }
         Obstacle::StalledFollowers(brokers) => {
             return sentence!(locale, StatusStalled { nodes: &names(brokers) });
         }

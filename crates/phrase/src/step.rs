@@ -85,6 +85,10 @@ pub enum Clause {
     NewLeaderDown(BrokerId),
     #[doc(hidden)]
     TombstoneMissed(BrokerId, String),
+    #[doc(hidden)]
+    NoLongerSlow(Vec<Node>),
+    #[doc(hidden)]
+    Restored(Records),
 }
 
 impl Clause {
@@ -109,6 +113,7 @@ impl Clause {
             }
             Clause::Host(nodes, action) => crate::hosts::clause(locale.lang, &who(nodes), *action),
             Clause::ReadReplica(broker) => text!(locale, StepReadReplica { broker }),
+            Clause::NoLongerSlow(nodes) => text!(locale, StepNoLongerSlow { who: &who(nodes) }),
             Clause::Slowed(nodes) => text!(locale, StepSlowed { who: &who(nodes) }),
             Clause::Elected(leader, ElectedFrom::Elr) => {
                 text!(locale, StepElectedFromElr { leader })
@@ -120,6 +125,9 @@ impl Clause {
             Clause::Leader(leader) => text!(locale, FoundLeader { leader }),
             Clause::SentLost(records) => {
                 text!(locale, StepSentLost { records: &records.say(locale.lang) })
+            }
+            Clause::Restored(records) => {
+                text!(locale, StepRestored { records: &records.say(locale.lang) })
             }
             Clause::NewLeaderDown(leader) => text!(locale, StepNewLeaderDown { leader }),
             Clause::TombstoneMissed(broker, key) => {

@@ -188,9 +188,8 @@ fn is_beside_groups(cluster: &Cluster, event: &Event) -> bool {
 /// The position of the last violation of a guarantee.
 #[must_use]
 pub fn last_violation(run: &Timeline) -> Option<usize> {
-    let is_violation =
-        |it: &&Event| matches!(&it.fact, Fact::Broken(verdict) if verdict.breaks_a_promise());
-    run.position_of(run.events().rfind(is_violation)?.id)
+    let (event, _) = run.last().verdicts().iter().rfind(|(_, it)| it.breaks_a_promise())?;
+    run.position_of(*event)
 }
 
 /// The events of the last step up to a position in which the picture changed.

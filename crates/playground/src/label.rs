@@ -186,7 +186,7 @@ pub(crate) fn reads_compared(cell: &Cell, other: &Cell) -> Ordering {
 pub(crate) fn slow_ack(cell: &Cell) -> Option<Millis> {
     let outcome = &cell.outcome;
     let median = outcome.ack_latency_p50.filter(|_| outcome.without_writes < OUTAGE_MS);
-    let tail = outcome.ack_latency_p99.filter(|_| outcome.without_writes == 0);
+    let tail = outcome.ack_latency_p99.filter(|_| cell.is_live && outcome.without_writes == 0);
     median.into_iter().chain(tail).find(|ms| *ms >= SLOW_ACK_MS)
 }
 

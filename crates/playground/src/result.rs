@@ -58,6 +58,8 @@ pub struct Side {
     loses_without_ack: bool,
     /// Whether the producer ends up sending to a broker that does not respond, which `acks=0` hides from it.
     ends_at_silent_broker: bool,
+    /// For how long new records are accepted and can't be read.
+    unreadable: Millis,
 }
 
 impl Side {
@@ -78,6 +80,7 @@ impl Side {
             one_copy: OneCopy::first(run),
             elects_empty_leader: cell.outcome.lost > 0 && record::elects_empty_leader(run),
             acks: run.acks(),
+            unreadable: run.unreadable_periods().map(|it| it.end - it.start).sum(),
             first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
         }
     }

@@ -8,7 +8,7 @@ use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::BrokerId;
 use highwater_protocol::compaction::check_key;
 use highwater_protocol::produce::Acks;
-use highwater_protocol::quorum::is_majority;
+use highwater_protocol::quorum::{Voter, VoterSet, is_majority};
 use highwater_scenario::outcome::user_partitions;
 
 /// A statement about the present state.
@@ -141,17 +141,26 @@ impl StatusLine {
 }
 
 fn no_controller(cluster: &Cluster) -> Option<Status> {
-    let voters = cluster.voters();
+    if cluster.active_controller().is_some() {
+        return None;
+    }
+    let nodes = cluster.voters();
     // A controller with a new disk is still in the quorum, but knows nothing of it and can't vote.
-    let quorum = voters.iter().map(|node| node.voter.voters.ids()).max_by_key(|ids| ids.len())?;
-    let intact = voters.iter().filter(|node| node.voter.votes());
-    let (running, total) = (intact.clone().filter(|node| node.is_up).count(), quorum.len());
-    cluster.active_controller().is_none().then(|| {
-        match (is_majority(running, quorum), is_majority(intact.count(), quorum)) {
-            (true, _) => Status::NoController { running, total },
-            (false, true) => Status::QuorumLost { running, total },
-            (false, false) => Status::QuorumDisksLost { running, total },
-        }
+    let intact = |set: VoterSet| nodes.iter().filter(move |it| set.has(it.voter.id, it.voter.disk));
+    let running = |set| intact(set).filter(|it| it.is_up).count();
+    // While the voters are being changed, controllers can disagree about them.
+    let best = nodes.iter().max_by_key(|node| {
+        let Voter { voters, log, .. } = &node.voter;
+        let may_win =
+            node.is_up && node.voter.votes() && is_majority(running(*voters), voters.ids());
+        (may_win, log.entries().last().map(|it| it.epoch), log.end())
+    })?;
+    let set = best.voter.voters;
+    let (running, total) = (running(set), set.ids().len());
+    Some(match [running, intact(set).count()].map(|count| is_majority(count, set.ids())) {
+        [true, _] => Status::NoController { running, total },
+        [false, true] => Status::QuorumLost { running, total },
+        [false, false] => Status::QuorumDisksLost { running, total },
     })
 }
 

@@ -384,3 +384,31 @@ fn the_summary_says_that_minimum_3_fails_writes_on_an_ordinary_day() {
         assert_eq!(table.survival(En).contains("Writes fail in 1 of the everyday"), fails);
     }
 }
+
+#[test]
+fn records_that_wait_for_the_minimum_are_a_cost_without_acks_all() {
+    let scenario = Rc::new(Failure::named("first-two-disks-die").unwrap().scenario());
+    let [low, high] = ["rf=4&min=2&acks=1", "rf=4&min=4&acks=1"].map(|it| play(&scenario, it));
+    for result in [compare(&low, &high), RunResult::of(&high)] {
+        let text = said(&result.unwrap());
+        assert!(text.contains("new records can’t be read for 2"), "{text}");
+    }
+}
+
+#[test]
+fn a_record_that_a_later_leader_has_is_not_lost() {
+    let scenario = Rc::new(library::scenario("leader-again").unwrap());
+    let run =
+        Timeline::run(scenario, Settings::read("rf=2&min=2&acks=0&unclean=on").unwrap()).unwrap();
+    assert!((0..run.len()).any(|at| run.score_at(at).lost == 1));
+    assert_eq!(run.outcome().lost, 0);
+}
+
+#[test]
+fn writes_to_a_replaced_leader_are_not_said_to_work() {
+    let run = play(&Rc::new(Failure::named("leader-isolated").unwrap().scenario()), "acks=1");
+    assert_eq!(
+        write_state(&run, run.position_at(23_000), En).unwrap().lead,
+        "writes to old leader"
+    );
+}

@@ -36,6 +36,8 @@ pub(crate) struct Status {
     acknowledges_leader: bool,
     pub(crate) has_leader: bool,
     pub(crate) is_readable: bool,
+    /// Whether a leader accepts writes without `acks=all`, and commits none because its ISR is below the minimum.
+    pub(crate) holds_records: bool,
     pub(crate) is_rebalancing: bool,
 }
 
@@ -48,6 +50,8 @@ impl Status {
             acknowledges_leader: acknowledges_all || serves(Acks::Leader),
             has_leader: !lacks_leader(cluster),
             is_readable: user_partitions(cluster).all(|id| cluster.serves_consumer(id)),
+            holds_records: !acknowledges_all
+                && user_partitions(cluster).any(|id| cluster.holds_records(id)),
             is_rebalancing: cluster.groups().any(GroupStatus::is_rebalancing),
         }
     }

@@ -21,6 +21,9 @@ use crate::topics::{is_compacted, topic_of};
 /// The waits between the operator's visits, in seconds. Together they outlast every timeout.
 const WAITS: [Millis; 12] = [2, 10, 10, 20, 20, 40, 60, 60, 120, 300, 300, 600];
 
+/// The longest further wait for a producer that only counts its retries.
+const MAX_HOURS: usize = 3;
+
 /// What the names of the writes that have to succeed begin with.
 const LAST_WRITE: &str = "last";
 
@@ -41,6 +44,12 @@ pub(crate) fn check(run: &mut Run) -> Checked {
     // After a gap in its sequence numbers, an idempotent producer loses one more write.
     write_everywhere(run, "first", 2)?;
     run.wait(10_000)?;
+    if run.cluster.partitions().any(|id| run.cluster.final_error(id).is_some()) {
+        // That write can itself leave a gap, if a metadata request has yet to time out.
+        run.wait(run.cluster.config().timings.request_timeout)?;
+        write_everywhere(run, "second", 2)?;
+        run.wait(10_000)?;
+    }
     write_everywhere(run, LAST_WRITE, 100)?;
     eventually(run, |run| {
         replicas_have_recovered(run)?;
@@ -55,7 +64,13 @@ fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked,
         repair::operate(run)?;
         run.wait(seconds * 1_000)?;
         if holds(run).is_ok() {
-            break;
+            return Ok(Ok(()));
+        }
+    }
+    // Without a delivery timeout, a batch behind a gap uses all its retries, which can take an hour.
+    for _ in 0..run.cluster.producer().pending.len().min(MAX_HOURS) {
+        if run.cluster.producer().pending.values().any(|it| it.deadline == Millis::MAX) {
+            run.wait(3_600_000)?;
         }
     }
     Ok(holds(run))

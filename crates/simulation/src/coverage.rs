@@ -50,7 +50,7 @@ facts! {
         ControllerEmptied, MaxInFlightSet, ProducerCrashed, ProducerStarted, TransactionBegun,
         HostChanged, ApplicationConfigured, RetentionSet, DuplicateSkipped, ResultDiscarded,
         MemberPaused, MemberResumed, PositionSet, SnapshotTaken, SnapshotLoaded, GateClosed,
-        GateOpened, WriteHeld, EventRelayed, ClientSet;
+        GateOpened, WriteHeld, EventRelayed, ClientSet, Restored;
 }
 
 /// What has been reached. Every kind of event that it counts has also been worded and drawn.

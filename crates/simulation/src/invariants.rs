@@ -6,7 +6,7 @@ mod quorum;
 mod records;
 
 use highwater_engine::application::ApplicationCommand;
-use highwater_engine::{Cluster, Command, Event, Stop};
+use highwater_engine::{Cluster, Command, Event, Fact, Stop};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
@@ -25,6 +25,8 @@ pub(crate) struct Invariants {
     pub(crate) may_lose_records: bool,
     /// Whether an application has moved its position, or replaced its state.
     pub(crate) has_sought: bool,
+    /// Whether a broker may have lost records and kept its leader epoch, which takes KIP-380 to prevent.
+    has_unnoticed_loss: bool,
     now: Millis,
     events: u32,
     logs: logs::Logs,
@@ -41,6 +43,7 @@ impl Invariants {
             also_required,
             may_lose_records: cluster.partitions().any(is_unclean),
             has_sought: false,
+            has_unnoticed_loss: false,
             now: cluster.now(),
             events: cluster.event_count(),
             logs: Default::default(),
@@ -71,7 +74,8 @@ impl Invariants {
 
     /// Whether the run must have one of the properties that took KIP-101, KIP-279 and KIP-320 to reach.
     pub(crate) fn requires(&self, property: Property) -> bool {
-        self.kafka.fences_fetch() || self.also_required == Some(property)
+        self.kafka.fences_fetch() && !self.has_unnoticed_loss
+            || self.also_required == Some(property)
     }
 
     /// Whether every record that was acknowledged with `acks=all` has to survive.
@@ -88,6 +92,8 @@ impl Invariants {
             let has_earlier_cause = event.cause.is_none_or(|cause| cause < event.id);
             ensure!(has_earlier_cause, EventOrder, "{event:?} precedes its cause");
             self.events += 1;
+            self.has_unnoticed_loss |=
+                self.may_lose_records && matches!(event.fact, Fact::RestartUnnoticed { .. });
             records::check_verdict(self, cluster, event)?;
             self.records.check(cluster, event)?;
         }

@@ -125,3 +125,19 @@ fn the_cases_of_releases() {
         (run.model().slug().to_owned(), meaning::of_run(&run))
     });
 }
+
+/// Each scenario gets one of the 90 combinations, in turn.
+#[test]
+fn the_library_under_other_settings() {
+    let all = Vec::from_iter(Position::all().flat_map(|it| ACKS.map(|acks| (it, acks))));
+    let cases: Vec<_> = library::slugs().zip(all.iter().copied().cycle()).collect();
+    assert_true(&cases, 10_000, |&(slug, (position, acks))| {
+        let scenario = Rc::new(library::scenario(slug).expect(slug));
+        let settings = position.apply(&scenario, &Settings::NONE.with_acks(Some(acks)));
+        let [before, now] = [Settings::NONE, settings]
+            .map(|it| Timeline::run(Rc::clone(&scenario), it).expect(slug));
+        let mut report = meaning::of_run(&now);
+        report.failures.extend(meaning::of_change(&before, &now).failures);
+        (format!("{slug} {position:?} {acks:?}"), report)
+    });
+}

@@ -93,7 +93,9 @@ fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<Strin
     // Acks that waited through an outage are not typical of a setting.
     if now.without_writes.max(before.without_writes) < NOTICEABLE_MS
         && let (Some(now), Some(before)) = (now.ack_latency_p50, before.ack_latency_p50)
-        && 4 * now.abs_diff(before) > now.max(before)
+        // With `acks=0` the time is zero, because there is no ack.
+&& now.min(before) > 0
+&& 4 * now.abs_diff(before) > now.max(before)
     {
         let [now, before] = [now, before].map(|ms| ack_latency(lang, ms));
         costs.push(words::latency_changed(lang, now, before));

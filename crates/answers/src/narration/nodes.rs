@@ -17,6 +17,7 @@ enum Change {
     Started,
     Restarted,
     Slowed,
+    NoLongerSlow,
 }
 
 impl<'a> Step<'a> {
@@ -74,7 +75,8 @@ impl<'a> Step<'a> {
         let mut changes: BTreeMap<Node, (Change, EventId)> = BTreeMap::new();
         for (id, (node, change)) in take(faults, process_change) {
             let net = match (changes.get(&node).copied(), change) {
-                (Some((Change::Halted, _)), Change::Stopped(_)) | (Some(_), Change::Slowed) => {
+                (Some((Change::Halted, _)), Change::Stopped(_))
+                | (Some(_), Change::Slowed | Change::NoLongerSlow) => {
                     continue;
                 }
                 (Some((Change::ShuttingDown, at)), Change::Stopped(_)) => (change, at),
@@ -105,6 +107,7 @@ impl<'a> Step<'a> {
                 Change::Halted => (Rank::Cause, Clause::Halted(nodes)),
                 Change::Started => (Rank::Result, Clause::Started(nodes)),
                 Change::Restarted => (Rank::Cause, Clause::Restarted(nodes)),
+                Change::NoLongerSlow => (Rank::Context, Clause::NoLongerSlow(nodes)),
                 Change::Slowed => (Rank::Context, Clause::Slowed(nodes)),
             };
             self.add(rank, at, clause);
@@ -214,6 +217,8 @@ fn process_change(fact: &Fact) -> Option<(Node, Change)> {
         Fact::Stopped { broker, how } => (Node::Broker(broker), Change::Stopped(how)),
         Fact::CutRefused { broker, .. } => (Node::Broker(broker), Change::Halted),
         Fact::Started { broker } => (Node::Broker(broker), Change::Started),
+        Fact::Slowed { broker, extra: 0 } => (Node::Broker(broker), Change::NoLongerSlow),
+        Fact::MemberSlowed { member, extra: 0 } => (Node::Member(member), Change::NoLongerSlow),
         Fact::Slowed { broker, extra: 1.. } => (Node::Broker(broker), Change::Slowed),
         Fact::ControllerStopped { controller, how } => {
             (Node::Voter(controller), Change::Stopped(how))

@@ -72,7 +72,7 @@ impl Step<'_> {
         let old = |broker| before.replica(broker, id).map(|replica| replica.log.high_watermark());
         if old(leader.broker) != Some(offset) {
             return self.add_in(id, Rank::Background, AT_END, Clause::LeaderHighWatermark(offset));
-        } else if offset < leader.log.end() {
+        } else if offset < leader.log.end() && !after.has_traffic() {
             return self.add_in(id, Rank::Background, AT_END, Clause::HighWatermarkHeld(offset));
         }
         let followers = after.brokers().iter().filter(|broker| broker.is_up());

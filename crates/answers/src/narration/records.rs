@@ -107,13 +107,28 @@ impl Step<'_> {
         let (mut lost, mut diverged) = (Vec::new(), None);
         for event in self.events {
             match &event.fact {
-                Fact::Broken(Verdict::AckedRecordLost(loss)) => {
+                Fact::Restored { batch, .. }
+                    if self
+                        .before
+                        .ledger()
+                        .batches()
+                        .any(|(id, it)| id == *batch && it.lost_in.is_some())
+                        && after.ledger().batch(*batch).lost_in.is_none() =>
+                {
+                    let restored =
+                        records(after, ids(after.ledger().batch(*batch)).collect::<Vec<_>>());
+                    self.add(Rank::Loss, event.id, Clause::Restored(restored));
+                }
+                Fact::Broken(Verdict::AckedRecordLost(loss))
+                    if after.ledger().batch(loss.batch).lost_in == Some(event.id) =>
+                {
                     let batch = after.ledger().batch(loss.batch);
                     let is_commit = after.ledger().commit_in(batch.first).is_some();
-                    let kept = batch.count - (loss.end.0 - loss.first.0);
+                    let is_lost =
+                        |it: &RecordId| after.has_loss_verdict(loss.batch, it.0 - batch.first.0);
                     lost.extend(
                         ids(batch)
-                            .skip(kept as usize)
+                            .filter(is_lost)
                             .map(|record| ((is_commit, loss.acks == Acks::None), event.id, record)),
                     );
                 }

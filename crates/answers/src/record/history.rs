@@ -39,6 +39,8 @@ pub enum Statement {
     Lost(Loss, Option<RemovedBy>),
     LostWithoutVerdict,
     NotAcknowledged,
+    /// They have no acknowledgement, and the leader has them.
+    KeptWithoutAck,
     /// They were acknowledged, and the leader has them.
     Kept,
     /// Retention or compaction has removed them from the leader.
@@ -195,15 +197,18 @@ fn verdict(subject: &RecordSubject<'_>) -> Entry {
         return (Statement::Lost(loss.clone(), by), Some(subject.when(event)));
     }
     let (state, batch) = (&subject.state, subject.ledger());
+    let is_acked = batch.acks != Acks::None && matches!(batch.outcome, ProduceOutcome::Acked(_));
     let statement = match state.acting_leader(batch.partition) {
         _ if subject.is_lost() => Statement::LostWithoutVerdict,
-        _ if batch.acks == Acks::None || !matches!(batch.outcome, ProduceOutcome::Acked(_)) => {
-            Statement::NotAcknowledged
+        Some(leader) if !is_acked && !subject.held(leader.broker).is_empty() => {
+            Statement::KeptWithoutAck
         }
+        None if !is_acked && !subject.holders().is_empty() => Statement::Undecided,
+        _ if !is_acked => Statement::NotAcknowledged,
         _ if state.ledger().is_aborted_by_timeout(batch) => Statement::AbortedByTimeout,
         Some(leader) if !subject.held(leader.broker).is_empty() => Statement::Kept,
-        Some(_) => Statement::Cleaned,
-        None => Statement::Undecided,
+        None if !subject.holders().is_empty() => Statement::Undecided,
+        _ => Statement::Cleaned,
     };
     (statement, None)
 }

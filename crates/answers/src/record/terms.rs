@@ -42,6 +42,7 @@ fn say(subject: &RecordSubject<'_>, statement: &Statement) -> String {
         }
         Statement::LostWithoutVerdict => return fate::lost_without_verdict(lang),
         Statement::Polled(member) => return fate::polled(lang, member),
+        Statement::KeptWithoutAck => return fate::kept_without_ack(lang),
         Statement::Cleaned => return fate::cleaned(lang),
         Statement::AbortedByTimeout => return fate::aborted(lang),
         Statement::NeverAppended => Said::NeverAppended,

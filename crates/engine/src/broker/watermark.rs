@@ -32,7 +32,7 @@ impl Broker {
     }
 
     /// Asks what a leader concludes about the followers of one partition at this moment.
-    pub(super) fn judge<T>(
+    pub(crate) fn judge<T>(
         &self,
         partition: PartitionId,
         (now, config, kafka): (Millis, &ClusterConfig, KafkaVersion),

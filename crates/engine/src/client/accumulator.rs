@@ -128,6 +128,11 @@ impl Accumulator {
         })
     }
 
+    /// The instance that has written in a transaction so far.
+    pub(super) fn instance_of(&self, transaction: TransactionId) -> Option<ProducerInstance> {
+        self.queues.iter().map(|it| it.instance).find(|it| it.transaction == Some(transaction))
+    }
+
     pub(super) fn queue_of(&self, batch: BatchId) -> Option<usize> {
         self.queues
             .iter()

@@ -7,7 +7,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::partitioner::partition_of_key;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::transactions::aborted_at;
-use highwater_protocol::{BrokerId, ErrorCode, PartitionId, sender};
+use highwater_protocol::{BrokerId, ErrorCode, PartitionId, RecordId, sender};
 
 use super::accumulator::{Accumulator, ProducerInstance};
 use super::errors::RecentErrors;
@@ -91,6 +91,8 @@ pub struct Producer {
     /// The library whose defaults apply.
     pub(crate) client: Option<ClientLibrary>,
     pub(crate) errors: RecentErrors,
+    /// The first record after each change of its settings during traffic. That takes a new `KafkaProducer`.
+    pub(crate) replaced_at: Rare<Vec<RecordId>>,
 }
 
 /// How many batches wait for a broker, or at all.
@@ -147,6 +149,9 @@ impl Producer {
             // A transaction has one producer id, so its batches share one run of sequence numbers.
             at: wish.at.filter(|_| transaction.is_none()),
         };
+        // It also stays with the client library that began it.
+        let instance =
+            transaction.and_then(|id| self.accumulator.instance_of(id)).unwrap_or(instance);
         let queue = self.accumulator.queue_for(instance, partition, &mut self.numbering);
         self.accumulator.queues[queue].queued.push_back(id);
         let deadline = instance.delivery_timeout(turn).map(|timeout| turn.now + timeout);

@@ -275,6 +275,7 @@ impl Cluster {
             Command::StopTraffic => self.producer.stop_traffic(),
             Command::SetIdempotence(value) => {
                 self.producer.numbering.set(*value);
+                self.note_new_producer();
                 self.effects.fact(Fact::IdempotenceSet { value: *value });
             }
             Command::Stop(id, how) => self.stop(*id, *how, Afterwards::StayDown, handling),

@@ -36,6 +36,7 @@ impl Cluster {
         self.break_client(Node::Producer, id);
         self.break_consumers(id);
         self.lose_contact(id, heard);
+        self.drop_deferred_responses(id);
         if starts_again {
             let timer = Timer::Broker { id, incarnation, timer: BrokerTimer::StartAgain };
             self.effects.timer(self.now + self.config.timings.restart_pause, timer);

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::RecordId;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sender::MAX_IN_FLIGHT;
 
@@ -113,6 +114,7 @@ impl Cluster {
             }
             ProducerCommand::SetClient(client) => {
                 self.producer.client = Some(*client);
+                self.note_new_producer();
                 self.effects.fact(Fact::ClientSet { value: *client });
             }
             ProducerCommand::Crash => {
@@ -140,6 +142,12 @@ impl Cluster {
                 }
             }
             ProducerCommand::Deliver(name) => self.deliver_delayed_end(name),
+        }
+    }
+
+    pub(super) fn note_new_producer(&mut self) {
+        if self.traffic().records > 0 {
+            self.producer.replaced_at.0.push(RecordId(self.ledger.record_count()));
         }
     }
 

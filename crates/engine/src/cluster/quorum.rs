@@ -245,6 +245,9 @@ impl Cluster {
         let update = active.node.records_since(active.written);
         let count = update.records.len();
         if count == 0 {
+            if is_asked {
+                self.defer_isr_responses();
+            }
             return;
         }
         active.written += count as u32;

@@ -116,6 +116,12 @@ impl Cluster {
         let mut broken = Vec::new();
         let (checks, view) = self.watch();
         checks.look(id, fact, view, &mut broken);
+        if let Fact::BecameLeader { partition, broker, .. } = *fact {
+            for batch in checks.withdraw_losses(broker, partition, view) {
+                self.ledger.batch_mut(batch).lost_in = None;
+                self.emit(Fact::Restored { batch, partition, broker }, Some(id), handling.out);
+            }
+        }
         if !broken.is_empty() {
             broken.into_iter().for_each(|verdict| self.pronounce(verdict, id, handling));
         }

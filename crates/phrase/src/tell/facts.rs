@@ -25,6 +25,9 @@ impl Teller<'_> {
                 let (records, offsets) = (self.records(*batch), TextValue::Offsets(first.0, end.0));
                 sentence!(locale, Recognized { broker, records, offsets })
             }
+            Fact::Restored { batch, broker, .. } => {
+                sentence!(locale, Restored { broker, records: self.records(*batch) })
+            }
             Fact::Acked { batch } => self.acked(*batch),
             Fact::Refused { batch, error } => self.refused(*batch, *error),
             Fact::Unknown { batch, error } => self.unknown(*batch, *error),

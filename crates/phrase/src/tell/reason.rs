@@ -53,6 +53,10 @@ pub enum Reason {
     StartedEmpty,
     /// A follower's log ended before its leader's began.
     LogRestarted(BrokerId, Offset),
+    /// A follower's log begins above its leader's high watermark.
+    HighWatermarkAtLogStart(Offset),
+    /// There is no leader, and no replica that an unclean election could choose.
+    OnlyReplicaUnavailable,
 }
 
 impl Reason {
@@ -75,6 +79,11 @@ impl Reason {
                 (ends.iter().map(|(_, end)| *end).min() == Some(to.0))
                     .then_some(Reason::MinimumOf { ends, hw: to })
             }
+            Fact::HighWatermarkMoved {
+                to,
+                cause: HighWatermarkCause::FollowerResponse { leader_value },
+                ..
+            } => (leader_value < to).then_some(Reason::HighWatermarkAtLogStart(to)),
             Fact::Acked { batch } => {
                 let batch = cluster.ledger().batch(batch);
                 (batch.acks == Acks::None)
@@ -117,6 +126,10 @@ impl Reason {
                 text!(locale, WhyHwBackShortLog { count })
             }
             Reason::ElectedUnresponsive => text!(locale, ElectedUnresponsive),
+            Reason::HighWatermarkAtLogStart(offset) => {
+                text!(locale, FollowerHwAtLogStart { offset })
+            }
+            Reason::OnlyReplicaUnavailable => text!(locale, OfflineOnlyReplica),
             Reason::StartedEmpty => text!(locale, StartedEmpty),
             Reason::NotAwaited(name, count) => {
                 let records = TextValue::Records(name, *count);
@@ -157,6 +170,9 @@ fn offline(cluster: &Cluster, id: PartitionId) -> Option<Reason> {
     Some(match cluster.unclean_election(id)? {
         // The same step can elect a leader, and a recovery strategy overrides the setting.
         _ if state.leader.is_some() || cluster.recovery_strategy(id).is_some() => return None,
+        UncleanElection::Disabled if matches!(&state.replicas[..], [only] if !is_active(only)) => {
+            Reason::OnlyReplicaUnavailable
+        }
         UncleanElection::Enabled
             if cluster.elects_uncleanly(id) && state.replicas.iter().any(is_active) =>
         {

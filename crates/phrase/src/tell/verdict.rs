@@ -199,7 +199,14 @@ impl Teller<'_> {
     /// The lost records of a batch by name.
     fn lost(&self, loss: &Loss) -> TextValue<'_> {
         let count = loss.end.0.saturating_sub(loss.first.0);
-        TextValue::Records(&self.cluster.ledger().batch(loss.batch).name, count)
+        let batch = self.cluster.ledger().batch(loss.batch);
+        let Some(append) = batch.acked_append.filter(|_| count < batch.count) else {
+            return TextValue::Records(&batch.name, count);
+        };
+        let at = |offset: u32| RecordId(batch.first.0 + offset.saturating_sub(append.first.0));
+        let [first, last] = self.names_of([&at(loss.first.0), &at(loss.end.0 - 1)]);
+        let name = if count == 1 { first } else { format!("{first}–{last}") };
+        template(self.locale.lang, "{0}", &[TextValue::Records(&name, count)]).into()
     }
 
     /// Whether any copy of the lost records is still in a log.

@@ -110,6 +110,7 @@ fn facts(page: &mut Page) {
         F::ProduceSent { .. } => [1, 2, 3].map(|attempt| rounds(|i| F::ProduceSent { batch: batch(i), partition: P, to: b(i + 1), attempt })).concat(),
         F::Appended { .. } => rounds(|i| F::Appended { batch: batch(i), partition: P, broker: b(i + 1), first: o(i), end: o(i).plus([1, 1, 100][i]), epoch: e(i + 2) }),
         F::Recognized { .. } => rounds(|i| F::Recognized { batch: batch(i), partition: P, broker: b(i + 1), first: o(i) }),
+        F::Restored { .. } => rounds(|i| F::Restored { batch: batch(i), partition: P, broker: b(i + 1) }),
         F::Acked { .. } => rounds(|i| F::Acked { batch: batch(i) }),
         F::Refused { .. } => rounds(|i| F::Refused { batch: batch(i), error }),
         F::Unknown { .. } => rounds(|i| F::Unknown { batch: batch(i), error: ErrorCode::RequestTimedOut }),

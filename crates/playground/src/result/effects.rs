@@ -22,6 +22,7 @@ pub enum Effect {
     StoppedPartitions,
     FailedWrites,
     ReadOutage,
+    Unreadable,
     Duplicates,
     Reprocessed,
     Rebalancing,
@@ -31,7 +32,7 @@ pub enum Effect {
 
 impl Effect {
     /// The most important first.
-    const ALL: [Effect; 14] = [
+    const ALL: [Effect; 15] = [
         Effect::Loss,
         Effect::Divergence,
         Effect::Aborted,
@@ -41,6 +42,7 @@ impl Effect {
         Effect::StoppedPartitions,
         Effect::FailedWrites,
         Effect::ReadOutage,
+        Effect::Unreadable,
         Effect::Duplicates,
         Effect::Reprocessed,
         Effect::Rebalancing,
@@ -92,6 +94,9 @@ impl Effect {
             Effect::FailedWrites if now.acks == Acks::None && a.lost > b.lost => Ordering::Equal,
             Effect::FailedWrites => own.failed().cmp(&other.failed()),
             Effect::ReadOutage => reads_compared(own, other),
+            // With `acks=all` the same time counts as an outage.
+            Effect::Unreadable if now.acks.max(before.acks) == Acks::All => Ordering::Equal,
+            Effect::Unreadable => times(now.unreadable, before.unreadable),
             Effect::Duplicates => a.duplicated.cmp(&b.duplicated),
             Effect::Reprocessed => a.reprocessed.cmp(&b.reprocessed),
             Effect::Rebalancing => times(a.rebalancing, b.rebalancing),
@@ -144,6 +149,17 @@ impl Effect {
             Effect::ReadOutage => {
                 words::read_outage(lang, time(a.without_reads), time(b.without_reads))
             }
+            Effect::Unreadable if now.unreadable == 0 => {
+                words::readable(lang, time(before.unreadable))
+            }
+            Effect::Unreadable if before.unreadable == 0 => {
+                words::unreadable(lang, time(now.unreadable))
+            }
+            Effect::Unreadable => words::was(
+                lang,
+                words::unreadable(lang, time(now.unreadable)),
+                time(before.unreadable),
+            ),
             Effect::Duplicates => counted(|it| it.outcome.duplicated, tradeoffs::duplicated),
             Effect::Reprocessed => counted(|it| it.outcome.reprocessed, words::reprocessed),
             Effect::Rebalancing => {
@@ -154,6 +170,9 @@ impl Effect {
             }
             Effect::Storage => tradeoffs::more_storage(lang, a.storage_factor, b.storage_factor),
             Effect::AckTime if now.acks == Acks::None => tradeoffs::no_wait(lang),
+            Effect::AckTime if before.acks == Acks::None => {
+                words::waits_for_ack(lang, ack_latency(lang, now.ack_time().unwrap_or(0)))
+            }
             Effect::AckTime => {
                 let [now, before] =
                     [now, before].map(|it| ack_latency(lang, it.ack_time().unwrap_or(0)));

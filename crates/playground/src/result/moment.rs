@@ -38,6 +38,11 @@ pub(super) fn decisive<const N: usize>(runs: [&Timeline; N], start: Option<Milli
             before_repair(period)
         } else if lost > 0 {
             of_loss(&runs, runs[worse], lost, name.as_deref())
+        } else if differs(sides[0].unreadable, sides[N - 1].unreadable)
+            && let Some(period) =
+                runs.iter().flat_map(|it| it.unreadable_periods()).max_by_key(length)
+        {
+            before_repair(period)
         } else {
             let time = of_outage(runs[N - 1]).unwrap_or(start + FAILOVER_MS);
             let acks_differ = sides[0].ack_time() != sides[N - 1].ack_time();

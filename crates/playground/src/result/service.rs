@@ -50,7 +50,9 @@ impl OneCopy {
                         Some(Obstacle::HighWatermarkHeld { .. }) => {
                             return Some(OneCopy::Uncommitted);
                         }
-                        None => return Some(OneCopy::Committed),
+                        None | Some(Obstacle::MinimumIgnored { .. }) => {
+                            return Some(OneCopy::Committed);
+                        }
                         Some(_) => {}
                     }
                 }

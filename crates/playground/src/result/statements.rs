@@ -76,6 +76,12 @@ impl Side {
         }
     }
 
+    /// For how long new records are accepted and can't be read, if that is noticeable.
+    #[must_use]
+    pub fn unreadable(&self) -> Option<Millis> {
+        Some(self.unreadable).filter(|it| *it >= OUTAGE_MS)
+    }
+
     /// Whether a leader accepts writes alone at any time.
     #[must_use]
     pub fn one_copy(&self) -> Option<OneCopy> {

@@ -1,6 +1,8 @@
 //! A result in two lines, and the few words above each picture.
 
 use highwater_answers::outcome::ack_latency;
+use highwater_engine::obstacle::Obstacle;
+use highwater_engine::{Cluster, Node};
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, result as words};
 use highwater_protocol::produce::Acks;
@@ -56,7 +58,18 @@ impl RunResult {
             } else if now.severity() == Severity::Unknown {
                 records.clone()
             } else if now.cell.outcome.lost > 0 && !self.losses_differ() {
-                Line::new(Severity::Loss, lead, words::in_both(lang, now.records(lang)))
+                Line::new(
+                    Severity::Loss,
+                    lead,
+                    words::in_both(
+                        lang,
+                        if now.loses_without_ack == before.loses_without_ack {
+                            now.records(lang)
+                        } else {
+                            loss(&now.cell, lang)
+                        },
+                    ),
+                )
             } else {
                 Line::new(Severity::Unknown, lead, words::none(lang))
             }
@@ -131,10 +144,13 @@ impl Side {
 
     /// A risk that this run has taken without harm, and the other has not.
     fn added_risk(&self, before: &Side, lang: Lang) -> Option<String> {
-        let one_copy = self.one_copy.filter(|_| before.one_copy.is_none()).map(|it| match it {
-            OneCopy::Committed => words::one_copy(lang),
-            OneCopy::Uncommitted => words::one_unread_copy(lang),
-        });
+        let one_copy = self
+            .one_copy
+            .filter(|it| ![Some(*it), Some(OneCopy::Committed)].contains(&before.one_copy))
+            .map(|it| match it {
+                OneCopy::Committed => words::one_copy(lang),
+                OneCopy::Uncommitted => words::one_unread_copy(lang),
+            });
         match (one_copy, self.acks < before.acks && self.was_lucky()) {
             (Some(one_copy), true) => Some(words::also_lucky(lang, one_copy)),
             (None, true) => Some(words::lucky(lang)),
@@ -186,9 +202,10 @@ impl Side {
     fn writes(&self, lang: Lang) -> Line {
         let time = |ms| short_duration(lang, ms);
         let text = match self.writes_result() {
-            WritesResult::WentOn => {
+            WritesResult::WentOn if self.unreadable().is_none() => {
                 return Line::new(Severity::Good, words::writes(lang), words::went_on(lang));
             }
+            WritesResult::WentOn => words::went_on(lang),
             WritesResult::Slowed(ms) => words::slowed(lang, ack_latency(lang, ms)),
             WritesResult::Waited(ms) => words::waited(lang, time(ms)),
             WritesResult::WaitedForRestart(ms) => words::waited_for_restart(lang, time(ms)),
@@ -197,7 +214,9 @@ impl Side {
             WritesResult::NeverResumed => words::never_resumed(lang),
             WritesResult::NeverWork => words::never_work(lang),
         };
-        Line::new(Severity::Outage, words::writes(lang), text)
+        let unreadable = self.unreadable().map(|ms| words::unreadable(lang, time(ms)));
+        let parts = Vec::from_iter([text].into_iter().chain(unreadable));
+        Line::new(Severity::Outage, words::writes(lang), parts.join(lang.pick(", ", "; ")))
     }
 }
 
@@ -209,10 +228,20 @@ pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> 
         _ if (1..total).contains(&stopped.len()) => {
             (Severity::Outage, words::some_stopped(lang, stopped.len(), total))
         }
+        Availability::Writable if writes_to_former_leader(&run.state_at(position)) => {
+            (Severity::Outage, words::at_former_leader(lang))
+        }
         Availability::Writable => (Severity::Unknown, Text::Writable.text(lang).to_owned()),
         Availability::Blocked => (Severity::Outage, words::blocked(lang)),
         Availability::NoLeader => (Severity::Outage, Text::NoLeader.text(lang).to_owned()),
     };
     (run.is_live() && run.state_at(position).producer().is_up())
         .then(|| Line::short(severity, text))
+}
+
+/// Such writes can be acknowledged, and the new leader never gets them.
+fn writes_to_former_leader(state: &Cluster) -> bool {
+    let mut obstacles =
+        state.traffic().running().filter_map(|it| state.obstacle(it.partition, it.acks));
+    obstacles.any(|it| matches!(it, Obstacle::FormerLeader { client: Node::Producer, .. }))
 }

@@ -1,6 +1,6 @@
 //! How long a voter waits. Source: `QuorumState.randomElectionTimeoutMs`.
 
-use super::{ELECTION_TIMEOUT, FETCH_TIMEOUT, Voter, VoterRole};
+use super::{Ballot, ELECTION_TIMEOUT, FETCH_TIMEOUT, Voter, VoterRole};
 use crate::control::random::{MockRandom, RandomSource};
 use crate::lag::Millis;
 
@@ -25,6 +25,12 @@ impl Voter {
     #[doc(hidden)]
     #[must_use]
     pub fn patience_on(&self, round_trip: Millis) -> Millis {
+        // A pre-vote keeps its epoch, so a time that is too short for it would repeat. Kafka soon draws a longer one.
+        if ELECTION_TIMEOUT <= round_trip
+            && matches!(self.role, VoterRole::Campaigning { ballot: Ballot::Pre, .. })
+        {
+            return self.patience_with(ELECTION_TIMEOUT - 1);
+        }
         let count = self.voters.ids().len() as u32;
         let may_tie = ELECTION_TIMEOUT <= round_trip * Millis::from(count);
         if !may_tie || self.epoch.0 <= self.last().0.0 + count {

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 
 use super::Timeline;
 use crate::availability::Availability;
@@ -35,6 +36,14 @@ impl Timeline {
         let acks = self.acks();
         let periods = self.recording().availability.periods(until);
         periods.map(move |(period, status)| (period, status.availability(acks)))
+    }
+
+    /// When the traffic was accepted and could not be read, because an ISR was below the minimum.
+    #[doc(hidden)]
+    pub fn unreadable_periods(&self) -> impl Iterator<Item = Range<Millis>> {
+        let is_accepted = self.is_live() && self.acks() != Acks::All;
+        let periods = self.recording().availability.periods(self.last().now());
+        periods.filter(move |(_, it)| is_accepted && it.holds_records).map(|(period, _)| period)
     }
 
     /// When some consumer group was rebalancing, from the start up to a time.

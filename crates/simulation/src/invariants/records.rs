@@ -1,10 +1,10 @@
 //! Lost, divergent and duplicated records.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_engine::ledger::BatchId;
 use highwater_engine::verdict::Verdict;
-use highwater_engine::{Cluster, Event, Fact};
+use highwater_engine::{Cluster, Event, Fact, Stop};
 use highwater_protocol::produce::Acks;
 use highwater_protocol::producer_state::NumberedBatch;
 use highwater_protocol::{LeaderEpoch, Offset};
@@ -48,11 +48,22 @@ pub(super) fn check_verdict(run: &Invariants, cluster: &Cluster, event: &Event) 
 pub(super) struct Records {
     /// Where each idempotent batch was appended, in which leader epoch, and with which producer epoch and sequence numbers.
     appends: BTreeMap<BatchId, Vec<(Offset, LeaderEpoch, NumberedBatch)>>,
+    /// The batches that were in a broker's log without an ack at its clean shutdown. Its snapshot keeps only a
+    /// producer's last batch, so it rejects a retry of another, and the producer sends that in a new epoch.
+    /// Source: `ProducerStateManager.writeSnapshot`, `TransactionManager.canRetry`.
+    unacked_at_snapshot: BTreeSet<BatchId>,
 }
 
 impl Records {
     /// Fails when a leader appends an idempotent batch that its log already has.
     pub(super) fn check(&mut self, cluster: &Cluster, event: &Event) -> Checked {
+        if let Fact::Stopped { broker, how: Stop::Clean } = event.fact {
+            self.unacked_at_snapshot.extend(cluster.producer().pending.keys().filter(|id| {
+                let batch = cluster.ledger().batch(**id);
+                let replica = cluster.replica(broker, batch.partition);
+                replica.is_some_and(|it| it.log.entries().iter().any(|it| it.record == batch.first))
+            }));
+        }
         let Fact::Appended { batch: id, broker, first, epoch, .. } = event.fact else {
             return Ok(());
         };
@@ -68,7 +79,8 @@ impl Records {
                 .log
                 .entry(*offset)
                 .is_some_and(|it| (it.record, it.epoch) == (batch.first, *epoch));
-            let is_excused = exceptions::is_renumbered(cluster.kafka(), *earlier, numbers);
+            let is_excused = exceptions::is_renumbered(cluster.kafka(), *earlier, numbers)
+                || earlier.epoch != numbers.epoch && self.unacked_at_snapshot.contains(&id);
             *offset < first && is_in_log && !is_excused
         });
         ensure!(!is_repeated, NoDuplicate, "{} is appended again as {numbers:?}", batch.name);

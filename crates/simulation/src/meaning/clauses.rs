@@ -76,6 +76,11 @@ impl Step<'_> {
                         if (node, *done) == (Node::Broker(broker), action)
                 )
             }),
+            Clause::NoLongerSlow(nodes) => each(nodes, &|node, it| match *it {
+                Fact::Slowed { broker, extra: 0 } => node == Node::Broker(broker),
+                Fact::MemberSlowed { member, extra: 0 } => node == Node::Member(member),
+                _ => false,
+            }),
             Clause::Slowed(nodes) => each(nodes, &|node, it| match *it {
                 Fact::Slowed { broker, extra: 1.. } => node == Node::Broker(broker),
                 Fact::MemberSlowed { member, extra: 1.. } => node == Node::Member(member),
@@ -154,6 +159,9 @@ impl Step<'_> {
                 self.all(records, |record, batch| {
                     batch.acks == Acks::None && lost.contains(&record)
                 })
+            }
+            Clause::Restored(records) => {
+                self.all(records, |record, _| !self.evidence.missed.contains(&record))
             }
             Clause::NewLeaderDown(broker) => known.leader? == *broker && !state.leads(*broker, id),
             Clause::TombstoneMissed(id, name) => self.has(|it| {

@@ -81,6 +81,18 @@ impl<'a> Measured<'a> {
         self.time(|it| it.data_partitions().any(|id| !it.serves_producer(id, acks)))
     }
 
+    /// For how long a running leader's ISR is below the minimum.
+    fn below_minimum(&self) -> Millis {
+        self.time(|state| {
+            state.data_partitions().any(|id| {
+                let isr = state
+                    .acting_leader(id)
+                    .and_then(|it| Some(it.leadership()?.isr.committed().len()));
+                isr.is_some() && isr < state.minimum(id, state.min_insync_replicas(id).into())
+            })
+        })
+    }
+
     fn has_diverged(&self) -> bool {
         self.evidence.has(|it| {
             matches!(it, Fact::Broken(Verdict::Diverged { .. } | Verdict::TombstoneMissed { .. }))
@@ -161,6 +173,7 @@ fn is_better(good: &Measured<'_>, bad: &Measured<'_>, effect: Effect) -> bool {
         Effect::ReadOutage => {
             is_less(&|it| it.time(|it| it.data_partitions().any(|id| !it.serves_consumer(id))))
         }
+        Effect::Unreadable => is_less(&|it| it.below_minimum()),
         Effect::Duplicates => bad.may_have_duplicates(),
         Effect::Reprocessed => good.reprocessed() < bad.reprocessed(),
         Effect::Rebalancing => {
@@ -279,6 +292,7 @@ fn difference_holds(runs: [&Measured<'_>; 2], difference: &Difference) -> bool {
         }
         Difference::Verdicts(change) => both(runs, change, |run, count| {
             run.count(|it| matches!(it, Fact::Broken(it) if it.breaks_a_promise()))
+                - run.count(|it| matches!(it, Fact::Restored { .. }))
                 == *count as usize
         }),
         Difference::UncleanElections(change) => both(runs, change, |run, count| {

@@ -106,6 +106,13 @@ impl<'a> Evidence<'a> {
                     for (id, batch) in
                         state.ledger().batches().filter(|(_, it)| it.partition == partition)
                     {
+                        if state.leader(partition) == Some(broker)
+                            && records(batch).any(|it| self.missed.contains(&it))
+                            && self.missing(state, id, &[broker]).is_empty()
+                            && records(batch).all(|it| state.holds(broker, it))
+                        {
+                            records(batch).for_each(|it| _ = self.missed.remove(&it));
+                        }
                         // A batch gets one verdict.
                         if !records(batch).any(|it| self.missed.contains(&it)) {
                             self.missed.extend(self.missing(state, id, &[broker]));

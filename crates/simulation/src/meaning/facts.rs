@@ -5,6 +5,7 @@ use highwater_engine::broker::Process;
 use highwater_engine::event::{HighWatermarkCause, IsrChangedBy, RemovedBy};
 use highwater_engine::host::HostAction;
 use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::verdict::Verdict;
 use highwater_engine::{Event, Fact, Node, Stop};
 use highwater_protocol::Offset;
 use highwater_protocol::follower::CutRule;
@@ -31,6 +32,15 @@ impl Said<'_> {
         let log = |broker| state.log(broker, event.fact.partition()?);
         let known = || state.0.registration(event.fact.partition()?);
         let member = |id| state.0.members().iter().find(|it| it.id.consumer == id);
+        // A consumer can give up a partition later in the same step.
+        let has_given_up = |id, partition| {
+            let before = evidence.run.state_at(evidence.run.position_of(event.id)? - 1);
+            let had_it = before
+                .members()
+                .iter()
+                .any(|it| it.id.consumer == id && it.reading.contains_key(&partition));
+            Some(had_it && !member(id)?.reading.contains_key(&partition))
+        };
         let voter = |id| state.0.voters().iter().find(|it| it.voter.id == id);
         let topic = |name: &str| {
             state
@@ -57,8 +67,14 @@ impl Said<'_> {
                 state.leads(broker, partition) && stored.eq(records(batch()?).map(|it| (it, epoch)))
             }
             Fact::Recognized { broker, .. } => {
-                batch()?.numbered.is_some() && evidence.stored.contains(&(batch()?.first, broker))
+                batch()?.numbered.is_some()
+                    && records(batch()?).any(|it| evidence.stored.contains(&(it, broker)))
             }
+            Fact::Restored { broker, batch: id, .. } => known()?.leader == Some(broker)
+                && records(batch()?).all(|it| state.holds(broker, it))
+                && evidence.has(
+                    |it| matches!(it, Fact::Broken(Verdict::AckedRecordLost(it)) if it.batch == id),
+                ),
             Fact::Acked { .. } => match batch()?.acks {
                 Acks::None => has_reason,
                 Acks::Leader => !batch()?.appends.is_empty(),
@@ -165,7 +181,17 @@ impl Said<'_> {
                 state.leads(broker, partition) && log_end <= log(broker)?.end()
             }
             Fact::BecameFollower { broker, partition, .. } => !state.leads(broker, partition),
-            Fact::UncleanRecovery { broker, log_end, .. } => log(broker)?.end() == log_end,
+            Fact::UncleanRecovery { broker, partition, log_end } => {
+                // The log can have changed while the controller's decision was being committed.
+                let end_at =
+                    |at| Some(evidence.run.state_at(at).replica(broker, partition)?.log.end());
+                let mut past = (0..=evidence.run.position_of(event.id)?).rev();
+                if state.voters().is_empty() {
+                    log(broker)?.end() == log_end
+                } else {
+                    past.any(|at| end_at(at) == Some(log_end))
+                }
+            }
 
             Fact::ShutdownStarted { broker }
             | Fact::ShutdownAccepted { broker }
@@ -258,11 +284,14 @@ impl Said<'_> {
             Fact::MemberSlowed { member: id, extra } => member(id)?.slow == extra,
             Fact::ReadsOn { member: id, partition, .. }
             | Fact::Polled { member: id, partition, .. } => {
-                member(id)?.reading.contains_key(&partition)
+                member(id)?.reading.contains_key(&partition) || has_given_up(id, partition)?
             }
             Fact::PositionReset { member: id, partition, to, .. }
             | Fact::PositionSet { member: id, partition, to } => {
-                member(id)?.reading.get(&partition)?.position == Some(to)
+                member(id)?.reading.get(&partition).is_some_and(|it| it.position == Some(to))
+                    || self
+                        .is_followed_by(|it| matches!(*it, Fact::Polled { from, .. } if from == to))
+                    || has_given_up(id, partition)?
             }
             Fact::WorkDone { member: id, offset, .. }
             | Fact::WorkFailed { member: id, offset, .. }

@@ -92,7 +92,11 @@ impl Subject<'_> {
                 is_fetched
                     && evidence.has(|it| matches!(it, Fact::Polled { member, .. } if member == id))
             }
-            Statement::Cleaned => is_committed && !is_lost && !holders.contains(leader?),
+            Statement::Cleaned => {
+                is_committed
+                    && !is_lost
+                    && leader.map_or(holders.is_empty(), |it| !holders.contains(it))
+            }
             Statement::AbortedByTimeout => is_acked && evidence.has_timed_out_transaction(state),
             Statement::NotRead => !is_fetched,
             Statement::Removed(broker, how) => {
@@ -108,9 +112,12 @@ impl Subject<'_> {
             Statement::LostWithoutVerdict => {
                 is_lost && matches!(batch.outcome, ProduceOutcome::Acked(_))
             }
-            Statement::NotAcknowledged => !is_acked,
+            Statement::NotAcknowledged => {
+                !is_acked && leader.is_none_or(|it| !holders.contains(it))
+            }
+            Statement::KeptWithoutAck => !is_acked && !is_lost && holders.contains(leader?),
             Statement::Kept => is_acked && !is_lost && holders.contains(leader?),
-            Statement::Undecided => !is_lost && leader.is_none(),
+            Statement::Undecided => !is_lost && leader.is_none() && !holders.is_empty(),
             Statement::HeldBy(brokers) => set_of_ids(brokers).minus(holders).is_empty(),
             Statement::HeldLastBy(brokers) => {
                 set_of_ids(brokers).iter().all(|it| self.had(it) && !holders.contains(it))

@@ -31,6 +31,14 @@ pub(super) fn holds(
         Reason::NoReplicaAvailable => {
             is_unclean()? && are_unavailable(&state.registration(id?)?.replicas)?
         }
+        Reason::OnlyReplicaUnavailable => {
+            let replicas = &state.0.registration(id?)?.replicas;
+            replicas.len() == 1 && are_unavailable(replicas)?
+        }
+        Reason::HighWatermarkAtLogStart(at) => {
+            let Fact::HighWatermarkMoved { broker, .. } = event.fact else { return None };
+            state.log(broker, id?)?.start() == at
+        }
         Reason::UncleanIgnored => is_unclean()? && !state.kafka().supports_unclean_setting(),
         Reason::NoEligibleReplica { ref isr, has_elr } => {
             !is_unclean()?
@@ -141,7 +149,7 @@ pub(super) fn verdict_holds(
 
 fn first_lost(state: State<'_>, loss: &Loss) -> RecordId {
     let batch = state.ledger().batch(loss.batch);
-    RecordId(batch.first.0 + batch.count - (loss.end.0 - loss.first.0))
+    RecordId(batch.first.0 + batch.acked_append.map_or(0, |at| loss.first.0 - at.first.0))
 }
 
 /// The broker that a loss names, and the cause that is given for it.

@@ -66,7 +66,9 @@ impl Said<'_> {
         from: ElectedFrom,
     ) -> Option<bool> {
         let (state, before) = (self.state, self.evidence.run.state_at(self.position() - 1));
-        let (old, new) = (before.registration(id)?, state.registration(id)?);
+        let new = state.registration(id)?;
+        // The same step can have created the partition.
+        let old = before.registration(id).unwrap_or(new);
         let has_other = |brokers: &[BrokerId]| {
             brokers.iter().any(|it| {
                 *it != leader && State(&before).is_available(*it, id) && state.is_available(*it, id)
@@ -81,7 +83,11 @@ impl Said<'_> {
                     .filter(|it| !new.removing.contains(it));
                 state.has_process(leader)
                     && !state.is_frozen(leader)
-                    && earlier.all(|it| !new.isr.contains(it) || !state.is_available(*it, id))
+                    && (self.is_followed_by(|it| {
+                        matches!(it, Fact::ReplicasChanged { .. } | Fact::IsrChanged { .. })
+                            && it.partition() == Some(id)
+                    }) || earlier
+                        .all(|it| !new.isr.contains(it) || !state.is_available(*it, id)))
             }
             ElectedFrom::Elr => state.kafka().has_elr() && !has_other(&old.isr),
             ElectedFrom::LastKnownLeader => !has_other(&old.isr) && !has_other(&old.elr),

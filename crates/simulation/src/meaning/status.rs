@@ -36,6 +36,8 @@ impl Trial {
         );
         let change = events.iter().position(|it| {
             matches!(it.fact, Fact::MetadataApplied { .. } | Fact::BecameLeader { .. })
+// The last fetch of a follower that has stopped can still make it count as caught up.
+|| matches!(it.fact, Fact::FetchNoted { follower, leader, .. } if !state.responds_to(follower, Node::Broker(leader)))
                 || matches!(
                     it.fact.category(),
                     Category::Fault
@@ -103,17 +105,26 @@ fn holds<'a>(
         trial().is_interrupted || state.traffic().running().any(|it| trial().writes(it.partition))
     };
     let is_in_an_isr = |broker| state.data_partitions().any(|id| state.isr(id).contains(broker));
-    let voters = || state.0.voters().iter().filter(|it| it.voter.votes());
-    let is_headless_with = |running| {
-        state.active_controller().is_none() && voters().filter(|it| it.is_up).count() == running
+    let is_headless_with = |running, total| {
+        let mut sets = state.voters().iter().map(|it| it.voter.voters);
+        let up = || state.voters().iter().filter(|it| it.is_up).map(|it| &it.voter);
+        state.active_controller().is_none()
+            && sets.any(|set| {
+                set.ids().len() == total
+                    && up().filter(|it| set.has(it.id, it.disk)).count() == running
+            })
     };
     Some(match *status {
-        Status::NoController { running, total } => is_headless_with(running) && running <= total,
-        Status::QuorumLost { running, total } => is_headless_with(running) && 2 * running <= total,
+        Status::NoController { running, total } => is_headless_with(running, total),
+        Status::QuorumLost { running, total } => {
+            is_headless_with(running, total) && 2 * running <= total
+        }
         Status::QuorumDisksLost { running, total } => {
-            is_headless_with(running)
-                && 2 * voters().count() <= total
-                && evidence.has(|it| matches!(it, Fact::ControllerEmptied { .. }))
+            let emptied = evidence
+                .events
+                .iter()
+                .filter(|it| matches!(it.fact, Fact::ControllerEmptied { .. }));
+            is_headless_with(running, total) && total <= 2 * emptied.count()
         }
         Status::KeyRequired(id) => !state
             .ledger()
@@ -208,24 +219,29 @@ fn obstacle_holds<'a>(
         Obstacle::LeaderUnaware(broker) => elected? == broker && !state.leads(broker, id),
         Obstacle::SilentBroker(broker) => !state.responds_to(broker, Node::Producer),
         Obstacle::SlowFetches { slow, round_trip } => {
-            leaders_isr()?.contains(slow)
+            let known = state.replica(elected?, id)?.leadership()?.remote(slow);
+            (leaders_isr()?.contains(slow) || known?.log_end.is_some())
                 && (1..=round_trip).contains(&(2 * state.broker(slow)?.slow))
         }
         Obstacle::StalledFollowers(ref brokers) => {
-            let (isr, leader) = (leaders_isr()?, state.replica(elected?, id)?);
-            let follows = |it| {
-                state.replica(it, id).is_some_and(|it| {
-                    it.following().is_some() && it.leader_epoch == leader.leader_epoch
-                })
-            };
-            let fetches = |it| {
-                follows(it)
-                    && state.responds_to(it, Node::Broker(leader.broker))
-                    && !state.has_disk_fault(it, id)
-            };
-            brokers.iter().all(|it| isr.contains(*it) && !fetches(*it))
+            let (isr, leader) = (leaders_isr()?, elected?);
+            brokers.iter().all(|it| isr.contains(*it) && !fetches(state, id, *it, leader))
+        }
+        Obstacle::StalledOutsideIsr(broker) => {
+            let known = state.replica(elected?, id)?.leadership()?.remote(broker)?;
+            !leaders_isr()?.contains(broker)
+                && known.log_end.is_some()
+                && !fetches(state, id, broker, elected?)
         }
     })
+}
+
+fn fetches(state: State<'_>, id: PartitionId, follower: BrokerId, leader: BrokerId) -> bool {
+    let replicas = state.replica(follower, id).zip(state.replica(leader, id));
+    replicas.is_some_and(|(own, leader)| {
+        own.following().is_some() && own.leader_epoch == leader.leader_epoch
+    }) && state.responds_to(follower, Node::Broker(leader))
+        && !state.has_disk_fault(follower, id)
 }
 
 fn group_obstacle_holds(

@@ -14,6 +14,7 @@ pub(super) enum Subject {
     LeaderChanged,
     ConnectionFailed,
     UnknownPartition,
+    MetadataTimedOut,
     TooFewBrokers,
     IsrUpdateRejected,
     IsrShrank,
@@ -78,6 +79,7 @@ impl Subject {
                 Subject::ConnectionFailed
             }
             Message::UnknownPartition => Subject::UnknownPartition,
+            Message::MetadataTimedOut => Subject::MetadataTimedOut,
             Message::TooFewBrokers => Subject::TooFewBrokers,
             Message::RestartRefused { .. } => Subject::RestartRefused,
             Message::FetcherFailed => Subject::FetcherFailed,
@@ -113,6 +115,7 @@ impl Subject {
                 | S::HeartbeatTimedOut
                 | S::MissingListener
                 | S::UnknownPartition
+                | S::MetadataTimedOut
                 | S::TooFewBrokers
         )
     }
@@ -156,6 +159,7 @@ impl Subject {
             Subject::ConnectionFailed => {
                 (text::about_connection_failed, Some("replicas-and-failover"))
             }
+            Subject::MetadataTimedOut => (text::about_metadata_timeout, Some("topics-and-offsets")),
             Subject::UnknownPartition => {
                 (text::about_unknown_partition, Some("topics-and-offsets"))
             }
@@ -213,6 +217,7 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::WrongBroker => text::wrong_broker(lang),
         Message::CleanElection { leader, .. } => text::clean_election(lang, leader),
         Message::ConnectionFailed { node: Some(node) } => text::connection_failed(lang, node),
+        Message::MetadataTimedOut => text::metadata_timeout(lang),
         Message::UnknownPartition => text::unknown_partition(lang),
         Message::TooFewBrokers => text::too_few_brokers(lang),
         Message::RestartRefused { broker } => text::restart_refused(lang, broker),

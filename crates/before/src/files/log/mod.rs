@@ -40,7 +40,7 @@ pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
     if sections.is_empty() {
         sections.push(Section {
             headline: text::only_routine(lang),
-            ..Section::new(Kind::Log, text::source_other(lang), &[], lang)
+            ..Section::new(Kind::Log, text::source_all(lang), &[], lang)
         });
     }
     let [lines, unrecognized] = [log.lines, log.unrecognized].map(|count| grouped(count as u64));

@@ -16,6 +16,7 @@ pub(super) const ROWS: &[Row] = &[
     ("Offset commit failed", "", |_| Message::CommitFailed),
     ("OffsetOutOfRangeException", "no configured reset policy", |_| Message::OffsetOutOfRange),
     // The Java producer
+    ("not present in metadata after", "", |_| Message::MetadataTimedOut),
     (" record(s) for ", r"Expiring \d+ record\(s\) for {P}", |_| Message::BatchExpired),
     ("Got error produce response", "Error: (?:REQUEST_TIMED_OUT|NETWORK_EXCEPTION)", |_| {
         Message::NoProduceResponse

@@ -80,6 +80,7 @@ pub enum Message {
     /// One of the bootstrap servers does not answer. The client tries the next.
     BootstrapFailed,
     UnknownPartition,
+    MetadataTimedOut,
     OutOfOrderSequence,
     /// A request of unknown kind timed out or lost its connection.
     NoResponse,
