@@ -16,12 +16,12 @@ test("the partition is named, followers fetch, and the controller appears when i
   const { page } = await open(t);
   const first = await labels(page);
   assert.ok(first.some((label) => label.startsWith("orders-0")), first.join());
-  assert.equal(first.filter((label) => label.includes("follows broker 0")).length, 2);
+  assert.equal(first.filter((label) => label.includes("follows 0")).length, 2);
   assert.ok(!first.includes("Controller"));
   await click(page, "power-0");
   await reader.toSecond(page, 16);
   await shows(page, "diagram", /Controller/);
-  await shows(page, "diagram", "follows broker 1");
+  await shows(page, "diagram", "follows 1");
 });
 
 test("no record has a number that could be its offset", async (t) => {

@@ -84,6 +84,17 @@ pub struct Batch {
 }
 
 impl Batch {
+    /// When the acknowledged copy was appended. The ack can be for a later retry, which the leader took for a duplicate.
+    pub(crate) fn appended_at(&self) -> Option<Millis> {
+        let acked = self.acked_append?;
+        Some(
+            self.appends
+                .iter()
+                .rfind(|it| it.first == acked.first && it.at <= acked.at)
+                .map_or(acked.at, |it| it.at),
+        )
+    }
+
     /// Whether steady traffic wrote it.
     #[must_use]
     pub fn is_traffic(&self) -> bool {
@@ -234,7 +245,7 @@ impl Ledger {
     pub fn was_log_deleted(&self, broker: BrokerId, batch: &Batch) -> bool {
         self.deleted_logs.0.iter().any(|(id, partition, at)| {
             (*id, *partition) == (broker, batch.partition)
-                && batch.acked_append.is_some_and(|append| append.at <= *at)
+                && batch.appended_at().is_some_and(|appended| appended <= *at)
         })
     }
 

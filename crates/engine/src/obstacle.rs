@@ -102,7 +102,15 @@ impl Cluster {
                     .then_some(Obstacle::LeaderUnreachable { client, leader: id }),
             }
         };
-        let of_producer = of_client(Node::Producer, written);
+        // Its metadata can be newer than the requests that still wait at a former leader.
+        let awaited = self
+            .producer
+            .pending
+            .iter()
+            .filter(|(id, _)| self.ledger.batch(**id).partition == partition);
+        let of_producer = of_client(Node::Producer, written).or_else(|| {
+            awaited.filter_map(|(_, it)| it.to).find_map(|to| of_client(Node::Producer, Some(to)))
+        });
         if let Some(Obstacle::FormerLeader { .. }) = of_producer {
             of_producer
         } else if !leader.is_up() {
@@ -162,9 +170,12 @@ impl Cluster {
         let followers = isr.iter().filter(|it| **it != id).filter_map(|it| self.broker(*it));
         let (fetching, stalled): (Vec<_>, Vec<_>) =
             followers.partition(|it| self.can_fetch(leader, it, partition));
+        let log_end = |it: &Broker| it.replica(partition).map(|it| it.log.end());
+        let is_throttled =
+            |it: &Broker| self.hosts.throttle(it.id).is_some() && log_end(it) < log_end(leader);
         let (outside, stalled_outside): (Vec<_>, Vec<_>) = self
             .awaited_outside_isr(leader, partition)?
-            .partition(|it| self.can_fetch(leader, it, partition));
+            .partition(|it| self.can_fetch(leader, it, partition) && !is_throttled(it));
         let round_trip = |it: &Broker| 2 * self.extra_delay(leader.node(), it.node());
         let is_slow = |it: &&Broker| !self.keeps_up(leader, it) || round_trip(it) >= SLOW_FETCH_MS;
         match fetching.into_iter().chain(outside).find(is_slow) {

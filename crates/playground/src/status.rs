@@ -94,7 +94,8 @@ impl StatusLine {
                 .find(|id| cluster.registration(*id).is_some_and(|it| it.leader.is_none()))?;
             Some((id, cluster.obstacle(id, Acks::All)?))
         };
-        let Some((id, obstacle)) = found.or_else(offline) else {
+        let Some((id, obstacle)) = found.or_else(offline).or_else(|| ahead_of_traffic(cluster))
+        else {
             let of_group = || {
                 cluster
                     .groups()
@@ -178,6 +179,21 @@ fn has_waiting_write(cluster: &Cluster, partition: PartitionId) -> bool {
     leader.is_some_and(|it| {
         it.delayed_produce.iter().any(|it| cluster.producer().pending.contains_key(&it.batch))
     })
+}
+
+/// The obstacle of another write, behind which the traffic waits on its leader's connection.
+fn ahead_of_traffic(cluster: &Cluster) -> Option<(PartitionId, Obstacle)> {
+    let leaders = cluster
+        .traffic()
+        .running()
+        .filter_map(|it| cluster.broker(cluster.registration(it.partition)?.leader?));
+    let waiting = leaders
+        .flat_map(|it| it.delayed_produce.iter())
+        .filter(|it| cluster.producer().pending.contains_key(&it.batch));
+    let mut partitions = waiting.map(|it| cluster.ledger().batch(it.batch).partition);
+    partitions
+        .find_map(|id| Some((id, cluster.obstacle(id, Acks::All)?)))
+        .filter(|_| cluster.kafka().reads_one_request_at_a_time())
 }
 
 fn leader_unknown(cluster: &Cluster) -> Option<StatusLine> {

@@ -29,7 +29,11 @@ const LAST_WRITE: &str = "last";
 
 /// Waits for the replicas, then writes to every partition and waits for the clients.
 pub(crate) fn check(run: &mut Run) -> Checked {
-    let recovered = eventually(run, replicas_have_recovered)?;
+    let mut recovered = eventually(run, replicas_have_recovered)?;
+    // A restart that is still due must not fall among the writes that have to succeed.
+    if !repair::zookeeper_repairs(run).is_empty() {
+        recovered = eventually(run, replicas_have_recovered)?;
+    }
     if !preconditions::quorum_can_elect(&run.cluster) {
         return Ok(());
     }

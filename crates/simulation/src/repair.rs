@@ -57,7 +57,7 @@ fn starts(cluster: &Cluster) -> Vec<Command> {
 }
 
 /// What the releases before `kip320` need.
-fn zookeeper_repairs(run: &Run) -> Vec<Command> {
+pub(crate) fn zookeeper_repairs(run: &Run) -> Vec<Command> {
     let cluster = &run.cluster;
     let mut commands = Vec::new();
     for event in &run.events {

@@ -4,6 +4,7 @@ use highwater_engine::{EventId, Fact, Node, PartitionId};
 use highwater_phrase::step::Clause;
 use highwater_protocol::BrokerList;
 use highwater_protocol::control::PartitionRegistration;
+use highwater_protocol::isr::BrokerStanding;
 
 use super::{AT_END, Rank, Step, grouped};
 
@@ -43,8 +44,9 @@ impl Step<'_> {
         let after = self.after;
         let is_up = |broker| after.broker(broker).is_some_and(|broker| broker.is_up());
         let Some(leader) = state.leader else {
-            let is_waiting =
-                after.election_is_decided(id) && state.replicas.iter().any(|id| is_up(*id));
+            let is_waiting = after.election_is_decided(id) && state.replicas.iter().any(|id| is_up(*id))
+// A replaced or cancelled reassignment can leave an eligible replica unelected.
+&& !state.isr.iter().chain(&state.elr).any(|id| is_up(*id) && matches!(after.standing(*id), BrokerStanding::Active(_)));
             let clause = if is_waiting { Clause::NoEligibleLeader } else { Clause::NoLeader };
             return self.add_in(id, Rank::Cause, AT_END, clause);
         };

@@ -111,7 +111,14 @@ fn session(past: Past<'_>, event: &Event, broker: BrokerId, say: Say<'_>) -> Opt
     let shutdown = past
         .last(event.id, |it| *it == Fact::ShutdownStarted { broker })
         .and_then(|id| past.event(id));
-    let heard = state.last_heard(broker).max(shutdown.map_or(0, |it| it.at));
+    // It goes on sending heartbeats until that shutdown ends.
+    let is_stop = |it: &Fact| matches!(*it, Fact::Stopped { broker: id, .. } if id == broker);
+    let end = past.last(event.id, is_stop).filter(|end| {
+        shutdown.is_some_and(|it| it.id < *end && past.last(*end, is_stop) < Some(it.id))
+    });
+    let heard = state
+        .last_heard(broker)
+        .max(end.and_then(|id| past.event(id)).or(shutdown).map_or(0, |it| it.at));
     (heard + millis <= event.at).then(|| say(Detail::SessionOver { setting, millis }))
 }
 

@@ -269,6 +269,10 @@ impl Cluster {
             | Command::StartTrafficWithRetries(..)
             | Command::StartTopicTraffic(..) => {
                 let Some(plan) = command.traffic_plan() else { return };
+                // Running traffic has kept the client that it began with.
+                if !self.producer.replaced_at.0.is_empty() {
+                    self.note_new_producer();
+                }
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.start_traffic(plan, &mut turn);
             }

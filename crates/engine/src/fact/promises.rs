@@ -59,7 +59,7 @@ impl Before<'_> {
                     }
                     LostBy::NeverHad(id) => {
                         let ledger = self.history.latest().ledger();
-                        let appended_at = ledger.batch(loss.batch).acked_append.map(|it| it.at);
+                        let appended_at = ledger.batch(loss.batch).appended_at();
                         let deletion = self.last(|it| {
                             *it == Fact::CopyDeleted { partition: loss.partition, broker: id }
                         });

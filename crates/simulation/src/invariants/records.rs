@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_engine::PartitionId;
 use highwater_engine::ledger::BatchId;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, Event, Fact, Stop};
@@ -52,6 +53,13 @@ pub(super) struct Records {
     /// producer's last batch, so it rejects a retry of another, and the producer sends that in a new epoch.
     /// Source: `ProducerStateManager.writeSnapshot`, `TransactionManager.canRetry`.
     unacked_at_snapshot: BTreeSet<BatchId>,
+    /// The producers whose first batch was overtaken in a partition, because a broker without their state accepts any
+    /// sequence number. That batch is then rejected, and all in flight are sent again in a new epoch.
+    /// Source: `ProducerAppendInfo.checkSequence`.
+    overtaken: Vec<(PartitionId, NumberedBatch)>,
+    /// The batches that were still retried when a later one had failed, which a script allows by giving each write its
+    /// own `retries`. The gap makes the producer send them in a new epoch.
+    ahead_of_gap: BTreeSet<BatchId>,
 }
 
 impl Records {
@@ -64,6 +72,16 @@ impl Records {
                 replica.is_some_and(|it| it.log.entries().iter().any(|it| it.record == batch.first))
             }));
         }
+        if let Fact::Refused { batch: failed, .. } | Fact::Unknown { batch: failed, .. } =
+            event.fact
+        {
+            let stream = |id| {
+                let batch = cluster.ledger().batch(id);
+                (batch.partition, batch.numbered.map(|it| it.producer))
+            };
+            let earlier = cluster.producer().pending.keys().filter(|id| **id < failed);
+            self.ahead_of_gap.extend(earlier.filter(|id| stream(**id) == stream(failed)));
+        }
         let Fact::Appended { batch: id, broker, first, epoch, .. } = event.fact else {
             return Ok(());
         };
@@ -73,6 +91,28 @@ impl Records {
         else {
             return Ok(());
         };
+        let is_own = |record| {
+            let numbered = cluster
+                .ledger()
+                .batch_of(record)
+                .and_then(|(id, _)| cluster.ledger().batch(id).numbered);
+            numbered.is_some_and(|it| it.producer == numbers.producer)
+        };
+        if numbers.first.number() > 0
+            && !replica
+                .log
+                .range(replica.log.start(), first)
+                .iter()
+                .rev()
+                .any(|it| is_own(it.record))
+        {
+            self.overtaken.push((batch.partition, numbers));
+        }
+        let was_overtaken = |earlier: &NumberedBatch| {
+            self.overtaken.iter().any(|(id, it)| {
+                (*id, it.producer, it.epoch) == (batch.partition, earlier.producer, earlier.epoch)
+            })
+        };
         let appends = self.appends.entry(id).or_default();
         let is_repeated = appends.iter().any(|(offset, epoch, earlier)| {
             let is_in_log = replica
@@ -80,7 +120,10 @@ impl Records {
                 .entry(*offset)
                 .is_some_and(|it| (it.record, it.epoch) == (batch.first, *epoch));
             let is_excused = exceptions::is_renumbered(cluster.kafka(), *earlier, numbers)
-                || earlier.epoch != numbers.epoch && self.unacked_at_snapshot.contains(&id);
+                || earlier.epoch != numbers.epoch
+                    && (self.unacked_at_snapshot.contains(&id)
+                        || self.ahead_of_gap.contains(&id)
+                        || was_overtaken(earlier));
             *offset < first && is_in_log && !is_excused
         });
         ensure!(!is_repeated, NoDuplicate, "{} is appended again as {numbers:?}", batch.name);

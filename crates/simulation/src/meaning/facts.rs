@@ -39,7 +39,9 @@ impl Said<'_> {
                 .members()
                 .iter()
                 .any(|it| it.id.consumer == id && it.reading.contains_key(&partition));
-            Some(had_it && !member(id)?.reading.contains_key(&partition))
+            // A rebalance in the same step can return the partition, without its position.
+            let reading = member(id)?.reading.get(&partition);
+            Some(had_it && reading.is_none_or(|it| it.position.is_none()))
         };
         let voter = |id| state.0.voters().iter().find(|it| it.voter.id == id);
         let topic = |name: &str| {

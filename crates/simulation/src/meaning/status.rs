@@ -231,7 +231,8 @@ fn obstacle_holds<'a>(
             let known = state.replica(elected?, id)?.leadership()?.remote(broker)?;
             !leaders_isr()?.contains(broker)
                 && known.log_end.is_some()
-                && !fetches(state, id, broker, elected?)
+                && (!fetches(state, id, broker, elected?)
+                    || state.hosts().throttle(broker).is_some())
         }
     })
 }
