@@ -23,6 +23,9 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           cache: ${{ matrix.part }}
+      - name: Install Firefox and WebKitGTK
+        if: matrix.part == 'browser'
+        run: cargo xtask setup --browsers
       - run: .ci/run ${{ matrix.part }}
         env:
           CHROME: /usr/bin/google-chrome

@@ -23,13 +23,14 @@ usage: cargo xtask <task> [options]
   bench-engine REVISION          the engine's speed against a git revision; fails 10 % below it
   lab …                          play scenarios on real Kafka clusters; `lab help` says more
   setup [--lint]                 install what the other tasks would, or only what the linters need
+  setup --browsers               install Firefox and WebKitGTK, whose tests are skipped without them
   help                           this text
 
 Each task first sets up what it needs and this machine lacks.
 Tools go to $HIGHWATER_TOOLS, else $XDG_CACHE_HOME/highwater/tools, else ~/.cache/highwater/tools.
 $HIGHWATER_DOWNLOADS names a mirror of github.com for prebuilt tools; `off` compiles them instead.
 $HIGHWATER_SITE is the base URL for any task that builds; $HIGHWATER_CARDS=off skips link cards.
-$CHROME names a browser that is not on PATH.
+$CHROME and $FIREFOX name browsers that are not on PATH.
 Exit codes: 0 done, 1 something failed, 2 wrong command line.";
 
 /// One of the things this program does.
@@ -38,6 +39,7 @@ pub(crate) enum Job {
     Help,
     Setup,
     SetupLint,
+    SetupBrowsers,
     Serve(ServeOptions),
     Build {
         base_url: Option<String>,
@@ -108,7 +110,7 @@ pub(crate) enum Suite {
     Native,
     /// Those of the end-to-end tests that cover the page's components and the engine in WebAssembly.
     Web,
-    /// The release page in Chromium.
+    /// The release page in Chromium, and briefly in Firefox and WebKitGTK.
     EndToEnd,
 }
 
@@ -123,7 +125,8 @@ pub(crate) fn parse(words: impl IntoIterator<Item = String>) -> Result<Job, Stri
         "setup" => match words.next().as_deref() {
             None => Ok(Job::Setup),
             Some("--lint") => alone(words, Job::SetupLint),
-            Some(other) => Err(format!("`{other}`: setup takes only --lint")),
+            Some("--browsers") => alone(words, Job::SetupBrowsers),
+            Some(other) => Err(format!("`{other}`: setup takes only --lint or --browsers")),
         },
         "build" => build(words),
         "package" => package(words),

@@ -56,6 +56,7 @@ fn run(task: Job) -> Result<(), Failure> {
         Job::Help => unreachable!("answered above, where no workspace is needed"),
         Job::Setup => setup::ensure(&places, Need::ALL).map(|_| ()),
         Job::SetupLint => setup::ensure(&places, &[Need::WasmTarget, Need::NodeTools]).map(|_| ()),
+        Job::SetupBrowsers => setup::ensure(&places, &[Need::OtherBrowsers]).map(|_| ()),
         Job::Serve(options) => serve::run(&places, &options),
         Job::Build { base_url } => page::build_for(&places, base_url.as_deref()),
         Job::Cards => page::cards(&places),

@@ -3,6 +3,7 @@
 //! One group that fails does not keep the others from running; the summary names them all. No test
 //! is written here.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -23,7 +24,7 @@ impl Suite {
         match self {
             Suite::Native => "native tests",
             Suite::Web => "browser component tests",
-            Suite::EndToEnd => "end-to-end tests in Chromium",
+            Suite::EndToEnd => "end-to-end tests",
         }
     }
 
@@ -48,9 +49,13 @@ pub(crate) fn run(places: &Places, options: &TestOptions) -> Result<(), Failure>
     let mut failed = Vec::new();
     let mut timings = Timings::default();
     let mut summary = Vec::new();
+    let mut skipped = BTreeSet::new();
     for suite in suites {
         let started: Started = progress::step(suite.title());
-        let outcome = bench.run(suite, &mut timings);
+        let outcome = bench.run(suite, |line| {
+            timings.read(line);
+            skipped.extend(skipped_browser(line).map(str::to_owned));
+        });
         let verdict = if outcome.is_ok() { "passed" } else { "FAILED" };
         summary.push(format!("{}: {verdict} in {}", suite.title(), started.elapsed()));
         if let Err(failure) = outcome {
@@ -63,14 +68,23 @@ pub(crate) fn run(places: &Places, options: &TestOptions) -> Result<(), Failure>
         progress::note(&format!("{:>10}  {name}", progress::readable(time)));
     }
     progress::step("summary");
-    for line in summary {
-        progress::note(&line);
+    for line in summary.iter().chain(&skipped) {
+        progress::note(line);
+    }
+    if !skipped.is_empty() {
+        progress::note("on Debian and Ubuntu, `cargo xtask setup --browsers` installs them");
     }
     if failed.is_empty() {
         Ok(())
     } else {
         Err(Failure::new(format!("failed: {}", failed.join(", "))))
     }
+}
+
+/// The reason that `engines.mjs` gives for skipping a browser, from a line of Node's `spec` reporter.
+fn skipped_browser(line: &str) -> Option<&str> {
+    let (_, reason) = line.rsplit_once(" # ")?;
+    reason.contains(": SKIPPED").then_some(reason)
 }
 
 /// What every suite runs with.
@@ -82,8 +96,8 @@ struct Bench<'a> {
 }
 
 impl Bench<'_> {
-    fn run(&self, suite: Suite, timings: &mut Timings) -> Result<(), Failure> {
-        let mut timed = |command| child::run_and_read(command, |line| timings.read(line));
+    fn run(&self, suite: Suite, mut read: impl FnMut(&str)) -> Result<(), Failure> {
+        let mut timed = |command| child::run_and_read(command, &mut read);
         if suite == Suite::Native {
             let tests = timed(self.native_tests());
             let examples =
@@ -187,6 +201,14 @@ mod tests {
             fs::write(folder.path().join(name), text).unwrap();
         }
         assert_eq!(test_files(folder.path()).unwrap(), ["b.test.mjs", "groups/g.mjs"]);
+    }
+
+    #[test]
+    fn a_missing_browser_is_reported_but_a_filtered_test_is_not() {
+        let line = |reason| format!("﹣ the site works in Firefox (1.2ms) # {reason}");
+        let missing = "tests in Firefox: SKIPPED. Install Firefox";
+        assert_eq!(skipped_browser(&line(missing)), Some(missing));
+        assert_eq!(skipped_browser(&line("test name does not match pattern")), None);
     }
 
     #[test]

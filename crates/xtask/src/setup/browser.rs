@@ -1,4 +1,4 @@
-//! Chromium, and a font with Korean letters.
+//! Chromium and a font with Korean letters; on request, Firefox and WebKitGTK.
 //!
 //! On Debian and its relatives they are installed by apt-get when this person may do so; anywhere
 //! else it is said what to install. A browser is never downloaded from anywhere but the package
@@ -29,12 +29,11 @@ pub(crate) struct Browser {
 
 /// Finds the browser, installing it where that is possible.
 pub(super) fn ensure(programs: &Programs) -> Result<Browser, Failure> {
-    let named = named_browser()?;
+    let named = named_browser("CHROME")?;
     let find =
         || named.clone().or_else(|| CHROME_NAMES.iter().find_map(|name| programs.find(name)));
-    let distribution = fs::read_to_string("/etc/os-release").ok();
     let mut packages = Vec::new();
-    if let Some(distribution) = distribution.as_deref().and_then(Distribution::from_os_release) {
+    if let Some(distribution) = Distribution::current() {
         let package = distribution.chrome_package();
         if find().is_none() || named.is_none() && package == HEADLESS_SHELL {
             packages.push(package);
@@ -55,10 +54,30 @@ pub(super) fn ensure(programs: &Programs) -> Result<Browser, Failure> {
     Ok(Browser { chrome })
 }
 
-fn named_browser() -> Result<Option<PathBuf>, Failure> {
-    match env::var_os("CHROME").filter(|value| !value.is_empty()).map(PathBuf::from) {
+/// Installs the programs that `web/tests-e2e/engines.mjs` looks for.
+pub(super) fn ensure_others(programs: &Programs) -> Result<(), Failure> {
+    let has = |name| programs.find(name).is_some();
+    let mut packages = Vec::new();
+    if named_browser("FIREFOX")?.is_none() && !has("firefox") && !has("firefox-esr") {
+        let is_debian = Distribution::current() == Some(Distribution::Debian);
+        packages.push(if is_debian { "firefox-esr" } else { "firefox" });
+    }
+    if !has("Xvfb") {
+        packages.push("xvfb");
+    }
+    if has("WebKitWebDriver") {
+        return if packages.is_empty() { Ok(()) } else { apt_install(programs, &packages) };
+    }
+    // The driver's package has the second name in Ubuntu 26.04.
+    let install_with = |driver| apt_install(programs, &[&packages[..], &[driver]].concat());
+    install_with("webkit2gtk-driver")
+        .or_else(|failure| install_with("webkitgtk-webdriver").or(Err(failure)))
+}
+
+fn named_browser(variable: &str) -> Result<Option<PathBuf>, Failure> {
+    match env::var_os(variable).filter(|value| !value.is_empty()).map(PathBuf::from) {
         Some(path) if !path.is_file() => {
-            Err(Failure::new(format!("$CHROME names no file: {}", path.display())))
+            Err(Failure::new(format!("${variable} names no file: {}", path.display())))
         }
         named => Ok(named),
     }
@@ -72,6 +91,10 @@ enum Distribution {
 }
 
 impl Distribution {
+    fn current() -> Option<Self> {
+        Self::from_os_release(&fs::read_to_string("/etc/os-release").ok()?)
+    }
+
     /// Reads `/etc/os-release`; derivatives count as what they are made from.
     fn from_os_release(text: &str) -> Option<Self> {
         let value = |key: &str| {

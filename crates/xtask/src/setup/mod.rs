@@ -2,7 +2,7 @@
 //!
 //! What is there already is never installed again, and nothing is installed that the task at hand
 //! does not need. Rust tools go to a folder that all clones share; Node packages stay in the
-//! clone; only the browser is installed for the whole machine, by its package manager.
+//! clone; only browsers are installed for the whole machine, by its package manager.
 
 mod browser;
 mod node;
@@ -33,6 +33,8 @@ pub(crate) enum Need {
     NodeTools,
     /// Chromium, and a font with Korean letters.
     Browser,
+    /// Firefox and WebKitGTK. They are large, so they are installed only on request.
+    OtherBrowsers,
 }
 
 impl Need {
@@ -58,6 +60,9 @@ pub(crate) fn ensure(places: &Places, needs: &[Need]) -> Result<Ready, Failure> 
     }
     let browser =
         if needs.contains(&Need::Browser) { Some(browser::ensure(&programs)?) } else { None };
+    if needs.contains(&Need::OtherBrowsers) {
+        browser::ensure_others(&programs)?;
+    }
     if needs.contains(&Need::WasmTarget) {
         rust::ensure_wasm_target(&programs)?;
     }
