@@ -2,10 +2,12 @@
 
 import { gzipSync } from "node:zlib";
 
+import { singleFile } from "../export/html.ts";
+import { escapeHtml, tag } from "../export/markup.ts";
+import { RUNTIME_ASSET, RUNTIME_PREFIX } from "../export/runtime.ts";
 import type { Asset } from "../figure/assets.ts";
 import { catalogFiles } from "./catalogs.ts";
 import { data } from "./data.ts";
-import { writePage } from "./page.ts";
 import { isRelease, read, write } from "./site.ts";
 
 const script = (name: string, asset: Asset) => `highwater.give(${JSON.stringify(name)}, ${JSON.stringify(asset)});\n`;
@@ -19,16 +21,21 @@ function compressed(content: string | Buffer): Asset {
 
 export function writeAssets(buildId: string): void {
   const engine = script("engine", compressed(read("player_bg.wasm")));
-  const texts = [
-    ...Object.entries(catalogFiles),
-    ...data.scenarios.map(({ slug, text }) => [`scenario-${slug}`, text]),
-  ];
+  const catalogs = Object.entries(catalogFiles);
+  const scenarios = data.scenarios.map(({ slug, text }) => [`scenario-${slug}`, text]);
   write("figure/engine.js", engine);
   write("figure/build.js", script("build", buildId));
-  for (const [name, text] of texts) write(`figure/${name}.js`, BYTE_ORDER_MARK + script(name, text));
+  for (const [name, text] of [...catalogs, ...scenarios]) write(`figure/${name}.js`, BYTE_ORDER_MARK + script(name, text));
 
   // esbuild escapes `</script`, and base64 has no `<`.
-  const scripts = [read("offline.js").toString(), read("share.js").toString(), engine, ...texts.map(([name, text]) => script(name, compressed(text)))];
-  const choices = data.scenarios.map(({ slug }) => ({ slug, title: `${data.ko.scenarios[slug].title} · ${data.en.scenarios[slug].title}` }));
-  writePage("offline.html", "offline", "ko", { choices, scripts: scripts.join("") });
+  const inline = (texts: string[][]) => texts.map(([name, text]) => script(name, compressed(text))).join("");
+  const runtime = read("offline.js").toString() + read("share.js").toString() + engine + inline(catalogs);
+  write(RUNTIME_ASSET, BYTE_ORDER_MARK + RUNTIME_PREFIX + JSON.stringify(runtime));
+
+  const title = (slug: string) => `${data.ko.scenarios[slug].title} · ${data.en.scenarios[slug].title}`;
+  const options = data.scenarios.map(({ slug }) => tag("option", { value: slug }, escapeHtml(title(slug))));
+  const list = tag("select", { class: "scenarios", "aria-label": "Highwater", disabled: "" }, options.join(""));
+  // The second script is for a host whose Content Security Policy blocks inline ones.
+  const scripts = tag("script", {}, inline(scenarios)) + tag("script", { src: "offline.js", async: "" });
+  write("offline.html", singleFile({ lang: "ko", title: "Highwater", body: list + tag("highwater-figure", { scenario: "two-crashes" }), runtime, scripts }));
 }

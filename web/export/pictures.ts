@@ -4,6 +4,7 @@
 import type { Player, Theme } from "wasm:player";
 
 import { GifWriter } from "./gif.ts";
+import { svgUrl } from "./html.ts";
 
 export interface PictureOptions {
   theme: Theme;
@@ -30,7 +31,7 @@ function loadImage(source: string): Promise<HTMLImageElement> {
     const image = new Image();
     image.onload = () => resolve(image);
     image.onerror = () => reject(new Error("could not draw the picture: the page's Content Security Policy must allow `img-src data:`"));
-    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(source)}`;
+    image.src = svgUrl(source);
   });
 }
 

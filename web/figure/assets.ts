@@ -2,6 +2,7 @@
 
 import init, { installCatalog } from "wasm:player";
 
+import { loadScript, whenParsed } from "./dom.ts";
 import { assetUrl, base, canFetch, moduleUrl } from "./site.ts";
 
 /** Text, or gzip in base64. */
@@ -26,10 +27,7 @@ function memoize<Key = void>(load: (key: Key) => Promise<unknown>): (key: Key) =
   };
 }
 
-const runScript = memoize((src: string) => new Promise((resolve, reject) => {
-  const onerror = () => reject(new Error(`could not load ${src}`));
-  document.head.append(Object.assign(document.createElement("script"), { src, onload: resolve, onerror }));
-}));
+const runScript = memoize(loadScript);
 
 function gunzip(base64: string): ReadableStream {
   const binary = atob(base64);
@@ -39,6 +37,8 @@ function gunzip(base64: string): ReadableStream {
 }
 
 async function loadAsset(name: string): Promise<string | ReadableStream> {
+  // offline.html has its scenarios in a later script.
+  if (!received.has(name) && hasInlineModule()) await new Promise<void>(whenParsed);
   if (!received.has(name)) await runScript(assetUrl(name));
   const asset = received.get(name);
   if (asset === undefined) throw new Error(`${assetUrl(name)} is not a Highwater asset`);

@@ -49,3 +49,11 @@ export function ancestors(start: Element): Element[] {
   const parent = start.parentNode instanceof ShadowRoot ? start.parentNode.host : start.parentElement;
   return parent ? [start, ...ancestors(parent)] : [start];
 }
+
+/** Runs a classic script, which other sites can load without CORS. */
+export function loadScript(src: string): Promise<unknown> {
+  return new Promise((onload, reject) => {
+    const onerror = () => reject(new Error(`could not load ${src}`));
+    document.head.append(Object.assign(element("script"), { src, onload, onerror }));
+  });
+}

@@ -1,6 +1,6 @@
 // <highwater-figure>: attributes, loading and the public methods.
 
-import { type OpenError, Player } from "wasm:player";
+import { expandText, type OpenError, Player } from "wasm:player";
 
 import pictureCss from "../../crates/figure/src/picture.css";
 import diagramCss from "../../crates/scene/src/diagram.css";
@@ -38,7 +38,7 @@ function decodeSource(encoded: string): string {
 }
 
 export class FigureElement extends HTMLElement implements HighwaterFigure {
-  static observedAttributes = ["scenario", "src", "data-source", "settings", "controls", "data-controls", "lang", "theme"];
+  static observedAttributes = ["scenario", "src", "data-source", "data-compressed", "settings", "before", "controls", "data-controls", "lang", "theme"];
 
   /** Takes presses until the module has loaded. */
   private readonly earlyNext = button("", () => this.next(), { class: "early" });
@@ -212,12 +212,17 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     for (const command of commands) command();
   }
 
-  /** The scenario in `data-source` or between the tags, else the file in `src`, else one of the library. */
+  /** The scenario in `data-source` or between the tags, else that of a link, else the file in `src`, else one of the library. */
   private async readSource(): Promise<Source> {
     const lang = this.language;
     const text = (this.ownText ?? (decodeSource(this.dataset.source ?? "") || this.textContent)).trim();
     this.content.textContent = text;
     if (text) return { text, lang };
+    const { compressed } = this.dataset;
+    if (compressed !== undefined) {
+      await loadPlayer(lang);
+      return { text: expandText(compressed, lang), lang };
+    }
     const src = this.getAttribute("src");
     if (src) {
       const response = await fetch(src);
@@ -232,7 +237,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
 
   /** Shows a library scenario's first scene while the module loads, unless the figure will open with another one. */
   private showPoster(src: string): void {
-    const isCustomized = ["scene", "side", "settings"].some((name) => this.hasAttribute(name));
+    const isCustomized = ["scene", "side", "settings", "before"].some((name) => this.hasAttribute(name));
     if (isCustomized || this.childElementCount > 0 || hasInlineModule() || !this.loading) return;
     const poster = element("img", { src, alt: "" });
     poster.style.colorScheme = isDark(this) ? "dark" : "light";
@@ -252,6 +257,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
     const controls = this.getAttribute("controls") ?? this.getAttribute("data-controls");
     const player = Player.open(source.text, this.getAttribute("settings") ?? "", controls, source.lang);
     if (this.hasAttribute("side")) player.choose(Number(this.getAttribute("side")) - 1);
+    player.compare(this.getAttribute("before"));
     const playback = new Playback(this, player, source);
     const hadFocus = this.shadowRoot?.activeElement;
     this.playback?.dispose();

@@ -1,11 +1,11 @@
 // The "⋯" menu: share the current scene, or see it in the playground, the editor, a table or the other language.
 
-import type { Outline, Player } from "wasm:player";
+import { compressText, type Outline, type Player } from "wasm:player";
 
 import { openShare } from "../share/open.ts";
 import { button, element } from "./dom.ts";
 import { MESSAGES } from "./messages.ts";
-import { base } from "./site.ts";
+import { siteUrl } from "./site.ts";
 import { isDark } from "./theme.ts";
 import type { View } from "./view.ts";
 
@@ -25,12 +25,11 @@ export interface Context extends Source {
 
 const LANGUAGES = { ko: "한국어", en: "English" };
 
-export function workbenchUrl({ slug, text, lang, player, scene }: Context): string {
-  const query = player.query(scene) + (slug ? "" : `&text=${encodeURIComponent(text)}`);
-  return `${base}workbench.html?lang=${lang}#${slug ?? "own-text"}?${query}`;
+export function workbenchUrl(base: string, { slug, text, lang, player, scene }: Context): string {
+  return `${base}workbench.html?lang=${lang}#${player.link(scene, slug, text)}`;
 }
 
-function editorUrl({ text, lang, outline: { settings }, player, scene }: Context): string {
+function editorUrl(base: string, { text, lang, outline: { settings }, player, scene }: Context): string {
   // Changed settings replace the switch, so they have to include its side.
   const inForce = new URLSearchParams(settings && player.query(scene));
   inForce.delete("at");
@@ -38,10 +37,11 @@ function editorUrl({ text, lang, outline: { settings }, player, scene }: Context
 }
 
 export async function share({ outline, ...figure }: Context, view: View, host: HTMLElement): Promise<void> {
-  const { title, side, settings } = outline;
+  const { title, side, settings, before } = outline;
+  const compressed = compressText(figure.text);
   const controls = outline.controls.map(({ name }) => name).join();
   try {
-    await openShare({ kind: "figure", ...figure, title, side, settings, controls }, { base, dark: isDark(host) });
+    await openShare({ kind: "figure", ...figure, title, side, settings, before, controls, compressed }, { base: siteUrl(), dark: isDark(host) });
   } catch {
     view.openPanel([element("p", { class: "wide", role: "alert", tabindex: "-1" }, MESSAGES[figure.lang].notLoaded)]);
   }
@@ -75,9 +75,10 @@ export function menu(context: Context, view: View, host: HTMLElement): HTMLEleme
     table.innerHTML = player.table(scene);
     view.openPanel([button(labels.FigurePicture, () => view.closePanel(), { class: "wide" }), table]);
   };
+  const site = siteUrl();
+  const links = site ? [[workbenchUrl(site, context), labels.FigureTakeOver], [editorUrl(site, context), MESSAGES[lang].edit]] : [];
   return [
-    tabLink(workbenchUrl(context), labels.FigureTakeOver, lang, view),
-    tabLink(editorUrl(context), MESSAGES[lang].edit, lang, view),
+    ...links.map(([href, label]) => tabLink(href, label, lang, view)),
     button(labels.FigureTable, showTable),
     button(LANGUAGES[other], () => host.setAttribute("lang", other), { lang: other }),
     button(MESSAGES[lang].share, () => share(context, view, host), { "aria-haspopup": "dialog" }),

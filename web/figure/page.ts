@@ -1,17 +1,14 @@
 // The entry point of figure-page.js: a page with one figure, configured by its URL.
-//
-//   two-crashes.html#side=2&scene=4      figure.html#lang=en&text=scenario%20mine…
 
-import { isIncomplete } from "../share/length.ts";
 import { preferredLanguage } from "../site/language.ts";
 import { element, whenParsed } from "./dom.ts";
-import { MESSAGES } from "./messages.ts";
+import { applyParameters, parameters } from "./parameters.ts";
 import { assetUrl, canFetch, moduleUrl } from "./site.ts";
 
 const page = document.documentElement;
-const parameters = new URLSearchParams([...new Map([...new URLSearchParams(location.search), ...new URLSearchParams(location.hash.slice(1))])]);
+const isFramed = window.self !== window.top;
 
-if (window.self !== window.top) page.classList.add("framed");
+if (isFramed) page.classList.add("framed");
 if (page.hasAttribute("data-any-language")) page.lang = parameters.get("lang") ?? preferredLanguage();
 
 document.head.append(
@@ -22,17 +19,14 @@ document.head.append(
 
 whenParsed(() => {
   const figure = document.querySelector("highwater-figure");
-  // The page's release belongs to its own scenario and settings.
-  if (["scenario", "settings", "text"].some((name) => parameters.has(name))) {
-    figure?.removeAttribute("settings");
+  if (!figure) return;
+  // The page's release and controls belong to its own scenario. In a frame, the author chooses the controls.
+  const isOwnScenario = !["scenario", "text", "z"].some((name) => parameters.has(name));
+  if (!isOwnScenario || parameters.has("settings")) {
+    figure.removeAttribute("settings");
     document.querySelector(".release")?.remove();
   }
-  for (const [name, value] of parameters) {
-    if (["scenario", "settings", "controls", "side", "scene", "lang", "theme"].includes(name)) figure?.setAttribute(name, value);
-  }
-  const text = parameters.get("text");
-  if (text) void figure?.play(text);
-  if (isIncomplete(new URLSearchParams(location.hash.slice(1)))) {
-    figure?.before(element("p", { class: "incomplete", role: "alert" }, MESSAGES[page.lang === "ko" ? "ko" : "en"].linkIncomplete));
-  }
+  const controls = figure.closest("main")?.dataset.controls;
+  if (controls && isOwnScenario && !isFramed) figure.setAttribute("controls", controls);
+  applyParameters(figure);
 });

@@ -7,19 +7,23 @@ import { element } from "./dom.ts";
 /** The marks that the keyboard can reach. */
 const FOCUSABLE = ".flag-hw, .c:has(.lost)";
 
+const runOf = (part: Element) => part.closest("[data-run]")?.getAttribute("data-run");
+
 const cssTransform = (svgTransform: string) => svgTransform.replace(/\((-?\d+) (-?\d+)\)/, "($1px, $2px)");
 
 export class Picture {
   readonly root = element("div", { class: "picture" });
 
   /** `onPress` gets the mark of the number or record that was clicked or activated by key. */
-  constructor(private readonly player: Player, onPress: (mark: string) => void) {
+  constructor(private readonly player: Player, onPress: (mark: string, isBefore: boolean) => void, onClose: () => void) {
     const press = (event: Event) => {
-      const mark = (event.target as Element).closest("[data-mark]")?.getAttribute("data-mark");
-      if (!mark) return;
+      const target = event.target as Element;
+      const mark = target.closest("[data-mark]")?.getAttribute("data-mark");
+      if (!mark && !target.closest(".close")) return;
       event.preventDefault();
       event.stopPropagation();
-      onPress(mark);
+      if (mark) onPress(mark, runOf(target) === "before");
+      else onClose();
     };
     this.root.addEventListener("click", press);
     this.root.addEventListener("keydown", (event) => ["Enter", " "].includes(event.key) && press(event));
@@ -65,7 +69,7 @@ export class Picture {
   private transitionTo(scene: number, step: number): void {
     // A high watermark is identified by its mark, and a row by its place in the document.
     const movable = () => new Map([".flag-hw", ".d-row"].flatMap((selector) =>
-      [...this.root.querySelectorAll<SVGElement>(selector)].map((part, index) => [part.dataset.mark ?? index, part] as const)));
+      [...this.root.querySelectorAll<SVGElement>(selector)].map((part, index) => [`${runOf(part)} ${part.dataset.mark ?? index}`, part] as const)));
     const previous = movable();
     this.draw(scene, step);
     for (const [key, part] of movable()) {

@@ -6,6 +6,7 @@ import { element } from "./dom.ts";
 import type { FigureState } from "./figure.d.ts";
 import { type Context, menu, share, type Source, workbenchUrl } from "./menu.ts";
 import { Picture } from "./picture.ts";
+import { base } from "./site.ts";
 import { View } from "./view.ts";
 
 /** The target duration of a scene's animation, and the bounds for each of its steps. */
@@ -27,7 +28,7 @@ export class Playback {
 
   constructor(private readonly host: HTMLElement, private readonly player: Player, private readonly source: Source) {
     this.outline = player.outline();
-    this.picture = new Picture(player, (mark) => this.explain(mark));
+    this.picture = new Picture(player, (mark, isBefore) => this.explain(mark, isBefore), () => this.closeBefore());
     this.view = new View(this.outline, this.picture.root, FIGURE_LABELS[source.lang], {
       next: () => this.next(),
       back: () => this.back(),
@@ -74,8 +75,7 @@ export class Playback {
 
   choose(side: number): void {
     this.player.choose(side);
-    this.outline = this.player.outline();
-    this.scene = Math.min(this.scene, this.outline.scenes.length - 1);
+    this.reload();
     this.show(true);
   }
 
@@ -92,14 +92,25 @@ export class Playback {
     return { ...this.source, player: this.player, outline: this.outline, scene: this.scene };
   }
 
-  /** Replays with another setting. The scene stays the same, and the last scene stays the last. */
+  /** Replays with another setting, and goes to the result of the two runs. */
   private reconfigure(setting: string): void {
-    const wasAtEnd = this.scene + 1 === this.outline.scenes.length;
     const change = this.player.reconfigure(setting);
-    this.outline = this.player.outline();
-    const last = this.outline.scenes.length - 1;
-    this.scene = wasAtEnd ? last : Math.min(this.scene, last);
+    this.reload();
     this.show(false, change);
+  }
+
+  private closeBefore(): void {
+    this.player.compare(null);
+    this.reload();
+    this.show();
+  }
+
+  /** Without a result to go to, the moment stays the same. */
+  private reload(): void {
+    const { result } = this.outline;
+    const scene = result && result.scene <= this.scene ? this.scene - 1 : this.scene;
+    this.outline = this.player.outline();
+    this.scene = this.outline.result?.scene ?? clamp(scene, 0, this.outline.scenes.length - 1);
   }
 
   /** Ends any animation and shows the current scene. `compared` marks what differs from the other side. */
@@ -110,11 +121,16 @@ export class Playback {
     this.picture.draw(this.scene, this.outline.scenes[this.scene].steps - 1, compared);
     this.showCaption();
     // The link below the figure on a scenario's page carries the reader's choices.
-    this.host.closest("main")?.querySelector("a.highwater-try-it")?.setAttribute("href", workbenchUrl(this.context));
+    this.host.closest("main")?.querySelector("a.highwater-try-it")?.setAttribute("href", workbenchUrl(base, this.context));
     this.host.dispatchEvent(new CustomEvent("highwater-scene", { detail: this.state, bubbles: true, composed: true }));
   }
 
   private showCaption(...prefix: Node[]): void {
+    const { result } = this.outline;
+    if (result?.scene === this.scene) {
+      const lines = result.lines.map(({ tone, lead, text }) => element("span", { class: "result" }, element("b", { class: tone }, lead), ` ${text} `));
+      return this.view.setCaption(...lines);
+    }
     const { lead, rest } = this.outline.scenes[this.scene];
     this.view.setCaption(...prefix, element("b", {}, lead), rest);
   }
@@ -146,8 +162,8 @@ export class Playback {
     this.view.setCaption(element("b", { class: "wrong" }, "✗ "), feedback.text);
   }
 
-  private explain(mark: string): void {
-    const explanation = this.isAnimating ? undefined : this.player.explain(this.scene, mark);
+  private explain(mark: string, isBefore: boolean): void {
+    const explanation = this.isAnimating ? undefined : this.player.explain(this.scene, mark, isBefore);
     if (explanation) this.view.setCaption(explanation.sentences.join(" "), " ", element("small", {}, explanation.rule));
   }
 }

@@ -6,7 +6,9 @@ declare module "wasm:player" {
     side: number;
     scenes: Scene[];
     settings: string;
+    before?: string;
     controls: ControlValue[];
+    result?: { scene: number; lines: { tone: string; lead: string; text: string }[] };
   }
 
   export interface ControlValue {
@@ -14,8 +16,8 @@ declare module "wasm:player" {
     name: string;
     label: string;
     value: string;
-    /** The two values of a switch; a slider has none. */
-    positions?: [off: string, on: string];
+    /** Its values from left to right. A control with two is a switch. */
+    positions: string[];
   }
 
   export interface Scene {
@@ -58,10 +60,15 @@ declare module "wasm:player" {
     free(): void;
     outline(): Outline;
     reconfigure(setting: string): string | undefined;
+    /** @throws {OpenError} */
+    compare(before: string | null | undefined): void;
+    withBothSides(): Player | undefined;
+    sideName(): string | undefined;
+    link(scene: number, slug: string | undefined, text: string): string;
     choose(side: number): void;
     picture(scene: number, step: number, width: number, height: number, compared: boolean): string;
     movements(scene: number, step: number, width: number, height: number): { svg: string; x: number; y: number }[];
-    explain(scene: number, mark: string): { sentences: string[]; rule: string } | undefined;
+    explain(scene: number, mark: string, isBefore: boolean): { sentences: string[]; rule: string } | undefined;
     question(scene: number): Question | undefined;
     judge(scene: number, choice: number): { correct: boolean; text: string } | undefined;
     sequence(): string;
@@ -72,6 +79,9 @@ declare module "wasm:player" {
     frames(theme: Theme): Frame[] | StepLimit;
   }
 
+  export function compressText(text: string): string;
+  /** @throws {OpenError} */
+  export function expandText(value: string, lang: string): string;
   export function installCatalog(lang: string, catalog: string): void;
   export default function init(options: { module_or_path: Response | URL }): Promise<unknown>;
 }

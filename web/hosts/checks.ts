@@ -97,7 +97,8 @@ async function keepsKeys({ page, figure }: Visit): Promise<void> {
 async function drags({ page, figure }: Visit): Promise<void> {
   const slider = figure.locator("[name=rf]");
   const { width, height } = await box(slider);
-  for (const [from, to, replicas] of [[0.5, 0.97, 5], [0.97, 0.5, 3]]) {
+  // Five replicas are shown beside the three of the run before.
+  for (const [from, to, replicas] of [[0.5, 0.97, 3 + 5], [0.97, 0.5, 3]]) {
     await slider.scrollIntoViewIfNeeded();
     const { x, y } = await box(slider);
     await page.mouse.move(x + width * from, y + height / 2);

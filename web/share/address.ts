@@ -8,7 +8,7 @@ const PRIVATE_HOSTS = [
   /^\[(::1?\]|f[cd]\w\w:|fe80:)/,
 ];
 
-export function addressProblem(base: string): "addressFile" | "addressLocal" | "addressInsecure" | undefined {
+export function addressProblem(base = "file:///"): "addressFile" | "addressLocal" | "addressInsecure" | undefined {
   const { protocol, hostname } = new URL(base);
   if (protocol === "file:") return "addressFile";
   if (PRIVATE_HOSTS.some((pattern) => pattern.test(hostname))) return "addressLocal";

@@ -1,11 +1,12 @@
 // A preview of the picture, with a button for each file type.
 
+import { svgUrl } from "../export/html.ts";
 import { gif, type GifOptions, png, svg, TooManySteps } from "../export/pictures.ts";
 import { button, element } from "../figure/dom.ts";
 import type { FileType } from "./destinations.ts";
 import type { Messages } from "./messages.ts";
 import type { OpenFigure } from "./player.ts";
-import { download, format } from "./text.ts";
+import { download, fileStem, format, nameAndSize } from "./text.ts";
 
 interface Options extends OpenFigure {
   stem: string;
@@ -13,6 +14,12 @@ interface Options extends OpenFigure {
   messages: Messages;
   /** Aborted when the buttons go away. */
   signal: AbortSignal;
+}
+
+/** A picture's name says which side of a switch it has. */
+export function pictureStem(text: string, { player }: OpenFigure): string {
+  const side = player.outline().result ? "both" : player.sideName()?.toLowerCase().replace(/[^a-z0-9.]+/g, "-");
+  return [fileStem(text), side].filter(Boolean).join("-");
 }
 
 export const fileName = (stem: string, type: FileType): string => `${stem}.${type === "animatedSvg" ? "svg" : type}`;
@@ -29,7 +36,7 @@ export function fileButtons(types: FileType[], options: Options): HTMLElement {
   const status = element("span", { role: "status" });
   const dark = Object.assign(element("input", { type: "checkbox" }), { checked: options.dark });
   const theme = () => (dark.checked ? "dark" : "light");
-  const draw = () => (preview.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(player.still(scene, theme()))}`);
+  const draw = () => (preview.src = svgUrl(player.still(scene, theme())));
   dark.addEventListener("change", draw);
   draw();
 
@@ -46,7 +53,7 @@ export function fileButtons(types: FileType[], options: Options): HTMLElement {
       const onProgress = (done: number, total: number) => (progress.value = done / total);
       const file = await render(type, options, { theme: theme(), signal: current.signal, onProgress });
       download(file, fileName(stem, type));
-      status.textContent = `${fileName(stem, type)} · ${Math.ceil(file.size / 1000)} kB`;
+      status.textContent = nameAndSize(fileName(stem, type), file);
     } catch (error) {
       if (current.signal.aborted) return;
       status.textContent = error instanceof TooManySteps

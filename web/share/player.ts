@@ -12,8 +12,15 @@ export interface OpenFigure {
 
 /** For a run the scene is the one nearest to its position, and the caller frees the player. */
 export function openFigure(subject: Subject, text: string): OpenFigure {
-  if (subject.kind === "figure") return subject;
+  if (subject.kind === "figure") return { player: subject.player, scene: subject.scene };
   const player = subject.open(text);
+  player.compare(subject.before);
   const distances = player.outline().scenes.map((_, scene) => Math.abs(Number(new URLSearchParams(player.query(scene)).get("at")) - subject.position));
-  return { player, scene: distances.indexOf(Math.min(...distances)) };
+  return { player, scene: distances.lastIndexOf(Math.min(...distances)) };
+}
+
+/** Both sides of its switch at their result, unless it shows two runs already. The caller frees the player. */
+export function openBothSides(figure: OpenFigure): OpenFigure | undefined {
+  const player = figure.player.outline().result ? undefined : figure.player.withBothSides();
+  return player && { player, scene: player.outline().result?.scene ?? 0 };
 }

@@ -9,6 +9,8 @@ interface Common {
   title: string;
   /** As in a link: `rf=3&min=1`. */
   settings: string;
+  /** Those of a second run, which is shown as "Before". */
+  before?: string;
 }
 
 /** A figure, in a page or beside the editor. */
@@ -23,6 +25,8 @@ export interface SharedFigure extends Common {
   /** Counted from 0. */
   side: number;
   controls: string;
+  /** The text as the value of a link's `z`. */
+  compressed: string;
 }
 
 /** A run of the playground. Written by `web/src/app/share.rs`. */
@@ -42,8 +46,8 @@ export interface SharedRun extends Common {
 export type Subject = SharedFigure | SharedRun;
 
 export interface Page {
-  /** The address of the Highwater site, with a trailing slash. */
-  base: string;
+  /** The address of the Highwater site, with a trailing slash. A page that is one file may have none. */
+  base?: string;
   dark: boolean;
 }
 

@@ -22,3 +22,5 @@ export function download(content: Blob, name: string): void {
   element("a", { href, download: name }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
+
+export const nameAndSize = (name: string, file: Blob): string => `${name} · ${Math.ceil(file.size / 1000)} kB`;

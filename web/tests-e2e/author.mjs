@@ -25,11 +25,17 @@ export async function template(page, name) {
   await page.getByRole("button", { name }).click();
 }
 
+/** The tests' readers are on this machine. */
+export async function allowLocalLinks(page) {
+  if (!(await page.locator(".address input").inputValue())) await page.locator(".address button").click();
+}
+
 /** Copies the first snippet for a destination, or the one folded under `alternative`. */
 export async function copy(page, destination, alternative) {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.bringToFront();
   await page.getByRole("radio", { name: destination }).check();
+  await allowLocalLinks(page);
   const step = alternative ? page.locator("dialog details", { has: page.getByText(alternative, { exact: true }) }) : page.locator("dialog section");
   if (alternative) await step.locator("summary").click();
   await step.locator(".actions button").click();

@@ -123,7 +123,7 @@ test("a schedule that was found travels in a link", async (t) => {
   await ask(page);
   await page.getByTestId("search-play").click();
   const title = await page.getByTestId("title").innerText();
-  await page.waitForFunction(() => location.hash.includes("/own-text?text="));
+  await page.waitForFunction(() => /\/own-text\?(text|z)=/.test(location.hash));
   const hash = await page.evaluate(() => location.hash.slice(1));
   const other = await open(t, { lang: "en", hash });
   assert.equal(await other.page.getByTestId("title").innerText(), title);

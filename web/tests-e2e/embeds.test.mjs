@@ -99,11 +99,14 @@ test("a frame shows its controls in any column, also without its styles and at t
 test("a link that was cut says that it is incomplete, and a whole one does not", async (t) => {
   const { page, snippet } = await shared(t, "Link");
   assert.doesNotMatch(snippet, /scene=/);
-  for (const [link, warnings] of [[snippet, 0], [snippet.replaceAll("+", "%20"), 0], [snippet.split("%0Astop")[0], 1], [snippet.slice(0, -2), 1]]) {
+  const released = snippet.replace(/#.*/, `#length=${`langentext${TEXT}`.length}&${new URLSearchParams({ lang: "en", text: TEXT })}`);
+  const whole = [snippet, released, released.replaceAll("+", "%20")].map((link) => [link, 0]);
+  const cut = [snippet.slice(0, -60), snippet.slice(0, -2), released.split("%0Astop")[0]].map((link) => [link, 1]);
+  for (const [link, warnings] of [...whole, ...cut]) {
     const reader = await page.context().newPage();
     await reader.goto(link);
     await reader.locator(".say, .mistakes").waitFor();
-    assert.equal(await reader.locator(".incomplete").count(), warnings, link);
+    assert.equal(await reader.getByText("This link is incomplete").count(), warnings, link);
     await reader.close();
   }
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { copy } from "./author.mjs";
+import { copy, publish } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { useBrowser } from "./browser.mjs";
 import { drag } from "./mouse.mjs";
@@ -54,7 +54,7 @@ test("the sliders cause a loss and prevent it, and a copied link keeps them", as
   const page = await openFigure(t, { scenario: "wait-or-lose", controls: "rf,min,unclean" });
   assert.equal(await losesRecord(page), false);
   await page.getByRole("switch", { name: "unclean election" }).check();
-  assert.match(await page.locator(".notice").innerText(), /unclean.leader.election.enable=true.* lost/);
+  assert.match(await page.locator(".say").innerText(), /Cost: .* lost/);
   assert.equal(await losesRecord(page), true);
   await drag(page.getByRole("slider", { name: "replication.factor" }), 5);
   assert.equal(await losesRecord(page), true);
@@ -83,4 +83,31 @@ test("a line in the text shows sliders, which fit a narrow phone", async (t) => 
 test("an unknown control is named", async (t) => {
   const page = await openFigure(t, { controls: "rf,lag" });
   assert.match(await page.locator(".mistakes").innerText(), /lag.*rf, min, unclean/);
+});
+
+test("a page has the sliders that matter, which show two runs, and the playground gets both", async (t) => {
+  const { page } = await open(t, { path: "en/acks-and-a-crash.html", started: false, width: 390, height: 664 });
+  await page.getByRole("slider", { name: "acks" }).press("ArrowLeft");
+  assert.equal(await page.getByRole("switch").count(), 0, "no replica is stale");
+  assert.match(await page.locator("[data-run=before]").textContent(), /acks=all.*m2 kept/);
+  assert.match(await page.locator("[data-run=now]").textContent(), /acks=1.*m2 lost/);
+  const lines = await page.locator(".result").allInnerTexts();
+  assert.match(lines[1], /Cost: 1 acknowledged record is lost/);
+  await assertAccessible(page, "two runs");
+
+  const playground = await page.locator(".highwater-try-it").getAttribute("href");
+  await page.getByRole("button", { name: "Close" }).press("Enter");
+  assert.equal(await page.locator("[data-run]").count(), 0);
+  assert.equal(await losesRecord(page), true);
+  await page.goto(playground);
+  await page.getByTestId("before-heading").getByText("acks=all").waitFor();
+  for (const line of lines) await page.locator(".result", { hasText: line.trim() }).waitFor();
+});
+
+test("in a frame, the same page keeps its switch and its height", async (t) => {
+  const { page } = await open(t, { path: "en/choosing-acks.html", started: false });
+  const frame = (await publish(t, page, `<iframe width="768" height="600" src="${page.url()}"></iframe>`)).frameLocator("iframe");
+  await frame.getByRole("button", { name: "acks=1" }).waitFor();
+  assert.equal(await frame.getByRole("slider").count(), 0);
+  assert.equal((await frame.locator("highwater-figure").boundingBox()).height, 430);
 });

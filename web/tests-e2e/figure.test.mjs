@@ -163,7 +163,7 @@ test("a figure is a table, a diagram and a file as well", async (t) => {
   await inside(page, ".more").click();
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByRole("radio", { name: "Slides" }).check();
-  assert.equal((await download(page, "SVG")).name, "two-crashes.svg");
+  assert.equal((await download(page, "SVG")).name, "two-crashes-kafka-0.10.svg");
   assert.match(await copy(page, "GitHub", "Mermaid"), /sequenceDiagram/);
   await page.keyboard.press("Escape");
   await inside(page, ".panel button").filter({ hasText: "table" }).click();
@@ -271,7 +271,7 @@ test("the menu leads to the same moment in the playground", async (t) => {
   await inside(page, ".more").click();
   await assertAccessible(page, "a figure's panel");
   const link = await inside(page, ".panel a").first().getAttribute("href");
-  assert.match(link, /#two-crashes\?gen=kip101&at=\d+$/);
+  assert.match(link, /#\w{4}\/two-crashes\?gen=kip101&at=\d+$/);
 });
 
 test("a link plays the text that it carries", async (t) => {
@@ -292,7 +292,7 @@ test("one file has everything, and runs from a disk", async (t) => {
   assert.equal(await page.locator("select").inputValue(), "two-crashes");
   await page.locator("select").selectOption("second-partition");
   await inside(page, "h3").filter({ hasText: /재시작|restart/ }).waitFor();
-  assert.ok(statSync(join(DIST, "offline.html")).size <= 1_300_000);
+  assert.ok(statSync(join(DIST, "offline.html")).size <= 1_450_000);
 });
 
 test("settings that are none are named in the figure's place", async (t) => {

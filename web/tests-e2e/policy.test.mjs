@@ -46,8 +46,7 @@ test("before.html reports", async (t) => {
 test("offline.html starts although its inline script is blocked", async (t) => {
   const { page, problems } = await open(t, { path: "offline.html", started: false, expectProblems: true });
   await page.locator(".go").waitFor();
-  assert.equal(problems.length, 1);
-  assert.match(problems[0], /inline script/);
+  assert.deepEqual(problems.map((problem) => /inline (script|style)/.exec(problem)?.[1]), ["style", "script", "script"]);
 });
 
 test("every other page starts", async (t) => {

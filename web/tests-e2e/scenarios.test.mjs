@@ -44,7 +44,7 @@ test("a link opens each scenario of the menu with the run that is pinned for it"
   const { page } = await open(t, { lang: "en" });
   const offered = await page.getByTestId("scenario-picker").locator("option").evaluateAll((found) => found.map((option) => option.value));
   const runs = offered.flatMap((name, index) => GENERATION_RUNS.filter(({ slug }) => slug === name)[index % 6] ?? []);
-  assert.ok(runs.length >= 107, `${runs.length} runs`);
+  assert.ok(runs.length >= 119, `${runs.length} runs`);
   for (const { slug, settings, events } of runs) {
     await page.evaluate((hash) => { location.hash = hash; }, `${slug}?${settings}`);
     await page.getByTestId("digest").filter({ hasText: events }).waitFor({ state: "attached" });

@@ -1,13 +1,15 @@
 // The Share dialog. What it copies is pasted into a page of another origin and played there.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { deflateSync } from "node:zlib";
 
 import MarkdownIt from "markdown-it";
 
-import { copy, download, publish, SETUP, template, WRITE, write } from "./author.mjs";
+import { allowLocalLinks, copy, download, publish, SETUP, template, WRITE, write } from "./author.mjs";
 import { assertAccessible } from "./axe.mjs";
 import { DIST, useBrowser } from "./browser.mjs";
 
@@ -81,9 +83,10 @@ test("a figure on another site shares its settings, side and scene, and loads th
 });
 
 test("the playground shares its run as an element and as pictures, however long its text", async (t) => {
-  const text = encodeURIComponent(`${SETUP}# ${"긴".repeat(2100)}\nproduce m\nuntil acked m\n`);
+  const text = encodeURIComponent(`${SETUP}# ${String.fromCharCode(...Array.from({ length: 2100 }, (_, index) => 0xac00 + index))}\nproduce m\nuntil acked m\n`);
   const { page } = await open(t, { path: "index.html", hash: `own-text?rf=2&at=3&text=${text}`, started: true });
   await page.getByTestId("share").click();
+  await allowLocalLinks(page);
   await shows(page, ".warning", "more than 2,000");
   const frame = (await publish(t, page, await copy(page, "own site"))).frameLocator("iframe");
   assert.match(await frame.getByTestId("open-full").getAttribute("href"), /own-text\?rf=2&at=3$/);
@@ -107,10 +110,59 @@ test("an address that readers can't reach is pointed out, and can be replaced", 
     await page.getByLabel("Public address").fill(address);
     await shows(page, ".address", note);
   }
-  assert.match(await copy(page, "Link"), /^https:\/\/example.org\/hw\/en\/two-crashes.html#/);
+  assert.match(await copy(page, "Link"), /^https:\/\/example.org\/hw\/figure.html#scenario=two-crashes&/);
 
   await page.goto(pathToFileURL(join(DIST, "offline.html")).href);
   await shareFigure(page);
-  await shows(page, ".address", "내 컴퓨터의 파일");
+  await shows(page, ".address", "공개 주소에 배포한");
   assert.equal(await page.locator("script[src*=share]").count(), 0, "the file has the dialog inline");
+});
+
+test("without a public address, every destination has a download and no dead link", async (t) => {
+  const { page } = await open(t, { path: "en/acks-and-a-crash.html" });
+  await shareFigure(page);
+  await page.getByRole("radio", { name: "Obsidian" }).waitFor();
+  const destinations = await page.getByRole("radio").all();
+  assert.equal(destinations.length, 9);
+  for (const destination of destinations) {
+    await destination.check();
+    assert.ok(await page.getByRole("button", { name: "↓" }).first().isVisible());
+    assert.doesNotMatch(await page.locator(".steps").textContent(), /127\.0\.0\.1/);
+  }
+  await page.goto(await page.getByRole("link", { name: "GitHub Pages" }).getAttribute("href"));
+  await shows(page, "h1", "GitHub Pages");
+});
+
+test("a picture is named after its side, or has both", async (t) => {
+  const { page } = await open(t, { path: "en/acks-and-a-crash.html" });
+  await shareFigure(page);
+  await page.getByRole("radio", { name: "Slides" }).check();
+  assert.equal((await download(page, "SVG")).name, "acks-and-a-crash-acks-all.svg");
+  await page.getByLabel("Both sides").check();
+  assert.match((await download(page, "SVG")).content.toString(), />acks=1<[^]*>m2 lost<[^]*>acks=all<[^]*>m2 kept<[^]*Gain/);
+  for (const type of ["PNG", "GIF"]) {
+    const { name, content } = await download(page, type);
+    assert.equal(name, `acks-and-a-crash-both.${type.toLowerCase()}`);
+    assert.ok(content.subarray(0, 4).includes(type));
+  }
+});
+
+test("a link has its text compressed, and is refused if that is truncated or too long", async (t) => {
+  const text = `${readFileSync(join(DIST, "scenarios/course/minimum-in-sync.hw"), "utf8").split("\nlesson")[0]}say "Mine."`;
+  const { page } = await open(t, { path: "figure.html", hash: new URLSearchParams({ text }).toString() });
+  await shareFigure(page);
+  const link = await copy(page, "Link");
+  t.diagnostic(`${link.length} characters`);
+  assert.ok(link.length <= 4530 / 2);
+  const tooLong = deflateSync("#".repeat(20e6)).toString("base64url");
+  for (const [address, selector, expected] of [
+    [`${link}&scene=99`, ".say", "Mine."],
+    [link.slice(0, 900), ".mistakes", "incomplete"],
+    [link.replace(/#.*/, `#lang=en&z=${tooLong}`), ".mistakes", "more than 250"],
+    [link.replace(/figure.html.*/, `?lang=en#own-text?z=${tooLong}`), "main", "more than 250"],
+  ]) {
+    await page.goto("about:blank");
+    await page.goto(address);
+    await shows(page, selector, expected);
+  }
 });

@@ -19,8 +19,8 @@ async function assertOutcome(page, setting, outcome) {
 }
 
 for (const [id, value, setting, outcome] of [
-  // With two replicas the two crashes leave no broker to elect.
-  ["rf", 2, "replication.factor=2", /offline/],
+  // With two replicas there is no third one to cut off.
+  ["rf", 2, "replication.factor=2", /which faults happen/],
   // Before KIP-101 a follower truncates to its high watermark, whatever these settings are.
   ["rf", 5, "replication.factor=5", LOST],
   ["min-isr", 1, "min.insync.replicas=1", LOST],

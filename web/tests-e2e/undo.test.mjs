@@ -55,7 +55,7 @@ test("a reload restores a run whose text is too long for the address", async (t)
   const { page } = await open(t, { hash: `own-text?text=${encodeURIComponent(text)}`, held: false });
   await click(page, "power-1");
   const own = await script(page);
-  assert.ok(await reader.comes(page, () => page.url().includes("do=") && !page.url().includes("text=")));
+  assert.ok(await reader.comes(page, () => page.url().includes("do=") && !/[?&](text|z)=/.test(page.url())));
   await page.reload();
   assert.equal(await script(page), own);
 });

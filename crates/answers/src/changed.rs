@@ -39,6 +39,7 @@ pub struct Change {
     /// The strongest `acks` before and now.
     acks: [Acks; 2],
     differences: Vec<Difference>,
+    has_same_faults: bool,
 }
 
 impl Change {
@@ -55,15 +56,25 @@ impl Change {
             before: (*before.settings(), compared_outcome(before)),
             now: (*now.settings(), outcome),
             acks: [before.acks(), now.acks()],
+            has_same_faults: before.has_same_faults(now),
             // While traffic goes on, the last state depends on how far the run was played.
             differences: if now.is_live() { Vec::new() } else { differences(before, now) },
         }
+    }
+
+    /// Whether both runs met the same failure. Otherwise neither can be called better.
+    #[must_use]
+    pub fn has_same_faults(&self) -> bool {
+        self.has_same_faults
     }
 
     /// Which settings differ, and what that does to losses and costs.
     #[must_use]
     pub fn headline(&self, lang: Lang) -> String {
         let (before, now) = (&self.before, &self.now);
+        if !self.has_same_faults {
+            return headline::of_other_faults(&self.scenario, &before.0, (&now.0, &now.1), lang);
+        }
         headline(&self.scenario, (&before.0, &before.1), (&now.0, &now.1), lang)
     }
 

@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 use highwater_args::{Generations, NameParser, SettingFlags, generations};
 use highwater_figure::{Figure, Film, Palette, STYLE};
 use highwater_raster::{Fonts, Rasterizer};
+use highwater_scenario::Settings;
 
 use crate::args::{LangArgs, number};
 use crate::outcome::CommandResult;
@@ -29,6 +30,9 @@ pub(crate) struct SvgArgs {
     /// Animate all scenes
     #[arg(long, group = "scenes")]
     animated: bool,
+    /// Draw two runs: the scenario's own beside that under the settings' flags, or else both sides of its contrast
+    #[arg(long)]
+    both: bool,
     /// Color scheme; in a PNG or GIF, auto is light
     #[arg(long, default_value = "auto", value_parser = theme())]
     theme: Palette,
@@ -117,7 +121,24 @@ fn figure(args: &SvgArgs) -> Result<Figure, CommandResult> {
     let settings = settings.with_generation(generation);
     source::kafka(&scenario, &settings)?;
     let settings = settings.without_defaults(&scenario);
-    Ok(Figure::new(scenario, settings))
+    let mut figure = Figure::new(scenario, settings);
+    if !args.both {
+        return Ok(figure);
+    }
+    // A version is compared only if nothing else differs.
+    figure.compare_with(Some(settings.of_version()));
+    if figure.comparison().is_none() {
+        if let Some(sides) = figure.with_both_sides() {
+            return Ok(sides);
+        }
+        figure.compare_with(Some(Settings::NONE));
+    }
+    figure.comparison().is_some().then_some(figure).ok_or_else(|| {
+        CommandResult::bad_input(format!(
+            "{}: --both needs a contrast, or a flag that changes the run, such as --rf 2",
+            args.source
+        ))
+    })
 }
 
 /// A scene, counted from 1, or the animation, as SVG.

@@ -29,7 +29,8 @@ fn one_sentence_says_what_a_setting_changed() {
         ),
         (
             "two-crashes --rf 2",
-            "With replication.factor=2 nothing is lost; the partition goes offline instead.",
+            // Without a third replica, no link is cut.
+            "These settings change which faults happen",
         ),
         (
             "wait-or-lose --unclean true",

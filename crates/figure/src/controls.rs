@@ -4,10 +4,14 @@ use std::rc::Rc;
 
 use highwater_answers::changed::Change;
 use highwater_phrase::Lang;
+use highwater_playground::result::{Effect, RunResult};
+use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
+use highwater_scenario::Timeline;
 use highwater_scenario::settings::Setting;
+use highwater_scenario::sweep::RF_MAX;
 
-use crate::Figure;
+use crate::{Comparison, Figure};
 
 impl Figure {
     /// Whether one of these controls changes the same setting as the switch.
@@ -29,4 +33,109 @@ impl Figure {
         *self = figure;
         Some(sentence)
     }
+
+    /// Changes a setting as a control does: the run before the first change stays beside the new one.
+    /// Returns a sentence on the change if there is no such pair to show.
+    #[doc(hidden)]
+    pub fn move_control(&mut self, changed: Settings, lang: Lang) -> Option<String> {
+        let now = self.take()?.timeline();
+        let before = self.comparison.as_ref().map_or(now, |it| it.before.timeline());
+        let mut settings = changed.over(now.settings());
+        // The writes of a script can differ in `acks`, and do so again when the control is moved back.
+        if changed.acks() == Some(before.acks()) {
+            settings = settings.with_acks(before.settings().acks());
+        }
+        let mut figure =
+            Figure::new(Rc::clone(&self.scenario), settings.without_defaults(&self.scenario));
+        figure.compare_with(Some(*before.settings()));
+        let now = figure.take()?.timeline();
+        let needs_sentence = figure.comparison.is_none()
+            && !self.scenario.plays_alike(before.settings(), now.settings());
+        let sentence = needs_sentence.then(|| Change::new(before, now).headline(lang));
+        *self = figure;
+        sentence
+    }
+
+    /// Shows the run under other settings as "Before", or closes it.
+    #[doc(hidden)]
+    pub fn compare_with(&mut self, before: Option<Settings>) {
+        let now = self.take().map(|it| *it.timeline().settings());
+        self.comparison =
+            before.zip(now).and_then(|(before, now)| Comparison::new(&self.scenario, before, now));
+    }
+
+    /// The two runs, while there are two.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn comparison(&self) -> Option<&Comparison> {
+        self.comparison.as_ref()
+    }
+
+    /// A figure with both sides of the switch in one picture.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_both_sides(&self) -> Option<Figure> {
+        let [first, _] = &self.takes[..] else { return None };
+        let mut figure = Figure::new(Rc::clone(&self.scenario), self.settings);
+        figure.choose(1);
+        figure.compare_with(Some(*first.timeline().settings()));
+        figure.comparison.is_some().then_some(figure)
+    }
+
+    /// Where the controls stand.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn control_values(&self) -> Settings {
+        self.take().map_or(Settings::NONE, |it| control_values(it.timeline()))
+    }
+
+    /// The controls with a position at which the same faults have another outcome, on either side of the switch.
+    /// The setting of the switch itself is always among them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn relevant_controls(&self) -> Vec<Setting> {
+        let matters = |setting, run: &Timeline| {
+            other_positions(setting, run).any(|it| changes_outcome(run, it))
+        };
+        Setting::with_control()
+            .filter(|it| {
+                self.contrast_is_among(&[*it])
+                    || self.takes.iter().any(|take| matters(*it, take.timeline()))
+            })
+            .collect()
+    }
+}
+
+fn control_values(run: &Timeline) -> Settings {
+    let scenario = run.model();
+    scenario.effective_settings(&run.settings().in_force(scenario)).with_acks(Some(run.acks()))
+}
+
+/// The settings of a run with one control moved. `acks=0` and a minimum above the replication factor would matter in
+/// nearly any script.
+fn other_positions(setting: Setting, run: &Timeline) -> impl Iterator<Item = Settings> {
+    let own = control_values(run);
+    let positions: Vec<Settings> = match setting {
+        Setting::Acks => {
+            [Acks::All, Acks::Leader].map(|it| Settings::NONE.with_acks(Some(it))).into()
+        }
+        Setting::UncleanElection => [0, 1].map(|it| Settings::NONE.with(setting, Some(it))).into(),
+        _ => (1..=RF_MAX).map(|it| Settings::NONE.with(setting, Some(it.into()))).collect(),
+    };
+    let is_usable = move |position: &Settings| {
+        let moved = position.over(&own);
+        moved != own && moved.min_insync_replicas() <= moved.replication_factor()
+    };
+    positions
+        .into_iter()
+        .filter(is_usable)
+        .map(|it| it.over(run.settings()).without_defaults(run.model()))
+}
+
+/// Storage and the time to acknowledge change in every script, so they don't count.
+fn changes_outcome(before: &Timeline, settings: Settings) -> bool {
+    let Ok(now) = Timeline::run(Rc::clone(before.model()), settings) else { return false };
+    let result = RunResult::of_change(before, &now, Rc::new(Change::new(before, &now)));
+    let effects = result.and_then(|it| it.effects()).unwrap_or_default().concat();
+    effects.iter().any(|it| !matches!(it, Effect::Storage | Effect::AckTime))
 }

@@ -15,6 +15,7 @@ use std::ops::Range;
 
 use highwater_phrase::Lang;
 use highwater_scene::draw::{Anchor, Shape, Style};
+use highwater_scene::sketch::travel::Flight;
 use highwater_scene::sketch::{PictureSize, lines};
 use highwater_scene::svg;
 
@@ -110,7 +111,7 @@ impl Film<'_> {
         let mut clock = LayerTimes::default();
         let mut layers: Vec<_> =
             self.steps(take).iter().map(|step| self.layer(&mut clock, take, step)).collect();
-        let head = self.head(&clock.rules, self.height(take, 0..take.scenes().len()));
+        let head = self.head(&clock.rules, self.height(take, 0..self.scene_count(take)));
         // A renderer without CSS shows only the last layer, so only that one needs attributes.
         let last = layers.pop().unwrap_or_default();
         let mut out = StyleSheet::parse(&self.css()).apply(&format!("{head}{last}</svg>\n"));
@@ -120,13 +121,34 @@ impl Film<'_> {
         out
     }
 
+    /// An animation of two runs ends with their result.
+    fn scene_count(&self, take: &Take) -> usize {
+        self.figure.comparison().map_or(take.scenes().len(), |it| it.result_scene + 1)
+    }
+
+    /// The messages that leave at the end of a step.
+    fn flights(&self, take: &Take, step: &Step) -> Vec<Flight> {
+        if step.next.0 == self.scene_count(take) {
+            return Vec::new();
+        }
+        self.figure.flights(step.next, PICTURE, self.lang)
+    }
+
+    fn paragraphs(&self, take: &Take, scene: usize) -> Vec<String> {
+        match self.figure.comparison() {
+            Some(comparison) => comparison.paragraphs(scene, self.lang),
+            None => vec![take.text(scene, self.lang)],
+        }
+    }
+
     fn steps(&self, take: &Take) -> Vec<Step> {
         let mut steps = Vec::new();
-        for (scene, shot) in take.scenes().iter().enumerate() {
+        for scene in 0..self.scene_count(take) {
+            let beats = self.figure.beat_count(scene);
             let reading_ms =
-                take.text(scene, self.lang).chars().count() as u32 * LETTER_MS + READ_MS;
-            steps.extend((0..shot.beats.len()).map(|beat| {
-                let (caption, next, duration_ms) = if beat + 1 == shot.beats.len() {
+                self.paragraphs(take, scene).concat().chars().count() as u32 * LETTER_MS + READ_MS;
+            steps.extend((0..beats).map(|beat| {
+                let (caption, next, duration_ms) = if beat + 1 == beats {
                     (scene, (scene + 1, 0), reading_ms)
                 } else {
                     (scene.saturating_sub(1), (scene, beat + 1), ARRIVAL_MS)
@@ -139,9 +161,9 @@ impl Film<'_> {
 
     /// A picture for its time, with what travels at its end on the way to the next one.
     fn layer(&self, clock: &mut LayerTimes, take: &Take, step: &Step) -> String {
-        let ways = take.flights(step.next.0, step.next.1, PICTURE, self.lang);
+        let ways = self.flights(take, step);
         let moving = if ways.is_empty() { 0 } else { TRAVEL_MS };
-        let is_end = step.next.0 == take.scenes().len();
+        let is_end = step.next.0 == self.scene_count(take);
         let id = clock.layer(step.duration_ms, moving, is_end);
         let hidden = if is_end { "" } else { r#" visibility="hidden""# };
         let mut out = format!(r#"<g id="l{id}" class="layer"{hidden}>"#);
@@ -200,7 +222,9 @@ impl Film<'_> {
             text: title,
         }));
         let sides = self.figure.sides();
-        if let Some(side) = sides.get(self.figure.side()) {
+        if let Some(side) =
+            sides.get(self.figure.side()).filter(|_| self.figure.comparison().is_none())
+        {
             out.push_str(&self.element(&Shape::Text {
                 class: [Style::Small, Style::None, Style::None],
                 anchor: Anchor::End,
@@ -213,18 +237,20 @@ impl Film<'_> {
     }
 
     fn picture(&self, out: &mut String, take: &Take, scene: usize, beat: usize) {
-        let snapshot = take.snapshot(scene, beat);
         let _ = write!(out, r#"<g transform="translate(0 {PICTURE_Y})">"#);
-        out.push_str(&to_svg(&take.diagram(&snapshot, PICTURE, self.lang)));
+        out.push_str(&match self.figure.comparison() {
+            Some(comparison) => comparison.picture((scene, beat), PICTURE, false, self.lang),
+            None => to_svg(&take.diagram(&take.snapshot(scene, beat), PICTURE, self.lang)),
+        });
         out.push_str("</g>");
     }
 
     fn caption(&self, take: &Take, scene: usize) -> Caption {
-        let text = take.text(scene, self.lang);
-        let warning = take.warning(scene, self.lang);
+        let texts = self.paragraphs(take, scene);
+        let warning = self.figure.warning(scene, self.lang);
         let (size, line_height, class) =
             if warning.is_some() { (SMALL_TEXT, SMALL_LINE, "s") } else { (TEXT, LINE, "t say") };
-        let paragraphs = warning.map(|warning| format!("⚠ {warning}")).into_iter().chain([text]);
+        let paragraphs = warning.map(|warning| format!("⚠ {warning}")).into_iter().chain(texts);
         Caption {
             lines: paragraphs.flat_map(|text| lines(&text, size, WIDTH - 44)).collect(),
             line_height,

@@ -8,6 +8,7 @@
 //! verdict and no rule: what is lost, the engine says, and why, [`highwater_answers`].
 
 mod beat;
+mod comparison;
 mod compat;
 mod controls;
 mod film;
@@ -20,6 +21,8 @@ mod take;
 pub mod words;
 
 pub use beat::Beat;
+#[doc(hidden)]
+pub use comparison::Comparison;
 pub use film::{Film, Frame, Palette, TooManySteps};
 pub use reason::{Judgement, Reason, Riddle};
 pub use take::{Shot, Take};
@@ -33,9 +36,8 @@ use highwater_scenario::ScenarioError;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Fit, Settings};
-use highwater_scene::diagram::Subject;
-use highwater_scene::model::Span;
 use highwater_scene::sketch::PictureSize;
+use highwater_scene::sketch::travel::Flight;
 
 use sides::Side;
 
@@ -53,6 +55,8 @@ pub struct Figure {
     takes: Vec<Take>,
     /// Which one is shown.
     side: usize,
+    /// That one beside another run.
+    comparison: Option<Comparison>,
 }
 
 impl Figure {
@@ -73,17 +77,17 @@ impl Figure {
             take.compare_with(side.written);
             Some(take)
         };
-        let takes: Vec<Take> = sides.iter().filter_map(play).collect();
+        let mut takes: Vec<Take> = sides.iter().filter_map(play).collect();
+        picture::align(&mut takes);
         let own = sides.iter().position(|side| side.is_chosen);
-        let mut figure = Figure {
+        Figure {
             scenario,
             settings,
             released: Default::default(),
             takes,
             side: own.unwrap_or(0),
-        };
-        figure.align();
-        figure
+            comparison: None,
+        }
     }
 
     /// Plays a scenario that names a generation under a release, unless that changes its story.
@@ -102,20 +106,6 @@ impl Figure {
                 it.takes.iter().filter(|it| it.timeline().fit() != Fit::Changed).count() == sides
             })
             .unwrap_or_else(|| Figure::new(scenario, Settings::NONE))
-    }
-
-    /// All takes have the same axis and nodes, so that a switch moves nothing that is the same.
-    fn align(&mut self) {
-        let courses = self.takes.iter().map(|take| take.course);
-        let whole = courses.reduce(|a, b| Span { from: a.from.min(b.from), to: a.to.max(b.to) });
-        let subject = picture::subject(&self.takes);
-        for take in &mut self.takes {
-            take.subject = subject.clone();
-            // The sides can differ in the size of the group.
-            take.subject.members =
-                Subject::of(take.timeline().last(), take.timeline().events()).members;
-            take.course = whole.unwrap_or(take.course);
-        }
     }
 
     /// The scenario.
@@ -151,15 +141,15 @@ impl Figure {
 
     /// Shows another side; one that there is not is ignored.
     pub fn choose(&mut self, side: usize) {
-        if side < self.takes.len() {
-            self.side = side;
+        if side < self.takes.len() && side != self.side {
+            (self.side, self.comparison) = (side, None);
         }
     }
 
     /// What is shown; `None` for a scenario that can't be started.
     #[must_use]
     pub fn take(&self) -> Option<&Take> {
-        self.takes.get(self.side)
+        self.comparison.as_ref().map(|it| &it.now).or(self.takes.get(self.side))
     }
 
     /// The picture at the end of a beat of a scene, as SVG. `compared` marks what is otherwise on the other side.
@@ -171,14 +161,47 @@ impl Figure {
         compared: bool,
         lang: Lang,
     ) -> String {
+        if let Some(comparison) = &self.comparison {
+            return picture::with_patterns(&comparison.picture((scene, beat), room, true, lang));
+        }
         let Some(take) = self.take() else { return String::new() };
         let view = take.snapshot(scene, beat);
         let other = self.other().filter(|_| compared).map(|other| other.snapshot(scene, beat));
         let is_end = take.scenes().get(scene).is_none_or(|scene| scene.beats.len() <= beat + 1);
         let asked = if is_end { take.asked(scene, lang) } else { None };
-        picture::to_svg_with_patterns(
-            &take.diagram(&view, room, lang).highlight(asked).compare(other.as_deref()),
-        )
+        let diagram = take.diagram(&view, room, lang).highlight(asked).compare(other.as_deref());
+        picture::with_patterns(&picture::to_svg(&diagram))
+    }
+
+    /// The number of beats that lead to a scene.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn beat_count(&self, scene: usize) -> usize {
+        let shown = self.take().into_iter().chain(self.comparison.as_ref().map(|it| &it.before));
+        shown.filter_map(|take| Some(take.scenes().get(scene)?.beats.len())).max().unwrap_or(0)
+    }
+
+    /// What travels through the picture during a beat of a scene.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn flights(
+        &self,
+        (scene, beat): (usize, usize),
+        room: PictureSize,
+        lang: Lang,
+    ) -> Vec<Flight> {
+        match &self.comparison {
+            Some(comparison) => comparison.flights((scene, beat), room, lang),
+            None => self.take().map_or_else(Vec::new, |take| take.flights(scene, beat, room, lang)),
+        }
+    }
+
+    /// The warning of a scene. A result says by itself if a step did not apply.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn warning(&self, scene: usize, lang: Lang) -> Option<String> {
+        let is_result = self.comparison.as_ref().is_some_and(|it| it.result_scene == scene);
+        self.take().filter(|_| !is_result)?.warning(scene, lang)
     }
 
     /// Looks at every moment of every side once.

@@ -3,6 +3,7 @@
 use highwater_phrase::Lang;
 use highwater_scenario::concept::Concept;
 use highwater_scene::diagram::{Diagram, Omitted, PictureSize, Subject};
+use highwater_scene::model::Span;
 use highwater_scene::sketch::travel::Flight;
 use highwater_scene::{SceneSnapshot, svg};
 
@@ -40,8 +41,22 @@ impl Take {
     }
 }
 
+/// All takes have the same axis and nodes, so that a switch moves nothing that is the same.
+pub(crate) fn align(takes: &mut [Take]) {
+    let courses = takes.iter().map(|take| take.course);
+    let whole = courses.reduce(|a, b| Span { from: a.from.min(b.from), to: a.to.max(b.to) });
+    let subject = subject(takes);
+    for take in takes {
+        take.subject = subject.clone();
+        // The sides can differ in the size of the group.
+        take.subject.members =
+            Subject::of(take.timeline().last(), take.timeline().events()).members;
+        take.course = whole.unwrap_or(take.course);
+    }
+}
+
 /// What the runs of a figure are about: the nodes that act in them, and those that captions name.
-pub(crate) fn subject(takes: &[Take]) -> Subject {
+fn subject(takes: &[Take]) -> Subject {
     let mut subject = Subject::default();
     for take in takes {
         subject.add_run(take.timeline().last(), take.timeline().events());
@@ -68,9 +83,9 @@ pub(crate) fn subject(takes: &[Take]) -> Subject {
     subject
 }
 
-/// The same as [`to_svg`], with the patterns that later leader epochs need.
-pub(crate) fn to_svg_with_patterns(diagram: &Diagram<'_>) -> String {
-    to_svg(diagram).replacen("</title>", &format!("</title>{}", svg::WEAVES), 1)
+/// Adds the patterns that later leader epochs need.
+pub(crate) fn with_patterns(picture: &str) -> String {
+    picture.replacen("</title>", &format!("</title>{}", svg::WEAVES), 1)
 }
 
 /// A diagram as SVG that takes its style from the page.

@@ -7,6 +7,7 @@ use highwater_answers::{narration, notices};
 use highwater_engine::event::{Event, Fact};
 use highwater_engine::{Category, EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
+use highwater_playground::result::RunResult;
 use highwater_scenario::Settings;
 use highwater_scenario::concept::Concept;
 use highwater_scenario::model::Scenario;
@@ -39,12 +40,12 @@ pub struct Shot {
     pub beats: Vec<Beat>,
     /// Whether an acknowledged record was lost on the way, or another promise broken.
     pub is_loss: bool,
-    said: ShotText,
+    pub(crate) said: ShotText,
 }
 
 /// Whose text it is.
 #[derive(Clone, Debug)]
-enum ShotText {
+pub(crate) enum ShotText {
     /// The author's.
     Author(Rc<Text>),
     /// Nobody said anything yet: what there is.
@@ -55,12 +56,17 @@ enum ShotText {
     Step,
     /// What the reader's settings changed.
     Outcome(Rc<Change>),
+    /// The gain and the cost, beside another run.
+    Result(Rc<RunResult>),
 }
 
 impl Take {
     /// Plays a script; `None` for a scenario that was put together by hand and does not fit.
     pub(crate) fn play(scenario: &Rc<Scenario>, settings: Settings) -> Option<Take> {
-        let timeline = Timeline::run(Rc::clone(scenario), settings).ok()?;
+        Timeline::run(Rc::clone(scenario), settings).ok().map(Take::of)
+    }
+
+    pub(crate) fn of(timeline: Timeline) -> Take {
         let mut ends = course(timeline.last().config(), timeline.events());
         // Preloaded logs end somewhere too, even if nothing is ever appended to them.
         let start = View::tail(&timeline.state_at(0), &[]);
@@ -81,7 +87,15 @@ impl Take {
             subject: Subject::default(),
         };
         take.cut();
-        Some(take)
+        take
+    }
+
+    /// Divides the run into other scenes, given the position at which each ends.
+    pub(crate) fn set_scenes(&mut self, scenes: Vec<(usize, ShotText)>) {
+        self.scenes.clear();
+        for (position, said) in scenes {
+            self.add(position, said);
+        }
     }
 
     /// The run.
@@ -221,6 +235,7 @@ impl Take {
                 narration::between(&self.timeline, from, self.scenes[scene].position, lang)
             }
             Some(ShotText::Outcome(change)) => change.headline(lang),
+            Some(ShotText::Result(result)) => result_paragraphs(result, lang).join(" "),
             Some(ShotText::Opening) => {
                 let state = self.timeline.state_at(0);
                 let topic = state.config().topics.first();
@@ -261,4 +276,11 @@ impl Take {
         let before = beat.checked_sub(1).and_then(|before| beats.get(before));
         (before.map_or(begins, |beat| beat.position), position)
     }
+}
+
+/// The lines of a result as sentences.
+pub(crate) fn result_paragraphs(result: &RunResult, lang: Lang) -> [String; 2] {
+    result.lines(lang).map(|line| {
+        format!("{}.", format!("{} {}", line.lead, line.text).trim_end_matches([' ', '.']))
+    })
 }

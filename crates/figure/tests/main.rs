@@ -1,5 +1,6 @@
 //! The crate's integration tests, in one binary.
 
+mod comparison;
 mod controls;
 mod diagrams;
 mod library;

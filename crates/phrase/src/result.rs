@@ -17,6 +17,9 @@ messages! {
     same() = ResultSame;
     same_costs() = ResultSameCosts;
     not_comparable() = ResultNotComparable;
+    other_faults() = ResultOtherFaults;
+    link_too_long(limit) = LinkTooLong;
+    link_incomplete() = LinkIncomplete;
     nothing_lost() = ResultNothingLost;
     undecided() = ResultUndecided;
     one_lost() = ResultOneLost;
@@ -52,6 +55,7 @@ messages! {
     rejects_all() = ResultRejectsAll;
     empty_leader() = ResultEmptyLeader;
     former_isr(size) = ResultFormerIsr;
+    empty_elr() = ResultEmptyElr;
     new_disk() = ResultNewDisk;
     empty_log() = ResultEmptyLog;
     empty_last_leader() = ResultEmptyLastLeader;
@@ -66,6 +70,7 @@ messages! {
     one_failed() = ResultOneFailed;
     many_failed(count) = ResultManyFailed;
     latency(time, before) = ResultLatency;
+    latency_in_failure(time, before) = ResultLatencyInFailure;
     waits_for_ack(time) = ResultWaitsForAck;
     ack(time) = ResultAck;
     no_ack() = ResultNoAck;
@@ -103,6 +108,7 @@ messages! {
     not_survived(failures) = ResultNotSurvived;
     no_fault_yet(settings) = ResultNoFaultYet;
     one_copy() = ResultOneCopy;
+    no_one_copy() = ResultNoOneCopy;
     one_unread_copy() = ResultOneUnreadCopy;
     last_change_same() = ResultLastChangeSame;
     stopped_partitions(count, before) = ResultStoppedPartitions;

@@ -9,6 +9,7 @@ use highwater_engine::Cluster;
 use highwater_engine::age::Unfinished;
 use highwater_phrase::{Label, Lang};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::{group_lag, user_partitions};
 
@@ -116,7 +117,11 @@ impl Charts {
 #[must_use]
 pub fn latency(run: &Timeline) -> Option<Chart> {
     let latencies = || run.last().ledger().ack_latencies();
-    let top = latencies().map(|(_, ms)| ms).max()?.max(LATENCY_TOP_MS);
+    let top = latencies()
+        .map(|(_, ms)| ms)
+        .max()
+        .filter(|_| run.acks() != Acks::None)?
+        .max(LATENCY_TOP_MS);
     let place = |time| if run.is_live() { time } else { run.position_at(time) as u64 };
     let mut points: Vec<_> = latencies().map(|(sent, ms)| (place(sent), Some(ms))).collect();
     points.sort_unstable();

@@ -27,7 +27,7 @@ pub use record::MarkedRecord;
 pub use service::OneCopy;
 use service::Service;
 pub use statements::{RecordsResult, WritesResult};
-pub use wording::{Line, write_state};
+pub use wording::{Line, availability, write_state};
 
 /// A replay begins so long before the first fault.
 const LEAD_MS: Millis = 600;

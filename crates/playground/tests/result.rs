@@ -391,7 +391,7 @@ fn records_that_wait_for_the_minimum_are_a_cost_without_acks_all() {
     let [low, high] = ["rf=4&min=2&acks=1", "rf=4&min=4&acks=1"].map(|it| play(&scenario, it));
     for result in [compare(&low, &high), RunResult::of(&high)] {
         let text = said(&result.unwrap());
-        assert!(text.contains("new records can’t be read for 2"), "{text}");
+        assert!(text.contains("the minimum blocks reads for 2"), "{text}");
     }
 }
 

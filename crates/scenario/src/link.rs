@@ -18,6 +18,8 @@
 //! assert!(link.at <= timeline.len());
 //! ```
 
+#[doc(hidden)]
+pub mod compression;
 mod deeds;
 mod settings;
 
@@ -71,6 +73,9 @@ pub enum Note {
     Damaged,
     /// A part of it, and what stands in its place: nothing where it was left out. Each is shortened, to be shown.
     Instead(String, String),
+    /// Its compressed text expands past the limit.
+    #[doc(hidden)]
+    TooLong,
 }
 
 impl Note {
@@ -143,6 +148,11 @@ impl Link {
     fn take(&mut self, key: &str, value: &str) -> bool {
         match key {
             "text" if self.text.is_none() => self.text = Some(value.into()),
+            "z" if self.text.is_none() => match compression::expand(value) {
+                Ok(text) => self.text = Some(text.into()),
+                Err(note) if self.notes.contains(&note) => {}
+                Err(note) => self.notes.push(note),
+            },
             "do" if self.deeds.is_empty() => self.deeds = value.into(),
             "before" if self.before.is_none() => match Settings::read(&value.replace(',', "&")) {
                 Ok(before) => self.before = Some(before),
@@ -161,11 +171,19 @@ impl Link {
     /// is not in it.
     #[must_use]
     pub fn write(&self) -> String {
+        self.write_with(self.text.as_deref().filter(|text| text.len() <= TEXT_MAX))
+    }
+
+    /// The same with its text, however long that is.
+    #[must_use]
+    pub fn write_whole(&self) -> String {
+        self.write_with(self.text.as_deref())
+    }
+
+    fn write_with(&self, text: Option<&str>) -> String {
         let mut pairs = self.settings.pairs();
         pairs.extend(self.before.map(|it| ("before", it.write().replace('&', ","))));
-        if let Some(text) = self.text.as_deref().filter(|text| text.len() <= TEXT_MAX) {
-            pairs.push(("text", encoded(text)));
-        }
+        pairs.extend(text.map(text_pair));
         if !self.deeds.is_empty() {
             pairs.push(("do", encoded(&self.deeds)));
         }
@@ -216,6 +234,17 @@ impl Link {
             self.at = end;
         }
         Ok(timeline)
+    }
+}
+
+/// The key and the value for a text. A short one stays readable, since compression would gain little.
+fn text_pair(text: &str) -> (&'static str, String) {
+    const PLAIN_MAX: usize = 500;
+    let plain = encoded(text);
+    if plain.len() <= PLAIN_MAX || text.chars().count() > compression::EXPANDED_MAX {
+        ("text", plain)
+    } else {
+        ("z", compression::compress(text))
     }
 }
 

@@ -74,6 +74,12 @@ impl Setting {
         names
     }
 
+    /// The settings that a figure can have a control for.
+    #[doc(hidden)]
+    pub fn with_control() -> impl Iterator<Item = Setting> {
+        Setting::ALL.iter().copied().filter(|it| it.row().control.is_some())
+    }
+
     /// The names that `controls` accepts: those of links, and those of a `topic` statement.
     pub(crate) fn control_names() -> Vec<(&'static str, Setting)> {
         let mut names = Setting::by(|row| row.control.and(row.link));

@@ -5,6 +5,7 @@
 //! selected again. Only the scenario itself and the selected branch are kept whole; any other one is
 //! made again from what was done. Nothing here knows how a position is shown.
 
+mod faults;
 mod live;
 mod play;
 

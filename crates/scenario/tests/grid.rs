@@ -40,7 +40,7 @@ fn assert_library_completes(base: &str) {
         assert!(incomplete.is_empty(), "\n{}", incomplete.join("\n"));
         runs
     });
-    assert!(runs.sum::<usize>() >= 3_240);
+    assert!(runs.sum::<usize>() >= 3_600);
 }
 
 #[test]

@@ -31,8 +31,8 @@ fn a_contrast_has_one_setting() {
 
 #[test]
 fn a_setting_without_a_slider_points_to_contrast() {
-    let error = parse("controls acks,min\ntopic t rf=3", "").unwrap_err();
-    assert!(error.ends_with("did you mean `contrast acks=all,1`?"), "{error}");
+    let error = parse("controls metadata,min\ntopic t rf=3", "").unwrap_err();
+    assert!(error.ends_with("did you mean `contrast metadata=zookeeper,kraft`?"), "{error}");
 }
 
 #[test]

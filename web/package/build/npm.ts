@@ -14,7 +14,9 @@ import { copyLicenses, repository } from "./folders.ts";
 /** The source file of each export. */
 const EXPORTS = { ".": "index", "./elements": "elements", "./remark": "remark", "./markdown-it": "markdown-it", "./assets": "assets" };
 
-const dependencies = { "mdast-util-from-markdown": `^${tools.devDependencies["mdast-util-from-markdown"]}` };
+const DEPENDENCIES = ["github-slugger", "markdown-it", "mdast-util-from-markdown", "node-html-parser"] as const;
+
+const dependencies = Object.fromEntries(DEPENDENCIES.map((name) => [name, `^${tools.devDependencies[name]}`]));
 
 const source = (name: string) => join(repository, `web/package/src/${name}.ts`);
 const types = (name: string) => `./types/package/src/${name}.d.ts`;

@@ -1,10 +1,9 @@
 // A figure's attributes, written after the language of a fence: ```hw scene=3 controls=rf,min
 
-import { checkControls } from "./engine.ts";
 import { checkNames, ordinal } from "./options.ts";
 import type { RenderOptions } from "./types.ts";
 
-const NAMES = ["scene", "side", "settings", "controls", "lang", "theme"] as const;
+const NAMES = ["scene", "side", "settings", "before", "controls", "lang", "theme"] as const;
 
 /** Options of site generators' own code blocks. Those without a value or in braces are ignored too. */
 const IGNORED = ["title", "filename", "linenums", "hl_lines", "showLineNumbers", ":line-numbers"];
@@ -17,11 +16,10 @@ export function parseAttributes(meta: string): Attributes {
   const pairs = [...meta.matchAll(WORD)].map(([, name, doubleQuoted, quoted, plain]) => [name, doubleQuoted ?? quoted ?? plain] as const);
   const attributes: Attributes = Object.fromEntries(pairs.filter(([name, value]) => value !== undefined && !IGNORED.includes(name)));
   checkNames(attributes, [...NAMES]);
-  if (attributes.controls) checkControls(attributes.controls);
   return attributes;
 }
 
 /** `render` validates the language and the theme. */
-export function toRenderOptions({ scene, side, settings, lang, theme }: Attributes): RenderOptions {
-  return { scene: ordinal("scene", scene), side: ordinal("side", side), settings, lang, theme } as RenderOptions;
+export function toRenderOptions({ scene, side, settings, before, lang, theme }: Attributes): RenderOptions {
+  return { scene: ordinal("scene", scene), side: ordinal("side", side), settings, before, lang, theme } as RenderOptions;
 }

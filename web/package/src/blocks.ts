@@ -47,9 +47,11 @@ function fences(syntax: Options, source: string, offset: number): Block[] {
   });
 }
 
+export const frontMatterOf = (source: string): string => new RegExp(FRONT_MATTER).exec(source)?.[0] ?? "";
+
 export function findBlocks(source: string, path: string): Block[] {
   const lines = source.split("\n");
-  const frontMatter = new RegExp(FRONT_MATTER).exec(source)?.[0] ?? "";
+  const frontMatter = frontMatterOf(source);
   const body = source.slice(frontMatter.length).replace(MKDOCS_CONTAINER, "$1-   item");
   return fences(/\.mdx$/i.test(path) ? MDX : {}, body, frontMatter.split("\n").length - 1).map((block) => ({
     ...block,

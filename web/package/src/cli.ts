@@ -1,14 +1,16 @@
 #!/usr/bin/env node
 // The package's `highwater` command.
 
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { mkdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, extname, join } from "node:path";
 import { parseArgs } from "node:util";
 
 import { copyAssets } from "./assets.ts";
 import { locate } from "./blocks.ts";
 import { compile, type CompileOptions } from "./compile.ts";
 import { messageOf, ScenarioError } from "./error.ts";
+import { isMarkdown } from "./files.ts";
+import { notePage, scenarioPage } from "./html.ts";
 import { readSources, type Source } from "./sources.ts";
 
 const USAGE = `Check and draw Kafka replication scenarios
@@ -16,6 +18,7 @@ const USAGE = `Check and draw Kafka replication scenarios
 Usage:
   highwater check SOURCE...             Report syntax errors, failed expectations and stuck scripts
   highwater render SOURCE... [OPTIONS]  Check scenarios and draw them as SVG
+  highwater html SOURCE [OPTIONS]       Make one HTML file of a note or a scenario; it needs no server
   highwater assets FOLDER               Copy the files that figures load, for example to public/highwater
   highwater --help | --version
 
@@ -28,23 +31,32 @@ Options of render:
       --animated        Animate all scenes
       --side 1|2        The side of the contrast
       --settings TEXT   Settings as in a link: "rf=3&min=2"
+      --before TEXT     The settings of a second run, which is drawn beside it
       --lang en|ko
       --theme auto|light|dark
+
+Options of html:
+  -o, --output FILE     By default NAME.html, beside the source
+      --controls NAMES  The sliders: any of rf,min,unclean,acks
+      --scene, --side, --settings, --before, --lang, --theme  As for render
 
 Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.`;
 
 const EXIT = { failed: 1, badInput: 2, notWritten: 3 };
 
-const RENDER_OPTIONS = {
+const FIGURE_OPTIONS = {
   output: { type: "string", short: "o" },
-  "out-dir": { type: "string" },
   scene: { type: "string" },
-  animated: { type: "boolean" },
   side: { type: "string" },
   settings: { type: "string" },
+  before: { type: "string" },
   lang: { type: "string" },
   theme: { type: "string" },
 } as const;
+
+const RENDER_OPTIONS = { ...FIGURE_OPTIONS, "out-dir": { type: "string" }, animated: { type: "boolean" } } as const;
+
+const HTML_OPTIONS = { ...FIGURE_OPTIONS, controls: { type: "string" } } as const;
 
 /** Escapes the characters that a terminal would interpret. */
 function printable(text: string): string {
@@ -113,6 +125,32 @@ function save(path: string, svg: string): void {
   console.log(printable(path));
 }
 
+function html(args: string[]): void {
+  const { positionals, values: { output, ...overrides } } = parseArgs({ args, allowPositionals: true, options: HTML_OPTIONS });
+  const [name] = positionals;
+  if (positionals.length !== 1 || statSync(name, { throwIfNoEntry: false })?.isDirectory()) {
+    throw new Error("expected one Markdown file, .hw file or library scenario");
+  }
+  const path = output ?? `${name.slice(0, name.length - extname(name).length)}.html`;
+  if (!/\.html?$/i.test(path)) throw new Error(`${path}: expected a .html file`);
+  const { passed } = compileAll([name], { overrides });
+  if (process.exitCode) return;
+  replace(path, isMarkdown(name) ? notePage(name, overrides, (warning) => report(warning, 0)) : scenarioPage(passed[0], overrides));
+}
+
+/** An existing file stays whole if the write fails, as on a full disk. */
+function replace(path: string, content: string): void {
+  const temporary = `${path}.${process.pid}.tmp`;
+  mkdirSync(dirname(path), { recursive: true });
+  try {
+    writeFileSync(temporary, content);
+    renameSync(temporary, path);
+  } finally {
+    rmSync(temporary, { force: true });
+  }
+  console.log(printable(path));
+}
+
 function assets(args: string[]): void {
   const { positionals } = parseArgs({ args, allowPositionals: true });
   if (positionals.length !== 1) throw new Error("expected one folder, such as public/highwater");
@@ -125,8 +163,9 @@ function main([command, ...args]: string[]): void {
   else if (command === "--version" || command === "-V") console.log(`highwater ${PACKAGE_VERSION}`);
   else if (command === "check") check(args);
   else if (command === "render") render(args);
+  else if (command === "html") html(args);
   else if (command === "assets") assets(args);
-  else throw new Error(command ? `unknown command \`${command}\`; the npm package has check, render and assets` : USAGE);
+  else throw new Error(command ? `unknown command \`${command}\`; the npm package has check, render, html and assets` : USAGE);
 }
 
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {

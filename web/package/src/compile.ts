@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 
 import { type Attributes, parseAttributes, toRenderOptions } from "./attributes.ts";
 import type { Block } from "./blocks.ts";
-import { check, loadSync, render } from "./engine.ts";
+import { check, checkControls, loadSync, render } from "./engine.ts";
 import { messageOf } from "./error.ts";
 import type { Picture, Problem } from "./types.ts";
 
@@ -25,6 +25,7 @@ export function compile({ text, meta }: Block, { defaults, overrides, animated }
   loadSync(gunzipSync);
   try {
     const attributes = { ...defaults, ...parseAttributes(meta), ...overrides };
+    if (attributes.controls) checkControls(attributes.controls);
     const options = { ...toRenderOptions(attributes), ...(animated && { animated, scene: undefined }) };
     const problems = check(text, options.settings);
     if (problems.length > 0) return { problems, isInvalid: problems.some(({ column }) => column !== undefined) };

@@ -92,10 +92,15 @@ export function stress(options: StressOptions = {}): StressReport {
 }
 
 export function render(text: string, options: RenderOptions = {}): Picture {
-  checkNames(options, ["settings", "scene", "side", "animated", "lang", "theme"]);
+  checkNames(options, ["settings", "before", "scene", "side", "animated", "lang", "theme"]);
   const { lang = "en", theme = "auto", animated = false } = options;
   if (animated && options.scene !== undefined) throw new TypeError("`scene` and `animated` exclude each other");
   const scene = ordinal("scene", options.scene) ?? 1;
   const side = ordinal("side", options.side);
-  return withScenario(text, (scenario) => scenario.render(toQuery(options.settings), { lang, theme, animated, scene, side }));
+  const before = options.before === undefined ? undefined : toQuery(options.before);
+  return withScenario(text, (scenario) => scenario.render(toQuery(options.settings), { lang, theme, animated, scene, side, before }));
 }
+
+export const releaseSettings = (text: string): string => withScenario(text, (scenario) => scenario.releaseSettings());
+
+export const relevantControls = (text: string, settings = ""): string => withScenario(text, (scenario) => scenario.relevantControls(settings));

@@ -20,8 +20,10 @@ declare module "wasm:api" {
     check(settings: string): import("./types.ts").Problem[];
     render(
       settings: string,
-      options: { lang: string; theme: string; animated: boolean; scene: number; side?: number },
+      options: { lang: string; theme: string; animated: boolean; scene: number; side?: number; before?: string },
     ): import("./types.ts").Picture;
+    releaseSettings(): string;
+    relevantControls(settings: string): string;
     free(): void;
   }
 }

@@ -23,6 +23,8 @@ export interface StressOptions extends Pick<Settings, "generation" | "kafka" | "
 }
 
 export interface RenderOptions {
+  /** The settings of a second run, which is drawn beside it as "Before". */
+  before?: Settings | string;
   /** An object, or the form of a link: `rf=3&min=2`. */
   settings?: Settings | string;
   /** Counted from 1; by default the first. */

@@ -4,8 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use gloo::timers::callback::Timeout;
-use highwater_scenario::link::{Link, TEXT_MAX};
-use js_sys::encode_uri_component;
+use highwater_scenario::link::Link;
 
 use crate::prefs::{self, HistoryEntry};
 
@@ -14,7 +13,7 @@ const DELAY_MS: u32 = 300;
 
 /// What the address bar shows, or is about to.
 pub(super) struct Address {
-    shown: HistoryEntry,
+    shown: Link,
     timer: Option<Timeout>,
     /// Whether the timer has not fired yet.
     is_waiting: Rc<Cell<bool>>,
@@ -22,25 +21,25 @@ pub(super) struct Address {
 
 impl Address {
     pub(super) fn new(link: &Link) -> Address {
-        Address { shown: entry(link), timer: None, is_waiting: Rc::default() }
+        Address { shown: link.clone(), timer: None, is_waiting: Rc::default() }
     }
 
     /// Shows a link in place of the present one.
     pub(super) fn replace(&mut self, link: &Link) {
-        let new = entry(link);
-        if new == self.shown {
+        if *link == self.shown {
             return;
         }
-        self.shown = new.clone();
+        self.shown = link.clone();
+        let new = link.clone();
         let is_delayed = self.is_waiting.replace(true);
         if !is_delayed {
-            prefs::replace_entry(&new);
+            prefs::replace_entry(&entry(&new));
         }
         let is_waiting = Rc::clone(&self.is_waiting);
         self.timer = Some(Timeout::new(DELAY_MS, move || {
             is_waiting.set(false);
             if is_delayed {
-                prefs::replace_entry(&new);
+                prefs::replace_entry(&entry(&new));
             }
         }));
     }
@@ -49,20 +48,10 @@ impl Address {
     pub(super) fn push(&mut self, before: &Link, link: &Link) {
         *self = Address::new(link);
         prefs::replace_entry(&entry(before));
-        prefs::push_entry(&self.shown);
+        prefs::push_entry(&entry(link));
     }
 }
 
 fn entry(link: &Link) -> HistoryEntry {
-    HistoryEntry { fragment: link.write(), whole: whole_fragment(link) }
-}
-
-/// The address bar omits a long text. This has it, and then no checksum.
-pub(super) fn whole_fragment(link: &Link) -> String {
-    let written = link.write();
-    let Some(text) = link.text.as_deref().filter(|text| text.len() > TEXT_MAX) else {
-        return written;
-    };
-    let query = written.split_once('?').map_or("", |(_, query)| query);
-    format!("{}?{query}&text={}", link.slug, encode_uri_component(text))
+    HistoryEntry { fragment: link.write(), whole: link.write_whole() }
 }

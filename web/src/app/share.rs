@@ -7,7 +7,6 @@ use serde::Serialize;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use yew::Callback;
 
-use super::address::whole_fragment;
 use crate::intent::Intent;
 use crate::store::Store;
 
@@ -26,6 +25,7 @@ struct SharedRun<'a> {
     title: String,
     text: Option<&'a str>,
     settings: String,
+    before: Option<String>,
     position: usize,
     fragment: String,
     start_fragment: String,
@@ -37,9 +37,10 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
         title: store.title(),
         text: store.history.as_deref(),
         settings: store.overrides().write(),
+        before: store.link().before.map(|it| it.write()),
         position: store.position(),
-        fragment: whole_fragment(&store.link()),
-        start_fragment: whole_fragment(&Link { at: 0, ..store.link() }),
+        fragment: store.link().write_whole(),
+        start_fragment: Link { at: 0, ..store.link() }.write_whole(),
     };
     let opened = share_run(serde_wasm_bindgen::to_value(&run).expect("a run is plain data"));
     let on = on.clone();

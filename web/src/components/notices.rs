@@ -9,6 +9,7 @@ use highwater_playground::shape;
 use highwater_scenario::ScriptEnd;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::link::Note;
+use highwater_scenario::link::compression::EXPANDED_MAX;
 use yew::prelude::*;
 
 use super::Ui;
@@ -113,6 +114,7 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
 fn note(note: &Note, store: &Store) -> String {
     let lang = store.lang;
     match note {
+        Note::TooLong => highwater_phrase::result::link_too_long(lang, EXPANDED_MAX),
         Note::Damaged => Label::LinkDamaged.text(lang).into(),
         Note::Instead(part, instead) if instead.is_empty() => {
             let conflict = store.overrides().conflict_with(part, store.scenario());

@@ -6,6 +6,7 @@ use highwater_phrase::playground::{self, Text};
 use highwater_phrase::{Label, grouped, result, tradeoffs as words};
 use highwater_playground::label::short_duration;
 use highwater_playground::{caveats, strip};
+use highwater_protocol::produce::Acks;
 use highwater_scenario::RunOutcome;
 use yew::prelude::*;
 
@@ -28,7 +29,8 @@ pub(crate) fn Score(ui: &Ui) -> Html {
 }
 
 fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
-    let lang = ui.lang;
+    let (store, lang) = (ui.store(), ui.lang);
+    let run = store.timeline();
     let (waiting, timed_out) = (strip::waiting(state), strip::timed_out(state));
     let lost_of = html! {
         <>{ words::lost_of(lang) }{ " " }<span data-testid="score-acknowledged">{ grouped(score.acknowledged.into()) }</span></>
@@ -51,15 +53,15 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     // With acks=0 nothing is acknowledged.
     let latency = score
         .ack_latency_p50
-        .filter(|ms| *ms > 0)
+        .filter(|ms| *ms > 0 && run.acks() != Acks::None)
         .map_or("–".to_owned(), |ms| ack_latency(lang, ms));
     let simulated = html! { <small class="hint" title={words::latency_note(lang)}>{ words::simulated(lang) }</small> };
     let lost = figure("lost", grouped(score.lost.into()), lost_of, tone, why);
     // The times of a finding are those for which its script holds fetches back.
-    if ui.store().is_finding() {
+    if store.is_finding() {
         return lost;
     }
-    let (writes, reads) = (score.without_writes, score.without_reads);
+    let (writes, reads) = (score.without_writes, run.time_without_new_reads(state.now()));
     html! {
         <>
             { lost }

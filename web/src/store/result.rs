@@ -76,7 +76,9 @@ impl Store {
         {
             Offer::Failure(clearer)
         } else {
-            let seen: Vec<Step> = self.seen_steps.iter().copied().chain(shown).collect();
+            // A link can have the settings of a step without its second run.
+            let seen: Vec<Step> =
+                self.seen_steps.iter().copied().chain(self.step_of_settings()).collect();
             Offer::Step(Step::next(&seen, self.failure, self.last_set))
         }
     }
@@ -90,7 +92,10 @@ impl Store {
     }
 
     fn shown_step(&self) -> Option<Step> {
-        self.before_run()?;
+        self.before_run().and(self.step_of_settings())
+    }
+
+    fn step_of_settings(&self) -> Option<Step> {
         Step::showing(self.failure_named(self.failure?)?, &self.dial_settings())
     }
 

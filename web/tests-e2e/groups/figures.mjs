@@ -7,5 +7,6 @@ import "../hosts.test.mjs";
 import "../page.test.mjs";
 import "../pictures.test.mjs";
 import "../play-element.test.mjs";
+import "../saved-file.test.mjs";
 import "../share.test.mjs";
 import "../write.test.mjs";

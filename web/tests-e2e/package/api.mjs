@@ -65,7 +65,7 @@ test("wrong options are errors", async () => {
 test("a consumer type-checks, and real results match the types", async () => {
   const text = library["two-crashes"];
   const runs = await Promise.all([text, library["ghost-member"], library["unclean-election"], FAILING].map((text) => api.run(text)));
-  for (const name of ["markdown-it", "unified"]) symlinkSync(join(web, "node_modules", name), join(project, "node_modules", name));
+  symlinkSync(join(web, "node_modules/unified"), join(project, "node_modules/unified"));
   write("consumer.ts", `
     import { run, type FailuresReport, type Picture, type StressReport, type RunReport, type Scenario, type SweepReport } from "highwater";
     import { copyAssets } from "highwater/assets";

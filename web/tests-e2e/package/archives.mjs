@@ -6,6 +6,7 @@ import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 
+import { allowLocalLinks } from "../author.mjs";
 import { launch, openPage } from "../browser.mjs";
 import { serve } from "../serve.mjs";
 import { project, version } from "./project.mjs";
@@ -42,6 +43,7 @@ async function sharedLinks(page) {
   await page.getByRole("button", { name: /^Share/ }).first().click();
   const dialog = page.locator("highwater-share dialog");
   await dialog.waitFor();
+  await allowLocalLinks(page);
   const snippets = [];
   for (const destination of await dialog.locator("label:has([type=radio])").all()) {
     await destination.click();

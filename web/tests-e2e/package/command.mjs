@@ -101,7 +101,7 @@ test("the other examples of docs/package.md run", () => {
   for (const name of ["idea.hw", "drafts/idea.hw"]) write(name, `${scenario}say "More."\n`);
   write("docs/post.md", examples("markdown")[0]);
   const lines = [...examplesOf("docs/embedding.md").filter(({ language }) => language === "sh").map(({ text }) => text), ...examples("sh")].join("").split("\n");
-  write("post.md", examples("markdown")[0]);
+  for (const name of ["post.md", "note.md"]) write(name, examples("markdown")[0]);
   for (const line of atLeast(3, lines.filter((line) => line.startsWith("npx highwater")))) {
     assert.equal(command(...line.replace(/\s+#.*/, "").split(" ").slice(2)).status, 0, line);
   }

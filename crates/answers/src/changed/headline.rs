@@ -60,6 +60,25 @@ pub(crate) fn headline(
     sentences.join(" ")
 }
 
+/// The same for a run that met another failure. A loss is still worth knowing, while its absence shows nothing.
+pub(super) fn of_other_faults(
+    scenario: &Scenario,
+    old_settings: &Settings,
+    (new_settings, now): (&Settings, &RunOutcome),
+    lang: Lang,
+) -> String {
+    let settings = differing_settings(scenario, old_settings, new_settings, lang);
+    if now.lost == 0 {
+        return format!("{settings}: {}", result::other_faults(lang));
+    }
+    let loss = loss(scenario, new_settings, now);
+    format!(
+        "{} {}",
+        comparison(lang, &settings, Relation::Different, loss, &[]),
+        result::other_faults(lang)
+    )
+}
+
 /// With `acks=0` nothing is acknowledged, and no result is known.
 fn has_no_acks(scenario: &Scenario, settings: &Settings) -> bool {
     scenario.effective_settings(settings).acks() == Some(Acks::None)

@@ -4,7 +4,7 @@ use std::fmt::{self, Write};
 
 use highwater_scene::sketch::travel::Flight;
 
-use super::{Film, PICTURE, PICTURE_Y, TRAVEL_MS, root};
+use super::{Film, PICTURE_Y, TRAVEL_MS, root};
 use crate::presentation::StyleSheet;
 
 /// The most animation steps that [`Film::frames`] accepts.
@@ -54,13 +54,13 @@ impl Film<'_> {
     /// The scenario has more than 200 animation steps. Nothing is drawn in that case.
     pub fn frames(&self) -> Result<Vec<Frame>, TooManySteps> {
         let Some(take) = self.figure.take() else { return Ok(Vec::new()) };
-        let steps = take.scenes().iter().map(|scene| scene.beats.len()).sum();
+        let steps = (0..self.scene_count(take)).map(|scene| self.figure.beat_count(scene)).sum();
         if steps > MAX_STEPS {
             return Err(TooManySteps { steps, limit: MAX_STEPS });
         }
         let css = self.css();
         let style = StyleSheet::parse(&css);
-        let height = self.height(take, 0..take.scenes().len());
+        let height = self.height(take, 0..self.scene_count(take));
         // A GIF has no partial transparency for rounded corners.
         let head = root(height) + &self.background(height, 0);
         let mut frames = Vec::new();
@@ -73,7 +73,7 @@ impl Film<'_> {
                 duration_ms: step.duration_ms,
                 overlay: false,
             });
-            let flights = take.flights(step.next.0, step.next.1, PICTURE, self.lang);
+            let flights = self.flights(take, &step);
             if !flights.is_empty() {
                 frames.extend((1..=FLIGHT_FRAMES).map(|number| Frame {
                     svg: style.apply(&overlay(self, &flights, number, height)),

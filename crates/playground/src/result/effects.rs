@@ -7,6 +7,7 @@ use highwater_phrase::{Lang, menus, result as words, tradeoffs};
 use highwater_protocol::produce::Acks;
 
 use super::Side;
+use crate::advice::OUTAGE_MS;
 use crate::grid::Cell;
 use crate::label::{differs, loss, reads_compared, short_duration};
 
@@ -174,9 +175,13 @@ impl Effect {
                 words::waits_for_ack(lang, ack_latency(lang, now.ack_time().unwrap_or(0)))
             }
             Effect::AckTime => {
+                // The first write of a script can be the one that waits for an election.
+                let has_waited =
+                    !own.is_live && now.ack_time().max(before.ack_time()) >= Some(OUTAGE_MS);
+                let say = if has_waited { words::latency_in_failure } else { words::latency };
                 let [now, before] =
                     [now, before].map(|it| ack_latency(lang, it.ack_time().unwrap_or(0)));
-                words::latency(lang, now, before)
+                say(lang, now, before)
             }
         }
     }

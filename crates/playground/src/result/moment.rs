@@ -117,9 +117,10 @@ pub(super) fn waits_for_restart(run: &Timeline) -> bool {
             state.traffic().running().filter_map(|it| state.obstacle(it.partition, it.acks));
         obstacles.any(|it| matches!(it, Obstacle::NoLeader | Obstacle::TooFewInSync { .. }))
     };
-    run.events().any(|it| {
-        matches!(it.fact, Fact::Started { .. }) && repair.contains(&it.at) && is_stuck(it.at)
-    })
+    // If one has returned in vain, a single broker is not what the writes wait for.
+    let first =
+        run.events().find(|it| matches!(it.fact, Fact::Started { .. }) && outage.start < it.at);
+    first.is_some_and(|it| repair.contains(&it.at) && is_stuck(it.at))
 }
 
 fn outages(run: &Timeline) -> Vec<Range<Millis>> {

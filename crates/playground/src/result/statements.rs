@@ -90,10 +90,12 @@ impl Side {
 }
 
 impl RunResult {
-    /// The gains and the costs of a change; `None` unless there are two complete runs.
+    /// The gains and the costs of a change; `None` unless there are two complete runs with the same faults.
     #[must_use]
     pub fn effects(&self) -> Option<[Vec<Effect>; 2]> {
-        let before = self.before().filter(|it| it.is_complete() && self.now.is_complete())?;
-        Some(Effect::between(before, &self.now))
+        let (before, change) = self.before.as_ref()?;
+        let are_comparable =
+            change.has_same_faults() && before.is_complete() && self.now.is_complete();
+        are_comparable.then(|| Effect::between(before, &self.now))
     }
 }

@@ -11,6 +11,7 @@ use highwater_scenario::{Completion, Timeline};
 
 use super::effects::{Effect, failed_writes};
 use super::{OneCopy, RecordsResult, RunResult, Service, Side, WritesResult};
+use crate::costs;
 use crate::label::{CellLabel, Severity, loss, short_duration};
 
 /// A line of a result.
@@ -42,7 +43,20 @@ impl RunResult {
         let records = Line::new(now.severity(), words::records(lang), now.records_with_cause(lang));
         let Some((before, change)) = &self.before else { return [records, now.writes(lang)] };
         let Some([gains, costs]) = self.effects() else {
-            return [Line::short(Severity::Unknown, words::not_comparable(lang)), records];
+            let reason = if change.has_same_faults() {
+                words::not_comparable(lang)
+            } else {
+                words::other_faults(lang)
+            };
+            // Fewer replicas can escape a failure, so what they risk is said instead of "nothing is lost".
+            let [old, new] = [before, now].map(|it| it.cell.outcome.storage_factor);
+            let cost = Line::new(
+                Severity::Outage,
+                words::cost(lang),
+                costs::of_replicas(new.into(), lang),
+            );
+            let second = if old == new || now.cell.is_harmed() { records } else { cost };
+            return [Line::short(Severity::Unknown, reason), second];
         };
         if gains.is_empty() && costs.is_empty() {
             let same = match change.details(lang).into_iter().next() {
@@ -84,7 +98,14 @@ impl RunResult {
         } else {
             line(Severity::Outage, words::cost(lang), &costs)
         };
-        [line(Severity::Good, words::gain(lang), &gains), cost]
+        let avoids_one_copy =
+            before.one_copy.is_some() && now.one_copy.is_none() && now.acks == Acks::All;
+        let gain = if gains.is_empty() && avoids_one_copy && now.severity() == Severity::Good {
+            Line::new(Severity::Good, words::gain(lang), words::no_one_copy(lang))
+        } else {
+            line(Severity::Good, words::gain(lang), &gains)
+        };
+        [gain, cost]
     }
 
     /// What stands above one of two pictures while playback holds: how that run's writes and records fare.
@@ -115,7 +136,7 @@ impl RunResult {
                 Some(words::record_lost(lang, &record.name))
             }
             _ if cell.is_harmed() => Some(CellLabel::of(cell, lang).headline),
-            _ if side.severity() == Severity::Unknown => None,
+            _ if side.severity() == Severity::Unknown || self.effects().is_none() => None,
             Some(_) if before.cell.outcome.lost.max(self.now.cell.outcome.lost) > 1 => {
                 Some(words::all_kept(lang))
             }
@@ -223,6 +244,13 @@ impl Side {
 /// Whether a run with traffic accepts writes at a position.
 #[must_use]
 pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> {
+    (run.is_live() && run.state_at(position).producer().is_up())
+        .then(|| availability(run, position, lang))
+}
+
+/// Whether any run would accept a write at a position.
+#[must_use]
+pub fn availability(run: &Timeline, position: usize, lang: Lang) -> Line {
     let Service { stopped, total, .. } = Service::at(run, position);
     let (severity, text) = match Availability::of(&run.state_at(position), run.acks()) {
         _ if (1..total).contains(&stopped.len()) => {
@@ -235,8 +263,7 @@ pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> 
         Availability::Blocked => (Severity::Outage, words::blocked(lang)),
         Availability::NoLeader => (Severity::Outage, Text::NoLeader.text(lang).to_owned()),
     };
-    (run.is_live() && run.state_at(position).producer().is_up())
-        .then(|| Line::short(severity, text))
+    Line::short(severity, text)
 }
 
 /// Such writes can be acknowledged, and the new leader never gets them.

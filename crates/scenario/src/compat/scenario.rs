@@ -53,12 +53,15 @@ pub enum Control {
     MinInsyncReplicas,
     /// `unclean.leader.election.enable`.
     Unclean,
+    /// `acks`.
+    Acks,
 }
 
-const CONTROLS: [(Control, Setting); 3] = [
+const CONTROLS: [(Control, Setting); 4] = [
     (Control::ReplicationFactor, Setting::ReplicationFactor),
     (Control::MinInsyncReplicas, Setting::MinInsyncReplicas),
     (Control::Unclean, Setting::UncleanElection),
+    (Control::Acks, Setting::Acks),
 ];
 
 impl From<Control> for Setting {

@@ -135,7 +135,7 @@ settings! {
     RecoveryStrategy: Row::new(Scope::SetTopic, "unclean.recovery.strategy", Words(&["Aggressive", "Balanced", "None"]), Field::Other);
 
     Acks: Row::new(Scope::Produce, "acks", Words(&["all", "1", "0"]), Field::Other).default(Value("all"))
-        .compared().flag("acks").option("acks").other_words(&[("-1", "all")]);
+        .compared().flag("acks").option("acks").other_words(&[("-1", "all")]).control("acks");
 
     NetworkDelay: timing!("network.delay.ms", network_delay);
     ReplicaLagTimeMax: timing!("replica.lag.time.max.ms", replica_lag_time_max)

@@ -46,6 +46,18 @@ impl Timeline {
         periods.filter(move |(_, it)| is_accepted && it.holds_records).map(|(period, _)| period)
     }
 
+    /// For how long, up to a time, consumers had no leader or could not get the records that it accepted.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn time_without_new_reads(&self, until: Millis) -> Millis {
+        let is_accepted = self.is_live() && self.acks() != Acks::All;
+        let periods = self.recording().availability.periods(until);
+        periods
+            .filter(|(_, it)| !it.is_readable || is_accepted && it.holds_records)
+            .map(|(it, _)| it.end - it.start)
+            .sum()
+    }
+
     /// When some consumer group was rebalancing, from the start up to a time.
     #[doc(hidden)]
     pub fn rebalances(&self, until: Millis) -> impl Iterator<Item = Range<Millis>> {

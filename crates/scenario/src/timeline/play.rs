@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use highwater_engine::Command;
 use highwater_engine::start::ConfigError;
 
 use super::Timeline;
@@ -12,7 +11,7 @@ use crate::deviation::DeviationKind;
 use crate::fit::Fit;
 use crate::generations::Generations;
 use crate::model::Scenario;
-use crate::outcome::{LostLogs, RunOutcome, timed_out, user_partitions};
+use crate::outcome::{LostLogs, RunOutcome, timed_out};
 use crate::recording::{Keep, Recording};
 use crate::run::{self, ScriptEnd};
 use crate::settings::Settings;
@@ -63,29 +62,6 @@ impl Timeline {
             spares_replicas: self.spares_replicas(),
             ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
         }
-    }
-
-    fn spares_replicas(&self) -> bool {
-        let state = self.last();
-        let has_replica = |broker| {
-            user_partitions(state)
-                .filter_map(|id| state.registration(id))
-                .any(|it| it.replicas.contains(broker))
-        };
-        let commands = self.played.executed.iter().filter_map(|it| it.action.command());
-        let mut hit = commands
-            .filter_map(|command| match command {
-                Command::Stop(id, _)
-                | Command::Restart(id, _)
-                | Command::Slow(id, _)
-                | Command::Host(id, _) => Some(has_replica(id)),
-                Command::CutLink(..) | Command::Reassign(..) | Command::StopController(..) => {
-                    Some(true)
-                }
-                _ => None,
-            })
-            .peekable();
-        self.deeds.is_empty() && hit.peek().is_some() && hit.all(|matters| !matters)
     }
 
     fn play_fitted(

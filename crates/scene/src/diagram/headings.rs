@@ -72,6 +72,9 @@ fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> 
 fn elr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> {
     let (lang, size) = (diagram.locale.lang, partition.elr.len() as u32);
     let [eligible, short] = picture::elr(lang, size);
+    if size == 0 {
+        return vec![result::empty_elr(lang), short];
+    }
     let mut members = partition.elr.iter().filter_map(|id| diagram.scene.broker(*id));
     let has_failed_disk = members.any(|it| it.process == ProcessView::DiskFailed);
     vec![if has_failed_disk { result::former_isr(lang, size) } else { eligible }, short]

@@ -234,7 +234,15 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             }
             let (a, b) = (track.hub.min(end), track.hub.max(end));
             let label = || diagram.locale.link_button(a, b, is_cut);
-            if has_buttons(diagram) {
+            // In a detailed diagram an outer track can reach the producer, whose own button comes first.
+            let button = Box4::around((x, y), TARGET, TARGET);
+            let covers = |it: Box4| {
+                it.x < button.right()
+                    && button.x < it.right()
+                    && it.y < button.bottom()
+                    && button.y < it.bottom()
+            };
+            if has_buttons(diagram) && !frame.node(Node::Producer).is_some_and(covers) {
                 canvas.target(TargetKind::Link { a, b, is_cut }, Box4::around((x, y), 0, 0), label);
             }
         }

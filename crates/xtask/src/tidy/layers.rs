@@ -44,6 +44,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "highwater-answers",
             "highwater-engine",
             "highwater-phrase",
+            "highwater-playground",
             "highwater-protocol",
             "highwater-scenario",
             "highwater-scene",

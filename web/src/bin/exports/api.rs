@@ -73,6 +73,7 @@ struct RenderOptions {
     animated: bool,
     scene: usize,
     side: Option<usize>,
+    before: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -262,6 +263,7 @@ impl ParsedScenario {
             }
             figure.choose(side - 1);
         }
+        figure.compare_with(options.before.as_deref().map(overrides).transpose()?);
         let take = figure.take().ok_or_else(|| JsError::new("the cluster can't be started"))?;
         let count = take.scenes().len();
         let film = Film { figure: &figure, lang, theme, style: STYLE };
@@ -273,6 +275,20 @@ impl ParsedScenario {
         };
         let captions = (0..count).map(|scene| take.text(scene, lang)).collect();
         to_js(&Picture { svg, title: figure.title(lang), captions })
+    }
+
+    /// The settings with which the library's pages play it.
+    #[wasm_bindgen(js_name = releaseSettings)]
+    #[must_use]
+    pub fn release_settings(&self) -> String {
+        Figure::with_release(Rc::clone(&self.0)).current_settings().write()
+    }
+
+    /// The names of the controls that change its outcome.
+    #[wasm_bindgen(js_name = relevantControls)]
+    pub fn relevant_controls(&self, settings: &str) -> Result<String, JsError> {
+        Ok(Vec::from_iter(self.figure(settings)?.relevant_controls().iter().map(|it| it.key()))
+            .join(","))
     }
 
     fn sides(&self) -> impl Iterator<Item = Settings> {

@@ -2,56 +2,22 @@
 //!
 //! `web/figure/player.d.ts` declares the same types for TypeScript.
 
+mod outline;
+
 use highwater_answers::{Answer, Block, Line, Row, html, mistakes};
-use highwater_figure::{Figure, Film, Palette, STYLE, Take, in_sentences};
+use highwater_figure::{Figure, Film, Palette, STYLE, Take};
 use highwater_phrase::Locale;
-use highwater_phrase::{Label, Lang, figure};
+use highwater_phrase::{Label, Lang, result};
 use highwater_scenario::Settings;
-use highwater_scenario::settings::{Kind, Setting};
+use highwater_scenario::link::{Link, Note, OWN_TEXT, compression};
+use highwater_scenario::settings::Setting;
 use highwater_scene::sketch::PictureSize;
 use highwater_scene::{Mark, describe, svg};
 use serde::Serialize;
 use wasm_bindgen::prelude::{JsError, JsValue, wasm_bindgen};
 
 use super::catalog::language;
-
-/// The selected side of a figure, without its pictures.
-#[derive(Serialize)]
-struct Outline<'a> {
-    title: &'a str,
-    sides: Vec<String>,
-    side: usize,
-    scenes: Vec<Scene>,
-    /// The settings that differ from the scenario's, as in a link.
-    settings: String,
-    controls: Vec<ControlValue>,
-}
-
-/// A slider or a switch, with its name and value as in a link.
-#[derive(Serialize)]
-struct ControlValue {
-    name: &'static str,
-    value: String,
-    label: &'static str,
-    /// The two values of a switch; a slider has none.
-    positions: Option<[String; 2]>,
-}
-
-#[derive(Serialize)]
-struct Scene {
-    /// "Scene 2 of 7".
-    label: String,
-    /// The caption's first sentence.
-    lead: String,
-    /// The rest of the caption.
-    rest: String,
-    /// The number of animation steps that lead to the scene.
-    steps: usize,
-    /// Whether an acknowledged record is lost in those steps.
-    lost: bool,
-    /// An error in the script, or what went differently from it.
-    warning: Option<String>,
-}
+use outline::Outline;
 
 /// A message in flight: its shape, and how far it moves.
 #[derive(Serialize)]
@@ -109,12 +75,6 @@ struct Mistake {
 }
 
 impl OpenError {
-    fn of_settings(settings: &str) -> OpenError {
-        let invalid = settings.split('&').find(|part| Settings::read(part).is_err());
-        let title = format!("settings=\"…{}…\"", invalid.unwrap_or(settings));
-        OpenError { title, mistakes: Vec::new() }
-    }
-
     fn of_control(name: &str) -> OpenError {
         let known: Vec<&str> =
             Setting::by(|row| row.control.and(row.link)).iter().map(|it| it.0).collect();
@@ -147,6 +107,36 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
     Ok(serde_wasm_bindgen::to_value(value)?)
 }
 
+fn read_settings(attribute: &str, settings: &str) -> Result<Settings, OpenError> {
+    Settings::read(settings).map_err(|_| {
+        let invalid = settings.split('&').find(|part| Settings::read(part).is_err());
+        OpenError {
+            title: format!("{attribute}=\"…{}…\"", invalid.unwrap_or(settings)),
+            mistakes: Vec::new(),
+        }
+    })
+}
+
+/// A text as the value of a link's `z`.
+#[wasm_bindgen(js_name = compressText)]
+#[must_use]
+pub fn compress_text(text: &str) -> String {
+    compression::compress(text)
+}
+
+/// The text in such a value. A damaged or too long one throws an `OpenError`.
+#[wasm_bindgen(js_name = expandText)]
+pub fn expand_text(value: &str, lang: &str) -> Result<String, JsValue> {
+    let lang = language(lang)?;
+    compression::expand(value).map_err(|note| {
+        let title = match note {
+            Note::TooLong => result::link_too_long(lang, compression::EXPANDED_MAX),
+            _ => result::link_incomplete(lang),
+        };
+        OpenError { title, mistakes: Vec::new() }.into()
+    })
+}
+
 /// A figure in one language.
 #[wasm_bindgen]
 pub struct Player {
@@ -166,7 +156,7 @@ impl Player {
         lang: &str,
     ) -> Result<Player, JsValue> {
         let lang = language(lang)?;
-        let settings = Settings::read(settings).map_err(|_| OpenError::of_settings(settings))?;
+        let settings = read_settings("settings", settings)?;
         let figure = Figure::parse(text, settings).ok().filter(|figure| figure.take().is_some());
         let figure = figure.ok_or_else(|| OpenError::of_scenario(text, lang))?;
         let controls = match controls {
@@ -176,25 +166,33 @@ impl Player {
         Ok(Player { figure, controls, lang })
     }
 
-    /// Changes a setting, such as `min=2`, and returns a sentence on what that does.
+    /// Changes a setting, such as `min=2`. Returns a sentence on what that does, unless two runs show it.
     pub fn reconfigure(&mut self, setting: &str) -> Result<Option<String>, JsValue> {
-        let changed = Settings::read(setting).map_err(|_| OpenError::of_settings(setting))?;
-        Ok(self.figure.change_settings(changed, self.lang))
+        Ok(self.figure.move_control(read_settings("settings", setting)?, self.lang))
     }
 
-    fn control_values(&self) -> Vec<ControlValue> {
-        let scenario = self.figure.model();
-        let settings =
-            scenario.effective_settings(&self.run().timeline().settings().in_force(scenario));
-        let shown = settings.iter().filter(|(setting, _)| self.controls.contains(setting));
-        let control = |(setting, value): (Setting, u32)| {
-            let row = setting.row();
-            let positions =
-                (row.kind == Kind::Boolean).then(|| [0, 1].map(|it| row.write_in_link(it)));
-            let label = row.control.unwrap_or(row.name);
-            ControlValue { name: setting.key(), label, value: row.write_in_link(value), positions }
-        };
-        shown.map(control).collect()
+    /// Shows the run under these settings as "Before", or closes it.
+    pub fn compare(&mut self, before: Option<String>) -> Result<(), JsValue> {
+        self.figure.compare_with(before.map(|it| read_settings("before", &it)).transpose()?);
+        Ok(())
+    }
+
+    /// Another player, with both sides of the switch in one picture.
+    #[wasm_bindgen(js_name = withBothSides)]
+    #[must_use]
+    pub fn with_both_sides(&self) -> Option<Player> {
+        Some(Player {
+            figure: self.figure.with_both_sides()?,
+            controls: Vec::new(),
+            lang: self.lang,
+        })
+    }
+
+    /// The name of the selected side, also where a control replaces the switch.
+    #[wasm_bindgen(js_name = sideName)]
+    #[must_use]
+    pub fn side_name(&self) -> Option<String> {
+        self.figure.sides().into_iter().nth(self.figure.side())
     }
 
     fn run(&self) -> &Take {
@@ -207,31 +205,7 @@ impl Player {
 
     /// The `Outline` of the selected side.
     pub fn outline(&self) -> Result<JsValue, JsValue> {
-        let run = self.run();
-        let scenes = run.scenes().iter().enumerate().map(|(index, scene)| {
-            let caption = run.text(index, self.lang);
-            let (lead, rest) = in_sentences(&caption);
-            Scene {
-                label: figure::scene(self.lang, index as u32 + 1, run.scenes().len() as u32),
-                lead: lead.to_owned(),
-                rest: rest.to_owned(),
-                steps: scene.beats.len(),
-                lost: scene.is_loss,
-                warning: run.warning(index, self.lang),
-            }
-        });
-        to_js(&Outline {
-            title: self.figure.title(self.lang),
-            sides: if self.figure.contrast_is_among(&self.controls) {
-                Vec::new()
-            } else {
-                self.figure.sides()
-            },
-            side: self.figure.side(),
-            scenes: scenes.collect(),
-            settings: self.figure.current_settings().write(),
-            controls: self.control_values(),
-        })
+        to_js(&Outline::of(self))
     }
 
     /// Selects a side, if it exists.
@@ -260,7 +234,7 @@ impl Player {
         width: i32,
         height: i32,
     ) -> Result<JsValue, JsValue> {
-        let ways = self.run().flights(scene, step, PictureSize { width, height }, self.lang);
+        let ways = self.figure.flights((scene, step), PictureSize { width, height }, self.lang);
         let movements = ways.iter().map(|way| Movement {
             svg: svg::element(&way.shape, &self.locale().ids),
             x: way.by.0,
@@ -270,8 +244,9 @@ impl Player {
     }
 
     /// The `Explanation` of a number or record in the picture, if there is one.
-    pub fn explain(&self, scene: usize, mark: &str) -> Result<JsValue, JsValue> {
-        let run = self.run();
+    pub fn explain(&self, scene: usize, mark: &str, is_before: bool) -> Result<JsValue, JsValue> {
+        let run =
+            self.figure.comparison().filter(|_| is_before).map_or(self.run(), |it| &it.before);
         let reason =
             Mark::named(mark, &self.locale().ids).and_then(|mark| run.why(scene, mark, self.lang));
         to_js(&reason.map(|reason| Explanation { sentences: reason.sentences, rule: reason.rule }))
@@ -279,7 +254,8 @@ impl Player {
 
     /// The `Question` that is asked before a scene, if there is one.
     pub fn question(&self, scene: usize) -> Result<JsValue, JsValue> {
-        let question = self.run().question(scene, self.lang);
+        let question =
+            self.run().question(scene, self.lang).filter(|_| self.figure.comparison().is_none());
         let premise = self.run().premise(scene, self.lang);
         to_js(&question.map(|it| Question { premise, text: it.text, choices: it.choices }))
     }
@@ -310,7 +286,7 @@ impl Player {
         html::render(&Answer { blocks: vec![block], ..Answer::default() }, &self.locale().ids)
     }
 
-    /// The query of a playground link that opens the selected side at a scene.
+    /// The settings of the selected side and the position of a scene, as a query.
     #[must_use]
     pub fn query(&self, scene: usize) -> String {
         let run = self.run();
@@ -318,6 +294,22 @@ impl Player {
         let settings = run.timeline().settings().write();
         let separator = if settings.is_empty() { "" } else { "&" };
         format!("{settings}{separator}at={position}")
+    }
+
+    /// The part after `#` of a playground link with every choice. `slug` names a scenario of the library.
+    #[must_use]
+    pub fn link(&self, scene: usize, slug: Option<String>, text: &str) -> String {
+        let (run, comparison) = (self.run(), self.figure.comparison());
+        let at = match comparison {
+            Some(it) if it.result_scene == scene => it.result.now.position,
+            _ => run.scenes().get(scene).map_or(0, |it| it.position),
+        };
+        Link {
+            text: slug.is_none().then(|| text.into()),
+            before: comparison.map(|it| *it.before.timeline().settings()),
+            ..Link::to(slug.as_deref().unwrap_or(OWN_TEXT), run.timeline(), at)
+        }
+        .write_whole()
     }
 
     fn film(&self, theme: &str) -> Result<Film<'_>, JsError> {

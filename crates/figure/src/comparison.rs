@@ -1,0 +1,134 @@
+//! Two runs of a script, scene by scene, with the playground's result as one more scene.
+
+mod picture;
+
+use std::rc::Rc;
+
+use highwater_answers::changed::Change;
+use highwater_phrase::{Lang, result as words};
+use highwater_playground::result::RunResult;
+use highwater_scenario::availability::Availability;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Settings, Timeline};
+
+use crate::Take;
+use crate::take::{ShotText, result_paragraphs};
+
+/// The runs before and after a change of settings. Both have the same number of scenes.
+#[doc(hidden)]
+pub struct Comparison {
+    pub before: Take,
+    pub now: Take,
+    pub result: Rc<RunResult>,
+    /// The scene that shows the result.
+    pub result_scene: usize,
+    change: Rc<Change>,
+}
+
+impl Comparison {
+    /// `None` if a run can't start, if the settings amount to the same, or if nothing happens in the script.
+    pub(crate) fn new(
+        scenario: &Rc<Scenario>,
+        before: Settings,
+        now: Settings,
+    ) -> Option<Comparison> {
+        let play = |settings| Timeline::run(Rc::clone(scenario), settings).ok();
+        let (mut before, mut now) = (play(before)?, play(now)?);
+        // An outage that never ends must count alike in both.
+        before.extend_until(now.last().now());
+        now.extend_until(before.last().now());
+        let change = Rc::new(Change::new(&before, &now));
+        let result = Rc::new(RunResult::of_change(&before, &now, Rc::clone(&change))?);
+
+        let mut takes = [before, now].map(Take::of);
+        crate::picture::align(&mut takes);
+        let [mut before, mut now] = takes;
+        let mut scenes = [
+            matching_scenes(&before, &now),
+            now.scenes().iter().map(|it| (it.position, it.said.clone())).collect(),
+        ];
+        let (result_scene, positions) =
+            place_of_result(&result, [before.timeline(), now.timeline()], &scenes)?;
+        for (scenes, position) in scenes.iter_mut().zip(positions) {
+            scenes.insert(result_scene, (position, ShotText::Result(Rc::clone(&result))));
+        }
+        for (take, scenes) in [&mut before, &mut now].into_iter().zip(scenes) {
+            take.set_scenes(scenes);
+        }
+        Some(Comparison { before, now, result, result_scene, change })
+    }
+
+    /// The caption of a scene: one paragraph if it holds for both runs, or else one for each.
+    #[must_use]
+    pub fn paragraphs(&self, scene: usize, lang: Lang) -> Vec<String> {
+        if scene == self.result_scene {
+            return result_paragraphs(&self.result, lang).into();
+        }
+        match [&self.before, &self.now].map(|take| take.text(scene, lang)) {
+            [before, now] if before == now => vec![now],
+            [before, now] => vec![
+                format!("{}: {before}", words::before(lang)),
+                format!("{}: {now}", words::now(lang)),
+            ],
+        }
+    }
+}
+
+type Scenes = Vec<(usize, ShotText)>;
+
+/// The scenes of one run that match those of another. Runs with traffic share a clock. Other scripts wait for
+/// conditions, so their runs meet at the same captions instead.
+fn matching_scenes(own: &Take, other: &Take) -> Scenes {
+    let (run, other_run) = (own.timeline(), other.timeline());
+    let at_caption = |position| {
+        let (index, caption) =
+            other_run.captions().enumerate().find(|(_, it)| it.position == position)?;
+        // Each side of a contrast has its own line, and a loop repeats its lines.
+        let nearest = run
+            .captions()
+            .enumerate()
+            .min_by_key(|(at, it)| (it.line.abs_diff(caption.line), at.abs_diff(index)));
+        nearest.map(|(_, it)| it.position)
+    };
+    let mut reached = 0;
+    let scenes = other.scenes().iter().map(|scene| {
+        let in_script =
+            at_caption(scene.position).or((scene.position == other_run.len()).then(|| run.len()));
+        reached = reached.max(match in_script {
+            _ if scene.position == 0 => 0,
+            Some(position) if !run.is_live() => position,
+            _ => run.position_at(other_run.time_at(scene.position)),
+        });
+        let same = own.scenes().iter().find(|it| it.position == reached);
+        (reached, same.map_or(ShotText::Step, |it| it.said.clone()))
+    });
+    scenes.collect()
+}
+
+/// The index of the result's scene, and its position in each run. A script often ends with a repaired cluster, so a
+/// difference in outages is shown at the last scene that has it.
+fn place_of_result(
+    result: &RunResult,
+    runs: [&Timeline; 2],
+    scenes: &[Scenes; 2],
+) -> Option<(usize, [usize; 2])> {
+    let sides = [result.before()?, &result.now];
+    let positions = |scene: usize| [0, 1].map(|run| scenes[run][scene].0);
+    let [old, new] = sides.map(|it| (it.cell.ends_stopped, it.cell.outcome.without_writes));
+    let worse = usize::from(old < new);
+    let differs = |scene: &usize| {
+        let [before, now] = [0, 1].map(|run| {
+            Availability::of(&runs[run].state_at(positions(*scene)[run]), runs[run].acks())
+        });
+        // Each run can be down at some time, and the picture has to show the one that the result calls worse.
+        before != now && [before, now][worse] != Availability::Writable
+    };
+    let is_about_outages = result.start.is_none() && !sides.iter().any(|it| it.cell.is_harmed());
+    Some(match (0..scenes[1].len()).rfind(differs).filter(|_| is_about_outages) {
+        Some(scene) => (scene + 1, positions(scene)),
+        None => (
+            scenes[1].partition_point(|(position, _)| *position <= result.now.position),
+            sides.map(|it| it.position),
+        ),
+    })
+}

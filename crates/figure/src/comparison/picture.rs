@@ -1,0 +1,206 @@
+//! Both runs in one SVG, each below a heading with its settings.
+
+use std::fmt::Write;
+
+use highwater_phrase::{Lang, result as words};
+use highwater_playground::label::Severity;
+use highwater_playground::result::{Line, Side, availability};
+use highwater_playground::stage::{HEADING, Stage};
+use highwater_scene::diagram::{Diagram, PictureSize, text_width};
+use highwater_scene::draw::{Shape, Style};
+use highwater_scene::sketch::lines;
+use highwater_scene::sketch::travel::Flight;
+use highwater_scene::{SceneSnapshot, svg};
+
+use super::Comparison;
+use crate::Take;
+use crate::picture::to_svg;
+
+/// A narrower figure is taller, and has one run above the other.
+const STACKED_BELOW: i32 = 518;
+const MARGIN: i32 = 4;
+const PADDING: i32 = 8;
+/// The size at which the bold text of a heading is measured.
+const HEADING_TEXT: i32 = 14;
+
+/// One run at one moment, and its place in the picture.
+struct Pane<'a> {
+    take: &'a Take,
+    /// Its part of the result, in the scene that shows that.
+    side: Option<&'a Side>,
+    snapshot: SceneSnapshot,
+    /// The top left corner of its heading.
+    at: (i32, i32),
+    /// The room below the heading.
+    size: PictureSize,
+    is_stacked: bool,
+}
+
+impl Pane<'_> {
+    fn diagram(&self, lang: Lang) -> Diagram<'_> {
+        let mut subject = self.take.subject.clone();
+        // The settings act through these, even where the author has not introduced them.
+        (subject.omitted.leader, subject.omitted.isr, subject.omitted.min_isr) =
+            (false, false, false);
+        (subject.controller, subject.elr) = (false, false);
+        subject.producer &= !self.is_stacked;
+        subject.consumer &= !self.is_stacked;
+        let record = self.side.and_then(|it| it.record.as_ref());
+        Diagram::of(&self.snapshot, &subject, self.size, lang)
+            .offsets(self.take.course)
+            .marking(record.map(|it| &*it.name))
+    }
+}
+
+/// The height that a stacked picture needs at the end of a scene. Two can exceed their room, which then scrolls.
+fn least_height(take: &Take, scene: usize, size: PictureSize) -> i32 {
+    let snapshot = take.snapshot(scene, usize::MAX);
+    let pane = Pane { take, side: None, snapshot, at: (0, 0), size, is_stacked: true };
+    pane.diagram(Lang::En).compact().least_height()
+}
+
+impl Comparison {
+    fn panes(&self, (scene, beat): (usize, usize), room: PictureSize) -> [Pane<'_>; 2] {
+        let takes = [&self.before, &self.now];
+        let is_stacked = room.width < STACKED_BELOW;
+        let stage = Stage { size: room, has_two: true, has_details: false };
+        let heights = stage.heights(takes.map(|take| least_height(take, scene, room)));
+        let has_arrived =
+            |take: &&Take| take.positions(scene, beat).1 == take.positions(scene, usize::MAX).1;
+        let shows_result = scene == self.result_scene && takes.iter().all(has_arrived);
+        [0, 1].map(|run| {
+            let (take, half) = (takes[run], room.width / 2);
+            let (at, size) = if is_stacked {
+                (
+                    (0, run as i32 * (HEADING + heights[0])),
+                    PictureSize { height: heights[run], ..room },
+                )
+            } else {
+                (
+                    (run as i32 * half, 0),
+                    PictureSize { width: half, height: (room.height - HEADING).max(0) },
+                )
+            };
+            let side = [self.result.before(), Some(&self.result.now)][run].filter(|_| shows_result);
+            let snapshot = match side.and_then(|it| Some((it.position, it.record.as_ref()?))) {
+                Some((position, record)) => SceneSnapshot::around(
+                    &take.timeline().state_at(position),
+                    &[],
+                    Some(record.offset),
+                ),
+                None => take.snapshot(scene, beat),
+            };
+            Pane { take, side, snapshot, at, size, is_stacked }
+        })
+    }
+
+    /// The picture after a beat of a scene. In a page, "Before" has a button that closes it.
+    pub(crate) fn picture(
+        &self,
+        moment: (usize, usize),
+        room: PictureSize,
+        is_in_page: bool,
+        lang: Lang,
+    ) -> String {
+        let panes = self.panes(moment, room);
+        let (width, height) = (room.width, panes[1].at.1 + HEADING + panes[1].size.height);
+        let settings = self.change.settings(lang);
+        let mut out = format!(
+            r#"<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {width} {height}" width="{width}" height="{height}" class="stage diagram"><title>"#
+        );
+        svg::escape(&mut out, &settings.join(" → "));
+        out.push_str("</title>");
+        let names = [("before", words::before(lang)), ("now", words::now(lang))];
+        for ((pane, (run, name)), settings) in panes.iter().zip(names).zip(&settings) {
+            let _ = write!(
+                out,
+                r#"<g data-run="{run}" transform="translate({} {})">"#,
+                pane.at.0, pane.at.1
+            );
+            let mut right = pane.size.width - MARGIN;
+            let _ = write!(
+                out,
+                r#"<rect fill="gray" fill-opacity="0.12" x="{MARGIN}" width="{}" height="{HEADING}" rx="6"/>"#,
+                right - MARGIN
+            );
+            if is_in_page && run == "before" {
+                right -= HEADING;
+                close_button(&mut out, right, lang);
+            }
+            heading(&mut out, [&name, settings], self.verdict(pane, moment, lang), right - PADDING);
+            let _ = write!(
+                out,
+                r#"<g transform="translate(0 {HEADING})">{}</g></g>"#,
+                to_svg(&pane.diagram(lang))
+            );
+        }
+        out + "</svg>"
+    }
+
+    /// What became of a run's records, or else whether it accepts writes.
+    fn verdict(&self, pane: &Pane<'_>, (scene, beat): (usize, usize), lang: Lang) -> Line {
+        let run = pane.take.timeline();
+        let of_result = pane.side.and_then(|side| self.result.verdicts(side, run, lang).pop());
+        of_result.unwrap_or_else(|| availability(run, pane.take.positions(scene, beat).1, lang))
+    }
+
+    pub(crate) fn flights(
+        &self,
+        (scene, beat): (usize, usize),
+        room: PictureSize,
+        lang: Lang,
+    ) -> Vec<Flight> {
+        let mut flights = Vec::new();
+        for pane in self.panes((scene, beat), room) {
+            let Some(step) = pane.take.scenes().get(scene).and_then(|it| it.beats.get(beat)) else {
+                continue;
+            };
+            for mut flight in pane.diagram(lang).flights(&step.travels) {
+                if let Shape::Group(group) = &mut flight.shape {
+                    group.at = (group.at.0 + pane.at.0, group.at.1 + pane.at.1 + HEADING);
+                    flights.push(flight);
+                }
+            }
+        }
+        flights
+    }
+}
+
+/// The settings come first: the verdict is left out if there is no room for both.
+fn heading(out: &mut String, [name, settings]: [&str; 2], verdict: Line, right: i32) {
+    text(out, "d-note", MARGIN + PADDING, "start", name);
+    let left = MARGIN + PADDING + text_width(name, Style::None) + MARGIN;
+    let settings = match &lines(settings, HEADING_TEXT, (right - left).max(HEADING))[..] {
+        [first, _, ..] => format!("{first}…"),
+        whole => whole.concat(),
+    };
+    text(out, "d-strong", left, "start", &settings);
+    if left + text_width(&settings, Style::Strong) + text_width(&verdict.lead, Style::Strong)
+        <= right
+    {
+        let class = match verdict.severity {
+            Severity::Good => "d-strong d-healthy",
+            Severity::Outage | Severity::LongOutage => "d-strong d-stalled",
+            Severity::Loss => "d-strong d-bad",
+            Severity::Unknown => "d-note",
+        };
+        text(out, class, right, "end", &verdict.lead);
+    }
+}
+
+fn close_button(out: &mut String, x: i32, lang: Lang) {
+    out.push_str(r#"<g class="close" role="button" tabindex="0"><title>"#);
+    svg::escape(out, &words::close(lang));
+    let _ = write!(
+        out,
+        r#"</title><rect fill-opacity="0" x="{x}" width="{HEADING}" height="{HEADING}" rx="6"/>"#
+    );
+    text(out, "d-strong", x + HEADING / 2, "middle", "✕");
+    out.push_str("</g>");
+}
+
+fn text(out: &mut String, class: &str, x: i32, anchor: &str, content: &str) {
+    let _ = write!(out, r#"<text class="{class}" x="{x}" y="17" text-anchor="{anchor}">"#);
+    svg::escape(out, content);
+    out.push_str("</text>");
+}

@@ -1,0 +1,176 @@
+//! Two runs in a figure.
+
+use std::fmt::Write;
+use std::rc::Rc;
+
+use expect_test::expect_file;
+use highwater_engine::Fact;
+use highwater_figure::{Comparison, Figure, Film, Palette, STYLE, Take};
+use highwater_phrase::Lang;
+use highwater_scenario::settings::Setting;
+use highwater_scenario::{Settings, library};
+use highwater_scene::sketch::PictureSize;
+
+const POSITIONS: [&str; 15] = [
+    "rf=1",
+    "rf=2",
+    "rf=3",
+    "rf=4",
+    "rf=5",
+    "min=1",
+    "min=2",
+    "min=3",
+    "min=4",
+    "min=5",
+    "unclean=off",
+    "unclean=on",
+    "acks=0",
+    "acks=1",
+    "acks=all",
+];
+
+fn open(slug: &str) -> Figure {
+    Figure::with_release(Rc::new(library::scenario(slug).expect(slug)))
+}
+
+fn moved(slug: &str, positions: &[&str]) -> Figure {
+    let mut figure = open(slug);
+    for position in positions {
+        figure.move_control(Settings::read(position).unwrap(), Lang::En);
+    }
+    figure
+}
+
+fn result(comparison: &Comparison) -> String {
+    comparison.now.text(comparison.result_scene, Lang::En)
+}
+
+/// The first group of the library, without its variants.
+fn starting_scenarios() -> Vec<&'static str> {
+    let group = include_str!("../../../scenarios/library.txt").split("\n[").nth(1).unwrap();
+    let names = group.lines().skip(1).filter_map(|line| line.split_whitespace().next());
+    names.filter(|name| *name != "+").collect()
+}
+
+/// The brokers that were stopped, by the run's events. One that halts rather than truncate is an outcome.
+fn stopped(take: &Take) -> Vec<u8> {
+    let facts = Vec::from_iter(take.timeline().events().map(|it| &it.fact));
+    let stops =
+        facts.iter().enumerate().filter_map(|(at, fact)| match (fact, facts[..at].last()) {
+            (_, Some(Fact::CutRefused { .. })) => None,
+            (Fact::Stopped { broker, .. }, _) => Some(broker.0),
+            _ => None,
+        });
+    stops.collect()
+}
+
+fn has_cut(take: &Take) -> bool {
+    take.timeline().events().any(|it| matches!(it.fact, Fact::LinkCut { .. }))
+}
+
+#[test]
+fn no_gain_is_claimed_between_runs_with_different_faults() {
+    let (mut different, mut gains, mut wrong) = (0, 0, Vec::new());
+    for slug in library::slugs() {
+        for position in POSITIONS {
+            let figure = moved(slug, &[position]);
+            let Some(comparison @ Comparison { before, now, .. }) = figure.comparison() else {
+                continue;
+            };
+            assert_eq!(before.scenes().len(), now.scenes().len(), "{slug} {position}");
+            let all_stop = |take: &Take| {
+                take.timeline().last().brokers().iter().all(|it| stopped(take).contains(&it.id.0))
+            };
+            let is_same = has_cut(before) == has_cut(now)
+                && (stopped(before).len() == stopped(now).len()
+                    || all_stop(before) && all_stop(now));
+            let has_gain = result(comparison).contains("Gain:");
+            different += usize::from(!is_same);
+            gains += usize::from(has_gain);
+            if has_gain && !is_same {
+                wrong.push((slug, position));
+            }
+        }
+    }
+    assert_eq!(wrong, []);
+    assert!(different > 50 && gains > 300, "{different} {gains}");
+}
+
+#[test]
+fn the_starting_scenarios_stop_the_same_brokers_at_every_position() {
+    let (slugs, mut report) = (starting_scenarios(), String::new());
+    assert_eq!(slugs.len(), 10);
+    for slug in slugs {
+        let controls = Vec::from_iter(open(slug).relevant_controls().into_iter().map(Setting::key));
+        writeln!(report, "{slug}: {controls:?}").unwrap();
+        for position in POSITIONS {
+            let figure = moved(slug, &[position]);
+            let Some(comparison) = figure.comparison() else { continue };
+            assert_eq!(stopped(&comparison.before), stopped(&comparison.now), "{slug} {position}");
+            assert!(comparison.result.effects().is_some(), "{slug} {position}");
+            if controls.iter().any(|name| position.starts_with(name)) {
+                writeln!(report, "  {position}: {}", result(comparison)).unwrap();
+            }
+        }
+    }
+    expect_file!["comparison.txt"].assert_eq(&report);
+}
+
+#[test]
+fn one_replica_does_not_win_by_skipping_the_crashes_of_followers() {
+    for slug in ["minimum-in-sync", "acks-min-isr", "stale-replica", "isr-and-high-watermark"] {
+        let mut figure = moved(slug, &["rf=1"]);
+        let said = result(figure.comparison().unwrap());
+        assert!(
+            said.contains("which faults happen") && said.contains("loses everything"),
+            "{said}"
+        );
+        figure.compare_with(None);
+        let take = figure.take().unwrap();
+        let said = take.text(take.scenes().len() - 1, Lang::En);
+        assert!(
+            said.contains("which faults happen") && !said.contains("nothing is lost"),
+            "{said}"
+        );
+    }
+}
+
+#[test]
+fn before_stays_until_the_controls_are_back() {
+    let figure = moved("two-brokers-down", &["rf=4", "rf=5", "min=3"]);
+    let own = *open("two-brokers-down").take().unwrap().timeline().settings();
+    assert_eq!(*figure.comparison().unwrap().before.timeline().settings(), own);
+    assert!(
+        moved("two-brokers-down", &["rf=4", "acks=1", "rf=3", "acks=all"]).comparison().is_none()
+    );
+}
+
+#[test]
+fn a_picture_of_both_sides_has_their_settings_and_the_lost_record() {
+    let figure = open("acks-and-a-crash").with_both_sides().unwrap();
+    let scene = figure.comparison().unwrap().result_scene;
+    let film = Film { figure: &figure, lang: Lang::En, theme: Palette::Light, style: STYLE };
+    let last_frame = film.frames().unwrap().pop().unwrap().svg;
+    let on_phone =
+        figure.picture((scene, 0), PictureSize { width: 364, height: 270 }, false, Lang::En);
+    for picture in [film.still(scene).unwrap(), last_frame, on_phone] {
+        let (before, now) = picture.split_once(r#"data-run="now""#).unwrap();
+        assert!(before.contains(">acks=1<") && before.contains(">m2 lost<"), "{before}");
+        assert!(now.contains(">acks=all<") && now.contains(">m2 kept<"), "{now}");
+    }
+}
+
+#[test]
+fn a_longer_outage_is_shown_at_a_moment_when_that_run_is_down() {
+    let figure = moved("stale-broker-first", &["rf=1"]);
+    let comparison = figure.comparison().unwrap();
+    assert!(result(comparison).contains("Cost: writes stop"));
+    let picture = figure.picture(
+        (comparison.result_scene, 0),
+        PictureSize { width: 768, height: 244 },
+        false,
+        Lang::En,
+    );
+    let (before, now) = picture.split_once(r#"data-run="now""#).unwrap();
+    assert!(before.contains(">writes work<") && now.contains(">no leader<"), "{picture}");
+}

@@ -1,0 +1,122 @@
+// The steps for one destination, each with its snippet or its files.
+
+import { element } from "../figure/dom.ts";
+import { copyField } from "./copy.ts";
+import { type Destination, type HostedForm, isHosted, type LocalForm, type Step } from "./destinations.ts";
+import { fileButtons, fileName, pictureStem } from "./files.ts";
+import { MESSAGES, type Messages } from "./messages.ts";
+import { openBothSides, type OpenFigure, openFigure } from "./player.ts";
+import { htmlName, saveButton } from "./save.ts";
+import type { Choices, Target } from "./snippets.ts";
+import * as snippets from "./snippets.ts";
+import type { Page, Subject } from "./subject.ts";
+import { format, withCode } from "./text.ts";
+
+/** Notion's API accepts no longer link. */
+const LONG_LINK = 2000;
+
+export const warning = (text: string): HTMLElement => element("p", { class: "warning" }, ...withCode(text));
+
+export class Steps {
+  readonly root = element("div", { class: "steps" });
+  /** Whether a step gives a figure, whose controls can be chosen. The playground always has its own. */
+  hasControls = false;
+  private readonly wantsBothSides = element("input", { type: "checkbox" });
+  private readonly messages: Messages;
+  private figure?: OpenFigure;
+  private bothSides?: OpenFigure;
+  /** Aborted when the steps are replaced. */
+  private shown = new AbortController();
+
+  constructor(private readonly subject: Subject, private readonly page: Page) {
+    this.messages = MESSAGES[subject.lang];
+  }
+
+  /** `base` is the address that readers can reach, if there is one. */
+  show(destination: Destination, choices: Choices, base?: string): void {
+    this.shown.abort();
+    this.shown = new AbortController();
+    this.wantsBothSides.addEventListener("change", () => {
+      this.show(destination, choices, base);
+      this.wantsBothSides.focus();
+    }, { signal: this.shown.signal });
+    const hasLibrary = base === this.page.base && !("highwaterEmbedOnly" in globalThis);
+    const target = base ? { ...choices, base, hasLibrary } : undefined;
+    const steps = destination.steps.filter(({ form, isFallback }) => (target ? !isFallback : !isHosted(form)));
+    this.hasControls = steps.some(({ form }) => form === "html") || (target !== undefined && this.subject.kind === "figure");
+    const evidence = element("small", {}, this.messages[destination.isTested ? "tried" : "notTried"]);
+    this.root.replaceChildren(...steps.map((step) => this.step(step, choices, target)), evidence);
+  }
+
+  dispose(): void {
+    this.shown.abort();
+    this.bothSides?.player.free();
+    if (this.subject.kind === "run") this.figure?.player.free();
+  }
+
+  private step({ instruction, form, alternative }: Step, choices: Choices, target?: Target): HTMLElement {
+    const { messages } = this;
+    const content = element("div", {}, element("progress", { "aria-label": messages.rendering }));
+    const fill = () => {
+      try {
+        content.replaceChildren(...(isHosted(form) ? this.hosted(form, target) : this.local(form, choices, target)));
+      } catch (error) {
+        content.replaceChildren(warning(format(messages.failed, { reason: String(error) })));
+      }
+    };
+    const children = [element("p", {}, ...withCode(messages[instruction])), content];
+    if (!alternative) {
+      fill();
+      return element("section", {}, ...children);
+    }
+    const details = element("details", {}, element("summary", {}, FIGURE_LABELS[this.subject.lang][alternative]), ...children);
+    details.addEventListener("toggle", fill, { once: true });
+    return details;
+  }
+
+  private hosted(form: HostedForm, target?: Target): HTMLElement[] {
+    const { messages, subject: { text, title } } = this;
+    if (!target) return [];
+    if (form === "link" || form === "frameLink") {
+      const link = snippets.link(target, form === "frameLink");
+      return [copyField(link, messages), ...(link.length > LONG_LINK ? [warning(format(messages.longLink, { length: link.length }))] : [])];
+    }
+    if (form === "frame") return [copyField(snippets.frame(title, snippets.link(target, true)), messages)];
+    if (form === "element") return [copyField(snippets.customElement(target), messages)];
+    if (form === "markdownLink") return [copyField(snippets.markdownLink(target), messages)];
+    if (text === undefined) return [warning(messages.noText)];
+    return [this.block(target, text), ...(/\{[{%]/.test(text) ? [warning(messages.templateBraces)] : [])];
+  }
+
+  private local(form: LocalForm, choices: Choices, target?: Target): HTMLElement[] {
+    const { messages, page, subject: { text, title, kind }, shown: { signal } } = this;
+    if (text === undefined) return [warning(messages.noText)];
+    if (form === "fileFrame") return [copyField(snippets.frame(title, htmlName(text)), messages)];
+    const figure = (this.figure ??= openFigure(this.subject, text));
+    if (form === "html") return [saveButton({ ...choices, ...figure, text, page, site: target?.base })];
+    if (form === "mermaid") return [copyField(snippets.fenced("mermaid", figure.player.sequence()), messages)];
+
+    this.bothSides ??= openBothSides(figure);
+    const oneSide = { player: figure.player, scene: choices.atMoment || kind === "figure" ? figure.scene : 0 };
+    const pictured = (this.wantsBothSides.checked && this.bothSides) || oneSide;
+    const stem = pictureStem(text, pictured);
+    if (form === "markdownPicture") return [copyField(snippets.markdownPicture(title, fileName(stem, "animatedSvg"), target), messages)];
+    const buttons = fileButtons(form, { ...pictured, stem, dark: page.dark, messages, signal });
+    return this.bothSides ? [element("label", {}, this.wantsBothSides, messages.bothSides), buttons] : [buttons];
+  }
+
+  /** A plain fence, with options on request. */
+  private block(target: Target, text: string): HTMLElement {
+    const { messages, subject } = this;
+    const hasChoices = subject.settings !== "" || target.controls !== "" || target.atMoment || (subject.kind === "figure" && subject.side > 0);
+    const withOptions = element("input", { type: "checkbox" });
+    const snippet = element("div");
+    const fill = () => {
+      const note = withOptions.checked ? messages.blockNeedsPlugin : hasChoices && messages.blockPlain;
+      snippet.replaceChildren(copyField(snippets.block(target, text, withOptions.checked), messages), note ? warning(note) : "");
+    };
+    withOptions.addEventListener("change", fill);
+    fill();
+    return element("div", {}, element("label", {}, withOptions, messages.blockOptions), snippet);
+  }
+}

@@ -1,0 +1,144 @@
+//! The texts and controls of a figure.
+
+use highwater_figure::in_sentences;
+use highwater_phrase::figure;
+use highwater_playground::label::Severity;
+use highwater_playground::result::Line;
+use highwater_scenario::settings::{Kind, Setting};
+use highwater_scenario::sweep::RF_MAX;
+use serde::Serialize;
+
+use super::Player;
+
+/// The selected side of a figure, without its pictures.
+#[derive(Serialize)]
+pub(super) struct Outline<'a> {
+    title: &'a str,
+    sides: Vec<String>,
+    side: usize,
+    scenes: Vec<Scene>,
+    /// The settings that differ from the scenario's, as in a link.
+    settings: String,
+    /// Those of the run that is shown beside it.
+    before: Option<String>,
+    controls: Vec<ControlValue>,
+    result: Option<ResultScene>,
+}
+
+/// A slider or a switch, with its name and value as in a link.
+#[derive(Serialize)]
+struct ControlValue {
+    name: &'static str,
+    value: String,
+    label: &'static str,
+    /// Its values from left to right. A control with two is a switch.
+    positions: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct Scene {
+    /// "Scene 2 of 7".
+    label: String,
+    /// The caption's first sentence.
+    lead: String,
+    /// The rest of the caption.
+    rest: String,
+    /// The number of animation steps that lead to the scene.
+    steps: usize,
+    /// Whether an acknowledged record is lost in those steps.
+    lost: bool,
+    /// An error in the script, or what went differently from it.
+    warning: Option<String>,
+}
+
+/// The gain and the cost of two runs, and the scene whose caption they are.
+#[derive(Serialize)]
+struct ResultScene {
+    scene: usize,
+    lines: [ResultLine; 2],
+}
+
+#[derive(Serialize)]
+struct ResultLine {
+    tone: &'static str,
+    lead: String,
+    text: String,
+}
+
+impl Outline<'_> {
+    pub(super) fn of(player: &Player) -> Outline<'_> {
+        let Player { figure, controls, lang } = player;
+        let values = figure.control_values();
+        Outline {
+            title: figure.title(*lang),
+            sides: if figure.contrast_is_among(controls) { Vec::new() } else { figure.sides() },
+            side: figure.side(),
+            scenes: (0..player.run().scenes().len())
+                .map(|index| Scene::of(player, index))
+                .collect(),
+            settings: figure.current_settings().write(),
+            before: figure.comparison().map(|it| it.before.timeline().settings().write()),
+            controls: values
+                .iter()
+                .filter(|(it, _)| controls.contains(it))
+                .map(ControlValue::of)
+                .collect(),
+            result: figure.comparison().map(|it| ResultScene {
+                scene: it.result_scene,
+                lines: it.result.lines(*lang).map(ResultLine::of),
+            }),
+        }
+    }
+}
+
+impl ControlValue {
+    fn of((setting, value): (Setting, u32)) -> ControlValue {
+        let row = setting.row();
+        let positions: Vec<u32> = match row.kind {
+            Kind::Boolean => vec![0, 1],
+            // The table lists the strongest `acks` first.
+            Kind::Words(words) => (0..words.len() as u32).rev().collect(),
+            _ => (1..=value.max(RF_MAX.into())).collect(),
+        };
+        ControlValue {
+            name: setting.key(),
+            label: row.control.unwrap_or(row.name),
+            value: row.write_in_link(value),
+            positions: positions.into_iter().map(|it| row.write_in_link(it)).collect(),
+        }
+    }
+}
+
+impl Scene {
+    fn of(player: &Player, index: usize) -> Scene {
+        let (run, lang) = (player.run(), player.lang);
+        // There is room for the caption of one run.
+        let of_now = player
+            .figure
+            .comparison()
+            .filter(|it| it.result_scene != index)
+            .and_then(|it| it.paragraphs(index, lang).pop());
+        let caption = of_now.unwrap_or_else(|| run.text(index, lang));
+        let (lead, rest) = in_sentences(&caption);
+        Scene {
+            label: figure::scene(lang, index as u32 + 1, run.scenes().len() as u32),
+            lead: lead.to_owned(),
+            rest: rest.to_owned(),
+            steps: player.figure.beat_count(index),
+            lost: run.scenes()[index].is_loss,
+            warning: player.figure.warning(index, lang),
+        }
+    }
+}
+
+impl ResultLine {
+    fn of(Line { severity, lead, text }: Line) -> ResultLine {
+        let tone = match severity {
+            Severity::Good => "right",
+            Severity::Outage | Severity::LongOutage => "outage",
+            Severity::Loss => "wrong",
+            Severity::Unknown => "",
+        };
+        ResultLine { tone, lead, text }
+    }
+}

@@ -1,0 +1,114 @@
+// `highwater html`.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { test } from "node:test";
+import { pathToFileURL } from "node:url";
+
+import { parse } from "node-html-parser";
+
+import { launch } from "../browser.mjs";
+import { ENGINES } from "../engines.mjs";
+import { command, importInstalled, project, write } from "./project.mjs";
+import { CAPTION, FAILING, fence, GOOD } from "./samples.mjs";
+
+const library = await (await importInstalled("highwater")).library();
+const SCENARIOS = [GOOD.replace(CAPTION, () => `${CAPTION} \\"q\\"`), ...["leader-down", "acks-and-a-crash", "two-brokers-down", "three-two-all"].map((name) => library[name])];
+const NOTE = `---
+title: "복제 노트"
+---
+
+## 레플리카와 ISR
+
+![구성도](<그림/구성 1.svg>) <img src="그림/구성%201.svg" width="9"> ![[그림/구성 1.svg|9]]
+
+${SCENARIOS.map((text) => `슬라이더를 움직여 보세요.\n\n${fence(text, "controls=rf,min")}`).join("\n\n")}
+
+닫지 않은 <textarea> 태그
+`;
+write(`노트/${"그림/구성 1.svg".normalize("NFD")}`, '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>');
+
+const read = (name) => readFileSync(join(project, name), "utf8");
+
+function build(name, content) {
+  write(`노트/${name}.md`, content);
+  assert.deepEqual(command("html", `노트/${name}.md`), { status: 0, stdout: `노트/${name}.html\n`, stderr: "" });
+  return read(`노트/${name}.html`);
+}
+
+const html = build("note", NOTE);
+const url = pathToFileURL(join(project, "노트/note.html")).href;
+
+test("a note with five figures is one file under 2 MB, however it was saved", (t) => {
+  t.diagnostic(`${Buffer.byteLength(html)} bytes`);
+  assert.ok(Buffer.byteLength(html) < 2e6);
+  assert.ok(build("windows", `\ufeff${NOTE.replaceAll("\n", "\r\n")}`) === html);
+  const page = parse(html);
+  assert.deepEqual([page.querySelector("html").getAttribute("lang"), page.querySelector("title").text, page.querySelector("h2").id], ["ko", "복제 노트", "레플리카와-isr"]);
+  assert.equal(page.querySelectorAll('img[src^="data:image/svg+xml"]').length, 3 + 5);
+});
+
+test("its captions stay text and its sliders work in Chromium, without a request", async (t) => {
+  const browser = await launch();
+  t.after(() => browser.close());
+  const [page, requests] = [await browser.newPage({ offline: true }), []];
+  page.on("request", (request) => request.url().startsWith("data:") || requests.push(request.url()));
+  await page.goto(url);
+  assert.equal(await page.locator(".say").first().textContent(), `${CAPTION} "q"`);
+  for (const figure of await page.locator("highwater-figure").all()) {
+    await figure.scrollIntoViewIfNeeded();
+    await figure.locator("[name=rf]").press("End");
+  }
+  assert.equal(await page.locator("[data-run=now]", { hasText: "replication.factor=5" }).count(), 5);
+  assert.deepEqual(requests, [url]);
+});
+
+for (const { name, skip, launch } of ENGINES) {
+  test(`its sliders work in ${name}, from a disk and under a policy that forbids every request`, { skip }, async (t) => {
+    const policy = "default-src data: 'unsafe-inline' 'wasm-unsafe-eval'; report-uri /report";
+    const requests = [];
+    const server = createServer((request, response) => {
+      requests.push(request.url);
+      response.writeHead(200, { "content-type": "text/html", "content-security-policy": policy }).end(html);
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    t.after(() => server.close().closeAllConnections());
+    const page = await launch();
+    t.after(page.close);
+    for (const address of [`http://127.0.0.1:${server.address().port}/`, url]) {
+      await page.open(address);
+      for (const index of SCENARIOS.keys()) {
+        await page.evaluate((at) => document.querySelectorAll("highwater-figure")[at].scrollIntoView(), index);
+        await page.press("End", (at) => document.querySelectorAll("highwater-figure")[at].shadowRoot.querySelector("[name=rf]"), index);
+        await page.waitFor((at) => document.querySelectorAll("highwater-figure")[at].state.text.includes("5배"), index);
+      }
+    }
+    assert.deepEqual([requests, page.errors], [["/"], []]);
+  });
+}
+
+test("a failed expectation or a missing image names its line, and leaves the output as it was", () => {
+  write("broken.html", "earlier");
+  for (const [content, status, message] of [
+    [fence(FAILING), 1, /^broken.md:13: expected leader = 1/],
+    ["text\n![](none.png)", 2, /^broken.md:5: image none.png: no such file/],
+    ['<p>\n<!-- <img src="old.png"> -->\n<img src="none.png">\n</p>', 2, /^broken.md:6: image none.png: no such file/],
+    ["| a |\n|---|\n| ![](package.json) |", 2, /^broken.md:6: image package.json: expected one of/],
+  ]) {
+    write("broken.md", `---\ntitle: a\n---\n${content}`);
+    const result = command("html", "broken.md");
+    assert.match(result.stderr, message);
+    assert.deepEqual([result.status, read("broken.html")], [status, "earlier"]);
+  }
+  assert.match(command("html", "broken.md", "-o", "broken.md").stderr, /expected a .html file/);
+});
+
+test("a library scenario gets the release and the sliders of its page", () => {
+  assert.equal(command("html", "one-broker").status, 0);
+  const { settings, controls } = parse(read("one-broker.html")).querySelector("highwater-figure").attributes;
+  assert.match(settings, /^kafka=4.4/);
+  assert.equal(controls, "rf");
+});
