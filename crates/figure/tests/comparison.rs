@@ -174,3 +174,9 @@ fn a_longer_outage_is_shown_at_a_moment_when_that_run_is_down() {
     let (before, now) = picture.split_once(r#"data-run="now""#).unwrap();
     assert!(before.contains(">writes work<") && now.contains(">no leader<"), "{picture}");
 }
+
+#[test]
+fn one_replica_gains_no_safety_by_rejecting_every_write() {
+    let said = result(moved("settings-by-workload", &["rf=1"]).comparison().unwrap());
+    assert!(said.starts_with("Gain: less storage"), "{said}");
+}

@@ -73,6 +73,12 @@ impl Effect {
             Effect::Loss if a.lost < b.lost && (a.ends_without_leader || now.never_writes()) => {
                 Ordering::Equal
             }
+            // Fewer replicas protect nothing. They only had no record to lose.
+            Effect::Loss
+                if a.lost == 0 && a.acknowledged == 0 && a.storage_factor < b.storage_factor =>
+            {
+                Ordering::Equal
+            }
             Effect::Loss => own.loss_size().cmp(&other.loss_size()),
             Effect::Divergence => a.diverged.cmp(&b.diverged),
             Effect::Aborted => a.aborted_by_timeout.cmp(&b.aborted_by_timeout),
