@@ -1,5 +1,6 @@
 //! Two runs in a figure.
 
+use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::rc::Rc;
 
@@ -7,6 +8,7 @@ use expect_test::expect_file;
 use highwater_engine::Fact;
 use highwater_figure::{Comparison, Figure, Film, Palette, STYLE, Take};
 use highwater_phrase::Lang;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, library};
 use highwater_scene::sketch::PictureSize;
@@ -64,6 +66,21 @@ fn stopped(take: &Take) -> Vec<u8> {
     stops.collect()
 }
 
+/// For how long each broker that was started again had been down.
+fn downtimes(take: &Take) -> BTreeMap<u8, u64> {
+    let (mut since, mut total) = (BTreeMap::new(), BTreeMap::new());
+    for event in take.timeline().events() {
+        match event.fact {
+            Fact::Stopped { broker, .. } => drop(since.insert(broker, event.at)),
+            Fact::Started { broker, .. } => {
+                *total.entry(broker.0).or_default() += event.at - since[&broker]
+            }
+            _ => {}
+        }
+    }
+    total
+}
+
 fn has_cut(take: &Take) -> bool {
     take.timeline().events().any(|it| matches!(it.fact, Fact::LinkCut { .. }))
 }
@@ -108,6 +125,11 @@ fn the_starting_scenarios_stop_the_same_brokers_at_every_position() {
             let Some(comparison) = figure.comparison() else { continue };
             assert_eq!(stopped(&comparison.before), stopped(&comparison.now), "{slug} {position}");
             assert!(comparison.result.effects().is_some(), "{slug} {position}");
+            let [before, now] = [&comparison.before, &comparison.now].map(downtimes);
+            assert!(
+                before.iter().all(|(id, ms)| ms.abs_diff(now[id]) < 1_000),
+                "{slug} {position}: {before:?} {now:?}"
+            );
             if controls.iter().any(|name| position.starts_with(name)) {
                 writeln!(report, "  {position}: {}", result(comparison)).unwrap();
             }
@@ -177,6 +199,21 @@ fn a_longer_outage_is_shown_at_a_moment_when_that_run_is_down() {
 
 #[test]
 fn one_replica_gains_no_safety_by_rejecting_every_write() {
-    let said = result(moved("settings-by-workload", &["rf=1"]).comparison().unwrap());
+    let text = library::text("settings-by-workload").unwrap().replace("wait 2s", "wait 130s");
+    let mut figure = Figure::with_release(Rc::new(Scenario::parse(&text).unwrap()));
+    figure.move_control(Settings::read("rf=1").unwrap(), Lang::En);
+    let said = result(figure.comparison().unwrap());
     assert!(said.starts_with("Gain: less storage"), "{said}");
+}
+
+#[test]
+fn one_replica_that_escapes_an_unclean_election_is_not_shown_as_safe() {
+    let said = result(moved("settings-by-workload", &["rf=1"]).comparison().unwrap());
+    assert!(said.split_once("Cost:").unwrap().1.contains("loses everything"), "{said}");
+}
+
+#[test]
+fn a_lower_minimum_does_not_shorten_an_outage_for_nothing() {
+    let said = result(moved("stale-broker-first", &["min=1"]).comparison().unwrap());
+    assert!(said.contains("a shorter outage") && said.contains("only one copy"), "{said}");
 }

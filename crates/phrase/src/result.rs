@@ -108,6 +108,7 @@ messages! {
     not_survived(failures) = ResultNotSurvived;
     no_fault_yet(settings) = ResultNoFaultYet;
     one_copy() = ResultOneCopy;
+    possible_one_copy() = ResultPossibleOneCopy;
     no_one_copy() = ResultNoOneCopy;
     one_unread_copy() = ResultOneUnreadCopy;
     last_change_same() = ResultLastChangeSame;

@@ -117,10 +117,12 @@ pub(super) fn waits_for_restart(run: &Timeline) -> bool {
             state.traffic().running().filter_map(|it| state.obstacle(it.partition, it.acks));
         obstacles.any(|it| matches!(it, Obstacle::NoLeader | Obstacle::TooFewInSync { .. }))
     };
-    // If one has returned in vain, a single broker is not what the writes wait for.
-    let first =
-        run.events().find(|it| matches!(it.fact, Fact::Started { .. }) && outage.start < it.at);
-    first.is_some_and(|it| repair.contains(&it.at) && is_stuck(it.at))
+    // If several have returned, the writes may have needed more than one.
+    let mut starts = run.events().filter(|it| {
+        matches!(it.fact, Fact::Started { .. }) && outage.start < it.at && it.at < outage.end
+    });
+    starts.next().is_some_and(|it| repair.contains(&it.at) && is_stuck(it.at))
+        && starts.next().is_none()
 }
 
 fn outages(run: &Timeline) -> Vec<Range<Millis>> {

@@ -2,8 +2,11 @@
 
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Fact, PartitionId};
+use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::user_partitions;
+
+use crate::advice::OUTAGE_MS;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Service {
@@ -28,6 +31,8 @@ pub enum OneCopy {
     Committed,
     /// The leader holds its high watermark back.
     Uncommitted,
+    /// The script has no such write, but the leader would acknowledge one with `acks=all`.
+    Possible,
 }
 
 impl OneCopy {
@@ -59,6 +64,20 @@ impl OneCopy {
                 _ => {}
             }
         }
-        None
+        (!run.is_live() && run.acks() == Acks::All && would_write_alone(run))
+            .then_some(OneCopy::Possible)
     }
+}
+
+/// An outage counts whether or not a script writes meanwhile, so the risk that avoids it has to count as well.
+fn would_write_alone(run: &Timeline) -> bool {
+    let shrinks =
+        run.events().filter(|it| matches!(&it.fact, Fact::IsrChanged { to, .. } if to.len() == 1));
+    shrinks.map(|it| it.at + OUTAGE_MS).chain([0]).any(|time| {
+        let state = run.state_at(run.position_at(time));
+        user_partitions(&state).any(|id| {
+            state.registration(id).is_some_and(|it| it.isr.len() == 1)
+                && state.serves_producer(id, Acks::All)
+        })
+    })
 }

@@ -90,6 +90,11 @@ impl RunResult {
         };
         let cost = if costs.iter().any(|it| it.is_harm()) {
             line(Severity::Loss, words::cost(lang), &costs)
+        } else if now.cell.outcome.storage_factor == 1
+            && [Effect::Loss, Effect::Storage].iter().all(|it| gains.contains(it))
+        {
+            // A single replica has no stale follower to elect, which must not pass for safety.
+            Line::new(Severity::Loss, words::cost(lang), costs::of_replicas(1, lang))
         } else if costs.is_empty()
             && now.cell.is_clear()
             && let Some(risk) = now.added_risk(before, lang)
@@ -137,6 +142,9 @@ impl RunResult {
             }
             _ if cell.is_harmed() => Some(CellLabel::of(cell, lang).headline),
             _ if side.severity() == Severity::Unknown || self.effects().is_none() => None,
+            None if cell.outcome.acknowledged == 0 && cell.failed() > 0 => {
+                return vec![Line::short(Severity::Outage, failed_writes(lang, cell.failed()))];
+            }
             Some(_) if before.cell.outcome.lost.max(self.now.cell.outcome.lost) > 1 => {
                 Some(words::all_kept(lang))
             }
@@ -170,6 +178,7 @@ impl Side {
             .filter(|it| ![Some(*it), Some(OneCopy::Committed)].contains(&before.one_copy))
             .map(|it| match it {
                 OneCopy::Committed => words::one_copy(lang),
+                OneCopy::Possible => words::possible_one_copy(lang),
                 OneCopy::Uncommitted => words::one_unread_copy(lang),
             });
         match (one_copy, self.acks < before.acks && self.was_lucky()) {
