@@ -38,6 +38,7 @@ pub struct Change {
     now: (Settings, RunOutcome),
     /// The strongest `acks` before and now.
     acks: [Acks; 2],
+    mixed: [headline::Mixed; 2],
     differences: Vec<Difference>,
     has_same_faults: bool,
 }
@@ -56,6 +57,7 @@ impl Change {
             before: (*before.settings(), compared_outcome(before)),
             now: (*now.settings(), outcome),
             acks: [before.acks(), now.acks()],
+            mixed: [before, now].map(Timeline::mixed_controls),
             has_same_faults: before.has_same_faults(now),
             // While traffic goes on, the last state depends on how far the run was played.
             differences: if now.is_live() { Vec::new() } else { differences(before, now) },
@@ -91,8 +93,9 @@ impl Change {
     pub fn settings(&self, lang: Lang) -> [String; 2] {
         let before = self.before.0.with_acks(Some(self.acks[0]));
         let now = self.now.0.with_acks(Some(self.acks[1]));
+        let [before, now] = [(&before, &self.mixed[0]), (&now, &self.mixed[1])];
         [(now, before), (before, now)]
-            .map(|(other, own)| headline::short_settings(&self.scenario, &other, &own, lang))
+            .map(|(other, own)| headline::short_settings(&self.scenario, other, own, lang))
     }
 
     /// How the last states differ, the most important difference first.

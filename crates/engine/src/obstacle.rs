@@ -1,7 +1,7 @@
 //! Why clients are not served at this moment, and what the producer does about it. Read only.
 
 use highwater_protocol::lag::Millis;
-use highwater_protocol::leader::effective_min_isr;
+use highwater_protocol::leader::{Leadership, effective_min_isr};
 use highwater_protocol::produce::Acks;
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerId, PartitionId};
@@ -50,6 +50,9 @@ pub enum Obstacle {
     /// A follower has caught up and then stopped fetching. It is not in the ISR, but holds the high watermark.
     #[doc(hidden)]
     StalledOutsideIsr(BrokerId),
+    /// Its leader is down or frozen, and the producer can reach a former one that still acts as the leader.
+    #[doc(hidden)]
+    OnlyFormerLeader { leader: BrokerId, former: BrokerId },
 }
 
 /// The error after which the producer retries its oldest incomplete batch, and for how long it will.
@@ -113,6 +116,12 @@ impl Cluster {
         });
         if let Some(Obstacle::FormerLeader { .. }) = of_producer {
             of_producer
+        } else if (!leader.is_up() || self.network.frozen.contains(id))
+            && let Some(former) = self.brokers.iter().find(|it| {
+                it.acting_leader(partition).is_some() && self.network.reaches(Node::Producer, it.id)
+            })
+        {
+            Some(Obstacle::OnlyFormerLeader { leader: id, former: former.id })
         } else if !leader.is_up() {
             Some(Obstacle::LeaderDown(id))
         } else if self.network.frozen.contains(id) {
@@ -199,11 +208,26 @@ impl Cluster {
         leader: &Broker,
         partition: PartitionId,
     ) -> Option<impl Iterator<Item = &Broker>> {
-        let isr = &leader.replica(partition)?.leadership()?.isr;
+        let replica = leader.replica(partition)?;
+        let Leadership { isr, remotes, .. } = replica.leadership()?;
         let caught_up =
             leader.judge(partition, (self.now, &self.config, self.kafka()), Replica::outsiders)?;
         let proposed = isr.maximal().minus(isr.committed());
-        Some(caught_up.iter().chain(proposed.iter()).filter_map(|it| self.broker(it)))
+        // The high watermark is recomputed at an append or a fetch, and not when a follower ceases to count. The next append
+        // waits on its connection behind the write that the follower has held up.
+        let (high_watermark, end) = (replica.log.high_watermark(), replica.log.end());
+        let is_outdated = self.kafka().reads_one_request_at_a_time()
+            && leader.delayed_produce.iter().any(|it| it.partition == partition)
+            && replica.leadership()?.counted(caught_up).all(|it| it.log_end == Some(end));
+        let formerly =
+            remotes.iter().filter(move |it| is_outdated && it.log_end == Some(high_watermark));
+        Some(
+            caught_up
+                .iter()
+                .chain(proposed.iter())
+                .chain(formerly.map(|it| it.id))
+                .filter_map(|it| self.broker(it)),
+        )
     }
 
     /// Whether a follower fetches from the leader, however slowly, or is about to get the metadata for that.

@@ -90,12 +90,13 @@ impl Figure {
     }
 
     /// The controls with a position at which the same faults have another outcome, on either side of the switch.
-    /// The setting of the switch itself is always among them.
+    /// The setting of the switch itself is always among them. One with several values in the script has no position to start from.
     #[doc(hidden)]
     #[must_use]
     pub fn relevant_controls(&self) -> Vec<Setting> {
         let matters = |setting, run: &Timeline| {
-            other_positions(setting, run).any(|it| changes_outcome(run, it))
+            run.mixed_controls().iter().all(|(mixed, _)| *mixed != setting)
+                && other_positions(setting, run).any(|it| changes_outcome(run, it))
         };
         Setting::with_control()
             .filter(|it| {

@@ -217,3 +217,37 @@ fn a_lower_minimum_does_not_shorten_an_outage_for_nothing() {
     let said = result(moved("stale-broker-first", &["min=1"]).comparison().unwrap());
     assert!(said.contains("a shorter outage") && said.contains("only one copy"), "{said}");
 }
+
+#[test]
+fn a_heading_has_every_value_that_its_run_uses() {
+    for (slug, position, heading) in [
+        ("isolated-leader", "acks=1", ">acks=1/all<"),
+        ("settings-by-workload", "unclean=on", ">unclean off/on<"),
+        ("unclean-election", "unclean=on", ">unclean off/on<"),
+        ("min-isr-lowered", "min=3", ">min.insync.replicas=2/1<"),
+    ] {
+        let size = PictureSize { width: 768, height: 244 };
+        let picture = moved(slug, &[position]).picture((0, 0), size, false, Lang::En);
+        assert!(
+            picture.split_once(r#"data-run="now""#).unwrap().0.contains(heading),
+            "{slug}: {picture:.400}"
+        );
+        assert!(
+            !open(slug).relevant_controls().iter().any(|it| position.starts_with(it.key())),
+            "{slug}"
+        );
+    }
+}
+
+#[test]
+fn results_do_not_depend_on_how_long_a_script_waits() {
+    for (slug, position, expected) in [
+        ("metrics-in-failure", "min=3", "can’t be compared"),
+        ("follower-fetch", "rf=2", "can’t be compared"),
+        ("wait-or-lose", "unclean=on", "Gain: no wait for an in-sync replica"),
+        ("one-left-crash", "unclean=on", "an unclean election can lose records"),
+    ] {
+        let said = result(moved(slug, &[position]).comparison().unwrap());
+        assert!(said.contains(expected), "{slug}: {said}");
+    }
+}

@@ -21,6 +21,9 @@ pub fn scene(lang: Lang, scene: u32, of: u32) -> String {
 /// What there is before anything has happened, where the author says nothing of it.
 #[must_use]
 pub fn opening(lang: Lang, brokers: u32, replicas: u32, min_isr: u32) -> String {
+    if replicas == 1 {
+        return text!(lang, FigureOpeningOneReplica { brokers, min_isr });
+    }
     text!(lang, FigureOpening { brokers, replicas, min_isr })
 }
 

@@ -108,6 +108,11 @@ messages! {
     not_survived(failures) = ResultNotSurvived;
     no_fault_yet(settings) = ResultNoFaultYet;
     one_copy() = ResultOneCopy;
+    unclean_risk() = ResultUncleanRisk;
+    leader_later() = ResultLeaderLater;
+    leader_sooner() = ResultLeaderSooner;
+    other_course() = ResultOtherCourse;
+    capped_minimum(min, replicas) = ResultCappedMinimum;
     possible_one_copy() = ResultPossibleOneCopy;
     no_one_copy() = ResultNoOneCopy;
     one_unread_copy() = ResultOneUnreadCopy;

@@ -72,6 +72,9 @@ pub fn obstacle(locale: &Locale, obstacle: &Obstacle) -> Sentence {
             );
         }
         Obstacle::FencedLeader(broker) => return sentence!(locale, StatusFencedLeader { broker }),
+        Obstacle::OnlyFormerLeader { leader, former } => {
+            text!(locale, StatusOnlyFormerLeader { leader, former })
+        }
         Obstacle::LeaderUnaware(broker) => text!(locale, StatusLeaderUnaware { broker }),
         Obstacle::SilentBroker(broker) => text!(locale, StatusSilentBroker { broker }),
         Obstacle::SlowFetches { slow, round_trip } => {

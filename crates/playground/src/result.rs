@@ -13,9 +13,10 @@ use std::rc::Rc;
 
 use highwater_answers::changed::Change;
 use highwater_engine::{Category, PartitionId};
+use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Timeline;
+use highwater_scenario::{Settings, Timeline};
 
 use crate::advice::OUTAGE_MS;
 use crate::grid::Cell;
@@ -60,6 +61,10 @@ pub struct Side {
     ends_at_silent_broker: bool,
     /// For how long new records are accepted and can't be read.
     unreadable: Millis,
+    /// The settings that the run starts with.
+    settings: Settings,
+    /// When its script did its last action.
+    script_length: Millis,
 }
 
 impl Side {
@@ -80,6 +85,8 @@ impl Side {
             one_copy: OneCopy::first(run),
             elects_empty_leader: cell.outcome.lost > 0 && record::elects_empty_leader(run),
             acks: run.acks(),
+            settings: run.model().effective_settings(run.settings()),
+            script_length: run.executed().last().map_or(0, |it| run.time_at(it.position)),
             unreadable: run.unreadable_periods().map(|it| it.end - it.start).sum(),
             first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
         }
@@ -97,6 +104,14 @@ impl Side {
             && outcome.lost == 0
             && outcome.storage_factor > 1
             && outcome.without_leader >= OUTAGE_MS
+    }
+
+    /// Whether it allows unclean elections, unlike the other run, and is without a leader for less time.
+    fn elects_sooner_than(&self, other: &Side) -> bool {
+        let allows = |side: &Side| side.settings.unclean() == Some(UncleanElection::Enabled);
+        allows(self)
+            && !allows(other)
+            && self.cell.outcome.without_leader < other.cell.outcome.without_leader
     }
 
     /// The time to acknowledge, apart from outages.

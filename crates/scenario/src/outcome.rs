@@ -213,7 +213,7 @@ pub fn is_data(cluster: &Cluster, batch: &Batch) -> bool {
 }
 
 /// The batches that the producer wrote during the run.
-fn written(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
+pub(crate) fn written(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
     let batches = cluster.ledger().batches().skip(cluster.config().preloads.len());
     batches.map(|(_, batch)| batch).filter(|batch| is_data(cluster, batch))
 }

@@ -7,6 +7,7 @@
 
 mod faults;
 mod live;
+mod mixed;
 mod play;
 
 #[doc(hidden)]

@@ -4,6 +4,7 @@ use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang, releases, result, step, tradeoffs as words};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
@@ -180,7 +181,7 @@ pub fn differing_settings(
     now: &Settings,
     lang: Lang,
 ) -> String {
-    let changed = differing(scenario, before, now, by_kafka_name);
+    let changed = differing(scenario, before, now, |_| false, by_kafka_name);
     if changed.is_empty() {
         Label::TheseSettings.text(lang).to_owned()
     } else {
@@ -188,24 +189,47 @@ pub fn differing_settings(
     }
 }
 
-/// The same in as few words as a heading has room for.
+/// The controls that have several values in a run.
+pub(super) type Mixed = Vec<(Setting, Vec<u32>)>;
+
+/// The settings that differ, in as few words as a heading has room for.
 pub(super) fn short_settings(
     scenario: &Scenario,
-    before: &Settings,
-    now: &Settings,
+    (before, mixed_before): (&Settings, &Mixed),
+    (now, mixed): (&Settings, &Mixed),
     lang: Lang,
 ) -> String {
-    let are_several = differing(scenario, before, now, by_kafka_name).len() > 1;
-    let name = |setting, value| match setting {
-        Setting::ReplicationFactor if are_several => format!("RF {value}"),
-        Setting::MinInsyncReplicas if are_several => format!("min ISR {value}"),
-        Setting::UncleanElection => {
-            let state = if value == 0 { Text::Off } else { Text::On };
-            format!("{} {}", words::unclean(lang), state.text(lang))
-        }
-        _ => by_kafka_name(setting, value),
+    let values =
+        |mixed: &Mixed, setting| mixed.iter().find(|it| it.0 == setting).map(|it| it.1.clone());
+    let also = |setting| {
+        before.get(setting).or(now.get(setting)).is_some()
+            && values(mixed_before, setting) != values(mixed, setting)
     };
-    let names = differing(scenario, before, now, name);
+    let are_several = differing(scenario, before, now, also, by_kafka_name).len() > 1;
+    let replicas = scenario.effective_settings(now).replication_factor().unwrap_or(u8::MAX);
+    let name = |setting: Setting, value: u32| {
+        let write = |value: u32| match setting {
+            Setting::UncleanElection => {
+                (if value == 0 { Text::Off } else { Text::On }).text(lang).to_owned()
+            }
+            _ => setting.row().write(value),
+        };
+        let all = values(mixed, setting).unwrap_or(vec![value]);
+        let text = Vec::from_iter(all.into_iter().map(write)).join("/");
+        let is_capped = || {
+            effective_min_isr(value as usize, replicas.into(), now.kafka(scenario)) < value as usize
+        };
+        match setting {
+            Setting::ReplicationFactor if are_several => format!("RF {text}"),
+            Setting::MinInsyncReplicas if are_several => format!("min ISR {text}"),
+            Setting::MinInsyncReplicas if is_capped() => {
+                result::capped_minimum(lang, text, replicas)
+            }
+            Setting::UncleanElection => format!("{} {text}", words::unclean(lang)),
+            _ => format!("{}={text}", setting.row().name),
+        }
+    };
+    let names = differing(scenario, before, now, also, name);
     if names.is_empty() { result::unset(lang) } else { names.join(", ") }
 }
 
@@ -217,6 +241,7 @@ fn differing(
     scenario: &Scenario,
     before: &Settings,
     now: &Settings,
+    also: impl Fn(Setting) -> bool,
     name: impl Fn(Setting, u32) -> String,
 ) -> Vec<String> {
     let named = |settings: &Settings| {
@@ -230,7 +255,7 @@ fn differing(
     let (before, now) = (named(before), named(now));
     let kafka = Some(now.kafka(scenario)).filter(|kafka| *kafka != before.kafka(scenario));
     let others = now.iter().filter(|(setting, value)| {
-        !setting.is_of_version() && before.get(*setting) != Some(*value)
+        !setting.is_of_version() && (before.get(*setting) != Some(*value) || also(*setting))
     });
     let others = others.map(|(setting, value)| name(setting, value));
     kafka.map(|it| format!("Kafka {}", it.label())).into_iter().chain(others).collect()

@@ -64,7 +64,7 @@ impl Effect {
     }
 
     /// Less is better.
-    fn compare(self, now: &Side, before: &Side) -> Ordering {
+    pub(super) fn compare(self, now: &Side, before: &Side) -> Ordering {
         let (own, other) = (&now.cell, &before.cell);
         let (a, b) = (&own.outcome, &other.outcome);
         let times = |a, b| if differs(a, b) { a.cmp(&b) } else { Ordering::Equal };
@@ -108,6 +108,12 @@ impl Effect {
             Effect::Reprocessed => a.reprocessed.cmp(&b.reprocessed),
             Effect::Rebalancing => times(a.rebalancing, b.rebalancing),
             Effect::Storage => a.storage_factor.cmp(&b.storage_factor),
+            // The first acknowledged write can be another one in each run.
+            Effect::AckTime
+                if !own.is_live && now.acks == before.acks && own.failed() != other.failed() =>
+            {
+                Ordering::Equal
+            }
             Effect::AckTime => match now.ack_time().zip(before.ack_time()) {
                 Some((a, b)) if 4 * a.abs_diff(b) > a.max(b) => a.cmp(&b),
                 _ => Ordering::Equal,

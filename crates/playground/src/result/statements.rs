@@ -1,5 +1,7 @@
 //! What a result says, before it is worded.
 
+use std::cmp::Ordering;
+
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::outcome::LostLogs;
@@ -90,12 +92,42 @@ impl Side {
 }
 
 impl RunResult {
+    /// Whether a script without traffic fares better with fewer spare replicas. It has then waited less before its
+    /// repairs, or a fault has hit a broker that holds no replica any more.
+    fn takes_another_course(&self) -> bool {
+        let Some(before) = self.before().filter(|it| !it.cell.is_live) else { return false };
+        let [(old, old_rest), (new, new_rest)] =
+            [before, &self.now].map(|Side { settings, acks, .. }| {
+                let [rf, min] = [settings.replication_factor(), settings.min_insync_replicas()]
+                    .map(|it| it.unwrap_or(1));
+                (
+                    rf.saturating_sub(min),
+                    (settings.with_replication_factor(None).with_min_insync_replicas(None), acks),
+                )
+            });
+        let are_faults_alike = before.script_length.abs_diff(self.now.script_length) < OUTAGE_MS
+            && before.settings.replication_factor() == self.now.settings.replication_factor();
+        let replicas =
+            self.now.settings.replication_factor().cmp(&before.settings.replication_factor());
+        let worsens_with = |effect: Effect, more: Ordering| {
+            more.is_ne() && effect.compare(&self.now, before) == more
+        };
+        let has_same_minimum =
+            before.settings.min_insync_replicas() == self.now.settings.min_insync_replicas();
+        old_rest == new_rest
+            && !are_faults_alike
+            && (worsens_with(Effect::WriteOutage, new.cmp(&old))
+                || has_same_minimum && worsens_with(Effect::Loss, replicas))
+    }
+
     /// The gains and the costs of a change; `None` unless there are two complete runs with the same faults.
     #[must_use]
     pub fn effects(&self) -> Option<[Vec<Effect>; 2]> {
         let (before, change) = self.before.as_ref()?;
-        let are_comparable =
-            change.has_same_faults() && before.is_complete() && self.now.is_complete();
+        let are_comparable = change.has_same_faults()
+            && before.is_complete()
+            && self.now.is_complete()
+            && !self.takes_another_course();
         are_comparable.then(|| Effect::between(before, &self.now))
     }
 }

@@ -43,10 +43,12 @@ impl RunResult {
         let records = Line::new(now.severity(), words::records(lang), now.records_with_cause(lang));
         let Some((before, change)) = &self.before else { return [records, now.writes(lang)] };
         let Some([gains, costs]) = self.effects() else {
-            let reason = if change.has_same_faults() {
-                words::not_comparable(lang)
-            } else {
+            let reason = if !change.has_same_faults() {
                 words::other_faults(lang)
+            } else if before.is_complete() && now.is_complete() {
+                words::other_course(lang)
+            } else {
+                words::not_comparable(lang)
             };
             // Fewer replicas can escape a failure, so what they risk is said instead of "nothing is lost".
             let [old, new] = [before, now].map(|it| it.cell.outcome.storage_factor);
@@ -100,6 +102,11 @@ impl RunResult {
             && let Some(risk) = now.added_risk(before, lang)
         {
             Line::new(Severity::Outage, words::cost(lang), risk)
+        } else if costs.is_empty()
+            && gains.contains(&Effect::Loss)
+            && before.elects_sooner_than(now)
+        {
+            Line::new(Severity::Outage, words::cost(lang), words::leader_later(lang))
         } else {
             line(Severity::Outage, words::cost(lang), &costs)
         };
@@ -107,6 +114,11 @@ impl RunResult {
             before.one_copy.is_some() && now.one_copy.is_none() && now.acks == Acks::All;
         let gain = if gains.is_empty() && avoids_one_copy && now.severity() == Severity::Good {
             Line::new(Severity::Good, words::gain(lang), words::no_one_copy(lang))
+        } else if gains.is_empty()
+            && costs.contains(&Effect::Loss)
+            && now.elects_sooner_than(before)
+        {
+            Line::new(Severity::Good, words::gain(lang), words::leader_sooner(lang))
         } else {
             line(Severity::Good, words::gain(lang), &gains)
         };
@@ -184,6 +196,7 @@ impl Side {
         match (one_copy, self.acks < before.acks && self.was_lucky()) {
             (Some(one_copy), true) => Some(words::also_lucky(lang, one_copy)),
             (None, true) => Some(words::lucky(lang)),
+            (None, false) if self.elects_sooner_than(before) => Some(words::unclean_risk(lang)),
             (one_copy, false) => one_copy,
         }
     }

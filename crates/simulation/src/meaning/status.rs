@@ -216,6 +216,12 @@ fn obstacle_holds<'a>(
             is_short(isr, min)? && acks != Acks::All && has_acks(acks)
         }
         Obstacle::FencedLeader(broker) => elected.is_none() && state.leads(broker, id),
+        Obstacle::OnlyFormerLeader { leader, former } => {
+            elected? == leader
+                && former != leader
+                && state.leads(former, id)
+                && !state.responds_to(leader, Node::Producer)
+        }
         Obstacle::LeaderUnaware(broker) => elected? == broker && !state.leads(broker, id),
         Obstacle::SilentBroker(broker) => !state.responds_to(broker, Node::Producer),
         Obstacle::SlowFetches { slow, round_trip } => {
