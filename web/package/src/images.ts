@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 
 import { messageOf } from "./error.ts";
 import type { Problem } from "./types.ts";
+import { findAttachment, vaultOf } from "./vault.ts";
 
 const TYPES = new Map(Object.entries({
   ".avif": "avif", ".bmp": "bmp", ".gif": "gif", ".jpeg": "jpeg", ".jpg": "jpeg", ".png": "png", ".svg": "svg+xml", ".webp": "webp",
@@ -55,9 +56,10 @@ export class Images {
 
   /** A blog's `/images/a.png` is below the current folder. macOS saves Korean file names decomposed. */
   private find(name: string): string {
+    const vault = vaultOf(this.note);
     const paths = [name, name.normalize("NFC"), name.normalize("NFD")]
-      .flatMap((it) => [resolve(dirname(this.note), it), ...(it.startsWith("/") ? [join(".", it)] : [])]);
-    const found = paths.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
+      .flatMap((it) => [resolve(dirname(this.note), it), ...(it.startsWith("/") ? [join(".", it)] : []), ...(vault ? [join(vault, it)] : [])]);
+    const found = paths.find((path) => statSync(path, { throwIfNoEntry: false })?.isFile()) ?? (vault && findAttachment(vault, name));
     if (!found) throw new Error(`no such file: ${paths[0]}`);
     return found;
   }

@@ -3,15 +3,17 @@
 import { basename, extname } from "node:path";
 
 import Slugger from "github-slugger";
-import MarkdownIt, { type StateInline, type Token } from "markdown-it";
+import type { Token } from "markdown-it";
 import { parse } from "node-html-parser";
 
 import type { Attributes } from "./attributes.ts";
 import { frontMatterOf, metaOf } from "./blocks.ts";
 import { ScenarioError } from "./error.ts";
 import { readText } from "./files.ts";
-import { Images, isImage } from "./images.ts";
+import { Images } from "./images.ts";
+import { noteParser, withoutComments } from "./markdown.ts";
 import figures from "./markdown-it.ts";
+import { vaultOf } from "./vault.ts";
 
 /** As on GitHub, these tags stay text. Each could run code, or swallow the rest of the page. */
 const DISALLOWED_TAG = /<(?=\/?(?:script|style|title|textarea|xmp|iframe|noembed|noframes|noscript|template|plaintext)[\s/>])|<(?=!--(?![^]*-->))/gi;
@@ -24,20 +26,6 @@ const COMMENT_OR_IMAGE = /<!--[^]*?-->|<img\s(?:"[^"]*"|'[^']*'|[^'">])*>/gi;
 const lineBreaks = (text: string) => text.split("\n").length - 1;
 
 const textOf = ({ children }: Token) => (children ?? []).filter(({ type }) => ["text", "code_inline"].includes(type)).map(({ content }) => content).join("");
-
-/** Obsidian's `![[picture.png|300]]`. */
-function wikiImage(state: StateInline, isSilent: boolean): boolean {
-  const match = /^!\[\[([^\]|\n]+)(?:\|(\d+)?[^\]\n]*)?\]\]/.exec(state.src.slice(state.pos));
-  if (!match || !isImage(match[1])) return false;
-  if (!isSilent) {
-    const image = Object.assign(state.push("image", "img", 0), { children: [] });
-    image.attrSet("src", encodeURIComponent(match[1]));
-    image.attrSet("alt", "");
-    if (match[2]) image.attrSet("width", match[2]);
-  }
-  state.pos += match[0].length;
-  return true;
-}
 
 function prepareHtml(html: string, line: number, images: Images): string {
   const embed = (source: string, offset: number) => {
@@ -68,13 +56,23 @@ function nameHeadings(tokens: Token[]): string | undefined {
   return headings.at(0)?.text;
 }
 
+/** Outside a vault, `%%` can be text. */
+function readNote(path: string, warn: (warning: Error) => void): string {
+  const source = readText(path);
+  const visible = withoutComments(source);
+  if (visible === source || vaultOf(path)) return visible;
+  const lines = visible.split("\n");
+  const line = source.split("\n").findIndex((text, index) => text !== lines[index]) + 1;
+  warn(new ScenarioError([{ line, message: "warning: %%…%% is shown in the page, since the note is not in an Obsidian vault" }], path));
+  return source;
+}
+
 /** `overrides` replace the attributes of every block. A missing image or a wrong block throws a `ScenarioError`. */
 export function renderNote(path: string, overrides: Attributes, warn: (warning: Error) => void): { lang: string; title: string; body: string } {
-  const source = readText(path);
+  const source = readNote(path, warn);
   const frontMatter = frontMatterOf(source);
   const field = (name: string) => new RegExp(`^${name}[ \\t]*[:=][ \\t]*(["']?)([^>|\\s].*?)\\1[ \\t]*$`, "m").exec(frontMatter)?.[2];
-  const markdown = new MarkdownIt({ html: true });
-  markdown.inline.ruler.before("image", "wiki_image", wikiImage);
+  const markdown = noteParser();
   const tokens = markdown.parse("\n".repeat(lineBreaks(frontMatter)) + source.slice(frontMatter.length), {});
 
   const images = new Images(path);

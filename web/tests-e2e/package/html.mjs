@@ -112,3 +112,21 @@ test("a library scenario gets the release and the sliders of its page", () => {
   assert.match(settings, /^kafka=4.4/);
   assert.equal(controls, "rf");
 });
+
+test("Korean emphasis, footnotes, addresses and placeholders read as their author meant", () => {
+  const page = parse(build("plain", "**ISR(In-Sync)**은 List<String> <b>b</b> linger.ms https://example.org/a 끝[^1]\n\n[^1]: 각주")).querySelector("main");
+  assert.deepEqual(page.querySelectorAll("strong, b, a[href^=http]").map(({ text }) => text), ["ISR(In-Sync)", "b", "https://example.org/a"]);
+  assert.match(page.text, /List<String>[^]*각주/);
+});
+
+test("a note in an Obsidian vault keeps its comments to itself, and finds its attachments", () => {
+  const note = "글 %%비공개%% `%%code%%`\n\n%%\n비공개\n\n![[none.png]]\n%%\n\n![[a b.svg]] ![[첨부/a b.svg]]";
+  write("노트/vault/.obsidian/app.json", "{}");
+  write("노트/vault/첨부/a b.svg", "<svg/>");
+  const page = parse(build("vault/공부/a", note)).querySelector("main");
+  assert.deepEqual([page.text.trim(), page.querySelectorAll("img[src^=data]").length], ["글  %%code%%", 2]);
+  write("노트/vault/other/a b.svg", "<svg/>");
+  assert.match(command("html", "노트/vault/공부/a.md").stderr, /a.md:9: image a b.svg: several files/);
+  write("outside.md", "a\n%%b%%");
+  assert.match(command("html", "outside.md").stderr, /^outside.md:2: warning: %%…%% is shown/);
+});
