@@ -45,6 +45,19 @@ pub(super) fn check_verdict(run: &Invariants, cluster: &Cluster, event: &Event) 
     }
 }
 
+/// Hazard 5 of docs/hazards.md: a leader is elected again, and still counts on a record that a follower has truncated.
+pub(super) fn has_stale_follower_state(cluster: &Cluster, event: &Event) -> bool {
+    let Fact::BecameLeader { partition, broker, .. } = event.fact else { return false };
+    let Some(leader) = cluster.replica(broker, partition) else { return false };
+    leader.leadership().iter().flat_map(|it| &it.remotes).any(|remote| {
+        let uncommitted = remote.log_end.filter(|end| leader.log.high_watermark() < *end);
+        uncommitted.zip(cluster.replica(remote.id, partition)).is_some_and(|(end, follower)| {
+            let last = Offset(end.0 - 1);
+            follower.log.entry(last) != leader.log.entry(last)
+        })
+    })
+}
+
 #[derive(Default)]
 pub(super) struct Records {
     /// Where each idempotent batch was appended, in which leader epoch, and with which producer epoch and sequence numbers.
