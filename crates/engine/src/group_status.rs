@@ -290,7 +290,13 @@ impl<'a> GroupStatus<'a> {
 
     pub(crate) fn is_quiet(self) -> bool {
         let is_running = |known: &GroupMember| {
-            self.members().any(|member| member.is_up && member.id == known.claim.member)
+            let is_current = |generation| {
+                self.config().has_shares(self.cluster.kafka())
+                    || generation == Some(self.state().generation)
+            };
+            self.members().any(|member| {
+                member.is_up && member.id == known.claim.member && is_current(member.generation)
+            })
         };
         let is_at_end = |id: PartitionId| {
             let end = self.cluster.acting_leader(id).map(|leader| leader.log.high_watermark());

@@ -95,6 +95,7 @@ impl Invariants {
             self.has_unnoticed_loss |=
                 self.may_lose_records && matches!(event.fact, Fact::RestartUnnoticed { .. });
             self.may_lose_records |= records::has_stale_follower_state(cluster, event);
+            self.may_lose_records |= self.records.loses_deleted(event);
             records::check_verdict(self, cluster, event)?;
             self.records.check(cluster, event)?;
         }

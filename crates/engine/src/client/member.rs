@@ -110,7 +110,7 @@ pub struct GroupConsumer {
     /// Whether it has to join again when it polls next.
     must_join: bool,
     /// Whether it has asked to join and has no assignment yet.
-    is_joining: bool,
+    pub(crate) is_joining: bool,
     /// What it then keeps, if its coordinator has said that (KIP-848).
     keeps: Rare<Option<Vec<PartitionId>>>,
     /// Its last assignment and the generation of that, which the sticky assignors send when it rejoins.

@@ -324,7 +324,10 @@ impl Cluster {
         self.group.0.groups[which].group = group;
         self.effects.fact(Fact::GroupRebalanced { generation, members });
         for member in self.group.0.groups[which].group.members.clone() {
-            self.assign(which, member.claim.member, generation, &member.assigned);
+            // A static member that has not joined in time stays in the group, but gets no response. Its next heartbeat fails.
+            if self.members().iter().any(|it| it.id == member.claim.member && it.is_joining) {
+                self.assign(which, member.claim.member, generation, &member.assigned);
+            }
         }
     }
 
@@ -357,9 +360,12 @@ impl Cluster {
         let GroupNode { members, groups, .. } = &self.group.0;
         let group = &groups[which].group;
         let is_preparing = matches!(group.state, GroupState::PreparingRebalance(_));
-        let beats = members
-            .iter()
-            .filter(|member| is_preparing && member.group == which && member.generation.is_some());
+        let beats = members.iter().filter(|member| {
+            member.group == which
+                && member.generation.is_some_and(|it| {
+                    is_preparing || it != group.generation && group.member(member.id).is_some()
+                })
+        });
         let beats = beats.map(|member| {
             let since = (self.now - member.beats_since) % HEARTBEAT_INTERVAL;
             self.now - since + HEARTBEAT_INTERVAL

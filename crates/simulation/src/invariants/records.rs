@@ -73,9 +73,28 @@ pub(super) struct Records {
     /// The batches that were still retried when a later one had failed, which a script allows by giving each write its
     /// own `retries`. The gap makes the producer send them in a new epoch.
     ahead_of_gap: BTreeSet<BatchId>,
+    /// The highest offset before which a leader has deleted records.
+    deleted_to: BTreeMap<PartitionId, Offset>,
 }
 
 impl Records {
+    /// Whether an event reports the loss of records that had been deleted. Their epochs are deleted with them, so a follower
+    /// can keep other records at those offsets. Source: `LeaderEpochFileCache.truncateFromStart`, `endOffsetFor`.
+    pub(super) fn loses_deleted(&mut self, event: &Event) -> bool {
+        match &event.fact {
+            Fact::RecordsDeleted { partition, to, .. } => {
+                let highest = self.deleted_to.entry(*partition).or_default();
+                *highest = *to.max(highest);
+                false
+            }
+            Fact::Broken(Verdict::AckedRecordLost(loss)) => {
+                loss.acks == Acks::All
+                    && self.deleted_to.get(&loss.partition).is_some_and(|to| loss.end <= *to)
+            }
+            _ => false,
+        }
+    }
+
     /// Fails when a leader appends an idempotent batch that its log already has.
     pub(super) fn check(&mut self, cluster: &Cluster, event: &Event) -> Checked {
         if let Fact::Stopped { broker, how: Stop::Clean } = event.fact {
