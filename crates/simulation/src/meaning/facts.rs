@@ -225,6 +225,7 @@ impl Said<'_> {
                 state.standing(broker) != highwater_protocol::isr::BrokerStanding::Fenced
                     || self.is_followed_by(|it| {
                         matches!(it, Fact::Fenced { .. } | Fact::Registered { .. })
+                            || *it == Fact::Unregistered { broker }
                     })
             }
             Fact::MetadataApplied { broker } => state.has_process(broker),
