@@ -46,9 +46,10 @@ impl Pane<'_> {
         subject.producer &= !self.is_stacked;
         subject.consumer &= !self.is_stacked;
         let record = self.side.and_then(|it| it.record.as_ref());
-        Diagram::of(&self.snapshot, &subject, self.size, lang)
+        let diagram = Diagram::of(&self.snapshot, &subject, self.size, lang)
             .offsets(self.take.course)
-            .marking(record.map(|it| &*it.name))
+            .marking(record.map(|it| &*it.name));
+        if self.is_stacked { diagram.compact() } else { diagram }
     }
 }
 
@@ -56,7 +57,7 @@ impl Pane<'_> {
 fn least_height(take: &Take, scene: usize, size: PictureSize) -> i32 {
     let snapshot = take.snapshot(scene, usize::MAX);
     let pane = Pane { take, side: None, snapshot, at: (0, 0), size, is_stacked: true };
-    pane.diagram(Lang::En).compact().least_height()
+    pane.diagram(Lang::En).least_height()
 }
 
 impl Comparison {

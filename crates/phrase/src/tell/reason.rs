@@ -180,6 +180,17 @@ fn offline(cluster: &Cluster, id: PartitionId) -> Option<Reason> {
         }
         UncleanElection::Enabled if kafka.supports_unclean_setting() => Reason::NoReplicaAvailable,
         UncleanElection::Enabled => Reason::UncleanIgnored,
+        // With ZooKeeper, a replaced reassignment can remove the leader without an election.
+        UncleanElection::Disabled
+            if state.isr.iter().any(|it| {
+                is_active(it)
+                    && state.replicas.contains(it)
+                    && !cluster.hosts().is_offline(*it, id)
+                    && cluster.broker(*it).is_some_and(|it| it.is_up())
+            }) =>
+        {
+            return None;
+        }
         UncleanElection::Disabled => {
             Reason::NoEligibleReplica { isr: state.isr.clone(), has_elr: kafka.has_elr() }
         }
