@@ -250,3 +250,16 @@ test("a log gets a timeline, and leads to the scenario that plays it", async (t)
   assert.match(await explanation.getByRole("link").first().getAttribute("href"), /#minimum-in-sync$/);
   await assertAccessible(page, "a log");
 });
+
+test("two snapshots say how long a replaced broker takes, and that a low throttle never finishes", async (t) => {
+  const page = await before(t);
+  await page.locator("input[type=file]").setInputFiles(["earlier", "later"].map((name) => fixture(`under-load/${name}.json`)));
+  await page.getByLabel("Replace a broker").check();
+  await page.locator("#brokers").fill("3");
+  await page.locator("[data-question=Copy]", { hasText: "while these partitions receive" }).waitFor();
+  await page.locator("#question summary").click();
+  await page.locator("#throttle").fill("100");
+  await page.locator("#throttle[aria-invalid]").waitFor();
+  await page.locator("#throttle").fill("100kB/s");
+  await headline(page, "the copy never finishes");
+});

@@ -156,7 +156,11 @@ fn summary(snapshot: &Snapshot, file: &str, lang: Lang) -> String {
         failure(elr),
         failure(reassignments),
     ];
-    let failures: BTreeSet<_> = settings.map(failure).chain(others).flatten().collect();
+    let sizes = brokers.iter().flat_map(|it| {
+        [it.log_dirs.as_ref().and_then(failure), it.offsets.as_ref().and_then(failure)]
+    });
+    let failures: BTreeSet<_> =
+        settings.map(failure).chain(sizes).chain(others).flatten().collect();
     let failures: Vec<_> = failures
         .into_iter()
         .map(|(request, why)| format!("{request} ({})", absence_text(why, lang)))

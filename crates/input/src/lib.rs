@@ -5,6 +5,8 @@
 mod encoding;
 mod markup;
 mod noise;
+#[doc(hidden)]
+pub mod units;
 
 use std::borrow::Cow;
 

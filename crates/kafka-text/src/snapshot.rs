@@ -145,6 +145,37 @@ pub struct Broker {
     pub rack: Option<String>,
     #[serde(serialize_with = "one_line")]
     pub settings: Fact<Settings>,
+    #[serde(
+        rename = "logDirs",
+        default,
+        skip_serializing_if = "Option::is_none",
+        serialize_with = "one_line"
+    )]
+    pub log_dirs: Option<Fact<Vec<LogDir>>>,
+    #[serde(default, skip_serializing_if = "Option::is_none", serialize_with = "one_line")]
+    pub offsets: Option<Fact<Offsets>>,
+}
+
+/// A value for each topic and partition number.
+pub type ByPartition<T> = BTreeMap<String, BTreeMap<u32, T>>;
+
+/// A log directory that is online. Kafka gives the size of its volume from 3.3 on.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LogDir {
+    pub total_bytes: Option<u64>,
+    pub usable_bytes: Option<u64>,
+    pub sizes: ByPartition<u64>,
+}
+
+/// The partitions that a broker leads.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Offsets {
+    /// When the latest offsets were read, in ms since 1970.
+    pub timestamp: u64,
+    pub earliest: ByPartition<u64>,
+    pub latest: ByPartition<u64>,
 }
 
 impl Broker {

@@ -37,6 +37,8 @@ pub mod cluster;
 pub mod compare;
 mod compat;
 mod compose;
+#[doc(hidden)]
+pub mod copies;
 pub mod danger;
 pub mod difference;
 pub mod fate;

@@ -39,6 +39,8 @@
 //! assert_eq!(follower.end(), Offset(2));
 //! ```
 
+#[doc(hidden)]
+pub mod catch_up;
 pub mod client;
 #[doc(hidden)]
 pub mod client_library;

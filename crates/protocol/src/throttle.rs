@@ -7,7 +7,10 @@ use crate::lag::Millis;
 const MINUTE: Millis = 60_000;
 
 /// Older traffic is forgotten: `replication.quota.window.num` samples of one second.
-const WINDOW: Millis = 11_000;
+pub(crate) const WINDOW: Millis = 11_000;
+
+/// How much of its own quota a follower fetches, as measured on Kafka 4.4.0.
+pub(crate) const FOLLOWER_PERCENT: u64 = 92;
 
 /// Unused quota is kept this long, which covers the wait of a fetch that came back empty.
 const CARRY_OVER: Millis = 600;
@@ -16,11 +19,11 @@ const CARRY_OVER: Millis = 600;
 /// includes the new replicas.
 ///
 /// In-sync followers are never throttled, but their fetches count against the leader's quota
-/// (`KafkaApis.sizeOfThrottledPartitions`). A follower fetches about 92% of its own quota, as measured on Kafka 4.4.0.
+/// (`KafkaApis.sizeOfThrottledPartitions`).
 #[doc(hidden)]
 #[must_use]
 pub fn stalling_write_rate(throttle: u64, followers: u64) -> u64 {
-    (throttle / followers.max(1)).min(throttle * 92 / 100)
+    (throttle / followers.max(1)).min(throttle * FOLLOWER_PERCENT / 100)
 }
 
 /// The rate at which a broker may replicate.

@@ -46,9 +46,11 @@ pub fn take(addresses: &[Address], config: &ClientConfig) -> Result<Snapshot, Er
             id: *id,
             rack: listed.rack.clone(),
             settings: Fact::new(DescribeConfigs::NAME, Some(*id), settings),
+            log_dirs: None,
+            offsets: None,
         }
     });
-    let brokers: Vec<Broker> = brokers.collect();
+    let mut brokers: Vec<Broker> = brokers.collect();
     let unreached: Vec<u32> =
         brokers.iter().filter(|it| it.is_unreached()).map(|it| it.id).collect();
     let may_be_tunnel = nodes.all.len() == 1 && !unreached.is_empty();
@@ -59,6 +61,7 @@ pub fn take(addresses: &[Address], config: &ClientConfig) -> Result<Snapshot, Er
         _ => None,
     };
 
+    nodes.read_sizes(&view, &mut brokers)?;
     let node = nodes.first();
     let settings = node.topic_settings(&Vec::from_iter(view.topics.keys()))?;
     let topics = view.topics.into_iter().zip(settings);

@@ -3,6 +3,7 @@
 mod cluster_state;
 mod partitions;
 mod settings;
+mod sizes;
 
 use std::time::Duration;
 

@@ -45,6 +45,7 @@ macro_rules! requests {
 }
 
 requests! {
+    ListOffsets = 2, 1..=7, ListOffsetsRequestData, ListOffsetsResponseData;
     // Version 7 came with Kafka 2.1. Before version 4, topic creation can't be turned off.
     Metadata = 3, 7..=13, MetadataRequestData, MetadataResponseData;
     SaslHandshake = 17, 1..=1, SaslHandshakeRequestData, SaslHandshakeResponseData;

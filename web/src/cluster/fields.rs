@@ -2,7 +2,7 @@
 
 use highwater_before::cluster::Options;
 use highwater_input::MAX_BYTES;
-use highwater_phrase::{Lang, cluster as text};
+use highwater_phrase::{Lang, cluster as text, copies};
 
 use super::messages::{Attachment, Check, InputError};
 
@@ -13,6 +13,7 @@ pub(super) enum Change {
     None,
     Plan,
     Minimum,
+    Replace,
 }
 
 /// The form's values as they were typed. An empty one is not specified.
@@ -23,6 +24,11 @@ pub(super) struct Fields {
     pub(super) change: Change,
     pub(super) plan: String,
     pub(super) minimum: String,
+    pub(super) replaced: String,
+    pub(super) write_rates: String,
+    pub(super) throttle: String,
+    pub(super) bandwidth: String,
+    pub(super) free_space: String,
     pub(super) kafka: String,
     pub(super) elr: String,
     pub(super) racks: String,
@@ -46,6 +52,7 @@ impl Fields {
             text: text.to_owned(),
             plan: plan.to_owned(),
             minimum: "3".to_owned(),
+            replaced: "1".to_owned(),
             change,
             ..Fields::default()
         }
@@ -75,7 +82,15 @@ impl Fields {
                 options.plan = Some(self.plan.clone());
             }
             Change::Minimum => options.set_min_isr = Some(minimum("minimum", &self.minimum, lang)?),
+            Change::Replace => {
+                let invalid = |_| InputError::new("brokers", copies::invalid_broker(lang));
+                options.replace = Some(self.replaced.trim().parse().map_err(invalid)?);
+            }
         }
+        [options.throttle, options.bandwidth, options.free_space] =
+            [&self.throttle, &self.bandwidth, &self.free_space]
+                .map(|it| specified(it).map(str::to_owned));
+        options.write_rates.clone_from(&self.write_rates);
         options.kafka = specified(&self.kafka).map(str::to_owned);
         options.elr = self.elr.parse().ok();
         options.unclean = self.inherited_unclean.parse().ok();

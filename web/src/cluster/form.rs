@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_before::files::examples;
 use highwater_before::standing::EventKind;
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, cluster as text, files, grouped};
+use highwater_phrase::{Lang, cluster as text, copies, files, grouped};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
@@ -195,10 +195,13 @@ impl FormProps {
                 { radio(Change::None, text::no_change(lang)) }
                 { radio(Change::Plan, text::reassign(lang)) }
                 { radio(Change::Minimum, text::set_minimum(lang)) }
+                { radio(Change::Replace, copies::replace(lang)) }
                 if fields.change == Change::Plan {
                     { self.area("plan", text::plan(lang), &fields.plan, |fields, value| fields.plan = value) }
                 } else if fields.change == Change::Minimum {
                     { self.input("minimum", text::new_value(lang), "", &fields.minimum, |fields, value| fields.minimum = value) }
+                } else if fields.change == Change::Replace {
+                    { self.input("brokers", copies::broker_field(lang), "", &fields.replaced, |fields, value| fields.replaced = value) }
                 }
             </fieldset>
         }
@@ -238,6 +241,10 @@ impl FormProps {
                 if !fields.separate_controllers {
                     { self.input("controllers", text::controllers(lang), "1,2,3", &fields.controllers, |fields, value| fields.controllers = value) }
                 }
+                { self.input("write-rate", copies::write_rate_field(lang), "orders=5MB/s", &fields.write_rates, |fields, value| fields.write_rates = value) }
+                { self.input("throttle", copies::throttle_field(lang), "50MB/s", &fields.throttle, |fields, value| fields.throttle = value) }
+                { self.input("bandwidth", copies::bandwidth_field(lang), "100MB/s", &fields.bandwidth, |fields, value| fields.bandwidth = value) }
+                { self.input("free-space", copies::free_space_field(lang), "500GB", &fields.free_space, |fields, value| fields.free_space = value) }
                 if fields.change == Change::None {
                     <fieldset><legend>{ text::faults(lang) }</legend>{ for EventKind::FAULTS.map(|kind| self.fault(kind)) }</fieldset>
                 }

@@ -2,7 +2,7 @@
 
 use highwater_kafka_text::Wanted;
 use highwater_kafka_text::paste::OtherFile;
-use highwater_phrase::{Lang, before as text};
+use highwater_phrase::{Lang, before as text, copies};
 
 use crate::Objection;
 
@@ -24,6 +24,12 @@ pub enum Error {
     UnknownBroker(u32),
     /// This option has an invalid value.
     Option(String),
+    /// The option with this name has something else than a size or a rate.
+    #[doc(hidden)]
+    Quantity { option: &'static str, found: String, example: &'static str },
+    /// A write rate names a topic that the description lacks.
+    #[doc(hidden)]
+    UnknownTopic(String),
 }
 
 impl From<Objection> for Error {
@@ -53,6 +59,10 @@ impl Error {
             Error::Racks(found) => text::invalid_racks(lang, found),
             Error::UnknownBroker(id) => text::unknown_broker(lang, id),
             Error::Option(found) => text::invalid_option(lang, found),
+            Error::Quantity { option, found, example } => {
+                copies::invalid_quantity(lang, option, example, found)
+            }
+            Error::UnknownTopic(name) => copies::unknown_topic(lang, name),
         }
     }
 
@@ -81,7 +91,7 @@ impl Error {
         input
     }
 
-    /// The input to correct: `description`, `plan`, `racks`, `kafka`, `brokers` or `options`.
+    /// The input to correct: `description`, `plan`, `racks`, `kafka`, `brokers`, `options`, or the name of a size or a rate.
     #[must_use]
     pub fn field(&self) -> &'static str {
         match self {
@@ -91,6 +101,8 @@ impl Error {
             Error::Racks(_) => "racks",
             Error::UnknownBroker(_) => "brokers",
             Error::Option(_) => "options",
+            Error::Quantity { option, .. } => option,
+            Error::UnknownTopic(_) => "write-rate",
         }
     }
 }

@@ -12,10 +12,12 @@
 
 mod advice;
 mod change;
+mod copies;
 mod effects;
 mod error;
 mod groups;
 mod inherited;
+mod load;
 mod model;
 mod options;
 mod partitions;
@@ -43,6 +45,7 @@ use crate::event_kind::EventKind;
 use crate::{Objection, PlannedChange, read_plan};
 use advice::{Adviser, TopicAdvice};
 use change::Change;
+use copies::Copies;
 use groups::{Collector, Group};
 use model::Model;
 use quorum::Quorum;
@@ -55,6 +58,7 @@ pub struct Analysis {
     quorum: Quorum,
     instances: Vec<Instance>,
     change: Option<Change>,
+    copies: Option<Copies>,
     restart: Option<u32>,
     groups: Vec<Group>,
     advice: Vec<TopicAdvice>,
@@ -94,6 +98,9 @@ impl Analysis {
             (None, Some(value), None) => Some(PlannedChange::MinInsyncReplicas(value)),
             _ => return Err(Error::Option("plan / setMinIsr / restart".to_owned())),
         };
+        if options.replace.is_some() && (change.is_some() || options.restart.is_some()) {
+            return Err(Error::Option("plan / setMinIsr / restart / replace".to_owned()));
+        }
         let mut faults = EventKind::FAULTS.to_vec();
         for name in &options.without {
             let excluded = EventKind::by_name(name).ok_or_else(|| Error::Option(name.clone()))?;
@@ -103,10 +110,15 @@ impl Analysis {
         let mut model = Model::new(paste, broker_settings, options, &versions)?;
         model.set_racks(&options.racks)?;
         model.take_down(&options.down);
+        model.load = load::Load::new(&model, options)?;
         let voters = model.voters(options.controllers.as_deref());
         let restarted = options.restart.filter(|id| !voters.contains(id));
-        if let Some(id) =
-            options.down.iter().chain(&restarted).find(|id| !model.brokers.contains_key(id))
+        if let Some(id) = options
+            .down
+            .iter()
+            .chain(&restarted)
+            .chain(&options.replace)
+            .find(|id| !model.brokers.contains_key(id))
         {
             return Err(Error::UnknownBroker(*id));
         }
@@ -202,8 +214,15 @@ impl Analysis {
             advice.extend(adviser.advise(topic));
             advance((70, 100), topic, model.topics.len());
         }
+        let planned = change.as_ref().map(|it| {
+            Copies::of_plan(&model, it.targets.iter().map(|(topic, targets)| (*topic, targets)))
+        });
+        let copies = planned
+            .filter(|it| it.replicas() > 0)
+            .or_else(|| Some(Copies::of_replacement(&model, options.replace?)));
         Ok(Analysis {
             model,
+            copies,
             simulator,
             quorum,
             instances,

@@ -13,6 +13,7 @@ use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::{BrokerSet, KafkaVersion};
 
 use super::inherited::Inherited;
+use super::load::Load;
 use super::possibilities::Settings;
 use super::{BrokerState, Options};
 use crate::objection::{MAX_CLUSTER_SIZE, Objection};
@@ -24,6 +25,7 @@ const ASSUMED_REPLICAS: u32 = 3;
 pub(super) struct Model {
     /// Everything but the topics.
     pub(super) paste: Paste,
+    pub(super) load: Load,
     pub(super) topics: Vec<Topic>,
     pub(super) brokers: BTreeMap<u32, Node>,
     pub(super) observers: BTreeSet<u32>,
@@ -108,6 +110,12 @@ fn may_list_brokers(paste: &Paste, running: &[u32]) -> Option<Doubt> {
     Some(Doubt::MayListBrokers(*line, lacking.collect()))
 }
 
+fn not_in_log_dirs(paste: &Paste, running: &[u32]) -> Option<Doubt> {
+    let listed = &paste.log_dirs_brokers;
+    let lacking = Vec::from_iter(running.iter().copied().filter(|id| !listed.contains(id)));
+    (!listed.is_empty() && !lacking.is_empty()).then_some(Doubt::NotInLogDirs(lacking))
+}
+
 impl Model {
     pub(super) fn new(
         mut paste: Paste,
@@ -126,6 +134,7 @@ impl Model {
         let mut model = Model {
             paste,
             topics: Vec::new(),
+            load: Load::default(),
             brokers: BTreeMap::new(),
             observers: BTreeSet::new(),
             differing: BTreeMap::new(),
@@ -167,6 +176,7 @@ impl Model {
             && (!separate.is_empty() || options.controllers.as_ref().is_some_and(Vec::is_empty));
         let running = model.ids(Node::is_running);
         model.paste.doubts.extend(may_list_brokers(&model.paste, &running));
+        model.paste.doubts.extend(not_in_log_dirs(&model.paste, &running));
         let [min_isr, unclean] =
             [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.paste, &running));
         let unclean = match model.has_separate_controllers {

@@ -35,6 +35,21 @@ pub struct Options {
     pub set_min_isr: Option<u8>,
     /// Excluded faults: `clean-stop`, `crash`, `power-cut`, `isolation` or `empty-disk`.
     pub without: Vec<String>,
+    /// A broker that is to get empty disks.
+    #[doc(hidden)]
+    pub replace: Option<u32>,
+    /// The replication throttle, such as `50MB/s`.
+    #[doc(hidden)]
+    pub throttle: Option<String>,
+    /// What each broker's network and disks have left for a copy.
+    #[doc(hidden)]
+    pub bandwidth: Option<String>,
+    /// As typed: `orders=5MB/s,20MB/s`. A rate without a topic is that of all others together.
+    #[doc(hidden)]
+    pub write_rates: String,
+    /// That of a replaced broker, and of those for which the text has none.
+    #[doc(hidden)]
+    pub free_space: Option<String>,
 }
 
 /// How far an analysis is. `total` is constant during one.

@@ -31,6 +31,10 @@ pub struct Report {
     pub recommendations: Vec<Recommendation>,
     /// What the simulation assumes.
     pub assumptions: Vec<String>,
+    /// The answer to [`Question::Copy`], if the input has sizes.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub copy: Option<CopyEstimate>,
 }
 
 /// What was read, skipped and missing.
@@ -179,6 +183,8 @@ pub enum Question {
     Change,
     /// What should be changed?
     Advice,
+    /// How long does the plan or the replaced broker take to copy its data?
+    Copy,
 }
 
 /// The heading and summary of an answer.
@@ -275,6 +281,10 @@ pub struct Recommendation {
     pub commands: Vec<String>,
     /// The file that the commands read.
     pub plan: Option<PlanFile>,
+    /// What its plan copies, if the input has sizes.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub copy: Option<CopyEstimate>,
 }
 
 /// A reassignment plan.
@@ -286,4 +296,22 @@ pub struct PlanFile {
     pub name: String,
     /// Its content.
     pub json: String,
+}
+
+/// What a plan or a replaced broker copies. An absent value is unknown.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct CopyEstimate {
+    /// The sum of the known sizes.
+    pub bytes: u64,
+    /// The throttle that the times assume, in bytes per second.
+    pub throttle: Option<u64>,
+    /// One of which the writes take at most half.
+    pub sufficient_throttle: Option<u64>,
+    pub min_seconds: Option<u64>,
+    pub max_seconds: Option<u64>,
+    pub finishes: Option<bool>,
+    pub fits: Option<bool>,
 }

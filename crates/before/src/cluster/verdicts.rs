@@ -140,7 +140,17 @@ impl Analysis {
         self.groups(Question::Change).any(|group| group.claim.effect.risk() >= Risk::StopsWrites)
     }
 
+    pub(super) fn is_copy_at_risk(&self) -> bool {
+        self.copies.as_ref().is_some_and(|it| it.is_at_risk(&self.model, &Default::default()))
+    }
+
     pub(super) fn passes(&self, brokers: &[Broker]) -> bool {
+        let replaced = self.copies.as_ref().and_then(|it| it.replaced);
+        if self.is_copy_at_risk()
+            || brokers.iter().any(|it| Some(it.id) == replaced && it.restart != Risk::Safe)
+        {
+            return false;
+        }
         match (self.restart, &self.change) {
             (Some(id), _) => {
                 let broker = brokers.iter().find(|broker| broker.id == id);

@@ -5,6 +5,7 @@ mod all_clears;
 mod any_paste;
 mod any_plan;
 mod cases;
+mod copies;
 mod formats;
 mod log_ages;
 mod logs;

@@ -45,6 +45,21 @@ pub(crate) struct BeforeArgs {
     /// Check this change to every described topic
     #[arg(long, value_name = "min.insync.replicas=N", value_parser = min_isr, group = "mode")]
     set: Vec<u8>,
+    /// Estimate how long this broker takes to catch up with empty disks
+    #[arg(long, value_name = "ID", group = "mode")]
+    replace: Vec<u32>,
+    /// The replication throttle, such as 50MB/s
+    #[arg(long, value_name = "RATE")]
+    throttle: Option<String>,
+    /// What each broker's network and disks have left for a copy, such as 100MB/s
+    #[arg(long, value_name = "RATE")]
+    bandwidth: Option<String>,
+    /// The writes to a topic, or to all other topics together, such as orders=5MB/s; repeatable
+    #[arg(long, value_name = "[TOPIC=]RATE")]
+    write_rate: Vec<String>,
+    /// The free space of a replaced broker, and of each for which the input has none, such as 500GB
+    #[arg(long, value_name = "SIZE")]
+    free_space: Option<String>,
     /// Exclude a kind of fault from the check of the current state; repeatable
     #[arg(long, value_name = "KIND", value_parser = fault(), group = "mode")]
     without: Vec<EventKind>,
@@ -159,14 +174,18 @@ fn check_files(args: &BeforeArgs, options: &Options) -> Result<Checked, CommandR
 
 fn options(args: &BeforeArgs) -> Result<Options, CommandResult> {
     // If the last one won, as for other flags, an unchecked change could pass as safe.
-    if args.reassign.len() + args.set.len() + args.restart.len() > 1 {
-        let message =
-            "only one `--reassign` or `--set` can be checked at a time, or one `--restart`";
+    if args.reassign.len() + args.set.len() + args.restart.len() + args.replace.len() > 1 {
+        let message = "only one `--reassign` or `--set` can be checked at a time, or one `--restart` or `--replace`";
         return Err(CommandResult::bad_input(message.to_owned()));
     }
     let mut options = Options::default();
     options.kafka.clone_from(&args.kafka);
     options.metadata.clone_from(&args.metadata);
+    options.replace = args.replace.first().copied();
+    options.throttle.clone_from(&args.throttle);
+    options.bandwidth.clone_from(&args.bandwidth);
+    options.write_rates = args.write_rate.join(",");
+    options.free_space.clone_from(&args.free_space);
     options.elr = args.elr;
     options.generation = args.generation;
     options.min_isr = args.min_isr;

@@ -100,7 +100,7 @@ fn only_read_requests_are_sent_and_none_can_create_a_topic() {
     let requests = cluster.requests.lock().unwrap();
     assert_eq!(
         BTreeSet::from_iter(requests.iter().map(|it| it.key)),
-        [3, 18, 32, 35, 46, 55, 60, 75].into()
+        [2, 3, 18, 32, 35, 46, 55, 60, 75].into()
     );
     assert!(
         requests.iter().filter(|it| it.key == 75).count() > 1,
@@ -294,5 +294,35 @@ fn a_broker_behind_a_load_balancer_is_not_asked_for_the_settings_of_others() {
             .unwrap()
             .iter()
             .all(|it| (it.node, it.key) != (0, DESCRIBE_CONFIGS))
+    );
+}
+
+#[test]
+fn sizes_and_offsets_agree_with_the_size_of_the_records() {
+    let (taken, mut partitions) = (snapshot(&unchanged("4.4-under-load")), 0);
+    for broker in taken["brokers"]["value"].as_array().unwrap() {
+        let (dir, offsets) = (&broker["logDirs"]["value"][0], &broker["offsets"]["value"]);
+        assert!(dir["usableBytes"].as_u64().unwrap() < dir["totalBytes"].as_u64().unwrap());
+        for (number, latest) in offsets["latest"]["orders"].as_object().into_iter().flatten() {
+            let each = dir["sizes"]["orders"][number].as_u64().unwrap() / latest.as_u64().unwrap();
+            assert!(
+                (10_000..10_200).contains(&each) && offsets["earliest"]["orders"][number] == 0,
+                "{each}"
+            );
+            partitions += 1;
+        }
+    }
+    assert_eq!(partitions, 6);
+}
+
+#[test]
+fn sizes_do_not_reveal_a_hidden_topic() {
+    let taken = snapshot(&unchanged("4.4-hidden-topic"));
+    let all = |key: &str| taken[key]["value"].as_array().unwrap().iter();
+    let sized = all("brokers")
+        .flat_map(|it| it["logDirs"]["value"][0]["sizes"].as_object().unwrap().keys());
+    assert_eq!(
+        BTreeSet::from_iter(sized.map(String::as_str)),
+        all("topics").map(|it| it["name"].as_str().unwrap()).collect()
     );
 }

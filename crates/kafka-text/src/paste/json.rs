@@ -32,6 +32,8 @@ impl Reader {
             self.snapshot(json)?;
         } else if json.contains("\"apiVersion\"") {
             self.manifests(json)?;
+        } else if json.contains("\"logDirs\"") {
+            self.log_dirs(json)?;
         } else if json.contains("\"isrs\"") || json.contains("\"originating_broker\"") {
             self.metadata(serde_json::from_str(json).map_err(|cause| self.invalid_json(&cause))?)?;
         } else {

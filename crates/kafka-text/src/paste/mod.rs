@@ -19,6 +19,8 @@ mod other_lines;
 mod quorum;
 mod reader;
 mod routine;
+#[doc(hidden)]
+pub mod sizes;
 mod snapshot;
 mod strimzi;
 mod topics;
@@ -137,6 +139,12 @@ pub struct Paste {
     /// The running brokers that a snapshot could not connect to.
     #[doc(hidden)]
     pub unreached: Vec<u32>,
+    /// The sizes and write rates of partitions.
+    #[doc(hidden)]
+    pub sizes: sizes::Sizes,
+    /// The brokers in the output of `kafka-log-dirs.sh`, which leaves out those that are down.
+    #[doc(hidden)]
+    pub log_dirs_brokers: BTreeSet<u32>,
     /// How the logs compare with the snapshot.
     #[doc(hidden)]
     pub log_ages: blocks::log::Ages,

@@ -15,7 +15,7 @@ use super::{
     Doubt, MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
     excerpt,
 };
-use super::{gaps, harmless};
+use super::{gaps, harmless, sizes, snapshot};
 use crate::described::{DescribedPartition, DescribedTopic, Wanted};
 
 /// A longer line is not split into words. kcat's output for the most partitions fits, also if its lines are joined.
@@ -57,6 +57,9 @@ pub(super) struct Reader {
     pub(super) quorum: QuorumOutput,
     pub(super) strimzi: Resources,
     pub(super) other_lines: OtherLines,
+    /// The time of the latest snapshot, which describes the cluster.
+    pub(super) latest_snapshot: Option<String>,
+    pub(super) samples: Vec<sizes::Samples>,
 }
 
 impl Reader {
@@ -65,7 +68,8 @@ impl Reader {
             return Err(error(1, "", Wanted::SmallerInput));
         }
         let text = &highwater_input::clean(text);
-        let mut reader = Reader { line: 1, other_lines, ..Reader::default() };
+        let latest_snapshot = snapshot::taken_at(text).map(str::to_owned);
+        let mut reader = Reader { line: 1, latest_snapshot, other_lines, ..Reader::default() };
         let mut rest = text.as_str();
         while !rest.is_empty() {
             let line = rest.split_inclusive('\n').next().unwrap_or(rest);
@@ -90,6 +94,7 @@ impl Reader {
             rest = &rest[length..];
         }
         reader.end_record()?;
+        reader.end_snapshots()?;
         reader.end_quorum();
         reader.end_strimzi();
         reader.paste.doubts.extend(reader.stop_after_description().map(Doubt::StopCommand));
@@ -114,6 +119,9 @@ impl Reader {
             return Ok(());
         }
         let continues = std::mem::take(&mut self.command_continues);
+        if sizes::is_heading(text) {
+            return self.end_record();
+        }
         if topics::is_output(text) {
             self.quorum.is_awaited = false;
             self.check_end(text);

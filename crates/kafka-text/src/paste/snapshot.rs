@@ -8,6 +8,7 @@ use serde::Deserialize;
 
 use super::quorum::Lag;
 use super::reader::Reader;
+use super::sizes::Samples;
 use super::{Doubt, MIN_ISR, Parsed, UNCLEAN, error, excerpt};
 use crate::described::{DescribedPartition, Wanted};
 use crate::snapshot::{
@@ -24,9 +25,13 @@ pub(super) fn is_in(text: &str) -> bool {
     text.match_indices(FORMAT).any(is_value)
 }
 
-/// The time of what looks like a snapshot in a text.
+/// The time of the latest of what looks like snapshots in a text.
 pub(super) fn taken_at(text: &str) -> Option<&str> {
-    text.split_once("\"takenAt\"").filter(|_| is_in(text))?.1.split('"').nth(1)
+    let after_marks = text.split(FORMAT).skip(1).filter(|it| it.starts_with('"'));
+    after_marks
+        .filter_map(|it| it.split_once("\"takenAt\"")?.1.split('"').nth(1))
+        .max()
+        .filter(|_| is_in(text))
 }
 
 impl Reader {
@@ -41,6 +46,10 @@ impl Reader {
             return Err(error(self.line, &version.to_string(), Wanted::SnapshotVersion));
         }
         let snapshot: Snapshot = serde_json::from_str(json).map_err(|it| self.invalid_json(&it))?;
+        self.samples.push(Samples::of(&snapshot, self.line));
+        if self.latest_snapshot.as_ref().is_some_and(|latest| snapshot.taken_at < *latest) {
+            return Ok(());
+        }
         if self.paste.taken_at.replace(excerpt(&snapshot.taken_at)).is_some() {
             return Err(error(self.line, &snapshot.taken_at, Wanted::OneSnapshot));
         }
@@ -85,6 +94,9 @@ impl Reader {
             self.set_rack(id, &excerpt(rack.as_deref().unwrap_or_default()));
         }
         for broker in brokers {
+            if let Some(Ok(dirs)) = broker.log_dirs.as_ref().map(Fact::get) {
+                self.paste.sizes.log_dirs.entry(broker.id).or_default().extend_from_slice(dirs);
+            }
             for (name, Setting { value, source }) in relevant(&broker.settings) {
                 let owner = (*source != Source::DynamicDefaultBrokerConfig).then_some(broker.id);
                 self.paste.add_default(owner, name.clone(), excerpt(value));

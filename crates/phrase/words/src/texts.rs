@@ -28,6 +28,7 @@ catalogues!(
     "before/",
     "cli/",
     "cluster/",
+    "copies/",
     "files/",
     "hosts/",
     "logs/",

@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::thread;
 use std::time::Duration;
 
-use highwater_kafka_text::snapshot::Absence;
+use highwater_kafka_text::snapshot::{Absence, Broker};
 
 use crate::error::Error;
 use crate::node::{BrokerConfig, Listed, Node, View, optional};
+use crate::requests::{DescribeLogDirs, ListOffsets};
 use crate::{Address, ClientConfig};
 
 /// Advertised addresses are often unreachable from outside, and the snapshot can do without them.
@@ -34,17 +35,8 @@ impl<'a> Nodes<'a> {
         let others: Vec<_> =
             view.brokers.iter().filter(|(id, _)| !nodes.configs.contains_key(id)).collect();
         for brokers in others.chunks(PARALLEL_CONNECTIONS) {
-            let view = &view;
-            let results: Vec<_> = thread::scope(|scope| {
-                let threads: Vec<_> = brokers
-                    .iter()
-                    .map(|(id, listed)| scope.spawn(move || advertised(**id, listed, view, config)))
-                    .collect();
-                threads
-                    .into_iter()
-                    .map(|thread| thread.join().expect("connecting does not panic"))
-                    .collect()
-            });
+            let results =
+                in_parallel(brokers, |(id, listed)| advertised(**id, listed, &view, config));
             for ((id, _), result) in brokers.iter().zip(results) {
                 if let Some((node, config)) = result? {
                     nodes.all.push(node);
@@ -87,6 +79,25 @@ impl<'a> Nodes<'a> {
         Ok(())
     }
 
+    /// Asks each broker for its sizes and offsets. They answer in parallel, so that the partitions don't age meanwhile.
+    pub(super) fn read_sizes(&mut self, view: &View, brokers: &mut [Broker]) -> Result<(), Error> {
+        let read = |node: &mut Node<'_>| -> Result<_, Error> {
+            Ok((
+                node.fact::<DescribeLogDirs, _>(|it| it.log_dirs(view))?,
+                node.fact::<ListOffsets, _>(|it| it.offsets(view))?,
+            ))
+        };
+        for nodes in self.all.chunks_mut(PARALLEL_CONNECTIONS) {
+            for result in in_parallel(nodes, read) {
+                let (log_dirs, offsets) = result?;
+                if let Some(broker) = brokers.iter_mut().find(|it| Some(it.id) == log_dirs.node) {
+                    (broker.log_dirs, broker.offsets) = (Some(log_dirs), Some(offsets));
+                }
+            }
+        }
+        Ok(())
+    }
+
     pub(super) fn first(&mut self) -> &mut Node<'a> {
         &mut self.all[0]
     }
@@ -94,6 +105,16 @@ impl<'a> Nodes<'a> {
     pub(super) fn config_of(&self, id: u32) -> Result<&BrokerConfig, Absence> {
         self.configs.get(&id).ok_or(Absence::Unreachable)?.as_ref().map_err(|why| *why)
     }
+}
+
+fn in_parallel<I: Send, T: Send>(
+    items: impl IntoIterator<Item = I>,
+    task: impl Fn(I) -> T + Sync,
+) -> Vec<T> {
+    thread::scope(|scope| {
+        let threads = Vec::from_iter(items.into_iter().map(|item| scope.spawn(|| task(item))));
+        threads.into_iter().map(|thread| thread.join().expect("a request does not panic")).collect()
+    })
 }
 
 type Config = Result<BrokerConfig, Absence>;

@@ -3,17 +3,16 @@
 use std::collections::BTreeMap;
 
 use highwater_kafka_text::paste::{MAX_BROKERS, MAX_PARTITIONS};
-use highwater_kafka_text::snapshot::{Absence, Elr, Partition, Reassignment};
+use highwater_kafka_text::snapshot::{Elr, Partition, Reassignment};
 use kacrab_protocol::KafkaString;
 use kacrab_protocol::generated::describe_topic_partitions_request::Cursor;
 use kacrab_protocol::generated::{ErrorCode, MetadataResponseData};
 
-use super::{Answer, Failure, Node, check};
+use super::{Answer, Node, check};
 use crate::Address;
 use crate::error::{Cause, Error};
 use crate::requests::{
-    DescribeLogDirs, DescribeQuorum, DescribeTopicPartitions, ListPartitionReassignments, Metadata,
-    Request,
+    DescribeQuorum, DescribeTopicPartitions, ListPartitionReassignments, Metadata, Request,
 };
 
 /// One broker's copy of the metadata.
@@ -205,12 +204,7 @@ impl Node<'_> {
 
     /// The partitions in its log directories whose topic `view` lacks. This request needs no ACL on a topic.
     pub(crate) fn hidden_partitions(&mut self, view: &View) -> Answer<Vec<(String, i32)>> {
-        let response = self.ask(&DescribeLogDirs { topics: None, ..Default::default() })?;
-        check(response.error_code)?;
-        // Before 3.2, a refusal is an answer without directories.
-        if response.results.is_empty() {
-            return Err(Failure::Absent(Absence::Refused));
-        }
+        let response = self.describe_log_dirs()?;
         let topics = response.results.iter().flat_map(|directory| &directory.topics);
         let hidden = topics.filter(|topic| !view.topics.contains_key(topic.name.as_str()));
         let hidden: Vec<_> = hidden

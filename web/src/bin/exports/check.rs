@@ -119,7 +119,11 @@ fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, Inp
     let checked = inputs::check(&inputs, &options, lang, notify)
         .map_err(|error| InputError::new("description", error.to_string()))?;
     let (topics, explanation) = match checked {
-        Checked::Files(_) if options.plan.is_some() || options.set_min_isr.is_some() => {
+        Checked::Files(_)
+            if options.plan.is_some()
+                || options.set_min_isr.is_some()
+                || options.replace.is_some() =>
+        {
             return Err(InputError::new("description", files::needs_topics(lang)));
         }
         Checked::Files(explanation) => (None, Some(explanation)),

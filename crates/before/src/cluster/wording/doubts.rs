@@ -2,7 +2,7 @@
 
 use highwater_kafka_text::paste::Doubt;
 use highwater_kafka_text::snapshot::Absence;
-use highwater_phrase::{Lang, before as text, grouped, snapshot};
+use highwater_phrase::{Lang, before as text, copies, grouped, snapshot};
 
 use super::lists::{first_few, ranges};
 use crate::cluster::Analysis;
@@ -28,6 +28,9 @@ impl Analysis {
             }
             Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
             Doubt::UnknownVoters => text::unknown_voters(lang),
+            Doubt::NotInLogDirs(ids) => {
+                copies::not_in_log_dirs(lang, first_few(lang, &ranges(ids), 8))
+            }
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
             Doubt::LoggedFault(line) => self.at_line(*line, |line| text::logged_fault(lang, line)),
             Doubt::LoggedIsr(line) => self.at_line(*line, |line| text::logged_isr(lang, line)),

@@ -1,5 +1,6 @@
 //! Puts an analysis into words. It decides nothing.
 
+mod copies;
 mod document;
 mod doubts;
 mod findings;
@@ -13,6 +14,7 @@ mod tools;
 use highwater_kafka_text::commands::BOOTSTRAP_SERVER as SERVER;
 use highwater_phrase::{Lang, before as text};
 
+use super::copies::Received;
 use super::groups::Group;
 use super::{Analysis, Broker, BrokerState, Effect, OpenQuestion, Question, Report, Risk, Unknown};
 pub use doubts::absence_text;
@@ -37,6 +39,7 @@ impl Analysis {
             findings: self.groups.iter().map(|group| self.finding(group, lang)).collect(),
             recommendations: self.recommendations(lang),
             assumptions: self.assumptions(lang),
+            copy: self.copies.as_ref().and_then(|it| self.copy_estimate(it, &Received::new())),
             brokers,
             racks,
             rolling_restart,
@@ -66,6 +69,7 @@ impl Analysis {
             quorum_error.map(|line| self.at_line(line, |line| text::quorum_failed(lang, line))),
         );
         sentences.extend(lists::about(lang, &self.model.unreachable(), text::unreachable));
+        sentences.extend(self.copy_warnings(lang));
         let mut unknowns = if let Some(broker) =
             brokers.iter().find(|broker| Some(broker.id) == self.restart)
         {
@@ -98,7 +102,8 @@ impl Analysis {
                 Some(group) => sentences.push(say(group)),
                 None => {
                     sentences.extend(self.plan_warnings(lang));
-                    sentences.push(text::change_adds_nothing(lang));
+                    sentences
+                        .extend((!self.is_copy_at_risk()).then(|| text::change_adds_nothing(lang)));
                     sentences.extend(worst.map(|group| text::already(lang, say(group))));
                 }
             }

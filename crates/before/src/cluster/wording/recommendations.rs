@@ -2,16 +2,20 @@
 
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, before as text};
-use highwater_protocol::throttle::stalling_write_rate;
 
 use super::lists::first_few;
 use crate::cluster::advice::{Readiness, TopicAdvice};
+use crate::cluster::copies::{Copies, Received, reported};
 use crate::cluster::{Analysis, Effect, PlanFile, Recommendation, Risk};
 use crate::remedies::{Advice, Mishap, Remedy};
 use crate::shape::Setting;
 
-/// The replication throttle of a recommended plan, in bytes per second.
-const THROTTLE: u32 = 50_000_000;
+/// The plans that have been recommended so far.
+#[derive(Default)]
+struct Plans {
+    count: usize,
+    reserved: Received,
+}
 
 impl Analysis {
     pub(super) fn recommendations(&self, lang: Lang) -> Vec<Recommendation> {
@@ -26,7 +30,7 @@ impl Analysis {
         groups.sort_by_key(|(_, members)| {
             (members[0].readiness == Readiness::AfterPlan, members[0].advice.replicas)
         });
-        let mut plans = 0;
+        let mut plans = Plans::default();
         groups
             .iter()
             .map(|(sentences, members)| self.recommendation(sentences, members, &mut plans, lang))
@@ -37,7 +41,7 @@ impl Analysis {
         &self,
         sentences: &str,
         members: &[&TopicAdvice],
-        plans: &mut usize,
+        plans: &mut Plans,
         lang: Lang,
     ) -> Recommendation {
         let topics: Vec<String> =
@@ -57,30 +61,34 @@ impl Analysis {
         let tools = self.tools();
         let alter = |topic: &String| Some(tools.alter(topic, setting.as_ref()?));
         let mut commands: Vec<String> = topics.iter().filter_map(alter).collect();
-        let mut plan = None;
+        let (mut plan, mut copy) = (None, None);
         let mut text = format!("{}: {sentences}", first_few(lang, &topics, 3));
         if matches!(readiness, Readiness::Ready | Readiness::After(_)) && !targets.is_empty() {
-            *plans += 1;
-            let name = format!("plan-{plans}.json");
+            let copies =
+                Copies::of_plan(&self.model, members.iter().map(|it| (it.topic, &it.targets)));
+            let about_copy = self.plan_copy_text(&copies, &plans.reserved, lang);
+            copy = self.copy_estimate(&copies, &plans.reserved);
+            if copies.is_at_risk(&self.model, &plans.reserved) {
+                return Recommendation {
+                    text: format!("{text} {about_copy}"),
+                    topics,
+                    commands: Vec::new(),
+                    plan,
+                    copy,
+                };
+            }
+            for (broker, bytes) in copies.received(0) {
+                *plans.reserved.entry(broker).or_default() += bytes;
+            }
+            plans.count += 1;
+            let name = format!("plan-{}.json", plans.count);
             let is_busy = self.groups.iter().any(|group| group.claim.effect == Effect::Reassigning);
-            commands.extend(tools.reassign(&name, THROTTLE, is_busy));
-            let rate = stalling_write_rate(THROTTLE.into(), self.most_followers(members));
-            text = format!("{text} {}", text::throttle_stalls(lang, rate / 1_000_000));
+            let throttle = copies.limits.leader.expect("a plan is throttled");
+            commands.extend(tools.reassign(&name, reported(throttle), is_busy));
+            text = format!("{text} {} {about_copy}", text::verify(lang));
             plan = Some(PlanFile { name, json: self.plan_json(members) });
         }
-        Recommendation { text, topics, commands, plan }
-    }
-
-    /// The most followers that a partition has during a plan. Old replicas stay until the new ones are in sync.
-    fn most_followers(&self, members: &[&TopicAdvice]) -> u64 {
-        let counts = members.iter().flat_map(|one| {
-            self.model.topics[one.topic].partitions.iter().filter_map(|partition| {
-                let target = one.targets.get(&partition.number)?;
-                let added = target.iter().filter(|id| !partition.replicas.contains(id)).count();
-                Some(partition.replicas.len() + added - 1)
-            })
-        });
-        counts.max().unwrap_or(0) as u64
+        Recommendation { text, topics, commands, plan, copy }
     }
 
     fn plan_json(&self, members: &[&TopicAdvice]) -> String {
@@ -116,14 +124,14 @@ impl Analysis {
             (_, Mishap::RackDown) => text::risk_rack(lang),
         };
         let next = match one.readiness {
-            Readiness::Ready if one.targets.is_empty() => return format!("{action}. {reason}"),
-            Readiness::Ready => text::verify(lang),
+            Readiness::Ready => return format!("{action}. {reason}"),
+
             Readiness::After(Setting { min_isr, disables_unclean }) => {
                 let first = [
                     min_isr.map(|_| text::lower_first(lang)),
                     disables_unclean.then(|| text::clean_first(lang)),
                 ];
-                Vec::from_iter(first.into_iter().flatten().chain([text::verify(lang)])).join(" ")
+                Vec::from_iter(first.into_iter().flatten()).join(" ")
             }
             Readiness::Incomplete | Readiness::Risky(Risk::Safe | Risk::Unknown) => {
                 text::wait_incomplete(lang)

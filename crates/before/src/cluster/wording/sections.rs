@@ -15,7 +15,7 @@ use crate::{Precaution, words};
 const MAX_LISTED: usize = 12;
 
 impl Section {
-    fn new(question: Question, title: String) -> Section {
+    pub(super) fn new(question: Question, title: String) -> Section {
         Section { question, title, notes: Vec::new(), actions: Vec::new() }
     }
 }
@@ -55,8 +55,9 @@ impl Analysis {
             section.notes.len() + section.actions.len() + self.groups(section.question).count() > 0
         };
         all.into_iter()
-            .filter(has_content)
             .chain(self.change_section(lang))
+            .filter(has_content)
+            .chain(self.copy_section(lang))
             .chain([advice])
             .collect()
     }
@@ -155,7 +156,13 @@ impl Analysis {
         let change = self.change.as_ref()?;
         let mut section = Section::new(Question::Change, text::title_change(lang));
         section.notes.extend(self.plan_warnings(lang));
-        section.notes.extend(self.if_none(Question::Change, text::change_adds_nothing(lang), lang));
+        if !self.is_copy_at_risk() {
+            section.notes.extend(self.if_none(
+                Question::Change,
+                text::change_adds_nothing(lang),
+                lang,
+            ));
+        }
         for ((precaution, min_isr), partitions) in &change.precautions {
             let result = match precaution {
                 Precaution::CopiesFinished => text::crash_remains(lang),

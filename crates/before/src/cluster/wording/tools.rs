@@ -67,7 +67,7 @@ impl Tools {
     }
 
     /// The commands that start and verify a plan. Earlier tools refuse to start one while another is in progress.
-    pub(super) fn reassign(&self, file: &str, throttle: u32, is_busy: bool) -> [String; 2] {
+    pub(super) fn reassign(&self, file: &str, throttle: u64, is_busy: bool) -> [String; 2] {
         let tool = reassign_tool(self.release, file);
         let can_add = self.release >= Release::FIRST_WITH_REASSIGN_BY_BROKER;
         let additional = if is_busy && can_add { " --additional" } else { "" };

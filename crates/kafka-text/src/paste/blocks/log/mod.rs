@@ -79,7 +79,7 @@ impl Context {
             .flat_map(candidates)
             .any(|line| may_be_message(line) && Entry::parse(0, &clean(line)).is_some());
         let is_data = |line| is_tool_output(line) || has_topic_data(line) && !is_log_line(line);
-        let snapshot = texts().find_map(snapshot::taken_at).and_then(utc).map(|taken_at| {
+        let snapshot = texts().filter_map(snapshot::taken_at).max().and_then(utc).map(|taken_at| {
             let logs = texts().filter(|text| is_server_log(text));
             (taken_at, Zone::of(logs.flat_map(plain_lines), taken_at))
         });

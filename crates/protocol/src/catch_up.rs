@@ -1,0 +1,283 @@
+//! How long new replicas take to catch up while producers keep writing.
+//!
+//! A backlog shrinks at the rate that a limit leaves once the new writes have been copied. In-sync followers are never
+//! throttled, but their fetches count against the quotas. Source: `ReplicaManager.shouldLeaderThrottle`,
+//! `KafkaApis.sizeOfThrottledPartitions`, `ReassignPartitionsCommand.calculateLeaderThrottles`.
+
+use std::collections::BTreeMap;
+
+use crate::throttle::{FOLLOWER_PERCENT, WINDOW};
+
+/// Bytes, or bytes per second. No sum over a cluster overflows it.
+pub type Bytes = u128;
+
+/// `replica.fetch.max.bytes`. A quota is checked before a fetch, so it does not hold back the first.
+const FETCH_MAX: Bytes = 1 << 20;
+const WINDOW_SECONDS: u128 = WINDOW as u128 / 1_000;
+
+/// The two ends of an estimate: the write rates and the resulting time, in percent of the computed ones.
+const FASTEST: (u128, u128) = (90, 90);
+const SLOWEST: (u128, u128) = (110, 130);
+
+/// A partition whose replicas are throttled. It need not get a new one.
+#[derive(Clone, Debug)]
+pub struct Move {
+    pub size: Bytes,
+    pub write_rate: Bytes,
+    pub leader: u32,
+    /// The followers that fetch from it already.
+    pub followers: usize,
+    /// The brokers that start with an empty log.
+    pub new_replicas: Vec<u32>,
+    /// Its leader and the number of followers once it is complete, unless that leader is a new replica, which is not throttled.
+    pub afterwards: Option<(u32, usize)>,
+}
+
+/// What each broker may use, in bytes per second.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Limits {
+    /// `leader.replication.throttled.rate`
+    pub leader: Option<Bytes>,
+    /// `follower.replication.throttled.rate`
+    pub follower: Option<Bytes>,
+    /// What its network and disks have left for the new replicas.
+    pub bandwidth: Option<Bytes>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Limit {
+    LeaderThrottle,
+    FollowerThrottle,
+    Sending,
+    Receiving,
+}
+
+/// When the last new replica is in the ISR, in seconds.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum CatchUp {
+    Within {
+        least: u128,
+        most: u128,
+    },
+    /// The writes take so much of a limit that it may never be.
+    AtLeast(u128, Bottleneck),
+    Never(Bottleneck),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Bottleneck {
+    pub broker: u32,
+    pub limit: Limit,
+    /// What the new writes need of it.
+    pub writes: Bytes,
+}
+
+/// What has to pass one limit of one broker.
+#[derive(Clone, Copy, Default)]
+struct Demand {
+    backlog: Bytes,
+    /// The writes that count against it whichever partitions are complete.
+    lasting: Bytes,
+    /// The least that an incomplete partition adds to them.
+    of_last: Option<Bytes>,
+    peak: Bytes,
+}
+
+impl Demand {
+    fn add(&mut self, backlog: Bytes, during: Bytes, afterwards: Bytes) {
+        self.backlog += backlog;
+        self.lasting += during.min(afterwards);
+        self.peak += during.max(afterwards);
+        if backlog > FETCH_MAX {
+            let extra = during.saturating_sub(afterwards);
+            self.of_last = Some(self.of_last.map_or(extra, |it| it.min(extra)));
+        }
+    }
+
+    fn least_writes(&self) -> Bytes {
+        self.lasting + self.of_last.unwrap_or(0)
+    }
+}
+
+fn demands(moves: &[Move]) -> BTreeMap<(u32, Limit), Demand> {
+    let mut all: BTreeMap<_, Demand> = BTreeMap::new();
+    let mut add = |key, backlog, during, afterwards| {
+        all.entry(key).or_default().add(backlog, during, afterwards)
+    };
+    for Move { size, write_rate, leader, followers, new_replicas, afterwards } in moves {
+        let (added, sent_to) = (new_replicas.len(), |count: usize| write_rate * count as Bytes);
+        let remaining = match *afterwards {
+            Some((next, count)) if next == *leader => count,
+            Some((next, count)) => {
+                add((next, Limit::LeaderThrottle), 0, 0, sent_to(count));
+                0
+            }
+            None => 0,
+        };
+        let backlog = size * added as Bytes;
+        add(
+            (*leader, Limit::LeaderThrottle),
+            backlog,
+            sent_to(followers + added),
+            sent_to(remaining),
+        );
+        add(
+            (*leader, Limit::Sending),
+            backlog,
+            sent_to(added),
+            sent_to(remaining.saturating_sub(*followers)),
+        );
+        for broker in new_replicas {
+            // One that becomes the leader stops fetching.
+            add(
+                (*broker, Limit::FollowerThrottle),
+                *size,
+                *write_rate,
+                sent_to(afterwards.is_some().into()),
+            );
+            add((*broker, Limit::Receiving), *size, *write_rate, *write_rate);
+        }
+    }
+    all.retain(|_, demand| demand.backlog > 0);
+    all
+}
+
+impl Limits {
+    fn rate(&self, limit: Limit) -> Option<Bytes> {
+        match limit {
+            Limit::LeaderThrottle => self.leader,
+            Limit::FollowerThrottle => {
+                self.follower.map(|it| it * Bytes::from(FOLLOWER_PERCENT) / 100)
+            }
+            Limit::Sending | Limit::Receiving => self.bandwidth,
+        }
+    }
+}
+
+/// `None` if the writes leave nothing of the rate.
+fn seconds(
+    backlog: Bytes,
+    rate: Bytes,
+    writes: Bytes,
+    (of_writes, of_time): (u128, u128),
+) -> Option<u128> {
+    (backlog * of_time / 100).checked_div(rate.saturating_sub(writes * of_writes / 100))
+}
+
+/// How long these moves take if they start together. The slowest limit of any broker decides.
+#[must_use]
+pub fn estimate(moves: &[Move], limits: Limits) -> CatchUp {
+    let demands = demands(moves);
+    let limited = || {
+        demands
+            .iter()
+            .filter_map(|(&(broker, limit), it)| Some((broker, limit, limits.rate(limit)?, it)))
+    };
+    // A leader's quota starts with an empty window, which it can use at once if no other limit is in the way.
+    let may_end_in_burst =
+        limited().filter(|it| it.1 != Limit::LeaderThrottle).all(|(.., rate, it)| {
+            seconds(it.backlog, rate, it.least_writes(), FASTEST)
+                .is_some_and(|it| it < WINDOW_SECONDS)
+        });
+    let (mut least, mut most, mut doubtful) = (0, 0, None);
+    for (broker, limit, rate, demand) in limited() {
+        let burst = if limit == Limit::LeaderThrottle { rate * WINDOW_SECONDS } else { FETCH_MAX };
+        let (rest, writes) = (demand.backlog.saturating_sub(burst), demand.least_writes());
+        if writes >= rate && demand.of_last.is_some() && (rest > 0 || !may_end_in_burst) {
+            return CatchUp::Never(Bottleneck { broker, limit, writes: demand.peak });
+        }
+        least = least.max(seconds(rest, rate, writes, FASTEST).unwrap_or(0));
+        match seconds(demand.backlog, rate, demand.peak, SLOWEST) {
+            Some(time) => most = most.max(time),
+            None => doubtful = Some(Bottleneck { broker, limit, writes: demand.peak }),
+        }
+    }
+    doubtful.map_or(CatchUp::Within { least, most: most + WINDOW_SECONDS }, |it| {
+        CatchUp::AtLeast(least, it)
+    })
+}
+
+/// The `--throttle` of which the writes take at most half on any broker.
+#[must_use]
+pub fn sufficient_throttle(moves: &[Move]) -> Bytes {
+    let needed = demands(moves).into_iter().map(|((_, limit), demand)| match limit {
+        Limit::LeaderThrottle => demand.peak,
+        Limit::FollowerThrottle => demand.peak * 100 / Bytes::from(FOLLOWER_PERCENT),
+        Limit::Sending | Limit::Receiving => 0,
+    });
+    2 * needed.max().unwrap_or(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const MB: Bytes = 1_000_000;
+
+    fn growing(size: Bytes, write_rate: Bytes, followers: usize) -> Move {
+        Move {
+            size,
+            write_rate,
+            leader: 1,
+            followers,
+            new_replicas: vec![9],
+            afterwards: Some((1, followers + 1)),
+        }
+    }
+
+    fn throttled(leader: Bytes, follower: Bytes) -> Limits {
+        let [leader, follower] = [leader, follower].map(|it| (it > 0).then_some(it * MB));
+        Limits { leader, follower, bandwidth: None }
+    }
+
+    #[test]
+    fn the_times_measured_on_kafka_4_4_are_within_the_estimates() {
+        // MB, kB/s, in-sync followers, both throttles in MB/s, and seconds.
+        for row @ (size, writes, followers, leader, follower, measured) in [
+            (100, 0, 0, 0, 2, Some(56)),
+            (100, 1_000, 0, 0, 2, Some(126)),
+            (100, 1_000, 0, 0, 2, Some(114)),
+            (150, 1_000, 0, 4, 4, Some(56)),
+            (15, 0, 0, 0, 2, Some(8)),
+            (100, 0, 0, 2, 0, Some(46)),
+            (60, 1_000, 0, 2, 0, Some(47)),
+            (60, 1_000, 1, 3, 3, Some(56)),
+            (30, 2_000, 1, 3, 3, None),
+            (40, 1_500, 0, 0, 1, None),
+            (10, 1_900, 0, 0, 2, None),
+        ] {
+            match (
+                estimate(
+                    &[growing(size * MB, writes * 1_000, followers)],
+                    throttled(leader, follower),
+                ),
+                measured,
+            ) {
+                (CatchUp::Within { least, most }, Some(time)) => {
+                    assert!(
+                        (least..=most).contains(&time) && time < 3 * least && most < 3 * time,
+                        "{row:?}: {least} to {most}"
+                    );
+                }
+                (CatchUp::Never(_), None) => {}
+                other => panic!("{row:?}: {other:?}"),
+            }
+        }
+    }
+
+    #[test]
+    fn a_listed_partition_that_stays_uses_up_the_throttle() {
+        let busy =
+            Move { new_replicas: Vec::new(), afterwards: Some((1, 2)), ..growing(0, 6 * MB, 2) };
+        let moves = [growing(1_000 * MB, 0, 2), busy];
+        let bottleneck = Bottleneck { broker: 1, limit: Limit::LeaderThrottle, writes: 12 * MB };
+        assert_eq!(estimate(&moves, throttled(10, 10)), CatchUp::Never(bottleneck));
+        assert_eq!(sufficient_throttle(&moves), 24 * MB);
+    }
+
+    #[test]
+    fn a_move_that_needs_another_to_complete_first_is_doubtful() {
+        let one = Move { afterwards: Some((1, 2)), ..growing(1_000 * MB, 2 * MB, 2) };
+        assert!(matches!(estimate(&[one.clone(), one], throttled(11, 11)), CatchUp::AtLeast(..)));
+    }
+}
