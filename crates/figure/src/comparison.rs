@@ -116,15 +116,21 @@ fn place_of_result(
     let positions = |scene: usize| [0, 1].map(|run| scenes[run][scene].0);
     let [old, new] = sides.map(|it| (it.cell.ends_stopped, it.cell.outcome.without_writes));
     let worse = usize::from(old < new);
-    let differs = |scene: &usize| {
-        let [before, now] = [0, 1].map(|run| {
+    let states = |scene: &usize| {
+        [0, 1].map(|run| {
             Availability::of(&runs[run].state_at(positions(*scene)[run]), runs[run].acks())
-        });
-        // Each run can be down at some time, and the picture has to show the one that the result calls worse.
-        before != now && [before, now][worse] != Availability::Writable
+        })
     };
+    // Each run can be down at some time, and the picture has to show the one that the result calls worse.
+    let differs = |scene: &usize| {
+        let states = states(scene);
+        states[0] != states[1] && states[worse] != Availability::Writable
+    };
+    let clearest = (0..scenes[1].len())
+        .filter(differs)
+        .max_by_key(|scene| states(scene).contains(&Availability::Writable));
     let is_about_outages = result.start.is_none() && !sides.iter().any(|it| it.cell.is_harmed());
-    Some(match (0..scenes[1].len()).rfind(differs).filter(|_| is_about_outages) {
+    Some(match clearest.filter(|_| is_about_outages) {
         Some(scene) => (scene + 1, positions(scene)),
         None => (
             scenes[1].partition_point(|(position, _)| *position <= result.now.position),

@@ -105,6 +105,8 @@ fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
     ] {
         assert_answer(&sized(&[1, 2]), with_plan(options), Some(passes), expected);
     }
+    let stalled = json!({"freeSpace": "9TB", "writeRates": "30MB/s", "throttle": "50MB/s"});
+    assert_answer(&sized(&[1, 2]), with_plan(stalled), Some(false), "!It fits");
     assert_answer(
         TOPIC,
         with_plan(json!({})),
