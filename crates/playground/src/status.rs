@@ -181,7 +181,8 @@ fn has_waiting_write(cluster: &Cluster, partition: PartitionId) -> bool {
     })
 }
 
-/// The obstacle of another write, behind which the traffic waits on its leader's connection.
+/// The obstacle of another write, behind which the traffic waits on its leader's connection. A script's own writes
+/// have another connection.
 fn ahead_of_traffic(cluster: &Cluster) -> Option<(PartitionId, Obstacle)> {
     let leaders = cluster
         .traffic()
@@ -189,6 +190,7 @@ fn ahead_of_traffic(cluster: &Cluster) -> Option<(PartitionId, Obstacle)> {
         .filter_map(|it| cluster.broker(cluster.registration(it.partition)?.leader?));
     let waiting = leaders
         .flat_map(|it| it.delayed_produce.iter())
+        .filter(|it| cluster.ledger().batch(it.batch).is_traffic())
         .filter(|it| cluster.producer().pending.contains_key(&it.batch));
     let mut partitions = waiting.map(|it| cluster.ledger().batch(it.batch).partition);
     partitions
