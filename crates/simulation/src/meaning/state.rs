@@ -3,6 +3,7 @@
 use std::ops::Deref;
 
 use highwater_engine::ledger::Batch;
+use highwater_engine::network::Message;
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::{Cluster, Node, PartitionId};
 use highwater_protocol::isr::BrokerStanding;
@@ -59,6 +60,8 @@ impl<'a> State<'a> {
             && self.is_active(broker)
             && self.broker(broker).is_some_and(|it| it.is_up())
             && !self.hosts().is_offline(broker, id)
+// The controller does not know yet which of its directories work.
+&& !self.in_flight().any(|(_, it)| it.from == Node::Broker(broker) && matches!(it.message, Message::OfflineReplicas(_)))
     }
 
     pub(super) fn responds_to(self, broker: BrokerId, node: Node) -> bool {
