@@ -29,10 +29,19 @@ impl Cluster {
 
     /// A broker's next process does not get the responses to the one that has ended.
     pub(super) fn drop_deferred_responses(&mut self, broker: BrokerId) {
+        self.drop_deferred(broker, |_| true);
+    }
+
+    /// A broker that loses its connection sends its ISR changes again, and must not take an earlier response for the new one.
+    pub(super) fn drop_deferred_isr_responses(&mut self, broker: BrokerId) {
+        self.drop_deferred(broker, |it| matches!(it, Message::AlterPartitionAnswer(_)));
+    }
+
+    fn drop_deferred(&mut self, broker: BrokerId, is_dropped: fn(&Message) -> bool) {
         for index in self.uncommitted_decisions() {
             let effects = &mut Rc::make_mut(&mut self.quorum.decisions[index]).effects;
             effects
-                .retain(|it| !matches!(it, Effect::Send { to, .. } if *to == Node::Broker(broker)));
+                .retain(|it| !matches!(it, Effect::Send { to, message, .. } if *to == Node::Broker(broker) && is_dropped(message)));
         }
     }
 

@@ -124,6 +124,7 @@ impl Cluster {
 
     /// A broker no longer reaches the controller, which has heard it until `heard`.
     pub(crate) fn lose_controller(&mut self, id: BrokerId, heard: Millis) {
+        self.drop_deferred_isr_responses(id);
         self.lose_contact(id, heard);
         let (mut turn, mut nodes) = self.turn(Node::Broker(id));
         if let Some(broker) = nodes.broker(id) {
