@@ -41,6 +41,9 @@ const FILES = {
   "kafka-1/leader-epoch-checkpoint": "0\n2\n0 0\n1 120\n",
   "kafka-2/leader-epoch-checkpoint": "0\n3\n0 0\n1 120\n2 185\n",
   "cluster.json": read("crates/before/tests/cases/snapshot-v1.json"),
+  "earlier.json": read("crates/before/tests/under-load/earlier.json"),
+  "later.json": read("crates/before/tests/under-load/later.json"),
+  "move.json": '{"version":1,"partitions":[{"topic":"orders","partition":0,"replicas":[2,3,4]}]}',
   "server.log": read("crates/before/src/files/examples/log.txt"),
   "mine.hw": read("web/hosts/post.hw"),
 };

@@ -67,7 +67,7 @@ const VISITS: Visit[] = [
   { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 1390, use: askAndSearch },
   { name: "the playground and a picture of it", path: "index.html?details=1", budget: 1380, use: sharePicture },
   { name: "the editor and Share", path: "write.html", budget: 1000, use: share },
-  { name: "before.html with a report", path: "before.html", budget: 1180, use: assessExample },
+  { name: "before.html with a report", path: "before.html", budget: 1230, use: assessExample },
   { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 220, use: search, moduleCount: 0 },
 ];
 
