@@ -199,9 +199,10 @@ fn ahead_of_traffic(cluster: &Cluster) -> Option<(PartitionId, Obstacle)> {
 }
 
 fn leader_unknown(cluster: &Cluster) -> Option<StatusLine> {
-    let mut waiting =
-        cluster.producer().pending.keys().map(|id| cluster.ledger().batch(*id).partition);
-    let id = waiting.find(|id| {
+    let waiting = cluster.producer().pending.keys().map(|id| cluster.ledger().batch(*id).partition);
+    // With `acks=0` no write is pending, although each goes to the wrong broker.
+    let unacknowledged = cluster.traffic().running().filter(|it| it.acks == Acks::None);
+    let id = waiting.chain(unacknowledged.map(|it| it.partition)).find(|id| {
         cluster.producer().metadata.leader(*id).map(|it| it.leader)
             != cluster.registration(*id).map(|it| it.leader)
     })?;
