@@ -116,6 +116,7 @@ fn no_gain_is_claimed_between_runs_with_different_faults() {
 #[test]
 fn the_starting_scenarios_stop_the_same_brokers_at_every_position() {
     let (slugs, mut report) = (starting_scenarios(), String::new());
+    let mut restarts = 0;
     assert_eq!(slugs.len(), 10);
     for slug in slugs {
         let controls = Vec::from_iter(open(slug).relevant_controls().into_iter().map(Setting::key));
@@ -126,6 +127,8 @@ fn the_starting_scenarios_stop_the_same_brokers_at_every_position() {
             assert_eq!(stopped(&comparison.before), stopped(&comparison.now), "{slug} {position}");
             assert!(comparison.result.effects().is_some(), "{slug} {position}");
             let [before, now] = [&comparison.before, &comparison.now].map(downtimes);
+            assert!(before.keys().eq(now.keys()), "{slug} {position}");
+            restarts += before.len();
             assert!(
                 before.iter().all(|(id, ms)| ms.abs_diff(now[id]) < 1_000),
                 "{slug} {position}: {before:?} {now:?}"
@@ -135,6 +138,7 @@ fn the_starting_scenarios_stop_the_same_brokers_at_every_position() {
             }
         }
     }
+    assert!(restarts > 100, "{restarts}");
     expect_file!["comparison.txt"].assert_eq(&report);
 }
 
@@ -243,6 +247,7 @@ fn a_heading_has_every_value_that_its_run_uses() {
 fn results_do_not_depend_on_how_long_a_script_waits() {
     for (slug, position, expected) in [
         ("metrics-in-failure", "min=3", "can’t be compared"),
+        ("metrics-in-failure", "min=3", "3 failed"),
         ("follower-fetch", "rf=2", "can’t be compared"),
         ("wait-or-lose", "unclean=on", "Gain: no wait for an in-sync replica"),
         ("one-left-crash", "unclean=on", "an unclean election can lose records"),

@@ -137,7 +137,10 @@ impl Analysis {
     /// Whether the change can stop writes or lose records, by itself or with one fault, where that could not happen without it.
     #[must_use]
     pub fn adds_harm(&self) -> bool {
-        self.groups(Question::Change).any(|group| group.claim.effect.risk() >= Risk::StopsWrites)
+        self.is_copy_at_risk()
+            || self
+                .groups(Question::Change)
+                .any(|group| group.claim.effect.risk() >= Risk::StopsWrites)
     }
 
     pub(super) fn is_copy_at_risk(&self) -> bool {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{answer, assert_answer, read, report};
+use super::{analysis, answer, assert_answer, read, report};
 
 fn snapshots() -> [String; 2] {
     ["earlier", "later"].map(|name| read(&format!("under-load/{name}.json")))
@@ -103,6 +103,11 @@ fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
         (json!({"freeSpace": "600GB"}), true, "It fits"),
         (json!({"freeSpace": "600GB", "writeRates": "10MB/s"}), false, "may fill a disk"),
     ] {
+        assert_eq!(
+            analysis(&sized(&[1, 2]), with_plan(options.clone())).unwrap().adds_harm(),
+            !passes,
+            "{options}"
+        );
         assert_answer(&sized(&[1, 2]), with_plan(options), Some(passes), expected);
     }
     let stalled = json!({"freeSpace": "9TB", "writeRates": "30MB/s", "throttle": "50MB/s"});
@@ -165,4 +170,10 @@ fn an_ambiguous_value_is_an_error_that_names_its_option() {
     ] {
         assert_answer(TOPIC, options, None, expected);
     }
+}
+
+#[test]
+fn a_low_throttle_does_not_stall_at_zero() {
+    let options = json!({"throttle": "500kB/s", "unclean": false});
+    assert_answer(&read("under-load/topics.txt"), options, Some(true), "250 kB/s|! 0 MB/s");
 }

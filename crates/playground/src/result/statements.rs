@@ -94,7 +94,7 @@ impl Side {
 impl RunResult {
     /// Whether a script without traffic fares better with fewer spare replicas. It has then waited less before its
     /// repairs, or a fault has hit a broker that holds no replica any more.
-    fn takes_another_course(&self) -> bool {
+    pub(super) fn takes_another_course(&self) -> bool {
         let Some(before) = self.before().filter(|it| !it.cell.is_live) else { return false };
         let [(old, old_rest), (new, new_rest)] =
             [before, &self.now].map(|Side { settings, acks, .. }| {

@@ -57,7 +57,15 @@ impl RunResult {
                 words::cost(lang),
                 costs::of_replicas(new.into(), lang),
             );
-            let second = if old == new || now.cell.is_harmed() { records } else { cost };
+            let second = if now.cell.is_harmed() {
+                records
+            } else if old != new {
+                cost
+            } else if self.takes_another_course() && now.cell.failed() > before.cell.failed() {
+                now.writes(lang)
+            } else {
+                records
+            };
             return [Line::short(Severity::Unknown, reason), second];
         };
         if gains.is_empty() && costs.is_empty() {

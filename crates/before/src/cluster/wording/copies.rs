@@ -139,7 +139,10 @@ impl Analysis {
         if copies.has_sizes() {
             self.copy_sentences(copies, reserved, lang).join(" ")
         } else {
-            before::throttle_stalls(lang, reported(copies.stalling_write_rate()) / 1_000_000)
+            match copies.stalling_write_rate() {
+                writes @ ..1_000_000 => text::stalls_at(lang, rate(writes)),
+                writes => before::throttle_stalls(lang, reported(writes) / 1_000_000),
+            }
         }
     }
 
