@@ -137,8 +137,22 @@ impl Cluster {
         let process = self.broker(id).map(|broker| IncarnationId(broker.incarnation));
         let registration = self.controller.controller.image().brokers.get(id);
         // A restart that ZooKeeper's controller does not notice leaves the registration as it was.
-        !self.kafka().uses_zookeeper()
+        (!self.kafka().uses_zookeeper() || self.awaits_own_registration(id))
             && registration.is_some_and(|it| it.epoch != epoch || Some(it.incarnation) != process)
+    }
+
+    /// Whether a process has yet to send its registration, or that or its response is in flight.
+    fn awaits_own_registration(&self, id: BrokerId) -> bool {
+        let incarnation = self.broker(id).map_or(0, |broker| broker.incarnation);
+        let is_own = |it: &InFlight| {
+            matches!(it.message, Message::Register(_) | Message::RegisterAnswer(_))
+                && [it.from, it.to].contains(&Node::Broker(id))
+        };
+        self.network.undelivered().any(is_own)
+            || self
+                .agenda
+                .timers()
+                .any(|it| *it == Timer::Broker { id, incarnation, timer: BrokerTimer::Register })
     }
 
     /// Nobody listens: whoever asked sees a broken connection.
