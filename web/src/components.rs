@@ -18,6 +18,7 @@ mod failures;
 mod grid;
 mod header;
 mod kafka;
+mod load;
 mod menu;
 mod notices;
 mod now;

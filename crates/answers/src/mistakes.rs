@@ -89,6 +89,8 @@ fn accepted(accepted: &Alternative) -> AcceptedWord<'_> {
             Kind::EndOfLine => AcceptedWord::EndOfLine,
             Kind::Slug => AcceptedWord::Slug,
             Kind::Rack => AcceptedWord::Rack,
+            Kind::Size => AcceptedWord::Size,
+            Kind::Speed => AcceptedWord::Speed,
             Kind::Throttle => AcceptedWord::Throttle,
             Kind::Text => AcceptedWord::Text,
             Kind::TopicName => AcceptedWord::TopicName,

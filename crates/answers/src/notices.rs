@@ -113,6 +113,8 @@ fn instead(cluster: &Cluster, found: &Condition) -> Option<Clause> {
         | Claim::Hw(partition, broker, _)
         | Claim::IsrHas(partition, broker)
         | Claim::Fetching(partition, broker)
+        | Claim::Backlog(partition, broker, _)
+        | Claim::FallingBehind(partition, broker)
             if cluster.replica(*broker, *partition).is_none() =>
         {
             Clause::NoReplica(*broker)

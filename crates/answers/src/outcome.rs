@@ -1,7 +1,7 @@
 //! The outcome of a run in words.
 
 use highwater_phrase::outcome::duration;
-use highwater_phrase::{Label, Lang, caption, grouped, result, tradeoffs as words};
+use highwater_phrase::{Label, Lang, capacity, caption, grouped, result, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{Completion, RunOutcome};
 
@@ -11,13 +11,13 @@ pub use crate::compat::{change, changed_settings};
 /// The seven figures of an outcome, each with its name.
 #[must_use]
 pub fn figures(outcome: &RunOutcome, lang: Lang) -> [(Label, String); 7] {
-    let count = |records: u32| grouped(records.into());
+    let amounts = outcome.amounts();
     [
-        (Label::OutcomeAcknowledged, count(outcome.acknowledged)),
-        (Label::OutcomeLost, count(outcome.lost)),
-        (Label::OutcomeRejected, count(outcome.rejected)),
-        (Label::OutcomeUnknown, count(outcome.unknown)),
-        (Label::OutcomeDuplicated, count(outcome.duplicated)),
+        (Label::OutcomeAcknowledged, capacity::amount(amounts.acknowledged)),
+        (Label::OutcomeLost, capacity::amount(amounts.lost)),
+        (Label::OutcomeRejected, capacity::amount(amounts.rejected)),
+        (Label::OutcomeUnknown, capacity::amount(amounts.unknown)),
+        (Label::OutcomeDuplicated, capacity::amount(amounts.duplicated)),
         (Label::OutcomeWithoutWrites, duration(lang, outcome.without_writes)),
         (Label::OutcomeWithoutLeader, duration(lang, outcome.without_leader)),
     ]
@@ -40,6 +40,17 @@ pub fn all_figures(outcome: &RunOutcome, lang: Lang) -> Vec<(String, String)> {
         (words::ack_p99(lang), latency(outcome.ack_latency_p99)),
         (words::storage(lang), format!("{}×", outcome.storage_factor)),
     ]);
+    if let Some(bytes) = outcome.bytes {
+        all.extend([
+            (capacity::fewer_copies(lang), duration(lang, bytes.with_fewer_copies)),
+            (capacity::disk_used(lang), capacity::size(bytes.disk_used)),
+            (capacity::peak_disk(lang), capacity::size(bytes.peak_disk_used)),
+            (capacity::replicated(lang), capacity::size(bytes.replicated)),
+        ]);
+        all.extend((bytes.replicated_between_racks > 0).then(|| {
+            (capacity::between_zones(lang), capacity::size(bytes.replicated_between_racks))
+        }));
+    }
     if let Some(lag) = outcome.lag {
         all.extend([
             (words::unprocessed(lang), count(outcome.unprocessed)),

@@ -85,7 +85,7 @@ fn row(subject: &RecordSubject<'_>) -> Row {
         Line::text(answer(subject)),
         Line::text(match batch.committed_at {
             Some(_) if subject.is_preloaded() => RecordStatement::FromTheStart.localize(locale),
-            Some(at) => caption::time(lang, at),
+            Some(at) => caption::time(lang, subject.state.ledger().run_time(at)),
             None => RecordStatement::NotPassed.localize(locale),
         }),
         Line::text(now(subject)),

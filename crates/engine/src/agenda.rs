@@ -118,6 +118,19 @@ impl Agenda {
         self.timers.iter().flat_map(Queue::values).map(|(timer, _)| timer)
     }
 
+    /// The timers with their times.
+    pub(crate) fn due_times(&self) -> impl Iterator<Item = (Millis, Timer)> {
+        self.timers.iter().flat_map(Queue::iter).map(|((at, _), (timer, _))| (*at, *timer))
+    }
+
+    /// Gives other times to the timers that are not timeouts of requests.
+    pub(crate) fn reschedule(&mut self, time: impl Fn(Millis, Timer) -> Millis) {
+        for ((at, number), task) in std::mem::take(&mut self.timers[0]).iter() {
+            self.timers[0].insert((time(*at, task.0), *number), *task);
+        }
+        self.find_next_timer();
+    }
+
     /// Forgets all messages, and what timers come from.
     pub(crate) fn forget_the_past(&mut self) {
         self.messages = Queue::new();

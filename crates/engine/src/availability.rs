@@ -113,6 +113,17 @@ impl Cluster {
         })
     }
 
+    /// Whether fewer running brokers are in the ISR than the partition has replicas, apart from those being added.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lacks_copies(&self, partition: PartitionId) -> bool {
+        self.registration(partition).is_some_and(|it| {
+            it.isr.iter().filter(|id| self.network.listening.contains(**id)).count()
+                + it.adding.len()
+                < it.replicas.len()
+        })
+    }
+
     /// Whether a leader would append a write.
     pub(crate) fn admits(&self, leader: &Broker, partition: PartitionId, acks: Acks) -> bool {
         leader.replica(partition).is_some_and(|replica| {

@@ -11,6 +11,7 @@ mod log_dirs;
 mod memory;
 mod process;
 mod roles;
+mod segments;
 mod state;
 mod throttle;
 mod waiting;

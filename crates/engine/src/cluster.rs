@@ -17,8 +17,10 @@ mod freeze;
 mod group;
 mod group_admission;
 mod hosts;
+mod membership;
 mod offsets_expiry;
 mod producer;
+mod progress;
 mod publisher;
 mod quorum;
 mod recovery;
@@ -26,17 +28,21 @@ mod replica_requests;
 mod settle;
 mod shares;
 mod shutdown;
+mod skipping;
 mod step_kind;
+mod storage;
 mod timeouts;
 mod transaction_log;
 mod transactions;
+mod transfers;
+mod validation;
 mod view;
 mod written;
 
 use std::rc::Rc;
 
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{BrokerId, KafkaVersion};
+use highwater_protocol::{BrokerId, BrokerSet, KafkaVersion};
 
 use crate::agenda::{Agenda, Task};
 use crate::broker::{self, Broker};
@@ -70,6 +76,7 @@ pub use step_kind::StepKind;
 pub struct Cluster {
     pub(crate) config: Rc<ClusterConfig>,
     pub(crate) kafka: KafkaVersion,
+    /// The nodes' clock; see [`crate::clock`].
     pub(crate) now: Millis,
     pub(crate) brokers: Vec<Broker>,
     /// The controller; of several, what they have committed.
@@ -94,6 +101,8 @@ pub struct Cluster {
     pub(crate) buffers: FetchBuffers,
     /// The consumer group.
     pub(crate) group: Rare<GroupNode>,
+    /// The brokers that are being retired.
+    pub(crate) retiring: Rare<BrokerSet>,
 }
 
 /// Those who take turns beside the controller.
@@ -122,6 +131,11 @@ impl Cluster {
         let (at, task) = self.agenda.take_next()?;
         self.now = at;
         let mut kind = StepKind::Other;
+        let is_update_due =
+            self.has_sizes() && self.hosts.storage.0.updated_at + transfers::UPDATE_INTERVAL <= at;
+        if is_update_due {
+            self.update_transfers(out);
+        }
         match task {
             Task::Deliver(id) => {
                 if let Some(message) = self.network.in_flight.remove(&id) {
@@ -141,6 +155,14 @@ impl Cluster {
         if !self.checks.unappended.0.is_empty() {
             self.check_unappended(out);
         }
+        if !self.retiring.0.is_empty() {
+            self.continue_retirements(out);
+            kind = StepKind::Other;
+        }
+        if self.has_sizes() && self.hosts.storage.0.changed_at == at {
+            self.update_transfers(out);
+            kind = StepKind::Other;
+        }
         Some(kind)
     }
 
@@ -149,7 +171,7 @@ impl Cluster {
         while self.next_at().is_some_and(|at| at <= until) {
             self.step(out);
         }
-        self.now = self.now.max(until);
+        self.now = self.now.max(until.saturating_sub(self.ledger.clock.0.skipped()));
     }
 
     /// A node's turn, with those who may take it. What it does is to be settled afterwards.

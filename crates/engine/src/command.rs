@@ -2,6 +2,7 @@
 //!
 //! A command is a wish. What came of it is said by events.
 
+mod messages;
 mod producer;
 
 pub use producer::{ProducerCommand, ProducerRefusal};
@@ -208,11 +209,25 @@ pub enum Command {
     /// Write to the partitions of a topic, which is named by its first one, with a limit on the retries or without.
     #[doc(hidden)]
     StartTopicTraffic(Traffic, Partitioning, Option<u32>),
+    /// Write so many bytes per second. With a partitioning, they are spread evenly.
+    #[doc(hidden)]
+    StartSizedTraffic(TrafficPlan),
+    /// Start a new broker, in this rack or the next in turn.
+    #[doc(hidden)]
+    AddBroker(BrokerId, Option<RackId>),
+    /// Move a broker's replicas to the others, then shut it down and unregister it.
+    #[doc(hidden)]
+    RetireBroker(BrokerId),
+    /// Create a topic that the run has room for, which is named by its first partition.
+    #[doc(hidden)]
+    CreateTopic { topic: PartitionId, partitions: u32, replication_factor: u8 },
 }
 
 impl From<TrafficPlan> for Command {
-    fn from(TrafficPlan { traffic, retries, partitioning }: TrafficPlan) -> Command {
+    fn from(plan: TrafficPlan) -> Command {
+        let TrafficPlan { traffic, retries, partitioning, bytes } = plan;
         match (partitioning, retries) {
+            _ if bytes.is_some() => Command::StartSizedTraffic(plan),
             (Some(partitioning), _) => Command::StartTopicTraffic(traffic, partitioning, retries),
             (None, Some(retries)) => Command::StartTrafficWithRetries(traffic, retries),
             (None, None) => Command::StartTraffic(traffic),
@@ -242,16 +257,17 @@ impl Command {
             Command::StartTraffic(traffic) => (traffic, None, None),
             Command::StartTrafficWithRetries(traffic, retries) => (traffic, None, Some(retries)),
             Command::StartTopicTraffic(traffic, by, retries) => (traffic, Some(by), retries),
+            Command::StartSizedTraffic(plan) => return Some(plan),
             _ => return None,
         };
-        Some(TrafficPlan { traffic, retries, partitioning })
+        Some(TrafficPlan { traffic, retries, partitioning, bytes: None })
     }
 
     /// What a release needs to have for it.
     pub(crate) fn required_rule(&self) -> Option<Rule> {
         match self {
             Command::Elect(_, Election::Unclean) => Some(Rule::UncleanRequest),
-            Command::Reassign(..) => Some(Rule::Reassignment),
+            Command::Reassign(..) | Command::RetireBroker(_) => Some(Rule::Reassignment),
             Command::CancelReassignment(_) => Some(Rule::CancelReassignment),
             Command::ConsumeInRack(..) => Some(Rule::FetchFromFollowers),
             Command::Produce(Produce { transaction: Some(_), .. })
@@ -339,6 +355,9 @@ pub enum Refusal {
     /// Idempotence needs `acks=all` and retries.
     #[doc(hidden)]
     IdempotenceConflict,
+    /// The cluster has a broker with this id.
+    #[doc(hidden)]
+    BrokerExists(BrokerId),
 }
 
 impl Node {
@@ -353,72 +372,6 @@ impl Node {
             Node::Consumer => "consumer".to_owned(),
             Node::Voter(id) => format!("c{}", id.0),
             Node::Member(id) => format!("g{id}"),
-        }
-    }
-}
-
-impl Refusal {
-    /// The reason in English, for errors and logs.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn message(&self, ids: &NodeIds) -> String {
-        match self {
-            Refusal::NoSuchBroker(id) => format!("there is no broker {}", ids.get(*id)),
-            Refusal::NoSuchPartition(id) => format!("there is no partition number {}", id.0),
-            Refusal::NotRunning(id) => format!("broker {} is not running", ids.get(*id)),
-            Refusal::AlreadyStopping(id) => format!("broker {} is stopping already", ids.get(*id)),
-            Refusal::AlreadyRunning(id) => format!("broker {} is running already", ids.get(*id)),
-            Refusal::StillRunning(id) => format!("broker {} is still running", ids.get(*id)),
-            Refusal::NotRegistered(id) => format!("broker {} is not registered", ids.get(*id)),
-            Refusal::NoUnregistering => {
-                "with ZooKeeper, a registration ends with its session".to_owned()
-            }
-            Refusal::NameTaken(name) => format!("a record called {name} exists already"),
-            Refusal::BadCount(most) => format!("a batch has 1 to {most} records"),
-            Refusal::NoSuchLink(a, b) => {
-                format!("{} and {} are never connected", a.name(ids), b.name(ids))
-            }
-            Refusal::LinkUnchanged(a, b) => {
-                format!(
-                    "the link between {} and {} is in that state already",
-                    a.name(ids),
-                    b.name(ids)
-                )
-            }
-            Refusal::Producer(refusal) => refusal.to_string(),
-            Refusal::NoTransactions => "there are no transactions before 0.11".to_owned(),
-            Refusal::TransactionNeedsAcksAll => "a transaction needs acks=all".to_owned(),
-            Refusal::NoOpenTransaction(name) => format!("no transaction {name} is open"),
-            Refusal::NotAllAcked(name) => {
-                format!("not everything in transaction {name} was acknowledged")
-            }
-            Refusal::NoRoom(most) => format!("this run has room for {most} partitions"),
-            Refusal::BadRate(most) => format!("traffic has 1 to {most} records per second"),
-            Refusal::Frozen(id) => format!("broker {} is frozen", ids.get(*id)),
-            Refusal::HostUnchanged(id) => {
-                format!("broker {} is in that state already", ids.get(*id))
-            }
-            Refusal::NoSuchLogDir(dir) => format!("there is no log directory {dir}"),
-            Refusal::NeedsElr => "unclean.recovery.strategy needs ELR".to_owned(),
-            Refusal::MetadataAtRisk => {
-                "that could lose committed metadata, which is not modelled".to_owned()
-            }
-            Refusal::Unsupported(kafka) => format!("Kafka {kafka} does not support that"),
-            Refusal::IdempotenceConflict => "idempotence needs acks=all and retries".to_owned(),
-            Refusal::Full => "this run is full".to_owned(),
-            Refusal::NoSuchController(id) => format!("there is no controller c{}", id.0),
-            Refusal::ControllerUnchanged(id) => {
-                format!("controller c{} is in that state already", id.0)
-            }
-            Refusal::NoActiveController => "no controller is active".to_owned(),
-            Refusal::FixedVoters => {
-                "an emptied controller is modelled only where voters can be changed".to_owned()
-            }
-            Refusal::NoSuchMember(id) => format!("there is no consumer g{id}"),
-            Refusal::Application(refusal) => refusal.to_string(),
-            Refusal::NotDeletable => "only a leader deletes, and only what is committed".to_owned(),
-            Refusal::MemberUnchanged(id) => format!("consumer g{id} is in that state already"),
-            Refusal::BadMinInsyncReplicas => "min.insync.replicas is at least 1".to_owned(),
         }
     }
 }

@@ -77,6 +77,8 @@ pub struct Timings {
 }
 
 impl Timings {
+    pub(crate) const NETWORK_DELAY: Millis = 10;
+
     /// The latest release's defaults, with a network of 10 ms one way.
     #[must_use]
     pub fn defaults() -> Timings {
@@ -88,7 +90,7 @@ impl Timings {
     pub fn defaults_in(kafka: impl Into<KafkaVersion>) -> Timings {
         let kafka: KafkaVersion = kafka.into();
         Timings {
-            network_delay: 10,
+            network_delay: Timings::NETWORK_DELAY,
             replica_lag_time_max: kafka.default_replica_lag_time(),
             replica_fetch_wait_max: 500,
             replica_fetch_backoff: 1_000,

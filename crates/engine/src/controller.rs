@@ -13,7 +13,7 @@ use highwater_protocol::control::election::{
 use highwater_protocol::control::heartbeat::{HeartbeatReply, HeartbeatWish};
 use highwater_protocol::control::random::MockRandom;
 use highwater_protocol::control::session;
-use highwater_protocol::control::topics::CreatePartitions;
+use highwater_protocol::control::topics::{CreatableTopic, CreatePartitions};
 use highwater_protocol::control::{ApiError, RegisterBroker};
 use highwater_protocol::controller::{
     BrokerHeartbeat, Controller, ControllerResult, MetadataRecord, NameLookup, NamedPartition,
@@ -349,6 +349,27 @@ impl ControllerNode {
             self.random = random;
         }
         self.answer_request(partition, result, effects);
+    }
+
+    /// Creates a topic, as `kafka-topics.sh --create` does.
+    pub(crate) fn create_topic(
+        &mut self,
+        config: &ClusterConfig,
+        topic: PartitionId,
+        partitions: u32,
+        replication_factor: u8,
+        effects: &mut Effects,
+    ) {
+        let request = CreatableTopic {
+            name: asked(config, topic).topic.to_owned(),
+            partitions: partitions as i32,
+            replication_factor: replication_factor.into(),
+            assignments: Vec::new(),
+        };
+        let existing: Vec<_> =
+            self.controller.image().existing().map(|(id, _)| asked(config, id).topic).collect();
+        let result = self.controller.create_topic(topic, &request, &existing, &mut self.random);
+        self.answer_request(topic, result, effects);
     }
 
     /// Somebody takes a broker out of the cluster, as `kafka-cluster.sh unregister` does.

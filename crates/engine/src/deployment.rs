@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use highwater_protocol::bandwidth::FetchSizes;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::RackId;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
@@ -19,6 +20,7 @@ use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::{BrokerId, KafkaVersion};
 
 use crate::application::GroupName;
+use crate::capacity::Capacity;
 use crate::command::Node;
 use crate::config::ClusterConfig;
 use crate::table::Rare;
@@ -71,6 +73,11 @@ pub struct Deployment {
     /// The producer's timeouts that are set, and so take the place of a library's defaults.
     #[doc(hidden)]
     pub producer_timeouts: ProducerTimeouts,
+    /// Sizes and speeds.
+    #[doc(hidden)]
+    pub capacity: Rare<Capacity>,
+    /// The brokers that were added during the run, with their racks.
+    pub(crate) added: Rare<BTreeMap<BrokerId, Option<RackId>>>,
 }
 
 /// Broker settings. `None` is the default of the version.
@@ -102,6 +109,12 @@ pub struct BrokerSettings {
     pub registration_timeout: Millis,
     /// `log.dir.failure.timeout.ms`
     pub log_dir_failure_timeout: Millis,
+    /// `log.retention.check.interval.ms`
+    pub retention_check_interval: Rare<Option<Millis>>,
+    /// `log.segment.delete.delay.ms`
+    pub segment_delete_delay: Rare<Option<Millis>>,
+    /// How much a follower fetches at once.
+    pub fetch_sizes: Rare<FetchSizes>,
 }
 
 /// Timeouts of the producer, each where it is set.
@@ -141,12 +154,17 @@ impl Default for Deployment {
                 flush_scheduler_interval: None,
                 registration_timeout: REGISTRATION_TIMEOUT,
                 log_dir_failure_timeout: LOG_DIR_FAILURE_TIMEOUT,
+                retention_check_interval: Rare::default(),
+                segment_delete_delay: Rare::default(),
+                fetch_sizes: Rare::default(),
             },
             controller_racks: Rare::default(),
             rack_delay: Rare::default(),
             flush_policies: BTreeMap::new(),
             max_poll_records: BTreeMap::new(),
             client: None,
+            capacity: Rare::default(),
+            added: Rare::default(),
             producer_timeouts: ProducerTimeouts::default(),
         }
     }
@@ -199,7 +217,14 @@ impl Deployment {
     /// The rack of one of a cluster's brokers.
     #[must_use]
     pub fn rack_of_broker(&self, brokers: &[BrokerId], id: BrokerId) -> Option<RackId> {
-        self.rack_at(&self.racks, brokers.iter().position(|other| *other == id)?)
+        let initial = || {
+            self.rack_at(&self.racks, self.initial_brokers(brokers).position(|other| other == id)?)
+        };
+        self.added.0.get(&id).copied().unwrap_or_else(initial)
+    }
+
+    fn initial_brokers(&self, brokers: &[BrokerId]) -> impl Iterator<Item = BrokerId> {
+        brokers.iter().copied().filter(|id| !self.added.0.contains_key(id))
     }
 
     /// The rack of a controller.
@@ -220,7 +245,7 @@ impl Deployment {
         }
     }
 
-    fn rack_at(&self, racks: &[Rc<str>], index: usize) -> Option<RackId> {
+    pub(crate) fn rack_at(&self, racks: &[Rc<str>], index: usize) -> Option<RackId> {
         self.rack_named(&racks[index.checked_rem(racks.len())?])
     }
 
@@ -241,6 +266,6 @@ impl Deployment {
         config: &ClusterConfig,
     ) -> Option<impl Iterator<Item = (BrokerId, BrokerId)>> {
         self.is_combined
-            .then(|| config.brokers.iter().copied().zip(config.controllers.voters().iter()))
+            .then(|| self.initial_brokers(&config.brokers).zip(config.controllers.voters().iter()))
     }
 }

@@ -47,6 +47,8 @@ mod applications;
 mod limits;
 #[macro_use]
 mod restored;
+#[macro_use]
+mod capacity;
 mod category;
 mod history;
 mod rule;
@@ -210,7 +212,7 @@ macro_rules! facts {
 }
 
 // The digests of released runs depend on this order, so a new fact goes last.
-clients!(replication control brokers promises quorum group voters producer hosts applications limits restored facts;);
+clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity facts;);
 
 impl Fact {
     /// Whether its ids are those of controllers, which the brokers' `node.id` don't apply to.

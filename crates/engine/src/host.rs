@@ -8,8 +8,10 @@ use highwater_protocol::log_dirs::{self, Dir};
 use highwater_protocol::throttle::Quota;
 use highwater_protocol::{BrokerId, PartitionId};
 
+use crate::capacity::{Limit, LimitValue, LogBytes, Storage, Usage};
+use crate::config::ClusterConfig;
 use crate::deployment::Deployment;
-use crate::table::{SmallMap, SmallSet};
+use crate::table::{Rare, SmallMap, SmallSet};
 
 /// Something that is done to a broker's machine.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -24,8 +26,11 @@ pub enum HostAction {
     FailDisk(Dir),
     /// Makes all disks usable again, with their data. Offline directories stay offline until a restart.
     RepairDisk,
-    /// Limits its replicas outside the ISR to so many records per minute; `None` removes the limit.
+    /// Limits its replicas outside the ISR to so many records per minute; `None` removes all its replication quotas.
     Throttle(Option<u32>),
+    /// Sets a speed, a size or a quota in bytes; `None` removes it.
+    #[doc(hidden)]
+    Limit(Limit, Option<LimitValue>),
 }
 
 impl HostAction {
@@ -39,13 +44,20 @@ impl HostAction {
             HostAction::FailDisk(_) => "fail-disk",
             HostAction::RepairDisk => "repair-disk",
             HostAction::Throttle(_) => "throttle",
+            HostAction::Limit(limit, _) => limit.name(),
         }
     }
 
     /// Whether it ends a fault.
     #[must_use]
     pub fn is_repair(self) -> bool {
-        matches!(self, HostAction::Resume | HostAction::RepairDisk | HostAction::Throttle(None))
+        matches!(
+            self,
+            HostAction::Resume
+                | HostAction::RepairDisk
+                | HostAction::Throttle(None)
+                | HostAction::Limit(_, None)
+        )
     }
 }
 
@@ -75,6 +87,7 @@ pub struct Hosts {
     pub(crate) new_disks: SmallMap<BrokerId, u32>,
     /// The `client.rack` in the fetches of the consumer without a group.
     pub(crate) client_rack: Option<RackId>,
+    pub(crate) storage: Rare<Storage>,
 }
 
 impl Hosts {
@@ -127,5 +140,79 @@ impl Hosts {
         if let Some(dir) = log_dirs::place(self.online_dirs(broker), replicas) {
             self.dirs.insert((broker, partition), dir);
         }
+    }
+}
+
+#[doc(hidden)]
+impl Hosts {
+    /// A limit of a broker.
+    #[must_use]
+    pub fn limit(&self, broker: BrokerId, limit: Limit) -> Option<LimitValue> {
+        let initial = || {
+            self.deployment
+                .capacity
+                .0
+                .limits
+                .get(&limit)
+                .map(|&bytes| LimitValue { bytes, topic: None })
+        };
+        self.storage.0.limits.get(&(broker, limit)).copied().unwrap_or_else(initial)
+    }
+
+    /// Whether a broker has any replication quota.
+    #[must_use]
+    pub fn is_throttled(&self, broker: BrokerId) -> bool {
+        self.throttle(broker).is_some()
+            || self
+                .limit(broker, Limit::LeaderThrottle)
+                .or(self.limit(broker, Limit::FollowerThrottle))
+                .is_some()
+    }
+
+    /// The size of a replica's segments.
+    #[must_use]
+    pub fn log_size(&self, broker: BrokerId, partition: PartitionId) -> u64 {
+        self.storage.0.log(broker, partition).stored
+    }
+
+    /// What the files in all log directories of a broker take.
+    #[must_use]
+    pub fn disk_used(&self, broker: BrokerId) -> u64 {
+        (1..=self.deployment.log_dirs).map(|dir| self.dir_used(broker, dir)).sum()
+    }
+
+    /// The same for one of them.
+    #[must_use]
+    pub fn dir_used(&self, broker: BrokerId, dir: Dir) -> u64 {
+        let deleted =
+            self.storage.0.deleted.iter().filter(|it| it.dir == (broker, dir)).map(|it| it.bytes);
+        self.logs_in(broker, dir).map(|(_, log)| log.stored).chain(deleted).sum()
+    }
+
+    /// What the run has used so far.
+    #[must_use]
+    pub fn usage(&self) -> Usage {
+        self.storage.0.usage
+    }
+
+    /// Whether a partition's retention works on bytes. Compaction and limits in records work on entries.
+    pub(crate) fn retains_bytes(&self, config: &ClusterConfig, partition: PartitionId) -> bool {
+        let Some((topic, _)) = config.partition(partition) else { return false };
+        let counted = topic.retention.0;
+        let has_limit = counted.time.is_some()
+            || self.deployment.capacity.0.topic(config, partition).retention.is_some();
+        has_limit && counted.size.or(counted.segment).is_none() && !counted.policy.compacts()
+    }
+
+    pub(crate) fn logs_in(
+        &self,
+        broker: BrokerId,
+        dir: Dir,
+    ) -> impl Iterator<Item = (PartitionId, &LogBytes)> {
+        let logs = self.storage.0.logs.iter();
+        logs.filter(move |((id, partition), _)| {
+            *id == broker && self.dir_of(broker, *partition) == dir
+        })
+        .map(|(key, log)| (key.1, log))
     }
 }

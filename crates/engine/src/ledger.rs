@@ -2,6 +2,8 @@
 //!
 //! The ledger never looks into a replica; it notes what was sent, answered and removed.
 
+mod measures;
+
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -11,10 +13,12 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::producer_state::NumberedBatch;
 use highwater_protocol::{BrokerId, ErrorCode, LeaderEpoch, Offset, RecordId};
 
+use crate::clock::Clock;
 use crate::command::{Node, RecordKey};
 use crate::config::PartitionId;
 use crate::group::{OffsetCommit, Outside};
 use crate::ids::{EventId, TransactionId};
+use crate::sizes::Sizes;
 use crate::table::{Rare, SmallMap};
 use crate::transactions::{EndedBy, TransactionLog, TransactionPart};
 
@@ -155,6 +159,8 @@ pub struct Ledger {
     pub(crate) send_times: Rare<SmallMap<BatchId, (Millis, Millis)>>,
     /// When whole logs were deleted, by a new disk or a reassignment.
     pub(crate) deleted_logs: Rare<Vec<(BrokerId, PartitionId, Millis)>>,
+    pub(crate) sizes: Rare<Sizes>,
+    pub(crate) clock: Rare<Clock>,
 }
 
 impl Ledger {
@@ -222,23 +228,6 @@ impl Ledger {
         entry.acked_append = append;
     }
 
-    /// For each acknowledged record of the producer, oldest first: when the application sent it, and how long it waited for
-    /// the acknowledgement. Buffering and retries are part of that time.
-    #[doc(hidden)]
-    pub fn ack_latencies(&self) -> impl DoubleEndedIterator<Item = (Millis, Millis)> {
-        let acked = self.send_times.0.iter().filter_map(|(id, times)| {
-            let batch = self.batch(*id);
-            let ProduceOutcome::Acked(at) = batch.outcome else { return None };
-            Some((Millis::from(batch.count), *times, at))
-        });
-        acked.flat_map(|(count, (first, last), acked_at)| {
-            (0..count).map(move |index| {
-                let sent_at = first + (last - first) * index / (count - 1).max(1);
-                (sent_at, acked_at - sent_at)
-            })
-        })
-    }
-
     /// Whether a broker's log of a batch's partition was deleted after the batch had been appended.
     #[doc(hidden)]
     #[must_use]
@@ -292,7 +281,7 @@ impl Ledger {
     /// When a leader wrote a record: its timestamp with `message.timestamp.type=LogAppendTime`.
     pub(crate) fn written_at(&self, record: RecordId) -> Millis {
         let append = self.batch_of(record).and_then(|(id, _)| self.batch(id).appends.last());
-        append.map_or(0, |append| append.at)
+        append.map_or(0, |append| self.run_time(append.at))
     }
 
     /// A record's key, if it has one.

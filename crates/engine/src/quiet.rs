@@ -24,7 +24,9 @@ impl Cluster {
     /// The same, whatever a consumer group is still doing: what it reads, it doesn't change.
     #[must_use]
     pub fn records_are_quiet(&self) -> bool {
-        if self.has_unnoticed_disk_fault() {
+        if self.has_unnoticed_disk_fault()
+            || self.retiring.0.iter().any(|id| self.next_retirement_step(id).is_some())
+        {
             return false;
         }
         if self.has_traffic() {
@@ -42,7 +44,7 @@ impl Cluster {
             && self.partitions().all(|partition| self.is_settled(partition))
     }
 
-    fn is_idle_timer(&self, timer: &Timer) -> bool {
+    pub(crate) fn is_idle_timer(&self, timer: &Timer) -> bool {
         match timer {
             Timer::Broker { timer, .. } => match timer {
                 BrokerTimer::StartAgain => false,
@@ -158,7 +160,8 @@ impl Cluster {
                 let known = leadership.remote(*id).and_then(|remote| remote.log_end);
                 return !member || known == Some(replica.log.end()) || self.is_frozen();
             }
-            self.follower_is_settled(home, follower, partition, member)
+            !member && self.is_falling_behind(*id, partition)
+                || self.follower_is_settled(home, follower, partition, member)
         })
     }
 

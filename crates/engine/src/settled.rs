@@ -46,17 +46,53 @@ impl Cluster {
             return false;
         }
         let Some(leader) = state.leader.and_then(|id| self.broker(id)) else { return true };
-        let followers = state.replicas.iter().filter(|id| **id != leader.id);
-        followers.filter_map(|id| self.broker(*id)).all(|follower| {
-            let is_member = state.isr.contains(&follower.id);
-            if !self.will_run(follower.id, partition) {
-                !is_member
-            } else if self.keeps_up(leader, follower) {
-                is_member && self.is_active(follower.id)
-            } else {
-                !is_member || self.misses_nothing(partition, leader, follower.id)
-            }
-        })
+        state
+            .replicas
+            .iter()
+            .all(|id| self.keeps_membership(partition, leader, *id, state.isr.contains(id)))
+    }
+
+    /// Whether a replica stays inside or outside the ISR.
+    fn keeps_membership(
+        &self,
+        partition: PartitionId,
+        leader: &Broker,
+        id: BrokerId,
+        is_member: bool,
+    ) -> bool {
+        let Some(follower) = self.broker(id).filter(|_| id != leader.id) else { return true };
+        if !self.will_run(id, partition) {
+            !is_member
+        } else if self.is_falling_behind(id, partition) {
+            !is_member && !self.is_rebuilding()
+        } else if self.keeps_up(leader, follower) {
+            is_member && self.is_active(id)
+        } else {
+            !is_member || self.misses_nothing(partition, leader, id)
+        }
+    }
+
+    /// Whether leader and ISR stay as they are until a copy, a log recovery or a periodic election ends.
+    pub(crate) fn waits_only_for_bytes(&self, partition: PartitionId) -> bool {
+        let Some(state) = self.registration(partition).filter(|_| !self.is_frozen()) else {
+            return true;
+        };
+        let recovers = |id: &BrokerId| self.log_recovery_left(*id).is_some();
+        let Some(leader) = state.leader.and_then(|id| self.broker(id)) else {
+            return state
+                .replicas
+                .iter()
+                .all(|id| recovers(id) || !self.will_run(*id, partition) || self.is_active(*id));
+        };
+        let copies = |id: &BrokerId| {
+            self.hosts.storage.0.transfer(*id, partition).is_some_and(|it| it.flow.is_behind)
+        };
+        self.failover_is_done(partition)
+            && state.replicas.iter().all(|id| {
+                let is_member = state.isr.contains(id);
+                !is_member && (recovers(id) || copies(id))
+                    || self.keeps_membership(partition, leader, *id, is_member)
+            })
     }
 
     /// With traffic a cluster is never idle. It is steady when the ISRs have settled and no backlog is left that can drain.

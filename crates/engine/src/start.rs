@@ -111,6 +111,7 @@ impl Cluster {
             effects: Effects::default(),
             buffers: Default::default(),
             group: Default::default(),
+            retiring: Rare::default(),
         };
         cluster.fill_logs();
         cluster.take_roles(&image);
@@ -128,6 +129,12 @@ impl Cluster {
             let batch = self.ledger.open(preload.name.clone(), preload.count, id, Acks::All);
             let first = self.ledger.batch(batch).first;
             let replicas = self.registration(id).map(|r| r.replicas.clone()).unwrap_or_default();
+            if let Some(&bytes) = self.deployment().capacity.0.preloads.get(&preload.name) {
+                self.ledger.sizes.0.push(first, preload.count, bytes, 0);
+                for broker in &replicas {
+                    self.hosts.storage.0.log_mut(*broker, id).stored += bytes;
+                }
+            }
             let mut append = None;
             for broker in &replicas {
                 let home = self.broker_mut(*broker);
@@ -235,7 +242,7 @@ fn validate(config: &ClusterConfig) -> Result<(), ConfigError> {
         for (number, replicas) in topic.assignments.iter().enumerate() {
             let known = replicas.iter().all(|id| config.brokers.contains(id));
             let distinct: BrokerSet = replicas.iter().copied().collect();
-            let is_room = replicas.is_empty() && 0 < number;
+            let is_room = replicas.is_empty() && 0 < index;
             let follows_room = 0 < number && topic.assignments[number - 1].is_empty();
             let is_whole = !replicas.is_empty() && !follows_room;
             if !(is_room || is_whole) || !known || distinct.len() != replicas.len() {
@@ -303,7 +310,7 @@ fn first_controller(
     controller.activated(0)
 }
 
-fn first_broker(id: BrokerId, image: &Rc<MetadataImage>) -> Broker {
+pub(crate) fn first_broker(id: BrokerId, image: &Rc<MetadataImage>) -> Broker {
     let own = image.existing().filter(|(_, known)| known.replicas.contains(&id));
     Broker {
         id,

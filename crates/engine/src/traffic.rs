@@ -66,6 +66,19 @@ pub struct TrafficPlan {
     pub retries: Option<u32>,
     /// `None` for traffic to one partition.
     pub partitioning: Option<Partitioning>,
+    /// The bytes per second, in place of the rate in records.
+    pub bytes: Option<u64>,
+}
+
+/// The traffic in bytes that reaches one partition.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Load {
+    pub partition: PartitionId,
+    pub acks: Acks,
+    /// Bytes per second.
+    pub rate: u64,
+    pub record_size: u64,
 }
 
 /// The traffic of a run.
@@ -85,9 +98,7 @@ impl TrafficState {
     pub fn running(&self) -> impl Iterator<Item = Traffic> {
         let running = self.streams.values().filter(|stream| stream.is_running);
         running.flat_map(|stream| {
-            let spread = stream.spread.0.as_ref().map(|spread| &spread.reached[..]);
-            let own = std::slice::from_ref(&stream.settings.partition);
-            spread.unwrap_or(own).iter().map(|id| Traffic { partition: *id, ..stream.settings })
+            stream.reached().iter().map(|id| Traffic { partition: *id, ..stream.settings })
         })
     }
 
@@ -97,7 +108,12 @@ impl TrafficState {
     pub fn plan(&self, partition: PartitionId) -> Option<TrafficPlan> {
         let stream = self.streams.get(&partition)?;
         let partitioning = stream.spread.0.as_ref().map(|spread| spread.partitioning);
-        Some(TrafficPlan { traffic: stream.settings, retries: stream.retries, partitioning })
+        Some(TrafficPlan {
+            traffic: stream.settings,
+            retries: stream.retries,
+            partitioning,
+            bytes: stream.bytes.0,
+        })
     }
 
     /// How many records wait in the producer's buffer, and are not in the ledger yet.
@@ -106,7 +122,34 @@ impl TrafficState {
         self.streams.values().map(|stream| stream.buffered).sum()
     }
 
-    /// The partitions that have such records.
+    /// The size of those records.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn buffered_bytes(&self) -> u64 {
+        self.streams.values().map(|stream| stream.buffered_bytes.0).sum()
+    }
+
+    /// The running traffic that is given in bytes.
+    #[doc(hidden)]
+    pub fn loads(&self) -> impl Iterator<Item = Load> {
+        let sized = self
+            .streams
+            .values()
+            .filter(|it| it.is_running)
+            .filter_map(|it| Some((it, it.record_size()?)));
+        sized.flat_map(|(stream, record_size)| {
+            let rate = (record_size * u64::from(stream.settings.rate))
+                .div_ceil(stream.reached().len().max(1) as u64);
+            stream.reached().iter().map(move |&partition| Load {
+                partition,
+                acks: stream.settings.acks,
+                rate,
+                record_size,
+            })
+        })
+    }
+
+    /// The partitions that have buffered records.
     pub(crate) fn buffering(&self) -> Vec<PartitionId> {
         self.streams.iter().filter(|(_, stream)| stream.buffered > 0).map(|(id, _)| *id).collect()
     }
@@ -148,6 +191,9 @@ pub(crate) struct Stream {
     pub(crate) buffered_since: Millis,
     /// When the latest record was written.
     pub(crate) written_at: Millis,
+    /// The bytes per second, if its records have sizes.
+    pub(crate) bytes: Rare<Option<u64>>,
+    pub(crate) buffered_bytes: Rare<u64>,
 }
 
 impl Stream {
@@ -163,7 +209,20 @@ impl Stream {
             buffered: 0,
             buffered_since: 0,
             written_at: 0,
+            bytes: Rare(None),
+            buffered_bytes: Rare(0),
         }
+    }
+
+    fn reached(&self) -> &[PartitionId] {
+        self.spread
+            .0
+            .as_ref()
+            .map_or(std::slice::from_ref(&self.settings.partition), |it| &it.reached)
+    }
+
+    pub(crate) fn record_size(&self) -> Option<u64> {
+        self.bytes.0.map(|it| it.div_ceil(self.settings.rate.into()))
     }
 
     /// When the application writes its next record.

@@ -41,6 +41,11 @@ pub(crate) fn wall_clock(now: Millis) -> Millis {
 }
 
 impl Turn<'_> {
+    /// The time of the run, which the age of records is measured in.
+    pub(crate) fn run_time(&self) -> Millis {
+        self.now + self.ledger.clock.0.skipped()
+    }
+
     pub(crate) fn kafka(&self) -> KafkaVersion {
         *self.kafka
     }

@@ -1,5 +1,7 @@
 //! The shell commands with which an operator does on a real cluster what a simulated one is asked to do.
 
+mod membership;
+
 use highwater_engine::command::Election;
 use highwater_engine::{Cluster, Command, PartitionId};
 use highwater_protocol::KafkaVersion;
@@ -63,6 +65,21 @@ pub fn alter_topic(release: Release, topic: &str, setting: &str) -> String {
     format!("{tool} --alter --entity-type topics --entity-name {topic} --add-config {setting}")
 }
 
+/// The command that creates a topic.
+#[doc(hidden)]
+#[must_use]
+pub fn create_topic(
+    release: Release,
+    topic: &str,
+    partitions: u32,
+    replication_factor: u8,
+) -> String {
+    let (tool, topic) = (topics_tool(release), shell_quote(topic));
+    format!(
+        "{tool} --create --topic {topic} --partitions {partitions} --replication-factor {replication_factor}"
+    )
+}
+
 /// The lines for an administrator's command; `None` if the release's tools can't do it.
 #[must_use]
 pub fn of(cluster: &Cluster, command: &Command) -> Option<String> {
@@ -89,6 +106,11 @@ pub fn of(cluster: &Cluster, command: &Command) -> Option<String> {
             let (tool, topic) = (topics_tool(release), shell_quote(name(id)?.0));
             Some(format!("{tool} --alter --topic {topic} --partitions {count}"))
         }
+        Command::CreateTopic { topic, partitions, replication_factor } => {
+            Some(create_topic(release, name(topic)?.0, *partitions, *replication_factor))
+        }
+        Command::AddBroker(id, _) => Some(membership::add(cluster, *id)),
+        Command::RetireBroker(id) => membership::retire(cluster, *id),
         Command::Elect(id, election) => elect(release, name(id)?, *election),
         Command::Reassign(id, replicas)
             if cluster.partitions().any(|id| cluster.is_reassigning(id)) =>

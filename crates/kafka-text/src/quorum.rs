@@ -69,11 +69,11 @@ impl QuorumView {
         if !has_quorum(cluster.kafka()) {
             return None;
         }
-        let now = cluster.now() as i64;
+        let now = cluster.node_time() as i64;
         let leads = |id, disk, log_end: i64| QuorumNode {
             id,
             disk,
-            log_end: log_end + no_ops(cluster.now()),
+            log_end: log_end + no_ops(cluster.node_time()),
             last_fetch: now,
             last_caught_up: now,
             status: "Leader",
@@ -85,7 +85,7 @@ impl QuorumView {
                 .chain(observers(cluster, end));
             return Some(QuorumView {
                 epoch: 1,
-                high_watermark: end + no_ops(cluster.now()),
+                high_watermark: end + no_ops(cluster.node_time()),
                 nodes: nodes.collect(),
             });
         }
@@ -112,7 +112,7 @@ impl QuorumView {
         let has_session = |node: &VoterNode| {
             cluster
                 .last_metadata_fetch(Node::Voter(node.voter.id))
-                .is_some_and(|time| cluster.now() < time + OBSERVER_SESSION_TIMEOUT)
+                .is_some_and(|time| cluster.node_time() < time + OBSERVER_SESSION_TIMEOUT)
         };
         let spare = rest().filter(|node| {
             has_session(node)
@@ -138,7 +138,7 @@ fn no_ops(until: Millis) -> i64 {
 fn committed_until(cluster: &Cluster, voters: BrokerSet, leader: BrokerId) -> Millis {
     let fetched = |id| {
         if id == leader {
-            Some(cluster.now())
+            Some(cluster.node_time())
         } else {
             cluster.last_metadata_fetch(Node::Voter(id))
         }
@@ -156,7 +156,7 @@ fn observers(cluster: &Cluster, end: i64) -> impl Iterator<Item = QuorumNode> {
         let lacks = cluster.metadata_offset() - broker.image.offset;
         let fetched = cluster
             .last_metadata_fetch(Node::Broker(broker.id))
-            .filter(|time| cluster.now() < time + OBSERVER_SESSION_TIMEOUT)?;
+            .filter(|time| cluster.node_time() < time + OBSERVER_SESSION_TIMEOUT)?;
         let (log_end, last_fetch) = (end - i64::from(lacks) + no_ops(fetched), fetched as i64);
         let id = cluster.node_ids().get(broker.id);
         let status = "Observer";

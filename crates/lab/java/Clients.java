@@ -49,6 +49,7 @@ public final class Clients {
     private final String servers;
     private final Producers producers = new Producers(this::common);
     private final Traffic traffic = new Traffic();
+    private final Load load = new Load();
     private Admin admin;
     private volatile Reader reader;
 
@@ -89,7 +90,12 @@ public final class Clients {
                 return producers.send(words);
             case "traffic":
                 return traffic.start(servers, words, producers::hear);
+            case "fill":
+                return load.fill(servers, words);
+            case "load":
+                return load.start(servers, words);
             case "traffic-off":
+                load.stop();
                 return traffic.stop();
             case "traffic-records":
                 return traffic.records(words[1]);
@@ -138,6 +144,11 @@ public final class Clients {
                 return set(ConfigResource.Type.TOPIC, words[1], words[2], words[3]);
             case "throttle":
                 return set(ConfigResource.Type.BROKER, words[1], "follower.replication.throttled.rate", words[2]);
+            case "leader-throttle":
+                return set(ConfigResource.Type.BROKER, words[1], "leader.replication.throttled.rate", words[2]);
+            case "create-topic":
+                admin().createTopics(List.of(new NewTopic(words[1], Integer.parseInt(words[2]), Short.parseShort(words[3])))).all().get();
+                return "";
             case "move":
                 TopicPartitionReplica replica =
                     new TopicPartitionReplica(words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]));

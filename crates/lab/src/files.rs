@@ -50,8 +50,8 @@ pub(crate) struct ClusterPlan {
     pub(crate) separates_consumer: bool,
     /// Node ids, racks and log directories.
     pub(crate) deployment: Deployment,
-    /// Whether each log directory needs a small file system of its own.
-    pub(crate) fills_disks: bool,
+    /// The mount option, if each log directory needs a file system of its own.
+    pub(crate) disk_size: Option<&'static str>,
     /// The brokers.
     pub(crate) brokers: Vec<BrokerId>,
     /// Kafka's configurations, for every node.
@@ -186,11 +186,8 @@ pub(crate) fn create_log_dirs(plan: &ClusterPlan) -> LabResult<()> {
         for dir in 1..=plan.deployment.log_dirs {
             let folder = log_dir(broker, dir);
             fs::create_dir(&folder).map_err(LabFailure::while_to("create a log directory"))?;
-            if plan.fills_disks {
-                run(
-                    "mount",
-                    &["-t", "tmpfs", "-o", "size=16m", "tmpfs", &folder.to_string_lossy()],
-                )?;
+            if let Some(size) = plan.disk_size {
+                run("mount", &["-t", "tmpfs", "-o", size, "tmpfs", &folder.to_string_lossy()])?;
             }
             link_log_dir(broker, dir, &folder)?;
         }

@@ -8,10 +8,12 @@ use std::path::{Path, PathBuf};
 use std::thread;
 use std::time::Duration;
 
+use highwater_engine::capacity::Limit;
 use highwater_engine::host::HostAction;
 use highwater_protocol::BrokerId;
 use highwater_protocol::log_dirs::Dir;
 
+use crate::capacity;
 use crate::clients::{Clients, Reply};
 use crate::cluster::RealCluster;
 use crate::failure::{LabFailure, LabResult};
@@ -42,7 +44,13 @@ pub(crate) fn apply(
                 link_log_dir(broker, dir, &log_dir(broker, dir))?;
             }
         }
+        HostAction::Limit(limit, value) => {
+            return capacity::set_limit(broker, limit, value.map(|it| it.bytes), cluster, clients);
+        }
         HostAction::Throttle(per_minute) => {
+            if per_minute.is_none() {
+                capacity::set_limit(broker, Limit::LeaderThrottle, None, cluster, clients)?;
+            }
             let bytes = |records| (u64::from(records) * QUOTA_BYTES_PER_RECORD / 60).max(1);
             let rate = per_minute.map_or(i64::MAX.unsigned_abs(), bytes);
             return clients.ask(&[

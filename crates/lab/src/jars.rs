@@ -8,10 +8,11 @@ use crate::failure::{LabFailure, LabResult};
 use crate::releases::Release;
 
 /// The clients' sources.
-const CLIENTS: [(&str, &str); 5] = [
+const CLIENTS: [(&str, &str); 6] = [
     ("DelayedEnd.java", include_str!("../java/DelayedEnd.java")),
     ("Producers.java", include_str!("../java/Producers.java")),
     ("Clients.java", include_str!("../java/Clients.java")),
+    ("Load.java", include_str!("../java/Load.java")),
     ("Traffic.java", include_str!("../java/Traffic.java")),
     ("Member.java", include_str!("../java/Member.java")),
 ];

@@ -6,6 +6,7 @@
 //! The lab is no part of the page, and no test needs a real cluster.
 
 mod args;
+mod capacity;
 mod class_archive;
 mod clients;
 mod cluster;

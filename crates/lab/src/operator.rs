@@ -16,6 +16,7 @@ use highwater_protocol::group::METADATA_MAX_AGE;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
 
+use crate::capacity;
 use crate::clients::{Clients, Reply};
 use crate::cluster::RealCluster;
 use crate::failure::LabResult;
@@ -77,6 +78,9 @@ impl<'a> Operator<'a> {
             Command::Stop(broker, how) => cluster.stop_broker(*broker, *how)?,
             Command::StartTraffic(settings) => {
                 traffic::start(*settings, self.idempotence, self.scenario, clients)?
+            }
+            Command::StartSizedTraffic(plan) => {
+                capacity::start_traffic(*plan, self.scenario, clients)?
             }
             Command::StopTraffic => drop(clients.demand(&["traffic-off"])?),
             Command::Start(broker) => self.start(*broker, cluster, clients)?,

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use highwater_engine::application::{ApplicationCommand, GroupName};
+use highwater_engine::capacity::Limit;
 use highwater_engine::command::Node;
 use highwater_engine::deployment::Deployment;
 use highwater_engine::group::{CONSUMERS_MAX, GroupConfig};
@@ -20,6 +21,7 @@ use highwater_scenario::TopicSetup;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::script::{Action, OFFSETS_TOPIC};
 
+use crate::capacity;
 use crate::failure::{LabFailure, LabResult};
 use crate::files::{ClusterPlan, Keeper};
 use crate::jars;
@@ -101,7 +103,9 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     {
         // The time until the next check matters here. The script begins up to 30 s after the brokers start.
         set("log.initial.task.delay.ms", FIRST_CHECK + 30_000);
-    } else if wish.scenario.topics().iter().any(|topic| expires(&topic.retention)) {
+    } else if !wish.scenario.has_sizes()
+        && wish.scenario.topics().iter().any(|topic| expires(&topic.retention))
+    {
         // Else a broker looks every five minutes. What is too young then as well is kept as before.
         set("log.retention.check.interval.ms", 5_000);
     }
@@ -146,8 +150,13 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         controllers,
         changes_voters: changes_voters && !deployment.has_static_quorum,
         deployment,
-        fills_disks: commands(&wish.scenario)
-            .any(|it| matches!(it, Command::Host(_, HostAction::FillDisk(_)))),
+        disk_size: if capacity::sets(&wish.scenario, Limit::DiskSize) {
+            Some("size=50%")
+        } else {
+            commands(&wish.scenario)
+                .any(|it| matches!(it, Command::Host(_, HostAction::FillDisk(_))))
+                .then_some("size=16m")
+        },
         members,
         separates_consumer: separates_consumer(&wish.scenario),
         brokers,
@@ -179,7 +188,7 @@ fn unsupported(wish: &PlayPlan) -> Option<&'static str> {
     {
         Some("the lab runs KRaft from 3.3 on")
     } else {
-        None
+        capacity::unsupported(&wish.scenario)
     }
 }
 
@@ -209,6 +218,10 @@ fn broker_settings(wish: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)>
                 defaults.offsets_retention_check_interval,
             ),
         ),
+        ("log.retention.check.interval.ms", brokers.retention_check_interval.0),
+        ("log.segment.delete.delay.ms", brokers.segment_delete_delay.0),
+        ("replica.fetch.max.bytes", brokers.fetch_sizes.0.partition.map(u64::from)),
+        ("replica.socket.receive.buffer.bytes", brokers.fetch_sizes.0.socket.map(u64::from)),
         ("group.min.session.timeout.ms", brokers.min_session_timeout),
         ("group.max.session.timeout.ms", brokers.max_session_timeout),
         ("group.consumer.session.timeout.ms", brokers.consumer_session_timeout),
@@ -243,7 +256,7 @@ pub(crate) fn commands(scenario: &Scenario) -> impl Iterator<Item = &Command> {
 
 /// Whether a script limits the rate of replication.
 pub(crate) fn throttles(scenario: &Scenario) -> bool {
-    commands(scenario).any(|it| matches!(it, Command::Host(_, HostAction::Throttle(_))))
+    commands(scenario).any(|it| matches!(it, Command::Host(_, HostAction::Throttle(Some(_)))))
 }
 
 fn separates_consumer(scenario: &Scenario) -> bool {

@@ -8,7 +8,7 @@ use std::mem;
 use std::path::Path;
 use std::rc::Rc;
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Event, Fact};
@@ -131,6 +131,7 @@ pub(crate) fn play(
         say,
     };
     stage.set_up(&engine)?;
+    let began = Instant::now();
     let settings = scenario.effective_settings(&Settings::default());
     for (place, statement) in scenario.script().iter().enumerate() {
         if !statement.is_for(wish.kafka.generation(), &settings) {
@@ -145,12 +146,23 @@ pub(crate) fn play(
         if !stage.play(statement)? {
             break;
         }
+        if scenario.has_sizes()
+            && matches!(statement.action, Action::Until(_))
+            && let Some(done) = engine.executed().iter().rfind(|it| it.line == statement.line)
+        {
+            let predicted = Duration::from_millis(engine.time_at(done.position));
+            (stage.say)(&format!(
+                "{:14}at {:.1?}; in the engine: {predicted:.1?}",
+                "",
+                began.elapsed()
+            ));
+        }
         let is_over = |(_, end): &mut HeldBack| *end <= place && unheard::is_lost(statement);
         if let Some((late, _)) = stage.late.take_if(is_over) {
             late.end()?;
         }
     }
-    if engine.last().traffic().records > 0 && stage.played.is_whole() {
+    if engine.last().traffic().records > 0 && !scenario.has_sizes() && stage.played.is_whole() {
         let (real, predicted) =
             (Totals::of_cluster(&mut stage.played, scenario)?, Totals::of_engine(engine.last()));
         let end = if real.kinds() == predicted.kinds() {
@@ -332,7 +344,11 @@ impl RealPlayer<'_> {
                 return Ok(true);
             }
         }
-        let limit = if self.wish.scenario.group().is_some() { GROUP_PATIENCE } else { PATIENCE };
+        let limit = if self.wish.scenario.group().is_some() || self.wish.scenario.has_sizes() {
+            GROUP_PATIENCE
+        } else {
+            PATIENCE
+        };
         let limit = if self.wish.settles { SETTLED_PATIENCE } else { limit };
         Ok(match self.watch(condition, limit)? {
             Sight::So => {

@@ -158,7 +158,10 @@ impl Observer<'_> {
                 self.has_offset(*partition, "stable", wanted.0)
             }
             // It is known from within only.
-            Claim::Verdicts(_) => Ok(Sight::Hidden),
+            Claim::Verdicts(_)
+            | Claim::Backlog(..)
+            | Claim::DiskUsed(..)
+            | Claim::FallingBehind(..) => Ok(Sight::Hidden),
             Claim::Quiet => Ok(Sight::So),
             _ => {
                 let ids = self.cluster.node_ids().clone();

@@ -56,6 +56,15 @@ fn wish(locale: &Locale, by: Key, command: &Command) -> String {
         | Command::StartTopicTraffic(traffic, ..) => {
             text!(locale, RootStartTraffic { by, rate: traffic.rate })
         }
+        Command::StartSizedTraffic(plan) => text!(
+            locale,
+            RootSizedTraffic { by, rate: &crate::capacity::speed(plan.bytes.unwrap_or(0)) }
+        ),
+        Command::AddBroker(broker, _) => text!(locale, RootAddBroker { by, broker }),
+        Command::RetireBroker(broker) => text!(locale, RootRetireBroker { by, broker }),
+        Command::CreateTopic { replication_factor: count, .. } => {
+            text!(locale, RootCreateTopic { by, count })
+        }
         Command::StopTraffic => text!(locale, RootStopTraffic { by }),
         Command::Host(broker, action) => crate::hosts::cause(locale, by, *broker, *action),
         Command::SetRecoveryStrategy(_, value) => {

@@ -130,6 +130,10 @@ pub enum AcceptedWord<'a> {
     RecordInEpoch,
     /// What may follow a backslash.
     Escape,
+    #[doc(hidden)]
+    Size,
+    #[doc(hidden)]
+    Speed,
 }
 
 impl MistakeWord<'_> {
@@ -198,6 +202,8 @@ impl AcceptedWord<'_> {
             AcceptedWord::Number(least, most) => text!(lang, AcceptedNumber { least, most }),
             AcceptedWord::EndOfLine => text!(lang, AcceptedEndOfLine),
             AcceptedWord::Rack => text!(lang, AcceptedRack),
+            AcceptedWord::Size => text!(lang, AcceptedSize),
+            AcceptedWord::Speed => text!(lang, AcceptedSpeed),
             AcceptedWord::Throttle => text!(lang, AcceptedThrottle),
             AcceptedWord::Slug => text!(lang, AcceptedSlug),
             AcceptedWord::Text => text!(lang, AcceptedText),

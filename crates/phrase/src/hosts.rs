@@ -6,7 +6,7 @@ use highwater_protocol::BrokerId;
 use crate::Locale;
 use crate::compose::{messages, said, sentence, text};
 use crate::keys::Key;
-use crate::{Lang, Sentence};
+use crate::{Lang, Sentence, capacity};
 
 messages! {
     rack(name) = HostRack;
@@ -73,6 +73,10 @@ pub fn menu_item(lang: Lang, action: HostAction) -> String {
         HostAction::RepairDisk => text!(lang, MenuRepairDisk),
         HostAction::Throttle(Some(limit)) => text!(lang, MenuThrottle { rate: &rate(lang, limit) }),
         HostAction::Throttle(None) => text!(lang, MenuUnthrottle),
+        HostAction::Limit(limit, value) => {
+            let (name, value) = &capacity::limit(lang, limit, value);
+            text!(lang, MenuLimit { name, value })
+        }
     }
 }
 
@@ -87,6 +91,14 @@ pub(crate) fn event(locale: &Locale, broker: BrokerId, action: HostAction) -> Se
             sentence!(locale, HostThrottled { broker, rate: &rate(locale.lang, limit) })
         }
         HostAction::Throttle(None) => sentence!(locale, HostUnthrottled { broker }),
+        HostAction::Limit(limit, value) => {
+            let (name, value) = &capacity::limit(locale.lang, limit, value);
+            if limit.is_throttle() {
+                sentence!(locale, ThrottleSet { broker, name, value })
+            } else {
+                sentence!(locale, LimitSet { broker, name, value })
+            }
+        }
     }
 }
 
@@ -101,6 +113,10 @@ pub(crate) fn cause(locale: &Locale, by: Key, broker: BrokerId, action: HostActi
             text!(locale, RootThrottle { by, broker, rate: &rate(locale.lang, limit) })
         }
         HostAction::Throttle(None) => text!(locale, RootUnthrottle { by, broker }),
+        HostAction::Limit(limit, value) => {
+            let (name, value) = &capacity::limit(locale.lang, limit, value);
+            text!(locale, RootLimit { by, broker, name, value })
+        }
     }
 }
 
@@ -113,5 +129,9 @@ pub(crate) fn clause(lang: Lang, who: &str, action: HostAction) -> String {
         HostAction::RepairDisk => text!(lang, StepDiskRepaired { who }),
         HostAction::Throttle(Some(_)) => text!(lang, StepThrottled { who }),
         HostAction::Throttle(None) => text!(lang, StepUnthrottled { who }),
+        HostAction::Limit(limit, value) => {
+            let (name, value) = &capacity::limit(lang, limit, value);
+            text!(lang, StepLimit { who, name, value })
+        }
     }
 }

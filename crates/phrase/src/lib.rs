@@ -30,6 +30,8 @@
 pub mod application;
 mod argument;
 pub mod before;
+#[doc(hidden)]
+pub mod capacity;
 pub mod caption;
 pub mod cause;
 pub mod cli;

@@ -5,6 +5,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_protocol::lag::Millis;
 
 use crate::Locale;
+use crate::capacity;
 use crate::caption;
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::outcome::{given_up, skipped};
@@ -39,6 +40,14 @@ pub enum Finding {
     },
     #[doc(hidden)]
     Aborted(u32),
+    #[doc(hidden)]
+    BytesLost(u64),
+    #[doc(hidden)]
+    BytesRejected(u64),
+    #[doc(hidden)]
+    BytesUnknown(u64),
+    #[doc(hidden)]
+    BytesDuplicated(u64),
 }
 
 impl Finding {
@@ -49,6 +58,18 @@ impl Finding {
         match self {
             Finding::NothingLost => text!(lang, NothingLost),
             Finding::Aborted(count) => text!(lang, FoundAborted { count }),
+            Finding::BytesLost(bytes) => {
+                text!(lang, FoundBytesLost { size: &capacity::size(bytes) })
+            }
+            Finding::BytesRejected(bytes) => {
+                text!(lang, FoundBytesRejected { size: &capacity::size(bytes) })
+            }
+            Finding::BytesUnknown(bytes) => {
+                text!(lang, FoundBytesUnknown { size: &capacity::size(bytes) })
+            }
+            Finding::BytesDuplicated(bytes) => {
+                text!(lang, FoundBytesDuplicated { size: &capacity::size(bytes) })
+            }
             Finding::Lost(0) => text!(lang, NoRecordLost),
             Finding::Lost(1) => text!(lang, OneLost),
             Finding::Lost(count) => text!(lang, ManyLost { count }),
@@ -96,6 +117,7 @@ impl Finding {
 pub fn duration(lang: Lang, ms: Millis) -> String {
     match ms {
         0 => text!(lang, Seconds { seconds: "0" }),
+        capacity::LONG_MS.. => capacity::long_duration(lang, ms),
         1..1_000 => caption::time(lang, ms),
         _ => caption::time(lang, (ms + 50) / 100 * 100),
     }

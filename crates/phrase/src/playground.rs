@@ -1,5 +1,6 @@
 //! The controls and sentences of the playground.
 
+use crate::capacity;
 use crate::compose::{messages, text};
 use crate::keys::Key;
 use crate::lang::Lang;
@@ -109,6 +110,9 @@ pub fn waiting(lang: Lang, count: u32) -> String {
 /// `{event} in {seconds} s`
 #[must_use]
 pub fn countdown(lang: Lang, event: &str, seconds: u64) -> String {
+    if seconds >= capacity::LONG_MS / 1_000 {
+        return capacity::countdown(lang, event, capacity::estimate(lang, seconds * 1_000));
+    }
     text!(lang, PlayCountdown { event, seconds })
 }
 

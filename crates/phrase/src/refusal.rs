@@ -33,6 +33,7 @@ impl Locale {
             Refusal::IdempotenceConflict => text!(self, IdempotenceConflict),
             Refusal::TransactionNeedsAcksAll => text!(self, WishTransactionNeedsAcksAll),
             Refusal::NoOpenTransaction(name) => text!(self, WishNoOpenTransaction { name }),
+            Refusal::BrokerExists(broker) => text!(self, WishBrokerExists { broker }),
             Refusal::NotAllAcked(name) => text!(self, WishNotAllAcked { name }),
             Refusal::Producer(refusal) => match refusal {
                 ProducerRefusal::NotRunning => text!(self, ProducerNotRunning),

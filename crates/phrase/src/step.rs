@@ -20,6 +20,9 @@ pub enum Records {
     Named(Vec<String>),
     /// So many.
     Counted(u32),
+    /// By their bytes.
+    #[doc(hidden)]
+    Sized(u64),
 }
 
 /// One thing that happened in a step, or is so at its end.
@@ -220,6 +223,9 @@ impl Records {
                 text!(lang, OneRecord { name })
             }
             Records::Named(names) => text!(lang, SeveralRecords { names: &list(lang, names) }),
+            Records::Sized(bytes) => {
+                text!(lang, BytesOfRecords { size: &crate::capacity::size(*bytes) })
+            }
             Records::Counted(1) => text!(lang, CountedRecord),
             Records::Counted(count) => text!(lang, CountedRecords { count }),
         }

@@ -7,6 +7,7 @@ use std::rc::Rc;
 
 use highwater_engine::application::ApplicationCommand;
 use highwater_engine::broker::Broker;
+use highwater_engine::capacity::{Limit, LimitValue};
 use highwater_engine::command::{Election, Produce, ProducerCommand, RecordKey};
 use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::host::HostAction;
@@ -209,11 +210,18 @@ pub fn menu_label(command: &Command, lang: Lang) -> Option<String> {
 /// What can be done to a broker's machine now.
 fn host_actions(cluster: &Cluster, id: BrokerId) -> impl Iterator<Item = HostAction> {
     let last_dir = cluster.deployment().log_dirs;
-    let throttle = cluster.hosts().throttle(id).xor(Some(RECORDS_PER_MINUTE));
+    let throttle = match traffic_plan(cluster).and_then(|it| it.bytes) {
+        _ if cluster.hosts().is_throttled(id) => HostAction::Throttle(None),
+        Some(rate) => HostAction::Limit(
+            Limit::FollowerThrottle,
+            Some(LimitValue { bytes: 2 * rate, topic: None }),
+        ),
+        None => HostAction::Throttle(Some(RECORDS_PER_MINUTE)),
+    };
     [HostAction::Freeze, HostAction::Resume, HostAction::FillDisk(1)]
         .into_iter()
         .chain((last_dir > 1).then_some(HostAction::FailDisk(last_dir)))
-        .chain([HostAction::RepairDisk, HostAction::Throttle(throttle)])
+        .chain([HostAction::RepairDisk, throttle])
         .filter(move |action| cluster.check(&Command::Host(id, *action)).is_ok())
 }
 

@@ -1,6 +1,8 @@
 //! The smallest change of settings that would have avoided a loss or an outage, and its price.
 
 use highwater_answers::changed::differing_settings;
+use highwater_engine::capacity::Amount;
+use highwater_phrase::capacity;
 use highwater_phrase::outcome::duration;
 use highwater_phrase::playground::{self as words, Text};
 use highwater_phrase::{Lang, tradeoffs};
@@ -102,6 +104,11 @@ fn price(
     let longer = after.outcome.without_writes.saturating_sub(before.outcome.without_writes);
     let longer_reads = after.outcome.without_reads.saturating_sub(before.outcome.without_reads);
     let rejected = after.outcome.rejected.saturating_sub(before.outcome.rejected);
+    let rejected_bytes = after
+        .outcome
+        .bytes
+        .zip(before.outcome.bytes)
+        .map_or(0, |(new, old)| new.rejected.saturating_sub(old.rejected));
     let fixed = |text: Text| text.text(lang).to_owned();
     let costs = [
         (after.ends_stopped, fixed(Text::PriceStopped)),
@@ -114,7 +121,7 @@ fn price(
             longer_reads >= longer + OUTAGE_MS,
             tradeoffs::price_reads(lang, duration(lang, longer_reads)),
         ),
-        (rejected > 0, words::price_rejected(lang, rejected)),
+        (rejected > 0, capacity::price_rejected(lang, Amount::of(rejected, rejected_bytes))),
         (b.rf > a.rf, words::price_replicas(lang, b.rf.into())),
         (b.rf < a.rf || b.min_isr < a.min_isr, fixed(Text::PriceFewerCopies)),
         (b.unclean && !a.unclean, fixed(Text::PriceUnclean)),

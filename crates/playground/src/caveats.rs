@@ -2,12 +2,14 @@
 
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Cluster, Fact};
+use highwater_phrase::capacity;
 use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_protocol::control::UncleanElection;
+use highwater_scenario::RunOutcome;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::own_cluster::ProducerSetup;
 use highwater_scenario::sweep::Position;
-use highwater_scenario::{RunOutcome, Settings, Timeline};
+use highwater_scenario::{Settings, Timeline};
 
 use crate::comparison::Comparison;
 use crate::grid::Cell;
@@ -18,7 +20,8 @@ use crate::stress::Trial;
 #[must_use]
 pub fn retry_harms(state: &Cluster, duplicated: u32, lang: Lang) -> Vec<String> {
     let reordered: u32 = user_partitions(state).map(|id| state.reordered_records(id)).sum();
-    let duplicates = (duplicated > 0).then(|| words::duplicated(lang, duplicated));
+    let duplicates = (duplicated > 0)
+        .then(|| capacity::duplicated(lang, RunOutcome::of_records(state).amounts().duplicated));
     duplicates
         .into_iter()
         .chain((reordered > 0).then(|| words::reordered(lang, reordered)))
@@ -38,7 +41,7 @@ pub fn of_retries(state: &Cluster, duplicated: u32, lang: Lang) -> Option<String
 pub fn of_table(comparison: &Comparison<'_>, lang: Lang) -> Vec<String> {
     let cells = || comparison.rows.iter().flat_map(|row| [row.cell, row.reference]);
     let scenario = &comparison.healthy.failure.scenario;
-    let ProducerSetup { retries, idempotence } = ProducerSetup::of(scenario);
+    let ProducerSetup { retries, idempotence, .. } = ProducerSetup::of(scenario);
     let producer = [
         retries.map(|count| format!("retries={count}")),
         idempotence.map(|it| format!("enable.idempotence={}", it == Idempotence::On)),

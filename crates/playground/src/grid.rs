@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_answers::outcome::reservation;
+use highwater_engine::capacity::Amount;
 use highwater_engine::start::ConfigError;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
@@ -81,9 +82,14 @@ impl Cell {
         self.outcome.rejected + self.timed_out
     }
 
+    /// The same in bytes, where they have sizes.
+    pub(crate) fn failed_amount(&self) -> Amount {
+        Amount::of(self.failed(), self.outcome.bytes.map_or(0, |it| it.rejected + it.timed_out))
+    }
+
     /// Orders losses by size. Everything is the same size, however many records had been written.
-    pub(crate) fn loss_size(&self) -> (LostLogs, u32) {
-        (self.lost_logs, if self.lost_logs == LostLogs::All { 0 } else { self.outcome.lost })
+    pub(crate) fn loss_size(&self) -> (LostLogs, Option<Amount>) {
+        (self.lost_logs, (self.lost_logs != LostLogs::All).then(|| self.outcome.amounts().lost))
     }
 
     /// The records that a group has left unprocessed. While traffic runs, a backlog is not among them.

@@ -3,9 +3,10 @@
 use std::cmp::Ordering;
 
 use highwater_answers::outcome::ack_latency;
+use highwater_engine::capacity::Amount;
 use highwater_phrase::outcome::duration;
 use highwater_phrase::playground::{Text, lost};
-use highwater_phrase::{Lang, menus, result, tradeoffs as words};
+use highwater_phrase::{Lang, capacity, menus, result, tradeoffs as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Completion;
 use highwater_scenario::failures::FailureClass;
@@ -133,13 +134,28 @@ impl CellLabel {
             label.details.push(words::reads_stop(lang, short_duration(lang, own.without_reads)));
         }
         if own.rejected > 0 {
-            label.details.push(words::rejected(lang, own.rejected));
+            label.details.push(capacity::rejected(lang, own.amounts().rejected));
         }
         if cell.timed_out > 0 {
-            label.details.push(words::unknown(lang, cell.timed_out));
+            label.details.push(capacity::unknown(
+                lang,
+                Amount::of(cell.timed_out, own.bytes.map_or(0, |it| it.timed_out)),
+            ));
         }
         if own.duplicated > 0 {
-            label.details.push(words::duplicated(lang, own.duplicated));
+            label.details.push(capacity::duplicated(lang, own.amounts().duplicated));
+        }
+        match own.bytes.filter(|_| own.lost == 0) {
+            Some(it) if it.ends_with_fewer_copies => {
+                label.details.push(capacity::stays_short(lang));
+                if label.severity == Severity::Good {
+                    label.severity = Severity::Outage;
+                }
+            }
+            Some(it) if it.with_fewer_copies >= capacity::LONG_MS + own.without_writes => label
+                .details
+                .push(capacity::short_for(lang, short_duration(lang, it.with_fewer_copies))),
+            _ => {}
         }
         if cell.spares_replicas && label.severity == Severity::Good {
             label.details.push(words::no_replica_hit(lang));
@@ -151,7 +167,7 @@ impl CellLabel {
 /// `3 lost`, or `everything lost`.
 pub(crate) fn loss(cell: &Cell, lang: Lang) -> String {
     match cell.lost_logs {
-        LostLogs::None => lost(lang, cell.outcome.lost),
+        LostLogs::None => capacity::lost(lang, cell.outcome.amounts().lost),
         LostLogs::Some => words::partition_lost(lang),
         LostLogs::All => words::everything_lost(lang),
     }
@@ -168,7 +184,8 @@ fn waits_for_election_only(cell: &Cell) -> bool {
 
 /// Whether two outages are noticeably different.
 pub(crate) fn differs(a: Millis, b: Millis) -> bool {
-    a.abs_diff(b) >= DIFFERENT_MS
+    // Hours are shown to the minute.
+    a.abs_diff(b) >= if a.min(b) < capacity::LONG_MS { DIFFERENT_MS } else { 60_000 }
 }
 
 /// How the read outages compare, where neither the write outages nor the losses already say so.
@@ -190,7 +207,7 @@ pub(crate) fn slow_ack(cell: &Cell) -> Option<Millis> {
     median.into_iter().chain(tail).find(|ms| *ms >= SLOW_ACK_MS)
 }
 
-/// A duration in whole seconds.
+/// A duration in whole seconds, or in minutes if it is long.
 #[must_use]
 pub fn short_duration(lang: Lang, ms: Millis) -> String {
     match ms {

@@ -2,6 +2,7 @@
 //!
 //! Its numbers cover the whole script, wherever playback holds.
 
+mod copies;
 mod effects;
 mod moment;
 mod record;
@@ -23,6 +24,7 @@ use crate::grid::Cell;
 use crate::label::slow_ack;
 use crate::milestones::Milestone;
 use crate::playback::{Motion, Pace, Playback};
+pub use copies::CopiesResult;
 pub use effects::Effect;
 pub use record::MarkedRecord;
 pub use service::OneCopy;
@@ -65,6 +67,8 @@ pub struct Side {
     settings: Settings,
     /// When its script did its last action.
     script_length: Millis,
+    /// What became of the number of copies.
+    pub copies: Option<CopiesResult>,
 }
 
 impl Side {
@@ -80,6 +84,7 @@ impl Side {
             cell,
             position: run.len(),
             record: None,
+            copies: CopiesResult::of(run, &cell),
             service: Service::default(),
             waits_for_restart: moment::waits_for_restart(run),
             one_copy: OneCopy::first(run),

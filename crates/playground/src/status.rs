@@ -2,11 +2,13 @@
 
 mod wording;
 
+use highwater_engine::capacity::CatchUp;
 use highwater_engine::group_obstacle::GroupObstacle;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::BrokerId;
 use highwater_protocol::compaction::check_key;
+use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::{Voter, VoterSet, is_majority};
 use highwater_scenario::outcome::user_partitions;
@@ -60,6 +62,11 @@ pub enum Status {
     RetryHarm {
         duplicated: u32,
     },
+    /// How long a follower needs, or that it never catches up.
+    CatchUp(CatchUp),
+    /// What limits it.
+    Bottleneck(CatchUp),
+    LogRecovery(BrokerId, Millis),
 }
 
 /// A status, and those that take the place of its general explanation.
@@ -106,7 +113,18 @@ impl StatusLine {
         };
         let has_errors = cluster.retry(id).is_some() || cluster.final_error(id).is_some();
         let mut why = Vec::from_iter(no_controller);
-        why.extend(has_errors.then_some(Status::ProducerErrors(id)));
+        let repair = match obstacle {
+            Obstacle::TooFewInSync { .. }
+            | Obstacle::HighWatermarkHeld { .. }
+            | Obstacle::MinimumIgnored { .. } => catch_ups(cluster)
+                .filter(|it| it.partition == id)
+                .min_by_key(time_left)
+                .map(Status::CatchUp)
+                .or_else(|| log_recovery(cluster)),
+            Obstacle::NoLeader => log_recovery(cluster),
+            _ => None,
+        };
+        why.extend(repair.or(has_errors.then_some(Status::ProducerErrors(id))));
         why.extend(match obstacle {
             // There are two lines, so a general explanation gives way to what is happening.
             _ if !why.is_empty() => None,
@@ -127,6 +145,12 @@ impl StatusLine {
         };
         let worst = user_partitions(cluster).min_by_key(|id| std::cmp::Reverse(missing(id)));
         let line = leader_unknown(cluster)
+            .or_else(|| {
+                catch_ups(cluster)
+                    .max_by_key(time_left)
+                    .map(|it| StatusLine::new(Status::CatchUp(it), [Status::Bottleneck(it)]))
+            })
+            .or_else(|| log_recovery(cluster).map(|it| StatusLine::new(it, None)))
             .or_else(|| reassignment(cluster))
             .or_else(|| under_replicated(cluster, worst?))
             .or_else(|| slow_member(cluster))
@@ -139,6 +163,22 @@ impl StatusLine {
         }
         line
     }
+}
+
+/// The followers that are more than a moment behind.
+fn catch_ups(cluster: &Cluster) -> impl Iterator<Item = CatchUp> {
+    cluster.catch_ups().into_iter().filter(|it| time_left(it) >= 1_000)
+}
+
+fn time_left(copy: &CatchUp) -> Millis {
+    copy.time_left.unwrap_or(Millis::MAX)
+}
+
+fn log_recovery(cluster: &Cluster) -> Option<Status> {
+    cluster
+        .brokers()
+        .iter()
+        .find_map(|it| Some(Status::LogRecovery(it.id, cluster.log_recovery_left(it.id)?)))
 }
 
 fn no_controller(cluster: &Cluster) -> Option<Status> {

@@ -3,7 +3,8 @@
 use std::ops::Range;
 
 use highwater_engine::age::Unfinished;
-use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::capacity::Amount;
+use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::{Category, Cluster, Fact, Weight};
 use highwater_protocol::ErrorCode;
 use highwater_protocol::lag::Millis;
@@ -17,7 +18,7 @@ pub fn losses(state: &Cluster, width: Millis) -> Vec<Range<Millis>> {
     let lost = state.lost_records().into_keys().map(|id| state.ledger().batch(id));
     let mut times: Vec<Millis> = lost
         .filter_map(|batch| match batch.outcome {
-            ProduceOutcome::Acked(at) if is_data(state, batch) => Some(at),
+            ProduceOutcome::Acked(at) if is_data(state, batch) => Some(state.ledger().run_time(at)),
             _ => None,
         })
         .collect();
@@ -34,13 +35,27 @@ const OVERDUE_MS: Millis = 250;
 /// How many records the producer has buffered or has no answer for. A write on its usual round trip is left out.
 #[must_use]
 pub fn waiting(state: &Cluster) -> u32 {
+    state.traffic().buffered() + stalled(state).map(|batch| batch.count).sum::<u32>()
+}
+
+/// The same in bytes, where they have sizes.
+#[doc(hidden)]
+#[must_use]
+pub fn waiting_amount(state: &Cluster) -> Amount {
+    Amount::of(
+        waiting(state),
+        state.traffic().buffered_bytes()
+            + stalled(state).map(|it| state.ledger().batch_size(it)).sum::<u64>(),
+    )
+}
+
+fn stalled(state: &Cluster) -> impl Iterator<Item = &Batch> {
     let is_overdue = |id: &_| state.oldest(Unfinished::Writes, *id) >= Some(OVERDUE_MS);
     let overdue: Vec<_> = state.partitions().filter(is_overdue).collect();
     let pending = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
-    let stalled = pending.filter(|it| {
+    pending.filter(move |it| {
         overdue.contains(&it.partition) || !state.accepts_writes(it.partition, it.acks)
-    });
-    state.traffic().buffered() + stalled.map(|batch| batch.count).sum::<u32>()
+    })
 }
 
 /// Whether a write has failed without an answer from a broker, as in a crash of the producer.

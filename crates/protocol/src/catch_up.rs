@@ -12,7 +12,7 @@ use crate::throttle::{FOLLOWER_PERCENT, WINDOW};
 pub type Bytes = u128;
 
 /// `replica.fetch.max.bytes`. A quota is checked before a fetch, so it does not hold back the first.
-const FETCH_MAX: Bytes = 1 << 20;
+const FETCH_MAX: Bytes = crate::bandwidth::FETCH_MAX as Bytes;
 const WINDOW_SECONDS: u128 = WINDOW as u128 / 1_000;
 
 /// The two ends of an estimate: the write rates and the resulting time, in percent of the computed ones.

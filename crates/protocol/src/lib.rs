@@ -40,6 +40,8 @@
 //! ```
 
 #[doc(hidden)]
+pub mod bandwidth;
+#[doc(hidden)]
 pub mod catch_up;
 pub mod client;
 #[doc(hidden)]
@@ -80,6 +82,8 @@ pub mod recovery;
 pub mod replica;
 pub mod replica_selector;
 pub mod retention;
+#[doc(hidden)]
+pub mod segments;
 pub mod sender;
 pub mod throttle;
 pub mod transactions;

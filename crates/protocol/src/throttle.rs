@@ -1,4 +1,4 @@
-//! Replication quotas (KIP-73), counted in records instead of bytes.
+//! Replication quotas (KIP-73). A [`Quota`] counts records; `bandwidth` shares the quotas that count bytes.
 //!
 //! Source: `ReplicationQuotaManager`, `ReplicaManager.shouldLeaderThrottle`, `RemoteLeaderEndPoint.shouldFollowerThrottle`.
 
@@ -7,7 +7,8 @@ use crate::lag::Millis;
 const MINUTE: Millis = 60_000;
 
 /// Older traffic is forgotten: `replication.quota.window.num` samples of one second.
-pub(crate) const WINDOW: Millis = 11_000;
+#[doc(hidden)]
+pub const WINDOW: Millis = 11_000;
 
 /// How much of its own quota a follower fetches, as measured on Kafka 4.4.0.
 pub(crate) const FOLLOWER_PERCENT: u64 = 92;
@@ -24,6 +25,15 @@ const CARRY_OVER: Millis = 600;
 #[must_use]
 pub fn stalling_write_rate(throttle: u64, followers: u64) -> u64 {
     (throttle / followers.max(1)).min(throttle * FOLLOWER_PERCENT / 100)
+}
+
+/// How far a leader's quota is ahead of its rate. Without a follower's quota, a leader sends a whole window's bytes at once,
+/// and then waits for the next window. A backlog that takes several is half a window ahead on average.
+#[doc(hidden)]
+#[must_use]
+pub fn leader_burst(rate: u64, backlog: u64) -> u64 {
+    let window = rate * (WINDOW / 1_000 - 1);
+    if backlog <= window { window } else { window / 2 }
 }
 
 /// The rate at which a broker may replicate.

@@ -39,6 +39,8 @@ pub(crate) struct Status {
     /// Whether a leader accepts writes without `acks=all`, and commits none because its ISR is below the minimum.
     pub(crate) holds_records: bool,
     pub(crate) is_rebalancing: bool,
+    /// Only noted in a run with sizes.
+    pub(crate) lacks_copies: bool,
 }
 
 impl Status {
@@ -52,6 +54,8 @@ impl Status {
             is_readable: user_partitions(cluster).all(|id| cluster.serves_consumer(id)),
             holds_records: !acknowledges_all
                 && user_partitions(cluster).any(|id| cluster.holds_records(id)),
+            lacks_copies: cluster.has_sizes()
+                && user_partitions(cluster).any(|id| cluster.lacks_copies(id)),
             is_rebalancing: cluster.groups().any(GroupStatus::is_rebalancing),
         }
     }

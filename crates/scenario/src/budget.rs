@@ -5,12 +5,16 @@
 //! ends at the same place on every machine.
 
 use highwater_engine::{Cluster, Event, Fact};
+use highwater_protocol::lag::Millis;
 
 use crate::condition::Claim;
 
 /// The work of a whole run, from its start through everything that was done to it: some 200 000 steps of
 /// three brokers and one partition, 12 000 of 32 brokers and 64 partitions.
 pub const WORK_MAX: u32 = 2_000_000;
+
+/// The longest wait: a week. Only a run with sizes skips enough time to get there.
+pub(crate) const WAIT_MAX: Millis = 7 * 24 * 3_600_000;
 
 /// The most replicas of all partitions together, with those that topics get later: each is drawn.
 pub const REPLICAS_MAX: usize = 640;
@@ -48,6 +52,9 @@ pub(crate) fn reads_records(claim: &Claim) -> bool {
         | Claim::IsrSettled(_)
         | Claim::UnderMinIsr(_)
         | Claim::Leo(..)
+        | Claim::Backlog(..)
+        | Claim::DiskUsed(..)
+        | Claim::FallingBehind(..)
         | Claim::Hw(..)
         | Claim::Up(_)
         | Claim::Down(_)

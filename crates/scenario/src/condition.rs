@@ -231,6 +231,15 @@ pub enum Claim {
     All(Vec<Condition>),
     /// At least one of these holds.
     Any(Vec<Condition>),
+    /// The bytes of the leader's log that a replica lacks.
+    #[doc(hidden)]
+    Backlog(PartitionId, BrokerId, u64),
+    /// The bytes in a broker's log directories.
+    #[doc(hidden)]
+    DiskUsed(BrokerId, u64),
+    /// A follower fetches as fast as it can, and gains nothing.
+    #[doc(hidden)]
+    FallingBehind(PartitionId, BrokerId),
 }
 
 /// What can stand in the place of `=`.
@@ -291,7 +300,9 @@ impl Claim {
             | Claim::Verdicts(number) => Some(i64::from(*number)),
             Claim::OfGroup(_, claim) => claim.number(),
             Claim::Apart(_, _, records) => Some(*records),
-            Claim::Oldest(_, _, ms) => i64::try_from(*ms).ok(),
+            Claim::Oldest(.., number) | Claim::Backlog(.., number) | Claim::DiskUsed(_, number) => {
+                i64::try_from(*number).ok()
+            }
             _ => None,
         }
     }

@@ -181,7 +181,7 @@ impl<'a> Writer<'a> {
             return Some(text);
         }
         // A broker that the user has added and that has no replica has no role either, so the text needs its id.
-        let text = with_brokers(&text, self.timeline.last());
+        let text = with_brokers(&text, &self.timeline.state_at(0));
         let is_same =
             |parsed: Scenario| parsed.controllers() == self.timeline.model().controllers();
         Scenario::parse(&text).is_ok_and(is_same).then_some(text)
@@ -226,6 +226,7 @@ impl<'a> Writer<'a> {
             | Command::Slow(..)
             | Command::Host(..)
             | Command::ReplaceDisk(_)
+            | Command::RetireBroker(_)
             | Command::Flush(_) => 1,
             _ => 0,
         };

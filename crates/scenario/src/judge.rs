@@ -64,6 +64,7 @@ fn is_true(cluster: &Cluster, claim: &Claim) -> bool {
             .registration(*partition)
             .is_some_and(|known| known.recovery == LeaderRecoveryState::Recovering),
         Claim::Fetching(partition, broker) => is_fetching(cluster, *partition, *broker),
+        Claim::FallingBehind(partition, broker) => cluster.is_falling_behind(*broker, *partition),
         Claim::Up(broker) => cluster.broker(*broker).is_some_and(|broker| broker.is_up()),
         Claim::Down(broker) => cluster.broker(*broker).is_some_and(|broker| !broker.has_process()),
         Claim::Fenced(broker) => {
@@ -209,6 +210,10 @@ fn refusal(cluster: &Cluster, command: &Command) -> Option<Option<ErrorCode>> {
 
 fn measured_of_replica(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
     Some(match claim {
+        Claim::Backlog(partition, broker, _) => {
+            Claim::Backlog(*partition, *broker, cluster.backlog(*broker, *partition)?)
+        }
+        Claim::DiskUsed(broker, _) => Claim::DiskUsed(*broker, cluster.hosts().disk_used(*broker)),
         Claim::Leo(partition, broker, _) => {
             let log = &cluster.replica(*broker, *partition)?.log;
             Claim::Leo(*partition, *broker, log.end())

@@ -160,6 +160,16 @@ impl Scenario {
         is_free_play: bool = it.script.is_empty();
     }
 
+    /// Whether a preload or some traffic is given in bytes.
+    #[must_use]
+    pub fn has_sizes(&self) -> bool {
+        !self.deployment.capacity.0.preloads.is_empty()
+            || self
+                .script
+                .iter()
+                .any(|it| matches!(it.action.command(), Some(Command::StartSizedTraffic(_))))
+    }
+
     /// Whether a producer takes the defaults of a library at some point.
     pub(crate) fn names_client(&self) -> bool {
         let sets_client = |it: &Statement| {
@@ -189,7 +199,9 @@ impl Scenario {
     /// Whether a partition has to be named: there are others, or it is the one that a group's offsets are in.
     #[must_use]
     pub fn must_name(&self, id: PartitionId) -> bool {
-        own_partitions(&self.topics) != 1 || self.group.is_some_and(|group| group.offsets == id)
+        own_partitions(&self.topics) != 1
+            || self.partition(id).is_some_and(|(topic, _)| topic.is_created_later())
+            || self.group.is_some_and(|group| group.offsets == id)
     }
 
     /// The topic and partition number of a partition.

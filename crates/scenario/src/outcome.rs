@@ -1,5 +1,10 @@
 //! What a run cost: the fate of its records, and for how long its partitions were unavailable.
 
+mod bytes;
+
+#[doc(hidden)]
+pub use bytes::{Amounts, ByteOutcome};
+
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
@@ -73,6 +78,10 @@ pub struct RunOutcome {
     pub rebalancing: Millis,
     /// How much of the script the numbers cover.
     pub completion: Completion,
+    /// The outcome in bytes, if the run has sizes.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bytes: Option<ByteOutcome>,
 }
 
 /// How much of a script was played. Only a complete run shows that a failure is harmless.
@@ -122,7 +131,7 @@ impl Timeline {
             let periods = self.recording().availability.periods(state.now());
             periods.filter(|(_, status)| applies(*status)).map(|(it, _)| it.end - it.start).sum()
         };
-        let acks = self.acks();
+        let (acks, records) = (self.acks(), RunOutcome::of_records(state));
         let mut latencies: Vec<Millis> = state.ledger().ack_latencies().map(|(_, ms)| ms).collect();
         let replicas = user_partitions(state).filter_map(|id| state.registration(id));
         RunOutcome {
@@ -130,13 +139,19 @@ impl Timeline {
             without_leader: time(&|status| !status.has_leader),
             without_reads: time(&|status| !status.is_readable),
             rebalancing: time(&|status| status.is_rebalancing),
-            ack_latency_p50: percentile(&mut latencies, 50),
-            ack_latency_p99: percentile(&mut latencies, 99),
+            ack_latency_p50: bytes::latency_percentile(state, 50)
+                .or_else(|| percentile(&mut latencies, 50)),
+            ack_latency_p99: bytes::latency_percentile(state, 99)
+                .or_else(|| percentile(&mut latencies, 99)),
             storage_factor: replicas.map(|it| it.replicas.len() as u8).max().unwrap_or(0),
             skipped: skipped(state),
             lag: group_lag(state),
             completion: self.completion(),
-            ..RunOutcome::of_records(state)
+            bytes: records.bytes.map(|it| ByteOutcome {
+                with_fewer_copies: time(&|status| status.lacks_copies),
+                ..it
+            }),
+            ..records
         }
     }
 
@@ -154,6 +169,7 @@ impl RunOutcome {
         let mut outcome = RunOutcome {
             unknown: cluster.traffic().buffered(),
             ends_without_leader: lacks_leader(cluster),
+            bytes: ByteOutcome::of(cluster),
             ..RunOutcome::default()
         };
         for batch in written(cluster) {

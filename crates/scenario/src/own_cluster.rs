@@ -1,6 +1,7 @@
 //! A cluster that the user has shaped: changing it, and fitting a script to its partitions and clients.
 
 mod clients;
+mod load;
 mod sites;
 
 use std::rc::Rc;
@@ -15,6 +16,7 @@ use highwater_protocol::internal_topics::REPLICATION_FACTOR;
 use highwater_protocol::lag::Millis;
 
 pub use clients::ProducerSetup;
+pub use load::Load;
 pub use sites::SiteLayout;
 
 use crate::failures::Failure;
@@ -25,6 +27,8 @@ use crate::settings::{Setting, Settings};
 /// The most partitions that the playground offers.
 pub const PARTITIONS_MAX: u8 = 6;
 
+/// The topic that a user can create.
+pub const NEW_TOPIC: &str = "payments";
 /// The name of a cluster that the user has shaped.
 const SLUG: &str = "my-cluster";
 
@@ -47,6 +51,8 @@ pub enum ClusterChange {
     Retries(Option<u32>),
     /// The producer's `enable.idempotence`; `None` is the client's default.
     Idempotence(Option<Idempotence>),
+    /// The data, the write rate and the copy speed.
+    Load(Option<Load>),
 }
 
 /// A scenario on a changed cluster.
@@ -69,9 +75,11 @@ impl Scenario {
         let is_own = self.is_own_cluster || Failure::named(&self.slug).is_some();
         let others = self.topics.iter().skip(1);
         is_own
-            && self.preloads.is_empty()
+            && (self.preloads.is_empty() || Load::of(self).is_some())
             && self.topics.first().is_some_and(|topic| *topic.name != *OFFSETS_TOPIC)
-            && others.into_iter().all(|topic| *topic.name == *OFFSETS_TOPIC)
+            && others
+                .into_iter()
+                .all(|topic| *topic.name == *OFFSETS_TOPIC || topic.is_created_later())
     }
 
     /// The same script on a changed cluster, which has the brokers and the release of these settings. Without a change,
@@ -85,12 +93,24 @@ impl Scenario {
         if !self.has_changeable_cluster() {
             return None;
         }
+        if let Some(roomier) = self.with_room_for_new_topic() {
+            return roomier.on_changed_cluster(change, settings);
+        }
         let mut settings = *settings;
         let mut producer = ProducerSetup::of(self);
         let mut new = self.as_own_cluster();
         match change {
             Some(ClusterChange::Brokers(count)) => settings = settings.with_brokers(Some(count)),
-            Some(ClusterChange::Partitions(count)) => new.set_partitions(count.into()),
+            Some(ClusterChange::Partitions(count)) => {
+                new.set_partitions(count.into());
+                if let Some(load) = Load::of(self) {
+                    new.set_load(Some(load));
+                }
+            }
+            Some(ClusterChange::Load(load)) => {
+                new.set_load(load);
+                producer.write_rate = load.map(|it| it.write_rate);
+            }
             Some(ClusterChange::Consumers(count)) => {
                 settings = settings.with(Setting::Consumers, None);
                 new.group.get_or_insert_with(default_group).consumers = count;
@@ -133,6 +153,20 @@ impl Scenario {
     pub fn group_settings(&self, settings: &Settings) -> Settings {
         let group = self.group.or_else(|| Some(default_group()));
         Scenario { group, ..self.clone() }.effective_settings(settings).of_group()
+    }
+
+    /// The same with [`NEW_TOPIC`], if its script creates a topic after the last.
+    fn with_room_for_new_topic(&self) -> Option<Scenario> {
+        let next = PartitionId(self.partition_count() as u16);
+        self.script.iter().find(|it| matches!(it.action.command(), Some(Command::CreateTopic { topic, .. }) if *topic == next))?;
+        let min_insync_replicas = self.deployment.min_insync_replicas;
+        let mut new = self.clone().with_topic(TopicSetup {
+            partitions: 0,
+            min_insync_replicas,
+            ..TopicSetup::named(NEW_TOPIC.into())
+        });
+        Rc::make_mut(&mut new.deployment).inheriting_topics.insert(NEW_TOPIC.into());
+        Some(new)
     }
 
     fn as_own_cluster(&self) -> Scenario {
@@ -188,9 +222,11 @@ impl Scenario {
             let replication_factor = REPLICATION_FACTOR.min(brokers);
             let deployment = Rc::make_mut(&mut self.deployment);
             deployment.brokers.offsets_replication_factor = Some(replication_factor);
-            self.topics.truncate(1);
-            self.topics
-                .push(TopicSetup { replication_factor, ..TopicSetup::named(OFFSETS_TOPIC.into()) });
+            self.topics.retain(|topic| *topic.name != *OFFSETS_TOPIC);
+            self.topics.insert(
+                1,
+                TopicSetup { replication_factor, ..TopicSetup::named(OFFSETS_TOPIC.into()) },
+            );
         }
     }
 }

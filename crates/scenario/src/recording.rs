@@ -3,6 +3,8 @@
 //! A recording only grows. Full chunks are shared between recordings that have a beginning in
 //! common, so a fork costs a few pointers. Any state is a keyframe stepped forward.
 
+mod waiting;
+
 use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
@@ -21,8 +23,6 @@ use crate::outcome::holds_offsets;
 const CHUNK: usize = 64;
 /// The most keyframes, fewer where they are large; above, every second one goes.
 const KEYFRAMES_MAX: usize = 128;
-/// How long a cluster gets to become quiet, in simulated ms.
-const SETTLE_MS_MAX: Millis = 60_000;
 
 /// One step of a cluster: from one position to the next.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -48,6 +48,9 @@ pub enum FrameCause {
     Command(Rc<Command>),
     /// Time passed and nothing happened.
     Time,
+    /// Time was skipped, in which only bytes moved.
+    #[doc(hidden)]
+    Skip,
 }
 
 struct Chunk {
@@ -133,11 +136,6 @@ impl Recording {
         for _ in parts.filter(|part| budget::reads_records(&part.claim)) {
             self.look(0);
         }
-    }
-
-    /// Steps up to a position, as long as the run is live.
-    pub(crate) fn extend_to(&mut self, position: usize) {
-        while self.len < position && self.is_live() && !self.is_full() && self.step() {}
     }
 
     /// Whether traffic runs, or waits for its producer to be started again.
@@ -302,34 +300,6 @@ impl Recording {
         Ok(())
     }
 
-    /// Lets so much time pass, with what happens in it.
-    pub(crate) fn go_on(&mut self, ms: Millis) {
-        let until = self.head.now().saturating_add(ms);
-        while !self.is_full() && self.head.next_at().is_some_and(|at| at <= until) {
-            self.step();
-        }
-        if self.head.now() < until && !self.is_full() {
-            self.head.run_until(until, &mut self.scratch);
-            self.push(FrameCause::Time, StepKind::Other);
-        }
-    }
-
-    /// Steps until the cluster is quiet, at most for as long as it gets and up to a position. Says
-    /// whether the position was not what ended it.
-    pub(crate) fn settle(&mut self, position: usize) -> bool {
-        let until = self.head.now().saturating_add(SETTLE_MS_MAX);
-        while !self.is_full()
-            && self.head.next_at().is_some_and(|at| at <= until)
-            && !self.head.is_quiet()
-        {
-            if position <= self.len {
-                return false;
-            }
-            self.step();
-        }
-        true
-    }
-
     /// Notes what just became of `head`, with the events in `scratch`, which is left empty.
     fn push(&mut self, cause: FrameCause, kind: StepKind) {
         if kind == StepKind::Other {
@@ -368,7 +338,7 @@ impl Recording {
         let least = match cause {
             // A reader who did something stops there, even if nothing came of it at once.
             FrameCause::Command(_) => Weight::Meaningful,
-            FrameCause::Step | FrameCause::Time => Weight::Detail,
+            FrameCause::Step | FrameCause::Time | FrameCause::Skip => Weight::Detail,
         };
         let weight = events.iter().map(|event| event.fact.weight()).fold(least, Ord::max);
         let (at, work) = (self.head.now(), self.work);
@@ -404,6 +374,7 @@ fn replay(state: &mut Cluster, frame: &Frame, events: &mut Vec<Event>) {
             // It was accepted in this very state when it was recorded.
             let _ = state.submit(command, events);
         }
+        FrameCause::Skip => state.skip(frame.at - state.now(), events),
         FrameCause::Time => state.run_until(frame.at, events),
     }
 }

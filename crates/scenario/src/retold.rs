@@ -80,7 +80,7 @@ fn script(timeline: &Timeline) -> Vec<Statement> {
     for (position, frame) in timeline.frames().enumerate() {
         let command = match &frame.cause {
             FrameCause::Command(command) => Some(Action::Command((**command).clone())),
-            FrameCause::Step | FrameCause::Time => None,
+            FrameCause::Step | FrameCause::Time | FrameCause::Skip => None,
         };
         let said = says.next_if(|(from, _)| *from <= position);
         let said = said.map(|(_, text)| Action::Say(text.clone()));

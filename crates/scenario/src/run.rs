@@ -13,9 +13,11 @@ pub use result::{Executed, Expectation, Held, ScriptEnd};
 
 use std::rc::Rc;
 
+use highwater_engine::Cluster;
 use highwater_engine::Refusal;
 use highwater_protocol::lag::Millis;
 
+use crate::budget::WAIT_MAX;
 use crate::condition::{Claim, Condition};
 use crate::deviation::{Deviation, DeviationKind};
 use crate::fit::Fit;
@@ -31,6 +33,34 @@ use lookahead::{Forecast, Lookahead};
 
 /// How long an `until` waits, in simulated ms: 5 minutes.
 const UNTIL_MS_MAX: Millis = 300_000;
+
+/// When an `until` gives up. With sizes it waits for up to a week, as long as a copy goes on or time can be skipped.
+struct Deadline {
+    at: Millis,
+    latest: Millis,
+    skipped: Millis,
+}
+
+impl Deadline {
+    fn starting(cluster: &Cluster) -> Deadline {
+        let now = cluster.now();
+        Deadline {
+            at: now + UNTIL_MS_MAX,
+            latest: now + WAIT_MAX,
+            skipped: now - cluster.node_time(),
+        }
+    }
+
+    fn allows_step(&mut self, cluster: &Cluster) -> bool {
+        let skipped = cluster.now() - cluster.node_time();
+        if cluster.has_sizes()
+            && (std::mem::replace(&mut self.skipped, skipped) < skipped || cluster.is_rebuilding())
+        {
+            self.at = self.latest.min(cluster.now() + UNTIL_MS_MAX);
+        }
+        cluster.next_at().is_some_and(|at| at <= self.at)
+    }
+}
 
 /// Plays a whole script. Only under [`Fit::Authored`] does a failed wait or a refused command end it.
 pub(crate) fn play(
@@ -239,9 +269,16 @@ impl ScriptPlayer<'_> {
             if self.recording.head().next_at().is_none_or(|at| until < at) {
                 break;
             }
-            self.recording.step();
+            self.proceed(until, None);
         }
         self.recording.go_on(until - self.recording.head().now());
+    }
+
+    fn proceed(&mut self, until: Millis, wanted: Option<&Condition>) -> bool {
+        let ends = |state: &Cluster| {
+            self.stops.iter().map(|(_, it)| it).chain(wanted).any(|it| judge::holds(state, it))
+        };
+        self.recording.proceed(until, Some(&ends))
     }
 
     fn reveal(&mut self) {
@@ -292,15 +329,16 @@ impl ScriptPlayer<'_> {
 
     fn until(&mut self, line: u32, condition: &Condition) -> Result<(), ScriptEnd> {
         self.waited_for = None;
-        let deadline = self.recording.head().now() + UNTIL_MS_MAX;
+        let mut deadline = Deadline::starting(self.recording.head());
         while !judge::holds(self.recording.head(), condition) {
             self.recording.evaluate([condition]);
             self.still_short_enough(line)?;
             if self.is_stopped() {
                 return Ok(());
             }
-            let in_time = self.recording.head().next_at().is_some_and(|at| at <= deadline);
-            if !in_time || !self.recording.step() {
+            if !deadline.allows_step(self.recording.head())
+                || !self.proceed(deadline.latest, Some(condition))
+            {
                 return Err(ScriptEnd::Stuck { line, condition: condition.clone() });
             }
         }

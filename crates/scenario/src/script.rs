@@ -70,6 +70,15 @@ pub struct TopicSetup {
 }
 
 impl TopicSetup {
+    /// Whether only a `create-topic` makes it.
+    pub(crate) fn is_created_later(&self) -> bool {
+        self.partitions == 0
+    }
+
+    pub(crate) fn replica_count(&self) -> usize {
+        self.assignments.len() * usize::from(self.replication_factor)
+    }
+
     /// A topic of one partition with one replica, and no other settings.
     #[doc(hidden)]
     #[must_use]
@@ -153,12 +162,16 @@ impl Action {
     }
 }
 
+/// Into how many records a preload with a size is divided by default.
+pub(crate) const SIZED_PRELOAD_RECORDS: u32 = 10;
+
 /// The topic that the offsets of groups are in.
 pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
 
-/// How many partitions there are beside Kafka's own.
+/// How many partitions there are beside Kafka's own and those of topics that are created later.
 pub(crate) fn own_partitions(topics: &[TopicSetup]) -> usize {
-    let own = topics.iter().filter(|topic| &*topic.name != OFFSETS_TOPIC);
+    let own =
+        topics.iter().filter(|topic| &*topic.name != OFFSETS_TOPIC && !topic.is_created_later());
     own.map(|topic| topic.assignments.len()).sum()
 }
 

@@ -2,6 +2,7 @@
 
 mod authoring;
 mod budget;
+mod capacity;
 #[path = "support/commands.rs"]
 mod commands;
 mod conformance;

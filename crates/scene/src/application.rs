@@ -79,6 +79,7 @@ pub struct SceneSnapshot {
     /// Where the producer and the consumer wait for a response, by partition. It can be a former leader.
     pub(crate) requests: BTreeMap<(Node, u16), u8>,
     pub(crate) panels: Vec<ApplicationPanel>,
+    pub(crate) sizes: BTreeMap<u8, crate::sizes::BrokerSizes>,
 }
 
 impl SceneSnapshot {

@@ -20,6 +20,7 @@ mod links;
 mod nodes;
 mod panels;
 mod peers;
+mod progress;
 mod racks;
 mod records;
 mod remarks;
@@ -224,6 +225,7 @@ impl<'a> Diagram<'a> {
         }));
         parts.extend(hosts::describe(self));
         parts.extend(headings::describe(self));
+        parts.extend(progress::describe(self));
         parts.extend(group::describe(self));
         parts.extend(panels::describe(self));
         parts.extend(nodes::describe(self));

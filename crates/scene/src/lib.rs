@@ -18,6 +18,7 @@ pub mod draw;
 pub mod layout;
 pub mod mark;
 pub mod model;
+mod sizes;
 pub mod sketch;
 pub mod svg;
 

@@ -30,6 +30,10 @@ pub(crate) enum Family {
     Retention,
     /// The defaults of client libraries.
     Libraries,
+    /// Bytes, speeds and long waits.
+    Sizes,
+    /// Brokers and topics that come and go.
+    Growth,
     /// Faults after which Kafka may lose acknowledged records.
     Destructive,
 }
@@ -111,6 +115,13 @@ kinds! { a;
     C::CancelReassignment(_) => Admin, 2, C::CancelReassignment(a.partition());
     C::SetMinInsyncReplicas(..) => Admin, 1, C::SetMinInsyncReplicas(a.topic(), a.pick(&[1, 2, 3]));
     C::Grow(..) => Admin, 1, a.grow();
+
+    C::AddBroker(..) => Growth, 2, a.add_broker();
+    C::RetireBroker(_) => Growth, 2, C::RetireBroker(a.broker());
+    C::CreateTopic { .. } => Growth, 2, a.create_topic();
+
+    C::StartSizedTraffic(_) => Sizes, 4, a.sized_traffic();
+    C::Host(_, Host::Limit(..)) => Sizes, 6, a.limit();
 
     C::StartTraffic(_) => Traffic, 3, C::StartTraffic(a.traffic());
     C::StartTopicTraffic(..) => Traffic, 1, a.topic_traffic();

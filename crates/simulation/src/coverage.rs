@@ -29,6 +29,7 @@ macro_rules! facts {
 
 facts! {
     with_rule:
+        LogRecoveryStarted, Overtaken,
         ProduceSent, Appended, Recognized, Acked, Refused, Unknown, WillRetry, LeaderLearned,
         Consumed, ConsumerStarted, OffsetWithheld, ConsumerReset, TransactionEnded, FetchSent,
         FetchNoted, FetchAnswered, FetchRefused, DivergenceReported, EpochAsked, EpochAnswered,
@@ -50,7 +51,8 @@ facts! {
         ControllerEmptied, MaxInFlightSet, ProducerCrashed, ProducerStarted, TransactionBegun,
         HostChanged, ApplicationConfigured, RetentionSet, DuplicateSkipped, ResultDiscarded,
         MemberPaused, MemberResumed, PositionSet, SnapshotTaken, SnapshotLoaded, GateClosed,
-        GateOpened, WriteHeld, EventRelayed, ClientSet, Restored;
+        GateOpened, WriteHeld, EventRelayed, ClientSet, Restored, TimeSkipped, DiskFilled, BrokerAdded,
+        RetirementStarted, Drained;
 }
 
 /// What has been reached. Every kind of event that it counts has also been worded and drawn.

@@ -42,6 +42,8 @@ pub enum Property {
     Drawn,
     /// What is said and drawn about a run is true of it.
     Meaning,
+    /// Followers get no more bytes than networks and disks can carry, and no record without its bytes.
+    WithinCapacity,
 }
 
 /// A property that does not hold.

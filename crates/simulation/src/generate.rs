@@ -26,6 +26,12 @@ const TRANSITION_WAIT_MAX: Millis = 12_000;
 /// One seed in so many plays a release instead of a generation.
 const RELEASE_EVERY: u64 = 3;
 
+/// Families that one seed in so many has, unless it is given a generation.
+const BY_SEED: [(Family, u64); 2] = [(Family::Sizes, 7), (Family::Growth, 11)];
+
+/// The pace of a run with sizes, whose longest waits can be skipped.
+const SIZED_PACE: &[u32] = &[0, 60, 60, 1_200, 1_200, 1_200, 12_000, 12_000, 12_000, 200_000];
+
 /// Which faults a seed may choose.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Faults {
@@ -49,17 +55,28 @@ pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults
     let (families, setup) = if faults == Faults::Failovers {
         (Vec::new(), setup::one_partition(&mut random, kafka))
     } else {
-        let families = families(&mut random, kafka, faults);
+        let mut families = families(&mut random, kafka, faults);
+        if generation.is_none() {
+            families.extend(
+                BY_SEED
+                    .iter()
+                    .filter(|(_, every)| seed % every == every - 1)
+                    .map(|(family, _)| family),
+            );
+        }
         let setup = setup::lines(&mut random, kafka, &families);
         (families, setup)
     };
     let mut text = format!("scenario seed-{seed}{setup}");
     // A `grow` line makes room for the partitions that commands can add.
-    let room = if families.contains(&Family::Admin) {
+    let mut room = if families.contains(&Family::Admin) {
         format!("grow {} to=4", setup::TOPIC)
     } else {
         String::new()
     };
+    if families.contains(&Family::Growth) {
+        room += "\ncreate-topic v rf=1 min.insync.replicas=1 unclean.leader.election.enable=false";
+    }
     // Whatever fails here fails again when the text is played, and is reported there.
     let _ = catch_panic(|| {
         let (scenario, cluster) = run::deploy(&format!("{text}{room}"))?;
@@ -126,7 +143,11 @@ impl Mix {
                 choices.extend(std::iter::repeat_n(kind.choose, kind.weight * emphasis));
             }
         }
-        Mix { choices, pace: random.pick(&PACES), is_reactive: random.one_in(2) }
+        Mix {
+            choices,
+            pace: if families.contains(&Family::Sizes) { SIZED_PACE } else { random.pick(&PACES) },
+            is_reactive: random.one_in(2),
+        }
     }
 
     fn failovers() -> Mix {
@@ -207,7 +228,7 @@ fn advance(cluster: &mut Cluster, until: Millis, is_wanted: impl Fn(&Event) -> b
             cluster.run_until(until, &mut events);
             return true;
         }
-        cluster.step(&mut events);
+        cluster.step_or_skip(until, &mut events);
         events.iter().any(&is_wanted)
     })
 }

@@ -1,5 +1,6 @@
 //! What has to hold after every step.
 
+mod bytes;
 mod groups;
 mod logs;
 mod quorum;
@@ -33,6 +34,7 @@ pub(crate) struct Invariants {
     records: records::Records,
     quorum: quorum::Quorum,
     groups: groups::Groups,
+    bytes: bytes::Bytes,
 }
 
 impl Invariants {
@@ -47,6 +49,7 @@ impl Invariants {
             now: cluster.now(),
             events: cluster.event_count(),
             logs: Default::default(),
+            bytes: Default::default(),
             records: Default::default(),
             quorum: Default::default(),
             groups: Default::default(),
@@ -57,7 +60,9 @@ impl Invariants {
     pub(crate) fn note_command(&mut self, command: &Command, cluster: &Cluster) {
         self.may_lose_records |= match command {
             // Hazards 1 to 4 of docs/hazards.md.
-            Command::Reassign(..) | Command::SetMinInsyncReplicas(..) => self.kafka.has_elr(),
+            Command::Reassign(..)
+            | Command::RetireBroker(_)
+            | Command::SetMinInsyncReplicas(..) => self.kafka.has_elr(),
             // On a combined node these also hit the broker.
             Command::StopController(_, Stop::PowerCut) | Command::ReplaceControllerDisk(_) => {
                 cluster.deployment().is_combined
@@ -100,6 +105,7 @@ impl Invariants {
             self.records.check(cluster, event)?;
         }
         self.logs.check(cluster)?;
+        self.bytes.check(cluster, events)?;
         self.quorum.check(cluster, events)?;
         self.groups.note(cluster, events);
         groups::check(self, cluster, events)

@@ -13,6 +13,7 @@ mod picture;
 mod reasons;
 mod results;
 mod said;
+mod sizes;
 mod state;
 mod status;
 mod why;

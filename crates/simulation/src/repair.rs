@@ -1,6 +1,7 @@
 //! Undoes every fault, as an operator would.
 
 use highwater_engine::application::ApplicationCommand;
+use highwater_engine::capacity::Limit;
 use highwater_engine::command::{Election, ProducerCommand};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Command, Fact, Stop};
@@ -22,6 +23,7 @@ pub(crate) fn repair(run: &mut Run) -> Checked {
     for broker in cluster.brokers() {
         let actions = [HostAction::Resume, HostAction::RepairDisk, HostAction::Throttle(None)];
         commands.extend(actions.map(|action| Command::Host(broker.id, action)));
+        commands.extend(Limit::ALL.map(|it| Command::Host(broker.id, HostAction::Limit(it, None))));
         commands.extend((broker.slow > 0).then_some(Command::Slow(broker.id, 0)));
     }
     let slow = cluster.members().iter().filter(|member| member.slow > 0);

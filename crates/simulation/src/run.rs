@@ -81,7 +81,7 @@ impl Run {
                 Action::Wait(ms) => self.wait(*ms)?,
                 Action::Steps(count) => {
                     self.played.push(format!("steps {count}"));
-                    (0..*count).try_for_each(|_| self.step())?;
+                    (0..*count).try_for_each(|_| self.step(0))?;
                 }
                 action => {
                     let Some(command) = action.command() else { continue };
@@ -122,15 +122,15 @@ impl Run {
         while let Some(at) = self.cluster.next_at().filter(|at| *at <= until) {
             steps_at_once = if at == self.cluster.now() { steps_at_once + 1 } else { 0 };
             ensure!(steps_at_once < STEPS_AT_ONCE_MAX, EventOrder, "time stands still at {at} ms");
-            self.step()?;
+            self.step(until)?;
         }
         self.cluster.run_until(until, &mut self.events);
         Ok(())
     }
 
-    fn step(&mut self) -> Checked {
+    fn step(&mut self, skip_until: Millis) -> Checked {
         let seen = self.events.len();
-        self.cluster.step(&mut self.events);
+        self.cluster.step_or_skip(skip_until, &mut self.events);
         self.invariants.check(&self.cluster, &self.events[seen..])
     }
 

@@ -26,7 +26,10 @@ pub(crate) fn lines(random: &mut Random, kafka: KafkaVersion, families: &[Family
     if families.contains(&Family::Groups) {
         setup.group();
     }
-    if setup.random.one_in(2) {
+    if families.contains(&Family::Sizes) {
+        setup.line(format_args!("preload {TOPIC}-0 name=old"));
+        setup.set("size", &["20MB", "500MB", "3GB"]);
+    } else if setup.random.one_in(2) {
         setup.line(format_args!("preload {TOPIC}-0 name=old records=3 epoch=2"));
     }
     setup.text + "\n"
@@ -115,6 +118,10 @@ impl Setup<'_> {
         }
         self.sometimes(6, "min.insync.replicas", &[brokers.min(2)]);
         self.sometimes(6, "placement", &[1, 5, 17]);
+        if self.families.contains(&Family::Sizes) {
+            self.sometimes(2, "network.speed", &["10MB/s", "50MB/s"]);
+            self.sometimes(3, "disk.speed", &["20MB/s", "200MB/s"]);
+        }
     }
 
     fn timings(&mut self) {
@@ -177,7 +184,12 @@ impl Setup<'_> {
             self.sometimes(6, "flush.messages", &[1, 3]);
             self.sometimes(6, "flush.ms", &[500, 5_000]);
         }
-        if self.families.contains(&Family::Retention) {
+        if self.families.contains(&Family::Sizes) {
+            self.sometimes(2, "segment.bytes", &["5MB", "100MB"]);
+            if self.families.contains(&Family::Retention) {
+                self.set("retention.bytes", &["30MB", "400MB"]);
+            }
+        } else if self.families.contains(&Family::Retention) {
             self.set("segment.records", &[1, 2, 5]);
             if self.sometimes(2, "cleanup.policy", &["compact", "compact,delete"]) {
                 self.sometimes(2, "delete.retention.ms", &[10_000]);

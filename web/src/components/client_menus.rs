@@ -1,8 +1,10 @@
 //! The controls in the menus of the producer and the consumers.
 
+use highwater_engine::capacity::WRITE_RATE_MAX;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::traffic::{Partitioning, TrafficPlan};
 use highwater_engine::{Cluster, Node};
+use highwater_phrase::capacity;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, menus as words};
 use highwater_playground::actions::{
@@ -50,6 +52,20 @@ pub(super) fn producer(ui: &Ui) -> Html {
 fn traffic(ui: &Ui, state: &Cluster, plan: TrafficPlan) -> Html {
     let lang = ui.lang;
     let start = |plan: TrafficPlan| Intent::Adjust(Action::Do(plan.into()));
+    if let Some(rate) = plan.bytes {
+        let initial = ProducerSetup::of(ui.store().scenario()).write_rate.unwrap_or(rate);
+        let rates =
+            [1, 2, 5, 10].into_iter().filter(|it| it * initial <= WRITE_RATE_MAX).map(|factor| {
+                let bytes = factor * initial;
+                (
+                    format!("rate-{factor}x"),
+                    capacity::speed(bytes),
+                    bytes == rate,
+                    start(TrafficPlan { bytes: Some(bytes), ..plan }),
+                )
+            });
+        return ui.segments(&capacity::write_rate(lang), rates);
+    }
     let mut rates = Vec::from_iter(RATES.into_iter().chain([plan.traffic.rate]));
     rates.sort_unstable();
     rates.dedup();

@@ -20,7 +20,7 @@ const VOTERS: [u8; 3] = [1, 3, 5];
 pub(super) fn controls(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let (cluster, scenario) = (store.timeline().last(), store.scenario());
-    let brokers = (cluster.brokers().len() as u8, READER_BROKERS_MAX as u8);
+    let brokers = (store.timeline().state_at(0).brokers().len() as u8, READER_BROKERS_MAX as u8);
     let brokers =
         count(ui, "brokers", Label::Brokers.text(lang).into(), brokers, ClusterChange::Brokers);
     if !store.has_changeable_cluster() {
@@ -33,6 +33,7 @@ pub(super) fn controls(ui: &Ui) -> Html {
             { brokers }
             { count(ui, "partitions", words::partitions_label(lang), partitions, ClusterChange::Partitions) }
             { count(ui, "consumers", words::consumers_label(lang), consumers, ClusterChange::Consumers) }
+            { super::load::controls(ui) }
             { controllers(ui, cluster) }
             { sites(ui, cluster) }
             <p class="hint">{ words::replays(lang) }</p>

@@ -1,7 +1,7 @@
 //! The sentence below the picture.
 
-use highwater_phrase::Label;
 use highwater_phrase::playground::{self, Text};
+use highwater_phrase::{Label, capacity};
 use highwater_playground::caption::Kind;
 use highwater_playground::label::short_duration;
 use yew::prelude::*;
@@ -15,7 +15,10 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     let now = store.now();
     // Traffic soon pushes the lost records out of the picture.
     let is_milestone = store.timeline().is_live() && now.event.is_some();
-    let lost = if is_milestone { store.timeline().score_at(store.position()).lost } else { 0 };
+    let lost = is_milestone
+        .then(|| store.timeline().score_at(store.position()))
+        .filter(|it| it.lost > 0)
+        .map(|it| it.amounts().lost);
     let is_welcome = now.sentence.what == Text::Welcome.text(ui.lang);
     // The usual hint suggests a failure, which does not count in a challenge.
     let (what, why) = if is_welcome && store.challenge.is_some() {
@@ -30,7 +33,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
                 <p class="what">
                     if is_milestone && now.kind != Kind::Status { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
                     { what }
-                    if lost > 0 { <span class="loss">{ " " }{ playground::lost_so_far(ui.lang, lost) }</span> }
+                    if let Some(lost) = lost { <span class="loss">{ " " }{ capacity::lost_so_far(ui.lang, lost) }</span> }
                 </p>
                 <p class="why">{ why }</p>
                 if store.options.detailed { <ul class="also">for what in &now.others { <li>{ what }</li> }</ul> }

@@ -4,7 +4,7 @@ use highwater_engine::PartitionId;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang, menus as words, picture};
 use highwater_playground::operations::{Operation, Operations};
-use highwater_protocol::BrokerList;
+use highwater_protocol::{BrokerId, BrokerList};
 use highwater_scenario::outcome::user_partitions;
 use yew::prelude::*;
 
@@ -75,7 +75,50 @@ pub(crate) fn Operate(ui: &Ui) -> Html {
                 }) }
                 { list(operations.settings(minimum).into()) }
             </div>
+            <OnCluster ..ui.clone() />
         </section>
+    }
+}
+
+/// Brokers and topics that come and go.
+#[component]
+fn OnCluster(ui: &Ui) -> Html {
+    let (store, lang) = (ui.store(), ui.lang);
+    let (chosen_broker, chosen_factor) = (use_state(|| None::<u8>), use_state(|| None::<u8>));
+    let cluster = &*store.timeline().state_at(store.position());
+    let operations = Operations { cluster, partition: PartitionId(0), lang };
+    let broker = chosen_broker
+        .and_then(|id| cluster.broker(BrokerId(id)))
+        .unwrap_or(&cluster.brokers()[0])
+        .id;
+    let brokers: Vec<_> = cluster
+        .brokers()
+        .iter()
+        .map(|it| (it.id.0.to_string(), ui.locale().broker(it.id.0)))
+        .collect();
+    let factor = chosen_factor.unwrap_or(3);
+    let factors: Vec<_> = (1..=factor.max(brokers.len() as u8 + 1))
+        .map(|it| (it.to_string(), it.to_string()))
+        .collect();
+    let choose = |state: UseStateHandle<Option<u8>>| {
+        Callback::from(move |value: String| state.set(value.parse().ok()))
+    };
+    html! {
+        <>
+            { for operations.addition().map(|it| operation(ui, it)) }
+            <div class="card">
+                <Select id="retired" label={Label::Brokers.text(lang)} options={brokers} value={broker.0.to_string()} onchange={choose(chosen_broker)} />
+                { operation(ui, operations.retirement(broker)) }
+            </div>
+            if store.has_changeable_cluster() {
+                <div class="card">
+                    { field("replication.factor", html! {
+                        <Select id="new-rf" label="replication.factor" options={factors} value={factor.to_string()} onchange={choose(chosen_factor)} />
+                    }) }
+                    { operation(ui, operations.creation(factor)) }
+                </div>
+            }
+        </>
     }
 }
 

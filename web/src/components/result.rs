@@ -1,8 +1,10 @@
 //! The result that takes the place of the caption, and the button that leads to it and on from it.
 
-use highwater_phrase::{Label, result as words};
+use highwater_phrase::{Label, capacity, result as words};
 use highwater_playground::label::Severity;
+use highwater_playground::result::CopiesResult;
 use highwater_scenario::failures::HEALTHY;
+use highwater_scenario::own_cluster::Load;
 use yew::prelude::*;
 
 use super::Ui;
@@ -24,6 +26,20 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
                         { " " }{ ui.button("result-why", Label::AskWhy.text(ui.lang), Intent::AskWhyLost) }
                     }
                 </p>
+            }
+            { for store.copies_result().map(|it| copies(ui, it)) }
+        </div>
+    }
+}
+
+fn copies(ui: &Ui, result: CopiesResult) -> Html {
+    let line = result.line(ui.lang);
+    let question = capacity::what_if(ui.lang, capacity::size(Load::MEDIUM.size));
+    html! {
+        <div class="copies" data-testid="copies">
+            <b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }
+            if result == CopiesResult::CopiedAtOnce && ui.store().has_changeable_cluster() {
+                { " " }{ ui.button("what-if-loaded", &question, super::load::change(Some(Load::MEDIUM))) }
             }
         </div>
     }

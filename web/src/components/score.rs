@@ -2,12 +2,14 @@
 
 use highwater_answers::outcome::ack_latency;
 use highwater_engine::Cluster;
+use highwater_engine::capacity::Amount;
 use highwater_phrase::playground::{self, Text};
-use highwater_phrase::{Label, grouped, result, tradeoffs as words};
+use highwater_phrase::{Label, capacity, grouped, result, tradeoffs as words};
 use highwater_playground::label::short_duration;
 use highwater_playground::{caveats, strip};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::RunOutcome;
+use highwater_scenario::outcome::ByteOutcome;
 use yew::prelude::*;
 
 use super::Ui;
@@ -21,8 +23,9 @@ pub(crate) fn Score(ui: &Ui) -> Html {
     let has_groups = run.last().groups().next().is_some();
     let has_producer = !has_groups || run.last().traffic().records > 0;
     html! {
-        <section class="scores tile" aria-label={Text::Score.text(ui.lang)}>
+        <section class={classes!("scores", "tile", score.bytes.map(|_| "loaded"))} aria-label={Text::Score.text(ui.lang)}>
             if has_producer { <div class="score">{ of_producer(ui, &score, &run.state_at(position)) }</div> }
+            if let Some(bytes) = &score.bytes { <div class="score">{ of_load(ui, bytes) }</div> }
             if has_groups { <div class="score">{ of_groups(ui, &score, has_producer) }</div> }
         </section>
     }
@@ -32,8 +35,11 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let run = store.timeline();
     let (waiting, timed_out) = (strip::waiting(state), strip::timed_out(state));
+    let (amounts, bytes) = (score.amounts(), score.bytes.unwrap_or_default());
+    let preloaded: u64 = state.deployment().capacity.0.preloads.values().sum();
+    let total = Amount::of(score.acknowledged, bytes.acknowledged + preloaded);
     let lost_of = html! {
-        <>{ words::lost_of(lang) }{ " " }<span data-testid="score-acknowledged">{ grouped(score.acknowledged.into()) }</span></>
+        <>{ words::lost_of(lang) }{ " " }<span data-testid="score-acknowledged">{ capacity::amount(total) }</span></>
     };
     let harms = caveats::retry_harms(state, score.duplicated, lang);
     let why = html! {
@@ -42,12 +48,12 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
     };
     let tone = (score.lost > 0).then_some("loss").or(warn(!harms.is_empty()));
     let rejected =
-        if strip::has_failed_unanswered(state) { result::failed_count } else { words::rejected };
+        if strip::has_failed_unanswered(state) { capacity::failed } else { capacity::rejected };
     let failed = html! {
         <small>
-            if waiting > 0 { <span data-testid="score-waiting">{ playground::waiting(lang, waiting) }</span> }
-            if score.rejected > 0 { <span data-testid="score-rejected">{ rejected(lang, score.rejected) }</span> }
-            if timed_out > 0 { <span>{ words::unknown(lang, timed_out) }</span> }
+            if waiting > 0 { <span data-testid="score-waiting">{ capacity::waiting(lang, strip::waiting_amount(state)) }</span> }
+            if score.rejected > 0 { <span data-testid="score-rejected">{ rejected(lang, amounts.rejected) }</span> }
+            if timed_out > 0 { <span>{ capacity::unknown(lang, Amount::of(timed_out, bytes.timed_out)) }</span> }
         </small>
     };
     // With acks=0 nothing is acknowledged.
@@ -56,7 +62,7 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
         .filter(|ms| *ms > 0 && run.acks() != Acks::None)
         .map_or("–".to_owned(), |ms| ack_latency(lang, ms));
     let simulated = html! { <small class="hint" title={words::latency_note(lang)}>{ words::simulated(lang) }</small> };
-    let lost = figure("lost", grouped(score.lost.into()), lost_of, tone, why);
+    let lost = figure("lost", capacity::amount(amounts.lost), lost_of, tone, why);
     // The times of a finding are those for which its script holds fetches back.
     if store.is_finding() {
         return lost;
@@ -68,6 +74,19 @@ fn of_producer(ui: &Ui, score: &RunOutcome, state: &Cluster) -> Html {
             { figure("outage", short_duration(lang, writes), Label::OutcomeWithoutWrites.text(lang), warn(writes > 0), failed) }
             { figure("reads", short_duration(lang, reads), words::without_reads(lang), warn(reads > 0), Html::default()) }
             { figure("latency", latency, words::to_acknowledge(lang), None, simulated) }
+        </>
+    }
+}
+
+fn of_load(ui: &Ui, bytes: &ByteOutcome) -> Html {
+    let (lang, time) = (ui.lang, bytes.with_fewer_copies);
+    let size = |id, bytes, name| figure(id, capacity::size(bytes), name, None, Html::default());
+    html! {
+        <>
+            { figure("fewer-copies", short_duration(lang, time), capacity::fewer_copies(lang), warn(time > 0), Html::default()) }
+            { size("disk", bytes.disk_used, capacity::disk_used(lang)) }
+            { size("replicated", bytes.replicated, capacity::replicated(lang)) }
+            if bytes.replicated_between_racks > 0 { { size("between-zones", bytes.replicated_between_racks, capacity::between_zones(lang)) } }
         </>
     }
 }

@@ -1,5 +1,6 @@
 //! The stress test: the share of random incidents that lose records at each position, and the mix behind it.
 
+use highwater_phrase::capacity;
 use highwater_phrase::playground::{Text, lost};
 use highwater_phrase::{menus, tradeoffs as words};
 use highwater_playground::label::{CellLabel, Severity, short_duration};
@@ -39,6 +40,7 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
     html! {
         <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
             <h2>{ words::stress_title(lang, count) }</h2>
+            if store.scenario().has_sizes() { <p>{ capacity::stress_without_load(lang) }</p> }
             <progress max={count.to_string()} value={done.to_string()} aria-label={words::stress_progress(lang, done, count)} />
             { position_table(here.unclean, |at| cell(ui, stress, at, here)) }
             <p class="hint">

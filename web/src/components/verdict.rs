@@ -2,8 +2,9 @@
 
 use highwater_answers::outcome::reservation;
 use highwater_engine::EventId;
+use highwater_engine::capacity::Amount;
 use highwater_phrase::tell::{self, Card};
-use highwater_phrase::{Label, caption};
+use highwater_phrase::{Label, capacity, caption};
 use highwater_playground::caveats;
 use highwater_scenario::Settings;
 use yew::prelude::*;
@@ -27,13 +28,17 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
     let doubt = reservation(&score)
         .filter(|_| at_end || run.is_live() || score.lost > 0)
         .map(|label| label.text(lang));
+    let kept_so_far = match score.amounts().acknowledged {
+        Amount::Records(count) => caption::kept_so_far(lang, count),
+        Amount::Bytes(bytes) => capacity::kept(lang, capacity::size(bytes)),
+    };
     let kept = if at_end && !run.is_live() { Label::AllPromisesKept } else { Label::SoFarKept };
     html! {
         <section class={classes!("card", "verdict", broken.then_some("bad"))} data-testid="verdict"
             data-broken={broken.to_string()} aria-label={Label::Verdict.text(lang)}>
             if !broken {
                 <h2>{ doubt.unwrap_or(kept.text(lang)) }</h2>
-                if doubt.is_none() { <p class="hint">{ caption::kept_so_far(lang, score.acknowledged) }</p> }
+                if doubt.is_none() { <p class="hint">{ kept_so_far }</p> }
             }
             if let Some(harm) = caveats::of_retries(&state, score.duplicated, lang) { <p data-testid="retry-harm">{ harm }</p> }
             { for violations.iter().take(CARDS_MAX).map(|(event, _, card)| violation(ui, *event, card)) }

@@ -4,7 +4,7 @@ use highwater_phrase::result as words;
 use highwater_playground::comparison::{FailureScenario, baseline};
 use highwater_playground::label::Severity;
 use highwater_playground::playback::Motion;
-use highwater_playground::result::{Line, RunResult};
+use highwater_playground::result::{CopiesResult, Line, RunResult};
 use highwater_playground::steps::Step;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
@@ -58,6 +58,16 @@ impl Store {
                 text: survival.unwrap_or_default(),
             },
         ])
+    }
+
+    /// What the result says about restoring the copies.
+    #[must_use]
+    pub fn copies_result(&self) -> Option<CopiesResult> {
+        let result = self.result().filter(|_| !self.wants_advice)?;
+        result.now.copies.or(result
+            .before()
+            .and_then(|it| it.copies)
+            .filter(|it| *it == CopiesResult::CopiedAtOnce))
     }
 
     pub(super) fn gain_and_cost(&self) -> Option<[Line; 2]> {

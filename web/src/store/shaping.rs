@@ -46,12 +46,14 @@ impl Store {
             return;
         }
         let (control, before) = (discriminant(&change), self.snapshot());
+        let was_held = self.is_held();
         let is_slider = matches!(
             change,
             ClusterChange::Brokers(_)
                 | ClusterChange::Partitions(_)
                 | ClusterChange::Consumers(_)
                 | ClusterChange::RackDelay(_)
+                | ClusterChange::Load(_)
         );
         let continued = self
             .shape_drag
@@ -70,6 +72,9 @@ impl Store {
         }
         if !self.replay_changed(changed) {
             return;
+        }
+        if was_held && matches!(change, ClusterChange::Load(_)) {
+            self.go_to_result();
         }
         if is_new {
             self.undo_stack.push(before);
@@ -96,6 +101,7 @@ impl Store {
 
     /// Shows the present moment of another text. Returns whether it could.
     pub(super) fn replay(&mut self, scenario: Scenario, text: &str, settings: Settings) -> bool {
+        let had_sizes = self.timeline.last().has_sizes();
         let (time, was_playing) = (self.clock.now(), self.is_playing);
         let Ok(timeline) = Timeline::run(Rc::new(scenario), settings) else {
             self.notice = Some(Notice::Text(Text::NoHistory));
@@ -120,6 +126,8 @@ impl Store {
             },
             false,
         );
+        // The hours of a copy may be gone with the load.
+        let time = if had_sizes { time.min(self.timeline.last().now()) } else { time };
         self.timeline.extend_until(time);
         self.go_to_time(time);
         if was_playing {

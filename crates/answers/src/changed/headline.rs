@@ -1,5 +1,6 @@
 //! The headline of a comparison: what was lost, and what it cost.
 
+use highwater_engine::capacity::Amount;
 use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang, releases, result, step, tradeoffs as words};
@@ -32,8 +33,9 @@ pub(crate) fn headline(
     } else if before.lost > 0 && loss == Finding::NothingLost && !worse.is_empty() {
         (Relation::TradeOff, worse)
     } else {
-        let is_same =
-            (before.lost, before.completion) == (now.lost, now.completion) && costs.is_empty();
+        let is_same = (before.amounts().lost, before.completion)
+            == (now.amounts().lost, now.completion)
+            && costs.is_empty();
         (if is_same { Relation::Same } else { Relation::Different }, [worse, better].concat())
     };
     let settings = differing_settings(scenario, old_settings, new_settings, lang);
@@ -95,6 +97,7 @@ pub(super) fn loss(scenario: &Scenario, settings: &Settings, now: &RunOutcome) -
         {
             Finding::NothingLost
         }
+        _ if let Amount::Bytes(bytes) = now.amounts().lost => Finding::BytesLost(bytes),
         lost @ 1.. if has_no_acks(scenario, settings) => Finding::SentLost(lost),
         lost => Finding::Lost(lost),
     }
@@ -144,11 +147,28 @@ pub(super) fn findings(before: &RunOutcome, now: &RunOutcome) -> (Vec<Finding>, 
         before.aborted_by_timeout > 0,
         Finding::Aborted(now.aborted_by_timeout),
     );
+    note(
+        now.reprocessed > before.reprocessed,
+        now.reprocessed < before.reprocessed,
+        Finding::Reprocessed(now.reprocessed),
+    );
+    let (new, old) = (now.amounts(), before.amounts());
+    let found = |amount, records: fn(u32) -> Finding, bytes: fn(u64) -> Finding| match amount {
+        Amount::Records(count) => records(count),
+        Amount::Bytes(size) => bytes(size),
+    };
     for (now, before, finding) in [
-        (now.reprocessed, before.reprocessed, Finding::Reprocessed(now.reprocessed)),
-        (now.rejected, before.rejected, Finding::Rejected(now.rejected)),
-        (now.unknown, before.unknown, Finding::Unknown(now.unknown)),
-        (now.duplicated, before.duplicated, Finding::Duplicated(now.duplicated)),
+        (
+            new.rejected,
+            old.rejected,
+            found(new.rejected, Finding::Rejected, Finding::BytesRejected),
+        ),
+        (new.unknown, old.unknown, found(new.unknown, Finding::Unknown, Finding::BytesUnknown)),
+        (
+            new.duplicated,
+            old.duplicated,
+            found(new.duplicated, Finding::Duplicated, Finding::BytesDuplicated),
+        ),
     ] {
         note(now > before, now < before, finding);
     }

@@ -134,7 +134,7 @@ fn process(looked: &InspectedMoment<'_>, broker: &Broker) -> Block {
         _ => nothing(),
     };
     let own = broker.epoch.map_or(nothing(), |epoch| Line::text(epoch.0.to_string()));
-    let heard = looked.cluster.now().saturating_sub(looked.cluster.last_heard(broker.id));
+    let heard = looked.cluster.unheard_for(broker.id);
     let offset = |offset: u32| Line::text(offset.to_string());
     let epochs = beside(looked.say(Label::BrokerEpoch), own, epoch);
     let heartbeat = Line::text(phrase::ago(lang, &caption::time(lang, heard)));

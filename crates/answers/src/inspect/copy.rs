@@ -148,7 +148,10 @@ impl Copy<'_> {
             _ => None,
         });
         let delayed = self.home.delayed.get(&self.partition).copied();
-        let until = paused.max(delayed).filter(|until| self.looked.cluster.now() < *until);
+        let until = paused
+            .max(delayed)
+            .map(|at| self.looked.cluster.ledger().run_time(at))
+            .filter(|until| self.looked.cluster.now() < *until);
         match until {
             Some(until) => {
                 let until = caption::time(lang, until);

@@ -16,7 +16,9 @@ pub(super) fn table(looked: &InspectedMoment<'_>, broker: &Broker) -> Option<Blo
     let several = 1 < looked.scene.partitions.len();
     let row = |partition, text: String, until: Option<u64>| {
         let name = if several { format!("{} · ", looked.name(partition)) } else { String::new() };
-        let until = until.map_or(nothing(), |at| Line::text(caption::time(lang, at)));
+        let until = until.map_or(nothing(), |at| {
+            Line::text(caption::time(lang, looked.cluster.ledger().run_time(at)))
+        });
         Row { cells: vec![Line::text(format!("{name}{text}")), until], stands_out: false }
     };
     let mut rows = Vec::new();

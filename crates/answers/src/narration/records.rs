@@ -173,6 +173,9 @@ fn holders(cluster: &Cluster, batch: &Batch) -> Vec<Node> {
 
 fn records(cluster: &Cluster, ids: impl IntoIterator<Item = RecordId>) -> Records {
     let ids: Vec<RecordId> = ids.into_iter().collect();
+    if let bytes @ 1.. = ids.iter().map(|id| cluster.ledger().retained_size(*id)).sum() {
+        return Records::Sized(bytes);
+    }
     if ids.len() > NAMED_MAX {
         return Records::Counted(ids.len() as u32);
     }

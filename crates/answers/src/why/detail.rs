@@ -117,7 +117,8 @@ fn session(past: Past<'_>, event: &Event, broker: BrokerId, say: Say<'_>) -> Opt
         shutdown.is_some_and(|it| it.id < *end && past.last(*end, is_stop) < Some(it.id))
     });
     let heard = state
-        .last_heard(broker)
+        .ledger()
+        .run_time(state.last_heard(broker))
         .max(end.and_then(|id| past.event(id)).or(shutdown).map_or(0, |it| it.at));
     (heard + millis <= event.at).then(|| say(Detail::SessionOver { setting, millis }))
 }

@@ -30,7 +30,9 @@ impl Broker {
     pub(super) fn remind_of_old_records(&self, turn: &mut Turn<'_>) {
         let topics = &turn.config.topics;
         let cleans = topics.iter().any(|topic| topic.retention.0.policy.compacts());
-        if topics.iter().any(|topic| topic.retention != Rare::default()) {
+        if topics.iter().any(|topic| topic.retention != Rare::default())
+            || turn.hosts.deployment.capacity.0.topics.values().any(|it| it.retention.is_some())
+        {
             self.remind(turn.now + FIRST_CHECK, BrokerTimer::Retention, turn);
         }
         if cleans {
@@ -55,18 +57,22 @@ impl Broker {
     /// Deletes what its topics don't keep any longer.
     pub(super) fn delete_old_records(&mut self, turn: &mut Turn<'_>) {
         for (id, kept) in self.kept(turn) {
-            if !kept.0.policy.compacts() {
+            if turn.hosts.log_size(self.id, id) > 0 && turn.hosts.retains_bytes(turn.config, id) {
+                self.delete_old_bytes(id, kept.0.time, turn);
+            } else if !kept.0.policy.compacts() {
                 self.delete_old_segments(id, &kept, turn);
             }
         }
-        self.remind(turn.now + CHECK_INTERVAL, BrokerTimer::Retention, turn);
+        let interval =
+            turn.hosts.deployment.brokers.retention_check_interval.0.unwrap_or(CHECK_INTERVAL);
+        self.remind(turn.now + interval, BrokerTimer::Retention, turn);
     }
 
     fn delete_old_segments(&mut self, id: PartitionId, kept: &Kept, turn: &mut Turn<'_>) {
         let Some(log) = self.replica(id).map(|replica| &replica.log) else { return };
         let is_there = |at| log.entry(at).is_some();
         let segments = after_cleaning(&segments(log, kept, turn.ledger), &is_there);
-        let to = kept.0.new_start(&segments, log.end(), log.high_watermark(), turn.now);
+        let to = kept.0.new_start(&segments, log.end(), log.high_watermark(), turn.run_time());
         if log.start() < to {
             self.delete_records(id, to, turn);
         }
@@ -88,14 +94,14 @@ impl Broker {
         let (start, ledger) = (log.start(), &*turn.ledger);
         let segments = segments(log, kept, ledger);
         let (retention, lag) = kept;
-        let to = cleanable_to(&segments, stable::last_stable(ledger, log), *lag, turn.now);
+        let to = cleanable_to(&segments, stable::last_stable(ledger, log), *lag, turn.run_time());
         let records = log.entries().iter().map(|entry| keyed(ledger, entry.record));
         let records: Vec<_> = records.collect();
         let mut cleaned = self.disk.cleaned.0.remove(&partition).unwrap_or_default();
         let mut gone = Vec::new();
-        let is_overdue = lag.is_over(&segments, cleaned.first_dirty, turn.now);
+        let is_overdue = lag.is_over(&segments, cleaned.first_dirty, turn.run_time());
         if cleaned.is_due(start, &records, to, is_overdue) {
-            let times = (turn.now, retention.tombstones.unwrap_or(DELETE_RETENTION));
+            let times = (turn.run_time(), retention.tombstones.unwrap_or(DELETE_RETENTION));
             gone = cleaned.clean(start, &records, to, times);
         }
         self.disk.cleaned.0.insert(partition, cleaned);

@@ -76,7 +76,7 @@ impl Broker {
 
     /// The process ends; the disk keeps what the kind of end leaves.
     pub(crate) fn end_process(&mut self, how: Stop, turn: &mut Turn<'_>) {
-        if how == Stop::Clean {
+        if how == Stop::Clean && !self.is_recovering_logs(turn) {
             for replica in self.replicas.values_mut() {
                 Rc::make_mut(replica).log.flush();
             }
@@ -128,7 +128,9 @@ impl Broker {
         replica.reload(checkpoint, ended, turn.kafka());
         replica.log.restore_epoch_checkpoint(epochs);
         // A snapshot keeps one batch of each producer. That is enough only if a broker appends one request at a time.
-        let has_snapshot = how == Stop::Clean && turn.kafka().reads_one_request_at_a_time();
+        let has_snapshot = how == Stop::Clean
+            && turn.kafka().reads_one_request_at_a_time()
+            && !turn.ledger.has_sizes();
         self.rebuild_numbers(partition, has_snapshot, turn.ledger);
         if from != to {
             self.remove(partition, RemovedBy::PowerCut, (from, to, lost), turn);
@@ -150,21 +152,23 @@ impl Broker {
         self.incarnation += 1;
         self.starts_again = false;
         turn.fact(Fact::Started { broker: self.id });
-        self.remind(turn.now + turn.config.timings.boot, BrokerTimer::Register, turn);
+        let ready =
+            turn.now + turn.config.timings.boot + self.recover_logs(ended, turn).unwrap_or(0);
+        self.remind(ready, BrokerTimer::Register, turn);
         let configured = turn.hosts.deployment.brokers.registration_timeout;
         if let Some(timeout) =
             registration_timeout(turn.kafka(), configured, turn.config.timings.session_timeout)
         {
-            self.give_up_at(
-                turn.now + turn.config.timings.boot + timeout,
-                BrokerTimeout::Registration,
-                turn,
-            );
+            self.give_up_at(ready + timeout, BrokerTimeout::Registration, turn);
         }
     }
 
     /// A new process asks to be registered.
     pub(super) fn register(&self, turn: &mut Turn<'_>) {
+        if self.is_recovering_logs(turn) {
+            return;
+        }
+        turn.hosts.storage.0.recoveries.remove(&self.id);
         let previous = recovery::previous_broker_epoch(&self.found_log_dirs(turn));
         let process = IncarnationId(self.incarnation);
         let rack = turn.hosts.deployment.rack_of_broker(&turn.config.brokers, self.id);

@@ -1,4 +1,4 @@
-//! Limits the responses that a follower gets, by its replication quota and to whole batches.
+//! Limits the responses that a follower gets, by its replication quota, by the bytes transferred and to whole batches.
 
 use highwater_protocol::fetch::{FetchReply, FetchRequest, whole_batches};
 use highwater_protocol::replica::Replica;
@@ -17,10 +17,32 @@ impl Broker {
         turn: &Turn<'_>,
     ) -> u32 {
         let log = self.replica(partition).map(|replica| &replica.log);
-        whole_batches(self.room(partition, request.replica, turn), |count| {
+        let splits_batch = |count| {
             let next = log.and_then(|log| log.entry(request.offset.plus(count)));
             next.is_some_and(|entry| turn.ledger.position_in_batch(entry.record) > 0)
-        })
+        };
+        let limit = whole_batches(self.room(partition, request.replica, turn), splits_batch);
+        if !turn.ledger.has_sizes() {
+            return limit;
+        }
+        (1..=self.transferred(partition, request, turn).min(limit))
+            .rfind(|count| !splits_batch(*count))
+            .unwrap_or(0)
+    }
+
+    /// How many entries have reached a follower with all their bytes.
+    fn transferred(&self, partition: PartitionId, request: &FetchRequest, turn: &Turn<'_>) -> u32 {
+        let Some(replica) = self.replica(partition) else { return 0 };
+        let storage = &turn.hosts.storage.0;
+        let is_in_sync =
+            replica.leadership().is_some_and(|it| it.isr.maximal().contains(request.replica));
+        let tolerance = if is_in_sync { storage.tolerance(partition) } else { 0 };
+        let bytes =
+            tolerance.saturating_add_signed(storage.log(request.replica, partition).received);
+        turn.ledger
+            .sizes
+            .0
+            .count_within(replica.log.range(request.offset, replica.log.end()).iter(), bytes)
     }
 
     fn room(&self, partition: PartitionId, follower: BrokerId, turn: &Turn<'_>) -> u32 {

@@ -12,11 +12,19 @@ use crate::ledger::{BATCH_RECORDS_MAX, RECORDS_MAX};
 use crate::traffic::{NAME_PREFIX, Spread, Stream, Traffic, TrafficPlan};
 use crate::turn::Turn;
 
+/// Traffic in bytes writes a record to each partition every second, and at most so many in all.
+const SIZED_RATE_MAX: u32 = 8;
+/// The most records of its batches. A backlog then reaches the leader in parts, as `batch.size` makes it.
+const SIZED_BATCH_MAX: u32 = 8;
+
 impl Producer {
     /// Starts the traffic to a partition, or changes its rate. Traffic to a topic replaces that of all its partitions.
     pub(crate) fn start_traffic(&mut self, plan: TrafficPlan, turn: &mut Turn<'_>) {
-        let TrafficPlan { traffic: settings, retries, partitioning } = plan;
+        let TrafficPlan { traffic: mut settings, retries, partitioning, bytes } = plan;
         let known = self.known_partitions(settings.partition, turn);
+        if bytes.is_some() {
+            settings.rate = partitioning.map_or(1, |_| known.clamp(1, SIZED_RATE_MAX));
+        }
         let streams = &mut self.traffic.0.streams;
         if partitioning.is_some() {
             let topic = settings.partition.0..settings.partition.0 + known as u16;
@@ -26,6 +34,7 @@ impl Producer {
         }
         let stream = streams.get_or_insert_with(settings.partition, || Stream::new(settings));
         (stream.settings, stream.client, stream.retries) = (settings, self.client, retries);
+        stream.bytes.0 = bytes;
         stream.spread.0 = partitioning.map(|it| Spread::new(it, settings.partition, known));
         (stream.is_running, stream.started_at, stream.written) = (true, turn.now, 0);
         self.write_next(settings.partition, turn);
@@ -48,12 +57,12 @@ impl Producer {
             self.traffic.0.is_full = true;
             return self.stop_traffic();
         }
-        let index = stream.written;
+        let (index, size) = (stream.written, stream.record_size());
         stream.written += 1;
         let (next, is_spread) = (stream.next_at(), stream.spread.0.is_some());
         turn.remind(next, ClientTimer::Traffic(partition));
         let target = if is_spread { self.choose_partition(partition, index, turn) } else { None };
-        self.buffer_record(target.unwrap_or(partition), turn);
+        self.buffer_record(target.unwrap_or(partition), size, turn);
         if next / METADATA_MAX_AGE != turn.now / METADATA_MAX_AGE {
             turn.remind(next, ClientTimer::MetadataTooOld);
         }
@@ -82,14 +91,15 @@ impl Producer {
         Some(partition)
     }
 
-    fn buffer_record(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+    fn buffer_record(&mut self, partition: PartitionId, size: Option<u64>, turn: &mut Turn<'_>) {
         let Some(stream) = self.traffic.0.streams.get_mut(&partition) else { return };
         if stream.buffered == 0 {
             stream.buffered_since = turn.now;
         }
         stream.buffered += 1;
         stream.written_at = turn.now;
-        if stream.buffered == BATCH_RECORDS_MAX {
+        stream.buffered_bytes.0 += size.unwrap_or(0);
+        if stream.buffered >= size.map_or(BATCH_RECORDS_MAX, |_| SIZED_BATCH_MAX) {
             self.close_batch(partition, turn);
         }
     }
@@ -107,6 +117,10 @@ impl Producer {
         let more = if count > 1 { "+" } else { "" };
         let name = format!("{NAME_PREFIX}{}{more}", traffic.records + 1);
         let batch = turn.ledger.open(name.into(), count, partition, acks);
+        if let bytes @ 1.. = std::mem::take(&mut stream.buffered_bytes.0) {
+            let (first, now) = (turn.ledger.batch(batch).first, turn.run_time());
+            turn.ledger.sizes.0.push(first, count, bytes, now);
+        }
         turn.ledger.send_times.0.insert(batch, (stream.buffered_since, stream.written_at));
         let (client, defaults) =
             (stream.client, stream.client.unwrap_or(ClientLibrary::Java).defaults());

@@ -249,7 +249,10 @@ impl Cluster {
             let timer = Timer::Broker { id, incarnation, timer: BrokerTimer::Retention };
             if !self.agenda.timers().any(|set| *set == timer) {
                 let started = self.network.listening_since.get(&id).copied().unwrap_or_default();
-                self.effects.timer(next_check(started, self.now), timer);
+                self.effects.timer(
+                    next_check(self.ledger.run_time(started), self.now()) - self.now() + self.now,
+                    timer,
+                );
             }
         }
     }

@@ -1,4 +1,4 @@
-//! Commands: whether one makes sense now, and to whom it goes.
+//! Passes each command to the node that carries it out.
 
 use std::rc::Rc;
 
@@ -11,12 +11,10 @@ use super::{Cluster, Handling};
 use crate::broker::{Broker, Process};
 use crate::client::member::GroupConsumer;
 use crate::client::reader::ConsumerClient;
-use crate::command::{Command, Node, Produce, ProducerRefusal, Refusal, Stop};
+use crate::command::{Command, Node, Refusal, Stop};
 use crate::consumer::StartAt;
 use crate::effects::{ClientTimer, Timer};
 use crate::event::{Event, Fact};
-use crate::ledger::{BATCH_RECORDS_MAX, RECORDS_MAX};
-use crate::traffic::RATE_MAX;
 use crate::turn::Turn;
 
 impl Cluster {
@@ -34,214 +32,14 @@ impl Cluster {
         self.settle(handling);
         self.read_requests(out);
         self.check_unappended(out);
-        Ok(())
-    }
-
-    /// Whether a command could be carried out now.
-    ///
-    /// # Errors
-    /// The [`Refusal`] that [`Cluster::submit`] would give.
-    pub fn check(&self, command: &Command) -> Result<(), Refusal> {
-        if let Some(command) = self.for_combined_node(command) {
-            return self.check(&command);
-        }
-        // A generation falls back on what it has instead.
-        if self.kafka.release().is_some()
-            && command.required_rule().is_some_and(|rule| !self.kafka.has(rule))
-        {
-            return Err(Refusal::Unsupported(self.kafka));
-        }
-        if self.kafka.release().is_some() && self.producer.conflicts_with_idempotence(command) {
-            return Err(Refusal::IdempotenceConflict);
-        }
-        match command {
-            Command::SetMinInsyncReplicas(..)
-            | Command::SetRecoveryStrategy(..)
-            | Command::SetUncleanElection(..)
-            | Command::Elect(..)
-            | Command::Reassign(..)
-            | Command::CancelReassignment(_)
-            | Command::Unregister(_)
-            | Command::ChangeVoters(..)
-            | Command::Grow(..)
-                if self.is_headless() =>
-            {
-                Err(Refusal::NoActiveController)
-            }
-            Command::Produce(_)
-            | Command::StartTraffic(_)
-            | Command::StartTrafficWithRetries(..)
-            | Command::StartTopicTraffic(..)
-            | Command::EndTransaction(..)
-                if !self.producer.is_up() =>
-            {
-                Err(Refusal::Producer(ProducerRefusal::NotRunning))
-            }
-            Command::Producer(command) => self.check_producer_command(command),
-            Command::Produce(wish) => self.check_produce(wish),
-            Command::Host(id, action) => self.check_host(*id, *action),
-            Command::SetRecoveryStrategy(..) if !self.kafka().has_elr() => Err(Refusal::NeedsElr),
-            Command::Consume(partition, _, _)
-            | Command::ConsumeInRack(partition, ..)
-            | Command::SetRecoveryStrategy(partition, _)
-            | Command::SetUncleanElection(partition, _)
-            | Command::Elect(partition, _)
-            | Command::Reassign(partition, _)
-            | Command::CancelReassignment(partition) => self.check_partition(*partition),
-            Command::SetMinInsyncReplicas(partition, value) => {
-                self.check_partition(*partition)?;
-                if *value == 0 { Err(Refusal::BadMinInsyncReplicas) } else { Ok(()) }
-            }
-            Command::EndTransaction(name, end) => self.check_end(name, *end),
-            Command::Grow(partition, count) => {
-                self.check_partition(*partition)?;
-                let image = self.controller.controller.image();
-                let room = image.slots_of(*partition).count() as u32;
-                if room < *count { Err(Refusal::NoRoom(room)) } else { Ok(()) }
-            }
-            Command::Stop(id, how) | Command::Restart(id, how) => self.check_stop(*id, *how),
-            Command::Start(id) => {
-                let broker = self.broker(*id).ok_or(Refusal::NoSuchBroker(*id))?;
-                if broker.has_process() { Err(Refusal::AlreadyRunning(*id)) } else { Ok(()) }
-            }
-            Command::Unregister(id) => self.check_unregister(*id),
-            Command::ReplaceDisk(id) => {
-                let broker = self.broker(*id).ok_or(Refusal::NoSuchBroker(*id))?;
-                if broker.has_process() {
-                    return Err(Refusal::StillRunning(*id));
-                }
-                self.controller_of(*id).map_or(Ok(()), |id| self.check_empty_voter(id))
-            }
-            Command::SetIdempotence(_) | Command::StopTraffic => Ok(()),
-            Command::StartTraffic(traffic)
-            | Command::StartTrafficWithRetries(traffic, _)
-            | Command::StartTopicTraffic(traffic, ..) => {
-                if !(1..=RATE_MAX).contains(&traffic.rate) {
-                    return Err(Refusal::BadRate(RATE_MAX));
-                }
-                self.check_partition(traffic.partition)
-            }
-            Command::StopController(id, _) => self.check_voter(*id, true),
-            Command::StartController(id) => self.check_voter(*id, false),
-            Command::ChangeVoters(id, _) => self.check_voter(*id, None),
-            Command::ReplaceControllerDisk(id) => {
-                self.check_voter(*id, false)?;
-                self.check_empty_voter(*id)
-            }
-            Command::DeleteRecords(partition, to) => {
-                self.check_partition(*partition)?;
-                let topic = self.config.partition(*partition);
-                let may =
-                    topic.is_some_and(|(topic, _)| topic.retention.0.policy.allows_deletion());
-                let leader = self
-                    .acting_leader(*partition)
-                    .filter(|it| may && !self.is_stalled(it.broker, *partition));
-                let deleted = leader.map(|leader| leader.log.clone().raise_start(*to));
-                if deleted == Some(Ok(())) { Ok(()) } else { Err(Refusal::NotDeletable) }
-            }
-            Command::Application(command) => self.check_application(command),
-            Command::StopMember(id, _) => self.check_member(*id, Some(true)),
-            Command::StartMember(id) => self.check_member(*id, Some(false)),
-            Command::SlowMember(id, _) => self.check_member(*id, None),
-            Command::CutLink(a, b) => self.check_link(*a, *b, LinkNow::Whole),
-            Command::HealLink(a, b) => self.check_link(*a, *b, LinkNow::Cut),
-            Command::Slow(id, _) | Command::Flush(id) => {
-                self.broker(*id).map(|_| ()).ok_or(Refusal::NoSuchBroker(*id))
-            }
-        }
-    }
-
-    fn check_stop(&self, id: BrokerId, how: Stop) -> Result<(), Refusal> {
-        let broker = self.broker(id).ok_or(Refusal::NoSuchBroker(id))?;
-        match broker.process {
-            Process::Down(_) => Err(Refusal::NotRunning(id)),
-            _ if how == Stop::Clean && self.network.frozen.contains(id) => Err(Refusal::Frozen(id)),
-            Process::ShuttingDown if how == Stop::Clean => Err(Refusal::AlreadyStopping(id)),
-            _ => Ok(()),
-        }
-    }
-
-    fn check_unregister(&self, id: BrokerId) -> Result<(), Refusal> {
-        let broker = self.broker(id).ok_or(Refusal::NoSuchBroker(id))?;
-        if self.kafka().uses_zookeeper() {
-            Err(Refusal::NoUnregistering)
-        } else if broker.has_process() {
-            Err(Refusal::StillRunning(id))
-        } else if self.controller.controller.image().brokers.get(id).is_none() {
-            Err(Refusal::NotRegistered(id))
-        } else {
-            Ok(())
-        }
-    }
-
-    fn check_voter(&self, id: BrokerId, runs: impl Into<Option<bool>>) -> Result<(), Refusal> {
-        match (self.quorum.node(id), runs.into()) {
-            (None, _) => Err(Refusal::NoSuchController(id)),
-            (Some(node), Some(runs)) if node.is_up != runs => Err(Refusal::ControllerUnchanged(id)),
-            _ => Ok(()),
-        }
-    }
-
-    pub(super) fn check_member(&self, id: u8, runs: Option<bool>) -> Result<(), Refusal> {
-        match self.members().iter().find(|member| member.id.consumer == id) {
-            None => Err(Refusal::NoSuchMember(id)),
-            Some(member) if runs.is_some_and(|runs| member.is_up != runs) => {
-                Err(Refusal::MemberUnchanged(id))
-            }
-            Some(_) => Ok(()),
-        }
-    }
-
-    pub(super) fn check_partition(&self, partition: PartitionId) -> Result<(), Refusal> {
-        match self.registration(partition) {
-            Some(_) => Ok(()),
-            None => Err(Refusal::NoSuchPartition(partition)),
-        }
-    }
-
-    fn check_produce(&self, wish: &Produce) -> Result<(), Refusal> {
-        self.check_partition(wish.partition)?;
-        if wish.count == 0 || BATCH_RECORDS_MAX < wish.count {
-            return Err(Refusal::BadCount(BATCH_RECORDS_MAX));
-        }
-        if RECORDS_MAX < self.ledger.record_count() + self.traffic().buffered() + wish.count {
-            return Err(Refusal::Full);
-        }
-        if let Some(name) = &wish.transaction {
-            self.check_transaction(name, wish.acks)?;
-        }
-        if let Some(at) = wish.at.filter(|at| self.broker(*at).is_none()) {
-            return Err(Refusal::NoSuchBroker(at));
-        }
-        if self.ledger.by_name(&wish.name).is_some() || self.publisher().holds(&wish.name) {
-            return Err(Refusal::NameTaken(wish.name.clone()));
+        if self.has_sizes() {
+            self.hosts.storage.0.changed_at = self.now;
+            self.update_transfers(out);
         }
         Ok(())
     }
 
-    fn check_link(&self, a: Node, b: Node, expected: LinkNow) -> Result<(), Refusal> {
-        for node in [a, b] {
-            match node {
-                Node::Broker(id) if self.broker(id).is_none() => {
-                    return Err(Refusal::NoSuchBroker(id));
-                }
-                Node::Voter(id) if self.quorum.node(id).is_none() => {
-                    return Err(Refusal::NoSuchController(id));
-                }
-                Node::Member(id) => self.check_member(id, None)?,
-                _ => {}
-            }
-        }
-        let connected = a.talks_to(b);
-        if !connected {
-            return Err(Refusal::NoSuchLink(a, b));
-        }
-        let is_cut = self.network.cut_links.contains(&(a.min(b), a.max(b)));
-        let now = if is_cut { LinkNow::Cut } else { LinkNow::Whole };
-        if now == expected { Ok(()) } else { Err(Refusal::LinkUnchanged(a, b)) }
-    }
-
-    fn carry_out(&mut self, command: &Command, handling: &mut Handling<'_>) {
+    pub(super) fn carry_out(&mut self, command: &Command, handling: &mut Handling<'_>) {
         match command {
             Command::Produce(wish) if self.is_gated(wish) => self.hold(wish),
             Command::Produce(wish) => {
@@ -267,7 +65,8 @@ impl Cluster {
             }
             Command::StartTraffic(_)
             | Command::StartTrafficWithRetries(..)
-            | Command::StartTopicTraffic(..) => {
+            | Command::StartTopicTraffic(..)
+            | Command::StartSizedTraffic(_) => {
                 let Some(plan) = command.traffic_plan() else { return };
                 // Running traffic has kept the client that it began with.
                 if !self.producer.replaced_at.0.is_empty() {
@@ -275,6 +74,17 @@ impl Cluster {
                 }
                 let (mut turn, nodes) = self.turn(Node::Producer);
                 nodes.producer.start_traffic(plan, &mut turn);
+            }
+            Command::AddBroker(id, rack) => self.add_broker(*id, *rack),
+            Command::RetireBroker(id) => self.retire(*id),
+            Command::CancelReassignment(id) if !self.retiring.0.is_empty() => {
+                let kept = self
+                    .registration(*id)
+                    .into_iter()
+                    .flat_map(|it| it.removing.iter().copied())
+                    .collect();
+                self.retiring.0 = self.retiring.0.minus(kept);
+                self.administer(command);
             }
             Command::StopTraffic => self.producer.stop_traffic(),
             Command::SetIdempotence(value) => {
@@ -347,12 +157,13 @@ impl Cluster {
             | Command::Reassign(..)
             | Command::CancelReassignment(_)
             | Command::Unregister(_)
-            | Command::Grow(..) => self.administer(command),
+            | Command::Grow(..)
+            | Command::CreateTopic { .. } => self.administer(command),
         }
     }
 
     /// Passes an administrator's wish on to the controller.
-    fn administer(&mut self, command: &Command) {
+    pub(super) fn administer(&mut self, command: &Command) {
         let config = &*Rc::clone(&self.config);
         let refresh = (self.now / METADATA_MAX_AGE + 1) * METADATA_MAX_AGE;
         let elects_at_once = self.kafka.elects_when_unclean_is_enabled();
@@ -383,6 +194,9 @@ impl Cluster {
                 controller.grow(config, *id, *count, effects);
                 let timer = Timer::Client(Node::Producer, ClientTimer::MetadataTooOld);
                 effects.timer(refresh, timer);
+            }
+            Command::CreateTopic { topic, partitions, replication_factor } => {
+                controller.create_topic(config, *topic, *partitions, *replication_factor, effects)
             }
             Command::Unregister(id) => controller.unregister(*id, effects),
             _ => {}
@@ -422,13 +236,6 @@ impl Cluster {
             self.end_process(id, how, handling);
         }
     }
-}
-
-/// The state that a command about a link expects.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum LinkNow {
-    Whole,
-    Cut,
 }
 
 /// What is to come after a stop.

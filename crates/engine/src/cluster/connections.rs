@@ -41,7 +41,8 @@ impl Cluster {
         let mut waiting = broker.delayed_produce.iter();
         let is_busy =
             waiting.any(|write| self.producer.precedes((write.batch, write.attempt), request));
-        if is_busy || self.network.frozen.contains(id) {
+        // Traffic in bytes stands for many producers, which keep their rate although a follower can't.
+        if is_busy && !self.is_overloaded(id) || self.network.frozen.contains(id) {
             Readiness::Muted
         } else {
             Readiness::Readable

@@ -60,6 +60,8 @@ impl Cluster {
                 !self.hosts.faults.contains_key(&(id, dir))
             }
             HostAction::RepairDisk => self.hosts.disk_faults(id).next().is_some(),
+            HostAction::Throttle(None) => self.hosts.is_throttled(id),
+            HostAction::Limit(limit, value) => self.hosts.limit(id, limit) != value,
             HostAction::Throttle(rate) => self.hosts.throttle(id) != rate,
         };
         if changes { Ok(()) } else { Err(Refusal::HostUnchanged(id)) }
@@ -88,7 +90,13 @@ impl Cluster {
             }
             HostAction::Throttle(None) => {
                 self.hosts.quotas.remove(&broker);
+                self.hosts
+                    .storage
+                    .0
+                    .limits
+                    .retain(|(id, limit), _| *id != broker || !limit.is_throttle());
             }
+            HostAction::Limit(limit, value) => self.set_limit(broker, limit, value),
         }
     }
 }

@@ -113,6 +113,9 @@ impl Cluster {
         handling.causes.note(id, about);
         let fact = &handling.out[handling.out.len() - 1].fact;
         note(&mut self.ledger, &self.brokers, fact, self.now);
+        if self.has_sizes() {
+            self.account_for(fact);
+        }
         let mut broken = Vec::new();
         let (checks, view) = self.watch();
         checks.look(id, fact, view, &mut broken);
@@ -144,12 +147,15 @@ impl Cluster {
     #[inline]
     fn emit(&mut self, fact: Fact, cause: Option<EventId>, out: &mut Vec<Event>) -> EventId {
         let (count, history) = self.events;
-        let event = out.push_mut(Event { id: EventId(count), at: self.now, cause, fact });
+        let event = out.push_mut(Event { id: EventId(count), at: self.now(), cause, fact });
         self.events = (count + 1, digest::chain(history, event));
         EventId(count)
     }
 
     fn remove(&mut self, removal: LostRecords, handling: &mut Handling<'_>) {
+        if self.has_sizes() {
+            self.account_for_removal(&removal);
+        }
         let LostRecords { broker, partition, by, from, to, entries } = removal;
         let fact = Fact::Removed { partition, broker, by, from, to };
         let event = self.happen(fact, handling);
@@ -167,7 +173,10 @@ impl Cluster {
         if is_cut && !waits_for_link(from, to) {
             return;
         }
-        let due = self.now + self.config.timings.network_delay + self.extra_delay(from, to);
+        let mut due = self.now + self.config.timings.network_delay + self.extra_delay(from, to);
+        if self.has_sizes() && matches!(message, Message::FetchAnswer(_)) {
+            due += self.response_delay(from, to);
+        }
         let cause = handling.causes.of_errand(self.partition_of(&message));
         let message = InFlight { from, to, sent: self.now, due, cause, message };
         if is_cut {
@@ -223,7 +232,7 @@ impl Cluster {
         slow + if delay > 0 && self.crosses_racks(from, to) { delay } else { 0 }
     }
 
-    fn crosses_racks(&self, from: Node, to: Node) -> bool {
+    pub(super) fn crosses_racks(&self, from: Node, to: Node) -> bool {
         let rack = |node| {
             let node = match node {
                 Node::Controller => Node::Voter(self.active_controller()?.id),

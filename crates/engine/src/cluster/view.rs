@@ -29,8 +29,9 @@ use crate::verdict::Verdict;
 impl Cluster {
     /// Simulated ms since the start.
     #[must_use]
+    #[inline]
     pub fn now(&self) -> Millis {
-        self.now
+        self.now + self.ledger.clock.0.skipped()
     }
 
     /// The clock that leaders judge their followers by, in ms: brokers have run for long when the
@@ -172,6 +173,18 @@ impl Cluster {
         if self.beats(broker) { beat } else { known.unwrap_or_default() }
     }
 
+    /// How long ago that was.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn unheard_for(&self, broker: BrokerId) -> Millis {
+        let heard = self.last_heard(broker);
+        if self.beats(broker) {
+            self.now - heard
+        } else {
+            self.now().saturating_sub(self.ledger.run_time(heard))
+        }
+    }
+
     /// What producers were told.
     #[must_use]
     pub fn ledger(&self) -> &Ledger {
@@ -222,7 +235,7 @@ impl Cluster {
     #[inline]
     #[must_use]
     pub fn next_at(&self) -> Option<Millis> {
-        self.agenda.next_at()
+        self.agenda.next_at().map(|at| at + self.ledger.clock.0.skipped())
     }
 
     /// Whether the producer waits for nothing.

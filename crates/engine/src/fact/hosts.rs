@@ -68,6 +68,9 @@ impl Field for HostAction {
         let argument = match self {
             HostAction::FillDisk(dir) | HostAction::FailDisk(dir) => Some(("dir", dir.value())),
             HostAction::Throttle(rate) => Some(("recordsPerMinute", rate.value())),
+            HostAction::Limit(_, value) => {
+                Some(("bytes", value.map_or(Value::Nothing, |it| Value::Number(it.bytes))))
+            }
             HostAction::Freeze | HostAction::Resume | HostAction::RepairDisk => None,
         };
         Value::Group([("kind", Value::Word(self.name()))].into_iter().chain(argument).collect())
@@ -86,7 +89,8 @@ impl Before<'_> {
             Fact::HostChanged {
                 broker,
                 action: HostAction::FillDisk(_) | HostAction::FailDisk(_),
-            } => *broker == id,
+            }
+            | Fact::DiskFilled { broker, .. } => *broker == id,
             _ => false,
         }))
     }

@@ -59,7 +59,8 @@ impl Before<'_> {
                     }
                     LostBy::NeverHad(id) => {
                         let ledger = self.history.latest().ledger();
-                        let appended_at = ledger.batch(loss.batch).appended_at();
+                        let appended_at =
+                            ledger.batch(loss.batch).appended_at().map(|at| ledger.run_time(at));
                         let deletion = self.last(|it| {
                             *it == Fact::CopyDeleted { partition: loss.partition, broker: id }
                         });

@@ -83,6 +83,15 @@ impl Operator<'_> {
             Command::EndTransaction(name, end) => {
                 vec!["end".into(), name.to_string(), end.name().into()]
             }
+            Command::CreateTopic { topic, partitions, replication_factor } => {
+                let name = self.scenario.partition(*topic).map_or("", |(it, _)| &it.name);
+                vec![
+                    "create-topic".into(),
+                    name.into(),
+                    partitions.to_string(),
+                    replication_factor.to_string(),
+                ]
+            }
             Command::Grow(first, count) => {
                 let [topic, _] = place(*first);
                 vec!["grow".into(), topic, count.to_string()]

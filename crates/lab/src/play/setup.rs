@@ -12,6 +12,7 @@ use highwater_scenario::Timeline;
 use highwater_scenario::model::Scenario;
 
 use super::{PATIENCE, Performance, RealPlayer};
+use crate::capacity;
 use crate::clients::{ProducerNews, Reply};
 use crate::failure::{LabFailure, LabResult};
 use crate::files::{log_dir, log_dir_link};
@@ -28,7 +29,10 @@ impl RealPlayer<'_> {
         let scenario = Rc::clone(&self.wish.scenario);
         let partitions: Vec<_> = start.partitions().collect();
         let kafka = self.wish.kafka;
-        for topic in scenario.topics().iter().filter(|it| plans::exists(&it.name, &scenario, kafka))
+        for topic in scenario
+            .topics()
+            .iter()
+            .filter(|it| it.partitions > 0 && plans::exists(&it.name, &scenario, kafka))
         {
             let mine = partitions.iter().filter(|id| {
                 scenario.partition(**id).is_some_and(|(known, _)| known.name == topic.name)
@@ -47,7 +51,8 @@ impl RealPlayer<'_> {
                 UncleanElection::Enabled => "unclean.leader.election.enable=true",
                 UncleanElection::Disabled => "unclean.leader.election.enable=false",
             }));
-            let kept = plans::kept(topic);
+            let kept =
+                [plans::kept(topic), capacity::topic_settings(&scenario, &topic.name)].concat();
             words.extend(kept.iter().map(String::as_str));
             words.extend(
                 plans::throttles(&scenario).then_some("follower.replication.throttled.replicas=*"),
@@ -57,6 +62,7 @@ impl RealPlayer<'_> {
         thread::sleep(Duration::from_secs(1));
         self.place_replicas(&start)?;
         self.preload(&scenario)?;
+        capacity::begin(&scenario, &self.played.cluster, &mut self.played.clients)?;
         for broker in scenario.brokers() {
             self.played.cluster.disk(*broker).into_iter().for_each(|disk| disk.flush());
         }
@@ -173,6 +179,10 @@ impl RealPlayer<'_> {
         for preload in scenario.preloads() {
             let name = self.played.names.partition(preload.partition).to_owned();
             let (topic, number) = name.rsplit_once('-').unwrap_or((&name, "0"));
+            if let Some(bytes) = scenario.deployment().capacity.0.preloads.get(&preload.name) {
+                self.played.clients.demand(&["fill", topic, number, &bytes.to_string()])?;
+                continue;
+            }
             let records = names_of(&preload.name, preload.count);
             let mut words = vec![
                 "send",

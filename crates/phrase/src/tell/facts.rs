@@ -5,10 +5,12 @@
 use highwater_engine::event::{Fact, HighWatermarkCause, RemovedBy};
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Node, Stop};
+use highwater_protocol::ErrorCode;
 use highwater_protocol::control::{PreviousShutdown, UncleanElection};
 use highwater_protocol::generation::IsrChange;
 
 use super::{Sentence, Teller, control, group, replication};
+use crate::capacity::{estimate, size};
 use crate::compose::{TextValue, sentence, text};
 
 impl Teller<'_> {
@@ -176,9 +178,38 @@ impl Teller<'_> {
             Fact::PartitionCreated { partition, replicas } => {
                 let known = self.cluster.registration(*partition);
                 let leader = known.and_then(|known| known.leader).map_or(0, |id| id.0);
+                if self
+                    .cluster
+                    .config()
+                    .partition(*partition)
+                    .is_some_and(|(topic, _)| topic.assignments[0].is_empty())
+                {
+                    return sentence!(locale, TopicCreated { replicas, leader });
+                }
                 sentence!(locale, PartitionCreated { replicas, leader })
             }
             Fact::CopyDeleted { broker, .. } => sentence!(locale, CopyDeleted { broker }),
+            Fact::TimeSkipped { time } => {
+                sentence!(locale, TimeSkipped { time: &estimate(locale.lang, *time) })
+            }
+            Fact::DiskFilled { broker, size: bytes, .. } => {
+                sentence!(locale, DiskFilled { broker, size: &size(*bytes) })
+            }
+            Fact::LogRecoveryStarted { broker, bytes, time } => sentence!(
+                locale,
+                LogRecoveryStarted {
+                    broker,
+                    size: &size(*bytes),
+                    time: &estimate(locale.lang, *time)
+                }
+            ),
+            Fact::Overtaken { broker, .. } => sentence!(locale, Overtaken { broker }),
+            Fact::BrokerAdded { broker } => sentence!(locale, BrokerAdded { broker }),
+            Fact::RetirementStarted { broker } => sentence!(locale, RetirementStarted { broker }),
+            Fact::Drained { broker } => sentence!(locale, Drained { broker }),
+            Fact::RequestRefused { error: error @ ErrorCode::InvalidReplicationFactor, .. } => {
+                sentence!(locale, TooFewBrokersFor { error })
+            }
             Fact::RequestRefused { error, .. } => sentence!(locale, RequestRefused { error }),
             Fact::ElectionRefused { error, .. } => self.election_refused(*error),
             Fact::BecameLeader { broker, epoch, log_end: leo, high_watermark: hw, .. } => {

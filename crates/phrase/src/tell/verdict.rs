@@ -12,6 +12,7 @@ use super::reason::{LossCause, short_log};
 use super::{Sentence, Teller};
 use crate::Locale;
 use crate::argument::List;
+use crate::capacity;
 use crate::caption::acks;
 use crate::compose::{TextValue, said, sentence, template, text};
 use crate::keys::Key;
@@ -181,6 +182,14 @@ impl Teller<'_> {
         };
         Card {
             title: match count {
+                _ if let bytes @ 1.. = self.lost_bytes(loss) => {
+                    let say = if loss.acks == Acks::None {
+                        capacity::sent_lost
+                    } else {
+                        capacity::acked_lost
+                    };
+                    say(locale.lang, capacity::size(bytes))
+                }
                 _ if loss.acks == Acks::None => text!(locale, CardSentLost { count }),
                 1 => text!(locale, CardLostOne { acks }),
                 _ => text!(locale, CardLostMany { acks, count }),
@@ -200,6 +209,16 @@ impl Teller<'_> {
     fn lost(&self, loss: &Loss) -> TextValue<'_> {
         let count = loss.end.0.saturating_sub(loss.first.0);
         let batch = self.cluster.ledger().batch(loss.batch);
+        if let bytes @ 1.. = self.lost_bytes(loss) {
+            return text!(
+                self.locale,
+                BytesOfBatch {
+                    size: &capacity::size(bytes),
+                    name: &crate::record_label(&batch.name)
+                }
+            )
+            .into();
+        }
         let Some(append) = batch.acked_append.filter(|_| count < batch.count) else {
             return TextValue::Records(&batch.name, count);
         };
@@ -207,6 +226,16 @@ impl Teller<'_> {
         let [first, last] = self.names_of([&at(loss.first.0), &at(loss.end.0 - 1)]);
         let name = if count == 1 { first } else { format!("{first}–{last}") };
         template(self.locale.lang, "{0}", &[TextValue::Records(&name, count)]).into()
+    }
+
+    fn lost_bytes(&self, loss: &Loss) -> u64 {
+        let (ledger, batch) = (self.cluster.ledger(), self.cluster.ledger().batch(loss.batch));
+        let start = batch.acked_append.map_or(loss.first, |it| it.first);
+        (loss.first.0..loss.end.0)
+            .map(|offset| {
+                ledger.retained_size(RecordId(batch.first.0 + offset.saturating_sub(start.0)))
+            })
+            .sum()
     }
 
     /// Whether any copy of the lost records is still in a log.

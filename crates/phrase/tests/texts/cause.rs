@@ -6,7 +6,7 @@ use highwater_engine::command::{Command as C, Election, Node, Produce, Stop};
 use highwater_engine::consumer::StartAt;
 use highwater_engine::fact::Root as R;
 use highwater_engine::idempotence::Idempotence;
-use highwater_engine::traffic::{Partitioning, Traffic};
+use highwater_engine::traffic::{Partitioning, Traffic, TrafficPlan};
 use highwater_engine::transactions::TransactionEnd;
 use highwater_phrase::cause::{self, Actor, Detail as D, StandingWord as S, Title as T};
 use highwater_protocol::PartitionId;
@@ -108,6 +108,10 @@ fn roots(page: &mut Page) {
             A::RefreshMetadata,
         ].map(C::Application),
         C::StartMember(_) => [C::StartMember(2)],
+        C::StartSizedTraffic(_) => [C::from(TrafficPlan { traffic: Traffic { partition: P, rate: 1, acks: Acks::All }, retries: None, partitioning: None, bytes: Some(500_000) })],
+        C::AddBroker(..) => [C::AddBroker(b(1), None)],
+        C::RetireBroker(_) => [C::RetireBroker(b(1))],
+        C::CreateTopic { .. } => [C::CreateTopic { topic: P, partitions: 1, replication_factor: 3 }],
         C::SlowMember(..) => [C::SlowMember(1, 300)],
     }
 }

@@ -231,6 +231,13 @@ fn facts(page: &mut Page) {
         F::SessionTimeoutRejected { .. } => [6_000, 3_000].map(|limit| F::SessionTimeoutRejected { member: 1, session_timeout: 4_000, limit }),
         F::OffsetExpired { .. } => rounds(|i| F::OffsetExpired { partition: P, offset: o(i) }),
         F::ClientSet { .. } => ClientLibrary::ALL.map(|value| F::ClientSet { value }),
+        F::TimeSkipped { .. } => [F::TimeSkipped { time: 5_400_000 }],
+        F::DiskFilled { .. } => [F::DiskFilled { broker: b(1), dir: 1, size: 1 << 40 }],
+        F::LogRecoveryStarted { .. } => [F::LogRecoveryStarted { broker: b(1), bytes: 588_000_000, time: 2_100 }],
+        F::Overtaken { .. } => [F::Overtaken { partition: P, broker: b(1) }],
+        F::BrokerAdded { .. } => [F::BrokerAdded { broker: b(1) }],
+        F::RetirementStarted { .. } => [F::RetirementStarted { broker: b(1) }],
+        F::Drained { .. } => [F::Drained { broker: b(1) }],
         F::Broken(_) => [F::Broken(super::outcome::diverged(0))],
     }
 }

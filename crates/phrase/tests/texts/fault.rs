@@ -69,6 +69,8 @@ pub(crate) fn put(page: &mut Page) {
         A::Count => [A::Count],
         A::EpochStart => [A::EpochStart],
         A::RecordInEpoch => [A::RecordInEpoch],
+        A::Size => [A::Size],
+        A::Speed => [A::Speed],
         A::Escape => [A::Escape],
     }
 

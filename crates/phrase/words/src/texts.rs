@@ -29,6 +29,7 @@ catalogues!(
     "cli/",
     "cluster/",
     "copies/",
+    "capacity/",
     "files/",
     "hosts/",
     "logs/",

@@ -1,6 +1,8 @@
 //! How fast simulated time passes, and where playback pauses.
 
 use highwater_engine::{Category, Weight};
+use highwater_phrase::capacity::LONG_MS;
+use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Direction, Timeline};
 
 use super::Playback;
@@ -73,7 +75,12 @@ impl Pace<'_> {
 
 fn live_rate(run: &Timeline, milestones: &[Milestone], position: usize, clock: Playback) -> u64 {
     if let Some((_, wait)) = clock.waiting_for(milestones) {
-        return (wait * 1_000 / WAIT_MS).max(IDLE_RATE);
+        // A copy of hours gets twice the time, so that its progress can be read.
+        let page = if wait < LONG_MS { WAIT_MS } else { 2 * WAIT_MS };
+        return (wait * 1_000 / page).max(IDLE_RATE);
+    }
+    if run.frame(position).is_some_and(|it| it.cause == FrameCause::Skip) {
+        return (run.time_at(position + 1) - run.time_at(position)) * 1_000 / HOP_MS;
     }
     let is_in_transit = arrivals(run, position, clock.now()).any(|event| {
         use Category::{Append, Read, Replication, Response};

@@ -84,7 +84,9 @@ fn packet(run: &Timeline, state: &Cluster, event: &Event, progress: i32) -> Opti
         }
         Fact::Acked { batch } => {
             let batch = run.last().ledger().batch(batch);
-            let append = batch.acked_append.filter(|append| append.at < event.at)?;
+            let append = batch
+                .acked_append
+                .filter(|append| run.last().ledger().run_time(append.at) < event.at)?;
             (Node::Broker(append.broker), writer, batch.partition, None)
         }
         _ => return None,

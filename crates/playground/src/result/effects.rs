@@ -3,7 +3,8 @@
 use std::cmp::Ordering;
 
 use highwater_answers::outcome::ack_latency;
-use highwater_phrase::{Lang, menus, result as words, tradeoffs};
+use highwater_engine::capacity::Amount;
+use highwater_phrase::{Lang, capacity, menus, result as words, tradeoffs};
 use highwater_protocol::produce::Acks;
 
 use super::Side;
@@ -67,10 +68,20 @@ impl Effect {
     pub(super) fn compare(self, now: &Side, before: &Side) -> Ordering {
         let (own, other) = (&now.cell, &before.cell);
         let (a, b) = (&own.outcome, &other.outcome);
+        let amounts = |a, b| {
+            if capacity::amount(a) == capacity::amount(b) {
+                Ordering::Equal
+            } else {
+                Ord::cmp(&a, &b)
+            }
+        };
         let times = |a, b| if differs(a, b) { a.cmp(&b) } else { Ordering::Equal };
         match self {
             // A loss shows only once there is a leader.
-            Effect::Loss if a.lost < b.lost && (a.ends_without_leader || now.never_writes()) => {
+            Effect::Loss
+                if a.amounts().lost < b.amounts().lost
+                    && (a.ends_without_leader || now.never_writes()) =>
+            {
                 Ordering::Equal
             }
             // Fewer replicas protect nothing. They only had no record to lose.
@@ -99,7 +110,7 @@ impl Effect {
             },
             // Its producer is not told of a failure.
             Effect::FailedWrites if now.acks == Acks::None && a.lost > b.lost => Ordering::Equal,
-            Effect::FailedWrites => own.failed().cmp(&other.failed()),
+            Effect::FailedWrites => amounts(own.failed_amount(), other.failed_amount()),
             Effect::ReadOutage => reads_compared(own, other),
             // With `acks=all` the same time counts as an outage.
             Effect::Unreadable if now.acks.max(before.acks) == Acks::All => Ordering::Equal,
@@ -125,6 +136,11 @@ impl Effect {
         let (own, other) = (&now.cell, &before.cell);
         let (a, b) = (&own.outcome, &other.outcome);
         let time = |ms| short_duration(lang, ms);
+        let measured =
+            |amount: fn(&Cell) -> Amount, say: fn(Lang, Amount) -> String| match amount(other) {
+                Amount::Records(0) => say(lang, amount(own)),
+                before => words::was(lang, say(lang, amount(own)), capacity::amount(before)),
+            };
         let counted = |count: fn(&Cell) -> u32, say: fn(Lang, u32) -> String| match count(other) {
             0 => say(lang, count(own)),
             before => words::was(lang, say(lang, count(own)), before),
@@ -158,7 +174,7 @@ impl Effect {
                 now.service.stopped.len(),
                 before.service.stopped.len(),
             ),
-            Effect::FailedWrites => counted(Cell::failed, failed_writes),
+            Effect::FailedWrites => measured(Cell::failed_amount, failed_writes),
             Effect::ReadOutage => {
                 words::read_outage(lang, time(a.without_reads), time(b.without_reads))
             }
@@ -173,7 +189,9 @@ impl Effect {
                 words::unreadable(lang, time(now.unreadable)),
                 time(before.unreadable),
             ),
-            Effect::Duplicates => counted(|it| it.outcome.duplicated, tradeoffs::duplicated),
+            Effect::Duplicates => {
+                measured(|it| it.outcome.amounts().duplicated, capacity::duplicated)
+            }
             Effect::Reprocessed => counted(|it| it.outcome.reprocessed, words::reprocessed),
             Effect::Rebalancing => {
                 words::rebalancing(lang, time(a.rebalancing), time(b.rebalancing))
@@ -199,6 +217,10 @@ impl Effect {
     }
 }
 
-pub(super) fn failed_writes(lang: Lang, count: u32) -> String {
-    if count == 1 { words::one_failed(lang) } else { words::many_failed(lang, count) }
+pub(super) fn failed_writes(lang: Lang, amount: Amount) -> String {
+    if amount == Amount::Records(1) {
+        words::one_failed(lang)
+    } else {
+        capacity::writes_fail(lang, amount)
+    }
 }

@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use highwater_engine::Fact;
 use highwater_engine::obstacle::Obstacle;
+use highwater_phrase::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{RunOutcome, Timeline};
@@ -43,6 +44,8 @@ pub(super) fn decisive<const N: usize>(runs: [&Timeline; N], start: Option<Milli
                 runs.iter().flat_map(|it| it.unreadable_periods()).max_by_key(length)
         {
             before_repair(period)
+        } else if let Some(time) = of_rebuild(runs[N - 1]) {
+            time
         } else {
             let time = of_outage(runs[N - 1]).unwrap_or(start + FAILOVER_MS);
             let acks_differ = sides[0].ack_time() != sides[N - 1].ack_time();
@@ -71,6 +74,18 @@ fn of_loss(runs: &[&Timeline], run: &Timeline, lost: u32, name: Option<&str>) ->
         name.is_none_or(|name| MarkedRecord::shown(run, run.position_at(*time), name).is_some())
     };
     times.chain([complete, complete.saturating_sub(REPAIR_MS)]).find(is_shown).unwrap_or(complete)
+}
+
+/// Halfway through the copies of a run with sizes, or at its end if one never finishes.
+fn of_rebuild(run: &Timeline) -> Option<Millis> {
+    if run.last().catch_ups().iter().any(|it| it.time_left.is_none()) {
+        return Some(run.last().now());
+    }
+    let skips =
+        run.events().filter(|it| matches!(it.fact, Fact::TimeSkipped { .. })).map(|it| it.at);
+    let times: Vec<Millis> =
+        skips.filter(|at| run.state_at(run.position_at(*at)).is_rebuilding()).collect();
+    times.get(times.len().checked_sub(1)? / 2).map(|at| at + SETTLE_MS)
 }
 
 /// Just after a failover, or within a longer outage.
@@ -133,6 +148,10 @@ fn outages(run: &Timeline) -> Vec<Range<Millis>> {
 }
 
 fn before_repair(period: Range<Millis>) -> Millis {
+    // So long an outage waits for a copy, whose progress shows best halfway.
+    if length(&period) >= LONG_MS {
+        return period.start.midpoint(period.end);
+    }
     period.end - REPAIR_MS.min(length(&period).div_ceil(2))
 }
 

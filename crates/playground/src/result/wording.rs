@@ -1,10 +1,11 @@
 //! A result in two lines, and the few words above each picture.
 
 use highwater_answers::outcome::ack_latency;
+use highwater_engine::capacity::Amount;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, Node};
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, result as words};
+use highwater_phrase::{Lang, capacity, result as words};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{Completion, Timeline};
@@ -26,7 +27,7 @@ pub struct Line {
 }
 
 impl Line {
-    fn new(severity: Severity, lead: String, text: String) -> Line {
+    pub(super) fn new(severity: Severity, lead: String, text: String) -> Line {
         Line { severity, lead, text }
     }
 
@@ -142,7 +143,7 @@ impl RunResult {
             // A loss is shown at the moment of an election, when whether writes work says little.
             _ if self.losses_differ() => None,
             _ if cell.failed() > 0 && !effects.contains(&Effect::WriteOutage) => {
-                Some(Line::short(Severity::Outage, failed_writes(lang, cell.failed())))
+                Some(Line::short(Severity::Outage, failed_writes(lang, cell.failed_amount())))
             }
             Some(time)
                 if effects.contains(&Effect::AckTime)
@@ -157,13 +158,16 @@ impl RunResult {
             _ => write_state(run, side.position, lang),
         };
         let records = match &side.record {
-            Some(record) if record.is_lost && cell.outcome.lost == 1 => {
+            Some(record) if record.is_lost && cell.outcome.amounts().lost == Amount::Records(1) => {
                 Some(words::record_lost(lang, &record.name))
             }
             _ if cell.is_harmed() => Some(CellLabel::of(cell, lang).headline),
             _ if side.severity() == Severity::Unknown || self.effects().is_none() => None,
             None if cell.outcome.acknowledged == 0 && cell.failed() > 0 => {
-                return vec![Line::short(Severity::Outage, failed_writes(lang, cell.failed()))];
+                return vec![Line::short(
+                    Severity::Outage,
+                    failed_writes(lang, cell.failed_amount()),
+                )];
             }
             Some(_) if before.cell.outcome.lost.max(self.now.cell.outcome.lost) > 1 => {
                 Some(words::all_kept(lang))
@@ -238,6 +242,14 @@ impl Side {
                 return words::log_lost(lang);
             }
             RecordsResult::PartitionLost => return words::partition_lost(lang),
+            RecordsResult::SentLost(_)
+                if let Amount::Bytes(bytes) = cell.outcome.amounts().lost =>
+            {
+                return capacity::sent_lost(lang, capacity::size(bytes));
+            }
+            RecordsResult::Lost(_) if let Amount::Bytes(bytes) = cell.outcome.amounts().lost => {
+                return capacity::acked_lost(lang, capacity::size(bytes));
+            }
             RecordsResult::SentLost(1) => words::one_sent_lost(lang),
             RecordsResult::SentLost(count) => words::many_sent_lost(lang, count),
             RecordsResult::Lost(1) => words::one_lost(lang),
@@ -261,6 +273,9 @@ impl Side {
             WritesResult::Waited(ms) => words::waited(lang, time(ms)),
             WritesResult::WaitedForRestart(ms) => words::waited_for_restart(lang, time(ms)),
             WritesResult::Paused(ms) => words::paused(lang, time(ms)),
+            WritesResult::Failed(ms, _) if let Amount::Bytes(bytes) = self.cell.failed_amount() => {
+                capacity::stopped_and_failed(lang, time(ms), capacity::size(bytes))
+            }
             WritesResult::Failed(ms, count) => words::failed(lang, time(ms), count),
             WritesResult::NeverResumed => words::never_resumed(lang),
             WritesResult::NeverWork => words::never_work(lang),

@@ -1,7 +1,8 @@
 //! A status as a sentence.
 
 use highwater_engine::Cluster;
-use highwater_phrase::{Lang, Locale, Sentence, status as words};
+use highwater_engine::capacity::CatchUp;
+use highwater_phrase::{Lang, Locale, Sentence, capacity, status as words};
 
 use super::{Status, StatusLine};
 use crate::caveats;
@@ -11,6 +12,7 @@ impl StatusLine {
         let Sentence { mut what, mut why } = self.what.sentence(cluster, lang);
         if let Status::Obstacle(id, _)
         | Status::Reassigning(id, _)
+        | Status::CatchUp(CatchUp { partition: id, .. })
         | Status::UnderReplicated { partition: id, .. } = self.what
             && cluster.config().must_name(id)
         {
@@ -54,6 +56,11 @@ impl Status {
             Status::ConsumersWait(_) => words::consumers_wait(lang),
             Status::ProducerErrors(id) => words::producer_errors(cluster, *id, lang).join(" "),
             Status::LeaderUnknown(_) => words::leader_unknown(lang),
+            Status::CatchUp(copy) => capacity::catch_up(locale, copy),
+            Status::Bottleneck(copy) => capacity::bottleneck(locale, copy),
+            Status::LogRecovery(id, ms) => {
+                capacity::recovers(lang, locale.id(*id), capacity::estimate(lang, *ms))
+            }
             Status::Healthy => words::healthy(lang),
             Status::UnderReplicated { isr, replicas, .. } => {
                 words::under_replicated(lang, isr, replicas)

@@ -63,13 +63,13 @@ impl Incidents {
         self.with_incident(Scenario::new(&name, cluster).with_topic(topic), number)
     }
 
-    /// The same on a user's cluster, with its producer and consumers.
+    /// The same on a user's cluster, with its producer and consumers. Incidents count records, so it has no load.
     #[must_use]
     pub fn scenario_on(&self, cluster: Option<&Scenario>, number: u32) -> Scenario {
         let Some(cluster) = cluster else { return self.scenario(number) };
         let brokers = cluster.brokers().iter().map(|id| cluster.node_id(*id)).collect();
         let bare = Scenario::new(cluster.slug(), ClusterSetup::new(brokers, cluster.kafka()));
-        cluster.with_script_of(
+        cluster.without_load().with_script_of(
             &self.with_incident(bare.with_topic(TopicSetup::named("".into())), number),
         )
     }

@@ -5,8 +5,10 @@
 use super::{Controller, ControllerResult, MetadataRecord, TopicConfigValue};
 use crate::control::configs::{ElrClearing, MinIsrChange, MinIsrScope, change_min_isr};
 use crate::control::random::RandomSource;
-use crate::control::topics::{CreatePartitions, create_partitions};
-use crate::control::{ApiError, PartitionRegistration};
+use crate::control::topics::{
+    CreatableTopic, CreatePartitions, TopicSurroundings, create_partitions, create_topic,
+};
+use crate::control::{ApiError, Brokers, PartitionRegistration};
 use crate::ids::PartitionId;
 
 impl Controller {
@@ -20,18 +22,59 @@ impl Controller {
     ) -> ControllerResult<Result<(), ApiError>> {
         let known = self.image.slots_of(topic).filter_map(|id| self.partition(id).cloned());
         let existing: Vec<PartitionRegistration> = known.collect();
-        let brokers =
-            self.image.brokers.iter().filter(|it| !(it.fenced && self.places_on_live_brokers));
-        match create_partitions(request, &existing, &brokers.cloned().collect(), random) {
+        self.add_partitions(
+            topic,
+            existing.len(),
+            create_partitions(request, &existing, &self.placeable_brokers(), random),
+        )
+    }
+
+    /// `CreateTopics`, for a topic that has room at this id. `existing` names the other topics.
+    #[doc(hidden)]
+    pub fn create_topic(
+        &self,
+        topic: PartitionId,
+        request: &CreatableTopic,
+        existing: &[&str],
+        random: &mut impl RandomSource,
+    ) -> ControllerResult<Result<(), ApiError>> {
+        let surroundings = TopicSurroundings {
+            existing,
+            brokers: &self.placeable_brokers(),
+            default_partitions: 1,
+            default_replication_factor: 1,
+        };
+        self.add_partitions(topic, 0, create_topic(request, surroundings, random))
+    }
+
+    /// KRaft places replicas on fenced brokers too. With ZooKeeper a broker that is down has no registration.
+    fn placeable_brokers(&self) -> Brokers {
+        self.image
+            .brokers
+            .iter()
+            .filter(|it| !(it.fenced && self.places_on_live_brokers))
+            .cloned()
+            .collect()
+    }
+
+    fn add_partitions(
+        &self,
+        topic: PartitionId,
+        existing: usize,
+        created: Result<Vec<PartitionRegistration>, ApiError>,
+    ) -> ControllerResult<Result<(), ApiError>> {
+        match created {
             Err(error) => ControllerResult::without_records(Err(error)),
             Ok(created) => {
-                let free = self.image.slots_of(topic).skip(existing.len());
+                let free = self.image.slots_of(topic).skip(existing);
                 let record = |(partition, registration)| MetadataRecord::Partition {
                     partition,
                     registration,
                 };
-                let records = free.zip(created).map(record).collect();
-                ControllerResult { response: Ok(()), records }
+                ControllerResult {
+                    response: Ok(()),
+                    records: free.zip(created).map(record).collect(),
+                }
             }
         }
     }

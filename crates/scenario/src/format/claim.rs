@@ -3,6 +3,7 @@
 use std::fmt::{self, Write};
 
 use highwater_engine::config::PartitionId;
+use highwater_input::units::exact_size;
 use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::command;
@@ -247,6 +248,16 @@ fn write_of_replica(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
         Claim::Hw(partition, broker, offset) => {
             of_replica(out, scenario, "hw", (*partition, *broker))?;
             write!(out, " = {offset}")
+        }
+        Claim::Backlog(partition, broker, bytes) => {
+            of_replica(out, scenario, "backlog", (*partition, *broker))?;
+            write!(out, " = {}", exact_size(*bytes))
+        }
+        Claim::DiskUsed(broker, bytes) => {
+            write!(out, "disk-used {} = {}", scenario.node_id(*broker), exact_size(*bytes))
+        }
+        Claim::FallingBehind(partition, broker) => {
+            of_replica(out, scenario, "falling-behind", (*partition, *broker))
         }
         Claim::Fetching(partition, broker) => {
             of_replica(out, scenario, "fetching", (*partition, *broker))

@@ -2,12 +2,14 @@
 
 use std::fmt::{self, Write};
 
+use highwater_engine::capacity::Limit;
 use highwater_engine::command::{Command, Election, Produce, ProducerCommand};
 use highwater_engine::config::PartitionId;
 use highwater_engine::consumer::StartAt;
 use highwater_engine::host::HostAction;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::traffic::{Partitioning, TrafficPlan};
+use highwater_input::units::exact_size;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
@@ -16,11 +18,13 @@ use highwater_protocol::read::Isolation;
 
 use super::claim::write_brokers;
 use crate::model::Scenario;
+use crate::script::TopicSetup;
 
 /// In the largest unit that needs no fraction.
 pub(crate) fn duration(ms: Millis) -> String {
     match ms {
         0 => "0ms".to_owned(),
+        3_600_001.. if ms.is_multiple_of(3_600_000) => format!("{}h", ms / 3_600_000),
         _ if ms.is_multiple_of(60_000) => format!("{}min", ms / 60_000),
         _ if ms.is_multiple_of(1_000) => format!("{}s", ms / 1_000),
         _ => format!("{ms}ms"),
@@ -77,7 +81,13 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
                 HostAction::FillDisk(dir @ 2..) | HostAction::FailDisk(dir @ 2..) => {
                     write!(out, " dir={dir}")
                 }
-                HostAction::Throttle(None) => out.write_str(" off"),
+                HostAction::Limit(limit, Some(value)) => {
+                    write!(out, " {}", limit_value(*limit, value.bytes))?;
+                    value
+                        .topic
+                        .map_or(Ok(()), |id| write!(out, " topic={}", topic_name(scenario, id)))
+                }
+                HostAction::Throttle(None) | HostAction::Limit(_, None) => out.write_str(" off"),
                 HostAction::Throttle(Some(rate)) if rate % 60 == 0 => {
                     write!(out, " {}/s", rate / 60)
                 }
@@ -88,8 +98,27 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
         Command::Stop(broker, how) => write!(out, "stop {} {}", ids.get(*broker), how.name()),
         Command::StartTraffic(_)
         | Command::StartTrafficWithRetries(..)
-        | Command::StartTopicTraffic(..) => {
+        | Command::StartTopicTraffic(..)
+        | Command::StartSizedTraffic(_) => {
             command.traffic_plan().map_or(Ok(()), |plan| write_traffic(out, scenario, plan))
+        }
+        Command::AddBroker(id, rack) => {
+            write!(out, "add-broker {}", ids.get(*id))?;
+            rack.map_or(Ok(()), |it| {
+                write!(out, " broker.rack={}", scenario.deployment().rack_name(it))
+            })
+        }
+        Command::RetireBroker(id) => write!(out, "retire-broker {}", ids.get(*id)),
+        &Command::CreateTopic { topic, partitions, replication_factor } => {
+            out.push_str("create-");
+            let known = scenario
+                .partition(topic)
+                .map_or_else(|| TopicSetup::named("?".into()), |(it, _)| it.clone());
+            super::setup::write_topic(
+                out,
+                scenario,
+                &TopicSetup { partitions: partitions as usize, replication_factor, ..known },
+            )
         }
         Command::StopTraffic => out.write_str("traffic off"),
         Command::Start(broker) => write!(out, "start {}", ids.get(*broker)),
@@ -158,9 +187,13 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
     }
 }
 
+pub(super) fn limit_value(limit: Limit, bytes: u64) -> String {
+    exact_size(bytes) + if limit == Limit::DiskSize { "" } else { "/s" }
+}
+
 fn write_traffic(out: &mut String, scenario: &Scenario, plan: TrafficPlan) -> fmt::Result {
-    let TrafficPlan { traffic, retries, partitioning } = plan;
-    write!(out, "traffic {}/s", traffic.rate)?;
+    let TrafficPlan { traffic, retries, partitioning, bytes } = plan;
+    write!(out, "traffic {}/s", bytes.map_or_else(|| traffic.rate.to_string(), exact_size))?;
     match partitioning {
         Some(_) => write!(out, " to {}", topic_name(scenario, traffic.partition))?,
         None => write_partition(out, scenario, " to ", traffic.partition)?,

@@ -4,6 +4,7 @@ use std::fmt::{self, Write};
 
 use highwater_engine::config::{Controllers, Preload};
 use highwater_engine::deployment::Deployment;
+use highwater_input::units::exact_size;
 use highwater_protocol::internal_topics::REPLICATION_FACTOR;
 use highwater_protocol::retention::CleanupPolicy;
 
@@ -46,6 +47,12 @@ pub(super) fn write_cluster(out: &mut String, scenario: &Scenario) -> fmt::Resul
         _ if setting.is_of_version() => {
             version.get(setting).map(|value| setting.row().write(value))
         }
+        (_, Field::Limit(limit)) => deployment
+            .capacity
+            .0
+            .limits
+            .get(&limit)
+            .map(|it| super::command::limit_value(limit, *it)),
         (Setting::Client, _) => deployment.client.map(|client| client.name().to_owned()),
         (Setting::Controllers, _) if scenario.controllers != Controllers::One => {
             Some(scenario.controllers.voters().len().to_string())
@@ -94,8 +101,13 @@ pub(super) fn write_topics(out: &mut String, scenario: &Scenario) -> fmt::Result
         *topic.name == *OFFSETS_TOPIC
             && scenario.deployment().brokers.offsets_replication_factor.is_some()
     };
-    for topic in scenario.topics.iter().filter(|topic| !is_created_by_kafka(topic)) {
+    for topic in scenario
+        .topics
+        .iter()
+        .filter(|topic| !is_created_by_kafka(topic) && !topic.is_created_later())
+    {
         write_topic(out, scenario, topic)?;
+        writeln!(out)?;
     }
     for topic in &scenario.topics {
         write_assignments(out, scenario, topic)?;
@@ -103,8 +115,13 @@ pub(super) fn write_topics(out: &mut String, scenario: &Scenario) -> fmt::Result
     Ok(())
 }
 
-fn write_topic(out: &mut String, scenario: &Scenario, topic: &TopicSetup) -> fmt::Result {
+pub(super) fn write_topic(
+    out: &mut String,
+    scenario: &Scenario,
+    topic: &TopicSetup,
+) -> fmt::Result {
     write!(out, "topic {}", topic.name)?;
+    let sizes = scenario.deployment().capacity.0.topics.get(&topic.name);
     let inherits = scenario.deployment().inherits_min_isr(&topic.name, topic.min_insync_replicas);
     write_settings(out, Scope::Topic, |setting| match (setting, setting.row().field) {
         (Setting::MinInsyncReplicas, _) if inherits => None,
@@ -117,9 +134,10 @@ fn write_topic(out: &mut String, scenario: &Scenario, topic: &TopicSetup) -> fmt
             CleanupPolicy::Compact => Some("compact".to_owned()),
             CleanupPolicy::CompactAndDelete => Some("compact,delete".to_owned()),
         },
+        (Setting::RetentionBytes, _) => sizes?.retention.map(exact_size),
+        (Setting::SegmentBytes, _) => sizes?.segment.map(exact_size),
         _ => None,
-    })?;
-    writeln!(out)
+    })
 }
 
 fn write_assignments(out: &mut String, scenario: &Scenario, topic: &TopicSetup) -> fmt::Result {
@@ -139,9 +157,17 @@ pub(super) fn write_preload(
     preload: &Preload,
 ) -> fmt::Result {
     let partition = scenario.partition_name(preload.partition);
+    let size = scenario
+        .deployment()
+        .capacity
+        .0
+        .preloads
+        .get(&preload.name)
+        .map(|it| format!(" size={}", exact_size(*it)))
+        .unwrap_or_default();
     writeln!(
         out,
-        "preload {partition} name={} records={} epoch={}",
+        "preload {partition} name={}{size} records={} epoch={}",
         preload.name, preload.count, preload.epoch
     )
 }

@@ -18,6 +18,8 @@ pub struct ProducerSetup {
     pub retries: Option<u32>,
     /// `enable.idempotence`
     pub idempotence: Option<Idempotence>,
+    /// The bytes per second of its traffic, if that has sizes.
+    pub write_rate: Option<u64>,
 }
 
 impl ProducerSetup {
@@ -29,7 +31,7 @@ impl ProducerSetup {
             if let Command::SetIdempotence(value) = command {
                 setup.idempotence = Some(*value);
             } else if let Some(plan) = command.traffic_plan() {
-                return ProducerSetup { retries: plan.retries, ..setup };
+                return ProducerSetup { retries: plan.retries, write_rate: plan.bytes, ..setup };
             }
         }
         ProducerSetup::default()
@@ -58,10 +60,19 @@ impl Scenario {
                     continue;
                 }
                 Action::Command(command) if let Some(plan) = command.traffic_plan() => {
-                    let plan = TrafficPlan { retries: producer.retries, ..plan };
+                    let bytes = producer
+                        .write_rate
+                        .map(|rate| plan.bytes.filter(|_| has_traffic).unwrap_or(rate));
+                    let plan = TrafficPlan { retries: producer.retries, bytes, ..plan };
                     let before = (!statement.is_user_action).then(|| source.topics[0].partitions);
                     *command = self.fit_traffic(plan, before).into();
                     has_traffic = true;
+                }
+                Action::Command(Command::CreateTopic { topic, .. }) => {
+                    let name = |of: &Scenario, id| of.partition(id).map(|(it, _)| it.name.clone());
+                    let mut ids = (0..self.partition_count() as u16).map(PartitionId);
+                    *topic =
+                        ids.find(|id| name(self, *id) == name(source, *topic)).unwrap_or(*topic);
                 }
                 action if !self.has_subject_of(action) => {
                     dropped += usize::from(action.command().is_some());
@@ -94,8 +105,10 @@ impl Scenario {
             plan.traffic.rate = (each * topic.partitions as u32).min(RATE_MAX);
         }
         let in_turn = (topic.assignments.len() > 1).then_some(Partitioning::RoundRobin);
-        plan.partitioning =
-            plan.partitioning.filter(|it| *it != Partitioning::RoundRobin).or(in_turn);
+        plan.partitioning = plan
+            .partitioning
+            .filter(|it| *it != Partitioning::RoundRobin && plan.bytes.is_none())
+            .or(in_turn);
         plan.traffic.partition = PartitionId(0);
         plan
     }

@@ -21,7 +21,8 @@ use super::produce::{PRODUCE_OPTIONS, produce, traffic};
 use super::producer;
 use super::reconfigure::set;
 pub(crate) use super::script_heads::{SCRIPT_HEADS, ScriptHead};
-use super::{hosts, templates};
+use super::{additions, hosts, templates};
+use crate::budget::WAIT_MAX;
 use crate::condition::{Claim, Condition};
 use crate::error::{Alternative, Problem};
 use crate::generations::Generations;
@@ -82,7 +83,7 @@ pub(crate) fn read(
         ScriptHead::Let => templates::binding(cursor, names, TemplateKind::Let)?,
         ScriptHead::For => templates::binding(cursor, names, TemplateKind::For)?,
         ScriptHead::End => return cursor.end(Vec::new()).map(|()| (Action::End, ALWAYS)),
-        ScriptHead::Wait => Action::Wait(cursor.duration()?),
+        ScriptHead::Wait => Action::Wait(cursor.duration_up_to(WAIT_MAX)?),
         ScriptHead::Steps => Action::Steps(cursor.number(1, 10_000)?),
         ScriptHead::Until => Action::Until(condition(cursor, names)?),
         ScriptHead::Stop if cursor.takes_word("if") => Action::StopIf(condition(cursor, names)?),
@@ -102,7 +103,7 @@ pub(crate) fn read(
                 _ => &[Alternative::Word("from"), Alternative::Word("isolation")],
             };
             let (from, isolation) = (start_at(cursor)?, isolation(cursor)?);
-            Action::Command(match hosts::client_rack(cursor, names)? {
+            Action::Command(match hosts::optional_rack("client.rack", cursor, names)? {
                 Some(rack) => Command::ConsumeInRack(partition, from, isolation, rack),
                 None => Command::Consume(partition, from, isolation),
             })
@@ -135,6 +136,8 @@ const REFUSALS: &[ErrorCode] = &[
     ErrorCode::VoterNotFound,
     ErrorCode::InvalidReplicationFactor,
     ErrorCode::ProducerFenced,
+    ErrorCode::TopicAlreadyExists,
+    ErrorCode::InvalidTopicException,
 ];
 
 /// `refused reassign orders-0 = 9 [ERROR]`, unless a record is called as the command.
@@ -247,6 +250,9 @@ fn fault(head: ScriptHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Com
             Command::Application(ApplicationCommand::Resume(id))
         }
         ScriptHead::Host(action) => hosts::command(action, cursor, names)?,
+        ScriptHead::AddBroker => additions::add_broker(cursor, names)?,
+        ScriptHead::RetireBroker => Command::RetireBroker(broker(cursor, names, None)?),
+        ScriptHead::CreateTopic => additions::create_topic(cursor, names)?,
         ScriptHead::Flush => Command::Flush(broker(cursor, names, None)?),
         ScriptHead::Unregister => Command::Unregister(broker(cursor, names, None)?),
         ScriptHead::ReplaceDisk if let Ok(id) = names.controller(cursor) => {

@@ -41,6 +41,9 @@ pub(super) fn read(cursor: &mut Cursor<'_>) -> Parsed<ClusterSetup> {
         }
         match setting.row().field {
             Field::Deployment(_, set) => set(&mut deployment, cursor.value(setting)?),
+            Field::Limit(limit) => {
+                _ = deployment.capacity.0.limits.insert(limit, cursor.limit(limit)?)
+            }
             Field::Broker(_, set) => set(&mut deployment.brokers, cursor.value(setting)?),
             _ => {}
         }

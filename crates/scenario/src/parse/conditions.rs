@@ -104,9 +104,19 @@ fn claim(head: ConditionHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<
             let partition = partition_equals(cursor, names)?;
             Claim::LastKnownLeader(partition, broker_or_none(cursor, names, partition)?)
         }
-        ConditionHead::Fetching => {
+        ConditionHead::ReplicaState(make) => {
             let (partition, broker) = replica(cursor, names)?;
-            Claim::Fetching(partition, broker)
+            make(partition, broker)
+        }
+        ConditionHead::Backlog => {
+            let (partition, broker) = replica(cursor, names)?;
+            cursor.relation()?;
+            Claim::Backlog(partition, broker, cursor.size(0)?)
+        }
+        ConditionHead::DiskUsed => {
+            let broker = broker(cursor, names, None)?;
+            cursor.relation()?;
+            Claim::DiskUsed(broker, cursor.size(0)?)
         }
         ConditionHead::Controller => {
             cursor.equals()?;

@@ -14,6 +14,7 @@ use crate::error::{Alternative, Kind, Problem, ScenarioError};
 use crate::generations::Generations;
 use crate::near::aliased;
 use crate::roles::Selector;
+use crate::settings::MOST_MS;
 
 pub(crate) type Parsed<T> = Result<T, ScenarioError>;
 
@@ -23,9 +24,6 @@ pub(crate) struct Spot<'t> {
     pub(crate) text: &'t str,
     pub(crate) column: u32,
 }
-
-/// The longest wait, in ms: an hour.
-const MOST_WAIT_MS: u32 = 3_600_000;
 
 /// A place in a line's tokens.
 #[derive(Clone)]
@@ -225,7 +223,7 @@ impl<'t> Cursor<'t> {
         let (least, most) = match kind {
             Kind::Number { least, most } => (least, most),
             Kind::Count => (1, super::MOST_RECORDS),
-            _ => (0, MOST_WAIT_MS),
+            _ => (0, u32::MAX),
         };
         let fail = |problem| {
             let accepted = vec![Alternative::Kind(kind)];
@@ -247,12 +245,17 @@ impl<'t> Cursor<'t> {
 
     /// `500ms`, `30s`, `2min`
     pub(crate) fn duration(&mut self) -> Parsed<Millis> {
+        self.duration_up_to(MOST_MS.into())
+    }
+
+    pub(crate) fn duration_up_to(&mut self, most: Millis) -> Parsed<Millis> {
         let spot = self.word(Kind::Duration)?;
         let digits = spot.text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
         let unit = match &spot.text[digits.len()..] {
             "ms" => 1,
             "s" => 1_000,
             "min" => 60_000,
+            "h" => 3_600_000,
             _ => {
                 let accepted = vec![Alternative::Kind(Kind::Duration)];
                 return Err(self.fail_at(spot, Problem::Unexpected).accepting(accepted));
@@ -260,7 +263,7 @@ impl<'t> Cursor<'t> {
         };
         let count = self.number_in(spot, digits, Kind::Duration)?;
         let ms = Millis::from(count) * unit;
-        if Millis::from(MOST_WAIT_MS) < ms {
+        if most < ms {
             let accepted = vec![Alternative::Kind(Kind::Duration)];
             return Err(self.fail_at(spot, Problem::OutOfRange).accepting(accepted));
         }

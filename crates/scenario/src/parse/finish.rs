@@ -8,6 +8,7 @@ use highwater_engine::config::{PartitionId, Preload};
 use highwater_engine::group::GroupConfig;
 use highwater_engine::ledger::RECORDS_MAX;
 use highwater_protocol::flush::FlushPolicy;
+use highwater_protocol::segments::TopicSizes;
 use highwater_protocol::{BrokerList, LeaderEpoch};
 
 use super::MOST_RECORDS;
@@ -19,7 +20,7 @@ use super::setup::{Draft, SetupHead, missing};
 use super::topic::TopicDraft;
 use crate::budget::REPLICAS_MAX;
 use crate::error::{Alternative, Kind, Problem, ScenarioError};
-use crate::script::{OFFSETS_TOPIC, TopicSetup};
+use crate::script::{OFFSETS_TOPIC, SIZED_PRELOAD_RECORDS, TopicSetup, partition_in};
 use crate::settings::Setting;
 
 /// The largest leader epoch of a preload.
@@ -58,12 +59,6 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
             ScenarioError::new(topic.line, topic.name_column, problem).found(Some(&setup.name))
         );
     }
-    if let Some(kafka) = names.deployment.kafka
-        && let Some((setting, column)) = topic.given.iter().find(|(it, _)| !(it.row().is_in)(kafka))
-    {
-        let error = ScenarioError::new(topic.line, *column, Problem::NotInVersion(kafka));
-        return Err(error.found(Some(setting.row().text)));
-    }
     let brokers = names.brokers.len() as u8;
     if brokers < setup.replication_factor && names.brokers_known == Known::All {
         let most = u32::from(brokers);
@@ -75,6 +70,20 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
         )
         .found(Some(&rf))
         .accepting(vec![Alternative::Kind(Kind::Number { least: 1, most })]));
+    }
+    let setup = configure(topic, names)?;
+    names.topics.push(setup);
+    Ok(())
+}
+
+/// Checks a topic's settings against the cluster, and notes those that the deployment holds.
+pub(super) fn configure(topic: &TopicDraft, names: &mut Names) -> Parsed<TopicSetup> {
+    let setup = &topic.setup;
+    if let Some(kafka) = names.deployment.kafka
+        && let Some((setting, column)) = topic.given.iter().find(|(it, _)| !(it.row().is_in)(kafka))
+    {
+        let error = ScenarioError::new(topic.line, *column, Problem::NotInVersion(kafka));
+        return Err(error.found(Some(setting.row().text)));
     }
     let settings = &names.deployment.brokers;
     if let Some(error) =
@@ -94,12 +103,18 @@ fn add_topic(topic: &TopicDraft, draft: &Draft<'_>, names: &mut Names) -> Parsed
             .flush_policies
             .insert(Rc::clone(&setup.name), topic.flush);
     }
+    if topic.sizes != TopicSizes::default() {
+        Rc::make_mut(&mut names.deployment)
+            .capacity
+            .0
+            .topics
+            .insert(Rc::clone(&setup.name), topic.sizes);
+    }
     let mut setup = setup.clone();
     if topic.inherits_min_isr {
         setup.min_insync_replicas = inherit_min_isr(&setup.name, names);
     }
-    names.topics.push(setup);
-    Ok(())
+    Ok(setup)
 }
 
 /// Notes that a topic has no `min.insync.replicas` of its own, and returns the cluster's.
@@ -111,18 +126,16 @@ pub(super) fn inherit_min_isr(topic: &str, names: &mut Names) -> u8 {
 /// What is wrong with the first topic that has no room beside those before it; it is forgotten with all
 /// that follow.
 fn too_wide(draft: &Draft<'_>, names: &mut Names) -> Option<ScenarioError> {
-    let replicas =
-        |topic: &TopicSetup| topic.assignments.len() * usize::from(topic.replication_factor);
     let mut count = 0;
     let place = names.topics.iter().position(|topic| {
-        count += replicas(topic);
+        count += topic.replica_count();
         REPLICAS_MAX < count
     })?;
     let topic = names.topics.drain(place..).next()?;
     names.topics_known = Known::InPart;
     let line = draft.topics.iter().find(|line| line.setup.name == topic.name)?;
     let problem = Problem::TooManyReplicas { most: REPLICAS_MAX as u32 };
-    let found = replicas(&topic).to_string();
+    let found = topic.replica_count().to_string();
     Some(ScenarioError::new(line.line, line.partitions_column, problem).found(Some(&found)))
 }
 
@@ -209,12 +222,14 @@ enum PreloadSetting {
     Name,
     Records,
     Epoch,
+    Size,
 }
 
 const PRELOAD_SETTINGS: &[(&str, PreloadSetting)] = &[
     ("name", PreloadSetting::Name),
     ("records", PreloadSetting::Records),
     ("epoch", PreloadSetting::Epoch),
+    ("size", PreloadSetting::Size),
 ];
 
 /// `preload orders-0 name=m records=2 epoch=5`
@@ -228,11 +243,12 @@ fn preload(cursor: &mut Cursor<'_>, names: &mut Names, into: &mut Vec<Preload>) 
         _ => names.only_partition(cursor)?,
     };
     let (mut name, mut count, mut epoch) = (None, 1, 0);
-    let (mut count_spot, mut epoch_spot) = (None, None);
+    let (mut count_spot, mut epoch_spot, mut size) = (None, None, None);
     let mut settings = Pairs::new(PRELOAD_SETTINGS);
     while let Some(setting) = settings.next(cursor)? {
         match setting {
             PreloadSetting::Name => name = Some(record_name(cursor)?),
+            PreloadSetting::Size => size = Some(cursor.size(1)?),
             PreloadSetting::Records => {
                 count_spot = cursor.peek_word();
                 count = cursor.number(1, MOST_RECORDS)?;
@@ -244,6 +260,18 @@ fn preload(cursor: &mut Cursor<'_>, names: &mut Names, into: &mut Vec<Preload>) 
         }
     }
     let name = name.ok_or_else(|| missing(cursor, "name"))?;
+    if let Some(bytes) = size {
+        if partition_in(&names.topics, partition)
+            .is_some_and(|(topic, _)| topic.retention.policy.compacts())
+        {
+            settings.reject(
+                PreloadSetting::Size,
+                Problem::ConflictsWith { other: "cleanup.policy=compact" },
+            )?;
+        }
+        count = count_spot.map_or(SIZED_PRELOAD_RECORDS, |_| count);
+        Rc::make_mut(&mut names.deployment).capacity.0.preloads.insert(name.text.into(), bytes);
+    }
     if RECORDS_MAX < into.iter().map(|preload| preload.count).sum::<u32>() + count {
         let problem = Problem::TooManyRecords { most: RECORDS_MAX };
         return Err(cursor.fail_at(count_spot.unwrap_or(name), problem));

@@ -1,6 +1,7 @@
 //! The statements that act on a broker's machine, and the names of racks.
 
 use highwater_engine::Command;
+use highwater_engine::capacity::{Limit, LimitValue};
 use highwater_engine::host::HostAction;
 use highwater_protocol::control::RackId;
 
@@ -24,6 +25,15 @@ pub(super) fn command(
             cursor.equals()?;
             *dir = cursor.number(1, names.deployment.log_dirs.into())? as u8;
         }
+        HostAction::Limit(limit, value) if !cursor.takes_word("off") => {
+            *value = Some(limit_value(*limit, cursor.limit(*limit)?, cursor, names)?)
+        }
+        HostAction::Throttle(_) if let Some(bytes) = cursor.optional_speed()? => {
+            action = HostAction::Limit(
+                Limit::FollowerThrottle,
+                Some(limit_value(Limit::FollowerThrottle, bytes, cursor, names)?),
+            )
+        }
         HostAction::Throttle(rate) if !cursor.takes_word("off") => {
             *rate = Some(per_minute(cursor)?)
         }
@@ -32,10 +42,26 @@ pub(super) fn command(
     Ok(Command::Host(id, action))
 }
 
+/// `[topic=orders]`, after a throttle.
+fn limit_value(
+    limit: Limit,
+    bytes: u64,
+    cursor: &mut Cursor<'_>,
+    names: &Names,
+) -> Parsed<LimitValue> {
+    let has_topic = limit.is_throttle() && cursor.takes_word("topic");
+    let topic =
+        has_topic.then(|| cursor.equals().and_then(|()| names.topic(cursor))).transpose()?;
+    Ok(LimitValue { bytes, topic })
+}
+
 /// `5/s` or `6/min`
 fn per_minute(cursor: &mut Cursor<'_>) -> Parsed<u32> {
-    let wrong =
-        cursor.unexpected(vec![Alternative::Kind(Kind::Throttle), Alternative::Word("off")]);
+    let wrong = cursor.unexpected(vec![
+        Alternative::Kind(Kind::Throttle),
+        Alternative::Kind(Kind::Speed),
+        Alternative::Word("off"),
+    ]);
     let (digits, factor) =
         match cursor.word(Kind::Throttle).ok().and_then(|spot| spot.text.split_once('/')) {
             Some((digits, "s")) => (digits, 60),
@@ -48,9 +74,13 @@ fn per_minute(cursor: &mut Cursor<'_>) -> Parsed<u32> {
     }
 }
 
-/// `[client.rack=b]`
-pub(super) fn client_rack(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Option<RackId>> {
-    if !cursor.takes_word("client.rack") {
+/// `[SETTING=b]`
+pub(super) fn optional_rack(
+    setting: &str,
+    cursor: &mut Cursor<'_>,
+    names: &Names,
+) -> Parsed<Option<RackId>> {
+    if !cursor.takes_word(setting) {
         return Ok(None);
     }
     cursor.equals()?;

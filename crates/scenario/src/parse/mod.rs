@@ -4,6 +4,7 @@
 //! with all names known. One mistake is reported once; no text makes this panic.
 
 mod actions;
+mod additions;
 mod application;
 mod application_conditions;
 mod brokers;
@@ -26,6 +27,7 @@ mod reconfigure;
 mod script_heads;
 mod settings;
 mod setup;
+mod sizes;
 pub mod syntax;
 mod templates;
 mod text;
@@ -227,6 +229,9 @@ impl ScenarioReader<'_> {
     ) -> Parsed<StatementHead> {
         let here = cursor.fail(Problem::TooLate);
         if let Ok(head) = cursor.choice(SETUP_HEADS) {
+            let here = here.accepting(Vec::from_iter(
+                (head == SetupHead::Topic).then_some(Alternative::Word("create-topic")),
+            ));
             return if script.is_empty() { Ok(StatementHead::Setup(head)) } else { Err(here) };
         }
         let Ok(head) = cursor.choice(SCRIPT_HEADS) else {
@@ -312,6 +317,7 @@ impl ScenarioReader<'_> {
         }
         finish::topics(draft, &mut self.names, self.errors);
         for (head, cursor) in script {
+            self.errors.extend(additions::make_room(*head, cursor.clone(), &mut self.names).err());
             actions::make_room(*head, cursor.clone(), &mut self.names);
         }
         finish::references(draft, &mut self.names, self.errors)
@@ -347,6 +353,9 @@ impl ScenarioReader<'_> {
                     action.command()
                 {
                     self.names.client = Some(*client);
+                }
+                if let Some(Command::AddBroker(id, _)) = action.command() {
+                    self.names.brokers.push(*id);
                 }
                 let is_translation = self.script.last_mut().is_some_and(|last| {
                     (last.generations, last.under) == (generations, under)

@@ -102,24 +102,18 @@ pub(crate) fn produce(cursor: &mut Cursor<'_>, names: &mut Names) -> Parsed<Comm
 }
 
 /// `traffic 5/s [to orders-0] [keys=N] [acks=all|1|0] [retries=N]`, options in any order, or `traffic off`. `to` can name a
-/// topic, and does with `keys`.
+/// topic, and does with `keys`. A rate such as `2MB/s` has no keys.
 pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
     if cursor.takes_word("off") {
         return Ok(Command::StopTraffic);
     }
-    let accepted = vec![Alternative::Name(format!("1/s … {RATE_MAX}/s")), Alternative::Word("off")];
-    let wrong = cursor.unexpected(accepted);
-    let digits = cursor.word(Kind::Count).ok().and_then(|spot| spot.text.strip_suffix("/s"));
-    let rate = match digits.map(whole_number) {
-        Some(Ok(rate @ 1..=RATE_MAX)) => rate,
-        Some(Ok(_)) => return Err(wrong.with_problem(Problem::OutOfRange)),
-        _ => return Err(wrong),
-    };
+    let bytes = cursor.optional_speed()?;
+    let rate = if bytes.is_some() { 1 } else { record_rate(cursor)? };
     let (mut target, mut keys, mut acks, mut retries) = (None, None, None, None);
     loop {
         if target.is_none() && cursor.takes_word("to") {
             target = Some(cursor.word(Kind::Partition)?);
-        } else if keys.is_none() && cursor.takes_word("keys") {
+        } else if keys.is_none() && bytes.is_none() && cursor.takes_word("keys") {
             cursor.equals()?;
             keys = Some(Partitioning::Keys(cursor.number(1, Partitioning::KEYS_MAX)?));
         } else if acks.is_none() && cursor.takes_word("acks") {
@@ -144,9 +138,25 @@ pub(super) fn traffic(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command>
         },
     };
     let acks = acks.or(names.client.map(|client| client.defaults().acks)).unwrap_or(Acks::All);
-    Ok(TrafficPlan { traffic: Traffic { partition, rate, acks }, retries, partitioning }.into())
+    Ok(TrafficPlan { traffic: Traffic { partition, rate, acks }, retries, partitioning, bytes }
+        .into())
 }
 
 fn is_count(text: &str) -> bool {
     text.strip_prefix('x').is_some_and(|rest| rest.starts_with(|c: char| c.is_ascii_digit()))
+}
+
+fn record_rate(cursor: &mut Cursor<'_>) -> Parsed<u32> {
+    let accepted = vec![
+        Alternative::Name(format!("1/s … {RATE_MAX}/s")),
+        Alternative::Kind(Kind::Speed),
+        Alternative::Word("off"),
+    ];
+    let wrong = cursor.unexpected(accepted);
+    let digits = cursor.word(Kind::Count).ok().and_then(|spot| spot.text.strip_suffix("/s"));
+    match digits.map(whole_number) {
+        Some(Ok(rate @ 1..=RATE_MAX)) => Ok(rate),
+        Some(Ok(_)) => Err(wrong.with_problem(Problem::OutOfRange)),
+        _ => Err(wrong),
+    }
 }

@@ -1,5 +1,6 @@
 //! The first words of the statements of a script.
 
+use highwater_engine::capacity::Limit;
 use highwater_engine::host::HostAction;
 
 use super::application::ApplicationHead;
@@ -18,6 +19,9 @@ pub(crate) enum ScriptHead {
     Flush,
     Host(HostAction),
     Unregister,
+    AddBroker,
+    RetireBroker,
+    CreateTopic,
     ReplaceDisk,
     AddController,
     RemoveController,
@@ -66,6 +70,13 @@ pub(crate) const SCRIPT_HEADS: &[(&str, ScriptHead)] = &[
     ("fail-disk", ScriptHead::Host(HostAction::FailDisk(1))),
     ("repair-disk", ScriptHead::Host(HostAction::RepairDisk)),
     ("throttle", ScriptHead::Host(HostAction::Throttle(None))),
+    limit(Limit::LeaderThrottle),
+    limit(Limit::NetworkSpeed),
+    limit(Limit::DiskSpeed),
+    limit(Limit::DiskSize),
+    ("add-broker", ScriptHead::AddBroker),
+    ("retire-broker", ScriptHead::RetireBroker),
+    ("create-topic", ScriptHead::CreateTopic),
     ("unregister", ScriptHead::Unregister),
     ("replace-disk", ScriptHead::ReplaceDisk),
     ("add-controller", ScriptHead::AddController),
@@ -106,6 +117,10 @@ pub(crate) const SCRIPT_HEADS: &[(&str, ScriptHead)] = &[
     ("end", ScriptHead::End),
 ];
 
+const fn limit(limit: Limit) -> (&'static str, ScriptHead) {
+    (limit.name(), ScriptHead::Host(HostAction::Limit(limit, None)))
+}
+
 impl ScriptHead {
     /// Whether it can follow `expect refused`.
     pub(super) fn can_be_refused(self) -> bool {
@@ -120,6 +135,9 @@ impl ScriptHead {
                 | Self::Flush
                 | Self::Host(_)
                 | Self::Unregister
+                | Self::AddBroker
+                | Self::RetireBroker
+                | Self::CreateTopic
                 | Self::ReplaceDisk
                 | Self::AddController
                 | Self::RemoveController

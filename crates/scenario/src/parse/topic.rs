@@ -2,6 +2,7 @@
 
 use highwater_protocol::flush::FlushPolicy;
 use highwater_protocol::retention::CleanupPolicy;
+use highwater_protocol::segments::TopicSizes;
 
 use super::cursor::{Cursor, Parsed};
 use super::settings::Pairs;
@@ -14,6 +15,7 @@ use crate::settings::{Field, Scope, Setting};
 pub(crate) struct TopicDraft {
     pub(crate) setup: TopicSetup,
     pub(crate) flush: FlushPolicy,
+    pub(crate) sizes: TopicSizes,
     /// The mistake that `flush.ms` is on brokers that never look at it.
     pub(crate) unscheduled_flush: Option<ScenarioError>,
     /// The settings that the line has, each with the column of its value.
@@ -36,6 +38,7 @@ pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
     let mut setup = TopicSetup::named(spot.text.into());
     let (mut partitions_column, mut rf_column) = (spot.column, spot.column);
     let (mut flush, mut given) = (FlushPolicy::default(), Vec::new());
+    let mut sizes = TopicSizes::default();
     let mut settings = Pairs::new(Setting::of(Scope::Topic));
     while let Some(setting) = settings.next(&mut cursor)? {
         let column = cursor.peek_word().map_or(1, |spot| spot.column);
@@ -43,6 +46,10 @@ pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
         match setting {
             Setting::Partitions => partitions_column = column,
             Setting::ReplicationFactor => rf_column = column,
+            Setting::RetentionBytes if !cursor.takes_word("-1") => {
+                sizes.retention = Some(cursor.bytes(0)?)
+            }
+            Setting::SegmentBytes => sizes.segment = Some(cursor.bytes(1)?),
             Setting::CleanupPolicy => setup.retention.policy = cleanup_policy(&mut cursor)?,
             _ => {}
         }
@@ -55,12 +62,23 @@ pub(super) fn read(mut cursor: Cursor<'_>) -> Parsed<TopicDraft> {
     if !settings.has(Setting::ReplicationFactor) {
         return Err(missing(&cursor, Setting::ReplicationFactor.row().text));
     }
+    let counted = [Setting::RetentionRecords, Setting::SegmentRecords]
+        .into_iter()
+        .find(|it| settings.has(*it))
+        .map(|it| it.row().text);
+    if let Some(other) =
+        counted.or(setup.retention.policy.compacts().then_some("cleanup.policy=compact"))
+    {
+        settings.reject(Setting::RetentionBytes, Problem::ConflictsWith { other })?;
+        settings.reject(Setting::SegmentBytes, Problem::ConflictsWith { other })?;
+    }
     setup.assignments = vec![None; setup.partitions];
     let needs_scheduler =
         Problem::NeedsSetting { setting: Setting::FlushSchedulerInterval.row().text };
     Ok(TopicDraft {
         setup,
         flush,
+        sizes,
         given,
         unscheduled_flush: settings.reject(Setting::FlushMs, needs_scheduler).err(),
         inherits_min_isr: !settings.has(Setting::MinInsyncReplicas),

@@ -267,6 +267,7 @@ fn broker_of_command(command: &mut Command) -> Option<&mut BrokerId> {
         | Command::Host(id, _)
         | Command::Flush(id)
         | Command::Unregister(id)
+        | Command::RetireBroker(id)
         | Command::ReplaceDisk(id) => Some(id),
         Command::Produce(produce) => produce.at.as_mut(),
         _ => None,
@@ -283,6 +284,9 @@ fn broker_of_claim(claim: &mut Claim) -> Option<&mut BrokerId> {
         | Claim::Epochs(_, id, _)
         | Claim::Log(_, id, _)
         | Claim::Fetching(_, id)
+        | Claim::Backlog(_, id, _)
+        | Claim::DiskUsed(id, _)
+        | Claim::FallingBehind(_, id)
         | Claim::Up(id)
         | Claim::Down(id)
         | Claim::Fenced(id) => Some(id),

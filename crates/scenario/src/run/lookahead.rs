@@ -2,7 +2,7 @@
 
 use highwater_engine::Cluster;
 
-use super::UNTIL_MS_MAX;
+use super::Deadline;
 use crate::budget::{self, WORK_MAX};
 use crate::condition::{Claim, Condition};
 use crate::judge;
@@ -39,7 +39,7 @@ impl Lookahead {
         }
         let substitute =
             Condition::all(wanted.parts().iter().map(|part| decided(now, &part.claim)).collect());
-        let deadline = now.now() + UNTIL_MS_MAX;
+        let mut deadline = Deadline::starting(now);
         let (mut cluster, mut events) = (now.clone(), Vec::new());
         let mut is_decided = false;
         // A wait that costs more than a whole run can't end. After that much, nothing more is expected of a quiet cluster.
@@ -49,13 +49,13 @@ impl Lookahead {
         while !ends(&cluster) {
             is_decided = is_decided || judge::holds(&cluster, &substitute);
             let gives_up = self.work > limit || is_hurried && is_decided && cluster.is_quiet();
-            if gives_up || cluster.next_at().is_none_or(|at| at > deadline) {
+            if gives_up || !deadline.allows_step(&cluster) {
                 return Forecast::Never(is_decided.then_some(substitute));
             }
             if self.work > 4 * WORK_MAX {
                 return Forecast::OverBudget;
             }
-            cluster.step(&mut events);
+            cluster.step_or_skip(deadline.latest, &mut events);
             events.clear();
             self.work += budget::step(&cluster) + cluster.ledger().record_count() / 128;
         }

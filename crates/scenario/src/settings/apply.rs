@@ -42,6 +42,7 @@ impl Scenario {
             }
             Field::Broker(..)
             | Field::Flush(..)
+            | Field::Limit(_)
             | Field::Timing(..)
             | Field::Topic(..)
             | Field::Other => None,
@@ -106,6 +107,9 @@ impl Settings {
         let kafka = self.kafka(scenario);
         if kafka != scenario.kafka() && kafka.release().or(scenario.kafka().release()).is_some() {
             Rc::make_mut(&mut deployment).kafka = kafka.release().map(|_| kafka);
+        }
+        if scenario.kept_timings.contains(&Setting::NetworkDelay) && scenario.has_sizes() {
+            Rc::make_mut(&mut deployment).capacity.0.is_delay_chosen = true;
         }
         if let Some(records) = self.get(Setting::MaxPollRecords) {
             Rc::make_mut(&mut deployment).max_poll_records.insert(None, records);

@@ -1,6 +1,7 @@
 //! What the table says about one setting.
 
 use highwater_engine::application::Safeguard;
+use highwater_engine::capacity::Limit;
 use highwater_engine::config::Timings;
 use highwater_engine::deployment::{BrokerSettings, Deployment};
 use highwater_engine::group::GroupConfig;
@@ -78,7 +79,7 @@ pub enum Kind {
     Generation,
     /// A minor release of Kafka. A patch release stands for it.
     Release,
-    /// A list, with an example. Its statement has code for it.
+    /// A list or a size, with an example. Its statement has code for it.
     List(&'static str),
 }
 
@@ -93,6 +94,8 @@ pub(crate) enum Field {
     Topic(fn(&TopicSetup) -> Option<u32>, fn(&mut TopicSetup, u32)),
     Group(fn(&GroupConfig) -> Option<u32>, fn(&mut GroupConfig, u32)),
     Safeguard(Safeguard),
+    /// What every broker starts with.
+    Limit(Limit),
     /// It depends on other settings, so its statement has code for it.
     Other,
 }

@@ -3,16 +3,20 @@
 //! Scenarios and links are written in the order of the rows.
 
 use highwater_engine::application::Safeguard;
+use highwater_engine::capacity::Limit;
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::deployment::LOG_DIRS_MAX;
 use highwater_engine::ledger::RECORDS_MAX;
 use highwater_protocol::KafkaVersion;
+use highwater_protocol::bandwidth::FETCH_MAX;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::group::POLL_RECORDS_MAX;
 use highwater_protocol::internal_topics::{
     CONSUMER_SESSION_TIMEOUT, MIN_SESSION_TIMEOUT, REPLICATION_FACTOR, TRANSACTION_MIN_ISR,
     max_session_timeout,
 };
+use highwater_protocol::retention::CHECK_INTERVAL;
+use highwater_protocol::segments::DELETE_DELAY;
 use highwater_protocol::version::MetadataMode;
 
 use super::row::Fallback::{Release, Required, Value};
@@ -20,12 +24,15 @@ use super::row::Kind::{Boolean, Duration, Generation, List, Number, Words};
 use super::row::{Field, Kind, Row, Scope};
 use super::value::Encoded;
 use super::{MOST_BROKERS, MOST_MS, MOST_PARTITIONS, MOST_QUEUED, READER_BROKERS_MAX};
+use crate::budget::WAIT_MAX;
 
 /// A number of brokers or replicas.
 const COUNT: Kind = Number(1, MOST_BROKERS);
 /// A time in ms. With 0, a cluster could be busy without time going on.
 const MS: Kind = Number(1, MOST_MS);
 
+/// The size of a buffer, in bytes.
+const BUFFER: Kind = Number(1_024, 1 << 30);
 /// The longest delay between racks, in ms. With more, controllers would miss their fetch timeout, which is not modelled.
 const RACK_DELAY_MAX: u32 = 500;
 
@@ -104,6 +111,9 @@ settings! {
     ControllerRacks: cluster("controller.rack", List("a,b,c"), Field::Other);
     RackDelay: cluster("rack.delay.ms", Number(0, RACK_DELAY_MAX), field!(Deployment.rack_delay.0));
     LogDirs: cluster("log.dirs", Number(1, LOG_DIRS_MAX as u32), field!(Deployment.log_dirs));
+    NetworkSpeed: cluster("network.speed", List("125MB/s"), Field::Limit(Limit::NetworkSpeed));
+    DiskSpeed: cluster("disk.speed", List("250MB/s"), Field::Limit(Limit::DiskSpeed));
+    DiskSize: cluster("disk.size", List("2TB"), Field::Limit(Limit::DiskSize));
     ClusterMinInsyncReplicas: cluster("min.insync.replicas", COUNT, field!(Deployment.min_insync_replicas));
     AutoLeaderRebalance: cluster("auto.leader.rebalance.enable", Boolean, field!(Deployment.auto_leader_rebalance))
         .only_in(KafkaVersion::has_preferred_task);
@@ -122,11 +132,13 @@ settings! {
         .compared().in_link("unclean").on_off_in_link().flag("unclean").option("unclean")
         .control("unclean election");
     CleanupPolicy: topic("cleanup.policy", List("compact,delete"), Field::Other).default(Value("delete"));
-    RetentionMs: topic("retention.ms", MS, field!(Topic.retention.time?));
+    RetentionMs: topic("retention.ms", Number(1, WAIT_MAX as u32), field!(Topic.retention.time?));
     DeleteRetentionMs: topic("delete.retention.ms", MS, field!(Topic.retention.tombstones?)).default(Value("86400000"));
     MinCompactionLag: topic("min.compaction.lag.ms", MS, field!(Topic.compaction_lag.least?));
     MaxCompactionLag: topic("max.compaction.lag.ms", MS, field!(Topic.compaction_lag.most?))
         .only_in(KafkaVersion::has_max_compaction_lag);
+    RetentionBytes: topic("retention.bytes", List("100GB"), Field::Other);
+    SegmentBytes: topic("segment.bytes", List("512MiB"), Field::Other).default(Value("1GiB"));
     RetentionRecords: topic("retention.records", Number(0, RECORDS_MAX), field!(Topic.retention.size?));
     SegmentRecords: topic("segment.records", Number(1, RECORDS_MAX), field!(Topic.retention.segment?));
 
@@ -158,6 +170,13 @@ settings! {
         .only_in(KafkaVersion::has_log_dir_report_timeout);
     Writeback: broker("writeback", Boolean, field!(Broker.has_writeback)).only_in(KafkaVersion::has_writeback);
     FlushSchedulerInterval: broker("log.flush.scheduler.interval.ms", Number(10, MOST_MS), field!(Broker.flush_scheduler_interval?));
+    RetentionCheckInterval: broker("log.retention.check.interval.ms", Number(1_000, MOST_MS), field!(Broker.retention_check_interval.0?))
+        .default(Release(|_| CHECK_INTERVAL.encode()));
+    SegmentDeleteDelay: broker("log.segment.delete.delay.ms", Number(0, MOST_MS), field!(Broker.segment_delete_delay.0?))
+        .default(Release(|_| DELETE_DELAY.encode()));
+    ReplicaFetchMaxBytes: broker("replica.fetch.max.bytes", BUFFER, field!(Broker.fetch_sizes.0.partition?))
+        .default(Release(|_| FETCH_MAX));
+    ReplicaSocketBuffer: broker("replica.socket.receive.buffer.bytes", BUFFER, field!(Broker.fetch_sizes.0.socket?));
     OffsetsReplicationFactor: broker("offsets.topic.replication.factor", COUNT, field!(Broker.offsets_replication_factor?))
         .default(Release(|_| REPLICATION_FACTOR.into()));
     OffsetsRetention: broker("offsets.retention.minutes", Number(1, 525_600), field!(Broker.offsets_retention_minutes?));

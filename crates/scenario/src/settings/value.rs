@@ -137,7 +137,7 @@ impl Row {
                 Some(get(&Timings::defaults_in(kafka)).encode())
             }
             (Fallback::Engine, Field::Broker(get, _)) => get(&Deployment::default().brokers),
-            (Fallback::Engine, Field::Flush(..)) => None,
+            (Fallback::Engine, Field::Flush(..) | Field::Limit(_)) => None,
             (Fallback::Engine, Field::Topic(get, _)) => get(&TopicSetup::named("".into())),
             (Fallback::Engine, Field::Group(get, _)) => {
                 get(&GroupConfig::new(PartitionId(0), PartitionId(0)))

@@ -8,6 +8,9 @@ use highwater_protocol::produce::Acks;
 use super::Timeline;
 use crate::availability::Availability;
 
+/// The most that a run with sizes is extended step by step.
+const STEPPED_MAX: Millis = 120_000;
+
 impl Timeline {
     /// Whether traffic is running at the end of the selected branch, or has stopped only because its producer is down.
     #[must_use]
@@ -23,6 +26,15 @@ impl Timeline {
 
     /// Records a live run up to a time, within its work budget.
     pub fn extend_until(&mut self, time: Millis) {
+        // How much is skipped depends on where a wait ends, so a link has to record it.
+        let gap = time.saturating_sub(self.last().now());
+        if self.last().has_sizes()
+            && self.is_live()
+            && gap > STEPPED_MAX
+            && self.advance(gap).is_ok()
+        {
+            return;
+        }
         while self.last().next_at().is_some_and(|next| next <= time)
             && self.extend_to(self.len() + 1)
         {}

@@ -64,6 +64,7 @@ impl SceneSnapshot {
             producer_is_up: Some(cluster.producer().is_up())
                 .filter(|is_up| !is_up || cluster.ledger().has_transactions()),
             other_partitions: Vec::new(),
+            sizes: crate::sizes::of(cluster),
             replaced_disks: cluster.replaced_disks(),
             all_brokers: cluster.brokers().iter().map(|it| it.id).collect(),
             panels: panels

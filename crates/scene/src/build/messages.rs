@@ -27,13 +27,14 @@ pub(super) fn all(cluster: &Cluster) -> Vec<Rc<MessageView>> {
 }
 
 fn view(cluster: &Cluster, id: MessageId, message: &InFlight) -> MessageView {
+    let skipped = cluster.now() - cluster.node_time();
     let Said { shape, word, epoch } = said(cluster, message.to, &message.message);
     MessageView {
         id: id.0,
         from: message.from,
         to: message.to,
-        sent: message.sent,
-        due: message.due,
+        sent: message.sent + skipped,
+        due: message.due + skipped,
         shape,
         word,
         epoch,

@@ -2,14 +2,14 @@
 
 use highwater_engine::Node;
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::{Label, hosts};
+use highwater_phrase::{Label, capacity, hosts};
 use highwater_protocol::BrokerId;
 
 use super::canvas::{CROWN, Canvas, class, crown, rect, when};
 use super::columns::{Column, has_header};
 use super::target::TargetKind;
 use super::text::{LINE, Line, prefixes};
-use super::{Diagram, details, headings, records, remarks};
+use super::{Diagram, details, headings, progress, records, remarks};
 use crate::describe;
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, key};
@@ -55,14 +55,18 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
                 if !diagram.is_grouped_by_isr() {
                     replica = membership(diagram, partition, lane, column);
                 }
-                replica.extend(records::log(canvas, lane, column, top));
-                replica.extend(remarks::draw(diagram, partition, lane, column));
+                let bar = progress::of_replica(diagram, lane, column.log);
+                if bar.is_none() {
+                    replica.extend(records::log(canvas, lane, column, top));
+                    replica.extend(remarks::draw(diagram, partition, lane, column));
+                }
                 if diagram.is_detailed {
                     let notes =
                         if is_beside { status_wordings(diagram, broker) } else { Vec::new() };
                     replica.extend(details::role(canvas, broker, lane, &notes, column, top));
                     replica.extend(details::log(canvas, partition, lane, column, top));
                 }
+                replica.extend(bar);
             } else if !diagram.subject.omitted.leader {
                 let text = [Term::NoReplica.text(diagram.locale.lang)];
                 let line = Line::first(&text, Style::Note, column.log.w);
@@ -72,6 +76,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             let style = class([when(is_down || is_offline, Style::Off)]);
             shapes.push(Shape::group(partition.id.into(), style, (0, 0), replica));
         }
+        shapes.extend(progress::of_disk(diagram, broker.id, frame.card));
         let card = Shape::group(0, class([Style::Row]), (0, top), shapes);
         canvas.part(key::BROKER + u32::from(broker.id), vec![card]);
     }
@@ -120,6 +125,13 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
             notes.extend((!diagram.subject.omitted.epoch).then_some(epoch));
         }
         _ => notes.insert(0, role),
+    }
+    if let Some(sizes) = diagram.sizes(broker.id).filter(|_| broker.process == ProcessView::Running)
+    {
+        match sizes.percent_full {
+            Some(percent) => notes.insert(0, capacity::disk_percent(lang, percent)),
+            None => notes.insert(notes.len().min(1), capacity::size(sizes.used)),
+        }
     }
     notes
 }

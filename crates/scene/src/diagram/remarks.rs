@@ -1,7 +1,7 @@
 //! What is wrong with a replica, in the free space after its records.
 
 use highwater_engine::Node;
-use highwater_phrase::{Label, hosts, picture, result};
+use highwater_phrase::{Label, capacity, hosts, picture, result};
 use highwater_protocol::BrokerId;
 
 use super::canvas::when;
@@ -25,6 +25,7 @@ pub enum Remark {
     /// It is down, and the controller has not replaced it.
     StillLeader,
     Behind(u32),
+    BytesBehind(u64),
     EmptyLog,
     /// Its broker runs again after its disk was replaced, and it has no records.
     NewDisk,
@@ -65,6 +66,12 @@ impl Diagram<'_> {
         let has_new_disk =
             self.applications.is_some_and(|it| it.replaced_disks.contains(BrokerId(lane.broker)));
         let mut remarks = match leader.map_or(0, |leader| leader.leo.saturating_sub(lane.leo)) {
+            FAR_BEHIND..
+                if let Some(&bytes @ 1..) =
+                    self.sizes(lane.broker).and_then(|it| it.backlogs.get(&lane.partition)) =>
+            {
+                vec![Remark::BytesBehind(bytes)]
+            }
             behind @ FAR_BEHIND.. => vec![Remark::Behind(behind)],
             0 if is_left_empty && lane.role != RoleView::Down => vec![Remark::EmptyLog],
             _ if has_new_disk && lane.leo == 0 && lane.role != RoleView::Down => {
@@ -106,6 +113,7 @@ impl Remark {
             Remark::StillLeader => {
                 (hosts::still_listed_as_leader(lang), Some(hosts::still_leader(lang)))
             }
+            Remark::BytesBehind(bytes) => (capacity::behind(lang, capacity::size(*bytes)), None),
             Remark::Behind(count) => (picture::behind(lang, *count), None),
             Remark::EmptyLog => (result::empty_log(lang), None),
             Remark::Throttled(rate) => {

@@ -145,6 +145,9 @@ styles! {
     Segment = "d-segment";
     Stalled = "d-stalled";
     Tombstone = "d-tombstone";
+    Bar = "d-bar";
+    BarTrack = "d-bar-track";
+    Gauge = "d-gauge";
 }
 
 impl Style {

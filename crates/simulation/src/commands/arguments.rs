@@ -3,10 +3,12 @@
 use std::rc::Rc;
 
 use highwater_engine::application::{ApplicationCommand, GroupName, Safeguard, SeekTarget};
+use highwater_engine::capacity::{Limit, LimitValue};
 use highwater_engine::command::{Produce, RecordKey};
 use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::group::GroupConfig;
-use highwater_engine::traffic::{Partitioning, Traffic};
+use highwater_engine::host::HostAction;
+use highwater_engine::traffic::{Partitioning, Traffic, TrafficPlan};
 use highwater_engine::transactions::TransactionEnd;
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
 use highwater_protocol::lag::Millis;
@@ -167,6 +169,41 @@ impl Arguments<'_> {
         let traffic = Traffic { partition: self.topic(), ..self.traffic() };
         let partitioning = self.pick(&[Partitioning::RoundRobin, Partitioning::Keys(3)]);
         Command::StartTopicTraffic(traffic, partitioning, None)
+    }
+
+    pub(super) fn sized_traffic(&mut self) -> Command {
+        let traffic = Traffic { partition: self.topic(), rate: 1, acks: self.acks() };
+        let is_spread =
+            self.cluster.topic_partitions(traffic.partition).count() > 1 && self.random.one_in(2);
+        TrafficPlan {
+            traffic,
+            retries: None,
+            partitioning: is_spread.then_some(Partitioning::RoundRobin),
+            bytes: Some(self.pick(&[100_000, 1_000_000, 4_000_000])),
+        }
+        .into()
+    }
+
+    pub(super) fn limit(&mut self) -> Command {
+        let limit = self.pick(&Limit::ALL);
+        let bytes = self.pick(&[2, 5, 20, 100])
+            * if limit == Limit::DiskSize { 300_000_000 } else { 1_000_000 };
+        let topic = (limit.is_throttle() && self.random.one_in(3)).then(|| self.topic());
+        Command::Host(self.broker(), HostAction::Limit(limit, Some(LimitValue { bytes, topic })))
+    }
+
+    /// The next broker, up to the sixth.
+    pub(super) fn add_broker(&mut self) -> Command {
+        Command::AddBroker(BrokerId(self.cluster.brokers().len().min(5) as u8), None)
+    }
+
+    /// The last topic, which has room for one partition.
+    pub(super) fn create_topic(&mut self) -> Command {
+        Command::CreateTopic {
+            topic: PartitionId(self.cluster.config().partition_count() as u16 - 1),
+            partitions: 1,
+            replication_factor: self.pick(&[1, 2, 3, 4]),
+        }
     }
 
     pub(super) fn produce_in_transaction(&mut self) -> Produce {

@@ -258,6 +258,17 @@ impl Step<'_> {
             Records::Named(names) => names
                 .iter()
                 .all(|name| meant().any(|it| record_label(&ledger.record_name(it)) == *name)),
+            Records::Sized(bytes) => {
+                *bytes
+                    <= meant()
+                        .filter_map(|it| {
+                            Some(
+                                self.state.batch_of(it)?.appends.len().max(1) as u64
+                                    * ledger.size_of(it),
+                            )
+                        })
+                        .sum()
+            }
             // A log can have a record more than once.
             Records::Counted(count) => {
                 *count as usize

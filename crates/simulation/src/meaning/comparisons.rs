@@ -150,6 +150,7 @@ fn is_better(good: &Measured<'_>, bad: &Measured<'_>, effect: Effect) -> bool {
         // The loss of a whole log is worse than that of any part.
         Effect::Loss => {
             is_less(&|it| it.tally.lost.len() as u64)
+                || is_less(&|it| super::sizes::size_of(it.state, it.tally.lost.iter().copied()))
                 || bad.tally.lost.first().is_some_and(|it| Some(it) < good.tally.lost.first())
         }
         Effect::Divergence => bad.has_diverged() && !good.has_diverged(),
@@ -169,7 +170,10 @@ fn is_better(good: &Measured<'_>, bad: &Measured<'_>, effect: Effect) -> bool {
         Effect::StoppedPartitions => {
             bad.state.data_partitions().count() > 1 && bad.without_writes() > 0
         }
-        Effect::FailedWrites => is_less(&|it| (it.tally.rejected + it.tally.unknown).into()),
+        Effect::FailedWrites => {
+            is_less(&|it| (it.tally.rejected + it.tally.unknown).into())
+                || is_less(&|it| it.tally.rejected_bytes)
+        }
         Effect::ReadOutage => {
             is_less(&|it| it.time(|it| it.data_partitions().any(|id| !it.serves_consumer(id))))
         }
@@ -197,6 +201,12 @@ fn finding_holds(old: &Measured<'_>, new: &Measured<'_>, finding: Finding) -> bo
             count == 0
                 || count <= tally.acknowledged && new.evidence.has_timed_out_transaction(state)
         }
+        Finding::BytesLost(bytes) => {
+            bytes == super::sizes::size_of(state, tally.lost.iter().copied())
+        }
+        Finding::BytesRejected(bytes) => bytes == tally.rejected_bytes,
+        Finding::BytesUnknown(_) => tally.unknown > 0 || !state.producer_is_idle(),
+        Finding::BytesDuplicated(_) => new.may_have_duplicates(),
         Finding::Rejected(count) => count == tally.rejected,
         Finding::Unknown(count) => {
             let pending = state

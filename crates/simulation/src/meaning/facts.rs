@@ -240,8 +240,24 @@ impl Said<'_> {
                     state.hosts().disk_faults(broker).any(|(it, _)| it == dir)
                 }
                 HostAction::RepairDisk => state.hosts().disk_faults(broker).next().is_none(),
+                HostAction::Limit(limit, value) => state.hosts().limit(broker, limit) == value,
                 HostAction::Throttle(rate) => state.hosts().throttle(broker) == rate,
             },
+            Fact::TimeSkipped { time } => super::sizes::could_skip(evidence, event, time)?,
+            Fact::DiskFilled { broker, size, .. } => {
+                size <= state.hosts().usage().peak_disk
+                    && state.hosts().disk_faults(broker).next().is_some()
+            }
+            Fact::LogRecoveryStarted { broker, bytes, .. } => {
+                bytes <= state.hosts().disk_used(broker) && !state.broker(broker)?.is_up()
+            }
+            Fact::Overtaken { broker, partition } => state.hosts().log_size(broker, partition) == 0,
+            Fact::BrokerAdded { broker } => state.broker(broker)?.replicas.is_empty(),
+            Fact::RetirementStarted { broker } => state.broker(broker).is_some(),
+            Fact::Drained { broker } => state
+                .partitions()
+                .filter_map(|id| state.registration(id))
+                .all(|it| !it.replicas.contains(&broker)),
             Fact::ReadReplicaChosen { broker, .. } => {
                 state.broker(broker).is_some() && state.consumer().is_some()
             }

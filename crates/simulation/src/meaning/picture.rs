@@ -194,6 +194,7 @@ impl Picture<'_> {
             Remark::DirOffline => state.hosts().is_offline(broker, id),
             Remark::StillLeader => known.leader? == broker && !state.has_process(broker),
             Remark::Behind(count) => end(broker) + count == end(known.leader?),
+            Remark::BytesBehind(bytes) => super::sizes::is_behind(state, broker, id, bytes)?,
             Remark::NewDisk => end(broker) == 0 && self.has_new_disk(broker),
             Remark::EmptyLog => end(broker) == 0,
             Remark::Throttled(rate) => state.hosts().throttle(broker)? == rate,

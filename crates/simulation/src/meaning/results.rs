@@ -1,6 +1,7 @@
 //! The score at a moment, and the result of a run.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use highwater_answers::Moment;
 use highwater_engine::Fact;
@@ -32,6 +33,10 @@ pub(super) struct Tally {
     pub(super) lost: BTreeSet<RecordId>,
     /// The times of the acknowledgements of batches that were appended.
     ack_times: Vec<Millis>,
+    pub(super) rejected_bytes: u64,
+    acknowledged_bytes: u64,
+    /// The skips, in which acknowledgements go on if they did before.
+    skips: Vec<Range<Millis>>,
 }
 
 impl Tally {
@@ -39,6 +44,9 @@ impl Tally {
         let mut tally = Tally { lost: evidence.lost(state), ..Tally::default() };
         tally.lost.retain(|it| state.batch_of(*it).is_some_and(|it| state.is_data(it)));
         for event in &evidence.events {
+            if let Fact::TimeSkipped { time } = event.fact {
+                tally.skips.push(event.at - time..event.at);
+            }
             let Some(batch) = event
                 .fact
                 .batch()
@@ -50,9 +58,13 @@ impl Tally {
             match event.fact {
                 Fact::Acked { .. } => {
                     tally.acknowledged += batch.count;
+                    tally.acknowledged_bytes += state.ledger().batch_size(batch);
                     tally.ack_times.extend(batch.acked_append.map(|it| it.at.max(event.at)));
                 }
-                Fact::Refused { .. } => tally.rejected += batch.count,
+                Fact::Refused { .. } => {
+                    tally.rejected += batch.count;
+                    tally.rejected_bytes += state.ledger().batch_size(batch);
+                }
                 Fact::Unknown { .. } => tally.unknown += batch.count,
                 _ => {}
             }
@@ -64,7 +76,18 @@ impl Tally {
     /// The long pauses between acknowledgements, up to the end of a run.
     pub(super) fn pauses(&self, end: Millis) -> Vec<Millis> {
         let times: Vec<Millis> = [&[0][..], &self.ack_times, &[end]].concat();
-        times.windows(2).map(|it| it[1] - it[0]).filter(|it| *it > TOLERANCE_MS).collect()
+        let skipped = |from, to| -> Millis {
+            self.skips
+                .iter()
+                .filter(|it| from <= it.start && it.end <= to)
+                .map(|it| it.end - it.start)
+                .sum()
+        };
+        times
+            .windows(2)
+            .filter(|it| it[1] - it[0] > TOLERANCE_MS + skipped(it[0], it[1]))
+            .map(|it| it[1] - it[0])
+            .collect()
     }
 }
 
@@ -89,13 +112,25 @@ pub(super) fn check_counts(report: &mut Report, evidence: &Evidence<'_>, moment:
         answered == [tally.acknowledged, tally.rejected, tally.unknown],
     );
     report.check(state, &("The lost records", score.lost), score.lost as usize == tally.lost.len());
+    if let Some(bytes) = score.bytes {
+        let lost = super::sizes::size_of(state, tally.lost.iter().copied());
+        report.check(
+            state,
+            &bytes,
+            [bytes.acknowledged, bytes.rejected, bytes.lost]
+                == [tally.acknowledged_bytes, tally.rejected_bytes, lost],
+        );
+    }
     let (mut overdue, mut in_flight) = (state.traffic().buffered(), 0);
     for (id, batch) in state
         .ledger()
         .batches()
         .filter(|(_, it)| it.outcome == ProduceOutcome::Pending && state.is_data(it))
     {
-        let is_new = evidence.sent.get(&id).is_none_or(|at| state.now() < at + IN_FLIGHT_MS);
+        let is_new = evidence.sent.get(&id).is_none_or(|at| {
+            state.ledger().run_time(state.node_time().saturating_sub(IN_FLIGHT_MS)) < *at
+                || state.now() < at + IN_FLIGHT_MS
+        });
         *(if is_new { &mut in_flight } else { &mut overdue }) += batch.count;
     }
     let waiting = strip::waiting(&state);
@@ -124,6 +159,9 @@ pub(super) fn check_side(report: &mut Report, evidence: &Evidence<'_>, side: &Si
             .iter()
             .any(|it| *record.name == record_label(&state.ledger().record_name(*it)));
         report.check(state, record, record.is_lost == is_lost);
+    }
+    if let Some(copies) = side.copies {
+        report.check(state, &copies, super::sizes::copies_hold(evidence, copies));
     }
     if let Some(one_copy) = side.one_copy() {
         let start = evidence.run.state_at(0);

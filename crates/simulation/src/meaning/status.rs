@@ -29,7 +29,11 @@ impl Trial {
     pub(super) fn after(state: State<'_>) -> Trial {
         let (mut cluster, mut events) = (state.0.clone(), Vec::new());
         let slowest = state.brokers().iter().map(|it| it.slow).max().unwrap_or(0);
-        let last_due = state.in_flight().map(|(_, it)| it.due).max().unwrap_or(state.now());
+        let last_due = state
+            .in_flight()
+            .map(|(_, it)| state.ledger().run_time(it.due))
+            .max()
+            .unwrap_or(state.now());
         cluster.run_until(
             last_due + TRIAL_MS + 8 * slowest + 20 * state.config().timings.network_delay,
             &mut events,
@@ -133,7 +137,8 @@ fn holds<'a>(
         Status::LeaderUnknown(id) => {
             state.producer().metadata.leader(id).and_then(|it| it.leader) != Some(state.leader(id)?)
         }
-        Status::ProducerDown => !state.producer().is_up(),
+        Status::CatchUp(ref copy) => super::sizes::catches_up(state, copy)?, Status::Bottleneck(ref copy) => super::sizes::is_bottleneck(state, copy)?,
+Status::LogRecovery(id, ms) => !state.broker(id)?.is_up() && evidence.events.iter().any(|it| matches!(it.fact, Fact::LogRecoveryStarted { broker, time, .. } if broker == id && it.at + time == state.now() + ms)),Status::ProducerDown => !state.producer().is_up(),
         Status::Obstacle(id, ref obstacle) => obstacle_holds(state, trial, id, obstacle)?,
         Status::Group(index, ref obstacle) => {
             group_obstacle_holds(evidence, state, index, obstacle)?

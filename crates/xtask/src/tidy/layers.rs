@@ -19,7 +19,10 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("highwater-words", &[]),
     ("highwater-input", &[]),
     ("highwater-engine", &["highwater-protocol"]),
-    ("highwater-phrase", &["highwater-engine", "highwater-protocol", "highwater-words"]),
+    (
+        "highwater-phrase",
+        &["highwater-engine", "highwater-input", "highwater-protocol", "highwater-words"],
+    ),
     ("highwater-explorer", &["highwater-engine", "highwater-protocol", "highwater-scenario"]),
     ("highwater-scenario", &["highwater-engine", "highwater-input", "highwater-protocol"]),
     ("highwater-kafka-text", &["highwater-engine", "highwater-input", "highwater-protocol"]),

@@ -1,0 +1,232 @@
+//! Sizes and speeds: what a cluster is given, and what its disks hold. State only; `cluster/transfers.rs` moves the bytes.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use highwater_protocol::bandwidth::{Flow, LimitedBy, Resources, Share};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::log_dirs::Dir;
+use highwater_protocol::segments::TopicSizes;
+use highwater_protocol::{BrokerId, PartitionId, RecordId};
+
+use crate::config::ClusterConfig;
+use crate::table::SmallMap;
+
+/// The highest write rate, in bytes per second.
+pub const WRITE_RATE_MAX: u64 = 10_000_000_000;
+
+/// A limit of a broker, in bytes or in bytes per second.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum Limit {
+    /// In each direction.
+    NetworkSpeed,
+    /// For reads and writes together.
+    DiskSpeed,
+    /// Of each log directory.
+    DiskSize,
+    /// `leader.replication.throttled.rate`
+    LeaderThrottle,
+    /// `follower.replication.throttled.rate`
+    FollowerThrottle,
+}
+
+impl Limit {
+    pub const ALL: [Limit; 5] = [
+        Limit::NetworkSpeed,
+        Limit::DiskSpeed,
+        Limit::DiskSize,
+        Limit::LeaderThrottle,
+        Limit::FollowerThrottle,
+    ];
+
+    /// Its statement in a scenario.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Limit::NetworkSpeed => "network-speed",
+            Limit::DiskSpeed => "disk-speed",
+            Limit::DiskSize => "disk-size",
+            Limit::LeaderThrottle => "leader-throttle",
+            Limit::FollowerThrottle => "throttle",
+        }
+    }
+
+    #[must_use]
+    pub fn is_throttle(self) -> bool {
+        matches!(self, Limit::LeaderThrottle | Limit::FollowerThrottle)
+    }
+}
+
+/// The value of a limit.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct LimitValue {
+    pub bytes: u64,
+    /// The only topic whose replicas a throttle lists.
+    pub topic: Option<PartitionId>,
+}
+
+/// The sizes and speeds that a cluster starts with.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Capacity {
+    /// Of every broker.
+    pub limits: BTreeMap<Limit, u64>,
+    pub topics: BTreeMap<Rc<str>, TopicSizes>,
+    /// The size of each preload that has one.
+    pub preloads: BTreeMap<Rc<str>, u64>,
+    /// Whether the network delay was chosen, although it has its default. The default only makes messages visible, and is far
+    /// longer than that of a data center, so it does not limit copies.
+    pub is_delay_chosen: bool,
+}
+
+impl Capacity {
+    pub(crate) fn topic(&self, config: &ClusterConfig, partition: PartitionId) -> TopicSizes {
+        config
+            .partition(partition)
+            .and_then(|(topic, _)| self.topics.get(&topic.name))
+            .copied()
+            .unwrap_or_default()
+    }
+}
+
+/// A follower that is behind its leader, or is falling behind.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct CatchUp {
+    pub partition: PartitionId,
+    pub follower: BrokerId,
+    pub is_in_sync: bool,
+    /// What it lacks of the leader's log.
+    pub backlog: u64,
+    /// The size of the leader's log.
+    pub size: u64,
+    pub rate: u64,
+    pub write_rate: u64,
+    pub limited_by: LimitedBy,
+    /// `None` if it never catches up at these rates.
+    pub time_left: Option<Millis>,
+}
+
+impl CatchUp {
+    /// How much of the leader's log it has. It is below 100.
+    #[must_use]
+    pub fn percent(&self) -> u8 {
+        (u128::from(self.size.saturating_sub(self.backlog)) * 100 / u128::from(self.size.max(1)))
+            .min(99) as u8
+    }
+}
+
+/// What a run has used, in bytes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Usage {
+    /// What followers have fetched.
+    pub replicated: u64,
+    /// The part of it that crossed racks.
+    pub between_racks: u64,
+    /// The most that a log directory has held.
+    pub peak_disk: u64,
+}
+
+/// The bytes of one replica.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct LogBytes {
+    /// The size of its segments. They can begin inside its first entry.
+    pub(crate) stored: u64,
+    /// What it has fetched beyond its last entry. It is negative while that entry's period of traffic is still arriving.
+    pub(crate) received: i64,
+    /// The record that those bytes begin.
+    pub(crate) next: Option<RecordId>,
+    /// What was appended between the last checkpoint of the recovery point and the end of the process.
+    pub(crate) since_checkpoint: u64,
+}
+
+impl LogBytes {
+    pub(crate) fn receive(&mut self, bytes: i64) {
+        self.received += bytes;
+        self.stored = self.stored.saturating_add_signed(bytes);
+    }
+}
+
+/// A follower that fetches a partition.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Transfer {
+    pub(crate) partition: PartitionId,
+    pub(crate) flow: Flow,
+    pub(crate) share: Share,
+    pub(crate) crosses_racks: bool,
+}
+
+/// Segments that were deleted, and whose files are still there.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct DeletedFiles {
+    pub(crate) dir: (BrokerId, Dir),
+    pub(crate) bytes: u64,
+    /// A time of the run.
+    pub(crate) until: Millis,
+}
+
+/// The bytes of a cluster, and the rates at which they move.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Storage {
+    /// The limits that were set or removed during the run.
+    pub(crate) limits: SmallMap<(BrokerId, Limit), Option<LimitValue>>,
+    pub(crate) logs: SmallMap<(BrokerId, PartitionId), LogBytes>,
+    pub(crate) deleted: Vec<DeletedFiles>,
+    /// When in the run each log recovery ends. One that is interrupted stays listed.
+    pub(crate) recoveries: SmallMap<BrokerId, Millis>,
+    pub(crate) transfers: Vec<Transfer>,
+    pub(crate) resources: Resources,
+    /// The rate at which each leader appends.
+    pub(crate) appends: SmallMap<(BrokerId, PartitionId), u64>,
+    /// The size of the records of each partition's traffic.
+    pub(crate) record_sizes: SmallMap<PartitionId, u64>,
+    /// What is left of the first burst of each leader's quota, and when it ends.
+    pub(crate) bursts: SmallMap<BrokerId, (u64, Millis)>,
+    pub(crate) usage: Usage,
+    /// Up to when bytes have been moved.
+    pub(crate) updated_at: Millis,
+    /// When something last happened that is not part of steady traffic.
+    pub(crate) changed_at: Millis,
+}
+
+impl Storage {
+    pub(crate) fn log(&self, broker: BrokerId, partition: PartitionId) -> LogBytes {
+        self.logs.get(&(broker, partition)).copied().unwrap_or_default()
+    }
+
+    pub(crate) fn log_mut(&mut self, broker: BrokerId, partition: PartitionId) -> &mut LogBytes {
+        self.logs.get_or_insert_with((broker, partition), LogBytes::default)
+    }
+
+    pub(crate) fn transfer(&self, follower: BrokerId, partition: PartitionId) -> Option<&Transfer> {
+        self.transfers.iter().find(|it| (it.flow.follower, it.partition) == (follower, partition))
+    }
+
+    /// The rate at which a replica grows.
+    pub(crate) fn growth(&self, broker: BrokerId, partition: PartitionId) -> u64 {
+        self.appends
+            .get(&(broker, partition))
+            .copied()
+            .or_else(|| Some(self.transfer(broker, partition)?.share.rate))
+            .unwrap_or(0)
+    }
+
+    /// How many bytes a member of the ISR may get before they have been transferred. A record of the traffic stands for many
+    /// small writes, none of which waits for the transfer of the whole.
+    pub(crate) fn tolerance(&self, partition: PartitionId) -> u64 {
+        self.record_sizes.get(&partition).map_or(0, |size| size * 3 / 2)
+    }
+}
+
+/// How much was written, lost or rejected.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Amount {
+    Records(u32),
+    Bytes(u64),
+}
+
+impl Amount {
+    /// The bytes, unless these records have no size.
+    #[must_use]
+    pub fn of(records: u32, bytes: u64) -> Amount {
+        if bytes > 0 { Amount::Bytes(bytes) } else { Amount::Records(records) }
+    }
+}

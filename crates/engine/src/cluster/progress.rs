@@ -1,0 +1,105 @@
+//! How far copies and log recoveries have come. Read only.
+
+use highwater_protocol::bandwidth::{self, LimitedBy};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, PartitionId};
+
+use super::Cluster;
+use crate::capacity::{CatchUp, Transfer};
+
+#[doc(hidden)]
+impl Cluster {
+    /// Whether any record stands for a number of bytes.
+    #[inline]
+    #[must_use]
+    pub fn has_sizes(&self) -> bool {
+        self.ledger.has_sizes()
+    }
+
+    /// The bytes of the leader's log that a replica lacks.
+    #[must_use]
+    pub fn backlog(&self, broker: BrokerId, partition: PartitionId) -> Option<u64> {
+        Some(self.bytes_behind(self.acting_leader(partition)?.broker, broker, partition))
+    }
+
+    pub(super) fn backlog_of(&self, transfer: &Transfer) -> u64 {
+        self.bytes_behind(transfer.flow.leader, transfer.flow.follower, transfer.partition)
+    }
+
+    fn bytes_behind(&self, leader: BrokerId, follower: BrokerId, partition: PartitionId) -> u64 {
+        (self.missing_bytes(leader, follower, partition).max(0) as u64)
+            .min(self.hosts.log_size(leader, partition))
+    }
+
+    /// The followers that fetch as fast as they can.
+    #[must_use]
+    pub fn catch_ups(&self) -> Vec<CatchUp> {
+        let storage = &self.hosts.storage.0;
+        let is_limited = |it: &Transfer| it.share.limited_by != LimitedBy::Writes;
+        if !storage.transfers.iter().any(is_limited) {
+            return Vec::new();
+        }
+        let (flows, backlogs) =
+            storage.transfers.iter().map(|it| (it.flow, self.backlog_of(it))).unzip();
+        let times = bandwidth::forecast(
+            flows,
+            backlogs,
+            &storage.resources,
+            self.deployment().brokers.fetch_sizes.0,
+        );
+        storage
+            .transfers
+            .iter()
+            .zip(times)
+            .filter(|(it, _)| is_limited(it))
+            .map(|(it, time_left)| CatchUp {
+                partition: it.partition,
+                follower: it.flow.follower,
+                is_in_sync: it.flow.is_in_sync,
+                backlog: self.backlog_of(it),
+                size: self.hosts.log_size(it.flow.leader, it.partition),
+                rate: it.share.rate,
+                write_rate: it.flow.write_rate,
+                limited_by: it.share.limited_by,
+                time_left,
+            })
+            .collect()
+    }
+
+    /// Whether a follower fetches as fast as it can, and gains nothing on its leader.
+    #[must_use]
+    pub fn is_falling_behind(&self, follower: BrokerId, partition: PartitionId) -> bool {
+        self.hosts.storage.0.transfer(follower, partition).is_some_and(|it| {
+            it.share.limited_by != LimitedBy::Writes && it.share.rate <= it.flow.write_rate
+        })
+    }
+
+    /// Whether a member of one of a leader's ISRs can't keep up with the traffic.
+    pub(super) fn is_overloaded(&self, leader: BrokerId) -> bool {
+        self.hosts.storage.0.transfers.iter().any(|it| {
+            it.flow.leader == leader && it.flow.is_in_sync && it.share.rate < it.flow.write_rate
+        })
+    }
+
+    /// How much longer a starting broker recovers its logs.
+    #[must_use]
+    pub fn log_recovery_left(&self, broker: BrokerId) -> Option<Millis> {
+        let until = self.hosts.storage.0.recoveries.get(&broker)?;
+        until
+            .checked_sub(self.now())
+            .filter(|_| self.broker(broker).is_some_and(|it| it.has_process()))
+    }
+
+    /// Whether a copy or a log recovery is in progress that will end.
+    #[must_use]
+    pub fn is_rebuilding(&self) -> bool {
+        let storage = &self.hosts.storage.0;
+        let gains = |it: &Transfer| {
+            !it.flow.is_in_sync
+                && it.share.rate > it.flow.write_rate
+                && self.backlog_of(it) > storage.tolerance(it.partition)
+        };
+        storage.transfers.iter().any(gains)
+            || storage.recoveries.keys().any(|id| self.log_recovery_left(*id).is_some())
+    }
+}

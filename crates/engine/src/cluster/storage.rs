@@ -1,0 +1,223 @@
+//! Keeps the bytes on each disk in step with the logs, and notices when a disk is full.
+
+use highwater_protocol::bandwidth::{Flow, bytes_in};
+use highwater_protocol::segments::RECOVERY_CHECKPOINT_INTERVAL;
+use highwater_protocol::{BrokerId, Offset, PartitionId};
+
+use super::Cluster;
+use crate::capacity::{Limit, LimitValue, LogBytes, Transfer};
+use crate::effects::LostRecords;
+use crate::event::Fact;
+use crate::fact::Category;
+use crate::host::DiskFault;
+
+impl Cluster {
+    pub(super) fn account_for(&mut self, fact: &Fact) {
+        if !is_routine(fact) {
+            self.hosts.storage.0.changed_at = self.now;
+        }
+        match *fact {
+            Fact::Appended { broker, partition, first, end, .. } => {
+                self.hosts.storage.0.log_mut(broker, partition).stored +=
+                    self.bytes_between(broker, partition, first, end);
+                self.flush_rolled_segments(broker, partition);
+            }
+            Fact::Replicated { broker, partition, from, to } => {
+                let bytes = self.bytes_between(broker, partition, from, to);
+                let log = self.hosts.storage.0.log_mut(broker, partition);
+                (log.received, log.next) = (log.received - bytes as i64, None);
+                self.flush_rolled_segments(broker, partition);
+            }
+            Fact::CopyDeleted { broker, partition } => {
+                _ = self.hosts.storage.0.logs.remove(&(broker, partition))
+            }
+            Fact::BecameLeader { broker, partition, .. } => {
+                self.keep_partial_entry(broker, partition)
+            }
+            Fact::RecordsDeleted { partition, to, .. }
+                if !self.hosts.retains_bytes(&self.config, partition) =>
+            {
+                for id in self.config.brokers.clone() {
+                    let kept = self.bytes_between(id, partition, to, Offset(u32::MAX));
+                    let log = self.hosts.storage.0.log_mut(id, partition);
+                    log.stored = log.stored.min(kept.saturating_add_signed(log.received));
+                }
+            }
+            Fact::Stopped { broker, .. }
+                if !self.hosts.storage.0.recoveries.contains_key(&broker) =>
+            {
+                let time = self.now() % RECOVERY_CHECKPOINT_INTERVAL;
+                for partition in self.partitions() {
+                    let storage = &mut self.hosts.storage.0;
+                    let bytes = bytes_in(storage.growth(broker, partition), time);
+                    if let Some(log) = storage.logs.get_mut(&(broker, partition)) {
+                        log.since_checkpoint = bytes;
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn account_for_removal(&mut self, removal: &LostRecords) {
+        let log = self.hosts.storage.0.log_mut(removal.broker, removal.partition);
+        if removal.from < removal.to {
+            *log = LogBytes::default();
+        } else if removal.to < removal.from {
+            log.receive(-log.received);
+            log.stored = log.stored.saturating_sub(self.ledger.sizes.0.sum(&removal.entries));
+        }
+    }
+
+    fn bytes_between(
+        &self,
+        broker: BrokerId,
+        partition: PartitionId,
+        from: Offset,
+        to: Offset,
+    ) -> u64 {
+        self.replica(broker, partition)
+            .map_or(0, |it| self.ledger.sizes.0.sum(it.log.range(from, to)))
+    }
+
+    /// An entry that begins in a rolled segment counts as flushed.
+    fn flush_rolled_segments(&mut self, broker: BrokerId, partition: PartitionId) {
+        let Some(log) = self.replica(broker, partition).map(|it| &it.log) else { return };
+        let bytes = self.hosts.storage.0.log(broker, partition);
+        let size = bytes.stored.saturating_add_signed(-bytes.received);
+        let active = self.deployment().capacity.0.topic(&self.config, partition).active(size);
+        let unflushed = log.range(log.recovery_point(), log.end());
+        let rolled =
+            Offset(log.end().0 - self.ledger.sizes.0.count_within(unflushed.iter().rev(), active));
+        if active < size
+            && log.recovery_point() < rolled
+            && let Some(replica) = self.broker_mut(broker).and_then(|it| it.replica_mut(partition))
+        {
+            replica.log.flush_to(rolled);
+        }
+    }
+
+    /// A replica that is elected in the middle of a copy keeps what it has of the next entry, as part of its last one.
+    fn keep_partial_entry(&mut self, broker: BrokerId, partition: PartitionId) {
+        let last = self
+            .replica(broker, partition)
+            .and_then(|it| it.log.entries().last())
+            .map(|it| it.record);
+        let (storage, sizes) = (&mut self.hosts.storage.0, &mut self.ledger.sizes.0);
+        if let Some((next, last)) = storage.log(broker, partition).next.zip(last)
+            && sizes.of(last) > 0
+            && sizes.of(next) > 0
+        {
+            let copying: Vec<_> =
+                storage.logs.values_mut().filter(|it| it.next == Some(next)).collect();
+            let common = copying
+                .iter()
+                .map(|it| it.received)
+                .min()
+                .unwrap_or(0)
+                .clamp(0, sizes.of(next) as i64 - 1);
+            copying.into_iter().for_each(|it| it.received -= common);
+            sizes.transfer(next, last, common as u64);
+        }
+        let log = storage.log_mut(broker, partition);
+        log.receive(-log.received);
+        log.next = None;
+    }
+
+    /// By how much retention has overtaken a follower inside the leader's first entry, where offsets don't show it.
+    pub(super) fn deleted_ahead_of(&self, transfer: &Transfer) -> Option<i64> {
+        let Transfer { partition, flow: Flow { leader, follower, is_in_sync, .. }, .. } = *transfer;
+        if is_in_sync
+            || self.replica(leader, partition)?.log.start()
+                != self.replica(follower, partition)?.log.end()
+        {
+            return None;
+        }
+        Some(
+            self.missing_bytes(leader, follower, partition)
+                - self.hosts.log_size(leader, partition) as i64,
+        )
+        .filter(|it| *it > 0)
+    }
+
+    pub(super) fn restart_overtaken_followers(&mut self) {
+        for index in 0..self.hosts.storage.0.transfers.len() {
+            let transfer = self.hosts.storage.0.transfers[index];
+            if let Some(gap) = self.deleted_ahead_of(&transfer) {
+                let (partition, follower) = (transfer.partition, transfer.flow.follower);
+                let log = self.hosts.storage.0.log_mut(follower, partition);
+                if log.received > 0 {
+                    self.effects.fact(Fact::Overtaken { partition, broker: follower });
+                }
+                (log.stored, log.received) = (0, log.received + gap);
+            }
+        }
+    }
+
+    pub(super) fn check_disk_space(&mut self) {
+        for broker in self.brokers.iter().map(|it| it.id) {
+            let size = self.hosts.limit(broker, Limit::DiskSize).map_or(u64::MAX, |it| it.bytes);
+            for dir in 1..=self.hosts.deployment.log_dirs {
+                let used = self.hosts.dir_used(broker, dir);
+                let peak = &mut self.hosts.storage.0.usage.peak_disk;
+                *peak = used.min(size).max(*peak);
+                if used >= size && !self.hosts.faults.contains_key(&(broker, dir)) {
+                    self.hosts.faults.insert((broker, dir), DiskFault::Full);
+                    self.effects.fact(Fact::DiskFilled { broker, dir, size });
+                }
+            }
+        }
+        let now = self.now();
+        self.hosts.storage.0.deleted.retain(|it| now < it.until);
+    }
+
+    pub(super) fn set_limit(&mut self, broker: BrokerId, limit: Limit, value: Option<LimitValue>) {
+        self.hosts.storage.0.limits.insert((broker, limit), value);
+        if limit == Limit::FollowerThrottle {
+            self.hosts.quotas.remove(&broker);
+        }
+        for dir in 1..=self.deployment().log_dirs {
+            let has_room = limit == Limit::DiskSize
+                && value.is_none_or(|it| self.hosts.dir_used(broker, dir) < it.bytes);
+            if has_room {
+                self.hosts
+                    .faults
+                    .retain(|key, fault| (*key, *fault) != ((broker, dir), DiskFault::Full));
+            }
+        }
+    }
+}
+
+/// Whether a fact is part of steady traffic, whether or not its writes succeed.
+fn is_routine(fact: &Fact) -> bool {
+    match fact.category() {
+        _ if matches!(
+            fact,
+            Fact::MetadataApplied { .. }
+                | Fact::IsrChangeProposed { .. }
+                | Fact::CopyDeleted { .. }
+        ) =>
+        {
+            false
+        }
+        Category::Protocol
+        | Category::Append
+        | Category::Response
+        | Category::Replication
+        | Category::HighWatermark
+        | Category::Read
+        | Category::Poll
+        | Category::Processing
+        | Category::Cleanup
+        | Category::Flush
+        | Category::Violation => true,
+        Category::Divergence
+        | Category::Configuration
+        | Category::Operation
+        | Category::Fault
+        | Category::SessionTimeout
+        | Category::Membership
+        | Category::Election
+        | Category::Truncation => false,
+    }
+}

@@ -1,0 +1,290 @@
+//! Moves bytes from leaders to followers, at the rates of `highwater_protocol::bandwidth`. A fetch returns an entry once its
+//! bytes have arrived, so replication itself works as it does without sizes.
+
+use highwater_protocol::bandwidth::{
+    self, Flow, LimitedBy, Resource, Resources, bytes_in, time_for,
+};
+use highwater_protocol::follower::FollowPhase;
+use highwater_protocol::lag::Millis;
+use highwater_protocol::throttle::{WINDOW, leader_burst};
+use highwater_protocol::{BrokerId, PartitionId};
+
+use super::{Cluster, Handling};
+use crate::broker::Broker;
+use crate::capacity::{Limit, Transfer};
+use crate::command::Node;
+use crate::config::Timings;
+use crate::event::Event;
+use crate::table::SmallMap;
+
+/// The least time between two updates while nothing changes.
+pub(super) const UPDATE_INTERVAL: Millis = 100;
+/// The longest that a copy delays the other partitions of its fetcher.
+const RESPONSE_DELAY_MAX: Millis = 5_000;
+
+impl Cluster {
+    /// Brings bytes, disks and rates up to the present.
+    pub(crate) fn update_transfers(&mut self, out: &mut Vec<Event>) {
+        let elapsed = self.now - std::mem::replace(&mut self.hosts.storage.0.updated_at, self.now);
+        self.move_bytes(elapsed);
+        self.move_bursts(elapsed);
+        self.share_bandwidth();
+        self.restart_overtaken_followers();
+        self.check_disk_space();
+        if !self.effects.0.is_empty() {
+            self.settle(&mut Handling::of(None, out));
+        }
+    }
+
+    pub(super) fn move_bytes(&mut self, time: Millis) {
+        for index in 0..self.hosts.storage.0.transfers.len() {
+            let transfer = self.hosts.storage.0.transfers[index];
+            self.carry(&transfer, bytes_in(transfer.share.rate, time));
+        }
+    }
+
+    fn carry(&mut self, transfer: &Transfer, most: u64) {
+        let Transfer { partition, flow: Flow { leader, follower, .. }, .. } = *transfer;
+        let Some((source, replica)) =
+            self.replica(leader, partition).zip(self.replica(follower, partition))
+        else {
+            return;
+        };
+        // A leader that has lost its page cache must not take back what it had sent.
+        if source.leadership().is_none()
+            || replica.log.end() < source.log.start()
+            || self.deleted_ahead_of(transfer).is_some()
+        {
+            return;
+        }
+        let next = source.log.entry(replica.log.end()).map(|it| it.record);
+        let bytes = self.missing_bytes(leader, follower, partition).min(most as i64);
+        let storage = &mut self.hosts.storage.0;
+        let log = storage.log_mut(follower, partition);
+        log.receive(bytes);
+        log.next = next;
+        let (usage, sent) = (&mut storage.usage, bytes.max(0) as u64);
+        usage.replicated = usage.replicated.saturating_add(sent);
+        if transfer.crosses_racks {
+            usage.between_racks = usage.between_racks.saturating_add(sent);
+        }
+    }
+
+    /// What a follower lacks of the leader's entries. It is negative if it has part of an entry that this leader lacks.
+    pub(super) fn missing_bytes(
+        &self,
+        leader: BrokerId,
+        follower: BrokerId,
+        partition: PartitionId,
+    ) -> i64 {
+        let end = self.replica(follower, partition).map(|it| it.log.end()).unwrap_or_default();
+        let entries =
+            self.replica(leader, partition).map_or(&[][..], |it| it.log.range(end, it.log.end()));
+        self.ledger.sizes.0.sum(entries) as i64
+            - self.hosts.storage.0.log(follower, partition).received
+    }
+
+    /// During its first burst, a leader's quota holds nothing back.
+    fn move_bursts(&mut self, time: Millis) {
+        let storage = &mut self.hosts.storage.0;
+        storage
+            .bursts
+            .values_mut()
+            .filter(|(_, until)| *until < self.now)
+            .for_each(|burst| burst.0 = 0);
+        if storage.bursts.values().all(|(left, _)| *left == 0) {
+            return;
+        }
+        let (transfers, mut resources) = (storage.transfers.clone(), storage.resources.clone());
+        resources.retain(|(id, it), _| {
+            *it != Resource::LeaderThrottle
+                || storage.bursts.get(id).is_none_or(|(left, _)| *left == 0)
+        });
+        let flows: Vec<Flow> = transfers.iter().map(|it| it.flow).collect();
+        let shares = bandwidth::share(&flows, &resources, self.deployment().brokers.fetch_sizes.0);
+        for (transfer, share) in transfers.iter().zip(shares).filter(|(it, _)| has_bursts(it)) {
+            let backlog = self.backlog_of(transfer);
+            let Some((left, _)) = self.hosts.storage.0.bursts.get_mut(&transfer.flow.leader) else {
+                continue;
+            };
+            let bytes = bytes_in(share.rate.saturating_sub(transfer.share.rate), time)
+                .min(*left)
+                .min(backlog);
+            *left -= bytes;
+            self.carry(transfer, bytes);
+        }
+    }
+
+    fn start_bursts(&mut self) {
+        let storage = &self.hosts.storage.0;
+        let burst = |leader| {
+            let own =
+                || storage.transfers.iter().filter(|it| it.flow.leader == leader && has_bursts(it));
+            let known = storage.bursts.get(&leader).copied();
+            if own().next().is_none() {
+                return known.filter(|(_, until)| self.now < *until);
+            }
+            known.or_else(|| {
+                Some((
+                    leader_burst(
+                        own().map(|it| it.share.rate).sum(),
+                        own().map(|it| self.backlog_of(it)).sum(),
+                    ),
+                    self.now + WINDOW,
+                ))
+            })
+        };
+        self.hosts.storage.0.bursts =
+            self.brokers.iter().filter_map(|it| Some((it.id, burst(it.id)?))).collect();
+    }
+
+    /// Computes the rates again if a flow or a limit has changed.
+    fn share_bandwidth(&mut self) {
+        let has_other_writes = self.note_writes();
+        let storage = &self.hosts.storage.0;
+        let known = storage.transfers.iter().map(|it| (it.partition, it.flow));
+        if !has_other_writes && storage.changed_at != self.now && self.flows().eq(known) {
+            return;
+        }
+        let (partitions, flows): (Vec<_>, Vec<_>) = self.flows().unzip();
+        let resources = self.resources();
+        let shares = bandwidth::share(&flows, &resources, self.deployment().brokers.fetch_sizes.0);
+        let transfer = |((partition, flow), share): ((_, Flow), _)| Transfer {
+            partition,
+            flow,
+            share,
+            crosses_racks: self
+                .crosses_racks(Node::Broker(flow.leader), Node::Broker(flow.follower)),
+        };
+        self.hosts.storage.0.transfers =
+            partitions.into_iter().zip(flows).zip(shares).map(transfer).collect();
+        self.hosts.storage.0.resources = resources;
+        self.start_bursts();
+    }
+
+    /// Notes which leaders append the traffic, and returns whether that has changed.
+    fn note_writes(&mut self) -> bool {
+        let mut appends = SmallMap::new();
+        self.hosts.storage.0.record_sizes.clear();
+        for load in self.producer.traffic.0.loads() {
+            self.hosts.storage.0.record_sizes.insert(load.partition, load.record_size);
+            let leader = self
+                .producer
+                .metadata
+                .leader(load.partition)
+                .and_then(|it| self.broker(it.leader?));
+            if let Some(leader) = leader.filter(|it| {
+                self.network.reaches(Node::Producer, it.id)
+                    && self.admits(it, load.partition, load.acks)
+            }) {
+                *appends.get_or_insert_with((leader.id, load.partition), || 0) += load.rate;
+            }
+        }
+        let known = &mut self.hosts.storage.0.appends;
+        std::mem::replace(known, appends) != *known
+    }
+
+    fn flows(&self) -> impl Iterator<Item = (PartitionId, Flow)> {
+        self.brokers.iter().flat_map(move |it| {
+            it.replicas.keys().filter_map(move |id| Some((*id, self.flow(it, *id)?)))
+        })
+    }
+
+    fn flow(&self, follower: &Broker, partition: PartitionId) -> Option<Flow> {
+        let replica = follower.replica(partition)?;
+        let leader = self
+            .broker(replica.following().filter(|it| it.phase == FollowPhase::Fetching)?.leader?)?;
+        let epoch = replica.leader_epoch.filter(|_| self.kafka.fences_fetch());
+        let leadership = leader.acting_leader(partition)?.check_leads(epoch).ok()?;
+        leadership.remote(follower.id)?;
+        if !self.network.reaches(follower.node(), leader.id)
+            || !self.network.reaches(leader.node(), follower.id)
+        {
+            return None;
+        }
+        let storage = &self.hosts.storage.0;
+        let is_in_sync = leadership.isr.maximal().contains(follower.id);
+        let is_listed = |id, limit| {
+            self.hosts.limit(id, limit).is_some_and(|it| {
+                it.topic.is_none_or(|topic| leader.image.slots_of(topic).any(|it| it == partition))
+            })
+        };
+        let delay = Some(self.config.timings.network_delay).filter(|it| {
+            *it != Timings::NETWORK_DELAY || self.deployment().capacity.0.is_delay_chosen
+        });
+        // A member of the ISR speeds up before a write has to wait for it.
+        let allowed = if is_in_sync { storage.tolerance(partition) * 5 / 6 } else { 0 };
+        Some(Flow {
+            leader: leader.id,
+            follower: follower.id,
+            write_rate: storage.appends.get(&(leader.id, partition)).copied().unwrap_or(0),
+            is_behind: self.missing_bytes(leader.id, follower.id, partition) > allowed as i64,
+            is_in_sync,
+            is_listed_on_leader: is_listed(leader.id, Limit::LeaderThrottle),
+            is_listed_on_follower: is_listed(follower.id, Limit::FollowerThrottle),
+            round_trip: 2 * (delay.unwrap_or(0) + self.extra_delay(leader.node(), follower.node())),
+        })
+    }
+
+    fn resources(&self) -> Resources {
+        let of_broker = |id| {
+            let appended: u64 = self
+                .hosts
+                .storage
+                .0
+                .appends
+                .iter()
+                .filter(|(key, _)| key.0 == id)
+                .map(|(_, rate)| rate)
+                .sum();
+            [
+                (Resource::Sending, Limit::NetworkSpeed, 0),
+                (Resource::Receiving, Limit::NetworkSpeed, appended),
+                (Resource::Disk, Limit::DiskSpeed, appended),
+                (Resource::LeaderThrottle, Limit::LeaderThrottle, 0),
+                (Resource::FollowerThrottle, Limit::FollowerThrottle, 0),
+            ]
+            .into_iter()
+            .filter_map(move |(resource, limit, used)| {
+                Some(((id, resource), self.hosts.limit(id, limit)?.bytes.saturating_sub(used)))
+            })
+        };
+        self.brokers.iter().flat_map(|it| of_broker(it.id)).collect()
+    }
+
+    /// How long the unthrottled copies in a response hold up the in-sync partitions of the same fetcher.
+    pub(super) fn response_delay(&self, from: Node, to: Node) -> Millis {
+        let fetched = || {
+            self.hosts.storage.0.transfers.iter().filter(|it| {
+                (Node::Broker(it.flow.leader), Node::Broker(it.flow.follower)) == (from, to)
+            })
+        };
+        let saturates = |it: &&Transfer| {
+            !it.flow.is_in_sync
+                && matches!(
+                    it.share.limited_by,
+                    LimitedBy::Resource(
+                        _,
+                        Resource::Sending | Resource::Receiving | Resource::Disk
+                    )
+                )
+        };
+        if !fetched().any(|it| it.flow.is_in_sync) {
+            return 0;
+        }
+        let copies = || fetched().filter(saturates);
+        let size = self
+            .deployment()
+            .brokers
+            .fetch_sizes
+            .0
+            .response(copies().count() as u64)
+            .min(copies().map(|it| self.backlog_of(it)).sum());
+        time_for(size, copies().map(|it| it.share.rate).sum()).unwrap_or(0).min(RESPONSE_DELAY_MAX)
+    }
+}
+
+fn has_bursts(Transfer { flow, share, .. }: &Transfer) -> bool {
+    !flow.is_listed_on_follower
+        && share.limited_by == LimitedBy::Resource(flow.leader, Resource::LeaderThrottle)
+}

@@ -1,0 +1,66 @@
+//! The sizes and times of what was written.
+
+use highwater_protocol::RecordId;
+use highwater_protocol::lag::Millis;
+
+use super::{Batch, Ledger, ProduceOutcome};
+
+#[doc(hidden)]
+impl Ledger {
+    /// Whether any record has a size.
+    #[inline]
+    #[must_use]
+    pub fn has_sizes(&self) -> bool {
+        !self.sizes.0.is_empty()
+    }
+
+    /// The bytes that a record stands for; 0 if it has no size.
+    #[must_use]
+    pub fn size_of(&self, record: RecordId) -> u64 {
+        self.sizes.0.of(record)
+    }
+
+    /// The same for all records of a batch.
+    #[must_use]
+    pub fn batch_size(&self, batch: &Batch) -> u64 {
+        (0..batch.count).map(|index| self.size_of(RecordId(batch.first.0 + index))).sum()
+    }
+
+    /// The bytes of a record that retention has not deleted.
+    #[must_use]
+    pub fn retained_size(&self, record: RecordId) -> u64 {
+        self.sizes.0.retained(record)
+    }
+
+    /// A time of a node, a message or a batch as a time of the run, which includes what was skipped before it.
+    #[must_use]
+    pub fn run_time(&self, at: Millis) -> Millis {
+        self.clock.0.run_time(at)
+    }
+
+    /// For each acknowledged record of the producer, oldest first: when the application sent it, and how long it waited for
+    /// the acknowledgement. Buffering and retries are part of that time.
+    pub fn ack_latencies(&self) -> impl DoubleEndedIterator<Item = (Millis, Millis)> {
+        self.acked_records().map(|(_, sent_at, latency)| (self.run_time(sent_at), latency))
+    }
+
+    /// The same waits, each with the size of its record.
+    pub fn ack_latencies_with_sizes(&self) -> impl Iterator<Item = (Millis, u64)> {
+        self.acked_records().map(|(record, _, latency)| (latency, self.size_of(record)))
+    }
+
+    fn acked_records(&self) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {
+        let acked = self.send_times.0.iter().filter_map(|(id, times)| {
+            let batch = self.batch(*id);
+            let ProduceOutcome::Acked(at) = batch.outcome else { return None };
+            Some((batch, *times, at))
+        });
+        acked.flat_map(|(batch, (first, last), acked_at)| {
+            (0..batch.count).map(move |index| {
+                let sent_at = first
+                    + (last - first) * Millis::from(index) / Millis::from(batch.count - 1).max(1);
+                (RecordId(batch.first.0 + index), sent_at, acked_at - sent_at)
+            })
+        })
+    }
+}

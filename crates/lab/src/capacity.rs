@@ -1,0 +1,132 @@
+//! Sizes and speeds on a real cluster: token buckets on links, small file systems, quotas, and paced producers.
+
+use std::thread;
+use std::time::Duration;
+
+use highwater_engine::Command;
+use highwater_engine::capacity::Limit;
+use highwater_engine::host::HostAction;
+use highwater_engine::traffic::TrafficPlan;
+use highwater_protocol::BrokerId;
+use highwater_protocol::throttle::WINDOW;
+use highwater_scenario::model::Scenario;
+
+use crate::clients::{Clients, Reply};
+use crate::cluster::RealCluster;
+use crate::failure::LabResult;
+use crate::files::log_dir;
+use crate::network::Machine;
+use crate::plans::commands;
+use crate::room::run;
+
+/// The most that a scenario may preload, since the lab's disks are in memory.
+const PRELOAD_MAX: u64 = 1_000_000_000;
+
+/// Whether a scenario sets a limit for any broker.
+pub(crate) fn sets(scenario: &Scenario, limit: Limit) -> bool {
+    scenario.deployment().capacity.0.limits.contains_key(&limit)
+        || commands(scenario)
+            .any(|it| matches!(it, Command::Host(_, HostAction::Limit(own, _)) if *own == limit))
+}
+
+/// Why the lab can't play a scenario's sizes.
+pub(crate) fn unsupported(scenario: &Scenario) -> Option<&'static str> {
+    let is_large = scenario.deployment().capacity.0.preloads.values().sum::<u64>() > PRELOAD_MAX;
+    sets(scenario, Limit::DiskSpeed)
+        .then_some("the lab can't slow a disk down")
+        .or(is_large.then_some("the lab preloads at most 1 GB"))
+}
+
+/// A topic's sizes, and its lists of throttled replicas.
+pub(crate) fn topic_settings(scenario: &Scenario, topic: &str) -> Vec<String> {
+    let sizes = scenario.deployment().capacity.0.topics.get(topic).copied().unwrap_or_default();
+    let is_meant = |id| scenario.partition(id).is_some_and(|(it, _)| *it.name == *topic);
+    let list = |limit, side: &str| {
+        commands(scenario).any(|it| matches!(it, Command::Host(_, HostAction::Limit(own, Some(value))) if *own == limit && value.topic.is_none_or(is_meant))).then(|| format!("{side}.replication.throttled.replicas=*"))
+    };
+    [
+        sizes.retention.map(|it| format!("retention.bytes={it}")),
+        sizes.segment.map(|it| format!("segment.bytes={it}")),
+        list(Limit::LeaderThrottle, "leader"),
+        list(Limit::FollowerThrottle, "follower"),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
+}
+
+/// Applies the limits of the `cluster` line, and waits until the quotas have forgotten the preloads.
+pub(crate) fn begin(
+    scenario: &Scenario,
+    cluster: &RealCluster,
+    clients: &mut Clients,
+) -> LabResult<()> {
+    for (limit, value) in &scenario.deployment().capacity.0.limits {
+        for broker in scenario.brokers() {
+            set_limit(*broker, *limit, Some(*value), cluster, clients)?;
+        }
+    }
+    if sets(scenario, Limit::LeaderThrottle) || sets(scenario, Limit::FollowerThrottle) {
+        thread::sleep(Duration::from_millis(WINDOW + 3_000));
+    }
+    Ok(())
+}
+
+pub(crate) fn set_limit(
+    broker: BrokerId,
+    limit: Limit,
+    value: Option<u64>,
+    cluster: &RealCluster,
+    clients: &mut Clients,
+) -> LabResult<Reply> {
+    match limit {
+        Limit::LeaderThrottle | Limit::FollowerThrottle => {
+            let (id, rate) =
+                (cluster.node_ids().get(broker), value.unwrap_or(i64::MAX.unsigned_abs()));
+            return clients.ask(&[limit.name(), &id.to_string(), &rate.to_string()]);
+        }
+        Limit::NetworkSpeed => {
+            // For `tc`, bps means bytes per second.
+            let queue = value.map_or("pfifo".to_owned(), |it| {
+                format!("tbf rate {it}bps burst 128kb latency 200ms")
+            });
+            let name = Machine::Broker(broker).name();
+            for end in
+                [format!("qdisc replace dev {name}"), format!("-n {name} qdisc replace dev eth0")]
+            {
+                run("tc", &Vec::from_iter(format!("{end} root {queue}").split(' ')))?;
+            }
+        }
+        Limit::DiskSize => {
+            let options =
+                format!("remount,size={}", value.map_or("50%".to_owned(), |it| it.to_string()));
+            for dir in 1..=cluster.deployment().log_dirs {
+                run("mount", &["-o", &options, &log_dir(broker, dir).to_string_lossy()])?;
+            }
+        }
+        Limit::DiskSpeed => unreachable!("a scenario with it is not started"),
+    }
+    Ok(Reply::Done(String::new()))
+}
+
+pub(crate) fn start_traffic(
+    plan: TrafficPlan,
+    scenario: &Scenario,
+    clients: &mut Clients,
+) -> LabResult<()> {
+    let Some(((topic, first), rate)) = scenario.partition(plan.traffic.partition).zip(plan.bytes)
+    else {
+        return Ok(());
+    };
+    let count = plan.partitioning.map_or(1, |_| topic.partitions);
+    clients
+        .demand(&[
+            "load",
+            &topic.name,
+            &first.to_string(),
+            &count.to_string(),
+            &rate.to_string(),
+            plan.traffic.acks.name(),
+        ])
+        .map(drop)
+}

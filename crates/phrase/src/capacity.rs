@@ -1,0 +1,191 @@
+//! Texts about sizes, speeds and copies in a run, and about added and retired brokers.
+
+use highwater_engine::capacity::{Amount, CatchUp, Limit, LimitValue};
+pub use highwater_input::units::format_size as size;
+use highwater_protocol::bandwidth::{LimitedBy, Resource};
+use highwater_protocol::lag::Millis;
+
+use crate::compose::{messages, text};
+use crate::outcome::duration;
+use crate::{Lang, Locale, caption, grouped};
+
+messages! {
+    countdown(event, time) = LongCountdown;
+    acked_lost(size) = BytesAckedLost;
+    sent_lost(size) = BytesSentLost;
+    stopped_and_failed(time, size) = BytesStopped;
+    kept(size) = BytesKept;
+    behind(size) = BytesBehind;
+    recovering(time) = RecoveringFor;
+    recovery() = RecoveringShort;
+    recovers(broker, time) = RecoveringStatus;
+    disk_percent(percent) = DiskPercent;
+    fewer_copies() = FigureFewerCopies;
+    disk_used() = FigureDiskUsed;
+    peak_disk() = FigurePeakDisk;
+    replicated() = FigureReplicated;
+    between_zones() = FigureBetweenZones;
+    copies() = CopiesLead;
+    copies_restored(time) = CopiesRestored;
+    copies_missing() = CopiesMissing;
+    copies_never() = CopiesNeverRestored;
+    copied_at_once() = CopiedAtOnce;
+    what_if(size) = WhatIfItHeld;
+    load() = LoadTitle;
+    no_load() = LoadNone;
+    data_size() = LoadSize;
+    write_rate() = LoadWriteRate;
+    copy_speed() = LoadCopySpeed;
+    load_hint() = LoadHint;
+    add_broker(broker) = OperateAddBroker;
+    add_broker_hint() = OperateAddBrokerHint;
+    retire(broker) = OperateRetire;
+    retire_hint() = OperateRetireHint;
+    retire_needs_broker(partition) = OperateRetireNeedsBroker;
+    create_topic(name) = OperateCreateTopic;
+    create_hint_kraft() = OperateCreateKraft;
+    create_hint_zookeeper() = OperateCreateZooKeeper;
+    stays_short() = CellStaysShort;
+    short_for(time) = CellShortFor;
+    stress_without_load() = StressWithoutLoad;
+}
+
+/// Defines a function that words an [`Amount`]: records by one key, and bytes by the other.
+macro_rules! amounts {
+    ($($name:ident = $records:ident, $bytes:ident;)*) => {$(
+        #[must_use]
+        pub fn $name(lang: Lang, amount: Amount) -> String {
+            match amount {
+                Amount::Records(count) => text!(lang, $records { count }),
+                Amount::Bytes(bytes) => text!(lang, $bytes { size: &size(bytes) }),
+            }
+        }
+    )*};
+}
+
+amounts! {
+    lost = PlayLost, BytesLost;
+    lost_so_far = PlayLostSoFar, BytesLostSoFar;
+    waiting = PlayWaiting, BytesWaiting;
+    rejected = TradeRejected, BytesRejected;
+    unknown = TradeUnknown, BytesUnknown;
+    duplicated = TradeDuplicated, BytesDuplicated;
+    failed = ResultFailedCount, BytesFailed;
+    writes_fail = ResultManyFailed, BytesWritesFail;
+    price_rejected = PlayPriceRejected, BytesPriceRejected;
+}
+
+/// `1,024` or `1.5 GB`
+#[must_use]
+pub fn amount(amount: Amount) -> String {
+    match amount {
+        Amount::Records(count) => grouped(count.into()),
+        Amount::Bytes(bytes) => size(bytes),
+    }
+}
+
+/// `50 MB/s`
+#[must_use]
+pub fn speed(bytes: u64) -> String {
+    format!("{}/s", size(bytes))
+}
+
+/// From here on, a duration is given in minutes and hours.
+pub const LONG_MS: Millis = 600_000;
+
+/// `25 min`, `1 h 30 min` or `4 days`
+pub(crate) fn long_duration(lang: Lang, ms: Millis) -> String {
+    let minutes = ms.saturating_add(30_000) / 60_000;
+    match (minutes / 60, minutes % 60) {
+        (0, count) => text!(lang, CopiesMinutes { count }),
+        (hours @ 96.., _) => text!(lang, CopiesDays { count: (hours + 12) / 24 }),
+        (count, 0) => text!(lang, CopiesHours { count }),
+        (hours, minutes) => text!(lang, HoursAndMinutes { hours, minutes }),
+    }
+}
+
+/// An estimate, which has no fractions of a second, and no seconds from two minutes on.
+#[must_use]
+pub fn estimate(lang: Lang, ms: Millis) -> String {
+    if ms < 120_000 {
+        duration(lang, ms.max(1).next_multiple_of(1_000))
+    } else {
+        long_duration(lang, ms)
+    }
+}
+
+/// The name and the value of a limit.
+pub(crate) fn limit(lang: Lang, limit: Limit, value: Option<LimitValue>) -> (String, String) {
+    let name = match limit {
+        Limit::NetworkSpeed => text!(lang, LimitNetwork),
+        Limit::DiskSpeed => text!(lang, LimitDiskSpeed),
+        Limit::DiskSize => text!(lang, LimitDiskSize),
+        Limit::LeaderThrottle => text!(lang, LimitLeaderThrottle),
+        Limit::FollowerThrottle => text!(lang, LimitFollowerThrottle),
+    };
+    let unit = if limit == Limit::DiskSize { size } else { speed };
+    (name, value.map_or_else(|| text!(lang, LimitNone), |it| unit(it.bytes)))
+}
+
+/// How long a follower still needs, or that it never catches up.
+#[must_use]
+pub fn catch_up(locale: &Locale, copy: &CatchUp) -> String {
+    let (broker, size) = (copy.follower, &size(copy.backlog));
+    match copy.time_left {
+        Some(ms) => text!(locale, CatchUpTakes { broker, size, time: &estimate(locale.lang, ms) }),
+        None if copy.is_in_sync => text!(locale, CatchUpFallsBehind { broker }),
+        None => text!(locale, CatchUpNever { broker }),
+    }
+}
+
+/// What limits it.
+#[must_use]
+pub fn bottleneck(locale: &Locale, copy: &CatchUp) -> String {
+    let limit = &match copy.limited_by {
+        LimitedBy::Resource(broker, Resource::LeaderThrottle) => {
+            text!(locale, ByLeaderThrottle { broker })
+        }
+        LimitedBy::Resource(broker, Resource::FollowerThrottle) => {
+            text!(locale, ByFollowerThrottle { broker })
+        }
+        LimitedBy::Resource(broker, Resource::Sending | Resource::Receiving) => {
+            text!(locale, ByNetwork { broker })
+        }
+        LimitedBy::Resource(broker, Resource::Disk) => text!(locale, ByDisk { broker }),
+        LimitedBy::RoundTrip(ms) => {
+            text!(locale, ByRoundTrip { time: &caption::time(locale.lang, ms) })
+        }
+        LimitedBy::FetchSize | LimitedBy::Writes => {
+            return text!(locale, ByFetchSize { rate: &speed(copy.rate) });
+        }
+    };
+    match (&speed(copy.rate), copy.write_rate) {
+        (rate, 0) => text!(locale, BottleneckIdle { limit, rate }),
+        (rate, writes) => text!(locale, Bottleneck { limit, rate, writes: &speed(writes) }),
+    }
+}
+
+/// The labels of a copy in the picture, the longest first.
+#[must_use]
+pub fn progress(lang: Lang, copy: &CatchUp) -> Vec<String> {
+    let percent = format!("{}%", copy.percent());
+    let (done, behind) = (
+        text!(lang, ProgressOf { percent: &percent, size: &size(copy.size) }),
+        behind(lang, size(copy.backlog)),
+    );
+    match copy.time_left {
+        Some(ms) => {
+            let left = text!(lang, ProgressLeft { time: &estimate(lang, ms) });
+            vec![format!("{done} · {left}"), format!("{percent} · {left}"), left, percent]
+        }
+        None => {
+            let never = text!(lang, ProgressNever);
+            vec![
+                format!("{behind} · {never}"),
+                never,
+                text!(lang, ProgressNeverShort),
+                "∞".to_owned(),
+            ]
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! What a result says about restoring the copies.
+
+use highwater_engine::Fact;
+use highwater_phrase::{Lang, capacity as words};
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Timeline;
+use highwater_scenario::outcome::LostLogs;
+
+use super::Line;
+use crate::advice::OUTAGE_MS;
+use crate::grid::Cell;
+use crate::label::{Severity, short_duration};
+
+/// What became of the number of copies.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum CopiesResult {
+    /// A whole log was copied, which takes no time in a run without sizes.
+    CopiedAtOnce,
+    /// There were fewer for so long.
+    Restored(Millis),
+    StillMissing,
+    NeverCatchesUp,
+}
+
+impl CopiesResult {
+    pub(super) fn of(run: &Timeline, cell: &Cell) -> Option<CopiesResult> {
+        if cell.lost_logs == LostLogs::All {
+            return None;
+        }
+        let Some(bytes) = cell.outcome.bytes else {
+            return copies_whole_log(run).then_some(CopiesResult::CopiedAtOnce);
+        };
+        if run.last().catch_ups().iter().any(|it| it.time_left.is_none()) {
+            Some(CopiesResult::NeverCatchesUp)
+        } else if bytes.ends_with_fewer_copies {
+            Some(CopiesResult::StillMissing)
+        } else {
+            (bytes.with_fewer_copies >= OUTAGE_MS)
+                .then_some(CopiesResult::Restored(bytes.with_fewer_copies))
+        }
+    }
+
+    /// The third line of a result.
+    #[must_use]
+    pub fn line(self, lang: Lang) -> Line {
+        let text = match self {
+            CopiesResult::CopiedAtOnce => {
+                return Line::new(Severity::Unknown, String::new(), words::copied_at_once(lang));
+            }
+            CopiesResult::Restored(ms) => words::copies_restored(lang, short_duration(lang, ms)),
+            CopiesResult::StillMissing => words::copies_missing(lang),
+            CopiesResult::NeverCatchesUp => words::copies_never(lang),
+        };
+        Line::new(Severity::Outage, words::copies(lang), text)
+    }
+}
+
+/// Whether a new disk or a new replica has been filled from a leader.
+fn copies_whole_log(run: &Timeline) -> bool {
+    let mut empty = Vec::new();
+    run.events().any(|event| {
+match &event.fact {
+Fact::CopyDeleted { partition, broker } => empty.push((*partition, *broker)),
+Fact::ReplicasChanged { partition, adding, .. } => empty.extend(adding.iter().map(|id| (*partition, *id))),
+_ => {}
+}
+matches!(event.fact, Fact::Replicated { partition, broker, .. } if empty.contains(&(partition, broker)))
+})
+}

@@ -1,0 +1,119 @@
+//! The outcome of a run with sizes. Its records stand for different numbers of bytes, so their counts say little.
+
+use highwater_engine::Cluster;
+use highwater_engine::capacity::Amount;
+use highwater_engine::ledger::ProduceOutcome;
+use highwater_protocol::RecordId;
+use highwater_protocol::lag::Millis;
+use serde::{Deserialize, Serialize};
+
+use super::{RunOutcome, user_partitions, written};
+
+/// The counts of a [`RunOutcome`] in bytes, and what the run used.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[doc(hidden)]
+#[non_exhaustive]
+pub struct ByteOutcome {
+    pub acknowledged: u64,
+    pub lost: u64,
+    pub rejected: u64,
+    pub unknown: u64,
+    /// The part of `unknown` that has failed.
+    pub timed_out: u64,
+    pub duplicated: u64,
+    /// On all brokers together.
+    pub disk_used: u64,
+    /// The most that one log directory has held.
+    pub peak_disk_used: u64,
+    pub replicated: u64,
+    pub replicated_between_racks: u64,
+    /// For how long some partition had fewer running replicas in its ISR than it should.
+    #[serde(rename = "withFewerCopiesMs")]
+    pub with_fewer_copies: Millis,
+    /// Whether that still holds.
+    pub ends_with_fewer_copies: bool,
+}
+
+impl ByteOutcome {
+    /// Without `with_fewer_copies`; `None` for a run without sizes.
+    pub(super) fn of(cluster: &Cluster) -> Option<ByteOutcome> {
+        let (ledger, usage) =
+            (cluster.has_sizes().then(|| cluster.ledger())?, cluster.hosts().usage());
+        let sum = |is_meant: fn(ProduceOutcome) -> bool| {
+            written(cluster).filter(|it| is_meant(it.outcome)).map(|it| ledger.batch_size(it)).sum()
+        };
+        let lost = ledger.batches().flat_map(|(id, batch)| {
+            (0..batch.count)
+                .filter(move |it| cluster.is_lost(id, *it))
+                .map(|it| RecordId(batch.first.0 + it))
+        });
+        let timed_out: u64 = sum(|it| matches!(it, ProduceOutcome::Unknown(_)));
+        Some(ByteOutcome {
+            acknowledged: sum(|it| matches!(it, ProduceOutcome::Acked(_))),
+            lost: lost.map(|it| ledger.retained_size(it)).sum(),
+            rejected: sum(|it| matches!(it, ProduceOutcome::Refused(_))),
+            unknown: timed_out
+                + sum(|it| it == ProduceOutcome::Pending)
+                + cluster.traffic().buffered_bytes(),
+            timed_out,
+            duplicated: user_partitions(cluster)
+                .flat_map(|id| cluster.duplicated_records(id))
+                .map(|it| ledger.size_of(it))
+                .sum(),
+            disk_used: cluster
+                .brokers()
+                .iter()
+                .map(|it| cluster.hosts().disk_used(it.id))
+                .fold(0, u64::saturating_add),
+            peak_disk_used: usage.peak_disk,
+            replicated: usage.replicated,
+            replicated_between_racks: usage.between_racks,
+            with_fewer_copies: 0,
+            ends_with_fewer_copies: user_partitions(cluster).any(|id| cluster.lacks_copies(id)),
+        })
+    }
+}
+
+/// What a reader is shown of the counts.
+#[doc(hidden)]
+#[derive(Clone, Copy)]
+pub struct Amounts {
+    pub acknowledged: Amount,
+    pub lost: Amount,
+    pub rejected: Amount,
+    pub unknown: Amount,
+    pub duplicated: Amount,
+}
+
+impl RunOutcome {
+    /// Its counts, in bytes where records have sizes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn amounts(&self) -> Amounts {
+        let bytes = self.bytes.unwrap_or_default();
+        Amounts {
+            acknowledged: Amount::of(self.acknowledged, bytes.acknowledged),
+            lost: Amount::of(self.lost, bytes.lost),
+            rejected: Amount::of(self.rejected, bytes.rejected),
+            unknown: Amount::of(self.unknown, bytes.unknown),
+            duplicated: Amount::of(self.duplicated, bytes.duplicated),
+        }
+    }
+}
+
+/// The time within which so many percent of the bytes were acknowledged.
+pub(super) fn latency_percentile(cluster: &Cluster, percent: u64) -> Option<Millis> {
+    let ledger = cluster.has_sizes().then(|| cluster.ledger())?;
+    let mut latencies: Vec<_> =
+        ledger.ack_latencies_with_sizes().filter(|(_, size)| *size > 0).collect();
+    latencies.sort_unstable();
+    let mut left = latencies.iter().map(|(_, size)| size).sum::<u64>() / 100 * percent;
+    latencies
+        .into_iter()
+        .find(|(_, size)| {
+            left = left.saturating_sub(*size);
+            left == 0
+        })
+        .map(|(latency, _)| latency)
+}

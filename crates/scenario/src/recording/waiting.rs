@@ -1,0 +1,84 @@
+//! Lets time pass in a recording: step by step, and by skips where a run has sizes.
+
+use highwater_engine::Cluster;
+use highwater_engine::cluster::StepKind;
+use highwater_protocol::lag::Millis;
+
+use super::{FrameCause, Recording};
+use crate::budget::WAIT_MAX;
+
+/// How long a cluster gets to become quiet, from the end of its last copy or log recovery.
+const SETTLE_MS_MAX: Millis = 60_000;
+
+impl Recording {
+    /// Skips as much as it can of the time before `until` and before `ends` holds, or else takes a step.
+    pub(crate) fn proceed(
+        &mut self,
+        until: Millis,
+        ends: Option<&dyn Fn(&Cluster) -> bool>,
+    ) -> bool {
+        let Some(most) = self.head.skippable(until) else { return self.step() };
+        let is_too_long = |time: &Millis| {
+            ends.is_some_and(|ends| {
+                let mut trial = self.head.clone();
+                trial.skip(*time, &mut Vec::new());
+                ends(&trial)
+            })
+        };
+        let mut halves =
+            std::iter::successors(Some(most), |it| Some(it / 2_000 * 1_000).filter(|it| *it > 0));
+        let Some(time) = halves.find(|it| !is_too_long(it)) else { return self.step() };
+        self.head.skip(time, &mut self.scratch);
+        self.push(FrameCause::Skip, StepKind::Other);
+        true
+    }
+
+    /// Outside a wait, time is skipped only until copies and log recoveries have ended.
+    fn proceed_unasked(&mut self) -> bool {
+        if self.is_rebuilding() {
+            self.proceed(self.head.now() + WAIT_MAX, None)
+        } else {
+            self.step()
+        }
+    }
+
+    fn is_rebuilding(&self) -> bool {
+        self.head.has_sizes() && self.head.now() < 2 * WAIT_MAX && self.head.is_rebuilding()
+    }
+
+    /// Steps up to a position, as long as the run is live.
+    pub(crate) fn extend_to(&mut self, position: usize) {
+        while self.len < position && self.is_live() && !self.is_full() && self.proceed_unasked() {}
+    }
+
+    /// Lets so much time pass, with what happens in it.
+    pub(crate) fn go_on(&mut self, ms: Millis) {
+        let until = self.head.now().saturating_add(ms);
+        while !self.is_full() && self.head.next_at().is_some_and(|at| at <= until) {
+            self.proceed(until, None);
+        }
+        if self.head.now() < until && !self.is_full() {
+            self.head.run_until(until, &mut self.scratch);
+            self.push(FrameCause::Time, StepKind::Other);
+        }
+    }
+
+    /// Steps until the cluster is quiet, at most for as long as it gets and up to a position. Says
+    /// whether the position was not what ended it.
+    pub(crate) fn settle(&mut self, position: usize) -> bool {
+        let mut until = self.head.now().saturating_add(SETTLE_MS_MAX);
+        while !self.is_full()
+            && self.head.next_at().is_some_and(|at| at <= until)
+            && !self.head.is_quiet()
+        {
+            if position <= self.len {
+                return false;
+            }
+            self.proceed_unasked();
+            if self.is_rebuilding() {
+                until = self.head.now() + SETTLE_MS_MAX;
+            }
+        }
+        true
+    }
+}

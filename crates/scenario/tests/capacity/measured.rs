@@ -1,0 +1,102 @@
+//! Situations that were measured on Kafka 4.4.0. Broker 2 gains a replica.
+
+use highwater_engine::Fact;
+
+use super::{MB, assert_near, bytes, play, script_end};
+
+const ROUND_TRIP: &str = "slow 2 150ms";
+const BOTH_3: &str = "throttle 2 3MB/s; leader-throttle 0 3MB/s";
+
+fn gains_replica(replicas: u8, backlog: u32, limits: &str, writes: f32) -> String {
+    let traffic = if writes > 0.0 { format!("traffic {writes}MB/s") } else { String::new() };
+    let target = if replicas == 1 { "0,2" } else { "0,1,2" };
+    format!(
+        "brokers=3; topic t rf={replicas}; preload name=old size={backlog}MB; {limits}; {traffic}; reassign = {target}"
+    )
+}
+
+#[test]
+fn copies_take_the_measured_time() {
+    for (replicas, backlog, limits, writes, seconds, tolerance) in [
+        (1, 100, "throttle 2 2MB/s", 0.0, 56, 10),
+        (1, 100, "throttle 2 2MB/s", 1.0, 126, 10),
+        (1, 100, "throttle 2 2MB/s", 1.0, 114, 10),
+        (1, 150, "throttle 2 4MB/s; leader-throttle 0 4MB/s", 1.0, 56, 10),
+        (1, 15, "throttle 2 2MB/s", 0.0, 8, 10),
+        (1, 100, "leader-throttle 0 2MB/s", 0.0, 46, 30),
+        (1, 60, "leader-throttle 0 2MB/s", 1.0, 47, 30),
+        (2, 60, BOTH_3, 1.0, 56, 30),
+        (1, 60, ROUND_TRIP, 0.0, 20, 30),
+        (1, 60, ROUND_TRIP, 1.0, 29, 30),
+    ] {
+        let run =
+            play(&format!("{}; until isr has 2", gains_replica(replicas, backlog, limits, writes)));
+        assert_near(run.time_at(script_end(&run)), seconds * 1_000, tolerance);
+    }
+}
+
+#[test]
+fn never_is_never() {
+    for (replicas, backlog, limits, writes, seconds) in [
+        (2, 30, BOTH_3, 2.0, 120),
+        (1, 40, "throttle 2 1MB/s", 1.5, 90),
+        (1, 10, "throttle 2 2MB/s", 1.9, 200),
+        (1, 10, ROUND_TRIP, 4.0, 40),
+    ] {
+        let start = gains_replica(replicas, backlog, limits, writes);
+        let run = play(&format!(
+            "{start}; wait {seconds}s; expect backlog 2 > {}MB; wait 24h; expect backlog 2 > 1GB",
+            backlog + 4
+        ));
+        assert!(!run.events().any(|it| matches!(it.fact, Fact::IsrChanged { .. })), "{start}");
+        assert_eq!(run.last().catch_ups()[0].time_left, None);
+    }
+}
+
+#[test]
+fn an_in_sync_partition_uses_up_the_quota_only_if_it_is_listed() {
+    let start = "brokers=3; topic t rf=1; topic busy rf=2; assign busy-0 = 0,2; preload t-0 name=old size=20MB; traffic 1.5MB/s to busy";
+    play(&format!(
+        "{start}; throttle 2 1MB/s; reassign t-0 = 0,2; wait 60s; expect backlog t-0 2 = 20MB and isr busy-0 has 2"
+    ));
+    play(&format!(
+        "{start}; throttle 2 1MB/s topic=t; reassign t-0 = 0,2; wait 25s; expect isr t-0 has 2"
+    ));
+}
+
+#[test]
+fn retention_overtakes_a_throttled_follower_again_and_again() {
+    let run = play("brokers=3 log.retention.check.interval.ms=3000; topic t rf=1 retention.bytes=30MB segment.bytes=5MB
+        traffic 2MB/s; wait 40s; throttle 2 1MB/s; reassign = 0,2; wait 80s; expect not isr has 2; expect backlog 2 < 42MB");
+    let restarts = run.events().filter(|it| {
+        it.at <= 120_000 && matches!(it.fact, Fact::Overtaken { .. } | Fact::Removed { .. })
+    });
+    assert_near(restarts.count() as u64, 26, 10);
+}
+
+#[test]
+fn deleted_files_stay_for_another_minute() {
+    let run = play("brokers=1 log.retention.check.interval.ms=3000; topic t rf=1 retention.bytes=10MB segment.bytes=5MB
+        wait 30s; traffic 1MB/s; wait 200s");
+    assert_near(bytes(&run).peak_disk_used, 77_500_000, 5);
+}
+
+#[test]
+fn recovery_reads_only_the_active_segments_and_only_after_a_crash() {
+    let recovery = |how| {
+        let preloads: String = [100, 100, 100, 100, 1_188]
+            .iter()
+            .enumerate()
+            .map(|(it, size)| format!("preload t-{it} name=p{it}- size={size}MB;"))
+            .collect();
+        let run = play(&format!(
+            "brokers=1 disk.speed=280MB/s; topic t rf=1 partitions=5 segment.bytes=200MB; {preloads} restart 0 {how}"
+        ));
+        run.events().find_map(|it| match it.fact {
+            Fact::LogRecoveryStarted { bytes, time, .. } => Some((bytes, time)),
+            _ => None,
+        })
+    };
+    assert_eq!(recovery("crash"), Some((588 * MB, 2_100)));
+    assert_eq!(recovery("clean"), None);
+}

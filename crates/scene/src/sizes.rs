@@ -1,0 +1,52 @@
+//! What the picture shows of a run with sizes.
+
+use std::collections::BTreeMap;
+
+use highwater_engine::Cluster;
+use highwater_engine::capacity::{CatchUp, Limit};
+use highwater_protocol::lag::Millis;
+
+/// The bytes of one broker.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct BrokerSizes {
+    pub(crate) used: u64,
+    /// How full its fullest log directory is, if that has a size.
+    pub(crate) percent_full: Option<u8>,
+    pub(crate) log_recovery_left: Option<Millis>,
+    /// What it lacks of each partition.
+    pub(crate) backlogs: BTreeMap<u16, u64>,
+    pub(crate) catch_ups: Vec<CatchUp>,
+}
+
+/// By broker; empty for a run without sizes.
+pub(crate) fn of(cluster: &Cluster) -> BTreeMap<u8, BrokerSizes> {
+    let (hosts, catch_ups) = (cluster.hosts(), cluster.catch_ups());
+    let of_broker = |id| {
+        let fullest = (1..=cluster.deployment().log_dirs)
+            .map(|dir| hosts.dir_used(id, dir))
+            .max()
+            .unwrap_or(0);
+        BrokerSizes {
+            used: hosts.disk_used(id),
+            percent_full: hosts
+                .limit(id, Limit::DiskSize)
+                .map(|it| (fullest.min(it.bytes) * 100 / it.bytes) as u8),
+            log_recovery_left: cluster.log_recovery_left(id),
+            backlogs: cluster
+                .partitions()
+                .filter_map(|it| Some((it.0, cluster.backlog(id, it)?)))
+                .collect(),
+            catch_ups: catch_ups
+                .iter()
+                .filter(|it| it.follower == id && !it.is_in_sync && it.backlog > it.write_rate)
+                .copied()
+                .collect(),
+        }
+    };
+    cluster
+        .brokers()
+        .iter()
+        .filter(|_| cluster.has_sizes())
+        .map(|it| (it.id.0, of_broker(it.id)))
+        .collect()
+}

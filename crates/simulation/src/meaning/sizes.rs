@@ -1,0 +1,150 @@
+//! What is said about bytes and their times. It is tried on a copy of the cluster that skips nothing.
+
+use highwater_engine::capacity::{CatchUp, Limit};
+use highwater_engine::{Category, Cluster, Event, Fact, PartitionId};
+use highwater_playground::result::CopiesResult;
+use highwater_protocol::bandwidth::{LimitedBy, Resource};
+use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, RecordId};
+
+use super::evidence::Evidence;
+use super::state::State;
+
+/// The longest that a skip is tried step by step.
+const SKIP_TRIAL_MAX: Millis = 120_000;
+/// How long a copy is watched, in seconds.
+const WATCH_SECONDS: u64 = 20;
+
+/// The cluster after some time, unless something changes in it meanwhile.
+fn unchanged_after(state: &Cluster, time: Millis) -> Option<Cluster> {
+    let (mut cluster, mut events) = (state.clone(), Vec::new());
+    cluster.run_until(state.now() + time, &mut events);
+    let is_change = |it: &Event| {
+        matches!(
+            it.fact.category(),
+            Category::Fault | Category::SessionTimeout | Category::Election | Category::Truncation
+        ) || matches!(it.fact, Fact::IsrChanged { .. } | Fact::BecameFollower { .. })
+    };
+    (!events.iter().any(is_change)).then_some(cluster)
+}
+
+pub(super) fn could_skip(evidence: &Evidence<'_>, event: &Event, time: Millis) -> Option<bool> {
+    let before = evidence.run.state_at(evidence.run.position_of(event.id)? - 1);
+    Some(
+        before.now() + time == event.at
+            && unchanged_after(&before, time.min(SKIP_TRIAL_MAX)).is_some(),
+    )
+}
+
+pub(super) fn size_of(state: State<'_>, records: impl IntoIterator<Item = RecordId>) -> u64 {
+    records.into_iter().map(|it| state.ledger().retained_size(it)).sum()
+}
+
+/// Whether a replica is behind, by no more than the leader stores.
+pub(super) fn is_behind(
+    state: State<'_>,
+    broker: BrokerId,
+    id: PartitionId,
+    bytes: u64,
+) -> Option<bool> {
+    let leader = state.leader(id)?;
+    Some(
+        state.log(broker, id).map(|it| it.end()) < Some(state.log(leader, id)?.end())
+            && bytes <= state.hosts().log_size(leader, id),
+    )
+}
+
+/// Under steady writes, a single copy gains as much in a trial as its time left implies.
+pub(super) fn catches_up(state: State<'_>, copy: &CatchUp) -> Option<bool> {
+    let leader = state.replica(copy.follower, copy.partition)?.following()?.leader?;
+    let Some(later) = unchanged_after(&state, WATCH_SECONDS * 1_000)
+        .filter(|_| state.leader(copy.partition) == Some(leader))
+    else {
+        return Some(true);
+    };
+    let grown = |id| {
+        later
+            .hosts()
+            .log_size(id, copy.partition)
+            .checked_sub(state.hosts().log_size(id, copy.partition))
+    };
+    let Some((copied, written)) = grown(copy.follower).zip(grown(leader)) else {
+        return Some(true);
+    };
+    let is_steady = written.abs_diff(copy.write_rate * WATCH_SECONDS) <= 2 * copy.write_rate
+        && state.catch_ups().len() == 1
+        && later.catch_ups().len() == 1
+        && state.deployment().capacity.0.topics.values().all(|it| it.retention.is_none());
+    // A leader's quota begins with a burst.
+    let slack = 3 * copy.write_rate.max(copy.rate)
+        + state.hosts().limit(leader, Limit::LeaderThrottle).map_or(0, |it| 10 * it.bytes);
+    Some(
+        !is_steady
+            || match copy.time_left {
+                None => copied <= written + slack,
+                Some(ms) => {
+                    (written + copy.backlog * (WATCH_SECONDS * 1_000).min(ms) / ms.max(1))
+                        .abs_diff(copied)
+                        <= slack
+                }
+            },
+    )
+}
+
+pub(super) fn is_bottleneck(state: State<'_>, copy: &CatchUp) -> Option<bool> {
+    let leader = state.replica(copy.follower, copy.partition)?.following()?.leader?;
+    Some(match copy.limited_by {
+        LimitedBy::Resource(broker, resource) => {
+            let (limit, applies) = match resource {
+                Resource::LeaderThrottle => {
+                    (Limit::LeaderThrottle, broker == leader && !copy.is_in_sync)
+                }
+                Resource::FollowerThrottle => {
+                    (Limit::FollowerThrottle, broker == copy.follower && !copy.is_in_sync)
+                }
+                Resource::Sending => (Limit::NetworkSpeed, broker == leader),
+                Resource::Receiving => (Limit::NetworkSpeed, broker == copy.follower),
+                Resource::Disk => (Limit::DiskSpeed, [leader, copy.follower].contains(&broker)),
+            };
+            applies && copy.rate <= state.hosts().limit(broker, limit)?.bytes
+        }
+        LimitedBy::RoundTrip(ms) => {
+            2 * state.broker(copy.follower)?.slow <= ms && copy.rate * ms <= 1_000 << 20
+        }
+        LimitedBy::FetchSize => {
+            state.hosts().limit(leader, Limit::NetworkSpeed).is_none_or(|it| copy.rate <= it.bytes)
+        }
+        LimitedBy::Writes => false,
+    })
+}
+
+pub(super) fn copies_hold(evidence: &Evidence<'_>, result: CopiesResult) -> bool {
+    let state = State(evidence.run.last());
+    let is_short = |id| {
+        state.registration(id).is_some_and(|known| {
+            known.isr.iter().filter(|it| state.broker(**it).is_some_and(|it| it.is_up())).count()
+                < known.replicas.len() - known.adding.len()
+        })
+    };
+    match result {
+        CopiesResult::CopiedAtOnce => {
+            !state.has_sizes() && evidence.has(|it| matches!(it, Fact::Replicated { .. }))
+        }
+        CopiesResult::Restored(ms) => {
+            !state.data_partitions().any(is_short)
+                && evidence.events.iter().any(|it| {
+                    matches!(
+                        it.fact,
+                        Fact::Stopped { .. }
+                            | Fact::IsrChanged { .. }
+                            | Fact::PartitionCreated { .. }
+                    ) && it.at + ms <= state.now()
+                })
+        }
+        CopiesResult::StillMissing => state.data_partitions().any(is_short),
+        CopiesResult::NeverCatchesUp => state
+            .catch_ups()
+            .iter()
+            .any(|it| it.rate <= it.write_rate && catches_up(state, it) == Some(true)),
+    }
+}
