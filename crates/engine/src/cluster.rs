@@ -155,6 +155,9 @@ impl Cluster {
         if !self.checks.unappended.0.is_empty() {
             self.check_unappended(out);
         }
+        if !self.hosts.deployment.added.0.is_empty() {
+            self.create_offsets_topic(out);
+        }
         if !self.retiring.0.is_empty() {
             self.continue_retirements(out);
             kind = StepKind::Other;

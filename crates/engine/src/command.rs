@@ -358,6 +358,9 @@ pub enum Refusal {
     /// The cluster has a broker with this id.
     #[doc(hidden)]
     BrokerExists(BrokerId),
+    /// The logs take all of a disk, so only a larger one helps.
+    #[doc(hidden)]
+    DiskTooSmall(BrokerId),
 }
 
 impl Node {

@@ -189,6 +189,14 @@ impl Hosts {
         self.logs_in(broker, dir).map(|(_, log)| log.stored).chain(deleted).sum()
     }
 
+    /// How full a broker's fullest log directory is, if that has a size.
+    #[must_use]
+    pub fn percent_full(&self, broker: BrokerId) -> Option<u8> {
+        let size = self.limit(broker, Limit::DiskSize)?.bytes;
+        let fullest = (1..=self.deployment.log_dirs).map(|dir| self.dir_used(broker, dir)).max()?;
+        Some((fullest.min(size) * 100 / size.max(1)) as u8)
+    }
+
     /// What the run has used so far.
     #[must_use]
     pub fn usage(&self) -> Usage {

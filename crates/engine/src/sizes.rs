@@ -11,6 +11,8 @@ struct RecordSize {
     written: (Millis, Millis),
     /// How many of its bytes a leader's retention has deleted.
     deleted: u64,
+    /// The bytes that were acknowledged as fast as it was.
+    weight: u64,
 }
 
 /// The size of each record, by id. It is empty in a run without sizes.
@@ -45,8 +47,9 @@ impl Sizes {
     pub(crate) fn push(&mut self, first: RecordId, count: u32, bytes: u64, at: Millis) {
         let count = u64::from(count);
         self.0.resize(first.0 as usize, RecordSize::default());
-        self.0.extend((0..count).map(|index| RecordSize {
-            bytes: (bytes + index) / count,
+        self.0.extend((0..count).map(|index| (bytes + index) / count).map(|bytes| RecordSize {
+            bytes,
+            weight: bytes,
             written: (at, at),
             deleted: 0,
         }));
@@ -67,6 +70,16 @@ impl Sizes {
             if let Some(RecordSize { written, .. }) = self.0.get_mut(record.0 as usize) {
                 *written = (written.0 + time, written.1 + time);
             }
+        }
+    }
+
+    pub(crate) fn weight(&self, record: RecordId) -> u64 {
+        self.0.get(record.0 as usize).map_or(0, |it| it.weight)
+    }
+
+    pub(crate) fn add_weight(&mut self, record: RecordId, bytes: u64) {
+        if let Some(size) = self.0.get_mut(record.0 as usize) {
+            size.weight += bytes;
         }
     }
 

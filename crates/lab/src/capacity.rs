@@ -42,7 +42,15 @@ pub(crate) fn topic_settings(scenario: &Scenario, topic: &str) -> Vec<String> {
     let sizes = scenario.deployment().capacity.0.topics.get(topic).copied().unwrap_or_default();
     let is_meant = |id| scenario.partition(id).is_some_and(|(it, _)| *it.name == *topic);
     let list = |limit, side: &str| {
-        commands(scenario).any(|it| matches!(it, Command::Host(_, HostAction::Limit(own, Some(value))) if *own == limit && value.topic.is_none_or(is_meant))).then(|| format!("{side}.replication.throttled.replicas=*"))
+        let is_throttle = |command: &Command| match command {
+            Command::Host(_, HostAction::Limit(own, Some(value))) => {
+                *own == limit && value.topic.is_none_or(is_meant)
+            }
+            _ => false,
+        };
+        commands(scenario)
+            .any(is_throttle)
+            .then(|| format!("{side}.replication.throttled.replicas=*"))
     };
     [
         sizes.retention.map(|it| format!("retention.bytes={it}")),

@@ -34,6 +34,7 @@ impl Locale {
             Refusal::TransactionNeedsAcksAll => text!(self, WishTransactionNeedsAcksAll),
             Refusal::NoOpenTransaction(name) => text!(self, WishNoOpenTransaction { name }),
             Refusal::BrokerExists(broker) => text!(self, WishBrokerExists { broker }),
+            Refusal::DiskTooSmall(broker) => text!(self, WishDiskTooSmall { broker }),
             Refusal::NotAllAcked(name) => text!(self, WishNotAllAcked { name }),
             Refusal::Producer(refusal) => match refusal {
                 ProducerRefusal::NotRunning => text!(self, ProducerNotRunning),

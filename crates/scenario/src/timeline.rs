@@ -317,7 +317,10 @@ impl Timeline {
     pub fn repeat(&mut self, deeds: &[Deed]) -> usize {
         for (done, deed) in deeds.iter().enumerate() {
             let result = match &deed.act {
-                DeedAct::Advance(ms) => self.advance(*ms),
+                DeedAct::Advance(ms) => {
+                    self.extend_to(deed.position);
+                    self.advance(*ms)
+                }
                 DeedAct::Command(command) => self.act_until(
                     deed.position,
                     Command::clone(command),

@@ -10,6 +10,7 @@ const DOCUMENT: &str = concat!(
     include_str!("../../../docs/scenario-language.md"),
     include_str!("../../../docs/scenario-guide.md"),
     include_str!("../../../docs/machines.md"),
+    include_str!("../../../docs/capacity.md"),
     include_str!("../../../docs/consumers.md")
 );
 

@@ -21,27 +21,19 @@ pub(crate) struct BrokerSizes {
 /// By broker; empty for a run without sizes.
 pub(crate) fn of(cluster: &Cluster) -> BTreeMap<u8, BrokerSizes> {
     let (hosts, catch_ups) = (cluster.hosts(), cluster.catch_ups());
-    let of_broker = |id| {
-        let fullest = (1..=cluster.deployment().log_dirs)
-            .map(|dir| hosts.dir_used(id, dir))
-            .max()
-            .unwrap_or(0);
-        BrokerSizes {
-            used: hosts.disk_used(id),
-            percent_full: hosts
-                .limit(id, Limit::DiskSize)
-                .map(|it| (fullest.min(it.bytes) * 100 / it.bytes) as u8),
-            log_recovery_left: cluster.log_recovery_left(id),
-            backlogs: cluster
-                .partitions()
-                .filter_map(|it| Some((it.0, cluster.backlog(id, it)?)))
-                .collect(),
-            catch_ups: catch_ups
-                .iter()
-                .filter(|it| it.follower == id && !it.is_in_sync && it.backlog > it.write_rate)
-                .copied()
-                .collect(),
-        }
+    let of_broker = |id| BrokerSizes {
+        used: hosts.disk_used(id),
+        percent_full: hosts.percent_full(id),
+        log_recovery_left: cluster.log_recovery_left(id),
+        backlogs: cluster
+            .partitions()
+            .filter_map(|it| Some((it.0, cluster.backlog(id, it)?)))
+            .collect(),
+        catch_ups: catch_ups
+            .iter()
+            .filter(|it| it.follower == id && !it.is_in_sync && it.backlog > it.write_rate)
+            .copied()
+            .collect(),
     };
     cluster
         .brokers()

@@ -6,6 +6,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
+use highwater_scenario::own_cluster::{ClusterChange, Load};
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_simulation::meaning::{self, Report};
@@ -70,6 +71,32 @@ fn every_failure_beside_one_changed_setting() {
         let (before, now) =
             (play(failure.scenario(), USUAL, Acks::All), play(failure.scenario(), position, acks));
         (format!("{} {position:?} {acks:?}", failure.name), meaning::of_change(&before, &now))
+    });
+}
+
+#[test]
+fn every_failure_under_load() {
+    let overload = Load { write_rate: Load::MEDIUM.copy_speed * 6 / 10, ..Load::MEDIUM };
+    let changes = [
+        (Load::MEDIUM, Position { rf: 2, ..USUAL }, Acks::All),
+        (Load::PRESETS[0], Position { unclean: true, ..USUAL }, Acks::Leader),
+        (overload, Position { min_isr: 1, ..USUAL }, Acks::All),
+    ];
+    let cases: Vec<_> =
+        offered().into_iter().flat_map(|failure| changes.map(|it| (failure, it))).collect();
+    assert_true(&cases, 10_000, |&(failure, (load, position, acks))| {
+        let change = Some(ClusterChange::Load(Some(load)));
+        let loaded = failure
+            .scenario()
+            .on_changed_cluster(change, &Settings::NONE)
+            .expect("it can be changed");
+        let (before, now) = (
+            play(loaded.scenario.clone(), USUAL, Acks::All),
+            play(loaded.scenario, position, acks),
+        );
+        let mut report = meaning::of_run(&now);
+        report.failures.extend(meaning::of_change(&before, &now).failures);
+        (format!("{} {load:?} {position:?} {acks:?}", failure.name), report)
     });
 }
 

@@ -62,7 +62,7 @@ fn both_languages_have_the_same_chapters_figures_and_commands() {
 
 #[test]
 fn the_second_part_has_the_released_anchors() {
-    assert_eq!(ids(ENGLISH[1])[1..], ["late", "vanish", "epoch", "last", "today", "settings"]);
+    assert_eq!(ids(ENGLISH[1])[1..7], ["late", "vanish", "epoch", "last", "today", "settings"]);
 }
 
 #[test]

@@ -102,8 +102,29 @@ export type ScriptEnd =
   | { end: "refused"; line: number; reason: string }
   | { end: "too-long"; line: number };
 
+/** The counts of an `Outcome` in bytes, and what the run used. */
+export interface ByteOutcome {
+  acknowledged: number;
+  lost: number;
+  rejected: number;
+  unknown: number;
+  /** The part of `unknown` that has failed. */
+  timedOut: number;
+  duplicated: number;
+  /** On all brokers together. */
+  diskUsed: number;
+  /** The most that one log directory has held. */
+  peakDiskUsed: number;
+  replicated: number;
+  replicatedBetweenRacks: number;
+  withFewerCopiesMs: number;
+  endsWithFewerCopies: boolean;
+}
+
 /** Counts are records. */
 export interface Outcome {
+  /** Only in a run with sizes, whose records stand for different numbers of bytes. */
+  bytes?: ByteOutcome;
   /** Includes those that were lost afterwards. */
   acknowledged: number;
   lost: number;

@@ -6,7 +6,7 @@ use highwater_answers::changed::Change;
 use highwater_playground::alternatives::alternatives;
 use highwater_playground::result::RunResult;
 use highwater_scenario::failures::{Failure, HEALTHY};
-use highwater_scenario::{Settings, Timeline};
+use highwater_scenario::{BranchId, Settings, Timeline};
 
 use super::Store;
 
@@ -41,7 +41,9 @@ impl Store {
     }
 
     pub(super) fn update_change(&mut self) {
-        let is_scripted = self.timeline.deeds().is_empty();
+        // A run with sizes records the wait that makes it as long as the other.
+        let has_only_waited = self.timeline.is_live() && self.timeline.selected() == BranchId(0);
+        let is_scripted = self.timeline.deeds().is_empty() || has_only_waited;
         let before = self
             .compared_with
             .as_mut()

@@ -5,17 +5,20 @@ use std::rc::Rc;
 
 use highwater_phrase::playground::Text;
 use highwater_scenario::model::Scenario;
-use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange};
+use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, Load};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
 
 use super::failures::on_cluster_of;
 use super::{Notice, Source, Store};
 
+/// The kind of a change, and which of the load's values it changes.
+type Control = (Discriminant<ClusterChange>, [bool; 3]);
+
 /// Each value of a drag changes the run before it, so that passing a small value drops no action.
 #[derive(Clone)]
 pub(super) struct Drag {
-    control: Discriminant<ClusterChange>,
+    control: Control,
     history: Rc<Scenario>,
     settings: Settings,
     /// The run that its last value made.
@@ -45,7 +48,15 @@ impl Store {
             }
             return;
         }
-        let (control, before) = (discriminant(&change), self.snapshot());
+        let load_values = match (change, Load::of(&self.scenario)) {
+            (ClusterChange::Load(Some(new)), Some(old)) => [
+                new.size != old.size,
+                new.write_rate != old.write_rate,
+                new.copy_speed != old.copy_speed,
+            ],
+            _ => [false; 3],
+        };
+        let (control, before) = ((discriminant(&change), load_values), self.snapshot());
         let was_held = self.is_held();
         let is_slider = matches!(
             change,
@@ -53,8 +64,7 @@ impl Store {
                 | ClusterChange::Partitions(_)
                 | ClusterChange::Consumers(_)
                 | ClusterChange::RackDelay(_)
-                | ClusterChange::Load(_)
-        );
+        ) || load_values.iter().filter(|it| **it).count() == 1;
         let continued = self
             .shape_drag
             .clone()

@@ -23,7 +23,8 @@ impl Cluster {
             matches!(earlier.message, Message::Produce { batch: other, attempt: its }
                 if self.producer.precedes((other, its), (batch, attempt)))
         };
-        self.kafka.reads_one_request_at_a_time()
+        // A record with a size is a second of writes, so five requests at once would be far more than producers send.
+        (self.kafka.reads_one_request_at_a_time() || self.has_sizes())
             && request.from == Node::Producer
             && (self.readiness(request) == Readiness::Muted || self.unread.iter().any(is_ahead))
     }

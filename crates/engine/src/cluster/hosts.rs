@@ -59,6 +59,9 @@ impl Cluster {
                 }
                 !self.hosts.faults.contains_key(&(id, dir))
             }
+            HostAction::RepairDisk if self.hosts.percent_full(id) == Some(100) => {
+                return Err(Refusal::DiskTooSmall(id));
+            }
             HostAction::RepairDisk => self.hosts.disk_faults(id).next().is_some(),
             HostAction::Throttle(None) => self.hosts.is_throttled(id),
             HostAction::Limit(limit, value) => self.hosts.limit(id, limit) != value,

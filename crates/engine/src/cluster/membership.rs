@@ -24,6 +24,31 @@ impl Cluster {
         self.at_broker(id, Broker::begin_process);
     }
 
+    /// A group that has waited for enough brokers gets `__consumer_offsets`, since its consumers keep asking for a coordinator.
+    pub(super) fn create_offsets_topic(&mut self, out: &mut Vec<Event>) {
+        let missing =
+            self.config.group.0.map(|it| it.offsets).filter(|id| self.registration(*id).is_none());
+        let Some((topic, replication_factor)) =
+            missing.zip(self.deployment().brokers.offsets_replication_factor)
+        else {
+            return;
+        };
+        let controller = &self.control().0.controller;
+        let active = controller
+            .image()
+            .brokers
+            .iter()
+            .filter(|it| !it.fenced && !it.in_controlled_shutdown)
+            .count();
+        if controller.partition(topic).is_none()
+            && !self.is_headless()
+            && self.deployment().offsets_topic_shortage(self.kafka, active).is_none()
+        {
+            self.administer(&Command::CreateTopic { topic, partitions: 1, replication_factor });
+            self.settle(&mut Handling::of(None, out));
+        }
+    }
+
     pub(super) fn check_retirement(&self, id: BrokerId) -> Result<(), Refusal> {
         let broker = self.broker(id).ok_or(Refusal::NoSuchBroker(id))?;
         let is_retired = !broker.has_process()

@@ -5,15 +5,17 @@
 
 use highwater_protocol::bandwidth::{LimitedBy, bytes_in, catch_up_time, time_for};
 use highwater_protocol::control::election::{PREFERRED_TASK_PERIOD, UNCLEAN_TASK_PERIOD};
+use highwater_protocol::group::MemberId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 
 use super::{Cluster, Handling};
 use crate::broker::{Broker, Process};
 use crate::capacity::{Limit, Transfer};
+use crate::command::Node;
 use crate::effects::{BrokerTimer, ClientTimer, ControllerTimer, Effects, Timer};
 use crate::event::{Event, Fact};
-use crate::ledger::{BatchId, ProduceOutcome};
+use crate::ledger::{Batch, BatchId, ProduceOutcome};
 use crate::traffic::Load;
 
 /// How long nothing must have changed before a skip, and how long before the next change it ends.
@@ -60,13 +62,16 @@ impl Cluster {
         }
         self.move_bytes(time);
         let now = self.now;
+        let storage = &self.hosts.storage.0;
+        // A log that gets no more writes is written back during the skip.
+        let is_idle_writeback = |timer| matches!(timer, Timer::Writeback(id, partition) if storage.growth(id, partition) == 0);
         self.agenda.reschedule(|at, timer| match period_of_task(timer) {
-Some(period) => now + 1 + (at - now - 1 + period - time % period) % period,
-None if is_deadline(timer) => at.saturating_sub(time).max(now + 1),
-// A log that gets no more writes is written back during the skip.
-None if matches!(timer, Timer::Writeback(id, partition) if self.hosts.storage.0.growth(id, partition) == 0) => at.saturating_sub(time).max(now + 1),
-None => at,
-});
+            Some(period) => now + 1 + (at - now - 1 + period - time % period) % period,
+            None if is_deadline(timer) || is_idle_writeback(timer) => {
+                at.saturating_sub(time).max(now + 1)
+            }
+            None => at,
+        });
         self.ledger.clock.0.skip(now, time);
         self.effects.fact(Fact::TimeSkipped { time });
         self.settle(&mut Handling::of(None, out));
@@ -187,7 +192,15 @@ None => at,
                     })
                 })
             };
-            !group.is_rebalancing() && group.partitions().all(is_read)
+            let coordinator = self.elected_leader(group.config().offsets);
+            let heartbeats = |id: MemberId| {
+                group.members().any(|it| it.id == id && it.is_up)
+                    && coordinator
+                        .is_none_or(|it| self.network.reaches(Node::Member(id.consumer), it))
+            };
+            group.state().members.iter().all(|it| heartbeats(it.claim.member))
+                && !group.is_rebalancing()
+                && group.partitions().all(is_read)
         })
     }
 
@@ -249,17 +262,24 @@ None => at,
             .keys()
             .filter(|id| self.ledger.batch(**id).partition == partition)
             .count();
-        (is_typical && waiting <= 2 && self.serves_producer(partition, acks))
-            .then_some(Representative { record, place: Some((leader, Offset(end.0 - 1))) })
+        (is_typical
+            && waiting <= 2
+            && self.last_completed(partition)?.count == 1
+            && self.serves_producer(partition, acks))
+        .then_some(Representative { record, place: Some((leader, Offset(end.0 - 1))) })
     }
 
-    /// The newest record of a partition's traffic that has its result, if no leader has appended it.
-    fn failed_record(&self, partition: PartitionId) -> Option<RecordId> {
+    /// The newest batch of a partition's traffic that has its result.
+    fn last_completed(&self, partition: PartitionId) -> Option<&Batch> {
         let mut batches =
             (0..self.ledger.batch_count()).map(|id| self.ledger.batch(BatchId(id as u16)));
-        let batch = batches.rfind(|it| {
+        batches.rfind(|it| {
             it.partition == partition && it.is_traffic() && it.outcome != ProduceOutcome::Pending
-        })?;
+        })
+    }
+
+    fn failed_record(&self, partition: PartitionId) -> Option<RecordId> {
+        let batch = self.last_completed(partition)?;
         (batch.appends.is_empty() && self.ledger.size_of(batch.first) > 0).then_some(batch.first)
     }
 
@@ -272,6 +292,9 @@ None => at,
             .map(RecordId)
             .collect();
         self.ledger.sizes.0.extend(record, bytes, time, later.into_iter());
+        if let Some(newest) = self.last_completed(load.partition).map(|it| it.first) {
+            self.ledger.sizes.0.add_weight(newest, bytes);
+        }
         let Some((leader, offset)) = representative.place else { return };
         for replica in self
             .brokers

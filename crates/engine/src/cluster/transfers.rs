@@ -102,13 +102,19 @@ impl Cluster {
         });
         let flows: Vec<Flow> = transfers.iter().map(|it| it.flow).collect();
         let shares = bandwidth::share(&flows, &resources, self.deployment().brokers.fetch_sizes.0);
-        for (transfer, share) in transfers.iter().zip(shares).filter(|(it, _)| has_bursts(it)) {
+        for (index, (transfer, share)) in
+            transfers.iter().zip(shares).enumerate().filter(|(_, (it, _))| has_bursts(it))
+        {
+            let remaining = transfers[index..]
+                .iter()
+                .filter(|it| has_bursts(it) && it.flow.leader == transfer.flow.leader)
+                .count() as u64;
             let backlog = self.backlog_of(transfer);
             let Some((left, _)) = self.hosts.storage.0.bursts.get_mut(&transfer.flow.leader) else {
                 continue;
             };
             let bytes = bytes_in(share.rate.saturating_sub(transfer.share.rate), time)
-                .min(*left)
+                .min(*left / remaining)
                 .min(backlog);
             *left -= bytes;
             self.carry(transfer, bytes);

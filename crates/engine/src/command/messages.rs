@@ -53,6 +53,9 @@ impl Refusal {
             Refusal::Unsupported(kafka) => format!("Kafka {kafka} does not support that"),
             Refusal::IdempotenceConflict => "idempotence needs acks=all and retries".to_owned(),
             Refusal::BrokerExists(id) => format!("broker {} exists already", ids.get(*id)),
+            Refusal::DiskTooSmall(id) => {
+                format!("the logs of broker {} need a larger disk-size", ids.get(*id))
+            }
             Refusal::Full => "this run is full".to_owned(),
             Refusal::NoSuchController(id) => format!("there is no controller c{}", id.0),
             Refusal::ControllerUnchanged(id) => {

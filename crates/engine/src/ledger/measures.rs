@@ -44,9 +44,9 @@ impl Ledger {
         self.acked_records().map(|(_, sent_at, latency)| (self.run_time(sent_at), latency))
     }
 
-    /// The same waits, each with the size of its record.
+    /// The same waits, each with the bytes that waited so long.
     pub fn ack_latencies_with_sizes(&self) -> impl Iterator<Item = (Millis, u64)> {
-        self.acked_records().map(|(record, _, latency)| (latency, self.size_of(record)))
+        self.acked_records().map(|(record, _, latency)| (latency, self.sizes.0.weight(record)))
     }
 
     fn acked_records(&self) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {

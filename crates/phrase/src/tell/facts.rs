@@ -178,12 +178,9 @@ impl Teller<'_> {
             Fact::PartitionCreated { partition, replicas } => {
                 let known = self.cluster.registration(*partition);
                 let leader = known.and_then(|known| known.leader).map_or(0, |id| id.0);
-                if self
-                    .cluster
-                    .config()
-                    .partition(*partition)
-                    .is_some_and(|(topic, _)| topic.assignments[0].is_empty())
-                {
+                if self.cluster.config().partition(*partition).is_some_and(|(topic, _)| {
+                    topic.assignments[0].is_empty() || topic.assignments.len() == 1
+                }) {
                     return sentence!(locale, TopicCreated { replicas, leader });
                 }
                 sentence!(locale, PartitionCreated { replicas, leader })

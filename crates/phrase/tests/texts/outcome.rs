@@ -175,6 +175,7 @@ fn refusals(page: &mut Page) {
         ].map(R::Application),
         R::NotDeletable => [R::NotDeletable],
         R::NoSuchMember(_) => rounds(|i| R::NoSuchMember(broker(i))),
+        R::DiskTooSmall(_) => [R::DiskTooSmall(b(1))],
         R::BrokerExists(_) => [R::BrokerExists(b(1))],
         R::MemberUnchanged(_) => rounds(|i| R::MemberUnchanged(broker(i))),
     }

@@ -58,12 +58,17 @@ impl CopiesResult {
 /// Whether a new disk or a new replica has been filled from a leader.
 fn copies_whole_log(run: &Timeline) -> bool {
     let mut empty = Vec::new();
-    run.events().any(|event| {
-match &event.fact {
-Fact::CopyDeleted { partition, broker } => empty.push((*partition, *broker)),
-Fact::ReplicasChanged { partition, adding, .. } => empty.extend(adding.iter().map(|id| (*partition, *id))),
-_ => {}
-}
-matches!(event.fact, Fact::Replicated { partition, broker, .. } if empty.contains(&(partition, broker)))
-})
+    for event in run.events() {
+        match event.fact {
+            Fact::CopyDeleted { partition, broker } => empty.push((partition, broker)),
+            Fact::ReplicasChanged { partition, ref adding, .. } => {
+                empty.extend(adding.iter().map(|id| (partition, *id)))
+            }
+            Fact::Replicated { partition, broker, .. } if empty.contains(&(partition, broker)) => {
+                return true;
+            }
+            _ => {}
+        }
+    }
+    false
 }

@@ -42,3 +42,10 @@ fn a_retirement_keeps_the_racks_of_a_partition() {
     play("brokers=2 broker.rack=a,b; topic t rf=2; add-broker 2 broker.rack=a; add-broker 3; add-broker 4; wait 1s
         retire-broker 1; until down 1; expect isr = 0,3");
 }
+
+#[test]
+fn a_third_broker_lets_the_offsets_topic_be_created() {
+    play(
+        "brokers=2; topic t rf=2; group t auto.offset.reset=earliest; produce a; wait 1min; expect done a = 0; add-broker 2; until done a = 1",
+    );
+}

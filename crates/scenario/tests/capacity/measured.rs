@@ -1,6 +1,7 @@
 //! Situations that were measured on Kafka 4.4.0. Broker 2 gains a replica.
 
 use highwater_engine::Fact;
+use highwater_protocol::catch_up::{CatchUp, Limits, Move, estimate};
 
 use super::{MB, assert_near, bytes, play, script_end};
 
@@ -32,6 +33,32 @@ fn copies_take_the_measured_time() {
         let run =
             play(&format!("{}; until isr has 2", gains_replica(replicas, backlog, limits, writes)));
         assert_near(run.time_at(script_end(&run)), seconds * 1_000, tolerance);
+    }
+}
+
+#[test]
+fn copies_end_within_the_ranges_that_my_cluster_estimates() {
+    for (replicas, writes) in [(1, 0_u8), (1, 20), (2, 0), (2, 5), (2, 20)] {
+        let limits = "throttle all 50MB/s; leader-throttle all 50MB/s";
+        let run = play(&format!(
+            "{}; until isr has 2",
+            gains_replica(replicas, 100_000, limits, f32::from(writes))
+        ));
+        let (mb, followers) = (u128::from(MB), usize::from(replicas) - 1);
+        let copy = Move {
+            size: 100_000 * mb,
+            write_rate: u128::from(writes) * mb,
+            leader: 0,
+            followers,
+            new_replicas: vec![2],
+            afterwards: Some((0, followers + 1)),
+        };
+        let limits = Limits { leader: Some(50 * mb), follower: Some(50 * mb), bandwidth: None };
+        let CatchUp::Within { least, most } = estimate(&[copy], limits) else {
+            panic!("no range for {writes} MB/s")
+        };
+        let seconds = u128::from(run.time_at(script_end(&run))) / 1_000;
+        assert!((least..=most).contains(&seconds), "{seconds} is not {least} to {most}");
     }
 }
 

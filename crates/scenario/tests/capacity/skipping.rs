@@ -135,3 +135,18 @@ fn a_text_without_sizes_skips_nothing() {
     let run = play("brokers=2 network.speed=1MB/s; topic t rf=2; produce a; wait 2h");
     assert_eq!((run.last().node_time(), run.outcome().bytes), (7_200_000, None));
 }
+
+#[test]
+fn skipped_writes_are_acknowledged_as_fast_as_the_latest() {
+    let run = play("brokers=3; topic t rf=3; disk-speed 2 30MB/s; traffic 50MB/s; wait 5h");
+    assert_eq!(run.outcome().ack_latency_p99, Some(40));
+}
+
+#[test]
+fn a_run_that_was_played_and_then_extended_by_hours_can_be_repeated() {
+    let [mut run, mut again] = [(); 2].map(|()| loaded(Failure::NONE, Load::MEDIUM, 1));
+    run.extend_until(run.last().now() + 7_000);
+    run.extend_until(10_000_000);
+    again.repeat(run.deeds());
+    assert_eq!((again.last().now(), again.fingerprint()), (10_000_000, run.fingerprint()));
+}

@@ -52,6 +52,8 @@ pub(crate) fn any_command() -> impl Strategy<Value = Command> {
         (broker.clone(), 0..900_u64).prop_map(|(id, ms)| Command::Slow(id, ms)),
         (broker.clone(), host_action()).prop_map(|(id, action)| Command::Host(id, action)),
         broker.clone().prop_map(Command::Flush),
+        broker.clone().prop_map(|id| Command::AddBroker(id, None)),
+        broker.clone().prop_map(Command::RetireBroker),
         broker.clone().prop_map(Command::Unregister),
         broker.prop_map(Command::ReplaceDisk),
         (0..5_u32).prop_map(move |from| Command::consume_from(partition, Offset(from))),

@@ -137,8 +137,16 @@ fn holds<'a>(
         Status::LeaderUnknown(id) => {
             state.producer().metadata.leader(id).and_then(|it| it.leader) != Some(state.leader(id)?)
         }
-        Status::CatchUp(ref copy) => super::sizes::catches_up(state, copy)?, Status::Bottleneck(ref copy) => super::sizes::is_bottleneck(state, copy)?,
-Status::LogRecovery(id, ms) => !state.broker(id)?.is_up() && evidence.events.iter().any(|it| matches!(it.fact, Fact::LogRecoveryStarted { broker, time, .. } if broker == id && it.at + time == state.now() + ms)),Status::ProducerDown => !state.producer().is_up(),
+        Status::CatchUp(ref copy) => super::sizes::catches_up(state, copy)?,
+        Status::Bottleneck(ref copy) => super::sizes::is_bottleneck(state, copy)?,
+        Status::LogRecovery(id, ms) => {
+            let mut ends = evidence.events.iter().filter_map(|it| match it.fact {
+                Fact::LogRecoveryStarted { broker, time, .. } if broker == id => Some(it.at + time),
+                _ => None,
+            });
+            !state.broker(id)?.is_up() && ends.any(|it| it == state.now() + ms)
+        }
+        Status::ProducerDown => !state.producer().is_up(),
         Status::Obstacle(id, ref obstacle) => obstacle_holds(state, trial, id, obstacle)?,
         Status::Group(index, ref obstacle) => {
             group_obstacle_holds(evidence, state, index, obstacle)?
