@@ -76,6 +76,9 @@ pub struct Deployment {
     /// Sizes and speeds.
     #[doc(hidden)]
     pub capacity: Rare<Capacity>,
+    /// Whether a topic may start without partitions, to be created during the run.
+    #[doc(hidden)]
+    pub creates_topics: Rare<bool>,
     /// The brokers that were added during the run, with their racks.
     pub(crate) added: Rare<BTreeMap<BrokerId, Option<RackId>>>,
 }
@@ -164,6 +167,7 @@ impl Default for Deployment {
             max_poll_records: BTreeMap::new(),
             client: None,
             capacity: Rare::default(),
+            creates_topics: Rare::default(),
             added: Rare::default(),
             producer_timeouts: ProducerTimeouts::default(),
         }

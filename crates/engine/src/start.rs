@@ -81,7 +81,7 @@ impl Cluster {
         config: ClusterConfig,
         deployment: Rc<Deployment>,
     ) -> Result<Cluster, ConfigError> {
-        validate(&config)?;
+        validate(&config, deployment.creates_topics.0)?;
         let kafka = deployment.kafka.unwrap_or(config.generation.into());
         let controller = first_controller(&config, &deployment, kafka);
         let image = Rc::clone(controller.image());
@@ -224,7 +224,7 @@ impl Cluster {
     }
 }
 
-fn validate(config: &ClusterConfig) -> Result<(), ConfigError> {
+fn validate(config: &ClusterConfig, creates_topics: bool) -> Result<(), ConfigError> {
     let ascending = config.brokers.windows(2).all(|pair| pair[0] < pair[1]);
     let in_range = config.brokers.iter().all(|id| *id <= BrokerId::MAX);
     if config.brokers.is_empty() || !ascending || !in_range {
@@ -242,7 +242,7 @@ fn validate(config: &ClusterConfig) -> Result<(), ConfigError> {
         for (number, replicas) in topic.assignments.iter().enumerate() {
             let known = replicas.iter().all(|id| config.brokers.contains(id));
             let distinct: BrokerSet = replicas.iter().copied().collect();
-            let is_room = replicas.is_empty() && 0 < index;
+            let is_room = replicas.is_empty() && (0 < number || creates_topics && 0 < index);
             let follows_room = 0 < number && topic.assignments[number - 1].is_empty();
             let is_whole = !replicas.is_empty() && !follows_room;
             if !(is_room || is_whole) || !known || distinct.len() != replicas.len() {

@@ -27,6 +27,17 @@ pub fn format_size(bytes: u64) -> String {
     ByteSize(bytes).display().si().to_string().replace(".0 ", " ")
 }
 
+/// The shortest text that [`parse_size`] reads as exactly so many bytes: `1500kB`, `1GiB`.
+#[must_use]
+pub fn exact_size(bytes: u64) -> String {
+    let in_unit = |unit| {
+        parse_size(&format!("1{unit}"))
+            .filter(|it| bytes.is_multiple_of(*it))
+            .map(|it| format!("{}{unit}", bytes / it))
+    };
+    UNITS.into_iter().filter_map(in_unit).min_by_key(String::len).unwrap_or_default()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -43,15 +54,4 @@ mod tests {
             assert_eq!(parse_rate(text), None, "{text}");
         }
     }
-}
-
-/// The shortest text that [`parse_size`] reads as exactly so many bytes: `1500kB`, `1GiB`.
-#[must_use]
-pub fn exact_size(bytes: u64) -> String {
-    let in_unit = |unit| {
-        parse_size(&format!("1{unit}"))
-            .filter(|it| bytes.is_multiple_of(*it))
-            .map(|it| format!("{}{unit}", bytes / it))
-    };
-    UNITS.into_iter().filter_map(in_unit).min_by_key(String::len).unwrap_or_default()
 }

@@ -45,7 +45,7 @@ fn commands_that_are_to_be_refused() {
          until refused start 1\nexpect refused elect preferred NO\n",
         expect![[r#"
             4:22: there is no such broker: found `9`; accepted: 0, 1, 2
-            5:24: unexpected input: found `NOT_ENOUGH_REPLICAS`; accepted: UNKNOWN_SERVER_ERROR, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT, PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE, ELECTION_NOT_NEEDED, NO_REASSIGNMENT_IN_PROGRESS, REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, DUPLICATE_VOTER, VOTER_NOT_FOUND, INVALID_REPLICATION_FACTOR, PRODUCER_FENCED
+            5:24: unexpected input: found `NOT_ENOUGH_REPLICAS`; accepted: UNKNOWN_SERVER_ERROR, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT, PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE, ELECTION_NOT_NEEDED, NO_REASSIGNMENT_IN_PROGRESS, REQUEST_TIMED_OUT, UNSUPPORTED_VERSION, DUPLICATE_VOTER, VOTER_NOT_FOUND, INVALID_REPLICATION_FACTOR, PRODUCER_FENCED, TOPIC_ALREADY_EXISTS, INVALID_TOPIC_EXCEPTION
             6:16: no record with this name was written before this line: found `wait`
             7:15: no record with this name was written before this line: found `start`
             8:32: there is no such partition: found `NO`; accepted: orders-0
@@ -58,9 +58,9 @@ fn statements() {
     check(
         "prodce m2\nkill 1\n\"say\"\n",
         expect![[r#"
-            4:1: unknown statement: found `prodce`; accepted: scenario, title, about, contrast, controls, hide, cluster, own-cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, freeze, resume, fill-disk, fail-disk, repair-disk, throttle, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, begin, deliver, producer, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, add-group, app, pause, seek, snapshot, gate, refresh-metadata, publish, isolate, reconnect, let, for, end, lesson, question, recovery, prevention, user-actions; did you mean `produce`?
-            5:1: unknown statement: found `kill`; accepted: scenario, title, about, contrast, controls, hide, cluster, own-cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, freeze, resume, fill-disk, fail-disk, repair-disk, throttle, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, begin, deliver, producer, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, add-group, app, pause, seek, snapshot, gate, refresh-metadata, publish, isolate, reconnect, let, for, end, lesson, question, recovery, prevention, user-actions; did you mean `stop 1 crash`?
-            6:1: unknown statement: found `say`; accepted: scenario, title, about, contrast, controls, hide, cluster, own-cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, freeze, resume, fill-disk, fail-disk, repair-disk, throttle, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, begin, deliver, producer, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, add-group, app, pause, seek, snapshot, gate, refresh-metadata, publish, isolate, reconnect, let, for, end, lesson, question, recovery, prevention, user-actions; did you mean `say`?
+            4:1: unknown statement: found `prodce`; accepted: scenario, title, about, contrast, controls, hide, cluster, own-cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, freeze, resume, fill-disk, fail-disk, repair-disk, throttle, leader-throttle, network-speed, disk-speed, disk-size, add-broker, retire-broker, create-topic, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, begin, deliver, producer, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, add-group, app, pause, seek, snapshot, gate, refresh-metadata, publish, isolate, reconnect, let, for, end, lesson, question, recovery, prevention, user-actions; did you mean `produce`?
+            5:1: unknown statement: found `kill`; accepted: scenario, title, about, contrast, controls, hide, cluster, own-cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, freeze, resume, fill-disk, fail-disk, repair-disk, throttle, leader-throttle, network-speed, disk-speed, disk-size, add-broker, retire-broker, create-topic, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, begin, deliver, producer, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, add-group, app, pause, seek, snapshot, gate, refresh-metadata, publish, isolate, reconnect, let, for, end, lesson, question, recovery, prevention, user-actions; did you mean `stop 1 crash`?
+            6:1: unknown statement: found `say`; accepted: scenario, title, about, contrast, controls, hide, cluster, own-cluster, topic, assign, preload, group, produce, consume, stop, start, restart, cut, heal, slow, flush, freeze, resume, fill-disk, fail-disk, repair-disk, throttle, leader-throttle, network-speed, disk-speed, disk-size, add-broker, retire-broker, create-topic, unregister, replace-disk, add-controller, remove-controller, idempotence, elect, reassign, cancel, grow, delete-records, commit, abort, begin, deliver, producer, set, wait, steps, until, finally, say, expect, predict, reveal, traffic, add-group, app, pause, seek, snapshot, gate, refresh-metadata, publish, isolate, reconnect, let, for, end, lesson, question, recovery, prevention, user-actions; did you mean `say`?
         "#]],
     );
     check(
@@ -74,10 +74,9 @@ fn statements() {
     check(
         "wait 5\nwait 5h\nwait 9999999s\nwait ms\n",
         expect![[r#"
-            4:6: unexpected input: found `5`; accepted: a duration such as 500ms, 30s or 2min
-            5:6: unexpected input: found `5h`; accepted: a duration such as 500ms, 30s or 2min
-            6:6: the number is out of range: found `9999999s`; accepted: a duration such as 500ms, 30s or 2min
-            7:6: unexpected input: found `ms`; accepted: a duration such as 500ms, 30s or 2min
+            4:6: unexpected input: found `5`; accepted: a duration such as 500ms, 30s, 2min or 1h
+            6:6: the number is out of range: found `9999999s`; accepted: a duration such as 500ms, 30s, 2min or 1h
+            7:6: unexpected input: found `ms`; accepted: a duration such as 500ms, 30s, 2min or 1h
         "#]],
     );
     check(
@@ -93,8 +92,8 @@ fn statements() {
         "elect clean\nslow 1\nslow 1 fast\n",
         expect![[r#"
             4:7: unexpected input: found `clean`; accepted: preferred, unclean; did you mean `unclean`?
-            5:7: unexpected input: found the end of the line; accepted: a duration such as 500ms, 30s or 2min
-            6:8: unexpected input: found `fast`; accepted: a duration such as 500ms, 30s or 2min
+            5:7: unexpected input: found the end of the line; accepted: a duration such as 500ms, 30s, 2min or 1h
+            6:8: unexpected input: found `fast`; accepted: a duration such as 500ms, 30s, 2min or 1h
         "#]],
     );
     check(
@@ -183,9 +182,9 @@ fn conditions() {
     check(
         "expect\nexpect not\nexpect leder = 1\n",
         expect![[r#"
-            4:7: unexpected input: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, group, input-rate, processing-rate, log-start, queued, key-backlog, deduplicated, discarded, held, unsent, paused, partitions-revoked, partitions-lost, stale-keys, one-sided, drained, reconciled, not
-            5:11: unexpected input: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, group, input-rate, processing-rate, log-start, queued, key-backlog, deduplicated, discarded, held, unsent, paused, partitions-revoked, partitions-lost, stale-keys, one-sided, drained, reconciled
-            6:8: unexpected input: found `leder`; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, group, input-rate, processing-rate, log-start, queued, key-backlog, deduplicated, discarded, held, unsent, paused, partitions-revoked, partitions-lost, stale-keys, one-sided, drained, reconciled, not; did you mean `leader`?
+            4:7: unexpected input: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, falling-behind, backlog, disk-used, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, group, input-rate, processing-rate, log-start, queued, key-backlog, deduplicated, discarded, held, unsent, paused, partitions-revoked, partitions-lost, stale-keys, one-sided, drained, reconciled, not
+            5:11: unexpected input: found the end of the line; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, falling-behind, backlog, disk-used, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, group, input-rate, processing-rate, log-start, queued, key-backlog, deduplicated, discarded, held, unsent, paused, partitions-revoked, partitions-lost, stale-keys, one-sided, drained, reconciled
+            6:8: unexpected input: found `leder`; accepted: pending, acked, refused, unknown, lost, kept, gone, has, visible, leader, epoch, partition-epoch, isr, isr-order, elr, replicas, adding, removing, last-known-leader, recovering, leo, hw, lso, epochs, log, fetching, falling-behind, backlog, disk-used, up, down, fenced, controller, consumed, read, position, committed, effect, lag, unread, unfinished, repeated-by-crash, oldest-in-flight, oldest-unanswered, missing, repeated, undone, redone, reader, done, unclean-elections, diverged, verdicts, quiet, answered, election-decided, failover-done, isr-settled, under-min-isr, isr-size, group, input-rate, processing-rate, log-start, queued, key-backlog, deduplicated, discarded, held, unsent, paused, partitions-revoked, partitions-lost, stale-keys, one-sided, drained, reconciled, not; did you mean `leader`?
         "#]],
     );
     check(
@@ -326,7 +325,7 @@ fn the_setup_fits_together() {
         "set network.delay.ms=5\nset network.delay.ms=6\nset network.dely.ms=1\n",
         expect![[r#"
             5:5: already specified on line 4: found `network.delay.ms`
-            6:5: unexpected input: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, transaction.timeout.ms, boot.ms, restart.pause.ms, initial.broker.registration.timeout.ms, log.dir.failure.timeout.ms, writeback, log.flush.scheduler.interval.ms, offsets.topic.replication.factor, offsets.retention.minutes, offsets.retention.check.interval.ms, transaction.state.log.replication.factor, transaction.state.log.min.isr, group.min.session.timeout.ms, group.max.session.timeout.ms, group.consumer.session.timeout.ms, zookeeper.session.timeout.ms; did you mean `network.delay.ms`?
+            6:5: unexpected input: found `network.dely.ms`; accepted: network.delay.ms, replica.lag.time.max.ms, replica.fetch.wait.max.ms, replica.fetch.backoff.ms, replica.high.watermark.checkpoint.interval.ms, broker.heartbeat.interval.ms, broker.session.timeout.ms, request.timeout.ms, retry.backoff.ms, delivery.timeout.ms, transaction.timeout.ms, boot.ms, restart.pause.ms, initial.broker.registration.timeout.ms, log.dir.failure.timeout.ms, writeback, log.flush.scheduler.interval.ms, log.retention.check.interval.ms, log.segment.delete.delay.ms, replica.fetch.max.bytes, replica.socket.receive.buffer.bytes, offsets.topic.replication.factor, offsets.retention.minutes, offsets.retention.check.interval.ms, transaction.state.log.replication.factor, transaction.state.log.min.isr, group.min.session.timeout.ms, group.max.session.timeout.ms, group.consumer.session.timeout.ms, zookeeper.session.timeout.ms; did you mean `network.delay.ms`?
         "#]],
     );
     check(
@@ -338,9 +337,9 @@ fn the_setup_fits_together() {
     check(
         "stop 1 crash\ntopic late rf=1\nset network.delay.ms=5\n",
         expect![[r#"
-        5:1: setup must come before the first action: found `topic`
-        6:1: setup must come before the first action: found `set`
-    "#]],
+            5:1: setup must come before the first action: found `topic`; accepted: create-topic
+            6:1: setup must come before the first action: found `set`
+        "#]],
     );
     check(
         "title ko \"a\"\ntitle ko \"b\"\nabout c\ntitle en \"\\q\"\n",

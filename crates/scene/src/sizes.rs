@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use highwater_engine::Cluster;
-use highwater_engine::capacity::{CatchUp, Limit};
+use highwater_engine::capacity::CatchUp;
 use highwater_protocol::lag::Millis;
 
 /// The bytes of one broker.

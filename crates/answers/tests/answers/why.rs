@@ -53,6 +53,8 @@ fn is_a_deed(fact: &Fact) -> bool {
             | Fact::GateOpened { .. }
             | Fact::WriteHeld { .. }
             | Fact::EventRelayed { .. }
+            | Fact::TimeSkipped { .. }
+            | Fact::DiskFilled { .. }
             | Fact::Broken(_)
     )
 }

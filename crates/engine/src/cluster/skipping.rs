@@ -26,6 +26,8 @@ const SKIP_MIN: Millis = 10_000;
 const PERIOD: Millis = 30_000;
 /// A copy takes at least so many skips, so that its progress can be watched.
 const SKIPS_PER_COPY: u64 = 10;
+/// How long after a change a producer's backlog may still delay its writes.
+const BACKLOG_MAX: Millis = 120_000;
 /// The most that a run skips: 30 days.
 const SKIPPED_MAX: Millis = 30 * 24 * 3_600_000;
 
@@ -264,9 +266,17 @@ impl Cluster {
             .count();
         (is_typical
             && waiting <= 2
+            && self.has_steady_latency(partition)
             && self.last_completed(partition)?.count == 1
             && self.serves_producer(partition, acks))
         .then_some(Representative { record, place: Some((leader, Offset(end.0 - 1))) })
+    }
+
+    /// Skipped writes count with the latest time to acknowledge, which must not be that of a backlog.
+    fn has_steady_latency(&self, partition: PartitionId) -> bool {
+        let mut latencies = self.ledger.ack_latencies_of(partition).rev();
+        latencies.next() == latencies.next()
+            || self.hosts.storage.0.changed_at + BACKLOG_MAX < self.now
     }
 
     /// The newest batch of a partition's traffic that has its result.

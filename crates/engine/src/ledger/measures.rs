@@ -1,7 +1,7 @@
 //! The sizes and times of what was written.
 
-use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::{PartitionId, RecordId};
 
 use super::{Batch, Ledger, ProduceOutcome};
 
@@ -47,6 +47,15 @@ impl Ledger {
     /// The same waits, each with the bytes that waited so long.
     pub fn ack_latencies_with_sizes(&self) -> impl Iterator<Item = (Millis, u64)> {
         self.acked_records().map(|(record, _, latency)| (latency, self.sizes.0.weight(record)))
+    }
+
+    pub(crate) fn ack_latencies_of(
+        &self,
+        partition: PartitionId,
+    ) -> impl DoubleEndedIterator<Item = Millis> {
+        self.acked_records().filter_map(move |(record, _, latency)| {
+            (self.batch(self.batch_of(record)?.0).partition == partition).then_some(latency)
+        })
     }
 
     fn acked_records(&self) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {

@@ -109,8 +109,8 @@ fn roots(page: &mut Page) {
         ].map(C::Application),
         C::StartMember(_) => [C::StartMember(2)],
         C::StartSizedTraffic(_) => [C::from(TrafficPlan { traffic: Traffic { partition: P, rate: 1, acks: Acks::All }, retries: None, partitioning: None, bytes: Some(500_000) })],
-        C::AddBroker(..) => [C::AddBroker(b(1), None)],
-        C::RetireBroker(_) => [C::RetireBroker(b(1))],
+        C::AddBroker(..) => [C::AddBroker(two, None)],
+        C::RetireBroker(_) => [C::RetireBroker(two)],
         C::CreateTopic { .. } => [C::CreateTopic { topic: P, partitions: 1, replication_factor: 3 }],
         C::SlowMember(..) => [C::SlowMember(1, 300)],
     }

@@ -111,6 +111,9 @@ impl Settings {
         if scenario.kept_timings.contains(&Setting::NetworkDelay) && scenario.has_sizes() {
             Rc::make_mut(&mut deployment).capacity.0.is_delay_chosen = true;
         }
+        if scenario.topics.iter().any(|it| it.is_created_later()) {
+            Rc::make_mut(&mut deployment).creates_topics.0 = true;
+        }
         if let Some(records) = self.get(Setting::MaxPollRecords) {
             Rc::make_mut(&mut deployment).max_poll_records.insert(None, records);
         }

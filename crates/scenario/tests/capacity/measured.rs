@@ -1,9 +1,9 @@
-//! Situations that were measured on Kafka 4.4.0. Broker 2 gains a replica.
+//! Situations that were measured on Kafka 4.4.0.
 
 use highwater_engine::Fact;
 use highwater_protocol::catch_up::{CatchUp, Limits, Move, estimate};
 
-use super::{MB, assert_near, bytes, play, script_end};
+use super::{MB, assert_near, bytes, play, play_text, script_end};
 
 const ROUND_TRIP: &str = "slow 2 150ms";
 const BOTH_3: &str = "throttle 2 3MB/s; leader-throttle 0 3MB/s";
@@ -126,4 +126,26 @@ fn recovery_reads_only_the_active_segments_and_only_after_a_crash() {
     };
     assert_eq!(recovery("crash"), Some((588 * MB, 2_100)));
     assert_eq!(recovery("clean"), None);
+}
+
+#[test]
+fn scripts_take_as_long_as_in_the_lab() {
+    for (text, measured) in [
+        (include_str!("lab/disk-fills-despite-retention.hw"), 60_500),
+        (include_str!("lab/disk-fills-during-move.hw"), 56_900),
+        (include_str!("lab/leader-throttle-four-partitions.hw"), 58_900),
+        (include_str!("lab/link-shared-with-isr.hw"), 69_600),
+        (include_str!("lab/slow-link-at-peak.hw"), 110_200),
+        (include_str!("lab/socket-buffer.hw"), 45_500),
+        (include_str!("lab/three-sizes-one-throttle.hw"), 74_000),
+        (include_str!("lab/two-leaders-one-link.hw"), 70_300),
+    ] {
+        let run = play_text(text);
+        assert_near(run.time_at(script_end(&run)), measured, 20);
+    }
+}
+
+#[test]
+fn a_saturated_link_leaves_the_controller_of_a_combined_node_active() {
+    play_text(include_str!("lab/combined-nodes-saturated.hw"));
 }
