@@ -24,6 +24,12 @@ impl Cluster {
         let known = self.producer.metadata.leader(partition).and_then(|known| known.leader);
         let mut leaders = self.elected_leader(partition).into_iter().chain(known);
         let serving = leaders.find(|id| self.acknowledges(*id, partition, acks));
+        // A backlog with sizes takes a while to drain, and is acknowledged meanwhile.
+        let is_draining =
+            self.has_sizes()
+                && self.producer.pending.iter().any(|(id, it)| {
+                    it.to == serving && self.ledger.batch(*id).partition == partition
+                });
         serving.is_some()
             && self.producer.pending.iter().all(|(id, pending)| {
                 let batch = self.ledger.batch(*id);
@@ -32,7 +38,9 @@ impl Cluster {
                     || match pending.to {
                         Some(to) if Some(to) == serving => true,
                         Some(to) => self.acknowledges(to, partition, batch.acks),
-                        None => pending.attempt == 0 && pending.hindered_by.is_none(),
+                        None => {
+                            is_draining || pending.attempt == 0 && pending.hindered_by.is_none()
+                        }
                     }
             })
     }

@@ -28,6 +28,8 @@ messages! {
     copies() = CopiesLead;
     copies_restored(time) = CopiesRestored;
     copies_missing() = CopiesMissing;
+    keep_stopping() = OverloadStops;
+    writes_keep_stopping() = OverloadWritesStop;
     copies_never() = CopiesNeverRestored;
     copied_at_once() = CopiedAtOnce;
     what_if(size) = WhatIfItHeld;

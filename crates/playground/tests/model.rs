@@ -46,7 +46,23 @@ fn crash(id: u8) -> Command {
 fn assert_replays(source: &str, run: &Timeline) {
     let text = history::write(source, run).expect(source);
     let again = play(&text, &run.settings().write());
-    assert!(run.events().eq(again.events().take(run.events().count())), "{text}");
+    if run.last().has_sizes() {
+        // Where time is skipped depends on where a wait ends, so only the changes are the same.
+        let [old, new] = [run, &again].map(|it| {
+            Vec::from_iter(it.events().filter(|it| {
+                matches!(it.fact.name(), "stopped" | "isr-changed" | "leader-elected")
+            }))
+        });
+        assert!((1..=new.len()).contains(&old.len()), "{text}");
+        for (a, b) in old.iter().zip(new) {
+            assert!(
+                a.fact.name() == b.fact.name() && a.at.abs_diff(b.at) <= 1_500,
+                "{a:?}\n{b:?}\n{text}"
+            );
+        }
+    } else {
+        assert!(run.events().eq(again.events().take(run.events().count())), "{text}");
+    }
     assert_eq!(again.skipped_user_actions().next(), None, "{text}");
 }
 

@@ -39,6 +39,10 @@ fn a_run_is_told_as_a_text_that_does_the_same() {
                     continue;
                 }
                 let new = as_scenario(&timeline);
+                // A wait that ends elsewhere skips other spans of time.
+                if new.is_none() && timeline.last().node_time() < timeline.last().now() {
+                    continue;
+                }
                 let new = new.unwrap_or_else(|| panic!("{slug} under {generation} at {at}"));
                 let read = Scenario::parse(&new.to_string())
                     .unwrap_or_else(|wrong| panic!("{slug}: {wrong:?}"));

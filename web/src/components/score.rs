@@ -4,7 +4,7 @@ use highwater_answers::outcome::ack_latency;
 use highwater_engine::Cluster;
 use highwater_engine::capacity::Amount;
 use highwater_phrase::playground::{self, Text};
-use highwater_phrase::{Label, capacity, grouped, result, tradeoffs as words};
+use highwater_phrase::{Label, capacity, grouped, tradeoffs as words};
 use highwater_playground::label::short_duration;
 use highwater_playground::{caveats, strip};
 use highwater_protocol::produce::Acks;

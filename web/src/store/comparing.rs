@@ -76,10 +76,16 @@ impl Store {
         self.adopt_history();
         let run = Timeline::run(Rc::clone(&self.scenario), self.overrides);
         let (Some(_), Ok(run)) = (&self.history, run) else { return };
+        let time = self.timeline.time_at(self.position);
         self.timeline = run;
         self.compare_with(Some(before), true);
         self.new_run();
-        self.go_to(self.position);
+        // With sizes, the script skips time that playback went through step by step.
+        if self.timeline.time_at(self.position) == time {
+            self.go_to(self.position);
+        } else {
+            self.go_to_time(time);
+        }
     }
 
     /// What the present settings can be compared with, by name.

@@ -23,7 +23,11 @@ impl Producer {
         let TrafficPlan { traffic: mut settings, retries, partitioning, bytes } = plan;
         let known = self.known_partitions(settings.partition, turn);
         if bytes.is_some() {
-            settings.rate = partitioning.map_or(1, |_| known.clamp(1, SIZED_RATE_MAX));
+            // The producer does not know a topic that was just created.
+            let slots =
+                turn.config.partition(settings.partition).map_or(1, |(it, _)| it.assignments.len());
+            let count = if known == 0 { slots as u32 } else { known };
+            settings.rate = partitioning.map_or(1, |_| count.min(SIZED_RATE_MAX));
         }
         let streams = &mut self.traffic.0.streams;
         if partitioning.is_some() {

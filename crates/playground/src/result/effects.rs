@@ -125,6 +125,15 @@ impl Effect {
             {
                 Ordering::Equal
             }
+            // Slow acks are not measured in a run with an outage, and under load both runs can have them.
+            Effect::AckTime
+                if own.outcome.bytes.is_some()
+                    && now.first_ack == before.first_ack
+                    && own.outcome.without_writes.max(other.outcome.without_writes)
+                        >= OUTAGE_MS =>
+            {
+                Ordering::Equal
+            }
             Effect::AckTime => match now.ack_time().zip(before.ack_time()) {
                 Some((a, b)) if 4 * a.abs_diff(b) > a.max(b) => a.cmp(&b),
                 _ => Ordering::Equal,
@@ -154,6 +163,9 @@ impl Effect {
             Effect::Unprocessed => counted(Cell::unprocessed, menus::harm_skipped),
             Effect::LostCommits => counted(|it| it.outcome.lost_commits, words::lost_commits),
             Effect::WriteOutage if now.never_writes() => words::never_work(lang),
+            Effect::WriteOutage if now.keeps_stopping && !other.ends_stopped => {
+                capacity::writes_keep_stopping(lang)
+            }
             Effect::WriteOutage => match (own.ends_stopped, other.ends_stopped) {
                 (true, false) => words::stay_stopped(lang),
                 (false, true) => words::resume(lang),

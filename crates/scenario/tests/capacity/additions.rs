@@ -46,6 +46,6 @@ fn a_retirement_keeps_the_racks_of_a_partition() {
 #[test]
 fn a_third_broker_lets_the_offsets_topic_be_created() {
     play(
-        "brokers=2; topic t rf=2; group t auto.offset.reset=earliest; produce a; wait 1min; expect done a = 0; add-broker 2; until done a = 1",
+        "brokers=2; topic t rf=2; group t consumers=1 auto.offset.reset=earliest; produce a; wait 1min; expect done a = 0; add-broker 2; until done a = 1",
     );
 }

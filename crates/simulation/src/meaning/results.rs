@@ -60,6 +60,14 @@ impl Tally {
                     tally.acknowledged += batch.count;
                     tally.acknowledged_bytes += state.ledger().batch_size(batch);
                     tally.ack_times.extend(batch.acked_append.map(|it| it.at.max(event.at)));
+                    if let Some(append) =
+                        batch.acked_append.filter(|_| state.ledger().batch_size(batch) > 0)
+                    {
+                        // It stands for many requests, which are acknowledged while it is copied.
+                        let seconds =
+                            (state.ledger().run_time(append.at)..event.at).rev().step_by(1_000);
+                        tally.ack_times.extend(seconds.take(batch.count as usize));
+                    }
                 }
                 Fact::Refused { .. } => {
                     tally.rejected += batch.count;
@@ -231,6 +239,13 @@ fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> 
         WritesResult::Failed(ms, count) => failed == count && pause_for(ms),
         WritesResult::NeverResumed => {
             !is_steady || tally.ack_times.last().is_none_or(|at| at + IN_FLIGHT_MS < end)
+        }
+        WritesResult::KeepStopping => {
+            let state = State(evidence.run.last());
+            let is_short = |id| state.isr(id).len() < state.min_insync_replicas(id) as usize;
+            state.data_partitions().any(|id| {
+                is_short(id) && state.brokers().iter().any(|it| state.is_falling_behind(it.id, id))
+            })
         }
         WritesResult::NeverWork => tally.acknowledged == 0,
     }
