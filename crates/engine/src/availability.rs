@@ -84,7 +84,9 @@ impl Cluster {
         else {
             return false;
         };
-        let replicates = |member| self.replicates(leader, partition, member);
+        let replicates = |member| {
+            self.replicates(leader, partition, member) && !self.is_far_behind(member, partition)
+        };
         self.admits(leader, partition, acks)
             && !self.is_stalled(id, partition)
             && !self.is_cut(leader.node(), Node::Producer)

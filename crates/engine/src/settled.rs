@@ -88,6 +88,8 @@ impl Cluster {
             self.hosts.storage.0.transfer(*id, partition).is_some_and(|it| it.flow.is_behind)
         };
         self.failover_is_done(partition)
+            && (self.kafka.equal_end_is_caught_up()
+                || state.isr.iter().all(|id| self.replicates(leader, partition, *id)))
             && state.replicas.iter().all(|id| {
                 let is_member = state.isr.contains(id);
                 !is_member && (recovers(id) || copies(id))

@@ -167,6 +167,10 @@ pub(crate) struct Spread {
 
 impl Spread {
     pub(crate) fn new(partitioning: Partitioning, first: PartitionId, known: u32) -> Spread {
+        if known == 0 {
+            // Records wait in the first partition's buffer until the producer knows the topic.
+            return Spread { partitioning, known, reached: [first].into_iter().collect() };
+        }
         let period = if let Partitioning::Keys(count) = partitioning { count } else { known };
         let is_reached =
             |number: &u32| (0..period).any(|index| partitioning.partition(index, known) == *number);

@@ -28,9 +28,10 @@ messages! {
     copies() = CopiesLead;
     copies_restored(time) = CopiesRestored;
     copies_missing() = CopiesMissing;
-    keep_stopping() = OverloadStops;
-    writes_keep_stopping() = OverloadWritesStop;
-    copies_never() = CopiesNeverRestored;
+    pile_up() = OverloadPileUp;
+    writes_pile_up() = OverloadWritesPileUp;
+    copies_now() = CopiesLeadNow;
+    copies_never(reason) = CopiesNeverRestored;
     copied_at_once() = CopiedAtOnce;
     what_if(size) = WhatIfItHeld;
     load() = LoadTitle;

@@ -61,8 +61,8 @@ pub struct Side {
     loses_without_ack: bool,
     /// Whether the producer ends up sending to a broker that does not respond, which `acks=0` hides from it.
     ends_at_silent_broker: bool,
-    /// Whether it ends below the minimum because followers are too slow. They return while writes stop, and fall behind again.
-    keeps_stopping: bool,
+    /// Whether too few followers keep up with the writes.
+    is_overloaded: bool,
     /// For how long new records are accepted and can't be read.
     unreadable: Millis,
     /// The settings that the run starts with.
@@ -83,10 +83,7 @@ impl Side {
                 .traffic()
                 .running()
                 .any(|it| end.silent_broker(it.partition).is_some()),
-            keeps_stopping: cell.ends_stopped
-                && end.catch_ups().iter().any(|it| {
-                    (1..=it.write_rate).contains(&it.rate) && end.is_under_min_isr(it.partition)
-                }),
+            is_overloaded: run.ends_overloaded(),
             cell,
             position: run.len(),
             record: None,

@@ -5,14 +5,16 @@ use highwater_phrase::{Lang, menus as words};
 use highwater_protocol::quorum::is_majority;
 use highwater_scenario::outcome::user_partitions;
 
-/// `3 brokers · 1 partition`
+/// `3 brokers · 1 partition`, or with a load `3 brokers · 500 GB`
 #[must_use]
 pub fn summary(cluster: &Cluster, lang: Lang) -> String {
     let brokers = match cluster.brokers().len() {
         1 => words::one_broker(lang),
         count => words::brokers(lang, count),
     };
+    let size: u64 = cluster.deployment().capacity.0.preloads.values().sum();
     let partitions = match user_partitions(cluster).count() {
+        _ if size > 0 => highwater_phrase::capacity::size(size),
         1 => words::one_partition(lang),
         count => words::partitions(lang, count),
     };

@@ -21,10 +21,10 @@ pub(crate) fn repair(run: &mut Run) -> Checked {
     commands.extend(cluster.has_traffic().then_some(Command::StopTraffic));
     commands.push(Command::Producer(ProducerCommand::Start));
     for broker in cluster.brokers() {
-        commands.extend(Limit::ALL.map(|it| Command::Host(broker.id, HostAction::Limit(it, None))));
+        let limits = Limit::ALL.into_iter().filter(|it| !it.is_throttle());
+        commands.extend(limits.map(|it| Command::Host(broker.id, HostAction::Limit(it, None))));
         let actions = [HostAction::Resume, HostAction::RepairDisk, HostAction::Throttle(None)];
         commands.extend(actions.map(|action| Command::Host(broker.id, action)));
-
         commands.extend((broker.slow > 0).then_some(Command::Slow(broker.id, 0)));
     }
     let slow = cluster.members().iter().filter(|member| member.slow > 0);

@@ -36,7 +36,7 @@ pub(super) fn controls(ui: &Ui) -> Html {
             { super::load::controls(ui) }
             { controllers(ui, cluster) }
             { sites(ui, cluster) }
-            <p class="hint">{ words::replays(lang) }</p>
+            if !scenario.has_sizes() { <p class="hint">{ words::replays(lang) }</p> }
         </>
     }
 }

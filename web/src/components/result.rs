@@ -33,7 +33,7 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
 }
 
 fn copies(ui: &Ui, result: CopiesResult) -> Html {
-    let line = result.line(ui.lang);
+    let line = result.line(&ui.locale(), ui.store().before_run().is_some());
     let question = capacity::what_if(ui.lang, capacity::size(Load::MEDIUM.size));
     html! {
         <div class="copies" data-testid="copies">

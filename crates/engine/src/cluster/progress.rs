@@ -2,6 +2,8 @@
 
 use highwater_protocol::bandwidth::{self, LimitedBy};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::leader::effective_min_isr;
+use highwater_protocol::produce::{Acks, admit};
 use highwater_protocol::{BrokerId, PartitionId};
 
 use super::Cluster;
@@ -78,6 +80,35 @@ impl Cluster {
     pub(super) fn is_overloaded(&self, leader: BrokerId) -> bool {
         self.hosts.storage.0.transfers.iter().any(|it| {
             it.flow.leader == leader && it.flow.is_in_sync && it.share.rate < it.flow.write_rate
+        })
+    }
+
+    /// Whether so many followers are slower than the writes that the rest of the ISR is below the minimum.
+    #[must_use]
+    pub fn outruns_minimum(&self, partition: PartitionId) -> bool {
+        let Some(state) = self.registration(partition) else { return false };
+        let is_slow =
+            |id: &BrokerId| {
+                self.hosts.storage.0.transfer(*id, partition).is_some_and(|it| {
+                    it.flow.write_rate > 0 && self.is_falling_behind(*id, partition)
+                })
+            };
+        let min_isr = effective_min_isr(
+            self.min_insync_replicas(partition).into(),
+            state.replicas.len(),
+            self.kafka,
+        );
+        state.replicas.iter().any(is_slow)
+            && admit(Acks::All, state.isr.iter().filter(|id| !is_slow(id)).count(), min_isr)
+                .is_err()
+    }
+
+    /// Whether a follower needs longer for its backlog than a write waits for it.
+    pub(crate) fn is_far_behind(&self, follower: BrokerId, partition: PartitionId) -> bool {
+        self.hosts.storage.0.transfer(follower, partition).is_some_and(|it| {
+            it.flow.is_behind
+                && self.backlog_of(it)
+                    > bandwidth::bytes_in(it.share.rate, self.config.timings.request_timeout)
         })
     }
 

@@ -181,8 +181,8 @@ impl Cluster {
     }
 
     fn groups_keep_up(&self) -> bool {
-        if !self.has_traffic() {
-            return self.group_is_quiet();
+        if !self.has_traffic() && !self.group_is_quiet() {
+            return false;
         }
         self.groups().all(|group| {
             let is_read = |id| {
@@ -201,8 +201,8 @@ impl Cluster {
                         .is_none_or(|it| self.network.reaches(Node::Member(id.consumer), it))
             };
             group.state().members.iter().all(|it| heartbeats(it.claim.member))
-                && !group.is_rebalancing()
-                && group.partitions().all(is_read)
+                && (!self.has_traffic()
+                    || !group.is_rebalancing() && group.partitions().all(is_read))
         })
     }
 

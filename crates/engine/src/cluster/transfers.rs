@@ -102,6 +102,12 @@ impl Cluster {
         });
         let flows: Vec<Flow> = transfers.iter().map(|it| it.flow).collect();
         let shares = bandwidth::share(&flows, &resources, self.deployment().brokers.fetch_sizes.0);
+        // The other flows have moved their bytes already, so a burst gets only what they leave.
+        let taken: u64 = transfers
+            .iter()
+            .zip(&shares)
+            .map(|(it, share)| it.share.rate.saturating_sub(share.rate))
+            .sum();
         for (index, (transfer, share)) in
             transfers.iter().zip(shares).enumerate().filter(|(_, (it, _))| has_bursts(it))
         {
@@ -113,7 +119,7 @@ impl Cluster {
             let Some((left, _)) = self.hosts.storage.0.bursts.get_mut(&transfer.flow.leader) else {
                 continue;
             };
-            let bytes = bytes_in(share.rate.saturating_sub(transfer.share.rate), time)
+            let bytes = bytes_in(share.rate.saturating_sub(transfer.share.rate + taken), time)
                 .min(*left / remaining)
                 .min(backlog);
             *left -= bytes;

@@ -1,7 +1,8 @@
 //! What a result says about restoring the copies.
 
 use highwater_engine::Fact;
-use highwater_phrase::{Lang, capacity as words};
+use highwater_engine::capacity::CatchUp;
+use highwater_phrase::{Locale, capacity as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::LostLogs;
@@ -19,7 +20,7 @@ pub enum CopiesResult {
     /// There were fewer for so long.
     Restored(Millis),
     StillMissing,
-    NeverCatchesUp,
+    NeverCatchesUp(CatchUp),
 }
 
 impl CopiesResult {
@@ -30,8 +31,8 @@ impl CopiesResult {
         let Some(bytes) = cell.outcome.bytes else {
             return copies_whole_log(run).then_some(CopiesResult::CopiedAtOnce);
         };
-        if run.last().catch_ups().iter().any(|it| it.time_left.is_none()) {
-            Some(CopiesResult::NeverCatchesUp)
+        if let Some(copy) = run.last().catch_ups().into_iter().find(|it| it.time_left.is_none()) {
+            Some(CopiesResult::NeverCatchesUp(copy))
         } else if bytes.ends_with_fewer_copies {
             Some(CopiesResult::StillMissing)
         } else {
@@ -42,16 +43,20 @@ impl CopiesResult {
 
     /// The third line of a result.
     #[must_use]
-    pub fn line(self, lang: Lang) -> Line {
+    pub fn line(self, locale: &Locale, is_compared: bool) -> Line {
+        let lang = locale.lang;
         let text = match self {
             CopiesResult::CopiedAtOnce => {
                 return Line::new(Severity::Unknown, String::new(), words::copied_at_once(lang));
             }
             CopiesResult::Restored(ms) => words::copies_restored(lang, short_duration(lang, ms)),
             CopiesResult::StillMissing => words::copies_missing(lang),
-            CopiesResult::NeverCatchesUp => words::copies_never(lang),
+            CopiesResult::NeverCatchesUp(copy) => {
+                words::copies_never(lang, words::bottleneck(locale, &copy))
+            }
         };
-        Line::new(Severity::Outage, words::copies(lang), text)
+        let lead = if is_compared { words::copies_now } else { words::copies };
+        Line::new(Severity::Outage, lead(lang), text)
     }
 }
 

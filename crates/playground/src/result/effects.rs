@@ -95,6 +95,11 @@ impl Effect {
             Effect::Aborted => a.aborted_by_timeout.cmp(&b.aborted_by_timeout),
             Effect::Unprocessed => own.unprocessed().cmp(&other.unprocessed()),
             Effect::LostCommits => a.lost_commits.cmp(&b.lost_commits),
+            Effect::WriteOutage | Effect::FailedWrites
+                if now.is_overloaded && before.is_overloaded =>
+            {
+                Ordering::Equal
+            }
             Effect::WriteOutage => own
                 .ends_stopped
                 .cmp(&other.ends_stopped)
@@ -163,8 +168,8 @@ impl Effect {
             Effect::Unprocessed => counted(Cell::unprocessed, menus::harm_skipped),
             Effect::LostCommits => counted(|it| it.outcome.lost_commits, words::lost_commits),
             Effect::WriteOutage if now.never_writes() => words::never_work(lang),
-            Effect::WriteOutage if now.keeps_stopping && !other.ends_stopped => {
-                capacity::writes_keep_stopping(lang)
+            Effect::WriteOutage if now.is_overloaded && !other.ends_stopped => {
+                capacity::writes_pile_up(lang)
             }
             Effect::WriteOutage => match (own.ends_stopped, other.ends_stopped) {
                 (true, false) => words::stay_stopped(lang),

@@ -37,8 +37,8 @@ pub enum WritesResult {
     /// They stopped for so long, and with `acks=0` their results are unknown.
     Paused(Millis),
     Failed(Millis, u32),
-    /// They stop again and again, because the followers can't keep up.
-    KeepStopping,
+    /// They pile up, because the followers can't keep up.
+    Overloaded,
     NeverResumed,
     NeverWork,
 }
@@ -65,8 +65,8 @@ impl Side {
         let (cell, time) = (&self.cell, self.cell.outcome.without_writes);
         if self.never_writes() {
             WritesResult::NeverWork
-        } else if self.keeps_stopping {
-            WritesResult::KeepStopping
+        } else if self.is_overloaded {
+            WritesResult::Overloaded
         } else if cell.ends_stopped || self.ends_at_silent_broker {
             WritesResult::NeverResumed
         } else if cell.failed() > 0 {

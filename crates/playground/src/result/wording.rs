@@ -277,7 +277,7 @@ impl Side {
                 capacity::stopped_and_failed(lang, time(ms), capacity::size(bytes))
             }
             WritesResult::Failed(ms, count) => words::failed(lang, time(ms), count),
-            WritesResult::KeepStopping => capacity::keep_stopping(lang),
+            WritesResult::Overloaded => capacity::pile_up(lang),
             WritesResult::NeverResumed => words::never_resumed(lang),
             WritesResult::NeverWork => words::never_work(lang),
         };

@@ -18,6 +18,17 @@ impl Timeline {
         self.recording().is_live()
     }
 
+    /// Whether its traffic waits for more replicas than can keep up with it. Writes then pile up, whatever
+    /// happens at the moment when the run ends.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ends_overloaded(&self) -> bool {
+        self.last()
+            .traffic()
+            .loads()
+            .any(|it| it.acks == Acks::All && self.last().outruns_minimum(it.partition))
+    }
+
     /// Records a live run up to a position, within its work budget. Returns whether that position exists.
     pub fn extend_to(&mut self, position: usize) -> bool {
         self.other.as_mut().unwrap_or(&mut self.original).extend_to(position);

@@ -60,7 +60,8 @@ impl Timeline {
             timed_out: timed_out(self.last()),
             lost_logs: if self.is_live() { LostLogs::of(self.last()) } else { LostLogs::None },
             spares_replicas: self.spares_replicas(),
-            ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable,
+            ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable
+                || self.ends_overloaded(),
         }
     }
 

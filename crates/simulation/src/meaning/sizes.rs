@@ -142,9 +142,10 @@ pub(super) fn copies_hold(evidence: &Evidence<'_>, result: CopiesResult) -> bool
                 })
         }
         CopiesResult::StillMissing => state.data_partitions().any(is_short),
-        CopiesResult::NeverCatchesUp => state
-            .catch_ups()
-            .iter()
-            .any(|it| it.rate <= it.write_rate && catches_up(state, it) == Some(true)),
+        CopiesResult::NeverCatchesUp(copy) => {
+            copy.rate <= copy.write_rate
+                && catches_up(state, &copy) == Some(true)
+                && is_bottleneck(state, &copy) == Some(true)
+        }
     }
 }
