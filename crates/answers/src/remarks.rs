@@ -1,7 +1,8 @@
 //! What a reader must know about the release, the client and the settings to draw the right conclusion from a run.
 
 use highwater_engine::{Event, Fact};
-use highwater_phrase::{Lang, releases as words};
+use highwater_phrase::{Lang, Locale, capacity, releases as words};
+use highwater_protocol::ErrorCode;
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
@@ -55,8 +56,19 @@ pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
     let java = client.and_then(|_| old_java_producer(scenario, settings, lang));
     let mut remarks = Vec::from_iter(notices::min_above_rf(run, lang));
     remarks.extend(unsupported(scenario, settings, lang).chain(java).chain(retries));
-    // A script with captions explains these itself, and a live run has too many events to search for each frame.
-    if run.last().kafka().release().is_some() && !run.is_live() && run.captions().next().is_none() {
+    if let Some(copy) = run.last().catch_ups().iter().find(|it| it.time_left.is_none()) {
+        let locale = &Locale::of(lang, run.last());
+        remarks.push(format!(
+            "{} {}",
+            capacity::catch_up(locale, copy),
+            capacity::bottleneck(locale, copy)
+        ));
+    }
+    // A script with captions explains these itself, and a live run without sizes has too many events to search for each frame.
+    if run.last().kafka().release().is_some()
+        && (!run.is_live() || run.last().has_sizes())
+        && run.captions().next().is_none()
+    {
         for event in run.events().filter(|event| is_obstacle(run, event)) {
             let sentence = narration::sentence(run, event, lang);
             let text = format!("{} {}", sentence.what, sentence.why);
@@ -68,11 +80,13 @@ pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
     remarks
 }
 
-/// Whether a default keeps a client or a broker from working, which no figure of the outcome shows.
+/// Whether something keeps a client or a broker from working, which no figure of the outcome shows.
 fn is_obstacle(run: &Timeline, event: &Event) -> bool {
     match event.fact {
         Fact::CoordinatorUnavailable { .. }
         | Fact::SessionTimeoutRejected { .. }
+        | Fact::DiskFilled { .. }
+        | Fact::RequestRefused { error: ErrorCode::InvalidReplicationFactor, .. }
         | Fact::BrokerTimedOut { .. } => true,
         Fact::RegistrationRefused { .. } => run.last().kafka().uses_zookeeper(),
         _ => false,

@@ -90,7 +90,9 @@ impl Cluster {
         self.admits(leader, partition, acks)
             && !self.is_stalled(id, partition)
             && !self.is_cut(leader.node(), Node::Producer)
-            && (acks != Acks::All || leadership.isr.committed().iter().all(replicates))
+            && (acks != Acks::All
+                || leadership.isr.committed().iter().all(replicates)
+                    && !self.awaits_outsider(id, partition))
     }
 
     /// Whether a member of the ISR is the leader, or gets the leader's records.

@@ -1,6 +1,7 @@
 //! Sizes and speeds: what a cluster is given, and what its disks hold. State only; `cluster/transfers.rs` moves the bytes.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::rc::Rc;
 
 use highwater_protocol::bandwidth::{Flow, LimitedBy, Resources, Share};
@@ -170,8 +171,8 @@ pub(crate) struct Storage {
     pub(crate) limits: SmallMap<(BrokerId, Limit), Option<LimitValue>>,
     pub(crate) logs: SmallMap<(BrokerId, PartitionId), LogBytes>,
     pub(crate) deleted: Vec<DeletedFiles>,
-    /// When in the run each log recovery ends. One that is interrupted stays listed.
-    pub(crate) recoveries: SmallMap<BrokerId, Millis>,
+    /// When in the run each log recovery begins and ends. One that is interrupted stays listed.
+    pub(crate) recoveries: SmallMap<BrokerId, Range<Millis>>,
     pub(crate) transfers: Vec<Transfer>,
     pub(crate) resources: Resources,
     /// The rate at which each leader appends.

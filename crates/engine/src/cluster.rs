@@ -131,6 +131,7 @@ impl Cluster {
         let (at, task) = self.agenda.take_next()?;
         self.now = at;
         let mut kind = StepKind::Other;
+        let had_backlog = self.may_wait_for_backlog();
         let is_update_due =
             self.has_sizes() && self.hosts.storage.0.updated_at + transfers::UPDATE_INTERVAL <= at;
         if is_update_due {
@@ -166,7 +167,8 @@ impl Cluster {
             self.update_transfers(out);
             kind = StepKind::Other;
         }
-        Some(kind)
+        // Whether writes time out depends on that backlog, which any step can change.
+        Some(if had_backlog || self.may_wait_for_backlog() { StepKind::Other } else { kind })
     }
 
     /// Steps while the next thing lies before or at `until`, then moves the time there.

@@ -30,6 +30,9 @@ messages! {
     copies_missing() = CopiesMissing;
     pile_up() = OverloadPileUp;
     writes_pile_up() = OverloadWritesPileUp;
+    overloaded() = OverloadWithoutFailure;
+    retiring() = OperateRetiring;
+    writes_keep_up() = OverloadEnded;
     copies_now() = CopiesLeadNow;
     copies_never(reason) = CopiesNeverRestored;
     copied_at_once() = CopiedAtOnce;

@@ -53,6 +53,12 @@ pub enum ClusterChange {
     Idempotence(Option<Idempotence>),
     /// The data, the write rate and the copy speed.
     Load(Option<Load>),
+    /// The size of a load.
+    DataSize(u64),
+    /// Its write rate.
+    WriteRate(u64),
+    /// Its copy speed.
+    CopySpeed(u64),
 }
 
 /// A scenario on a changed cluster.
@@ -110,6 +116,13 @@ impl Scenario {
             Some(ClusterChange::Load(load)) => {
                 new.set_load(load);
                 producer.write_rate = load.map(|it| it.write_rate);
+            }
+            Some(ClusterChange::DataSize(size)) => {
+                new.set_load(Some(Load { size, ..Load::of(self)? }))
+            }
+            Some(ClusterChange::WriteRate(rate)) => producer.write_rate = Some(rate),
+            Some(ClusterChange::CopySpeed(copy_speed)) => {
+                new.set_load(Some(Load { copy_speed, ..Load::of(self)? }))
             }
             Some(ClusterChange::Consumers(count)) => {
                 settings = settings.with(Setting::Consumers, None);

@@ -114,3 +114,21 @@ fn an_interrupted_log_recovery_starts_again() {
     play("brokers=2 disk.speed=10MB/s; topic t rf=2; preload name=old size=1GB; restart 1 crash; wait 90s
         restart 1 clean; wait 95s; expect fenced 1; wait 10s; expect isr has 1; restart 1 clean; wait 15s; expect isr has 1");
 }
+
+#[test]
+fn a_power_cut_loses_writes_although_a_segment_has_just_rolled() {
+    for seconds in 1..=6 {
+        let run = play(&format!(
+            "brokers=1; topic t rf=1 segment.bytes=250MB; traffic 100MB/s; wait {seconds}500ms; restart 0 power-cut; wait 20s"
+        ));
+        assert!((1..=350 * MB).contains(&bytes(&run).lost), "after {seconds} s: {:?}", bytes(&run));
+    }
+}
+
+#[test]
+fn writes_that_time_out_behind_slow_followers_count_as_an_outage() {
+    let run = play(
+        "brokers=3 network.speed=100MB/s; topic t rf=3 min.insync.replicas=2; traffic 80MB/s; wait 10min",
+    );
+    assert!(run.outcome().without_writes > 480_000, "{:?}", run.outcome());
+}

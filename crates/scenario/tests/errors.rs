@@ -75,6 +75,7 @@ fn statements() {
         "wait 5\nwait 5d\nwait 9999999s\nwait ms\n",
         expect![[r#"
             4:6: unexpected input: found `5`; accepted: a duration such as 500ms, 30s, 2min or 1h
+            5:6: unexpected input: found `5d`; accepted: a duration such as 500ms, 30s, 2min or 1h
             6:6: the number is out of range: found `9999999s`; accepted: a duration such as 500ms, 30s, 2min or 1h
             7:6: unexpected input: found `ms`; accepted: a duration such as 500ms, 30s, 2min or 1h
         "#]],

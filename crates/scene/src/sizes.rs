@@ -12,7 +12,8 @@ pub(crate) struct BrokerSizes {
     pub(crate) used: u64,
     /// How full its fullest log directory is, if that has a size.
     pub(crate) percent_full: Option<u8>,
-    pub(crate) log_recovery_left: Option<Millis>,
+    /// The time left and the percent done.
+    pub(crate) log_recovery: Option<(Millis, u8)>,
     /// What it lacks of each partition.
     pub(crate) backlogs: BTreeMap<u16, u64>,
     pub(crate) catch_ups: Vec<CatchUp>,
@@ -24,7 +25,7 @@ pub(crate) fn of(cluster: &Cluster) -> BTreeMap<u8, BrokerSizes> {
     let of_broker = |id| BrokerSizes {
         used: hosts.disk_used(id),
         percent_full: hosts.percent_full(id),
-        log_recovery_left: cluster.log_recovery_left(id),
+        log_recovery: cluster.log_recovery_left(id).zip(cluster.log_recovery_percent(id)),
         backlogs: cluster
             .partitions()
             .filter_map(|it| Some((it.0, cluster.backlog(id, it)?)))

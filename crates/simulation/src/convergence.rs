@@ -21,7 +21,7 @@ use crate::topics::{is_compacted, topic_of};
 /// The waits between the operator's visits, in seconds. Together they outlast every timeout.
 const WAITS: [Millis; 12] = [2, 10, 10, 20, 20, 40, 60, 60, 120, 300, 300, 600];
 
-/// The longest further wait for a producer that only counts its retries.
+/// The longest further wait for a copy, or for a producer that only counts its retries.
 const MAX_HOURS: usize = 3;
 
 /// What the names of the writes that have to succeed begin with.
@@ -70,6 +70,10 @@ fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked,
         if holds(run).is_ok() {
             return Ok(Ok(()));
         }
+    }
+    // With a long round trip, a large log takes longer to copy than any timeout.
+    if run.cluster.is_rebuilding() {
+        run.wait(MAX_HOURS as Millis * 3_600_000)?;
     }
     // Without a delivery timeout, a batch behind a gap uses all its retries, which can take an hour.
     for _ in 0..run.cluster.producer().pending.len().min(MAX_HOURS) {

@@ -121,6 +121,7 @@ impl Setup<'_> {
         if self.families.contains(&Family::Sizes) {
             self.sometimes(2, "network.speed", &["10MB/s", "50MB/s"]);
             self.sometimes(3, "disk.speed", &["20MB/s", "200MB/s"]);
+            self.sometimes(2, "log.retention.check.interval.ms", &[3_000]);
         }
     }
 

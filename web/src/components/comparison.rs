@@ -91,7 +91,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             <p class="hint">
                 { words::seconds_legend(lang) }{ " " }{ words::press_cell(lang) }
                 for caveat in caveats { { " " }{ caveat } }
-                { " " }{ words::latency_note(lang) }
+                if !store.scenario().has_sizes() { { " " }{ words::latency_note(lang) } }
             </p>
         </section>
     }

@@ -33,7 +33,8 @@ pub(super) fn controls(ui: &Ui) -> Html {
                 stops: SIZES,
                 unit: 1_000 * MB,
                 text: words::size,
-                field: |it| &mut it.size,
+                value: load.size,
+                change: ClusterChange::DataSize,
             },
             Slider {
                 id: "write-rate",
@@ -41,7 +42,8 @@ pub(super) fn controls(ui: &Ui) -> Html {
                 stops: WRITE_RATES,
                 unit: MB,
                 text: words::speed,
-                field: |it| &mut it.write_rate,
+                value: load.write_rate,
+                change: ClusterChange::WriteRate,
             },
             Slider {
                 id: "copy-speed",
@@ -49,16 +51,19 @@ pub(super) fn controls(ui: &Ui) -> Html {
                 stops: COPY_SPEEDS,
                 unit: MB,
                 text: words::speed,
-                field: |it| &mut it.copy_speed,
+                value: load.copy_speed,
+                change: ClusterChange::CopySpeed,
             },
         ]
-        .map(|it| it.view(ui, load))
+        .map(|it| it.view(ui))
     });
     html! {
         <>
             { ui.segments(&words::load(lang), presets) }
-            { for sliders }
-            if current.is_some() { <p class="hint">{ words::load_hint(lang) }</p> }
+            if current.is_some() {
+                { for sliders }
+                <p class="hint">{ words::load_hint(lang) }</p>
+            }
         </>
     }
 }
@@ -69,18 +74,17 @@ struct Slider {
     stops: &'static [u64],
     unit: u64,
     text: fn(u64) -> String,
-    field: fn(&mut Load) -> &mut u64,
+    value: u64,
+    change: fn(u64) -> ClusterChange,
 }
 
 impl Slider {
-    fn view(self, ui: &Ui, mut load: Load) -> Html {
-        let Slider { id, label, stops, unit, text, field } = self;
-        let (value, max) = (*field(&mut load), stops.len() as u64 - 1);
+    fn view(self, ui: &Ui) -> Html {
+        let Slider { id, label, stops, unit, text, value, change } = self;
+        let max = stops.len() as u64 - 1;
         let stop = stops.iter().position(|it| value <= it * unit).map_or(max, |it| it as u64);
         let oninput = filtered(&ui.on, move |stop: u64| {
-            let mut new = load;
-            *field(&mut new) = stops.get(stop as usize)? * unit;
-            Some(change(Some(new)))
+            Some(Intent::ChangeCluster(change(stops.get(stop as usize)? * unit)))
         });
         html! {
             <label class="count wide">

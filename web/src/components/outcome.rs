@@ -17,7 +17,7 @@ pub(crate) fn Outcome(ui: &Ui) -> Html {
         .into_iter()
         .chain(notices::errors(timeline, lang))
         .chain(deviations)
-        .chain([tradeoffs::latency_note(lang)]);
+        .chain(store.outcome.bytes.is_none().then(|| tradeoffs::latency_note(lang)));
     let figure = |(name, value): (String, String)| {
         let is_loss = name == Label::OutcomeLost.text(lang) && store.outcome.lost > 0;
         html! { <div class={classes!(is_loss.then_some("loss"))}><dt>{ name }</dt><dd>{ value }</dd></div> }

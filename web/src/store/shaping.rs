@@ -12,13 +12,10 @@ use highwater_scenario::{Settings, Timeline};
 use super::failures::on_cluster_of;
 use super::{Notice, Source, Store};
 
-/// The kind of a change, and which of the load's values it changes.
-type Control = (Discriminant<ClusterChange>, [bool; 3]);
-
 /// Each value of a drag changes the run before it, so that passing a small value drops no action.
 #[derive(Clone)]
 pub(super) struct Drag {
-    control: Control,
+    control: Discriminant<ClusterChange>,
     history: Rc<Scenario>,
     settings: Settings,
     /// The run that its last value made.
@@ -48,23 +45,18 @@ impl Store {
             }
             return;
         }
-        let load_values = match (change, Load::of(&self.scenario)) {
-            (ClusterChange::Load(Some(new)), Some(old)) => [
-                new.size != old.size,
-                new.write_rate != old.write_rate,
-                new.copy_speed != old.copy_speed,
-            ],
-            _ => [false; 3],
-        };
-        let (control, before) = ((discriminant(&change), load_values), self.snapshot());
-        let was_held = self.is_held();
+        let (control, before) = (discriminant(&change), self.snapshot());
+        let (was_held, load) = (self.is_held(), Load::of(&self.scenario));
         let is_slider = matches!(
             change,
             ClusterChange::Brokers(_)
                 | ClusterChange::Partitions(_)
                 | ClusterChange::Consumers(_)
                 | ClusterChange::RackDelay(_)
-        ) || load_values.iter().filter(|it| **it).count() == 1;
+                | ClusterChange::DataSize(_)
+                | ClusterChange::WriteRate(_)
+                | ClusterChange::CopySpeed(_)
+        );
         let continued = self
             .shape_drag
             .clone()
@@ -83,7 +75,7 @@ impl Store {
         if !self.replay_changed(changed) {
             return;
         }
-        if was_held && matches!(change, ClusterChange::Load(_)) {
+        if was_held && Load::of(&self.scenario) != load {
             self.go_to_result();
         }
         if is_new {

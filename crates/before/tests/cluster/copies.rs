@@ -128,7 +128,7 @@ fn a_replaced_broker_needs_another_copy() {
         &text,
         options(),
         Some(true),
-        "Replacing broker 1|can copy 100 MB/s, it takes 74 min to 109 min",
+        "Replacing broker 1|has 100 MB/s to spare, it takes 74 min to 109 min",
     );
     assert_answer(
         &text.replace("Isr: 1,2", "Isr: 1"),

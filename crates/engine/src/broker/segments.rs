@@ -78,12 +78,12 @@ impl Broker {
         };
         let bytes = self.replicas.keys().map(to_read).sum();
         let time = time_for(bytes, speed.bytes).filter(|it| *it > 0)?;
-        hosts.storage.0.recoveries.insert(broker, now + time);
+        hosts.storage.0.recoveries.insert(broker, now..now + time);
         turn.fact(Fact::LogRecoveryStarted { broker, bytes, time });
         Some(time)
     }
 
     pub(super) fn is_recovering_logs(&self, turn: &Turn<'_>) -> bool {
-        turn.hosts.storage.0.recoveries.get(&self.id).is_some_and(|until| turn.run_time() < *until)
+        turn.hosts.storage.0.recoveries.get(&self.id).is_some_and(|it| turn.run_time() < it.end)
     }
 }

@@ -54,11 +54,10 @@ impl Cluster {
         let is_retired = !broker.has_process()
             && !self.has_replicas(id)
             && self.check(&Command::Unregister(id)).is_err();
-        if is_retired || self.retiring.0.contains(id) {
-            Err(Refusal::HostUnchanged(id))
-        } else {
-            Ok(())
-        }
+        // Kafka can place new replicas on it meanwhile, which need another plan.
+        let is_planned =
+            self.retiring.0.contains(id) && self.retirement_plan(id).is_ok_and(|it| it.is_empty());
+        if is_retired || is_planned { Err(Refusal::HostUnchanged(id)) } else { Ok(()) }
     }
 
     /// The reassignments that empty a broker. Each replica goes to the active broker with the fewest, in a rack that the

@@ -103,10 +103,42 @@ impl Cluster {
                 .is_err()
     }
 
+    /// Whether a write can be waiting for a follower's backlog.
+    pub(super) fn may_wait_for_backlog(&self) -> bool {
+        let is_awaited = |it: &Transfer| {
+            it.flow.is_in_sync || self.awaits_outsider(it.flow.leader, it.partition)
+        };
+        self.hosts.storage.0.transfers.iter().any(|it| it.flow.is_behind && is_awaited(it))
+    }
+
+    /// Whether the high watermark is behind the whole ISR, because it waits for a follower that had recently caught up.
+    pub(crate) fn awaits_outsider(&self, leader: BrokerId, partition: PartitionId) -> bool {
+        let copies = |it: &Transfer| {
+            (it.flow.leader, it.partition) == (leader, partition)
+                && it.flow.is_behind
+                && !it.flow.is_in_sync
+        };
+        self.hosts.storage.0.transfers.iter().any(copies)
+            && self.replica(leader, partition).is_some_and(|replica| {
+                let (committed, Some(state)) = (replica.log.high_watermark(), replica.leadership())
+                else {
+                    return false;
+                };
+                committed < replica.log.end()
+                    && state
+                        .isr
+                        .maximal()
+                        .iter()
+                        .filter_map(|id| state.remote(id))
+                        .all(|it| it.log_end > Some(committed))
+            })
+    }
+
     /// Whether a follower needs longer for its backlog than a write waits for it.
     pub(crate) fn is_far_behind(&self, follower: BrokerId, partition: PartitionId) -> bool {
         self.hosts.storage.0.transfer(follower, partition).is_some_and(|it| {
-            it.flow.is_behind
+            it.flow.is_in_sync
+                && it.flow.is_behind
                 && self.backlog_of(it)
                     > bandwidth::bytes_in(it.share.rate, self.config.timings.request_timeout)
         })
@@ -115,10 +147,17 @@ impl Cluster {
     /// How much longer a starting broker recovers its logs.
     #[must_use]
     pub fn log_recovery_left(&self, broker: BrokerId) -> Option<Millis> {
-        let until = self.hosts.storage.0.recoveries.get(&broker)?;
+        let until = self.hosts.storage.0.recoveries.get(&broker)?.end;
         until
             .checked_sub(self.now())
             .filter(|_| self.broker(broker).is_some_and(|it| it.has_process()))
+    }
+
+    /// How much of its log recovery it has done.
+    #[must_use]
+    pub fn log_recovery_percent(&self, broker: BrokerId) -> Option<u8> {
+        let time = self.hosts.storage.0.recoveries.get(&broker)?;
+        Some(100 - (100 * self.log_recovery_left(broker)?).div_ceil(time.end - time.start) as u8)
     }
 
     /// Whether a copy or a log recovery is in progress that will end.

@@ -93,7 +93,9 @@ impl Cluster {
         if !is_last_of_second || most < SKIP_MIN || self.now < storage.changed_at + MARGIN {
             return None;
         }
-        let copies = storage.transfers.iter().map(|it| self.steady_time_of(it));
+        let copies = storage.transfers.iter().map(|it| {
+            self.steady_time_of(it).min(self.time_to_boundary(it).unwrap_or(Millis::MAX))
+        });
         let change = copies
             .chain(self.times_until_full())
             .fold(most.min(SKIPPED_MAX - clock.skipped()), Ord::min)
@@ -130,6 +132,30 @@ impl Cluster {
         let time = |bytes| catch_up_time(bytes, share.rate, flow.write_rate).unwrap_or(Millis::MAX);
         time(self.backlog_of(transfer).saturating_sub(self.hosts.storage.0.tolerance(partition)))
             .min(time(part).max(2 * PERIOD))
+    }
+
+    /// When a follower finds itself before the leader's log start, or reaches a high watermark that does not move and so joins the ISR.
+    fn time_to_boundary(
+        &self,
+        &Transfer { partition, flow, share, .. }: &Transfer,
+    ) -> Option<Millis> {
+        let (source, end) = (
+            &self.replica(flow.leader, partition)?.log,
+            self.replica(flow.follower, partition)?.log.end(),
+        );
+        if end < source.start() {
+            return Some(0);
+        }
+        if flow.is_in_sync || !flow.is_behind || !self.holds_records(partition) {
+            return None;
+        }
+        let committed = self.ledger.sizes.0.sum(source.range(end, source.high_watermark()));
+        time_for(
+            committed.saturating_add_signed(
+                -self.hosts.storage.0.log(flow.follower, partition).received,
+            ),
+            share.rate,
+        )
     }
 
     fn times_until_full(&self) -> impl Iterator<Item = Millis> {

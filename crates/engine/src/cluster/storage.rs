@@ -80,15 +80,23 @@ impl Cluster {
             .map_or(0, |it| self.ledger.sizes.0.sum(it.log.range(from, to)))
     }
 
-    /// An entry that begins in a rolled segment counts as flushed.
+    /// An entry that ends in the active segment counts as flushed only if it is larger than a segment and than a record of the traffic.
     fn flush_rolled_segments(&mut self, broker: BrokerId, partition: PartitionId) {
         let Some(log) = self.replica(broker, partition).map(|it| &it.log) else { return };
         let bytes = self.hosts.storage.0.log(broker, partition);
         let size = bytes.stored.saturating_add_signed(-bytes.received);
-        let active = self.deployment().capacity.0.topic(&self.config, partition).active(size);
-        let unflushed = log.range(log.recovery_point(), log.end());
-        let rolled =
-            Offset(log.end().0 - self.ledger.sizes.0.count_within(unflushed.iter().rev(), active));
+        let topic = self.deployment().capacity.0.topic(&self.config, partition);
+        let (active, unflushed) = (topic.active(size), log.range(log.recovery_point(), log.end()));
+        let inside = self.ledger.sizes.0.count_within(unflushed.iter().rev(), active);
+        let straddles = unflushed
+            .iter()
+            .rev()
+            .nth(inside as usize)
+            .map(|it| self.ledger.size_of(it.record))
+            .is_some_and(|it| {
+                topic.active(it) == it || it <= self.hosts.storage.0.tolerance(partition)
+            });
+        let rolled = Offset(log.end().0 - inside - u32::from(straddles));
         if active < size
             && log.recovery_point() < rolled
             && let Some(replica) = self.broker_mut(broker).and_then(|it| it.replica_mut(partition))

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 
 use highwater_answers::changed::differing_settings;
 use highwater_answers::outcome::ack_latency;
-use highwater_phrase::{Lang, result, step, tradeoffs as words};
+use highwater_phrase::{Lang, capacity, result, step, tradeoffs as words};
 use highwater_scenario::failures::FailureClass;
 
 use super::{Comparison, Row};
@@ -37,6 +37,11 @@ impl Comparison<'_> {
     pub fn survival(&self, lang: Lang) -> String {
         if self.healthy.cell.outcome.acknowledged == 0 {
             return result::rejects_all(lang);
+        }
+        let healthy = &self.healthy.cell;
+        if healthy.outcome.bytes.is_some_and(|it| it.ends_with_fewer_copies || healthy.ends_stopped)
+        {
+            return capacity::overloaded(lang);
         }
         let [(everyday, of_everyday), (disasters, of_disasters)] =
             [FailureClass::Everyday, FailureClass::Disaster].map(|class| {

@@ -39,6 +39,13 @@ impl Operations<'_> {
             Command::RetireBroker(id),
         );
         match cluster.retirement_plan(id) {
+            Ok(_)
+                if cluster.broker(id).is_some_and(|it| it.is_up())
+                    && cluster.check(&Command::RetireBroker(id))
+                        == Err(Refusal::HostUnchanged(id)) =>
+            {
+                Operation { hint: words::retiring(lang), ..operation }
+            }
             Ok(_) => operation,
             Err(partition) => Operation {
                 hint: words::retire_needs_broker(lang, cluster.config().partition_name(partition)),

@@ -173,6 +173,7 @@ impl Effect {
             }
             Effect::WriteOutage => match (own.ends_stopped, other.ends_stopped) {
                 (true, false) => words::stay_stopped(lang),
+                (false, true) if before.is_overloaded => capacity::writes_keep_up(lang),
                 (false, true) => words::resume(lang),
                 _ if a.without_writes < b.without_writes => {
                     words::shorter_outage(lang, time(a.without_writes), time(b.without_writes))

@@ -4,6 +4,7 @@
 
 use std::rc::Rc;
 
+use highwater_engine::capacity::Limit;
 use highwater_engine::config::{PartitionId, Preload};
 use highwater_engine::group::GroupConfig;
 use highwater_engine::ledger::RECORDS_MAX;
@@ -268,6 +269,9 @@ fn preload(cursor: &mut Cursor<'_>, names: &mut Names, into: &mut Vec<Preload>) 
                 PreloadSetting::Size,
                 Problem::ConflictsWith { other: "cleanup.policy=compact" },
             )?;
+        }
+        if names.deployment.capacity.0.limits.get(&Limit::DiskSize).is_some_and(|it| *it < bytes) {
+            settings.reject(PreloadSetting::Size, Problem::ConflictsWith { other: "disk.size" })?;
         }
         count = count_spot.map_or(SIZED_PRELOAD_RECORDS, |_| count);
         Rc::make_mut(&mut names.deployment).capacity.0.preloads.insert(name.text.into(), bytes);

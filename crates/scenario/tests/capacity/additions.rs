@@ -49,3 +49,12 @@ fn a_third_broker_lets_the_offsets_topic_be_created() {
         "brokers=2; topic t rf=2; group t consumers=1 auto.offset.reset=earliest; produce a; wait 1min; expect done a = 0; add-broker 2; until done a = 1",
     );
 }
+
+#[test]
+fn a_retirement_is_repeated_for_a_replica_that_was_placed_meanwhile() {
+    play(
+        "brokers=3 network.speed=100MB/s; topic t rf=2; preload name=old size=100GB
+        retire-broker 0; wait 1min; expect refused retire-broker 0; create-topic u rf=1 partitions=3
+        wait 1h; expect up 0; retire-broker 0; until down 0",
+    );
+}

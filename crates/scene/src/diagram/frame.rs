@@ -391,7 +391,9 @@ fn shown_brokers<'a>(diagram: &Diagram<'a>, hidden: usize) -> Vec<&'a BrokerView
     let mut brokers: Vec<&BrokerView> = scene.brokers.iter().map(AsRef::as_ref).collect();
     brokers.sort_by_key(|broker| {
         let leads = scene.partitions.iter().any(|partition| partition.leader == Some(broker.id));
-        (!leads, !broker.process.is_down(), broker.lanes.is_empty())
+        // Below an empty ELR heading, the next card would seem to be its member.
+        let is_eligible = broker.lanes.iter().any(|lane| lane.membership == MembershipView::Elr);
+        (!leads, !broker.process.is_down(), !is_eligible, broker.lanes.is_empty())
     });
     brokers.truncate(brokers.len().saturating_sub(hidden));
     brokers.sort_by_key(|broker| broker.id);

@@ -27,10 +27,10 @@ impl Diagram<'_> {
 
     fn bar(&self, lane: &LaneView) -> Option<Bar> {
         let (sizes, lang) = (self.sizes(lane.broker)?, self.locale.lang);
-        if let Some(ms) = sizes.log_recovery_left {
+        if let Some((ms, percent)) = sizes.log_recovery {
             let time = words::estimate(lang, ms);
             return Some(Bar {
-                percent: 0,
+                percent,
                 never_ends: false,
                 wordings: vec![words::recovering(lang, &time), words::recovery(lang), time],
             });

@@ -163,6 +163,7 @@ fn is_better(good: &Measured<'_>, bad: &Measured<'_>, effect: Effect) -> bool {
                 .data_partitions()
                 .any(|id| !bad.state.accepts_writes(id, bad.evidence.run.acks()));
             is_stopped
+                || super::sizes::is_overloaded(bad.state)
                 || is_less(&|it| it.without_writes())
                     && (!has_steady_traffic(good.evidence)
                         || paused(good) < paused(bad) + TOLERANCE_MS)

@@ -240,22 +240,7 @@ fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> 
         WritesResult::NeverResumed => {
             !is_steady || tally.ack_times.last().is_none_or(|at| at + IN_FLIGHT_MS < end)
         }
-        WritesResult::Overloaded => {
-            let state = State(evidence.run.last());
-            state.data_partitions().any(|id| {
-                let slow = Vec::from_iter(
-                    state
-                        .catch_ups()
-                        .into_iter()
-                        .filter(|it| it.partition == id && it.rate <= it.write_rate)
-                        .map(|it| it.follower),
-                );
-                let others = state
-                    .registration(id)
-                    .map_or(0, |it| it.isr.iter().filter(|it| !slow.contains(it)).count());
-                !slow.is_empty() && others < state.min_insync_replicas(id) as usize
-            })
-        }
+        WritesResult::Overloaded => super::sizes::is_overloaded(State(evidence.run.last())),
         WritesResult::NeverWork => tally.acknowledged == 0,
     }
 }

@@ -149,3 +149,18 @@ pub(super) fn copies_hold(evidence: &Evidence<'_>, result: CopiesResult) -> bool
         }
     }
 }
+
+/// Whether some partition is below its minimum without the followers that are no faster than its writes.
+pub(super) fn is_overloaded(state: State<'_>) -> bool {
+    state.data_partitions().any(|id| {
+        let copies = state
+            .catch_ups()
+            .into_iter()
+            .filter(|it| it.partition == id && it.rate <= it.write_rate);
+        let slow = Vec::from_iter(copies.map(|it| it.follower));
+        let others = state
+            .registration(id)
+            .map_or(0, |it| it.isr.iter().filter(|it| !slow.contains(it)).count());
+        !slow.is_empty() && others < state.min_insync_replicas(id) as usize
+    })
+}
