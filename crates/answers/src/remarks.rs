@@ -44,6 +44,15 @@ pub fn old_java_producer(scenario: &Scenario, settings: &Settings, lang: Lang) -
     applies.then(|| words::old_java_producer(lang))
 }
 
+/// Why a follower never catches up at the end of a run. The playground has this in its result.
+#[doc(hidden)]
+#[must_use]
+pub fn endless_copy(run: &Timeline, lang: Lang) -> Option<String> {
+    let copy = &run.last().catch_ups().into_iter().find(|it| it.time_left.is_none())?;
+    let locale = &Locale::of(lang, run.last());
+    Some(format!("{} {}", capacity::catch_up(locale, copy), capacity::bottleneck(locale, copy)))
+}
+
 /// The remarks on a run with this outcome.
 #[must_use]
 pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
@@ -56,14 +65,7 @@ pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
     let java = client.and_then(|_| old_java_producer(scenario, settings, lang));
     let mut remarks = Vec::from_iter(notices::min_above_rf(run, lang));
     remarks.extend(unsupported(scenario, settings, lang).chain(java).chain(retries));
-    if let Some(copy) = run.last().catch_ups().iter().find(|it| it.time_left.is_none()) {
-        let locale = &Locale::of(lang, run.last());
-        remarks.push(format!(
-            "{} {}",
-            capacity::catch_up(locale, copy),
-            capacity::bottleneck(locale, copy)
-        ));
-    }
+
     // A script with captions explains these itself, and a live run without sizes has too many events to search for each frame.
     if run.last().kafka().release().is_some()
         && (!run.is_live() || run.last().has_sizes())

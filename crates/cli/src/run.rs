@@ -64,6 +64,9 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     let figures = outcome::all_figures(&result, lang).into_iter();
     let figures: Vec<String> = figures.map(|(name, value)| format!("{name} {value}")).collect();
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
+    if let Some(remark) = remarks::endless_copy(timeline, lang) {
+        let _ = writeln!(text, "{remark}");
+    }
     let own = timeline.settings().of_version();
     if *timeline.settings() != own
         && let Ok(before) = source::play(scenario, own)

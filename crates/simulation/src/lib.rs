@@ -91,6 +91,17 @@ impl Simulation {
         Ok(())
     }
 
+    /// The same for a written scenario, which reaches something that seeds rarely do.
+    ///
+    /// # Errors
+    /// The run, if it fails.
+    #[doc(hidden)]
+    pub fn run_text(&mut self, text: &str) -> Result<(), Counterexample> {
+        let run = self.play(text)?;
+        self.coverage.add(&run);
+        present(&run)
+    }
+
     /// Applies every check to a scenario of commands, `wait` and `steps`, up to its `finally` line.
     ///
     /// # Errors

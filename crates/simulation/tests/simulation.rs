@@ -23,6 +23,8 @@ fn fixed_seeds_pass_and_reach_every_command_and_event() {
                 panic!("seed {seed} failed:\n{}", simulation.shrink(found));
             }
         }
+        let rare = include_str!("regressions/overtaken-inside-a-record.hw");
+        simulation.run_text(rare).unwrap_or_else(|found| panic!("{found}"));
         BTreeSet::from_iter(simulation.coverage.missing())
     };
     let missing = [0..600, 600..1_200].into_par_iter().map(missing_in).reduce_with(|a, b| &a & &b);

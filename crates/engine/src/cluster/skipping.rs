@@ -203,7 +203,21 @@ impl Cluster {
             && self.brokers.iter().all(stays)
             && self.partitions().all(|id| self.waits_only_for_bytes(id))
             && self.agenda.timers().all(can_wait)
+            && self.clients_know_partitions()
             && self.groups_keep_up()
+    }
+
+    /// Clients find a new partition at their next metadata refresh, which a skip would postpone.
+    fn clients_know_partitions(&self) -> bool {
+        let is_led = |id: &PartitionId| self.acting_leader(*id).is_some();
+        let mut groups = self.groups().filter(|it| !it.state().members.is_empty());
+        groups
+            .all(|group| group.partitions().filter(is_led).all(|id| group.reader_of(id).is_some()))
+            && (!self.has_traffic()
+                || self
+                    .partitions()
+                    .filter(is_led)
+                    .all(|id| self.producer.metadata.leader(id).is_some()))
     }
 
     fn groups_keep_up(&self) -> bool {

@@ -39,9 +39,12 @@ impl Said<'_> {
                 .members()
                 .iter()
                 .any(|it| it.id.consumer == id && it.reading.contains_key(&partition));
-            // A rebalance in the same step can return the partition, without its position.
+            // A rebalance in the same step can return the partition, without its position or at the committed one.
             let reading = member(id)?.reading.get(&partition);
-            Some(had_it && reading.is_none_or(|it| it.position.is_none()))
+            let restarts = self.is_followed_by(
+                |it| matches!(*it, Fact::ReadsOn { partition: of, .. } if of == partition),
+            );
+            Some(had_it && (restarts || reading.is_none_or(|it| it.position.is_none())))
         };
         let voter = |id| state.0.voters().iter().find(|it| it.voter.id == id);
         let topic = |name: &str| {

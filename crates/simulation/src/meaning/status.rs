@@ -34,8 +34,15 @@ impl Trial {
             .map(|(_, it)| state.ledger().run_time(it.due))
             .max()
             .unwrap_or(state.now());
+        // A batch with sizes takes up to a second for each of its records.
+        let pending = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
+        let backlog = pending
+            .filter(|it| state.ledger().batch_size(it) > 0)
+            .map(|it| 1_000 * Millis::from(it.count))
+            .max()
+            .unwrap_or(0);
         cluster.run_until(
-            last_due + TRIAL_MS + 8 * slowest + 20 * state.config().timings.network_delay,
+            last_due + backlog + TRIAL_MS + 8 * slowest + 20 * state.config().timings.network_delay,
             &mut events,
         );
         let change = events.iter().position(|it| {
