@@ -64,10 +64,13 @@ impl<F: Fn(&Cluster) -> bool> FaultInjector<F> {
     pub fn settle(&mut self) {
         let mut events = Vec::new();
         for _ in 0..self.step_limit {
-            if (self.is_settled)(&self.cluster) || !self.cluster.step(&mut events) {
+            if (self.is_settled)(&self.cluster) || self.cluster.next_at().is_none() {
                 self.settled = true;
                 return;
             }
+            // Only the hours of a copy are skipped.
+            let until = if self.cluster.is_rebuilding() { u64::MAX } else { 0 };
+            self.cluster.step_or_skip(until, &mut events);
             self.steps += 1;
             self.evidence.extend(events.drain(..).filter(is_evidence));
         }

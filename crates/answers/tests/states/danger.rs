@@ -245,8 +245,14 @@ fn windows_of_the_library_cost_few_steps() {
         let found = windows(timeline);
         // This long run has a quorum and four replicas, which each trial restarts in several orders.
         let limit = if name.starts_with("sites-cut-then-lost") { found.steps_max } else { 400_000 };
-        assert!(found.steps < limit, "{name}: {}", found.steps);
-        assert_eq!(found.until, timeline.len(), "{name}");
+        if timeline.last().has_sizes() {
+            // Minutes of traffic have too many positions, so the search can end at its limit, and then says so.
+            assert!(found.until == timeline.len() || found.steps_max <= found.steps, "{name}");
+            assert!(found.steps < 2 * found.steps_max, "{name}: {}", found.steps);
+        } else {
+            assert!(found.steps < limit, "{name}: {}", found.steps);
+            assert_eq!(found.until, timeline.len(), "{name}");
+        }
         for pair in found.ranges.windows(2) {
             assert!(pair[0].1 < pair[1].0, "{name}: {pair:?}");
         }
@@ -357,4 +363,11 @@ fn what_a_reader_wrote_to_the_only_broker_is_in_danger() {
     let Ok(FromAnswers::Answered(answered)) = reply else { panic!("{reply:?}") };
     assert_eq!(answered.endangered, [1], "{}", answered.html);
     assert!(answered.html.contains("m9"), "{}", answered.html);
+}
+
+#[test]
+fn a_trial_waits_for_a_copy_of_hours() {
+    let timeline = run("second-disk-in-rebuild", Generation::Elr);
+    let trial = Trial::without_fault(&timeline.state_at(timeline.position_at(40_000)));
+    assert!(trial.rested && trial.end.now() > 10_000_000);
 }
