@@ -16,6 +16,7 @@ use crate::command::Node;
 use crate::effects::{BrokerTimer, ClientTimer, ControllerTimer, Effects, Timer};
 use crate::event::{Event, Fact};
 use crate::ledger::{Batch, BatchId, ProduceOutcome};
+use crate::network::Message;
 use crate::traffic::Load;
 
 /// How long nothing must have changed before a skip, and how long before the next change it ends.
@@ -199,6 +200,7 @@ impl Cluster {
             })
             && self.transaction_coordinator.0.is_idle()
             && self.outbox_is_quiet()
+            && !self.network.in_flight.values().any(|it| matches!(it.message, Message::Letter(_)))
             && !self.has_unnoticed_disk_fault()
             && self.brokers.iter().all(stays)
             && self.partitions().all(|id| self.waits_only_for_bytes(id))

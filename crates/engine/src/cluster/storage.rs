@@ -64,8 +64,13 @@ impl Cluster {
         if removal.from < removal.to {
             *log = LogBytes::default();
         } else if removal.to < removal.from {
-            log.receive(-log.received);
-            log.stored = log.stored.saturating_sub(self.ledger.sizes.0.sum(&removal.entries));
+            let kept = log
+                .stored
+                .saturating_add_signed(-log.received)
+                .saturating_sub(self.ledger.sizes.0.sum(&removal.entries));
+            // Bytes of the remaining entries can still be on their way.
+            log.stored = log.stored.min(kept);
+            log.received = log.stored as i64 - kept as i64;
         }
     }
 
