@@ -131,7 +131,7 @@ impl Cluster {
         let (at, task) = self.agenda.take_next()?;
         self.now = at;
         let mut kind = StepKind::Other;
-        let had_backlog = self.may_wait_for_backlog();
+        let had_backlog = self.has_sizes() && self.may_wait_for_backlog();
         let is_update_due =
             self.has_sizes() && self.hosts.storage.0.updated_at + transfers::UPDATE_INTERVAL <= at;
         if is_update_due {
@@ -163,7 +163,10 @@ impl Cluster {
             self.continue_retirements(out);
             kind = StepKind::Other;
         }
-        if self.has_sizes() && self.hosts.storage.0.changed_at == at {
+        if !self.has_sizes() {
+            return Some(kind);
+        }
+        if self.hosts.storage.0.changed_at == at {
             self.update_transfers(out);
             kind = StepKind::Other;
         }
