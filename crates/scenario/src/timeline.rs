@@ -318,7 +318,10 @@ impl Timeline {
         for (done, deed) in deeds.iter().enumerate() {
             let result = match &deed.act {
                 DeedAct::Advance(ms) => {
-                    self.extend_to(deed.position);
+                    // Released links, which have no sizes, wait from the end of what is recorded.
+                    if self.last().has_sizes() {
+                        self.extend_to(deed.position);
+                    }
                     self.advance(*ms)
                 }
                 DeedAct::Command(command) => self.act_until(

@@ -51,3 +51,10 @@ fn every_form_is_written_as_it_is_read() {
         first.script().iter().map(|it| &it.action).eq(second.script().iter().map(|it| &it.action))
     );
 }
+
+#[test]
+fn a_preload_that_is_larger_than_the_disk_is_an_error() {
+    let source = text("brokers=1 disk.size=1GB; topic t rf=1; preload name=old size=2GB");
+    let error = &Scenario::parse(&source).expect_err("it does not fit")[0];
+    assert!(error.line == 4 && error.to_string().contains("disk.size"), "{error}");
+}
