@@ -94,7 +94,26 @@ impl Cluster {
                 let is_member = state.isr.contains(id);
                 !is_member && (recovers(id) || copies(id))
                     || self.keeps_membership(partition, leader, *id, is_member)
+                        && !self.may_lag_at_times(partition, leader, *id)
             })
+    }
+
+    /// Whether a follower's fetches are so far apart that its membership depends on when the leader checks it.
+    fn may_lag_at_times(&self, partition: PartitionId, leader: &Broker, id: BrokerId) -> bool {
+        let timings = &self.config.timings;
+        let round_trip =
+            2 * (timings.network_delay + self.extra_delay(leader.node(), Node::Broker(id)));
+        let lag = if self.has_traffic() {
+            // A fetch shows only that it had caught up at the fetch before.
+            2 * round_trip + timings.replica_fetch_wait_max
+        } else if self.kafka.equal_end_is_caught_up() {
+            0
+        } else {
+            round_trip + timings.replica_fetch_wait_max
+        };
+        id != leader.id
+            && self.replicates(leader, partition, id)
+            && timings.replica_lag_time_max <= lag
     }
 
     /// With traffic a cluster is never idle. It is steady when the ISRs have settled and no backlog is left that can drain.
