@@ -86,6 +86,7 @@ pub struct AppProps {
 }
 
 /// What the root is told.
+#[expect(clippy::large_enum_variant, reason = "each message is handled at once")]
 pub enum RootMessage {
     /// A reader's wish.
     Intent(Intent),

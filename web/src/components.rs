@@ -13,6 +13,7 @@ mod cluster_menu;
 mod compare;
 mod comparison;
 mod controls;
+mod copies;
 mod diagram;
 mod failures;
 mod grid;
@@ -38,6 +39,7 @@ mod transport;
 mod verdict;
 
 pub use about::hex;
+pub(crate) use copies::PairBar;
 pub(crate) use {
     about::About,
     actions::Actions,

@@ -1,5 +1,7 @@
 //! What a reader can want. Components send these and know nothing of what comes of them.
 
+use highwater_engine::command::PairCommand;
+use highwater_engine::mirror::Site;
 use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Lang;
 use highwater_playground::actions::Action;
@@ -125,6 +127,10 @@ pub enum Intent {
     CloseDrawer,
     /// Explain the first lost record.
     AskWhyLost,
+    /// Show a cluster of a pair, and let the sliders apply to it.
+    SelectCluster(Site),
+    /// Act on a whole cluster or on MirrorMaker, or fail over.
+    ActOnPair(PairCommand),
     /// The picture came on screen, or left it.
     Visible(bool),
     /// Another value of a setting, or the scenario's own.
@@ -236,6 +242,7 @@ impl Intent {
                 | Intent::ReferenceFailure(_)
                 | Intent::Incident(..)
                 | Intent::Act(_)
+                | Intent::ActOnPair(_)
                 | Intent::Search(SearchWish::Worst)
         )
     }

@@ -12,6 +12,7 @@ mod grid;
 mod intents;
 mod live;
 mod opening;
+mod pair;
 mod predicting;
 mod result;
 mod runs;
@@ -24,6 +25,7 @@ mod stepping;
 mod stress;
 mod undo;
 
+use highwater_engine::mirror::Site;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
@@ -89,6 +91,10 @@ pub enum Notice {
     ScriptStopped,
     /// A further change has left the gain and the cost as they were.
     SameResult,
+    /// The search does not cover a mirror.
+    MirrorNotCovered,
+    /// Nor tiered storage.
+    TiersNotCovered,
     /// A finding of the explorer is played.
     Finding,
     /// So many commands don't apply to a changed cluster.
@@ -141,6 +147,8 @@ pub struct Store {
     text: Rc<str>,
     overrides: Settings,
     timeline: Timeline,
+    /// The cluster of a pair that the user has selected.
+    selected: Option<Site>,
     /// Which setting was changed last.
     last_set: Option<Setting>,
     /// The same script under the settings before that change.
@@ -259,6 +267,7 @@ impl Store {
             overrides: *opened.timeline.settings(),
             timeline: opened.timeline,
             last_set: None,
+            selected: None,
             compared_with: None,
             shows_before: false,
             result: None,
@@ -311,8 +320,10 @@ impl Store {
     /// Notes what follows from another timeline or branch.
     fn new_run(&mut self) {
         self.run += 1;
+        self.show_selected();
         self.invalid_text = None;
-        (self.outcome, self.outcome_until) = (self.timeline.outcome(), self.timeline.last().now());
+        (self.outcome, self.outcome_until) =
+            (self.timeline.outcome().for_clients(), self.timeline.last().now());
         self.inquiry.is_old = true;
         self.wants_advice = false;
         self.update_history();

@@ -110,7 +110,7 @@ impl Change {
 
 /// While traffic goes on, a group's backlog is no harm. Only what it has skipped stays unprocessed.
 fn compared_outcome(run: &Timeline) -> RunOutcome {
-    let mut outcome = run.outcome();
+    let mut outcome = run.outcome().for_clients();
     if run.is_live() {
         outcome.unprocessed = outcome.skipped;
     }

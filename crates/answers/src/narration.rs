@@ -120,6 +120,14 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
         return opening(&timeline.state_at(0), lang).unwrap_or_default();
     }
     let events = events_between(timeline, from, to);
+    // What happens to a whole cluster says more than the clauses about its nodes.
+    if let Some(event) = events
+        .iter()
+        .rfind(|it| matches!(it.fact, Fact::FailedOver { .. } | Fact::ClusterStopped { .. }))
+    {
+        let Sentence { what, why } = sentence(timeline, event, lang);
+        return format!("{what} {why}");
+    }
     let (clauses, others) = clauses(timeline, from, to);
     // A fault that has no clause is not left out: it gets a sentence of its own.
     let other = others.last().map(|event| sentence(timeline, event, lang).what);
@@ -134,6 +142,18 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
     }
     match tell::headline(&events).filter(|event| event.fact.weight() > Weight::Detail) {
         Some(event) => sentence(timeline, event, lang).what,
+        None if let Some(other) =
+            timeline.pair().map(|_| timeline.showing(timeline.shown().other()))
+            && events_between(&other, from, to)
+                .iter()
+                .any(|it| it.fact.weight() > Weight::Detail) =>
+        {
+            format!(
+                "{}: {}",
+                highwater_phrase::mirror::title(lang, other.shown()),
+                between(&other, from, to, lang)
+            )
+        }
         None => locale.join_clauses(&[Clause::Nothing]),
     }
 }
@@ -143,7 +163,12 @@ pub fn between(timeline: &Timeline, from: usize, to: usize, lang: Lang) -> Strin
 #[must_use]
 pub fn clauses(timeline: &Timeline, from: usize, to: usize) -> (Vec<Clause>, Vec<&Event>) {
     let (before, after) = (timeline.state_at(from), timeline.state_at(to));
-    let events = events_between(timeline, from, to);
+    let mut events = events_between(timeline, from, to);
+    // MirrorMaker's writes are not the producer's.
+    events.retain(|it| {
+        matches!(it.fact, Fact::Broken(_))
+            || it.fact.batch().is_none_or(|id| !after.ledger().is_external(id))
+    });
     let mut step = Step { before: &before, after: &after, events: &events, clauses: Vec::new() };
     let others = step.describe_nodes().iter().filter_map(|it| timeline.event(it.id)).collect();
     step.describe_records();

@@ -1,5 +1,6 @@
 //! The outcome of a run in words.
 
+use highwater_phrase::mirror;
 use highwater_phrase::outcome::duration;
 use highwater_phrase::{Label, Lang, capacity, caption, grouped, result, tradeoffs as words};
 use highwater_protocol::lag::Millis;
@@ -51,6 +52,14 @@ pub fn all_figures(outcome: &RunOutcome, lang: Lang) -> Vec<(String, String)> {
             (capacity::between_zones(lang), capacity::size(bytes.replicated_between_racks))
         }));
     }
+    if let Some(it) = outcome.mirror {
+        all.extend([
+            (mirror::figure_missing(lang), count(it.missing)),
+            (mirror::figure_lag(lang), count(it.lag)),
+            (mirror::figure_duplicated(lang), count(it.duplicated)),
+            (mirror::figure_extra(lang), count(it.extra)),
+        ]);
+    }
     if let Some(lag) = outcome.lag {
         all.extend([
             (words::unprocessed(lang), count(outcome.unprocessed)),
@@ -90,6 +99,8 @@ pub fn reservation(outcome: &RunOutcome) -> Option<Label> {
         _ if outcome.lost > 0 => Some(Label::RecordsInNoLog),
         Completion::EndedEarly => Some(Label::NoVerdictEndedEarly),
         Completion::Deviated => Some(Label::NoVerdictDeviated),
-        Completion::Complete => outcome.ends_without_leader.then_some(Label::NoVerdictOffline),
+        Completion::Complete => (outcome.ends_without_leader
+            || outcome.mirror.is_some_and(|it| it.ends_without_leader))
+        .then_some(Label::NoVerdictOffline),
     }
 }

@@ -5,10 +5,15 @@
 
 mod copies;
 mod history;
+mod outside;
 mod replicas;
 mod subject;
 mod terms;
 
+pub(crate) use outside::of_batch as across_mirror;
+
+use highwater_engine::mirror::Site;
+use highwater_phrase::mirror;
 use std::iter;
 
 use highwater_phrase::fate::{RecordStatement, Term};
@@ -27,19 +32,45 @@ use subject::RecordSubject;
 /// The fate of a batch, by its name or the mark of one of its records; `None` if there is none.
 #[must_use]
 pub fn record(moment: Moment<'_>, name: &str) -> Option<Answer> {
-    let subject = RecordSubject::find(moment, name)?;
-    let lang = moment.lang;
+    let (clusters, lang) = (moment.timeline.clusters_at(moment.position), moment.lang);
+    let source = moment.timeline.showing(Site::Source);
+    let shown = RecordSubject::find(moment, name);
+    // A mark names an offset, at which the other cluster can have another record.
+    let name = &shown.as_ref().map_or(name.to_owned(), RecordSubject::name);
+    let in_source = clusters
+        .pair()
+        .and_then(|_| RecordSubject::find(Moment { timeline: &source, ..moment }, name))
+        .filter(|it| !it.state.config().is_internal(it.partition()));
+    let Some(subject) = shown.as_ref().or(in_source.as_ref()) else {
+        let is_elsewhere =
+            moment.timeline.shown() == Site::Source && clusters.active_site() == Site::Target;
+        return is_elsewhere.then(|| {
+            record(Moment { timeline: &moment.timeline.showing(Site::Target), ..moment }, name)
+        })?;
+    };
     let all = (Term::AllRecords.text(lang).to_owned(), "records".to_owned());
     let others = subject.state.ledger().batches();
     let others = others.filter(|(id, _)| *id != subject.batch || subject.is_a_part());
     let others =
         others.map(|(_, batch)| (record_label(&batch.name), format!("record {}", batch.name)));
-    let history = History::of(&subject);
-    let blocks = vec![
-        Block::Terms(terms::of(&subject, &history)),
-        copies::table(&subject, &history.replicas),
-        Block::Choices(iter::once(all).chain(others).collect()),
-    ];
+    let mut blocks = Vec::from_iter(
+        in_source
+            .as_ref()
+            .zip(clusters.pair())
+            .map(|(subject, pair)| outside::across_mirror(subject, pair)),
+    );
+    if let Some(subject) = &shown {
+        blocks.extend(
+            clusters.pair().map(|_| Block::Heading(mirror::title(lang, moment.timeline.shown()))),
+        );
+        let history = History::of(subject);
+        blocks.extend([
+            Block::Terms(terms::of(subject, &history)),
+            copies::table(subject, &history.replicas),
+        ]);
+        blocks.extend(outside::in_remote_storage(subject));
+    }
+    blocks.push(Block::Choices(iter::once(all).chain(others).collect()));
     let title = subject.titled(cause::ask_record(lang, &subject.name()));
     Some(Answer { title, blocks, ..Answer::default() })
 }

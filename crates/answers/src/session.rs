@@ -4,6 +4,7 @@
 //! as the page shows it, every question about it is answered with just that: never with another run. Nothing here
 //! panics, reads a clock or keeps more than one run, and that under the settings that were compared last.
 
+use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
 use highwater_phrase::{Label, Lang};
@@ -84,10 +85,13 @@ impl Session {
         }
         let (timeline, lang) = self.run.as_mut().ok_or(NO_RUN)?;
         timeline.extend_to(position);
+        let about_target = question.strip_prefix(highwater_wire::answers::ABOUT_TARGET);
+        timeline.show(if about_target.is_some() { Site::Target } else { Site::Source });
+        let question = about_target.unwrap_or(question);
         let moment = Moment { timeline, position: position.min(timeline.len()), lang: *lang };
         let ids = timeline.last().node_ids();
         let asked = Question::parse(question, ids).map_err(|error| error.to_string())?;
-        if asked == Question::Windows {
+        if asked == Question::Windows && timeline.pair().is_none() {
             let found = self.windows.get_or_insert_with(|| danger::windows(timeline));
             return Ok(reply(&danger::tell_windows(moment, found), &found.ranges, ids));
         }
@@ -151,6 +155,16 @@ pub fn answer(moment: Moment<'_>, question: &Question) -> Option<Answer> {
         Question::Table => Some(table::table(moment)),
         Question::Unmet => Some(unmet::unmet(moment)),
         Question::Guards => Some(guards::guards(moment.lang)),
+        Question::Danger | Question::Windows if moment.timeline.pair().is_some() => {
+            let blocks = vec![Block::Text(
+                highwater_phrase::mirror::not_covered(moment.lang).as_str().into(),
+            )];
+            Some(Answer {
+                title: Label::Danger.text(moment.lang).to_owned(),
+                blocks,
+                ..Answer::default()
+            })
+        }
         Question::Danger => Some(danger::danger(moment)),
         Question::Windows => Some(danger::tell_windows(moment, &danger::windows(moment.timeline))),
         Question::CompareSettings(settings) => {

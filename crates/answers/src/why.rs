@@ -31,6 +31,7 @@ pub fn event(moment: Moment<'_>, number: u32) -> Option<Answer> {
     let id = EventId(number);
     let fact = &past.event(id)?.fact;
     let mut blocks = vec![Block::Steps(steps::of(past, id, moment.lang))];
+    blocks.extend(fact.batch().and_then(|batch| crate::record::across_mirror(moment, batch)));
     blocks.extend(fact.batch().map(|batch| ask_record(moment, batch)));
     Some(Answer { title: cause::Title::Event.localize(locale), blocks, ..Answer::default() })
 }

@@ -2,6 +2,7 @@
 
 use clap::Args;
 use highwater_args::{NameParser, SettingFlags, generation};
+use highwater_engine::mirror::Site;
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_protocol::lag::Millis;
@@ -18,6 +19,9 @@ pub(crate) struct ScenarioArgs {
     /// Replication rules; by default the scenario's
     #[arg(long, value_parser = generation())]
     pub(crate) generation: Option<Generation>,
+    /// The cluster of a mirrored pair to describe [default: source]
+    #[arg(long, value_parser = NameParser::new(Site::ALL.map(Site::name), |name| Site::ALL.into_iter().find(|it| it.name() == name)))]
+    cluster: Option<Site>,
     #[command(flatten)]
     settings: SettingFlags,
 }
@@ -25,7 +29,15 @@ pub(crate) struct ScenarioArgs {
 impl ScenarioArgs {
     pub(crate) fn play(&self) -> Result<Timeline, CommandResult> {
         let settings = self.settings.checked().map_err(CommandResult::bad_input)?;
-        source::play(&source::load(&self.source)?, settings.with_generation(self.generation))
+        let mut run =
+            source::play(&source::load(&self.source)?, settings.with_generation(self.generation))?;
+        if self.cluster == Some(Site::Target) && run.pair().is_none() {
+            return Err(CommandResult::bad_input(
+                "`--cluster target` needs a scenario with a `mirror` line".to_owned(),
+            ));
+        }
+        self.cluster.into_iter().for_each(|site| run.show(site));
+        Ok(run)
     }
 }
 

@@ -60,7 +60,7 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     if let Some(hint) = notices::restoring_hint(timeline, lang) {
         let _ = writeln!(text, "{hint}");
     }
-    let result = timeline.outcome();
+    let result = timeline.outcome().for_clients();
     let figures = outcome::all_figures(&result, lang).into_iter();
     let figures: Vec<String> = figures.map(|(name, value)| format!("{name} {value}")).collect();
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));

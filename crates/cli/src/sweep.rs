@@ -64,10 +64,11 @@ pub(crate) fn sweep(args: &SweepArgs) -> Result<CommandResult, CommandResult> {
 }
 
 fn table(rows: &[SweepRow], lang: Lang) -> String {
-    let first = rows.first().map(|row| row.outcome).unwrap_or_default();
+    let first = rows.first().map(|row| row.outcome.for_clients()).unwrap_or_default();
     let names = all_figures(&first, lang).into_iter().map(|(name, _)| name);
     let mut lines = vec![POSITION_NAMES.map(str::to_owned).into_iter().chain(names).collect()];
     for SweepRow { at, outcome, .. } in rows {
+        let outcome = &outcome.for_clients();
         let values = all_figures(outcome, lang).into_iter().map(|(_, value)| value);
         let remarks = remarks(outcome).map(|label| label.text(lang).to_owned());
         lines.push(position_cells(*at).into_iter().chain(values).chain(remarks).collect());

@@ -59,6 +59,7 @@ impl Cluster {
                 None => elected.is_some(),
             };
             has_current_log
+                && !self.reads_await_remote_storage(partition)
                 && !self.network.frozen.contains(broker.id)
                 && (consumer.is_none() || !self.is_cut(broker.node(), Node::Consumer))
         })

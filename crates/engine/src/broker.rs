@@ -14,6 +14,7 @@ mod roles;
 mod segments;
 mod state;
 mod throttle;
+mod tiers;
 mod waiting;
 mod watermark;
 
@@ -73,6 +74,15 @@ impl Broker {
             (Node::Broker(from), Message::LogBoundsAnswer(partition, result)) => {
                 self.on_log_bounds(from, partition, result, turn);
             }
+            (from, Message::LocalStart { partition, skips_uploaded }) => {
+                self.send_local_start(from, partition, skips_uploaded, turn)
+            }
+            (
+                Node::Broker(from),
+                Message::LocalStartAnswer { partition, leader_epoch, start, bytes },
+            ) if leader_epoch == self.leader_epoch(partition) => {
+                self.restart_log(from, partition, start, bytes, turn)
+            }
             (_, Message::Produce { batch, attempt }) => self.on_produce(batch, attempt, turn),
             (client, Message::AskMetadata) => {
                 turn.send(client, Message::Metadata(self.image.clone()));
@@ -98,6 +108,10 @@ impl Broker {
                 self.remind(turn.now + interval, timer, turn);
             }
             BrokerTimer::Retention => self.delete_old_records(turn),
+            BrokerTimer::RemoteLog => {
+                self.run_remote_log_task(turn);
+                self.schedule_remote_log_task(turn);
+            }
             BrokerTimer::Cleaner => self.clean_logs(turn),
             BrokerTimer::Flush => self.flush_by_time(turn),
             BrokerTimer::ParkedExpiry(follower) => self.expire_parked(follower, turn),

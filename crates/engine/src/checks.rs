@@ -205,7 +205,7 @@ impl Checks {
         let log = &view.replica(leader, partition)?.log;
         let (offset, _) = consumer.read.iter().find(|(offset, entry)| {
             let kept = log.entry(*offset);
-            let is_deleted = *offset < log.start() || log.has_gap(*offset);
+            let is_deleted = *offset < log.retention_start() || log.has_gap(*offset);
             !is_deleted && kept.is_none_or(|kept| kept.record != entry.record)
         })?;
         let is_known = |other: &Verdict| match other {
@@ -330,7 +330,12 @@ fn check_batch(leader: BrokerId, id: BatchId, view: Watched<'_>) -> Option<Verdi
     // A log that has diverged can lack the start of a batch and have its end.
     let (missing, last) = ((0..batch.count).find(is_missing)?, (0..batch.count).rfind(is_missing)?);
     let record = RecordId(batch.first.0 + missing);
-    let holds = |broker: &BrokerId| view.holds(*broker, partition, append, record);
+    let holds = |broker: &BrokerId| {
+        view.holds(*broker, partition, append, record)
+            && view
+                .replica(*broker, partition)
+                .is_some_and(|it| !it.log.is_remote(append.first.plus(last)))
+    };
     let last_copies: BrokerSet =
         view.brokers.iter().map(|broker| broker.id).filter(holds).collect();
     Some(Verdict::AckedRecordLost(Loss {

@@ -24,6 +24,7 @@ use crate::config::PartitionId;
 use crate::consumer::StartAt;
 use crate::host::HostAction;
 use crate::idempotence::Idempotence;
+use crate::mirror::Site;
 use crate::traffic::{Partitioning, Traffic, TrafficPlan};
 use crate::transactions::TransactionEnd;
 
@@ -221,6 +222,33 @@ pub enum Command {
     /// Create a topic that the run has room for, which is named by its first partition.
     #[doc(hidden)]
     CreateTopic { topic: PartitionId, partitions: u32, replication_factor: u8 },
+    /// Make remote storage unreachable.
+    #[doc(hidden)]
+    StopRemoteStorage,
+    /// End that outage.
+    #[doc(hidden)]
+    StartRemoteStorage,
+    /// A command for a [pair](crate::pair), which a single cluster refuses.
+    #[doc(hidden)]
+    Pair(PairCommand),
+    /// A command for the target of a pair.
+    #[doc(hidden)]
+    OnTarget(Box<Command>),
+}
+
+/// A command for both clusters of a pair, or for MirrorMaker between them.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum PairCommand {
+    StopMirror(Stop),
+    StartMirror,
+    CutMirror(Site),
+    HealMirror(Site),
+    /// Stop every broker and controller of a cluster.
+    StopCluster(Site, Stop),
+    StartCluster(Site),
+    /// Move the producer and the group to the target.
+    FailOver,
 }
 
 impl From<TrafficPlan> for Command {
@@ -361,6 +389,21 @@ pub enum Refusal {
     /// The logs take all of a disk, so only a larger one helps.
     #[doc(hidden)]
     DiskTooSmall(BrokerId),
+    /// No topic has `remote.storage.enable`.
+    #[doc(hidden)]
+    NoRemoteStorage,
+    /// The cluster has no mirror.
+    #[doc(hidden)]
+    NoMirror,
+    /// Remote storage, MirrorMaker or a whole cluster is in that state already.
+    #[doc(hidden)]
+    Unchanged,
+    /// The clients have failed over, and failback is not modelled.
+    #[doc(hidden)]
+    FailedOver,
+    /// It is not modelled in a pair.
+    #[doc(hidden)]
+    NotWithMirror,
 }
 
 impl Node {

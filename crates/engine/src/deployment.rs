@@ -1,6 +1,8 @@
 //! How a cluster is deployed: its release, node ids, racks, process roles, log directories and broker settings. It also
 //! has the settings of topics and clients that the released [`ClusterConfig`] has no field for.
 
+use highwater_protocol::PartitionId;
+use highwater_protocol::tiers::Tiering;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -23,6 +25,7 @@ use crate::application::GroupName;
 use crate::capacity::Capacity;
 use crate::command::Node;
 use crate::config::ClusterConfig;
+use crate::mirror::MirrorConfig;
 use crate::table::Rare;
 
 /// The most log directories of a broker.
@@ -79,6 +82,12 @@ pub struct Deployment {
     /// Whether a topic may start without partitions, to be created during the run.
     #[doc(hidden)]
     pub creates_topics: Rare<bool>,
+    /// The topics with settings for tiered storage.
+    #[doc(hidden)]
+    pub tiering: Rare<BTreeMap<Rc<str>, Tiering>>,
+    /// The mirror that is deployed beside it. Only [`crate::pair`] reads it.
+    #[doc(hidden)]
+    pub mirror: Rare<Option<MirrorConfig>>,
     /// The brokers that were added during the run, with their racks.
     pub(crate) added: Rare<BTreeMap<BrokerId, Option<RackId>>>,
 }
@@ -118,6 +127,12 @@ pub struct BrokerSettings {
     pub segment_delete_delay: Rare<Option<Millis>>,
     /// How much a follower fetches at once.
     pub fetch_sizes: Rare<FetchSizes>,
+    /// `log.initial.task.delay.ms`
+    pub initial_task_delay: Rare<Option<Millis>>,
+    /// `remote.log.manager.task.interval.ms`
+    pub remote_log_task_interval: Rare<Option<Millis>>,
+    /// `follower.fetch.last.tiered.offset.enable`
+    pub fetches_last_tiered_offset: Rare<bool>,
 }
 
 /// Timeouts of the producer, each where it is set.
@@ -160,6 +175,9 @@ impl Default for Deployment {
                 retention_check_interval: Rare::default(),
                 segment_delete_delay: Rare::default(),
                 fetch_sizes: Rare::default(),
+                initial_task_delay: Rare::default(),
+                remote_log_task_interval: Rare::default(),
+                fetches_last_tiered_offset: Rare::default(),
             },
             controller_racks: Rare::default(),
             rack_delay: Rare::default(),
@@ -169,6 +187,8 @@ impl Default for Deployment {
             capacity: Rare::default(),
             creates_topics: Rare::default(),
             added: Rare::default(),
+            tiering: Rare::default(),
+            mirror: Rare::default(),
             producer_timeouts: ProducerTimeouts::default(),
         }
     }
@@ -179,6 +199,21 @@ impl Deployment {
     #[must_use]
     pub fn inherits_min_isr(&self, topic: &str, min_insync_replicas: u8) -> bool {
         min_insync_replicas == self.min_insync_replicas && self.inheriting_topics.contains(topic)
+    }
+
+    /// Whether a topic has `remote.storage.enable`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_tiered_topics(&self) -> bool {
+        self.tiering.0.values().any(|it| it.is_enabled)
+    }
+
+    pub(crate) fn tiering_of(
+        &self,
+        config: &ClusterConfig,
+        partition: PartitionId,
+    ) -> Option<Tiering> {
+        self.tiering.0.get(&config.partition(partition)?.0.name).copied().filter(|it| it.is_enabled)
     }
 
     /// `max.poll.records` of a group.

@@ -103,6 +103,8 @@ pub(crate) enum BrokerTimer {
     Flush,
     /// It gives up waiting for the controller.
     GiveUp(BrokerTimeout),
+    /// It uploads and deletes remote segments.
+    RemoteLog,
 }
 
 /// What a client does at a time.

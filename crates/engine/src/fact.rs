@@ -49,6 +49,10 @@ mod limits;
 mod restored;
 #[macro_use]
 mod capacity;
+#[macro_use]
+mod tiers;
+#[macro_use]
+mod mirror;
 mod category;
 mod history;
 mod rule;
@@ -75,6 +79,7 @@ use crate::consumer::LogEdge;
 use crate::host::HostAction;
 use crate::idempotence::Idempotence;
 use crate::ids::BatchId;
+use crate::mirror::Site;
 use crate::verdict::Verdict;
 use Weight::{Detail, Landmark, Meaningful};
 use value::{Field, called};
@@ -212,7 +217,7 @@ macro_rules! facts {
 }
 
 // The digests of released runs depend on this order, so a new fact goes last.
-clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity facts;);
+clients!(replication control brokers promises quorum group voters producer hosts applications limits restored capacity tiers mirror facts;);
 
 impl Fact {
     /// Whether its ids are those of controllers, which the brokers' `node.id` don't apply to.

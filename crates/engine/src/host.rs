@@ -11,6 +11,7 @@ use highwater_protocol::{BrokerId, PartitionId};
 use crate::capacity::{Limit, LimitValue, LogBytes, Storage, Usage};
 use crate::config::ClusterConfig;
 use crate::deployment::Deployment;
+use crate::remote_storage::RemoteStorage;
 use crate::table::{Rare, SmallMap, SmallSet};
 
 /// Something that is done to a broker's machine.
@@ -88,6 +89,7 @@ pub struct Hosts {
     /// The `client.rack` in the fetches of the consumer without a group.
     pub(crate) client_rack: Option<RackId>,
     pub(crate) storage: Rare<Storage>,
+    pub(crate) remote: Rare<RemoteStorage>,
 }
 
 impl Hosts {
@@ -207,9 +209,17 @@ impl Hosts {
     pub(crate) fn retains_bytes(&self, config: &ClusterConfig, partition: PartitionId) -> bool {
         let Some((topic, _)) = config.partition(partition) else { return false };
         let counted = topic.retention.0;
+        let tiering = self.deployment.tiering_of(config, partition);
         let has_limit = counted.time.is_some()
+            || tiering.is_some()
             || self.deployment.capacity.0.topic(config, partition).retention.is_some();
-        has_limit && counted.size.or(counted.segment).is_none() && !counted.policy.compacts()
+        has_limit
+            && counted
+                .size
+                .or(counted.segment)
+                .or(tiering.and_then(|it| it.local_records))
+                .is_none()
+            && !counted.policy.compacts()
     }
 
     pub(crate) fn logs_in(

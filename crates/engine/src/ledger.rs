@@ -2,6 +2,7 @@
 //!
 //! The ledger never looks into a replica; it notes what was sent, answered and removed.
 
+mod external;
 mod measures;
 
 use std::collections::BTreeMap;
@@ -23,6 +24,7 @@ use crate::table::{Rare, SmallMap};
 use crate::transactions::{EndedBy, TransactionLog, TransactionPart};
 
 pub use crate::ids::BatchId;
+use external::ExternalWrites;
 
 /// The most records that one batch may have.
 pub const BATCH_RECORDS_MAX: u32 = 1_000;
@@ -112,7 +114,7 @@ impl Batch {
             [entry] => {
                 log.has_gap(offset) && self.acked_append.is_some_and(|it| it.epoch == entry.epoch)
             }
-            _ if log.start() <= offset => false,
+            _ if log.retention_start() <= offset => false,
             // Only its first records may be committed. Then a verdict or the log has the rest.
             _ => {
                 self.committed_at.is_some()
@@ -161,6 +163,7 @@ pub struct Ledger {
     pub(crate) deleted_logs: Rare<Vec<(BrokerId, PartitionId, Millis)>>,
     pub(crate) sizes: Rare<Sizes>,
     pub(crate) clock: Rare<Clock>,
+    pub(crate) external: Rare<ExternalWrites>,
 }
 
 impl Ledger {

@@ -89,15 +89,20 @@ pub mod image;
 pub mod ledger;
 mod losses;
 pub mod metrics;
+#[doc(hidden)]
+pub mod mirror;
 pub mod network;
 #[doc(hidden)]
 pub mod obstacle;
+#[doc(hidden)]
+pub mod pair;
 mod pool;
 pub mod processing;
 pub mod publishing;
 mod quiet;
 pub mod quorum;
 pub mod reconcile;
+mod remote_storage;
 mod settled;
 mod sizes;
 mod stable;

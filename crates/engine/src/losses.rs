@@ -72,7 +72,10 @@ impl Cluster {
     }
 
     /// The leader's log, or every replica's while there is no leader.
-    fn deciding_logs(&self, partition: PartitionId) -> impl Iterator<Item = &ReplicaLog> {
+    pub(crate) fn deciding_logs(
+        &self,
+        partition: PartitionId,
+    ) -> impl Iterator<Item = &ReplicaLog> {
         let leader = self.acting_leader(partition);
         let brokers = if leader.is_some() { &[] } else { self.brokers() };
         let replicas = brokers.iter().filter_map(move |broker| broker.replica(partition));

@@ -1,5 +1,6 @@
 //! The network: messages under way, links that are cut, and who takes connections. It decides nothing.
 
+use highwater_protocol::tiers::FollowerStart;
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
@@ -166,6 +167,17 @@ pub enum Message {
     /// The leader's answers, with those epochs. The follower ignores one for an epoch that has ended.
     #[doc(hidden)]
     FencedEpochEndsAnswer(Vec<(EpochAnswer, Option<LeaderEpoch>)>),
+    /// A follower of a tiered partition requests the offset to start at.
+    #[doc(hidden)]
+    LocalStart { partition: PartitionId, skips_uploaded: bool },
+    /// That offset, and how many bytes of the record there are skipped as well.
+    #[doc(hidden)]
+    LocalStartAnswer {
+        partition: PartitionId,
+        leader_epoch: Option<LeaderEpoch>,
+        start: FollowerStart,
+        bytes: u64,
+    },
 }
 
 /// Brokers that find no active controller, whatever their own link to it. It follows from the quorum's state, so a digest
@@ -243,9 +255,14 @@ impl Network {
     pub(crate) fn is_answering(&self, from: BrokerId, to: BrokerId) -> bool {
         let (from, to) = (Node::Broker(from), Node::Broker(to));
         self.in_flight.values().any(|message| {
-            let is_marker =
-                matches!(message.message, Message::Produce { .. } | Message::ProduceAnswer { .. });
-            (message.from, message.to) == (from, to) && !is_marker
+            let is_beside_fetches = matches!(
+                message.message,
+                Message::Produce { .. }
+                    | Message::ProduceAnswer { .. }
+                    | Message::LocalStart { .. }
+                    | Message::LocalStartAnswer { .. }
+            );
+            (message.from, message.to) == (from, to) && !is_beside_fetches
         })
     }
 

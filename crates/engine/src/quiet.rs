@@ -55,6 +55,7 @@ impl Cluster {
                 | BrokerTimer::Checkpoint
                 | BrokerTimer::Retention
                 | BrokerTimer::Cleaner
+                | BrokerTimer::RemoteLog
                 | BrokerTimer::Flush
                 | BrokerTimer::GiveUp(_)
                 | BrokerTimer::ParkedExpiry(_)
@@ -160,7 +161,9 @@ impl Cluster {
                 let known = leadership.remote(*id).and_then(|remote| remote.log_end);
                 return !member || known == Some(replica.log.end()) || self.is_frozen();
             }
-            !member && self.is_falling_behind(*id, partition)
+            !member
+                && (self.is_falling_behind(*id, partition)
+                    || self.awaits_remote_storage(*id, partition))
                 || self.follower_is_settled(home, follower, partition, member)
         })
     }

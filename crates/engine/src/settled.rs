@@ -61,7 +61,7 @@ impl Cluster {
         is_member: bool,
     ) -> bool {
         let Some(follower) = self.broker(id).filter(|_| id != leader.id) else { return true };
-        if !self.will_run(id, partition) {
+        if !self.will_run(id, partition) || self.awaits_remote_storage(id, partition) {
             !is_member
         } else if self.is_falling_behind(id, partition) {
             !is_member && !self.is_rebuilding()

@@ -115,6 +115,7 @@ impl Cluster {
         };
         cluster.fill_logs();
         cluster.take_roles(&image);
+        cluster.tier_preloads();
         cluster.park_fetches();
         cluster.seat_voters();
         cluster.seat_group();

@@ -91,6 +91,8 @@ pub struct TrafficState {
     pub records: u32,
     /// Whether it ended because the run has no room for more records.
     pub is_full: bool,
+    /// How many records the application wrote elsewhere before. Names continue after them.
+    pub(crate) earlier: Rare<u32>,
 }
 
 impl TrafficState {

@@ -89,6 +89,10 @@ fn seen(event: &Event, after: &Cluster) -> Option<(BeatKind, Option<Travel>)> {
 
 /// The message that is animated for an event, if there is one.
 pub(crate) fn message(fact: &Fact, after: &Cluster) -> Option<Travel> {
+    // MirrorMaker is not a node of the picture.
+    if fact.batch().is_some_and(|id| after.ledger().is_external(id)) {
+        return None;
+    }
     let leader = |id: PartitionId| after.registration(id)?.leader.map(Node::Broker);
     let travel = |from, to, id: PartitionId, freight| {
         (from != to).then_some(Travel { from, to, partition: id.0, freight })

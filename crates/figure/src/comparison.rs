@@ -37,6 +37,9 @@ impl Comparison {
         // An outage that never ends must count alike in both.
         before.extend_until(now.last().now());
         now.extend_until(before.last().now());
+        let site = highwater_playground::pair::differing_site(&before, &now);
+        before.show(site);
+        now.show(site);
         let change = Rc::new(Change::new(&before, &now));
         let result = Rc::new(RunResult::of_change(&before, &now, Rc::clone(&change))?);
 

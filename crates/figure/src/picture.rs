@@ -18,6 +18,7 @@ impl Take {
         let recent: Vec<_> =
             (before + 1..=position).flat_map(|at| timeline.events_at(at)).collect();
         SceneSnapshot::of(&timeline.state_at(position), &recent)
+            .in_pair(&timeline.clusters_at(position), timeline.shown())
     }
 
     /// The diagram of a snapshot, with the nodes and offsets that the whole run is about.

@@ -63,7 +63,7 @@ pub(crate) enum ShotText {
 impl Take {
     /// Plays a script; `None` for a scenario that was put together by hand and does not fit.
     pub(crate) fn play(scenario: &Rc<Scenario>, settings: Settings) -> Option<Take> {
-        Timeline::run(Rc::clone(scenario), settings).ok().map(Take::of)
+        Timeline::run(Rc::clone(scenario), settings).ok().map(Timeline::for_display).map(Take::of)
     }
 
     pub(crate) fn of(timeline: Timeline) -> Take {

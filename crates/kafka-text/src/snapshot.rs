@@ -176,6 +176,9 @@ pub struct Offsets {
     pub timestamp: u64,
     pub earliest: ByPartition<u64>,
     pub latest: ByPartition<u64>,
+    /// The first offsets on its disks, if its release has tiered storage.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub earliest_local: Option<ByPartition<u64>>,
 }
 
 impl Broker {

@@ -88,11 +88,17 @@ fn what_real_clusters_printed_is_read() {
         };
         let topics =
             parse_description(described).unwrap_or_else(|error| panic!("{path:?}: {error}"));
-        let [topic] = &topics[..] else { panic!("{path:?}: {topics:?}") };
-        let count = described.lines().count() - 1;
-        assert!(described.starts_with(&format!("  Topic: {}\t", topic.name)), "{path:?}");
-        assert_eq!(topic.partitions.len(), count, "{path:?}");
-        assert!(topic.partitions.iter().all(|partition| partition.elr.is_some()), "{path:?}");
+        // A pair has a topic in each cluster.
+        let texts = Vec::from_iter(described.split("  Topic: ").skip(1));
+        assert!(
+            described.starts_with("  Topic: ") && topics.len() == texts.len(),
+            "{path:?}: {topics:?}"
+        );
+        for (topic, text) in topics.iter().zip(texts) {
+            assert!(text.starts_with(&format!("{}\t", topic.name)), "{path:?}");
+            assert_eq!(topic.partitions.len(), text.lines().count() - 1, "{path:?}");
+            assert!(topic.partitions.iter().all(|partition| partition.elr.is_some()), "{path:?}");
+        }
         read += 1;
     }
     assert!(40 <= read, "{read} texts");

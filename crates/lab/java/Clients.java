@@ -81,6 +81,8 @@ public final class Clients {
         switch (words[0]) {
             case "tool":
                 return tool(words[1], Arrays.copyOfRange(words, 2, words.length));
+            case "dump":
+                return Copies.dump(words);
             case "nodes":
                 return admin().describeCluster().nodes().get().stream()
                     .map(node -> String.valueOf(node.id())).sorted().collect(Collectors.joining(","));
@@ -274,9 +276,9 @@ public final class Clients {
         return "";
     }
 
-    /** offset TOPIC PARTITION earliest|stable|latest. */
+    /** offset TOPIC PARTITION earliest|tiered|stable|latest. */
     private String offset(TopicPartition partition, String which) throws Exception {
-        OffsetSpec spec = which.equals("earliest") ? OffsetSpec.earliest() : OffsetSpec.latest();
+        OffsetSpec spec = which.equals("earliest") ? OffsetSpec.earliest() : which.equals("tiered") ? OffsetSpec.latestTiered() : OffsetSpec.latest();
         ListOffsetsOptions options =
             new ListOffsetsOptions(which.equals("latest") ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED);
         return String.valueOf(

@@ -114,6 +114,10 @@ final class Producers {
                 }
                 try {
                     producer.send(record, (where, error) -> hear(name, error));
+                    // The smallest batch still has room for two short records.
+                    if (words[5].contains("batch.size=1,")) {
+                        producer.flush();
+                    }
                 } catch (Exception error) {
                     hear(name, error);
                 }

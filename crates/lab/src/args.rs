@@ -42,6 +42,9 @@ pub(crate) struct DiffArgs {
     /// Seed of the first scenario; the following ones count up from it
     #[arg(long, value_name = "N", default_value_t = 0)]
     pub(crate) seed: u64,
+    /// Generate scenarios with MirrorMaker 2 and a second cluster
+    #[arg(long)]
+    pub(crate) mirror: bool,
     /// Start new scenarios for this long
     #[arg(long, value_name = "N", default_value_t = 30, value_parser = value_parser!(u32).range(1..))]
     pub(crate) minutes: u32,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::Duration;
@@ -37,6 +37,7 @@ const SHUTDOWN_LIMIT: Duration = Duration::from_secs(30);
 /// The processes and what they write.
 pub(crate) struct RealCluster {
     plan: ClusterPlan,
+    pub(crate) target: Option<crate::target::Target>,
     processes: BTreeMap<Machine, Child>,
     disks: BTreeMap<BrokerId, LogDirectory>,
     slow: BTreeMap<BrokerId, SlowMachine>,
@@ -59,8 +60,10 @@ impl RealCluster {
         let machines = keepers.iter().copied().chain([Machine::Clients]);
         let machines = machines.chain(plan.separates_consumer.then_some(Machine::Consumer));
         let machines = machines.chain(members.map(Machine::Member));
+        let machines = machines.chain(plan.deployment.mirror.0.map(|_| Machine::Mirror));
         network::build(machines.chain(brokers.iter().copied().map(Machine::Broker)))?;
         files::create_log_dirs(&plan)?;
+        crate::tiers::set_reachable(true)?;
         let dirs =
             |broker| (1..=plan.deployment.log_dirs).map(move |dir| files::log_dir(broker, dir));
         let disk = |broker| (broker, LogDirectory::at(dirs(broker).collect()));
@@ -71,11 +74,12 @@ impl RealCluster {
             stopping: BTreeSet::new(),
             starts: BTreeMap::new(),
             known: Default::default(),
+            target: None,
             plan,
         };
         files::write_settings(&cluster.plan)?;
         let start_clients = |machine| {
-            let java = cluster.java(machine, &cluster.plan.jars.clients);
+            let java = cluster.plan.java(machine, &cluster.plan.jars.clients);
             Clients::start(java, files::printed(machine)?, &cluster.addresses())
         };
         let mut clients = start_clients(Machine::Clients)?;
@@ -147,41 +151,8 @@ impl RealCluster {
         &self.plan.deployment.node_ids
     }
 
-    fn java(&self, machine: Machine, jars: &Path) -> Command {
-        let mut java = machine.command("java");
-        java.args([
-            "-Xmx320m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            // Its file in /tmp is named by a process id, which other rooms have as well.
-            "-XX:-UsePerfData",
-            "-Dzookeeper.preAllocSize=64",
-            // The cluster's network has no DNS server, and each reverse lookup would wait five seconds for one.
-            "-Djdk.net.hosts.file=/etc/hosts",
-            // The JVM's own warnings would be mixed with the clients' replies.
-            "-Xlog:disable",
-            // Avoids full collections and compilation of code that only runs at start-up.
-            "-XX:MetaspaceSize=128m",
-            "-XX:CompileThresholdScaling=5",
-        ])
-        .arg(class_archive::option(jars, &self.plan.release, machine))
-        .arg(format!("-Dlog4j2.configurationFile={FOLDER}/log4j2.xml"))
-        .arg(format!("-Dlog4j.configuration=file:{FOLDER}/log4j.properties"))
-        .arg("-cp")
-        .arg(format!("{}/*:{}", jars.display(), self.plan.jars.classes.display()));
-        java
-    }
-
-    fn launch(&mut self, machine: Machine) -> LabResult<()> {
-        let is_zookeeper = machine == Machine::Keeper && self.plan.keeper == Keeper::ZooKeeper;
-        let program = if is_zookeeper {
-            "org.apache.zookeeper.server.quorum.QuorumPeerMain"
-        } else {
-            "kafka.Kafka"
-        };
-        let mut java = self.java(machine, &self.plan.jars.brokers);
-        java.arg(program).arg(format!("{FOLDER}/{}", files::properties_of(machine)));
-        self.begin(machine, java)
+    pub(crate) fn launch(&mut self, machine: Machine) -> LabResult<()> {
+        self.begin(machine, self.plan.server(machine))
     }
 
     /// Starts a consumer of the group.
@@ -190,7 +161,7 @@ impl RealCluster {
         let start = self.starts.entry(id).or_default();
         *start += 1;
         let words = plan.words(id, *start, &self.addresses());
-        let mut java = self.java(Machine::Member(id), &self.plan.jars.clients);
+        let mut java = self.plan.java(Machine::Member(id), &self.plan.jars.clients);
         java.arg("Member").args(words);
         self.begin(Machine::Member(id), java)
     }
@@ -321,7 +292,7 @@ impl RealCluster {
         &mut self.plan.controllers
     }
 
-    fn end(&mut self, machine: Machine, how: Stop) -> LabResult<()> {
+    pub(crate) fn end(&mut self, machine: Machine, how: Stop) -> LabResult<()> {
         let Some(process) = self.processes.get_mut(&machine) else { return Ok(()) };
         match how {
             Stop::Clean => run("kill", &["-TERM", &process.id().to_string()])?,
@@ -360,6 +331,7 @@ impl RealCluster {
     pub(crate) fn write_to_zookeeper(&self, path: &str, data: &str) -> LabResult<()> {
         let server = format!("{}:2181", Machine::Keeper.address());
         let output = self
+            .plan
             .java(Machine::Clients, &self.plan.jars.brokers)
             .args(["org.apache.zookeeper.ZooKeeperMain", "-server", &server, "create", path, data])
             .stdin(Stdio::null())

@@ -167,8 +167,14 @@ fn comparable(line: &str) -> String {
 }
 
 /// Configurations that only the lab gives a topic.
-const OF_THE_LAB: [&str; 3] =
-    ["follower.replication.throttled.replicas", "internal.segment.bytes", "message.timestamp.type"];
+const OF_THE_LAB: [&str; 6] = [
+    "local.retention.bytes",
+    "local.retention.ms",
+    "remote.storage.enable",
+    "follower.replication.throttled.replicas",
+    "internal.segment.bytes",
+    "message.timestamp.type",
+];
 
 #[cfg(test)]
 mod tests {

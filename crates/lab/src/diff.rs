@@ -16,7 +16,6 @@ use std::sync::mpsc;
 use std::time::{Duration, Instant};
 use std::{fs, thread};
 
-use highwater_protocol::KafkaVersion;
 use highwater_scenario::model::Scenario;
 
 use self::case::Case;
@@ -26,28 +25,34 @@ use crate::args::DiffArgs;
 use crate::crowd::UNPLAYABLE;
 use crate::failure::{LabFailure, LabResult};
 use crate::releases::Release;
-use crate::{jars, room, source};
+use crate::{jars, plans, room, source};
 
 /// Compares scenarios until the time is up, and returns the exit code.
 pub(crate) fn run(args: &DiffArgs, cache: &Path, recordings: &Path) -> LabResult<u8> {
     let files = args.files.iter().map(|file| read(file)).collect::<LabResult<Vec<_>>>()?;
     room::check_machine()?;
-    let mut versions: Vec<_> = files.iter().map(|(_, kafka)| *kafka).collect();
-    if files.is_empty() {
-        versions.extend(generate::versions());
+    if files.is_empty() && !args.mirror {
+        for kafka in generate::versions() {
+            jars::prepare(&Release::of(kafka), cache)?;
+        }
     }
-    for kafka in versions {
-        jars::prepare(&Release::of(kafka), cache)?;
+    for case in
+        files.iter().cloned().chain(args.mirror.then(|| generate::pair::generate(args.seed)))
+    {
+        let Prediction { scenario, .. } =
+            Prediction::of_valid_steps(case).map_err(|it| LabFailure::new(it.reason))?;
+        plans::jars_for(&scenario, &Release::of(scenario.kafka()), cache)?;
     }
     let end = Instant::now() + Duration::from_secs(60 * u64::from(args.minutes));
     let started = AtomicUsize::new(0);
+    let generate = if args.mirror { generate::pair::generate } else { generate::generate };
     let next = || {
         let index = started.fetch_add(1, Ordering::Relaxed);
         if !files.is_empty() {
-            return files.get(index).map(|(case, _)| case.clone());
+            return files.get(index).cloned();
         }
         (Instant::now() < end && args.count.is_none_or(|count| index < count))
-            .then(|| generate::generate(args.seed.wrapping_add(index as u64)))
+            .then(|| generate(args.seed.wrapping_add(index as u64)))
     };
     let (sender, results) = mpsc::channel();
     thread::scope(|scope| {
@@ -76,13 +81,12 @@ pub(crate) fn run(args: &DiffArgs, cache: &Path, recordings: &Path) -> LabResult
 }
 
 /// Reads a saved case, all of whose steps must be valid.
-fn read(file: &Path) -> LabResult<(Case, KafkaVersion)> {
+fn read(file: &Path) -> LabResult<Case> {
     let name = file.display();
     let text = source::read(file)?;
-    let scenario = Scenario::parse(&text)
-        .map_err(|errors| LabFailure::new(format!("{name}:{}", errors[0])))?;
+    Scenario::parse(&text).map_err(|errors| LabFailure::new(format!("{name}:{}", errors[0])))?;
     let case = Case::read(&text);
-    Prediction::of(&case).map(|_| (case, scenario.kafka())).map_err(|rejected| {
+    Prediction::of(&case).map(|_| case).map_err(|rejected| {
         LabFailure::new(format!("{name}: paragraph {}: {}", rejected.step + 1, rejected.reason))
     })
 }

@@ -1,5 +1,7 @@
 //! What the engine says of a scenario, in the words of a recording.
 
+use highwater_engine::mirror::Site;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use highwater_engine::Cluster;
@@ -19,6 +21,7 @@ pub use crate::compat::{play, second_side, witness};
 use crate::names::names_of;
 use crate::plans;
 use crate::segments::MARKER;
+use crate::tiers;
 use crate::witness::{self, Occasion, Witness, is_internal, log, state_line};
 
 /// How long a cluster gets at the end of a script to finish what is under way.
@@ -61,7 +64,15 @@ pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result
     let overrides = Settings::of_kafka(kafka);
     let timeline = Timeline::run_strict(Rc::new(settled(scenario)), overrides)
         .map_err(|error| error.to_string())?;
-    let last = timeline.last();
+    let mut witness = record_cluster(scenario, &timeline);
+    if let Some(target) = crate::target::of(scenario) {
+        witness.add_target(record_cluster(&target, &timeline.showing(Site::Target)));
+    }
+    Ok(witness)
+}
+
+fn record_cluster(scenario: &Scenario, timeline: &Timeline) -> Witness {
+    let (last, kafka) = (timeline.last(), timeline.last().kafka());
     let partitions: Vec<(PartitionId, String)> =
         last.partitions().map(|id| (id, scenario.partition_name(id))).collect();
     let mut witness = Witness {
@@ -102,16 +113,17 @@ pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result
         let read = own.filter(|(id, _)| topic(*id) == topic(group.topic));
         let offset = |id| last.committed(id).map(|at| u64::from(at.0));
         let committed = read.map(|(id, name)| (name.as_str(), offset(*id)));
-        witness.group = witness::group(committed, done(last));
+        witness.group = witness::group(committed, done_in(timeline).into_iter());
     }
-    witness.describe = if last.kafka().uses_zookeeper() {
-        Vec::new()
-    } else {
-        let text = highwater_kafka_text::describe(last);
-        let lines = text.lines().filter(|line| !line.contains("Topic: __"));
-        lines.map(str::to_owned).collect()
-    };
-    Ok(witness)
+    witness.describe =
+        if kafka.uses_zookeeper() || !last.brokers().iter().any(|it| it.has_process()) {
+            Vec::new()
+        } else {
+            let text = highwater_kafka_text::describe(last);
+            let lines = text.lines().filter(|line| !line.contains("Topic: __"));
+            lines.map(str::to_owned).collect()
+        };
+    witness
 }
 
 /// The states between the records of one step. ZooKeeper has each of them, when a reassignment ends or is replaced.
@@ -161,12 +173,18 @@ fn settled(scenario: &Scenario) -> Scenario {
 }
 
 fn logs(cluster: &Cluster, partition: PartitionId, name: &str) -> Vec<(String, String)> {
-    let mut logs = Vec::new();
+    let remote = cluster
+        .remote_segments(partition)
+        .flat_map(|it| it.entries.iter().zip(u64::from(it.base.0)..));
+    let mut logs = Vec::from_iter(tiers::recorded(
+        name,
+        remote.map(|(it, offset)| (it.epoch.0, offset, name_of(cluster, it.record))).collect(),
+    ));
     for broker in cluster.brokers() {
         let Some(replica) = broker.replica(partition) else { continue };
         let id = cluster.node_ids().get(broker.id);
         let has_epochs = cluster.kafka().has_epoch_cache();
-        let entries = replica.log.entries().iter();
+        let entries = replica.log.range(replica.log.local_start(), replica.log.end()).iter();
         // Compaction leaves gaps.
         let records = entries
             .filter(|entry| entry.record != RecordId::GAP)
@@ -214,7 +232,7 @@ fn heard(cluster: &Cluster) -> Vec<(String, String)> {
     let mut heard: Vec<(String, String)> = cluster
         .ledger()
         .batches()
-        .filter(|(_, batch)| is_produced(cluster, batch))
+        .filter(|(id, batch)| is_produced(cluster, batch) && !cluster.ledger().is_external(*id))
         .map(|(_, batch)| {
             let told = match batch.outcome {
                 ProduceOutcome::Pending => "pending".to_owned(),
@@ -228,4 +246,18 @@ fn heard(cluster: &Cluster) -> Vec<(String, String)> {
         .collect();
     heard.sort_unstable();
     heard
+}
+
+/// How often each record of a run was processed in the cluster that is shown. The engine's target also counts the source's work.
+fn done_in(run: &Timeline) -> Vec<(String, u32)> {
+    let Some(pair) = run.pair() else { return done(run.last()).collect() };
+    let [source, target] = [pair.source, pair.target].map(|it| BTreeMap::from_iter(done(it)));
+    let own = |name: &String| {
+        let [earlier, all] = [&source, &target].map(|it| it.get(name).copied().unwrap_or(0));
+        (
+            name.clone(),
+            if run.shown() == Site::Source { earlier } else { all.saturating_sub(earlier) },
+        )
+    };
+    source.keys().chain(target.keys().filter(|it| !source.contains_key(*it))).map(own).collect()
 }

@@ -8,7 +8,8 @@ use crate::failure::{LabFailure, LabResult};
 use crate::releases::Release;
 
 /// The clients' sources.
-const CLIENTS: [(&str, &str); 6] = [
+const CLIENTS: [(&str, &str); 7] = [
+    ("Copies.java", include_str!("../java/Copies.java")),
     ("DelayedEnd.java", include_str!("../java/DelayedEnd.java")),
     ("Producers.java", include_str!("../java/Producers.java")),
     ("Clients.java", include_str!("../java/Clients.java")),
@@ -29,6 +30,9 @@ pub(crate) struct Jars {
     pub(crate) clients: PathBuf,
     /// The folder with the lab's compiled clients.
     pub(crate) classes: PathBuf,
+    /// What the brokers need for tiered storage.
+    pub(crate) plugins: Option<PathBuf>,
+    pub(crate) mirror: Option<PathBuf>,
 }
 
 /// Fetches and compiles what is missing. A cluster's namespace has no network, so this is also called before it starts.
@@ -37,7 +41,7 @@ pub(crate) fn prepare(release: &Release, cache: &Path) -> LabResult<Jars> {
     let compiled_with = fetched(&release.clients(), cache)?;
     let classes = clients(&compiled_with)?;
     let clients = if release.runs_own_clients() { brokers.clone() } else { compiled_with };
-    Ok(Jars { brokers, clients, classes })
+    Ok(Jars { brokers, clients, classes, plugins: None, mirror: None })
 }
 
 /// The folder with the release's jars; they are fetched if they aren't there.
@@ -69,18 +73,32 @@ fn fetched(release: &Release, cache: &Path) -> LabResult<PathBuf> {
     Ok(folder)
 }
 
+/// A folder with these artifacts and their dependencies.
+pub(crate) fn extra(
+    name: String,
+    artifacts: Vec<String>,
+    release: &Release,
+    cache: &Path,
+) -> LabResult<PathBuf> {
+    let mut extra = release.clone();
+    (extra.version, extra.artifacts) = (name, artifacts);
+    fetched(&extra, cache)
+}
+
 fn project_of(release: &Release) -> String {
     let dependency = |artifact: &String| {
         let mut parts = artifact.split(':');
         let mut part = || parts.next().unwrap_or_default();
         format!(
-            "<dependency><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version></dependency>",
+            "<dependency><groupId>{}</groupId><artifactId>{}</artifactId><version>{}</version><classifier>{}</classifier></dependency>",
+            part(),
             part(),
             part(),
             part()
         )
     };
     let dependencies: String = release.artifacts.iter().map(dependency).collect();
+    let dependencies = dependencies.replace("<classifier></classifier>", "");
     format!(
         "<project xmlns=\"http://maven.apache.org/POM/4.0.0\"><modelVersion>4.0.0</modelVersion>\
          <groupId>highwater</groupId><artifactId>lab</artifactId><version>1</version>\

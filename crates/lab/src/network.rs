@@ -2,6 +2,7 @@
 //!
 //! The router forgets the packets of connections that are cut; nobody is told, as with a broken cable.
 
+use highwater_engine::mirror::Site;
 use std::fs;
 use std::process::Command;
 use std::time::Duration;
@@ -29,6 +30,8 @@ pub(crate) enum Machine {
     Clients,
     /// That consumer, in a script that disconnects clients.
     Consumer,
+    /// MirrorMaker 2.
+    Mirror,
 }
 
 /// The router's address as every machine sees it.
@@ -51,6 +54,7 @@ impl Machine {
             Machine::Voter(id) => format!("controller{}", id.0),
             Machine::Broker(id) => format!("broker{}", id.0),
             Machine::Member(id) => format!("member{id}"),
+            Machine::Mirror => "mirror".to_owned(),
             Machine::Consumer => "consumer".to_owned(),
             Machine::Clients => "clients".to_owned(),
         }
@@ -62,6 +66,7 @@ impl Machine {
             Machine::Keeper | Machine::ControllingBroker => 100,
             Machine::Clients => 101,
             Machine::Consumer => 102,
+            Machine::Mirror => 103,
             Machine::Voter(id) => 110 + id.0,
             Machine::Member(id) => 120 + id,
             Machine::Broker(id) => 10 + id.0,
@@ -70,7 +75,11 @@ impl Machine {
 
     /// Its address.
     pub(crate) fn address(self) -> String {
-        format!("10.99.0.{}", self.place())
+        if is_target() { self.address_in_target() } else { format!("10.99.0.{}", self.place()) }
+    }
+
+    pub(crate) fn address_in_target(self) -> String {
+        format!("10.99.1.{}", self.place())
     }
 
     /// A program that will run on it.
@@ -113,11 +122,7 @@ const NETWORK: &str = "10.99.0.0/24";
 
 /// Connects this machine with the room of a process, for clients outside. It ends with the room.
 pub(crate) fn connect_outside(room: u32) -> LabResult<()> {
-    let network = |process: &str| fs::read_link(format!("/proc/{process}/ns/net")).ok();
-    let (own, room) = (network("self"), room.to_string());
-    if !wait_for(Duration::from_secs(5), || network(&room).is_some_and(|one| Some(one) != own)) {
-        return Err(LabFailure::new("the room has no network"));
-    }
+    let room = wait_for_network(room)?;
     run("ip", &["link", "add", OUTSIDE, "type", "veth", "peer", "name", OUTSIDE, "netns", &room])?;
     run("ip", &["link", "set", OUTSIDE, "up"])?;
     run("ip", &["address", "add", &format!("{OUTER_ADDRESS}/32"), "dev", OUTSIDE])?;
@@ -139,12 +144,24 @@ pub(crate) fn open_outside() -> LabResult<()> {
 
 /// Cuts or mends the connection between two machines.
 pub(crate) fn set_link(a: Machine, b: Machine, link: Link) -> LabResult<()> {
+    set_route(&a.address(), &b.address(), link)
+}
+
+pub(crate) fn set_mirror_link(site: Site, link: Link) -> LabResult<()> {
+    set_route(
+        &Machine::Mirror.address(),
+        if site == Site::Target { TARGET_NETWORK } else { NETWORK },
+        link,
+    )
+}
+
+fn set_route(a: &str, b: &str, link: Link) -> LabResult<()> {
     let change = match link {
         Link::Cut => "add",
         Link::Whole => "del",
     };
     [(a, b), (b, a)].into_iter().try_for_each(|(from, to)| {
-        run("ip", &["rule", change, "from", &from.address(), "to", &to.address(), "blackhole"])
+        run("ip", &["rule", change, "from", from, "to", to, "blackhole"])
     })
 }
 
@@ -155,4 +172,52 @@ pub(crate) enum Link {
     Cut,
     /// All is well.
     Whole,
+}
+
+/// Set in the environment of the process that plays the target of a pair, whose machines have their own addresses.
+pub(crate) const IS_TARGET: &str = "HIGHWATER_LAB_IS_TARGET";
+const TARGET_NETWORK: &str = "10.99.1.0/24";
+/// The two routers' ends of the link between the clusters.
+const SITE_ROUTERS: [&str; 2] = ["169.254.2.1", "169.254.2.2"];
+
+pub(crate) fn is_target() -> bool {
+    std::env::var_os(IS_TARGET).is_some()
+}
+
+/// Waits until a process has its own network, and returns its id.
+fn wait_for_network(room: u32) -> LabResult<String> {
+    let network = |process: &str| fs::read_link(format!("/proc/{process}/ns/net")).ok();
+    let (own, room) = (network("self"), room.to_string());
+    let has_own =
+        wait_for(Duration::from_secs(5), || network(&room).is_some_and(|one| Some(one) != own));
+    if has_own { Ok(room) } else { Err(LabFailure::new("the room has no network")) }
+}
+
+pub(crate) fn connect_target(room: u32) -> LabResult<()> {
+    run(
+        "ip",
+        &[
+            "link",
+            "add",
+            "site",
+            "type",
+            "veth",
+            "peer",
+            "name",
+            "site",
+            "netns",
+            &wait_for_network(room)?,
+        ],
+    )?;
+    route_to_site(SITE_ROUTERS[0], SITE_ROUTERS[1], TARGET_NETWORK)
+}
+
+pub(crate) fn connect_source() -> LabResult<()> {
+    route_to_site(SITE_ROUTERS[1], SITE_ROUTERS[0], NETWORK)
+}
+
+fn route_to_site(own: &str, other: &str, network: &str) -> LabResult<()> {
+    run("ip", &["address", "add", &format!("{own}/30"), "dev", "site"])?;
+    run("ip", &["link", "set", "site", "up"])?;
+    run("ip", &["route", "add", network, "via", other])
 }

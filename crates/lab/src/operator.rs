@@ -153,6 +153,8 @@ impl<'a> Operator<'a> {
                 cluster.disk(*broker).into_iter().for_each(|disk| disk.flush())
             }
             Command::SetIdempotence(idempotence) => self.idempotence = Some(*idempotence),
+            Command::StopRemoteStorage => crate::tiers::set_reachable(false)?,
+            Command::StartRemoteStorage => crate::tiers::set_reachable(true)?,
             _ => return self.administer(command, cluster, clients),
         }
         Ok(Deal::Done)
@@ -241,6 +243,10 @@ impl<'a> Operator<'a> {
         );
         if produce.transaction.is_some() {
             settings.push_str(&format!(",transaction.timeout.ms={}", timings.transaction_timeout));
+        }
+        if self.scenario.deployment().has_tiered_topics() {
+            // Segments are counted in records, so each is a batch.
+            settings.push_str(",batch.size=1,max.in.flight.requests.per.connection=1");
         }
         if self.is_chosen(produce) || self.has_blind_leaders() {
             // Where it sends things is a matter of what it knows of partitions and leaders, and for how long.

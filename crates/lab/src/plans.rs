@@ -29,6 +29,8 @@ use crate::keepers::Keepers;
 use crate::members::{GROUP, MembersPlan, group_id};
 use crate::network::Machine;
 use crate::play::PlayPlan;
+use crate::releases::Release;
+use crate::{mirror, network, tiers};
 
 /// What a record of few letters takes in a log, in a batch of its own: from 70 to 90 bytes. So segments of up to four have the
 /// right number, and larger ones about that.
@@ -53,6 +55,10 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
     let min_isr = wish.scenario.deployment().min_insync_replicas;
     if min_isr != 1 {
         set("min.insync.replicas", min_isr.into());
+    }
+    if network::is_target() {
+        // Connect's worker is a member of a group there.
+        set("offsets.topic.replication.factor", wish.scenario.brokers().len() as u64);
     }
     for (name, value) in broker_settings(wish) {
         set(name, value);
@@ -117,7 +123,10 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
         settings.insert("replica.selector.class".to_owned(), selector.to_owned());
     }
     let deployment = (*wish.scenario.deployment()).clone();
-    let jars = jars::prepare(&wish.release, cache)?;
+    let jars = jars_for(&wish.scenario, &wish.release, cache)?;
+    if deployment.has_tiered_topics() {
+        settings.extend(tiers::broker_settings(&wish.scenario));
+    }
     let brokers = wish.scenario.brokers().to_vec();
     let release = wish.release.clone();
     let voters = wish.scenario.controllers().voters();
@@ -179,6 +188,13 @@ fn unsupported(wish: &PlayPlan) -> Option<&'static str> {
         )
     } else if deployment.client.is_some() {
         Some("the lab has only the Java client")
+    } else if deployment.mirror.0.is_some_and(|it| {
+        it.delay > 0
+            || it.bandwidth.is_some()
+            || !wish.scenario.preloads().is_empty()
+            || commands(&wish.scenario).any(|it| it.traffic_plan().is_some())
+    }) {
+        Some("the lab's mirror has no link delay, link speed, preload or traffic")
     } else if deployment.rack_delay.0 > 0 {
         Some("the lab has no delay between racks")
     } else if commands(&wish.scenario).any(|it| matches!(it, Command::StartTopicTraffic(..))) {
@@ -219,6 +235,7 @@ fn broker_settings(wish: &PlayPlan) -> impl Iterator<Item = (&'static str, u64)>
             ),
         ),
         ("log.retention.check.interval.ms", brokers.retention_check_interval.0),
+        ("log.initial.task.delay.ms", brokers.initial_task_delay.0),
         ("log.segment.delete.delay.ms", brokers.segment_delete_delay.0),
         ("replica.fetch.max.bytes", brokers.fetch_sizes.0.partition.map(u64::from)),
         ("replica.socket.receive.buffer.bytes", brokers.fetch_sizes.0.socket.map(u64::from)),
@@ -333,3 +350,16 @@ const ALWAYS: &[(&str, &str)] = &[
     ("offsets.topic.replication.factor", "1"),
     ("transaction.state.log.num.partitions", "1"),
 ];
+
+/// Fetches what a scenario needs, unless it is there already.
+pub(crate) fn jars_for(
+    scenario: &Scenario,
+    release: &Release,
+    cache: &Path,
+) -> LabResult<jars::Jars> {
+    let (deployment, mut jars) = (scenario.deployment(), jars::prepare(release, cache)?);
+    jars.mirror = deployment.mirror.0.map(|_| mirror::jars(release, cache)).transpose()?;
+    jars.plugins =
+        deployment.has_tiered_topics().then(|| tiers::plugin(release, cache)).transpose()?;
+    Ok(jars)
+}

@@ -1,9 +1,10 @@
 //! Plays a scenario on a real cluster: every statement is done, and every expectation looked at.
 
+mod pair;
 mod setup;
+pub(crate) mod target;
 
 use std::collections::{BTreeSet, VecDeque};
-use std::fs::File;
 use std::mem;
 use std::path::Path;
 use std::rc::Rc;
@@ -24,8 +25,7 @@ use crate::engine::script_end;
 use crate::failure::{LabFailure, LabResult};
 use crate::members::{GROUP, Work, set_work};
 use crate::names::ClusterNames;
-use crate::operator::{Deal, Operator};
-use crate::plans;
+use crate::operator::Deal;
 use crate::releases::Release;
 use crate::room::wait_for;
 use crate::sight::{Observer, Sight};
@@ -113,24 +113,7 @@ pub(crate) fn play(
 ) -> LabResult<Performance> {
     let scenario = &*wish.scenario;
     let engine = engine(&wish.scenario, wish.kafka)?;
-    // Clusters start one at a time: a burst of starting JVMs makes the running ones miss their timeouts.
-    let start_lock = File::open(cache)
-        .and_then(|folder| folder.lock().map(|()| folder))
-        .map_err(LabFailure::while_to("wait for other clusters to start"))?;
-    let (cluster, clients) = RealCluster::start(plans::plan(wish, cache)?)?;
-    drop(start_lock);
-    let names = ClusterNames::of(scenario, wish.kafka, engine.last());
-    let mut stage = RealPlayer {
-        wish,
-        played: Performance { cluster, clients, names, lines: Vec::new() },
-        lost: BTreeSet::new(),
-        idempotence: None,
-        late: None,
-        stops: Stops::default(),
-        rejections: engine.events().filter_map(rejection).collect(),
-        say,
-    };
-    stage.set_up(&engine)?;
+    let mut stage = RealPlayer::start(wish, &engine, cache, say)?;
     let began = Instant::now();
     let settings = scenario.effective_settings(&Settings::default());
     for (place, statement) in scenario.script().iter().enumerate() {
@@ -199,6 +182,8 @@ struct RealPlayer<'a> {
     stops: Stops,
     /// The errors that the engine's controller returns to the admin requests that are still to come.
     rejections: VecDeque<ErrorCode>,
+    /// The engine's state before each command for a whole cluster that is still to come.
+    before_cluster_commands: VecDeque<highwater_engine::pair::Clusters>,
     say: &'a mut dyn FnMut(&str),
 }
 
@@ -231,7 +216,7 @@ impl RealPlayer<'_> {
         let line = statement.line;
         match &statement.action {
             Action::Template(_) if statement.action.caption().is_some() => Ok(true),
-            Action::Template(template) => {
+            Action::Template(template) | Action::OnTarget(template) => {
                 let end = LineEnd::Impossible(
                     "the engine ended before this line, so its roles are unknown",
                 );
@@ -240,11 +225,7 @@ impl RealPlayer<'_> {
             Action::Command(command) | Action::Reconfigure(command) => {
                 let text = self.wish.scenario.format_command(command);
                 (self.say)(&format!("{line:4}          {text}"));
-                let Performance { cluster, clients, names, .. } = &mut self.played;
-                let mut operator = Operator::of(&self.wish.scenario, names, self.idempotence);
-                let deal = operator.carry_out(command, cluster, clients)?;
-                self.idempotence = operator.idempotence;
-                Ok(match deal {
+                Ok(match self.operate(command)? {
                     Deal::Done => true,
                     Deal::Refused(error)
                         if self.rejections.pop_front_if(|it| it.name() == error).is_some() =>
@@ -327,7 +308,10 @@ impl RealPlayer<'_> {
             let mut last = Ok(Sight::So);
             set_work(Work::GoesOn)?;
             wait_for(GROUP_PATIENCE, || {
-                last = self.observer().groups_are_quiet();
+                last = match self.played.cluster.target.as_mut().filter(|it| it.has_clients) {
+                    Some(target) => target.look(&Claim::Quiet),
+                    None => self.observer().groups_are_quiet(),
+                };
                 !matches!(last, Ok(Sight::NotSo(_)))
             });
             if let Sight::NotSo(found) = last? {
@@ -410,7 +394,7 @@ fn holds_briefly(
 ) -> LabResult<bool> {
     let holds = |scenario: &Scenario| {
         let run = engine(&Rc::new(scenario.clone()), kafka);
-        run.map(|run| judge::holds(&run.state_at(script_end(&run)), condition))
+        run.map(|run| judge::holds_in(&run.clusters_at(script_end(&run)), condition))
     };
     let mut scenario = scenario.clone();
     scenario.script_mut().retain(|statement| statement.line <= line);

@@ -24,8 +24,8 @@ use crate::engine;
 use crate::failure::{LabFailure, LabResult};
 use crate::files;
 use crate::hunt;
-use crate::jars;
 use crate::network::{self, Machine};
+use crate::plans;
 use crate::play::{self, LineEnd, PlayPlan};
 use crate::recorder;
 use crate::releases::Release;
@@ -103,7 +103,9 @@ fn outside(args: &PlayArgs) -> LabResult<u8> {
 /// Fetches what the clusters will need; in their rooms there is no way out.
 fn fetch(turns: &[PlayTurn]) -> LabResult<()> {
     let cache = cache();
-    turns.iter().try_for_each(|turn| jars::prepare(&turn.release, &cache).map(drop))
+    turns.iter().try_for_each(|turn| {
+        plans::jars_for(&*load(&turn.source)?, &turn.release, &cache).map(drop)
+    })
 }
 
 /// Looks for accidents, and has real clusters play them.
@@ -219,6 +221,9 @@ fn versions(args: &PlayArgs, scenario: &Scenario) -> LabResult<Vec<KafkaVersion>
 
 /// Inside of a room: plays one scenario.
 fn inside(words: &[String]) -> LabResult<u8> {
+    if crate::network::is_target() {
+        return crate::play::target::serve(&cache()).map(|()| 0);
+    }
     if let [mode, folder] = words
         && mode == trial::TRIAL
     {

@@ -17,6 +17,7 @@ use crate::members::{Diary, GROUP};
 use crate::play::{Performance, PlayPlan};
 use crate::sight::told;
 use crate::witness::{self, Occasion, Witness, is_internal, log, state_line};
+use crate::{mirror, tiers};
 
 /// What the cluster did, as a recording.
 pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Witness> {
@@ -48,6 +49,7 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
         if is_internal(&name) {
             continue;
         }
+        witness.logs.extend(tiers::recorded(&name, tiers::remote_records(&name)));
         for broker in played.cluster.brokers() {
             let Some(disk) = played.cluster.disk(broker).filter(|disk| disk.has(&name)) else {
                 continue;
@@ -72,21 +74,31 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
     if plan.scenario.group().is_some() {
         witness.group = group(plan, played)?;
     }
-    if !plan.release.uses_zookeeper() {
+    if is_down(played) {
+        // Brokers that stop at once are fenced in any order.
+        witness.states.clear();
+    } else if !plan.release.uses_zookeeper() {
         let servers = played.cluster.addresses();
         let words = ["--bootstrap-server", &servers, "--describe"];
         let text = played.clients.tool(plan.release.topic_tool(), &words)?;
         // Transactions bring a topic of their own.
-        let is_internal = |line: &&str| line.contains("Topic: __");
+        let is_internal = |line: &&str| line.contains("Topic: __") || mirror::is_own_topic(line);
         witness.describe =
             text.lines().filter(|line| !is_internal(line)).map(str::to_owned).collect();
+    }
+    if let Some(target) = &mut played.cluster.target {
+        witness.add_target(target.record()?);
     }
     Ok(witness)
 }
 
 fn group(plan: &PlayPlan, played: &mut Performance) -> LabResult<Vec<(String, String)>> {
     let diary = Diary::read(GROUP);
-    let committed = played.clients.ask(&["committed", GROUP])?.told();
+    let committed = if is_down(played) {
+        String::new()
+    } else {
+        played.clients.ask(&["committed", GROUP])?.told()
+    };
     let committed = pairs(&committed);
     let names = &played.names;
     let offset = |name| committed.get(name).and_then(|offset| offset.parse().ok());
@@ -126,4 +138,8 @@ pub(crate) fn keep(witness: &Witness, recordings: &Path) -> LabResult<()> {
     fs::create_dir_all(&folder).map_err(LabFailure::while_to("make a folder for recordings"))?;
     fs::write(folder.join(format!("{}.txt", witness.played.name())), witness.to_string())
         .map_err(LabFailure::while_to("keep a recording"))
+}
+
+fn is_down(played: &mut Performance) -> bool {
+    !played.cluster.brokers().into_iter().any(|it| played.cluster.runs(it))
 }

@@ -3,7 +3,7 @@
 use highwater_protocol::{Generation, KafkaVersion};
 
 /// A release of Kafka with what it needs to run on a present Java.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 pub(crate) struct Release {
     /// Kafka's version.
     pub(crate) version: String,

@@ -5,6 +5,8 @@
 
 use highwater_engine::Cluster;
 use highwater_engine::broker::Process;
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::Clusters;
 use highwater_protocol::{BrokerId, PartitionId};
 use highwater_scenario::condition::{Claim, Condition, Polarity};
 use highwater_scenario::model::{Scenario, Statement};
@@ -25,7 +27,7 @@ pub fn without_roles(run: &Timeline) -> Scenario {
     let mut leaders: Vec<Condition> = start.partitions().map(|id| leader(&start, id)).collect();
     let mut before = start;
     for Executed { line, position, action } in run.executed() {
-        let state = run.state_at(*position);
+        let (state, clusters) = (run.state_at(*position), run.clusters_at(*position));
         let relied_on = role_partitions(run.model(), *line).map(|id| leader(&before, id));
         let mut actions: Vec<Action> =
             relied_on.filter(|it| !leaders.contains(it)).map(Action::Until).collect();
@@ -34,16 +36,19 @@ pub fn without_roles(run: &Timeline) -> Scenario {
                 actions.extend(observable(&state, condition).into_iter().map(Action::Until))
             }
             Action::Expect(condition)
-                if run.fit() == Fit::Changed && !judge::holds(&state, condition) =>
+                if run.fit() == Fit::Changed && !judge::holds_in(&clusters, condition) =>
             {
-                let found = judge::actual(&state, &condition.claim);
+                let found = judge::actual_in(&clusters, &condition.claim);
                 let parts =
                     found.parts().into_iter().filter(|part| is_about_a_replica(&state, part));
                 actions.extend(parts.cloned().map(Action::Expect));
             }
             other => actions.push(other.clone()),
         }
-        for action in actions {
+        for mut action in actions {
+            if let Action::Until(condition) | Action::Expect(condition) = &mut action {
+                name_cluster(&clusters, &mut condition.claim);
+            }
             if let Action::Until(seen @ Condition { claim: Claim::Leader(id, _), .. }) = &action {
                 leaders.retain(
                     |known| !matches!(known.claim, Claim::Leader(other, _) if other == *id),
@@ -129,4 +134,18 @@ fn election(state: &Cluster, id: PartitionId) -> Vec<Condition> {
         .flat_map(|partition| &partition.replicas)
         .filter(|id| state.broker(**id).is_some_and(|broker| broker.process == Process::Running));
     running.map(unfenced).filter(|it| judge::holds(state, it)).chain([leader(state, id)]).collect()
+}
+
+/// Writes `target` before each claim on a record that was written after a failover.
+fn name_cluster(clusters: &Clusters, claim: &mut Claim) {
+    match claim {
+        Claim::All(parts) | Claim::Any(parts) => {
+            parts.iter_mut().for_each(|it| name_cluster(clusters, &mut it.claim))
+        }
+        Claim::OnTarget(_) => {}
+        _ if judge::site_of(clusters, claim) == Site::Target => {
+            *claim = Claim::OnTarget(Box::new(claim.clone()))
+        }
+        _ => {}
+    }
 }

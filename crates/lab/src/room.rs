@@ -50,15 +50,20 @@ pub(crate) fn check_machine() -> LabResult<()> {
 
 /// Starts this program again with other arguments, in a room of its own. The room ends when this process does.
 pub(crate) fn enter(arguments: &[String]) -> LabResult<Child> {
+    command(arguments)?.spawn().map_err(LabFailure::while_to("make a room"))
+}
+
+/// The command that does so.
+pub(crate) fn command(arguments: &[String]) -> LabResult<Command> {
     let program = env::current_exe().map_err(LabFailure::while_to("find this program"))?;
-    Command::new("setpriv")
+    let mut command = Command::new("setpriv");
+    command
         .args(["--pdeathsig", "KILL", "unshare", "--net", "--mount", "--pid", "--fork"])
         .args(["--kill-child=KILL", "--mount-proc"])
         .arg(program)
         .arg(INSIDE)
-        .args(arguments)
-        .spawn()
-        .map_err(LabFailure::while_to("make a room"))
+        .args(arguments);
+    Ok(command)
 }
 
 /// Puts a file system of its own where the cluster's files will be, inside the room.

@@ -23,7 +23,7 @@ use crate::registrations::Registrations;
 use crate::segments::StoredRecord;
 
 /// What became of looking.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, serde::Serialize, serde::Deserialize)]
 pub(crate) enum Sight {
     /// It is so.
     So,
@@ -87,6 +87,8 @@ impl Observer<'_> {
                 };
                 Ok(is(found.parse().is_ok_and(|found| comparison.holds(found, bound)), &found))
             }
+            Claim::OnTarget(_) | Claim::Mirror(_) | Claim::Mirrored(..) => self.mirror(claim),
+            Claim::Remote(_) | Claim::LocalStart(..) | Claim::Uploaded(..) => self.tiers(claim),
             Claim::Lost(record) => self.is_lost(record),
             Claim::Kept(record) => self.is_kept(record),
             Claim::Visible(record) => self.is_visible(record),
@@ -172,7 +174,12 @@ impl Observer<'_> {
     }
 
     /// Asks a partition's leader for its `earliest` or last `stable` offset.
-    fn has_offset(&mut self, partition: PartitionId, which: &str, wanted: u32) -> LabResult<Sight> {
+    pub(crate) fn has_offset(
+        &mut self,
+        partition: PartitionId,
+        which: &str,
+        wanted: impl std::fmt::Display,
+    ) -> LabResult<Sight> {
         let name = self.names.partition(partition);
         let (topic, number) = name.rsplit_once('-').unwrap_or((name, "0"));
         Ok(match self.clients.ask(&["offset", topic, number, which])? {

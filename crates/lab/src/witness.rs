@@ -195,6 +195,20 @@ impl Occasion {
 }
 
 impl Witness {
+    /// Adds what the target of a pair did. A batch has the result that either cluster's producer got.
+    pub(crate) fn add_target(&mut self, target: Witness) {
+        fn renamed<T>((name, value): (String, T)) -> (String, T) {
+            (format!("target/{name}"), value)
+        }
+        self.states.extend(target.states.into_iter().map(renamed));
+        self.logs.extend(target.logs.into_iter().map(renamed));
+        self.group.extend(target.group.into_iter().map(renamed));
+        self.describe.extend(target.describe);
+        self.heard.extend(target.heard);
+        self.heard.sort_by_key(|(name, told)| (name.clone(), told == "pending"));
+        self.heard.dedup_by_key(|(name, _)| name.clone());
+    }
+
     /// Reads a recording.
     ///
     /// # Errors

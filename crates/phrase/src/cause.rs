@@ -21,6 +21,7 @@ use crate::compose::{TextValue, said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
 use crate::tell;
+use crate::{mirror, tiers};
 
 /// Who gave a command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -42,6 +43,16 @@ impl Actor {
 
 fn wish(locale: &Locale, by: Key, command: &Command) -> String {
     match command {
+        Command::OnTarget(command) => wish(locale, by, command),
+        Command::Pair(command) => {
+            text!(locale, RootAction { action: mirror::command(locale.lang, *command) })
+        }
+        Command::StopRemoteStorage => {
+            text!(locale, RootAction { action: tiers::stop(locale.lang) })
+        }
+        Command::StartRemoteStorage => {
+            text!(locale, RootAction { action: tiers::start(locale.lang) })
+        }
         Command::Stop(broker, how) => stop(locale, by, *broker, *how),
         Command::Restart(broker, how) => {
             format!("{} {}", stop(locale, by, *broker, *how), text!(locale, RootStartsAgain))

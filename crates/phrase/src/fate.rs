@@ -161,6 +161,9 @@ pub enum CopyState {
     /// Removed by the log cleaner.
     #[doc(hidden)]
     Compacted,
+    /// Below the local start of a tiered log.
+    #[doc(hidden)]
+    Remote,
 }
 
 impl CopyState {
@@ -169,6 +172,7 @@ impl CopyState {
     pub fn say(self, lang: Lang) -> String {
         match self {
             CopyState::OnDisk => crate::Label::OnDisk.text(lang).to_owned(),
+            CopyState::Remote => text!(lang, CopyRemote),
             CopyState::InPageCache => crate::Label::InPageCache.text(lang).to_owned(),
             CopyState::Cut(rule) => said(lang, cut_short(rule)).to_owned(),
             CopyState::PowerCut => text!(lang, FatePowerCut),

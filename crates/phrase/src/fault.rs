@@ -89,6 +89,14 @@ pub enum MistakeWord<'a> {
     NeedsSetting(&'a str),
     /// `restart` is only for brokers.
     OnlyBrokersRestart,
+    #[doc(hidden)]
+    Exceeds(&'static str),
+    #[doc(hidden)]
+    NoMirror,
+    #[doc(hidden)]
+    ThirdCluster,
+    #[doc(hidden)]
+    NotOnTarget,
 }
 
 /// Something that would be accepted.
@@ -187,6 +195,10 @@ impl MistakeWord<'_> {
             MistakeWord::BelongsTo(statement) => text!(lang, FaultBelongsTo { statement }),
             MistakeWord::ConflictsWith(other) => text!(lang, FaultConflictsWith { other }),
             MistakeWord::NeedsSetting(setting) => text!(lang, FaultNeedsSetting { setting }),
+            MistakeWord::Exceeds(other) => text!(lang, FaultExceeds { other }),
+            MistakeWord::NoMirror => text!(lang, FaultNoMirror),
+            MistakeWord::ThirdCluster => text!(lang, FaultThirdCluster),
+            MistakeWord::NotOnTarget => text!(lang, FaultNotOnTarget),
             MistakeWord::OnlyBrokersRestart => text!(lang, FaultOnlyBrokersRestart),
             MistakeWord::TooLong(lines) => text!(lang, FaultTooLong { lines }),
         }

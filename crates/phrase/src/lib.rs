@@ -58,6 +58,8 @@ mod locale;
 pub mod logs;
 #[doc(hidden)]
 pub mod menus;
+#[doc(hidden)]
+pub mod mirror;
 pub mod operator;
 pub mod outcome;
 pub mod pack;
@@ -79,6 +81,8 @@ pub mod snapshot;
 pub mod status;
 pub mod step;
 pub mod tell;
+#[doc(hidden)]
+pub mod tiers;
 #[doc(hidden)]
 pub mod tradeoffs;
 

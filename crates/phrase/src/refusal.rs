@@ -34,6 +34,11 @@ impl Locale {
             Refusal::TransactionNeedsAcksAll => text!(self, WishTransactionNeedsAcksAll),
             Refusal::NoOpenTransaction(name) => text!(self, WishNoOpenTransaction { name }),
             Refusal::BrokerExists(broker) => text!(self, WishBrokerExists { broker }),
+            Refusal::NoRemoteStorage => text!(self, WishNoRemoteStorage),
+            Refusal::NoMirror => text!(self, WishNoMirror),
+            Refusal::NotWithMirror => text!(self, WishNotWithMirror),
+            Refusal::Unchanged => text!(self, WishUnchanged),
+            Refusal::FailedOver => text!(self, WishFailedOver),
             Refusal::DiskTooSmall(broker) => text!(self, WishDiskTooSmall { broker }),
             Refusal::NotAllAcked(name) => text!(self, WishNotAllAcked { name }),
             Refusal::Producer(refusal) => match refusal {

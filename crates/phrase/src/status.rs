@@ -21,6 +21,7 @@ messages! {
     producer_down() = StatusProducerDown;
     behind_append() = StatusBehindAppend;
     recovered() = StatusRecovered;
+    out_of_sequence() = StatusOutOfSequence;
     leader_unknown() = StatusLeaderUnknown;
     healthy() = StatusHealthy;
     under_replicated(count, total) = StatusUnderReplicated;

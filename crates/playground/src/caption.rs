@@ -13,6 +13,8 @@ use highwater_scenario::{Direction, Timeline};
 
 use crate::label::short_duration;
 use crate::milestones::{Milestone, wait_for};
+use crate::pair::PairStatus;
+use crate::result::failover;
 use crate::status::StatusLine;
 
 /// The most further events that a caption lists.
@@ -127,6 +129,17 @@ impl Caption {
             let (period, state) = run.availability(now).last()?;
             (state == Availability::Writable && shown_until < period.start).then_some(period.start)
         };
+        let clusters = run.clusters_at(position);
+        if let Some(status) = PairStatus::of(&clusters, run.shown()) {
+            // A controller that can't fail goes on electing in a lost site, which is no news.
+            let is_due =
+                shown_until < now || self.event.is_none() || status == PairStatus::SourceDown;
+            return if is_due {
+                self.replaced(status.sentence(&clusters, lang), lang)
+            } else {
+                caption
+            };
+        }
         let state = run.state_at(position);
         let is_old = shown_until.max(recovery().unwrap_or(self.at) + OLD_MS) < now;
         match StatusLine::of_obstacle(&state).map(|it| it.sentence(&state, lang)) {
@@ -226,6 +239,12 @@ fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang:
             _ => Caption::fixed(Text::BeforeFailure.text(lang), "", at),
         };
     };
+    // The group's first rebalance in the target is part of the failover.
+    if let Some(event) = failover::event(run)
+        .filter(|it| run.position_of(it.id) <= Some(position) && Some(at) <= failover::time(run))
+    {
+        return Caption::new(narration::sentence(run, event, lang), Some(event), at);
+    }
     let mut events = events_between(run, milestone.from, position);
     events.retain(|event| wait_for(event, run).is_some());
     let mut visible = events.clone();

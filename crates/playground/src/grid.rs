@@ -74,7 +74,15 @@ impl Cell {
             lost_logs,
             ..
         } = *summary;
-        Cell { outcome, is_partial, ends_stopped, is_live, spares_replicas, timed_out, lost_logs }
+        Cell {
+            outcome: outcome.for_clients(),
+            is_partial,
+            ends_stopped,
+            is_live,
+            spares_replicas,
+            timed_out,
+            lost_logs,
+        }
     }
 
     /// The writes that the producer gave up.
@@ -104,6 +112,7 @@ impl Cell {
         let RunOutcome { lost, lost_commits, diverged, .. } = self.outcome;
         lost + self.unprocessed() + self.outcome.aborted_by_timeout > 0
             || diverged
+            || self.outcome.mirror.is_some_and(|it| it.missing + it.extra > 0 || it.diverged)
             || lost_commits > 0 && !self.is_live
     }
 

@@ -1,5 +1,6 @@
 //! The few words and the colour with which a table shows one run.
 
+use highwater_phrase::mirror;
 use std::cmp::Ordering;
 
 use highwater_answers::outcome::ack_latency;
@@ -58,7 +59,15 @@ impl CellLabel {
         let mut details = Vec::new();
         let (severity, mut headline) = match outcome.lost {
             1.. => (Severity::Loss, loss(cell, lang)),
-            _ if outcome.diverged => (Severity::Loss, menus::harm_diverged(lang)),
+            _ if outcome.missing_in_target() > 0 => {
+                (Severity::Loss, mirror::missing(lang, outcome.missing_in_target()))
+            }
+            _ if let Some(it) = outcome.mirror.filter(|it| it.extra > 0) => {
+                (Severity::Loss, mirror::extra(lang, it.extra))
+            }
+            _ if outcome.diverged || outcome.mirror.is_some_and(|it| it.diverged) => {
+                (Severity::Loss, menus::harm_diverged(lang))
+            }
             _ if outcome.aborted_by_timeout > 0 => {
                 (Severity::Loss, result::aborted(lang, outcome.aborted_by_timeout))
             }

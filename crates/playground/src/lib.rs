@@ -22,6 +22,8 @@ pub mod label;
 pub mod milestones;
 #[doc(hidden)]
 pub mod operations;
+#[doc(hidden)]
+pub mod pair;
 pub mod playback;
 #[doc(hidden)]
 pub mod result;

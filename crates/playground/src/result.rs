@@ -4,12 +4,14 @@
 
 mod copies;
 mod effects;
+pub(crate) mod failover;
 mod moment;
 mod record;
 mod service;
 mod statements;
 mod wording;
 
+use highwater_engine::Fact;
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
@@ -63,6 +65,9 @@ pub struct Side {
     ends_at_silent_broker: bool,
     /// Whether too few followers keep up with the writes.
     is_overloaded: bool,
+    is_tiered: bool,
+    /// Whether the group failed over without a committed offset in the target.
+    lacked_offsets: bool,
     /// For how long new records are accepted and can't be read.
     unreadable: Millis,
     /// The settings that the run starts with.
@@ -84,6 +89,8 @@ impl Side {
                 .running()
                 .any(|it| end.silent_broker(it.partition).is_some()),
             is_overloaded: run.ends_overloaded(),
+            is_tiered: end.deployment().has_tiered_topics(),
+            lacked_offsets: failover::lacked_offsets(run),
             cell,
             position: run.len(),
             record: None,
@@ -96,7 +103,13 @@ impl Side {
             settings: run.model().effective_settings(run.settings()),
             script_length: run.executed().last().map_or(0, |it| run.time_at(it.position)),
             unreadable: run.unreadable_periods().map(|it| it.end - it.start).sum(),
-            first_ack: run.last().ledger().ack_latencies().map(|(_, ms)| ms).next(),
+            first_ack: run
+                .last_clusters()
+                .source()
+                .ledger()
+                .ack_latencies()
+                .map(|(_, ms)| ms)
+                .next(),
         }
     }
 
@@ -210,8 +223,19 @@ fn start(runs: &[&Timeline]) -> Option<Option<Millis>> {
         return runs.iter().any(|run| !run.executed().is_empty()).then_some(None);
     }
     let faults = runs.iter().filter_map(|run| {
-        let mut events = run.events().filter(|it| it.at > 0);
-        events.find(|it| matches!(it.fact.category(), Category::Fault | Category::Operation))
+        let failover = run
+            .events()
+            .rfind(|it| matches!(it.fact, Fact::ClusterStopped { .. }))
+            .or_else(|| failover::event(run))
+            .map(|it| it.at);
+        let first = |site| {
+            let run = run.showing(site);
+            let mut events = run.events().filter(|it| it.at > 0);
+            events
+                .find(|it| matches!(it.fact.category(), Category::Fault | Category::Operation))
+                .map(|it| it.at)
+        };
+        failover.or(run.last_clusters().sites().iter().copied().filter_map(first).min())
     });
-    faults.map(|fault| Some(fault.at.saturating_sub(LEAD_MS))).min()
+    faults.map(|fault| Some(fault.saturating_sub(LEAD_MS))).min()
 }

@@ -94,6 +94,7 @@ impl Stage {
         subject.consumer &= !self.is_stacked();
         let diagram =
             Diagram::of(scene, &subject, PictureSize { width, height }, lang).interactive();
+        let diagram = if self.has_two { diagram.one_of_two() } else { diagram };
         if !self.has_details || self.is_stacked() { diagram.compact() } else { diagram }
     }
 }

@@ -3,10 +3,12 @@
 mod wording;
 
 use highwater_engine::capacity::CatchUp;
+use highwater_engine::client::errors::WriteError;
 use highwater_engine::group_obstacle::GroupObstacle;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::BrokerId;
+use highwater_protocol::ErrorCode;
 use highwater_protocol::compaction::check_key;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
@@ -40,6 +42,8 @@ pub enum Status {
     ProducerErrors(PartitionId),
     /// Writes wait because the producer's metadata is out of date.
     LeaderUnknown(PartitionId),
+    /// The leader rejects the oldest write for its sequence number.
+    OutOfSequence(PartitionId),
     Healthy,
     /// A reassignment waits for these replicas.
     Reassigning(PartitionId, Vec<BrokerId>),
@@ -67,6 +71,9 @@ pub enum Status {
     /// What limits it.
     Bottleneck(CatchUp),
     LogRecovery(BrokerId, Millis),
+    RemoteStorageDown,
+    FollowerAwaitsRemoteStorage(PartitionId, BrokerId),
+    ReadsAwaitRemoteStorage(PartitionId),
 }
 
 /// A status, and those that take the place of its general explanation.
@@ -109,7 +116,15 @@ impl StatusLine {
                     .enumerate()
                     .find_map(|(index, it)| Some(Status::Group(index, it.obstacle()?)))
             };
-            return no_controller.or_else(of_group).map(|what| StatusLine::new(what, None));
+            let of_reads = || {
+                user_partitions(cluster)
+                    .find(|id| cluster.reads_await_remote_storage(*id))
+                    .map(Status::ReadsAwaitRemoteStorage)
+            };
+            return no_controller
+                .or_else(of_group)
+                .or_else(of_reads)
+                .map(|what| StatusLine::new(what, None));
         };
         let has_errors = cluster.retry(id).is_some() || cluster.final_error(id).is_some();
         let mut why = Vec::from_iter(no_controller);
@@ -120,6 +135,7 @@ impl StatusLine {
                 .filter(|it| it.partition == id)
                 .min_by_key(time_left)
                 .map(Status::CatchUp)
+                .or_else(|| awaiting_follower(cluster, id))
                 .or_else(|| log_recovery(cluster)),
             Obstacle::NoLeader => log_recovery(cluster),
             _ => None,
@@ -145,6 +161,15 @@ impl StatusLine {
         };
         let worst = user_partitions(cluster).min_by_key(|id| std::cmp::Reverse(missing(id)));
         let line = leader_unknown(cluster)
+            .or_else(|| out_of_sequence(cluster))
+            .or_else(|| {
+                cluster.is_remote_storage_down().then(|| {
+                    StatusLine::new(
+                        Status::RemoteStorageDown,
+                        user_partitions(cluster).find_map(|id| awaiting_follower(cluster, id)),
+                    )
+                })
+            })
             .or_else(|| {
                 catch_ups(cluster)
                     .max_by_key(time_left)
@@ -238,6 +263,15 @@ fn ahead_of_traffic(cluster: &Cluster) -> Option<(PartitionId, Obstacle)> {
         .filter(|_| cluster.kafka().reads_one_request_at_a_time())
 }
 
+fn out_of_sequence(cluster: &Cluster) -> Option<StatusLine> {
+    let id = user_partitions(cluster).find(|id| {
+        cluster
+            .retry(*id)
+            .is_some_and(|it| it.error == WriteError::Code(ErrorCode::OutOfOrderSequenceNumber))
+    })?;
+    Some(StatusLine::new(Status::OutOfSequence(id), [Status::ProducerErrors(id)]))
+}
+
 fn leader_unknown(cluster: &Cluster) -> Option<StatusLine> {
     let waiting = cluster.producer().pending.keys().map(|id| cluster.ledger().batch(*id).partition);
     // With `acks=0` no write is pending, although each goes to the wrong broker.
@@ -309,4 +343,12 @@ fn slow_bystander(cluster: &Cluster) -> Option<Status> {
     };
     let slow = cluster.brokers().iter().find(|it| it.slow > 0 && !is_in_isr(it.id))?;
     Some(Status::SlowBystander(slow.id))
+}
+
+fn awaiting_follower(cluster: &Cluster, id: PartitionId) -> Option<Status> {
+    let follower = cluster
+        .brokers()
+        .iter()
+        .find(|it| it.is_up() && cluster.awaits_remote_storage(it.id, id))?;
+    Some(Status::FollowerAwaitsRemoteStorage(id, follower.id))
 }

@@ -128,6 +128,8 @@ error_codes! {
     IneligibleReplica = 107, "INELIGIBLE_REPLICA", "IneligibleReplicaException";
     /// The change was made, and it moved the leadership away from the sender.
     NewLeaderElected = 108, "NEW_LEADER_ELECTED", "NewLeaderElectedException";
+    /// A follower fetches below the leader's local log start offset.
+    OffsetMovedToTieredStorage = 109, "OFFSET_MOVED_TO_TIERED_STORAGE", "OffsetMovedToTieredStorageException";
     /// The member is in another epoch than it says.
     FencedMemberEpoch = 110, "FENCED_MEMBER_EPOCH", "FencedMemberEpochException";
     /// The group still has another member with this `group.instance.id`.

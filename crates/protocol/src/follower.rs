@@ -222,6 +222,7 @@ pub fn accept_records(
     let appended = taken as u32;
     let before = log.high_watermark();
     log.set_high_watermark(high_watermark);
+    log.note_deleted(log_start);
     if log.start() < log_start {
         // The leader's log start is at most its high watermark; a follower that can't follow yet
         // raises its own start with a later response.

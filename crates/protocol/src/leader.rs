@@ -256,6 +256,9 @@ pub fn read_for_follower(
     if request.offset < log.start() || log.end() < request.offset {
         return FetchReply::Error(ErrorCode::OffsetOutOfRange);
     }
+    if log.is_remote(request.offset) {
+        return FetchReply::Error(ErrorCode::OffsetMovedToTieredStorage);
+    }
     let to = request.offset.plus(limit).min(log.end());
     FetchReply::Records {
         entries: log.range(request.offset, to).to_vec(),

@@ -72,6 +72,8 @@ pub mod lifecycle;
 pub mod list_offsets;
 pub mod log;
 pub mod log_dirs;
+#[doc(hidden)]
+pub mod mirror;
 pub mod node_ids;
 pub mod partitioner;
 pub mod produce;
@@ -86,6 +88,8 @@ pub mod retention;
 pub mod segments;
 pub mod sender;
 pub mod throttle;
+#[doc(hidden)]
+pub mod tiers;
 pub mod transactions;
 pub mod unclean_recovery;
 #[doc(hidden)]

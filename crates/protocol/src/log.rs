@@ -3,6 +3,8 @@
 //! The log never decides where it is to be cut or how far it is committed; it only does what it
 //! is told and keeps `log start <= high watermark <= log end`.
 
+mod local;
+
 use crate::epoch_cache::{AssignRule, EpochCache};
 use crate::error::ErrorCode;
 use crate::ids::{LeaderEpoch, Offset, RecordId};
@@ -38,6 +40,7 @@ pub struct ReplicaLog {
     /// How far the operating system has written it back, which Kafka does not know.
     written_back: Offset,
     epochs: EpochCache,
+    local: local::LocalPart,
 }
 
 /// A high watermark that was asked to pass the log end.
@@ -61,6 +64,7 @@ impl ReplicaLog {
             high_watermark,
             recovery_point,
             written_back: Offset::ZERO,
+            local: local::LocalPart::default(),
             epochs,
         };
         let end = log.end();
@@ -159,7 +163,7 @@ impl ReplicaLog {
     /// Sets the high watermark as a follower does: clamped to the log, and it may go down.
     /// Says whether it changed. Source: `UnifiedLog.updateHighWatermark`.
     pub fn set_high_watermark(&mut self, to: Offset) -> bool {
-        let clamped = to.clamp(self.start, self.end());
+        let clamped = to.clamp(self.local_start(), self.end());
         let changed = clamped != self.high_watermark;
         self.high_watermark = clamped;
         changed
@@ -188,6 +192,7 @@ impl ReplicaLog {
         if self.high_watermark < to {
             return Err(ErrorCode::OffsetOutOfRange);
         }
+        self.note_deleted(to);
         if self.start < to {
             self.entries.drain(..(to.0 - self.start.0) as usize);
             self.start = to;
@@ -207,6 +212,9 @@ impl ReplicaLog {
             self.epochs.truncate_from_end(old_end);
             return Entries::new();
         }
+        if let Some(all) = self.truncate_local_part(end) {
+            return all;
+        }
         let keep = end.0.saturating_sub(self.start.0) as usize;
         let cut = self.entries.drain(keep..).collect();
         self.start = self.start.min(end);
@@ -225,6 +233,7 @@ impl ReplicaLog {
         self.recovery_point = self.recovery_point.min(offset);
         self.written_back = self.written_back.min(offset);
         self.epochs.clear();
+        self.local = local::LocalPart::default();
         cut
     }
 
@@ -267,7 +276,7 @@ impl ReplicaLog {
         let batches = checked.iter().enumerate().map(batch);
         recovery::mend_epochs(&mut self.epochs, batches, &loaded, rule);
         self.recovery_point = loaded.recovery_point;
-        self.high_watermark = checkpointed_high_watermark.clamp(self.start, self.end());
+        self.high_watermark = checkpointed_high_watermark.clamp(self.local_start(), self.end());
     }
 
     /// Replaces the epochs by those of `leader-epoch-checkpoint`. The file is synced on every change, so it can be

@@ -4,5 +4,6 @@ mod control_edges;
 mod edges;
 mod generations;
 mod harness;
+mod offset_syncs;
 mod properties;
 mod vectors;

@@ -74,7 +74,7 @@ impl Status {
 }
 
 /// Every change of the status with its time, in order.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct AvailabilityLog {
     changes: Vec<(Millis, Status)>,
     /// Whether the last entry is known to hold for the last state that was noted.
@@ -82,6 +82,14 @@ pub(crate) struct AvailabilityLog {
 }
 
 impl AvailabilityLog {
+    /// For how long something was the case.
+    pub(crate) fn time(&self, until: Millis, applies: &dyn Fn(Status) -> bool) -> Millis {
+        self.periods(until)
+            .filter(|(_, status)| applies(*status))
+            .map(|(it, _)| it.end - it.start)
+            .sum()
+    }
+
     /// The log of a run that continues from this state.
     pub(crate) fn forked_at(&self, state: &Cluster) -> AvailabilityLog {
         let earlier = self.changes.iter().take_while(|(at, _)| *at < state.now());

@@ -54,6 +54,7 @@ pub enum DeedAct {
 }
 
 /// A branch, as what made it.
+#[derive(Clone)]
 struct Branch {
     origin: Option<Origin>,
     /// Its last position; none where it was left before it came to rest.
@@ -63,6 +64,7 @@ struct Branch {
 }
 
 /// Every branch, by number, and what was done in them.
+#[derive(Clone)]
 pub(crate) struct Branches {
     all: Vec<Branch>,
     /// Each deed with the one before it, as branches share their past. They are counted from 1, and 0 is

@@ -4,6 +4,7 @@
 //! Work is counted in steps, weighted by what a step has to look at, and never in time: the same text
 //! ends at the same place on every machine.
 
+use highwater_engine::pair::Clusters;
 use highwater_engine::{Cluster, Event, Fact};
 use highwater_protocol::lag::Millis;
 
@@ -30,14 +31,14 @@ pub fn step(cluster: &Cluster) -> u32 {
     // Traffic keeps few batches under way, so what it has written does not weigh on later steps.
     let traffic = cluster.traffic();
     size as u32
-        + (ledger.batch_count() - traffic.batches) / 8
+        + (ledger.batch_count() - traffic.batches - ledger.external_batches()) / 8
         + (ledger.record_count() - traffic.records) / 256
 }
 
 /// Whether evaluating a claim goes through the records of a run.
 pub(crate) fn reads_records(claim: &Claim) -> bool {
     match claim {
-        Claim::Compare(_, claim) => reads_records(claim),
+        Claim::Compare(_, claim) | Claim::OnTarget(claim) => reads_records(claim),
         Claim::Pending(_)
         | Claim::Acked(_)
         | Claim::Answered(_)
@@ -82,4 +83,9 @@ pub(crate) fn states_max(cluster: &Cluster, appended: u32) -> usize {
     let copies = config.brokers.len() * config.partition_count();
     let parts = copies + cluster.ledger().batch_count() as usize;
     STATES_MAX / (appended as usize + PART * parts)
+}
+
+/// [`step`] of a run. Only one cluster of a pair takes each step.
+pub(crate) fn step_of(clusters: &Clusters) -> u32 {
+    step(clusters.source()).max(clusters.pair().map_or(0, |it| step(it.target)))
 }

@@ -3,8 +3,12 @@
 //! Whether a condition holds is decided in [`crate::judge`]; a condition never changes anything.
 
 mod application;
+#[doc(hidden)]
+mod mirror;
 
 pub use application::{ApplicationClaim, ApplicationMetric};
+#[doc(hidden)]
+pub use mirror::{MirrorClaim, MirrorCount};
 
 use std::fmt;
 use std::rc::Rc;
@@ -240,6 +244,24 @@ pub enum Claim {
     /// A follower fetches as fast as it can, and gains nothing.
     #[doc(hidden)]
     FallingBehind(PartitionId, BrokerId),
+    /// The first offset on a broker's disk.
+    #[doc(hidden)]
+    LocalStart(PartitionId, BrokerId, Offset),
+
+    /// How far the leader's log is in remote storage.
+    #[doc(hidden)]
+    Uploaded(PartitionId, Offset),
+    /// A remote segment has the record, whether or not a log refers to it.
+    #[doc(hidden)]
+    Remote(RecordRef),
+    /// How often the target's log has the record.
+    #[doc(hidden)]
+    Mirrored(RecordRef, u32),
+    #[doc(hidden)]
+    Mirror(MirrorClaim),
+    /// It holds in the target of a pair.
+    #[doc(hidden)]
+    OnTarget(Box<Claim>),
 }
 
 /// What can stand in the place of `=`.
@@ -280,6 +302,35 @@ impl Comparison {
 }
 
 impl Claim {
+    /// The records that it names.
+    pub(crate) fn records_mut(&mut self) -> Vec<&mut RecordRef> {
+        match self {
+            Claim::Pending(record)
+            | Claim::Acked(record)
+            | Claim::Answered(record)
+            | Claim::Refused(record, _)
+            | Claim::Unknown(record, _)
+            | Claim::Lost(record)
+            | Claim::Kept(record)
+            | Claim::Gone(record)
+            | Claim::Has(_, record)
+            | Claim::Visible(record)
+            | Claim::Remote(record)
+            | Claim::Mirrored(record, _)
+            | Claim::Read(record)
+            | Claim::Done(record, _) => vec![record],
+            Claim::Amiss(_, _, records) => records.iter_mut().collect(),
+            Claim::Log(_, _, lines) => lines.iter_mut().map(|line| &mut line.record).collect(),
+            Claim::Compare(_, claim) | Claim::OfGroup(_, claim) | Claim::OnTarget(claim) => {
+                claim.records_mut()
+            }
+            Claim::All(parts) | Claim::Any(parts) => {
+                parts.iter_mut().flat_map(|part| part.claim.records_mut()).collect()
+            }
+            _ => Vec::new(),
+        }
+    }
+
     /// The number in a claim that can be compared.
     #[must_use]
     pub fn number(&self) -> Option<i64> {
@@ -294,6 +345,14 @@ impl Claim {
             | Claim::Epoch(_, LeaderEpoch(number))
             | Claim::PartitionEpoch(_, PartitionEpoch(number))
             | Claim::IsrSize(_, number)
+            | Claim::LocalStart(_, _, Offset(number))
+            | Claim::Uploaded(_, Offset(number))
+            | Claim::Mirrored(_, number)
+            | Claim::Mirror(
+                MirrorClaim::Count(_, number)
+                | MirrorClaim::Position(_, Offset(number))
+                | MirrorClaim::Checkpoint(_, Offset(number)),
+            )
             | Claim::Done(_, number)
             | Claim::Application(ApplicationClaim::Metric(_, number))
             | Claim::UncleanElections(number)
@@ -309,6 +368,17 @@ impl Claim {
 }
 
 impl Condition {
+    /// The same with each of its parts about the target of a pair.
+    pub(crate) fn on_target(self) -> Condition {
+        let each = |parts: Vec<Condition>| parts.into_iter().map(Condition::on_target).collect();
+        let claim = match self.claim {
+            Claim::All(parts) => Claim::All(each(parts)),
+            Claim::Any(parts) => Claim::Any(each(parts)),
+            claim => Claim::OnTarget(Box::new(claim)),
+        };
+        Condition { claim, ..self }
+    }
+
     /// The claim, to be true.
     #[must_use]
     pub fn is(claim: Claim) -> Condition {

@@ -165,6 +165,18 @@ pub enum Problem {
     },
     /// Only brokers can be restarted by one statement.
     OnlyBrokersRestart,
+    /// Kafka rejects a value above that of another setting.
+    #[doc(hidden)]
+    Exceeds { other: &'static str },
+    /// It needs a `mirror` line.
+    #[doc(hidden)]
+    NoMirror,
+    /// A second `mirror` line.
+    #[doc(hidden)]
+    ThirdCluster,
+    /// The clients get to the target only by `failover`.
+    #[doc(hidden)]
+    NotOnTarget,
 }
 
 /// Something that would be accepted.
@@ -271,7 +283,10 @@ impl fmt::Display for ScenarioError {
         write!(f, "{}:{}: {}", self.line, self.column, self.problem)?;
         match &self.found {
             Some(found) => write!(f, ": found `{}`", found.replace(char::is_control, "?"))?,
-            None if matches!(self.problem, Problem::Missing { .. } | Problem::TooLong { .. }) => {}
+            None if matches!(
+                self.problem,
+                Problem::Missing { .. } | Problem::NoMirror | Problem::TooLong { .. }
+            ) => {}
             None => f.write_str(": found the end of the line")?,
         }
         for (index, accepted) in self.accepted.iter().enumerate() {
@@ -356,6 +371,14 @@ impl fmt::Display for Problem {
             }
             Problem::NeedsSetting { setting } => {
                 return write!(f, "this has no effect without `{setting}`");
+            }
+            Problem::Exceeds { other } => return write!(f, "this can't be greater than `{other}`"),
+            Problem::NoMirror => "this needs a `mirror` line before the script",
+            Problem::ThirdCluster => {
+                "a scenario has one source and one target; a third cluster and mirroring back are not modelled"
+            }
+            Problem::NotOnTarget => {
+                "only faults and admin requests can follow `target`; clients move with `failover`, and a condition is written as `expect target …`"
             }
             Problem::OnlyBrokersRestart => {
                 "`restart` is for brokers, so use `stop` and then `start`"

@@ -84,6 +84,12 @@ impl Settings {
         let brokers = replication_factor.unwrap_or(0).max(own.brokers.len() as u8);
         let differs = |setting: Setting, value| match setting.row().field {
             Field::Deployment(get, _) => value != get(scenario.deployment()),
+            Field::Mirror(get, _) => {
+                scenario.deployment().mirror.0.is_some_and(|it| get(&it) != Some(value))
+            }
+            Field::Tiering(..) => {
+                self.deployment(scenario) != self.with(setting, None).deployment(scenario)
+            }
             _ if setting == Setting::Client => self.client() != scenario.deployment().client,
             _ => true,
         };

@@ -4,6 +4,8 @@
 //! brokers by role, so a crash of the leader is one at any replication factor. On a user's own cluster with several
 //! partitions, they use ids.
 
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::Clusters;
 use std::collections::BTreeMap;
 
 use highwater_engine::broker::Process;
@@ -33,6 +35,7 @@ const AFTERMATH_MS: Millis = 60_000;
 #[must_use]
 #[doc(hidden)]
 pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
+    let timeline = &*timeline.showing(Site::Source);
     let deeds = timeline.deeds();
     let Some(first) = first_command(deeds) else { return Some(source.to_owned()) };
     let (mut writer, from) = Writer::up_to(source, timeline, deeds[first].position, usize::MAX);
@@ -53,6 +56,7 @@ pub fn with_action(
     position: usize,
     mut action: Action,
 ) -> Option<Scenario> {
+    let (site, timeline) = (timeline.shown(), &*timeline.showing(Site::Source));
     let deeds = timeline.deeds();
     let first = first_command(deeds).map_or(position, |first| deeds[first].position.min(position));
     let (mut writer, from) = Writer::up_to(source, timeline, first, position);
@@ -61,8 +65,9 @@ pub fn with_action(
     if let Action::Template(template) = &mut action {
         template.source = template_source(&scenario, template);
     }
-    let is_live = timeline.state_at(position).has_traffic();
-    let actions = [action].into_iter().chain(is_live.then_some(Action::Wait(AFTERMATH_MS)));
+    let is_live = timeline.clusters_at(position).active().has_traffic();
+    let actions =
+        [action.on(site)].into_iter().chain(is_live.then_some(Action::Wait(AFTERMATH_MS)));
     scenario
         .script
         .extend(actions.map(|it| Statement { is_user_action: true, ..Statement::of(it) }));
@@ -137,7 +142,8 @@ fn first_unfinished_line(timeline: &Timeline, position: usize) -> u32 {
 
 /// Whether an action does something to the cluster.
 fn is_step(action: &Action) -> bool {
-    action.command().is_some()
+    matches!(action, Action::OnTarget(it) if it.kind != TemplateKind::Let)
+        || action.command().is_some()
         || matches!(action, Action::Template(it) if matches!(it.kind, TemplateKind::Isolate | TemplateKind::Reconnect))
 }
 
@@ -154,7 +160,7 @@ struct Writer<'a> {
     timeline: &'a Timeline,
     lines: Vec<String>,
     /// The latest name of each broker.
-    names: BTreeMap<BrokerId, String>,
+    names: BTreeMap<(Site, BrokerId), String>,
 }
 
 impl<'a> Writer<'a> {
@@ -167,7 +173,7 @@ impl<'a> Writer<'a> {
         for (position, frame) in timeline.frames().enumerate().take(end).skip(from) {
             if let FrameCause::Command(command) = &frame.cause {
                 writer.wait(from, position);
-                writer.command(&timeline.state_at(position), command);
+                writer.command(&timeline.clusters_at(position), command);
                 from = position + 1;
             }
         }
@@ -197,14 +203,22 @@ impl<'a> Writer<'a> {
             }
             lines.push(USER_ACTIONS.to_owned());
         }
-        let mut names = BTreeMap::<BrokerId, String>::new();
+        let mut names = BTreeMap::<(Site, BrokerId), String>::new();
         for (_, name, brokers) in timeline.played.bindings.iter().filter(|(line, ..)| *line < cut) {
             names.retain(|_, known| **known != **name);
             if let [broker] = brokers[..] {
-                names.insert(broker, name.to_string());
+                names.insert((Site::Source, broker), name.to_string());
             }
         }
         Writer { timeline, lines, names }
+    }
+
+    fn push(&mut self, site: Site, line: &str) {
+        self.lines.push(if site == Site::Target {
+            format!("target {line}")
+        } else {
+            line.to_owned()
+        });
     }
 
     fn wait(&mut self, from: usize, to: usize) {
@@ -217,7 +231,12 @@ impl<'a> Writer<'a> {
         ));
     }
 
-    fn command(&mut self, state: &Cluster, command: &Command) {
+    fn command(&mut self, clusters: &Clusters, command: &Command) {
+        let (site, command) = match command {
+            Command::OnTarget(command) => (Site::Target, &**command),
+            _ => (Site::Source, command),
+        };
+        let state = clusters.get(site);
         let broker_arguments = match command {
             Command::CutLink(..) | Command::HealLink(..) => 2,
             Command::Stop(..)
@@ -233,11 +252,9 @@ impl<'a> Writer<'a> {
         let line = self.timeline.model().format_command(command);
         let mut words: Vec<String> = line.split(' ').map(str::to_owned).collect();
         for word in words.iter_mut().skip(1).take(broker_arguments) {
-            if let Some(name) = word
-                .parse()
-                .ok()
-                .and_then(|id| self.name(state, command, state.deployment().node_ids.find(id)?))
-            {
+            if let Some(name) = word.parse().ok().and_then(|id| {
+                self.name((site, state), command, state.deployment().node_ids.find(id)?)
+            }) {
                 *word = name;
             }
         }
@@ -245,11 +262,16 @@ impl<'a> Writer<'a> {
         if matches!(command, Command::SetMinInsyncReplicas(..) | Command::SetUncleanElection(..)) {
             words.push("always".to_owned());
         }
-        self.lines.push(words.join(" "));
+        self.push(site, &words.join(" "));
     }
 
     /// A fault hits whoever has the broker's role. A repair goes to whoever the fault hit.
-    fn name(&mut self, state: &Cluster, command: &Command, broker: BrokerId) -> Option<String> {
+    fn name(
+        &mut self,
+        (site, state): (Site, &Cluster),
+        command: &Command,
+        broker: BrokerId,
+    ) -> Option<String> {
         let is_start = matches!(command, Command::Start(_));
         let is_repair = is_start
             || matches!(
@@ -257,7 +279,7 @@ impl<'a> Writer<'a> {
                 Command::HealLink(..) | Command::Slow(_, 0) | Command::ReplaceDisk(_)
             )
             || matches!(command, Command::Host(_, action) if action.is_repair());
-        if is_repair && let Some(name) = self.names.get(&broker) {
+        if is_repair && let Some(name) = self.names.get(&(site, broker)) {
             return Some(name.clone());
         }
         // With several partitions a broker has several roles, which fall to different brokers at another replication factor.
@@ -271,8 +293,8 @@ impl<'a> Writer<'a> {
         let name = (1..)
             .map(|number| format!("{word}-{number}"))
             .find(|name| !self.lines.iter().any(|line| line.contains(name)))?;
-        self.lines.push(format!("let {name} = {selector}"));
-        self.names.insert(broker, name.clone());
+        self.push(site, &format!("let {name} = {selector}"));
+        self.names.insert((site, broker), name.clone());
         Some(name)
     }
 

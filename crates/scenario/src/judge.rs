@@ -3,6 +3,10 @@
 //! It only looks; the cluster is never changed.
 
 mod group;
+mod pair;
+
+#[doc(hidden)]
+pub use pair::{actual_in, holds_in, site_of};
 
 use std::ops::Range;
 
@@ -15,7 +19,7 @@ use highwater_protocol::control::LeaderRecoveryState;
 use highwater_protocol::follower::FollowPhase;
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::log::ReplicaLog;
-use highwater_protocol::{BrokerId, ErrorCode, RecordId};
+use highwater_protocol::{BrokerId, ErrorCode, Offset, RecordId};
 
 use crate::condition::{
     Claim, Condition, ExpectedEpoch, LogLine, Polarity, RecordRef, ReplicaList,
@@ -51,11 +55,20 @@ fn is_true(cluster: &Cluster, claim: &Claim) -> bool {
         Claim::Kept(record) => in_acting_leader(cluster, record, ReplicaLog::end),
         Claim::Visible(record) => in_acting_leader(cluster, record, ReplicaLog::high_watermark),
         Claim::Read(record) => is_read(cluster, record),
+        Claim::Remote(record) => find(cluster, record).is_some_and(|mut found| {
+            found.records.all(|id| {
+                cluster
+                    .remote_segments(found.batch.partition)
+                    .flat_map(|it| &it.entries)
+                    .any(|it| it.record.0 == id)
+            })
+        }),
         Claim::Gone(record) => is_gone(cluster, record),
         Claim::Has(broker, record) => find(cluster, record).is_some_and(|found| {
             let replica = cluster.replica(*broker, found.batch.partition);
-            replica
-                .is_some_and(|replica| has_all(&replica.log, &found.records, replica.log.end().0))
+            replica.is_some_and(|replica| {
+                has_all(&replica.log, &found.records, replica.log.local_start()..replica.log.end())
+            })
         }),
         Claim::IsrHas(partition, broker) => cluster
             .registration(*partition)
@@ -213,6 +226,15 @@ fn measured_of_replica(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
         Claim::Backlog(partition, broker, _) => {
             Claim::Backlog(*partition, *broker, cluster.backlog(*broker, *partition)?)
         }
+        Claim::LocalStart(partition, broker, _) => Claim::LocalStart(
+            *partition,
+            *broker,
+            cluster.replica(*broker, *partition)?.log.local_start(),
+        ),
+
+        Claim::Uploaded(partition, _) => {
+            Claim::Uploaded(*partition, cluster.uploaded_end(*partition)?)
+        }
         Claim::DiskUsed(broker, _) => Claim::DiskUsed(*broker, cluster.hosts().disk_used(*broker)),
         Claim::Leo(partition, broker, _) => {
             let log = &cluster.replica(*broker, *partition)?.log;
@@ -240,7 +262,10 @@ fn measured_of_replica(cluster: &Cluster, claim: &Claim) -> Option<Claim> {
         }
         Claim::Log(partition, broker, _) => {
             let log = &cluster.replica(*broker, *partition)?.log;
-            let entries = log.entries().iter().filter(|entry| entry.record != RecordId::GAP);
+            let entries = log
+                .range(log.local_start(), log.end())
+                .iter()
+                .filter(|entry| entry.record != RecordId::GAP);
             let lines = entries.map(|entry| LogLine {
                 record: record_ref(cluster, entry.record),
                 epoch: entry.epoch,
@@ -271,7 +296,7 @@ fn find<'a>(cluster: &'a Cluster, record: &RecordRef) -> Option<FoundRecord<'a>>
 }
 
 /// The offset of a record, or of the first of a batch, in the log of the acting leader.
-pub(crate) fn offset(cluster: &Cluster, record: &RecordRef) -> Option<highwater_protocol::Offset> {
+pub(crate) fn offset(cluster: &Cluster, record: &RecordRef) -> Option<Offset> {
     let found = find(cluster, record)?;
     let log = &cluster.acting_leader(found.batch.partition)?.log;
     let index = log.entries().iter().position(|entry| entry.record.0 == found.records.start)?;
@@ -301,9 +326,8 @@ fn is_lost(cluster: &Cluster, record: &RecordRef) -> bool {
 }
 
 /// Whether a log has all of the records below `end`.
-fn has_all(log: &ReplicaLog, records: &Range<u32>, end: u32) -> bool {
-    let below = (end.saturating_sub(log.start().0)) as usize;
-    let entries = &log.entries()[..below.min(log.entries().len())];
+fn has_all(log: &ReplicaLog, records: &Range<u32>, offsets: Range<Offset>) -> bool {
+    let entries = log.range(offsets.start, offsets.end);
     // Records of a batch lie together, in order, wherever they are.
     let held = entries.iter().filter(|entry| records.contains(&entry.record.0));
     records.len() <= held.count()
@@ -312,11 +336,13 @@ fn has_all(log: &ReplicaLog, records: &Range<u32>, end: u32) -> bool {
 fn in_acting_leader(
     cluster: &Cluster,
     record: &RecordRef,
-    end: impl Fn(&ReplicaLog) -> highwater_protocol::Offset,
+    end: impl Fn(&ReplicaLog) -> Offset,
 ) -> bool {
     find(cluster, record).is_some_and(|found| {
         let leader = cluster.acting_leader(found.batch.partition);
-        leader.is_some_and(|leader| has_all(&leader.log, &found.records, end(&leader.log).0))
+        leader.is_some_and(|leader| {
+            has_all(&leader.log, &found.records, leader.log.start()..end(&leader.log))
+        })
     })
 }
 

@@ -1,12 +1,17 @@
 //! What a run cost: the fate of its records, and for how long its partitions were unavailable.
 
 mod bytes;
+#[doc(hidden)]
+mod mirror;
 
 #[doc(hidden)]
 pub use bytes::{Amounts, ByteOutcome};
+#[doc(hidden)]
+pub use mirror::MirrorOutcome;
 
 use highwater_engine::group_status::GroupStatus;
 use highwater_engine::ledger::{Batch, ProduceOutcome};
+use highwater_engine::pair::Clusters;
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::RecordId;
@@ -82,6 +87,10 @@ pub struct RunOutcome {
     #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub bytes: Option<ByteOutcome>,
+    /// In a run with a mirror. The other fields describe the source.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub mirror: Option<MirrorOutcome>,
 }
 
 /// How much of a script was played. Only a complete run shows that a failure is harmless.
@@ -113,7 +122,7 @@ impl Timeline {
     /// The strongest `acks` of the run's writes.
     #[must_use]
     pub fn acks(&self) -> Acks {
-        written(self.last())
+        written(self.source())
             .map(|batch| batch.acks)
             .max()
             .or(self.settings().acks())
@@ -123,13 +132,13 @@ impl Timeline {
     /// The outcome up to a position, without `went_offline`. It is cheap enough to follow playback.
     #[must_use]
     pub fn score_at(&self, position: usize) -> RunOutcome {
-        self.score(&self.state_at(position))
+        self.score(&self.clusters_at(position))
     }
 
-    fn score(&self, state: &Cluster) -> RunOutcome {
+    fn score(&self, clusters: &Clusters) -> RunOutcome {
+        let state = clusters.source();
         let time = |applies: &dyn Fn(Status) -> bool| {
-            let periods = self.recording().availability.periods(state.now());
-            periods.filter(|(_, status)| applies(*status)).map(|(it, _)| it.end - it.start).sum()
+            self.recording().availability.time(state.now(), applies)
         };
         let (acks, records) = (self.acks(), RunOutcome::of_records(state));
         let mut latencies: Vec<Millis> = state.ledger().ack_latencies().map(|(_, ms)| ms).collect();
@@ -147,6 +156,9 @@ impl Timeline {
             skipped: skipped(state),
             lag: group_lag(state),
             completion: self.completion(),
+            mirror: clusters
+                .pair()
+                .map(|it| MirrorOutcome::of(it, self.recording().client_availability(), acks)),
             bytes: records.bytes.map(|it| ByteOutcome {
                 with_fewer_copies: time(&|status| status.lacks_copies),
                 ..it
@@ -158,7 +170,10 @@ impl Timeline {
     /// The outcome of the selected branch.
     #[must_use]
     pub fn outcome(&self) -> RunOutcome {
-        RunOutcome { went_offline: self.recording().went_offline(), ..self.score(self.last()) }
+        RunOutcome {
+            went_offline: self.recording().went_offline(),
+            ..self.score(self.last_clusters())
+        }
     }
 }
 
@@ -231,7 +246,9 @@ pub fn is_data(cluster: &Cluster, batch: &Batch) -> bool {
 /// The batches that the producer wrote during the run.
 pub(crate) fn written(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
     let batches = cluster.ledger().batches().skip(cluster.config().preloads.len());
-    batches.map(|(_, batch)| batch).filter(|batch| is_data(cluster, batch))
+    batches
+        .filter(|(id, batch)| is_data(cluster, batch) && !cluster.ledger().is_external(*id))
+        .map(|(_, batch)| batch)
 }
 
 /// The nearest-rank percentile.
@@ -270,11 +287,8 @@ pub fn group_lag(cluster: &Cluster) -> Option<u32> {
 #[doc(hidden)]
 #[must_use]
 pub fn timed_out(state: &Cluster) -> u32 {
-    let batches = state.ledger().batches().map(|(_, batch)| batch);
-    batches
-        .filter(|batch| {
-            matches!(batch.outcome, ProduceOutcome::Unknown(_)) && is_data(state, batch)
-        })
+    written(state)
+        .filter(|batch| matches!(batch.outcome, ProduceOutcome::Unknown(_)))
         .map(|batch| batch.count)
         .sum()
 }

@@ -1,6 +1,7 @@
 //! A cluster that the user has shaped: changing it, and fitting a script to its partitions and clients.
 
 mod clients;
+mod copies;
 mod load;
 mod sites;
 
@@ -59,6 +60,10 @@ pub enum ClusterChange {
     WriteRate(u64),
     /// Its copy speed.
     CopySpeed(u64),
+    /// Add a second cluster and MirrorMaker, or remove them.
+    Mirror(bool),
+    /// Give the topic the segments and the local retention that `remote.storage.enable` works with.
+    LocalRetention,
 }
 
 /// A scenario on a changed cluster.
@@ -116,6 +121,17 @@ impl Scenario {
             Some(ClusterChange::Load(load)) => {
                 new.set_load(load);
                 producer.write_rate = load.map(|it| it.write_rate);
+                if load.is_some() {
+                    new.set_mirror(false);
+                }
+            }
+            Some(ClusterChange::Mirror(is_on)) => {
+                new.set_mirror(is_on);
+                // A pair skips no time, so the hours of a copy would exceed its budget.
+                if is_on {
+                    new.set_load(None);
+                    producer.write_rate = None;
+                }
             }
             Some(ClusterChange::DataSize(size)) => {
                 new.set_load(Some(Load { size, ..Load::of(self)? }))
@@ -137,7 +153,12 @@ impl Scenario {
             }
             Some(ClusterChange::Retries(retries)) => producer.retries = retries,
             Some(ClusterChange::Idempotence(value)) => producer.idempotence = value,
-            None => {}
+            Some(ClusterChange::LocalRetention) | None => {}
+        }
+        if change == Some(ClusterChange::LocalRetention)
+            || new.has_local_retention() && new.deployment.capacity != self.deployment.capacity
+        {
+            new.set_local_retention();
         }
         let brokers = settings.config(self).brokers;
         // The replication factor returns with the brokers that it needs.

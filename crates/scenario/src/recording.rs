@@ -3,61 +3,27 @@
 //! A recording only grows. Full chunks are shared between recordings that have a beginning in
 //! common, so a fork costs a few pointers. Any state is a keyframe stepped forward.
 
+mod frames;
 mod waiting;
 
 use std::cell::RefCell;
-use std::ops::Range;
 use std::rc::Rc;
 
+use frames::{CHUNK, Frames};
+pub use frames::{Frame, FrameCause};
 use highwater_engine::cluster::StepKind;
 use highwater_engine::command::Command;
-use highwater_engine::{Cluster, Event, EventId, Fact, Refusal, Weight};
-use highwater_protocol::lag::Millis;
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::{Clusters, Events};
+use highwater_engine::{Cluster, Event, Fact, Refusal};
 
 use crate::availability::AvailabilityLog;
 use crate::budget::{self, WORK_MAX};
 use crate::condition::Condition;
 use crate::outcome::holds_offsets;
 
-/// Frames in one chunk, and between two keyframes to begin with.
-const CHUNK: usize = 64;
 /// The most keyframes, fewer where they are large; above, every second one goes.
 const KEYFRAMES_MAX: usize = 128;
-
-/// One step of a cluster: from one position to the next.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Frame {
-    /// The time after the step.
-    pub at: Millis,
-    /// The numbers of the events that happened in it.
-    pub events: Range<u32>,
-    /// How much the weightiest of them means.
-    pub weight: Weight,
-    /// What made the step.
-    pub cause: FrameCause,
-    /// What the run has cost up to here; see [`crate::budget`].
-    pub work: u32,
-}
-
-/// What a step is.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum FrameCause {
-    /// The next message arrived or timer rang.
-    Step,
-    /// A command was carried out.
-    Command(Rc<Command>),
-    /// Time passed and nothing happened.
-    Time,
-    /// Time was skipped, in which only bytes moved.
-    #[doc(hidden)]
-    Skip,
-}
-
-struct Chunk {
-    frames: Vec<Frame>,
-    first_event: u32,
-    events: Vec<Event>,
-}
 
 /// What is kept of a run.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -68,14 +34,16 @@ pub(crate) enum Keep {
     Outcome,
 }
 
-/// A run of a cluster.
+/// A run of a cluster, or of a pair.
+#[derive(Clone)]
 pub(crate) struct Recording {
     keep: Keep,
-    chunks: Vec<Rc<Chunk>>,
+    /// By site. The source's frames have all commands, as they were given.
+    frames: [Frames; 2],
     len: usize,
-    keyframes: Vec<(usize, Rc<Cluster>)>,
+    keyframes: Vec<(usize, Clusters)>,
     keyframe_every: usize,
-    head: Cluster,
+    head: Clusters,
     /// What it has cost so far.
     work: u32,
     /// [`budget::step`] of `head`.
@@ -83,9 +51,12 @@ pub(crate) struct Recording {
     /// How many records were appended to logs, at least.
     appended: u32,
     /// The state that was asked for last: the next one is likely to be a little later.
-    recent: RefCell<Option<(usize, Rc<Cluster>)>>,
-    scratch: Vec<Event>,
+    recent: RefCell<Option<(usize, Clusters)>>,
+    scratch: Events,
+    /// Of the source.
     pub(crate) availability: AvailabilityLog,
+    /// In a pair, of the cluster that the clients use.
+    client_availability: Option<AvailabilityLog>,
     /// The first position at which the controller had found no leader for a user's partition.
     offline_from: Option<usize>,
     /// The first position at which a crash of the producer had interrupted its traffic.
@@ -93,24 +64,27 @@ pub(crate) struct Recording {
 }
 
 impl Recording {
-    pub(crate) fn new(start: Cluster, keep: Keep) -> Recording {
-        let appended = start.ledger().record_count() * start.brokers().len() as u32;
-        let first = (keep == Keep::Frames).then(|| (0, Rc::new(start.clone())));
+    pub(crate) fn new(start: Clusters, keep: Keep) -> Recording {
+        let appended =
+            start.source().ledger().record_count() * start.source().brokers().len() as u32;
+        let first = (keep == Keep::Frames).then(|| (0, start.clone()));
+        let availability = AvailabilityLog::default().forked_at(start.source());
         Recording {
             keep,
             offline_from: None,
             interrupted_from: None,
-            chunks: Vec::new(),
-            availability: AvailabilityLog::default().forked_at(&start),
+            frames: Default::default(),
+            client_availability: start.pair().map(|_| availability.clone()),
+            availability,
             len: 0,
             keyframes: first.into_iter().collect(),
             keyframe_every: CHUNK,
-            step_cost: budget::step(&start),
+            step_cost: budget::step_of(&start),
             head: start,
             work: 0,
             appended,
             recent: RefCell::new(None),
-            scratch: Vec::new(),
+            scratch: Events::default(),
         }
     }
 
@@ -121,7 +95,9 @@ impl Recording {
 
     /// Whether the run has cost all that it may. Then nothing more happens in it.
     pub(crate) fn is_full(&self) -> bool {
-        WORK_MAX <= self.work || self.head.traffic().is_full
+        WORK_MAX <= self.work
+            || self.head.source().traffic().is_full
+            || self.head.active().traffic().is_full
     }
 
     /// Counts work beside that of the steps: a look at the cluster, which may go through every record of
@@ -140,8 +116,8 @@ impl Recording {
 
     /// Whether traffic runs, or waits for its producer to be started again.
     pub(crate) fn is_live(&self) -> bool {
-        self.head.traffic().running().next().is_some()
-            || self.interrupted_from.is_some() && !self.head.producer().is_up()
+        self.head.active().traffic().running().next().is_some()
+            || self.interrupted_from.is_some() && !self.head.active().producer().is_up()
     }
 
     /// Whether the controller ever found no replica to elect for a user's partition.
@@ -150,77 +126,45 @@ impl Recording {
     }
 
     /// The state after the last frame.
-    pub(crate) fn head(&self) -> &Cluster {
+    pub(crate) fn head(&self) -> &Clusters {
         &self.head
     }
 
-    /// The frame that leads from position `index` to the next.
-    pub(crate) fn frame(&self, index: usize) -> Option<&Frame> {
-        self.chunks.get(index / CHUNK)?.frames.get(index % CHUNK)
+    pub(crate) fn source(&self) -> &Cluster {
+        self.head.source()
     }
 
-    pub(crate) fn frames(&self) -> impl DoubleEndedIterator<Item = &Frame> {
-        self.chunks.iter().flat_map(|chunk| &chunk.frames)
+    pub(crate) fn frames(&self, site: Site) -> &Frames {
+        &self.frames[site as usize]
     }
 
-    pub(crate) fn events(&self) -> impl DoubleEndedIterator<Item = &Event> {
-        self.chunks.iter().flat_map(|chunk| &chunk.events)
+    pub(crate) fn client_availability(&self) -> &AvailabilityLog {
+        self.client_availability.as_ref().unwrap_or(&self.availability)
     }
 
-    /// The events of the frame that leads from position `index` to the next.
-    pub(crate) fn events_of(&self, index: usize) -> &[Event] {
-        let found = self.chunks.get(index / CHUNK).and_then(|chunk| {
-            let events = &chunk.frames.get(index % CHUNK)?.events;
-            let first = events.start.checked_sub(chunk.first_event)? as usize;
-            chunk.events.get(first..first + events.len())
-        });
-        found.unwrap_or_default()
-    }
-
-    pub(crate) fn event(&self, id: EventId) -> Option<&Event> {
-        let after = self.chunks.partition_point(|chunk| chunk.first_event <= id.0);
-        let chunk = self.chunks.get(after.checked_sub(1)?)?;
-        chunk.events.get((id.0 - chunk.first_event) as usize)
-    }
-
-    /// The position that a frame with this event leads to.
-    pub(crate) fn position_of(&self, id: EventId) -> Option<usize> {
-        let after = self.chunks.partition_point(|chunk| chunk.first_event <= id.0);
-        let place = after.checked_sub(1)?;
-        let within = self.chunks[place].frames.iter().position(|f| f.events.contains(&id.0))?;
-        Some(place * CHUNK + within + 1)
-    }
-
-    /// The last position that is not later than `at`.
-    pub(crate) fn position_at(&self, at: Millis) -> usize {
-        let full = self
-            .chunks
-            .partition_point(|chunk| chunk.frames.first().is_some_and(|frame| frame.at <= at));
-        let Some(place) = full.checked_sub(1) else {
-            return 0;
-        };
-        place * CHUNK + self.chunks[place].frames.partition_point(|frame| frame.at <= at)
+    fn frame(&self, index: usize) -> Option<&Frame> {
+        self.frames(Site::Source).frame(index)
     }
 
     /// The state at a position; the end of the recording for one beyond it.
-    pub(crate) fn state_at(&self, position: usize) -> Rc<Cluster> {
+    pub(crate) fn state_at(&self, position: usize) -> Clusters {
         let position = position.min(self.len);
         if let Some((at, state)) = &*self.recent.borrow()
             && *at == position
         {
-            return Rc::clone(state);
+            return state.clone();
         }
         let state = if position == self.len {
-            Rc::new(self.head.clone())
+            self.head.clone()
         } else {
-            Rc::new(self.replayed(position, self.recent.take()))
+            self.replayed(position, self.recent.take())
         };
-        *self.recent.borrow_mut() = Some((position, Rc::clone(&state)));
+        *self.recent.borrow_mut() = Some((position, state.clone()));
         state
     }
 
     /// The state at a position before the end, from the nearest known one that is not later.
-    fn replayed(&self, position: usize, recent: Option<(usize, Rc<Cluster>)>) -> Cluster {
+    fn replayed(&self, position: usize, recent: Option<(usize, Clusters)>) -> Clusters {
         let after = self.keyframes.partition_point(|(at, _)| *at <= position);
         let keyframe = after.checked_sub(1).map(|place| self.keyframes[place].clone());
         let recent = recent.filter(|(at, _)| *at <= position);
@@ -228,16 +172,15 @@ impl Recording {
         let keyframe =
             keyframe.filter(|_| recent.as_ref().is_none_or(|(at, _)| position - at > CHUNK));
         let known = keyframe.into_iter().chain(recent).max_by_key(|(at, _)| *at);
-        let Some((mut at, known)) = known else {
+        let Some((mut at, mut state)) = known else {
             return self.head.clone();
         };
-        let mut state = Rc::unwrap_or_clone(known);
-        let mut events = Vec::new();
+        let mut events = Events::default();
         while at < position
             && let Some(frame) = self.frame(at)
         {
             replay(&mut state, frame, &mut events);
-            events.clear();
+            events.iter_mut().for_each(Vec::clear);
             at += 1;
         }
         state
@@ -247,24 +190,28 @@ impl Recording {
     /// plays the rest again.
     pub(crate) fn fork(&self, position: usize) -> Recording {
         let position = position.min(self.len);
-        let chunks = self.chunks[..position / CHUNK].to_vec();
-        let len = chunks.len() * CHUNK;
+        let len = position - position % CHUNK;
+        let head = self.state_at(len);
         let keyframes = self.keyframes.iter().filter(|(at, _)| *at <= len);
         let mut fork = Recording {
             keep: self.keep,
             offline_from: self.offline_from.filter(|from| *from <= len),
             interrupted_from: self.interrupted_from.filter(|from| *from <= position),
-            availability: self.availability.forked_at(&self.state_at(len)),
-            chunks,
+            availability: self.availability.forked_at(head.source()),
+            client_availability: self
+                .client_availability
+                .as_ref()
+                .map(|it| it.forked_at(head.active())),
+            frames: self.frames.each_ref().map(|it| it.up_to(position)),
             len,
             keyframes: keyframes.cloned().collect(),
             keyframe_every: self.keyframe_every,
-            step_cost: budget::step(&self.state_at(len)),
-            head: Cluster::clone(&self.state_at(len)),
+            step_cost: budget::step_of(&head),
+            head,
             work: 0,
             appended: self.appended,
             recent: RefCell::new(None),
-            scratch: Vec::new(),
+            scratch: Events::default(),
         };
         while fork.len < position
             && let Some(frame) = self.frame(fork.len)
@@ -290,12 +237,11 @@ impl Recording {
         if self.is_full() {
             return Err(Refusal::Full);
         }
-        let (mut events, was_live) = (Vec::new(), self.is_live());
-        self.head.submit(&command, &mut events)?;
-        if was_live && !self.head.producer().is_up() {
+        let was_live = self.is_live();
+        self.head.submit(&command, &mut self.scratch)?;
+        if was_live && !self.head.active().producer().is_up() {
             self.interrupted_from.get_or_insert(self.len + 1);
         }
-        self.scratch.append(&mut events);
         self.push(FrameCause::Command(Rc::new(command)), StepKind::Other);
         Ok(())
     }
@@ -303,17 +249,20 @@ impl Recording {
     /// Notes what just became of `head`, with the events in `scratch`, which is left empty.
     fn push(&mut self, cause: FrameCause, kind: StepKind) {
         if kind == StepKind::Other {
-            self.step_cost = budget::step(&self.head);
+            self.step_cost = budget::step_of(&self.head);
             self.note_offline();
         }
-        debug_assert_eq!(self.step_cost, budget::step(&self.head), "replication opens no batch");
-        let appended = budget::appended(&self.scratch);
+        debug_assert_eq!(self.step_cost, budget::step_of(&self.head), "replication opens no batch");
+        let appended = self.scratch.iter().map(|it| budget::appended(it)).sum::<u32>();
         self.appended += appended;
         self.work += self.step_cost + appended;
-        self.availability.note(&self.head, kind);
+        self.availability.note(self.head.source(), kind);
+        if let Some(log) = &mut self.client_availability {
+            log.note(self.head.active(), kind);
+        }
         match self.keep {
             Keep::Frames => self.keep_frame(cause),
-            Keep::Outcome => self.scratch.clear(),
+            Keep::Outcome => self.scratch.iter_mut().for_each(Vec::clear),
         }
         self.len += 1;
         if self.keep == Keep::Frames && self.len.is_multiple_of(self.keyframe_every) {
@@ -323,40 +272,33 @@ impl Recording {
 
     fn note_offline(&mut self) {
         let goes_offline = |event: &Event| match event.fact {
-            Fact::WentOffline { partition, .. } => !holds_offsets(&self.head, partition),
+            Fact::WentOffline { partition, .. } => !holds_offsets(self.source(), partition),
             _ => false,
         };
-        if self.offline_from.is_none() && self.scratch.iter().any(goes_offline) {
+        if self.offline_from.is_none() && self.scratch[0].iter().any(goes_offline) {
             self.offline_from = Some(self.len + 1);
         }
     }
 
     fn keep_frame(&mut self, cause: FrameCause) {
-        let events = &mut self.scratch;
-        let end = self.head.event_count();
-        let start = end - events.len() as u32;
-        let least = match cause {
-            // A reader who did something stops there, even if nothing came of it at once.
-            FrameCause::Command(_) => Weight::Meaningful,
-            FrameCause::Step | FrameCause::Time | FrameCause::Skip => Weight::Detail,
-        };
-        let weight = events.iter().map(|event| event.fact.weight()).fold(least, Ord::max);
-        let (at, work) = (self.head.now(), self.work);
-        let frame = Frame { at, events: start..end, weight, cause, work };
-        if self.len.is_multiple_of(CHUNK) {
-            let frames = Vec::with_capacity(CHUNK);
-            self.chunks.push(Rc::new(Chunk { frames, first_event: start, events: Vec::new() }));
+        if let Some(pair) = self.head.pair() {
+            let own = match &cause {
+                FrameCause::Command(command) => match self.head.route(command) {
+                    (Site::Target, command) | (_, command @ Command::Pair(_)) => {
+                        FrameCause::Command(Rc::new(command.clone()))
+                    }
+                    (Site::Source, _) => FrameCause::Time,
+                },
+                other => other.clone(),
+            };
+            self.frames[1].push(own, pair.target, &mut self.scratch[1], self.work);
         }
-        // A chunk that is not full belongs to one recording: a fork copies its part of it.
-        if let Some(chunk) = self.chunks.last_mut().and_then(Rc::get_mut) {
-            chunk.frames.push(frame);
-            chunk.events.append(events);
-        }
+        self.frames[0].push(cause, self.head.source(), &mut self.scratch[0], self.work);
     }
 
     fn keep_keyframe(&mut self) {
-        self.keyframes.push((self.len, Rc::new(self.head.clone())));
-        let most = budget::states_max(&self.head, self.appended).clamp(1, KEYFRAMES_MAX);
+        self.keyframes.push((self.len, self.head.clone()));
+        let most = budget::states_max(self.source(), self.appended).clamp(1, KEYFRAMES_MAX);
         while most < self.keyframes.len() {
             self.keyframe_every *= 2;
             let every = self.keyframe_every;
@@ -365,10 +307,10 @@ impl Recording {
     }
 }
 
-fn replay(state: &mut Cluster, frame: &Frame, events: &mut Vec<Event>) {
+fn replay(state: &mut Clusters, frame: &Frame, events: &mut Events) {
     match &frame.cause {
         FrameCause::Step => {
-            state.step(events);
+            state.take_step(events);
         }
         FrameCause::Command(command) => {
             // It was accepted in this very state when it was recorded.

@@ -5,6 +5,7 @@
 //! only if playing it again comes to the same events; nothing here guesses. A run that never comes to rest ends somewhere,
 //! and the text may go on for longer.
 
+use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
 #[expect(deprecated, reason = "released at this path")]
@@ -19,6 +20,7 @@ use crate::timeline::Timeline;
 #[must_use]
 #[doc(hidden)]
 pub fn as_scenario(timeline: &Timeline) -> Option<Scenario> {
+    let timeline = &*timeline.showing(Site::Source);
     let scenario =
         Rc::new(Scenario { controls: Vec::new(), script: script(timeline), ..set_up(timeline) });
     let again = Timeline::run(Rc::clone(&scenario), Settings::NONE).ok()?;
@@ -59,13 +61,21 @@ pub fn with_settings(scenario: &Scenario, overrides: &Settings) -> Scenario {
             assignments,
         }
     });
+    let mut deployment = overrides.deployment(scenario);
+    // A target does not grow with the source.
+    if let Some(mut mirror) = deployment.mirror.0.filter(|_| config.brokers != scenario.brokers) {
+        mirror
+            .brokers
+            .get_or_insert((scenario.brokers.len() as u8).max(mirror.settings.replication_factor));
+        std::rc::Rc::make_mut(&mut deployment).mirror.0 = Some(mirror);
+    }
     Scenario {
         contrast: None,
         generation: config.generation,
         topics: topics.collect(),
         brokers: config.brokers,
         timings: config.timings,
-        deployment: overrides.deployment(scenario),
+        deployment,
         group: config.group.0,
         ..Scenario::clone(scenario)
     }
@@ -100,7 +110,7 @@ fn script(timeline: &Timeline) -> Vec<Statement> {
 /// What leads from one position to another: time, and steps where that is not enough.
 pub(crate) fn between(timeline: &Timeline, from: usize, to: usize) -> Vec<Action> {
     let (mut now, at) = (timeline.time_at(from), timeline.time_at(to));
-    if timeline.state_at(to).next_at().is_none_or(|next| at < next) {
+    if timeline.clusters_at(to).next_at().is_none_or(|next| at < next) {
         // All that was due by then had happened.
         return if from < to { vec![Action::Wait(at - now)] } else { Vec::new() };
     }

@@ -13,8 +13,9 @@ pub use result::{Executed, Expectation, Held, ScriptEnd};
 
 use std::rc::Rc;
 
-use highwater_engine::Cluster;
 use highwater_engine::Refusal;
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::Clusters;
 use highwater_protocol::lag::Millis;
 
 use crate::budget::WAIT_MAX;
@@ -42,7 +43,8 @@ struct Deadline {
 }
 
 impl Deadline {
-    fn starting(cluster: &Cluster) -> Deadline {
+    fn starting(clusters: &Clusters) -> Deadline {
+        let cluster = clusters.source();
         let now = cluster.now();
         Deadline {
             at: now + UNTIL_MS_MAX,
@@ -51,14 +53,15 @@ impl Deadline {
         }
     }
 
-    fn allows_step(&mut self, cluster: &Cluster) -> bool {
+    fn allows_step(&mut self, clusters: &Clusters) -> bool {
+        let cluster = clusters.source();
         let skipped = cluster.now() - cluster.node_time();
         if cluster.has_sizes()
             && (std::mem::replace(&mut self.skipped, skipped) < skipped || cluster.is_rebuilding())
         {
             self.at = self.latest.min(cluster.now() + UNTIL_MS_MAX);
         }
-        cluster.next_at().is_some_and(|at| at <= self.at)
+        clusters.next_at().is_some_and(|at| at <= self.at)
     }
 }
 
@@ -146,7 +149,7 @@ impl ScriptPlayer<'_> {
 
     /// Plays a statement, or passes over it; says which.
     fn play(&mut self, statement: &Statement) -> Result<bool, ScriptEnd> {
-        let (line, generation) = (statement.line, self.recording.head().generation());
+        let (line, generation) = (statement.line, self.recording.source().generation());
         if self.played.end != ScriptEnd::Finished {
             self.leave_out(statement);
             return Ok(false);
@@ -170,7 +173,8 @@ impl ScriptPlayer<'_> {
             action if let Some(subject) = story::subject_of(action) => {
                 self.predict(statement, subject)?
             }
-            Action::Template(template) => self.template(statement, template)?,
+            Action::Template(template) => self.template(statement, template, Site::Source)?,
+            Action::OnTarget(template) => self.template(statement, template, Site::Target)?,
             action => self.act(line, action.clone())?,
         }
         Ok(true)
@@ -231,13 +235,13 @@ impl ScriptPlayer<'_> {
                 self.still_short_enough(line)
             }
             Action::Until(condition) => self.until(line, condition),
-            Action::Say(_) | Action::Template(_) | Action::End => Ok(()),
+            Action::Say(_) | Action::OnTarget(_) | Action::Template(_) | Action::End => Ok(()),
             Action::Expect(condition) => {
                 self.expect(line, condition);
                 self.still_short_enough(line)
             }
             Action::Predict(subject) => {
-                let (position, head) = (self.recording.len(), self.recording.head());
+                let (position, head) = (self.recording.len(), self.recording.source());
                 self.played.asked.ask(position, subject, head);
                 Ok(())
             }
@@ -255,7 +259,7 @@ impl ScriptPlayer<'_> {
         if self.stopped.is_none() && !self.stops.is_empty() {
             self.recording.evaluate(self.stops.iter().map(|(_, stop)| stop));
             let head = self.recording.head();
-            self.stopped = self.stops.iter().find(|(_, stop)| judge::holds(head, stop)).cloned();
+            self.stopped = self.stops.iter().find(|(_, stop)| judge::holds_in(head, stop)).cloned();
         }
         self.stopped.is_some()
     }
@@ -275,14 +279,14 @@ impl ScriptPlayer<'_> {
     }
 
     fn proceed(&mut self, until: Millis, wanted: Option<&Condition>) -> bool {
-        let ends = |state: &Cluster| {
-            self.stops.iter().map(|(_, it)| it).chain(wanted).any(|it| judge::holds(state, it))
+        let ends = |state: &Clusters| {
+            self.stops.iter().map(|(_, it)| it).chain(wanted).any(|it| judge::holds_in(state, it))
         };
         self.recording.proceed(until, Some(&ends))
     }
 
     fn reveal(&mut self) {
-        let (position, head) = (self.recording.len(), self.recording.head());
+        let (position, head) = (self.recording.len(), self.recording.source());
         self.played.asked.reveal(position, head, self.waited_for.as_ref());
     }
 
@@ -316,7 +320,7 @@ impl ScriptPlayer<'_> {
                     self.execute(line, Action::Until(substitute))?;
                 }
                 self.waited_for = None;
-                let found = judge::actual(self.recording.head(), &wanted.claim);
+                let found = judge::actual_in(self.recording.head(), &wanted.claim);
                 self.deviate(line, DeviationKind::WaitGivenUp { wanted: wanted.clone(), found });
                 Ok(())
             }
@@ -330,7 +334,7 @@ impl ScriptPlayer<'_> {
     fn until(&mut self, line: u32, condition: &Condition) -> Result<(), ScriptEnd> {
         self.waited_for = None;
         let mut deadline = Deadline::starting(self.recording.head());
-        while !judge::holds(self.recording.head(), condition) {
+        while !judge::holds_in(self.recording.head(), condition) {
             self.recording.evaluate([condition]);
             self.still_short_enough(line)?;
             if self.is_stopped() {
@@ -342,16 +346,18 @@ impl ScriptPlayer<'_> {
                 return Err(ScriptEnd::Stuck { line, condition: condition.clone() });
             }
         }
-        let reached =
-            condition.parts().pop().map(|last| judge::actual(self.recording.head(), &last.claim));
+        let reached = condition
+            .parts()
+            .pop()
+            .map(|last| judge::actual_in(self.recording.head(), &last.claim));
         self.waited_for = reached.map(Rc::new);
         Ok(())
     }
 
     fn expect(&mut self, line: u32, condition: &Condition) {
         let head = self.recording.head();
-        let held = if judge::holds(head, condition) { Held::Yes } else { Held::No };
-        let found = judge::actual(head, &condition.claim);
+        let held = if judge::holds_in(head, condition) { Held::Yes } else { Held::No };
+        let found = judge::actual_in(head, &condition.claim);
         // A whole log is long to keep.
         self.recording.look(if let Claim::Log(_, _, lines) = &found.claim {
             lines.len()
@@ -368,7 +374,7 @@ impl ScriptPlayer<'_> {
 
     /// Notes what the script never came to.
     fn leave_out(&mut self, statement: &Statement) {
-        let generation = self.recording.head().generation();
+        let generation = self.recording.source().generation();
         let held = if statement.is_for(generation, &self.settings) {
             Held::NotReached
         } else {

@@ -1,6 +1,7 @@
 //! The parts of a [scenario](crate::model::Scenario): texts, topics and actions.
 #![expect(deprecated, reason = "`Action::Controls` was released with its type")]
 
+use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
 use highwater_engine::command::Command;
@@ -134,9 +135,22 @@ pub enum Action {
     /// The setup sets this timing to an old release's default, so it keeps that value under newer releases.
     #[deprecated(note = "only the released `Scenario` keeps its setup in its script")]
     KeepTiming(&'static str),
+    /// A statement with roles for the target of a pair.
+    #[doc(hidden)]
+    OnTarget(Box<Template>),
 }
 
 impl Action {
+    /// The same for a cluster of a pair.
+    pub(crate) fn on(self, site: Site) -> Action {
+        match self {
+            Action::Command(command) => Action::Command(command.on(site)),
+            Action::Reconfigure(command) => Action::Reconfigure(command.on(site)),
+            Action::Template(template) if site == Site::Target => Action::OnTarget(template),
+            other => other,
+        }
+    }
+
     /// The command that it issues. With roles, its broker ids are placeholders.
     #[must_use]
     pub fn command(&self) -> Option<&Command> {

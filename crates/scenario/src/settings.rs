@@ -4,6 +4,7 @@
 
 mod apply;
 mod kafka;
+mod mirror;
 mod row;
 mod table;
 mod value;
@@ -16,6 +17,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Generation};
 
+pub(crate) use apply::with_count;
 #[doc(hidden)]
 pub use kafka::ChoiceError;
 pub(crate) use kafka::unsupported_in_group;
@@ -134,8 +136,14 @@ const SLOTS: ([Option<u8>; ROWS.len()], usize) = {
 /// assert_eq!(settings.write(), "rf=3&min=2");
 /// assert_eq!(Settings::read("rf=3&min=2"), Ok(settings));
 /// ```
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct Settings([Option<u32>; SLOTS.1]);
+
+impl Default for Settings {
+    fn default() -> Settings {
+        Settings::NONE
+    }
+}
 
 /// Defines a getter and a builder method with the engine's type.
 macro_rules! accessors {

@@ -8,11 +8,13 @@
 mod faults;
 mod live;
 mod mixed;
+mod pair;
 mod play;
 
 #[doc(hidden)]
 pub use play::Summary;
 
+use highwater_engine::mirror::Site;
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -42,6 +44,7 @@ pub enum Direction {
 }
 
 /// A played scenario and everything that was tried on it.
+#[derive(Clone)]
 pub struct Timeline {
     scenario: Rc<Scenario>,
     settings: Settings,
@@ -58,6 +61,8 @@ pub struct Timeline {
     deeds: Vec<Deed>,
     /// Branches that were undone, the latest last.
     undone: Vec<BranchId>,
+    /// See [`Timeline::show`].
+    shown: Option<Site>,
 }
 
 impl Timeline {
@@ -123,35 +128,37 @@ impl Timeline {
     /// The frame that leads from position `index` to position `index + 1`.
     #[must_use]
     pub fn frame(&self, index: usize) -> Option<&Frame> {
-        self.recording().frame(index)
+        self.recording().frames(self.shown()).frame(index)
     }
 
     /// Every frame of the selected branch.
     pub fn frames(&self) -> impl DoubleEndedIterator<Item = &Frame> {
-        self.recording().frames()
+        self.recording().frames(self.shown()).frames()
     }
 
     /// Every event of the selected branch.
     pub fn events(&self) -> impl DoubleEndedIterator<Item = &Event> {
-        self.recording().events()
+        self.recording().frames(self.shown()).events()
     }
 
     /// The events that happened on the way to this position from the one before.
     #[must_use]
     pub fn events_at(&self, position: usize) -> &[Event] {
-        position.checked_sub(1).map_or(&[], |index| self.recording().events_of(index))
+        position
+            .checked_sub(1)
+            .map_or(&[], |index| self.recording().frames(self.shown()).events_of(index))
     }
 
     /// An event of the selected branch.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<&Event> {
-        self.recording().event(id)
+        self.recording().frames(self.shown()).event(id)
     }
 
     /// The first position at which an event has happened.
     #[must_use]
     pub fn position_of(&self, id: EventId) -> Option<usize> {
-        self.recording().position_of(id)
+        self.recording().frames(self.shown()).position_of(id)
     }
 
     /// The time at a position.
@@ -164,19 +171,19 @@ impl Timeline {
     /// The last position that is not later than this time.
     #[must_use]
     pub fn position_at(&self, at: Millis) -> usize {
-        self.recording().position_at(at)
+        self.recording().frames(self.shown()).position_at(at)
     }
 
     /// The cluster at a position.
     #[must_use]
     pub fn state_at(&self, position: usize) -> Rc<Cluster> {
-        self.recording().state_at(position)
+        Rc::clone(self.clusters_at(position).get(self.shown()))
     }
 
     /// The cluster at the end of the selected branch.
     #[must_use]
     pub fn last(&self) -> &Cluster {
-        self.recording().head()
+        self.last_clusters().get(self.shown())
     }
 
     /// Up to which position the selected branch is the scenario as it was played.
@@ -279,7 +286,7 @@ impl Timeline {
     /// # Errors
     /// The [`Refusal`] that [`Timeline::act`] would give.
     pub fn check(&self, position: usize, command: &Command) -> Result<(), Refusal> {
-        self.state_at(position).check(command)
+        self.clusters_at(position).check(command)
     }
 
     /// Lets the selected branch go on for so many simulated ms. Returns its new last position.
@@ -308,7 +315,7 @@ impl Timeline {
     /// same, so is the run.
     #[must_use]
     pub fn fingerprint(&self) -> u64 {
-        self.last().events_digest().wrapping_add(self.len() as u64)
+        self.last_clusters().events_digest().wrapping_add(self.len() as u64)
     }
 
     /// Does again what was done to another run of the same scenario. What is refused ends it, and so
@@ -319,7 +326,7 @@ impl Timeline {
             let result = match &deed.act {
                 DeedAct::Advance(ms) => {
                     // Released links, which have no sizes, wait from the end of what is recorded.
-                    if self.last().has_sizes() {
+                    if self.source().has_sizes() {
                         self.extend_to(deed.position);
                     }
                     self.advance(*ms)

@@ -15,13 +15,13 @@ const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
 
 /// A text for Kafka 4.4 with the rest of its `cluster` line, and with `;` between its lines.
-fn text(rest: &str) -> String {
+pub(crate) fn text(rest: &str) -> String {
     let release = if rest.contains("kafka=") { "" } else { "kafka=4.4" };
     format!("scenario s\ncluster {release} {}", rest.replace(';', "\n"))
 }
 
 #[track_caller]
-fn play(rest: &str) -> Timeline {
+pub(crate) fn play(rest: &str) -> Timeline {
     play_text(&text(rest))
 }
 

@@ -11,6 +11,8 @@ const DOCUMENT: &str = concat!(
     include_str!("../../../docs/scenario-guide.md"),
     include_str!("../../../docs/machines.md"),
     include_str!("../../../docs/capacity.md"),
+    include_str!("../../../docs/mirror.md"),
+    include_str!("../../../docs/tiered-storage.md"),
     include_str!("../../../docs/consumers.md")
 );
 

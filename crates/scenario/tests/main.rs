@@ -7,6 +7,7 @@ mod capacity;
 mod commands;
 mod conformance;
 mod consumers;
+mod copies;
 mod docs;
 mod errors;
 mod failure_captions;

@@ -44,6 +44,10 @@ fn the_last_value_of_each_setting_survives_formatting() {
                 format!("{} controllers=3 broker.rack=a,b {pair}\ntopic t rf=3", CLUSTER.trim_end())
             }
             Scope::Cluster => format!("{} {pair}\ntopic t rf=3", CLUSTER.trim_end()),
+            Scope::Mirror => format!("cluster brokers=9 kafka=4.4\ntopic t rf=3\nmirror {pair}"),
+            Scope::Topic if row.text.starts_with("local.") => {
+                format!("{CLUSTER}topic t rf=3 remote.storage.enable=true {pair}")
+            }
             Scope::Topic => format!("{CLUSTER}topic t rf=3 {pair}"),
             Scope::SetTopic => format!("{CLUSTER}topic t rf=3\nset t {pair}"),
             Scope::Produce => format!("{CLUSTER}topic t rf=3\nproduce m {pair}"),

@@ -38,22 +38,22 @@ fn produce(name: &str) -> Command {
 
 /// Every state of the selected branch, stepped from the start without any keyframe.
 fn stepped(timeline: &Timeline) -> Vec<Cluster> {
-    let mut state = Cluster::clone(&timeline.state_at(0));
-    let mut states = vec![state.clone()];
-    let mut events = Vec::new();
+    let mut state = timeline.clusters_at(0);
+    let mut states = vec![state.source().clone()];
+    let mut events = Default::default();
     for frame in timeline.frames() {
         match &frame.cause {
-            FrameCause::Step => assert!(state.step(&mut events)),
+            FrameCause::Step => assert!(state.take_step(&mut events).is_some()),
             FrameCause::Command(command) => {
                 state.submit(command, &mut events).expect("it was accepted before");
             }
             FrameCause::Skip => state.skip(frame.at - state.now(), &mut events),
             FrameCause::Time => state.run_until(frame.at, &mut events),
         }
-        assert_eq!((state.now(), state.event_count()), (frame.at, frame.events.end));
-        states.push(state.clone());
+        assert_eq!((state.now(), state.source().event_count()), (frame.at, frame.events.end));
+        states.push(state.source().clone());
     }
-    assert!(events.iter().eq(timeline.events()));
+    assert!(events[0].iter().eq(timeline.events()));
     states
 }
 

@@ -79,6 +79,9 @@ pub struct SceneSnapshot {
     /// Where the producer and the consumer wait for a response, by partition. It can be a former leader.
     pub(crate) requests: BTreeMap<(Node, u16), u8>,
     pub(crate) panels: Vec<ApplicationPanel>,
+    pub(crate) copies: Vec<crate::copies::CopyRow>,
+    /// Whether the producer and the group use this cluster.
+    pub(crate) has_clients: bool,
     pub(crate) sizes: BTreeMap<u8, crate::sizes::BrokerSizes>,
 }
 

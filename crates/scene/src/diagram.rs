@@ -9,6 +9,7 @@
 mod brokers;
 mod canvas;
 mod columns;
+mod copies;
 mod details;
 mod flights;
 mod frame;
@@ -119,6 +120,10 @@ impl<'a> Diagram<'a> {
     ) -> Self {
         let mut diagram = Diagram::new(snapshot, subject, size, lang);
         diagram.subject.members.extend(snapshot.groups.iter().flat_map(|it| &it.view.running));
+        if !snapshot.has_clients {
+            diagram.subject.producer = false;
+            diagram.subject.members.clear();
+        }
         Diagram { applications: Some(snapshot), ..diagram }
     }
 
@@ -209,6 +214,7 @@ impl<'a> Diagram<'a> {
         links::draw(&mut canvas);
         brokers::draw(&mut canvas);
         group::draw(&mut canvas);
+        copies::draw(&mut canvas);
         nodes::draw(&mut canvas);
         let (picture, targets) = canvas.finish();
         let requests = requests::in_flight(self, &frame);
@@ -228,6 +234,7 @@ impl<'a> Diagram<'a> {
         parts.extend(progress::describe(self));
         parts.extend(group::describe(self));
         parts.extend(panels::describe(self));
+        parts.extend(copies::describe(self));
         parts.extend(nodes::describe(self));
         parts.join(". ")
     }

@@ -12,6 +12,7 @@
 mod application;
 mod build;
 mod compat;
+mod copies;
 pub mod describe;
 pub mod diagram;
 pub mod draw;

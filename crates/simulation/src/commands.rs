@@ -3,9 +3,12 @@
 mod arguments;
 
 use highwater_engine::application::{ApplicationCommand as App, RetentionLimit};
-use highwater_engine::command::{Election, Produce, ProducerCommand as Producer};
+use highwater_engine::command::{
+    Election, PairCommand as Pair, Produce, ProducerCommand as Producer,
+};
 use highwater_engine::host::HostAction as Host;
 use highwater_engine::idempotence::Idempotence;
+use highwater_engine::mirror::Site;
 use highwater_engine::{Command as C, Node, Stop};
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
@@ -34,6 +37,8 @@ pub(crate) enum Family {
     Sizes,
     /// Brokers and topics that come and go.
     Growth,
+    Tiers,
+    Mirror,
     /// Faults after which Kafka may lose acknowledged records.
     Destructive,
 }
@@ -165,6 +170,19 @@ kinds! { a;
         let limits = [RetentionLimit::Time(Some(1_000)), RetentionLimit::Time(None), RetentionLimit::Records(Some(2))];
         C::Application(App::SetRetention(a.topic(), a.pick(&limits)))
     };
+
+    C::StopRemoteStorage => Tiers, 2, C::StopRemoteStorage;
+    C::StartRemoteStorage => Tiers, 6, C::StartRemoteStorage;
+
+    C::Pair(Pair::StopMirror(_)) => Mirror, 3, C::Pair(Pair::StopMirror(a.stop()));
+    C::Pair(Pair::StartMirror) => Mirror, 10, C::Pair(Pair::StartMirror);
+    C::Pair(Pair::CutMirror(_)) => Mirror, 2, C::Pair(Pair::CutMirror(a.pick(&Site::ALL)));
+    C::Pair(Pair::HealMirror(_)) => Mirror, 8, C::Pair(Pair::HealMirror(a.pick(&Site::ALL)));
+    C::Pair(Pair::StopCluster(..)) => Mirror, 1, C::Pair(Pair::StopCluster(a.pick(&Site::ALL), a.stop()));
+    C::Pair(Pair::StartCluster(_)) => Mirror, 6, C::Pair(Pair::StartCluster(a.pick(&Site::ALL)));
+    C::Pair(Pair::FailOver) => Mirror, 1, C::Pair(Pair::FailOver);
+    // The generator also gives the target a share of all other commands.
+    C::OnTarget(_) => Mirror, 2, C::Start(a.broker()).on(Site::Target);
 
     C::Stop(_, Stop::PowerCut) => Destructive, 3, C::Stop(a.broker(), Stop::PowerCut);
     C::Restart(_, Stop::PowerCut) => Destructive, 3, C::Restart(a.broker(), Stop::PowerCut);

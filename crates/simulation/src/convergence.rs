@@ -12,7 +12,7 @@ use highwater_protocol::{BrokerId, RecordId};
 use highwater_scenario::outcome::user_partitions;
 
 use crate::failure::{Checked, Failure, Property, ensure};
-use crate::invariants::{first_undone, is_at_least_once};
+use crate::invariants::{first_undone, is_at_least_once, mirror};
 use crate::preconditions;
 use crate::repair;
 use crate::run::Run;
@@ -27,30 +27,54 @@ const MAX_HOURS: usize = 3;
 /// What the names of the writes that have to succeed begin with.
 const LAST_WRITE: &str = "last";
 
-/// Waits for the replicas, then writes to every partition and waits for the clients.
+/// Waits for each cluster, and then for a mirror.
 pub(crate) fn check(run: &mut Run) -> Checked {
+    for site in run.clusters.sites() {
+        run.site = *site;
+        check_cluster(run)?;
+    }
+    if run
+        .clusters
+        .pair()
+        .is_none_or(|it| ![it.source, it.target].into_iter().all(preconditions::quorum_can_elect))
+    {
+        return Ok(());
+    }
+    eventually(run, |run| {
+        run.clusters
+            .pair()
+            .filter(|_| run.keeps_all_records())
+            .map_or(Ok(()), mirror::check_complete)
+    })?
+}
+
+/// Waits for the replicas, then writes to every partition and waits for the clients.
+fn check_cluster(run: &mut Run) -> Checked {
     let mut recovered = eventually(run, replicas_have_recovered)?;
     // A restart that is still due must not fall among the writes that have to succeed.
     if !repair::zookeeper_repairs(run).is_empty() {
         recovered = eventually(run, replicas_have_recovered)?;
     }
-    if !preconditions::quorum_can_elect(&run.cluster) {
+    if !preconditions::quorum_can_elect(run.cluster()) {
         return Ok(());
     }
     recovered?;
-    if run.invariants.is_durable() && !run.invariants.requires(Property::NoDivergence) {
+    if run.invariants().is_durable() && !run.invariants().requires(Property::NoDivergence) {
         elect_differing_replicas(run)?;
     }
-    if run.cluster.consumer().is_none() {
+    if !run.has_clients() {
+        return nothing_is_missing(run);
+    }
+    if run.cluster().consumer().is_none() {
         let from = StartAt::Edge(LogEdge::Earliest);
         run.submit(&Command::Consume(PartitionId(0), from, Isolation::ReadUncommitted))?;
     }
     // After a gap in its sequence numbers, an idempotent producer loses one more write.
     write_everywhere(run, "first", 2)?;
     run.wait(10_000)?;
-    if run.cluster.partitions().any(|id| run.cluster.final_error(id).is_some()) {
+    if run.cluster().partitions().any(|id| run.cluster().final_error(id).is_some()) {
         // That write can itself leave a gap, if a metadata request has yet to time out.
-        run.wait(run.cluster.config().timings.request_timeout)?;
+        run.wait(run.cluster().config().timings.request_timeout)?;
         write_everywhere(run, "second", 2)?;
         run.wait(10_000)?;
     }
@@ -72,12 +96,12 @@ fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked,
         }
     }
     // With a long round trip, a large log takes longer to copy than any timeout.
-    if run.cluster.is_rebuilding() {
+    if run.cluster().is_rebuilding() {
         run.wait(MAX_HOURS as Millis * 3_600_000)?;
     }
     // Without a delivery timeout, a batch behind a gap uses all its retries, which can take an hour.
-    for _ in 0..run.cluster.producer().pending.len().min(MAX_HOURS) {
-        if run.cluster.producer().pending.values().any(|it| it.deadline == Millis::MAX) {
+    for _ in 0..run.cluster().producer().pending.len().min(MAX_HOURS) {
+        if run.cluster().producer().pending.values().any(|it| it.deadline == Millis::MAX) {
             run.wait(3_600_000)?;
         }
     }
@@ -85,8 +109,8 @@ fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked,
 }
 
 fn write_everywhere(run: &mut Run, name: &str, retries: u32) -> Checked {
-    for id in user_partitions(&run.cluster).collect::<Vec<_>>() {
-        let write = write_to(&run.cluster, id, format!("{name}{}", id.0));
+    for id in user_partitions(run.cluster()).collect::<Vec<_>>() {
+        let write = write_to(run.cluster(), id, format!("{name}{}", id.0));
         run.submit(&Command::Produce(Produce { retries, ..write }))?;
     }
     Ok(())
@@ -111,7 +135,7 @@ fn expect(holds: bool, property: Property, condition: String) -> Checked {
 }
 
 fn replicas_have_recovered(run: &Run) -> Checked {
-    let cluster = &run.cluster;
+    let cluster = run.cluster();
     let property = Property::ReplicasRecover;
     let has_controller = cluster.voters().is_empty() || cluster.active_controller().is_some();
     expect(has_controller, property, "not controller = none".to_owned())?;
@@ -147,7 +171,7 @@ fn replicas_have_recovered(run: &Run) -> Checked {
 }
 
 fn clients_have_recovered(run: &Run) -> Checked {
-    let cluster = &run.cluster;
+    let cluster = run.cluster();
     let property = Property::ClientsRecover;
     let written = cluster.ledger().batches().map(|(_, batch)| batch);
     for batch in written.filter(|batch| batch.name.starts_with(LAST_WRITE)) {
@@ -170,8 +194,8 @@ fn clients_have_recovered(run: &Run) -> Checked {
             let progress = group.reader_of(id).and(group.progress(id));
             let has_read = progress.is_some_and(|it| it.position == it.end);
             expect(has_read, property, format!("{prefix}unread {name} = 0"))?;
-            let has_processed = !is_at_least_once(&run.invariants, cluster, group)
-                || first_undone(&run.invariants, group, id).is_none();
+            let has_processed = !is_at_least_once(run.invariants(), cluster, group)
+                || first_undone(run.invariants(), group, id).is_none();
             expect(has_processed, Property::AtLeastOnce, format!("{prefix}undone {name} = none"))?;
         }
     }
@@ -182,10 +206,10 @@ fn clients_have_recovered(run: &Run) -> Checked {
 
 /// Compares the logs themselves, in case the engine has missed a verdict.
 fn nothing_is_missing(run: &Run) -> Checked {
-    let (cluster, ledger) = (&run.cluster, run.cluster.ledger());
+    let (cluster, ledger) = (run.cluster(), run.cluster().ledger());
     for id in cluster.partitions() {
         let name = cluster.config().partition_name(id);
-        if run.invariants.is_durable() {
+        if run.invariants().is_durable() {
             let needs_all = |record: &RecordId| {
                 ledger.batch_of(*record).is_some_and(|(id, _)| ledger.batch(id).acks == Acks::All)
             };
@@ -196,7 +220,7 @@ fn nothing_is_missing(run: &Run) -> Checked {
                 format!("missing {name} = none"),
             )?;
         }
-        if run.invariants.requires(Property::NoDivergence) {
+        if run.invariants().requires(Property::NoDivergence) {
             let differing = differing_replica(cluster, id);
             ensure!(differing.is_none(), NoDivergence, "{name} differs on {differing:?}");
         }
@@ -218,9 +242,9 @@ fn differing_replica(cluster: &Cluster, id: PartitionId) -> Option<BrokerId> {
 
 /// Any in-sync replica may be the next leader, so one whose log differs has to lead without a loss too.
 fn elect_differing_replicas(run: &mut Run) -> Checked {
-    for id in run.cluster.partitions().collect::<Vec<_>>() {
+    for id in run.cluster().partitions().collect::<Vec<_>>() {
         let (Some(next), Some(partition)) =
-            (differing_replica(&run.cluster, id), run.cluster.registration(id))
+            (differing_replica(run.cluster(), id), run.cluster().registration(id))
         else {
             continue;
         };

@@ -44,7 +44,9 @@ facts! {
         VotersChanged, VotersRefused, DelayedEndApplied, DelayedEndIgnored, LogDirOffline,
         HaltedByLogDir, ReadReplicaChosen, RecoveryStrategySet, UncleanRecovery, GroupAdded,
         PartitionRevoked, PartitionLost, WrittenBack, LogFlushed, BrokerTimedOut,
-        CoordinatorUnavailable, SessionTimeoutRejected, OffsetExpired;
+        CoordinatorUnavailable, SessionTimeoutRejected, OffsetExpired,
+        SegmentsUploaded, LocalSegmentsDeleted, RemoteSegmentsDeleted, RemoteSegmentsSkipped, LogStartReset,
+        MirrorFetched, MirrorPositionStored, MirrorPositionReset, CheckpointEmitted, GroupOffsetSynced, MirrorStarted;
     without_rule:
         Stopped, LinkCut, LinkHealed, Slowed, Flushed, Broken, ControllerStopped, ControllerStarted,
         MemberStarted, MemberStopped, MemberSlowed, WorkDone, WorkFailed, PutAside,
@@ -52,7 +54,9 @@ facts! {
         HostChanged, ApplicationConfigured, RetentionSet, DuplicateSkipped, ResultDiscarded,
         MemberPaused, MemberResumed, PositionSet, SnapshotTaken, SnapshotLoaded, GateClosed,
         GateOpened, WriteHeld, EventRelayed, ClientSet, Restored, TimeSkipped, DiskFilled, BrokerAdded,
-        RetirementStarted, Drained;
+        RetirementStarted, Drained,
+        RemoteStorageStopped, RemoteStorageStarted, MirrorStopped, MirrorLinkCut, MirrorLinkHealed, ClusterStopped,
+        ClusterStarted, FailedOver;
 }
 
 /// What has been reached. Every kind of event that it counts has also been worded and drawn.
@@ -70,10 +74,10 @@ impl Coverage {
     pub(crate) fn add(&mut self, run: &Run) {
         self.commands.extend(&run.commands);
         if self.facts.len() < FACTS.len() {
-            self.facts.extend(run.events.iter().map(|event| kind_of(&event.fact)));
+            self.facts.extend(run.events.iter().flatten().map(|event| kind_of(&event.fact)));
         }
         self.runs += 1;
-        self.events += run.events.len() as u64;
+        self.events += run.events.iter().flatten().count() as u64;
     }
 
     pub(crate) fn lacks_any(&self, events: &[Event]) -> bool {

@@ -44,6 +44,9 @@ pub enum Property {
     Meaning,
     /// Followers get no more bytes than networks and disks can carry, and no record without its bytes.
     WithinCapacity,
+    /// Every committed record reaches the target of a mirror, and a translated offset skips none.
+    #[doc(hidden)]
+    Mirrored,
 }
 
 /// A property that does not hold.

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use highwater_engine::command::{Produce, ProducerCommand};
-use highwater_engine::{Cluster, Command, Event, Fact};
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::{Clusters, Events};
+use highwater_engine::{Command, Event, Fact};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::model::Scenario;
@@ -27,7 +29,8 @@ const TRANSITION_WAIT_MAX: Millis = 12_000;
 const RELEASE_EVERY: u64 = 3;
 
 /// Families that one seed in so many has, unless it is given a generation.
-const BY_SEED: [(Family, u64); 2] = [(Family::Sizes, 7), (Family::Growth, 11)];
+const BY_SEED: [(Family, u64); 4] =
+    [(Family::Sizes, 7), (Family::Growth, 11), (Family::Tiers, 13), (Family::Mirror, 17)];
 
 /// The pace of a run with sizes, whose longest waits can be skipped.
 const SIZED_PACE: &[u32] = &[0, 60, 60, 1_200, 1_200, 1_200, 12_000, 12_000, 12_000, 200_000];
@@ -64,6 +67,11 @@ pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults
                     .map(|(family, _)| family),
             );
         }
+        families.retain(|it| match it {
+            Family::Tiers => kafka.has_tiered_storage(),
+            Family::Mirror => kafka.has_mirror_maker(),
+            _ => true,
+        });
         let setup = setup::lines(&mut random, kafka, &families);
         (families, setup)
     };
@@ -79,13 +87,13 @@ pub(crate) fn scenario(seed: u64, generation: Option<Generation>, faults: Faults
     }
     // Whatever fails here fails again when the text is played, and is reported there.
     let _ = catch_panic(|| {
-        let (scenario, cluster) = run::deploy(&format!("{text}{room}"))?;
+        let (scenario, clusters) = run::deploy(&format!("{text}{room}"))?;
         let mix = if faults == Faults::Failovers {
             Mix::failovers()
         } else {
             Mix::of(&mut random, &families)
         };
-        add_commands(&mut text, &mut random, &mix, &scenario, cluster);
+        add_commands(&mut text, &mut random, &mix, &scenario, clusters);
         Ok(())
     });
     text
@@ -163,31 +171,37 @@ fn add_commands(
     random: &mut Random,
     mix: &Mix,
     scenario: &Scenario,
-    mut cluster: Cluster,
+    mut clusters: Clusters,
 ) {
     let mut transactions: Vec<Rc<str>> = Vec::new();
     for number in 0..random.number(20..=100) {
         let choose = random.pick(&mix.choices);
-        let arguments =
-            &mut Arguments { random, cluster: &cluster, number, transactions: &transactions };
-        let command = choose(arguments);
-        let events = &mut Vec::new();
-        if cluster.check(&command).is_err() {
+        let site =
+            if clusters.pair().is_some() && random.one_in(3) { Site::Target } else { Site::Source };
+        let arguments = &mut Arguments {
+            random,
+            cluster: clusters.get(site),
+            number,
+            transactions: &transactions,
+        };
+        let command = choose(arguments).on(site);
+        let events = &mut Events::default();
+        if clusters.check(&command).is_err() {
             continue;
         }
         *text += &format!("{}\n", scenario.format_command(&command));
-        cluster.submit(&command, events).expect("the command was checked");
+        clusters.submit(&command, events).expect("the command was checked");
         if let Command::Produce(Produce { transaction: Some(name), .. })
         | Command::Producer(ProducerCommand::Begin { name, .. }) = command
             && !transactions.contains(&name)
         {
             transactions.push(name);
         }
-        let start = cluster.now();
+        let start = clusters.now();
         let longest = random.pick(mix.pace);
         if longest == 0 {
             let steps = random.number(0..=6);
-            (0..steps).for_each(|_| _ = cluster.step(events));
+            (0..steps).for_each(|_| _ = clusters.take_step(events));
             if steps > 0 {
                 *text += &format!("steps {steps}\n");
             }
@@ -195,10 +209,10 @@ fn add_commands(
         }
         let mut until = start + Millis::from(random.number(1..=longest));
         if mix.is_reactive && !random.one_in(4) {
-            until = next_transition(&cluster).unwrap_or(until) + random.pick(&[0, 1, 10, 10, 20]);
+            until = next_transition(&clusters).unwrap_or(until) + random.pick(&[0, 1, 10, 10, 20]);
         }
         *text += &format!("wait {}ms\n", until - start);
-        if !advance(&mut cluster, until, |_| false) {
+        if !advance(&mut clusters, until, |_| false) {
             // Time stands still, which playing the text reports.
             return;
         }
@@ -207,28 +221,28 @@ fn add_commands(
 
 /// When a write is next acknowledged or a broker next changes its role, if that is soon. A fault at such a
 /// moment meets replicas that disagree.
-fn next_transition(cluster: &Cluster) -> Option<Millis> {
+fn next_transition(clusters: &Clusters) -> Option<Millis> {
     let is_transition = |event: &Event| {
         matches!(
             event.fact,
             Fact::Acked { .. } | Fact::BecameLeader { .. } | Fact::BecameFollower { .. }
         )
     };
-    let (mut future, until) = (cluster.clone(), cluster.now() + TRANSITION_WAIT_MAX);
+    let (mut future, until) = (clusters.clone(), clusters.now() + TRANSITION_WAIT_MAX);
     advance(&mut future, until, is_transition);
     Some(future.now()).filter(|at| *at < until)
 }
 
 /// Steps up to a time, or to the first event that is wanted. Returns false if the steps do not end.
-fn advance(cluster: &mut Cluster, until: Millis, is_wanted: impl Fn(&Event) -> bool) -> bool {
-    let mut events = Vec::new();
+fn advance(clusters: &mut Clusters, until: Millis, is_wanted: impl Fn(&Event) -> bool) -> bool {
+    let mut events = Events::default();
     (0..run::STEPS_AT_ONCE_MAX).any(|_| {
-        events.clear();
-        if cluster.next_at().is_none_or(|at| at > until) {
-            cluster.run_until(until, &mut events);
+        events.iter_mut().for_each(Vec::clear);
+        if clusters.next_at().is_none_or(|at| at > until) {
+            clusters.run_until(until, &mut events);
             return true;
         }
-        cluster.step_or_skip(until, &mut events);
-        events.iter().any(&is_wanted)
+        clusters.step_or_skip(until, &mut events);
+        events.iter().flatten().any(&is_wanted)
     })
 }

@@ -3,6 +3,7 @@
 mod bytes;
 mod groups;
 mod logs;
+pub(crate) mod mirror;
 mod quorum;
 mod records;
 
@@ -26,6 +27,8 @@ pub(crate) struct Invariants {
     pub(crate) may_lose_records: bool,
     /// Whether an application has moved its position, or replaced its state.
     pub(crate) has_sought: bool,
+    /// Whether retention, compaction or an administrator has deleted records.
+    pub(crate) has_deleted: bool,
     /// Whether a broker may have lost records and kept its leader epoch, which takes KIP-380 to prevent.
     has_unnoticed_loss: bool,
     now: Millis,
@@ -45,6 +48,7 @@ impl Invariants {
             also_required,
             may_lose_records: cluster.partitions().any(is_unclean),
             has_sought: false,
+            has_deleted: false,
             has_unnoticed_loss: false,
             now: cluster.now(),
             events: cluster.event_count(),
@@ -88,6 +92,11 @@ impl Invariants {
         self.requires(Property::NoLoss) && !self.may_lose_records
     }
 
+    /// Bytes move only in a cluster's own steps, and not in those of the other cluster of a pair.
+    pub(crate) fn check_bytes(&mut self, cluster: &Cluster, events: &[Event]) -> Checked {
+        self.bytes.check(cluster, events)
+    }
+
     /// Checks the state after a step, and the events of that step.
     pub(crate) fn check(&mut self, cluster: &Cluster, events: &[Event]) -> Checked {
         ensure!(self.now <= cluster.now(), EventOrder, "time goes back from {} ms", self.now);
@@ -97,6 +106,8 @@ impl Invariants {
             let has_earlier_cause = event.cause.is_none_or(|cause| cause < event.id);
             ensure!(has_earlier_cause, EventOrder, "{event:?} precedes its cause");
             self.events += 1;
+            self.has_deleted |=
+                matches!(event.fact, Fact::RecordsDeleted { .. } | Fact::LogCompacted { .. });
             self.has_unnoticed_loss |=
                 self.may_lose_records && matches!(event.fact, Fact::RestartUnnoticed { .. });
             self.may_lose_records |= records::has_stale_follower_state(cluster, event);
@@ -105,7 +116,6 @@ impl Invariants {
             self.records.check(cluster, event)?;
         }
         self.logs.check(cluster)?;
-        self.bytes.check(cluster, events)?;
         self.quorum.check(cluster, events)?;
         self.groups.note(cluster, events);
         groups::check(self, cluster, events)

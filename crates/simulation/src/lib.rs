@@ -82,7 +82,9 @@ impl Simulation {
     pub fn run(&mut self, seed: u64) -> Result<(), Counterexample> {
         let faults = if seed % FAILOVERS_EVERY == 1 { Faults::Failovers } else { Faults::Any };
         let run = self.play(&generate::scenario(seed, None, faults))?;
-        if seed.is_multiple_of(PRESENT_EVERY) || self.coverage.lacks_any(&run.events) {
+        if seed.is_multiple_of(PRESENT_EVERY)
+            || run.events.iter().any(|it| self.coverage.lacks_any(it))
+        {
             present(&run)?;
         } else if seed.is_multiple_of(MEANING_EVERY) {
             on_timeline(&run, check_meaning)?;
@@ -144,7 +146,8 @@ impl Simulation {
 
 fn present(run: &Run) -> Result<(), Counterexample> {
     on_timeline(run, |timeline| {
-        check_meaning(timeline).and_then(|()| presentation::check(timeline))
+        check_meaning(timeline)?;
+        run.clusters.sites().iter().try_for_each(|it| presentation::check(&timeline.showing(*it)))
     })
 }
 

@@ -9,6 +9,7 @@ mod comparisons;
 mod evidence;
 mod facts;
 mod histories;
+mod pair;
 mod picture;
 mod reasons;
 mod results;
@@ -16,8 +17,10 @@ mod said;
 mod sizes;
 mod state;
 mod status;
+mod tiers;
 mod why;
 
+use highwater_engine::mirror::Site;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
@@ -67,7 +70,15 @@ fn claims_nothing(_reason: &str) -> bool {
 /// Checks every event of a run, its state at many moments, and its result.
 #[must_use]
 pub fn of_run(run: &Timeline) -> Report {
-    let (mut report, mut evidence) = (Report::default(), Evidence::at_start(run));
+    let mut report = Report::default();
+    for site in run.last_clusters().sites() {
+        check_cluster(&mut report, &run.showing(*site));
+    }
+    report
+}
+
+fn check_cluster(report: &mut Report, run: &Timeline) {
+    let mut evidence = Evidence::at_start(run);
     let moments = moments(run);
     let mut seen: BTreeMap<&str, usize> = BTreeMap::new();
     for position in 1..=run.len() {
@@ -79,30 +90,34 @@ pub fn of_run(run: &Timeline) -> Report {
         let (state, moment) = (State(&cluster), Moment { timeline: run, position, lang: Lang::En });
         evidence.add(state, events);
         for event in events {
-            facts::check(&mut report, &evidence, state, event);
+            facts::check(report, &evidence, state, event);
             let count = seen.entry(event.fact.name()).or_default();
             *count += 1;
             if event.fact.weight() > Weight::Detail && *count <= EXPLAINED_OF_A_KIND {
-                why::check_event(&mut report, &evidence, moment, event);
+                why::check_event(report, &evidence, moment, event);
             }
         }
         let Ok(index) = index else { continue };
-        status::check(&mut report, &evidence, state);
-        picture::check(&mut report, &evidence, state);
-        results::check_counts(&mut report, &evidence, moment);
+        status::check(report, &evidence, state);
+        picture::check(report, &evidence, state);
+        if run.shown() == Site::Source {
+            results::check_counts(report, &evidence, moment);
+        }
+        pair::check(report, moment);
         clauses::check(
-            &mut report,
+            report,
             &evidence,
             index.checked_sub(1).map_or(0, |it| moments[it]),
             position,
         );
         if (moments.len() - 1 - index).is_multiple_of(ASK_EVERY) {
-            histories::check(&mut report, &evidence, moment);
-            why::check_marks(&mut report, &evidence, moment);
+            histories::check(report, &evidence, moment);
+            why::check_marks(report, &evidence, moment);
         }
     }
-    results::check(&mut report, &evidence);
-    report
+    if run.shown() == Site::Source {
+        results::check(report, &evidence);
+    }
 }
 
 /// Checks what is said about the difference between two runs of one script.

@@ -82,7 +82,8 @@ fn steps(answer: Option<&Answer>) -> Vec<&ChainStep> {
 }
 
 fn draw(moment: Moment<'_>, event: &Event, subject: &Subject, size: PictureSize) -> Checked {
-    let scene = SceneSnapshot::of(&moment.cluster(), &[event]);
+    let scene = SceneSnapshot::of(&moment.cluster(), &[event])
+        .in_pair(&moment.timeline.clusters_at(moment.position), moment.timeline.shown());
     let diagram = Diagram::of(&scene, subject, size, moment.lang).interactive();
     let is_drawn = !diagram.draw().targets.is_empty() && !diagram.describe().is_empty();
     ensure!(is_drawn, Drawn, "the diagram of {event:?} is empty");

@@ -2,6 +2,7 @@
 
 use highwater_engine::application::ApplicationCommand;
 use highwater_engine::capacity::Limit;
+use highwater_engine::command::PairCommand;
 use highwater_engine::command::{Election, ProducerCommand};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Command, Fact, Stop};
@@ -15,11 +16,20 @@ use crate::topics::topic_of;
 
 /// Ends the faults that last until somebody ends them. Processes are started by [`operate`].
 pub(crate) fn repair(run: &mut Run) -> Checked {
-    let cluster = &run.cluster;
+    for site in run.clusters.sites() {
+        run.site = *site;
+        repair_cluster(run)?;
+        run.submit(&Command::Pair(PairCommand::HealMirror(*site)))?;
+    }
+    run.submit(&Command::Pair(PairCommand::StartMirror))
+}
+
+fn repair_cluster(run: &mut Run) -> Checked {
+    let cluster = run.cluster();
     let mut commands: Vec<Command> =
         cluster.cut_links().map(|(a, b)| Command::HealLink(a, b)).collect();
     commands.extend(cluster.has_traffic().then_some(Command::StopTraffic));
-    commands.push(Command::Producer(ProducerCommand::Start));
+    commands.extend([Command::Producer(ProducerCommand::Start), Command::StartRemoteStorage]);
     for broker in cluster.brokers() {
         let limits = Limit::ALL.into_iter().filter(|it| !it.is_throttle());
         commands.extend(limits.map(|it| Command::Host(broker.id, HostAction::Limit(it, None))));
@@ -37,11 +47,13 @@ pub(crate) fn repair(run: &mut Run) -> Checked {
 /// Does what the cluster needs from an operator now. It is repeated, because a process may exit again.
 pub(crate) fn operate(run: &mut Run) -> Checked {
     let mut commands = zookeeper_repairs(run);
-    commands.extend(starts(&run.cluster));
+    commands.extend(starts(run.cluster()));
     if commands.is_empty() {
         commands = partition_repairs(run);
     }
-    commands.extend(member_repairs(&run.cluster));
+    if run.has_clients() {
+        commands.extend(member_repairs(run.cluster()));
+    }
     commands.iter().try_for_each(|command| run.submit(command))
 }
 
@@ -61,9 +73,9 @@ fn starts(cluster: &Cluster) -> Vec<Command> {
 
 /// What the releases before `kip320` need.
 pub(crate) fn zookeeper_repairs(run: &Run) -> Vec<Command> {
-    let cluster = &run.cluster;
+    let cluster = run.cluster();
     let mut commands = Vec::new();
-    for event in &run.events {
+    for event in &run.events[run.site as usize] {
         let command = match event.fact {
             // A follower halts at every start while its log is longer than the leader's.
             Fact::CutRefused { partition, .. }
@@ -88,13 +100,13 @@ pub(crate) fn zookeeper_repairs(run: &Run) -> Vec<Command> {
 }
 
 fn partition_repairs(run: &Run) -> Vec<Command> {
-    let cluster = &run.cluster;
+    let cluster = run.cluster();
     let mut commands = Vec::new();
     for id in cluster.partitions() {
         let Some(partition) = cluster.registration(id) else { continue };
         if partition.leader.is_none() {
             // Any other partition has to get a leader by itself.
-            if run.invariants.may_lose_records {
+            if run.invariants().may_lose_records {
                 commands.push(Command::Elect(id, Election::Unclean));
             }
         } else if let Some(leader) = partition.leader.filter(|it| !partition.replicas.contains(it))

@@ -1,9 +1,12 @@
 //! Plays a text step by step, checks the invariants, and writes down what was done.
 
+use highwater_engine::command::PairCommand;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_engine::{Cluster, Command, Event};
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::{Clusters, Events};
+use highwater_engine::{Cluster, Command};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
@@ -11,7 +14,7 @@ use highwater_scenario::{Action, ScriptEnd, Timeline};
 
 use crate::commands::kind_of;
 use crate::failure::{Checked, Failure, Property, ensure};
-use crate::invariants::Invariants;
+use crate::invariants::{Invariants, mirror};
 
 /// The line between the faults and the repairs.
 const REPAIRS: &str = "finally";
@@ -19,12 +22,15 @@ const REPAIRS: &str = "finally";
 /// More steps than this in one millisecond are an endless loop.
 pub(crate) const STEPS_AT_ONCE_MAX: u32 = 100_000;
 
-/// A cluster, and what has been done to it.
+/// A cluster or a pair, and what has been done to it.
 pub(crate) struct Run {
     pub(crate) scenario: Rc<Scenario>,
-    pub(crate) cluster: Cluster,
-    pub(crate) events: Vec<Event>,
-    pub(crate) invariants: Invariants,
+    pub(crate) clusters: Clusters,
+    /// The cluster that is being repaired.
+    pub(crate) site: Site,
+    pub(crate) events: Events,
+    /// By site.
+    invariants: Vec<Invariants>,
     /// The kinds of command that the cluster accepted from the script.
     pub(crate) commands: BTreeSet<&'static str>,
     pub(crate) has_skipped_commands: bool,
@@ -35,10 +41,10 @@ pub(crate) struct Run {
 }
 
 /// Parses a text, and starts its cluster.
-pub(crate) fn deploy(text: &str) -> Result<(Scenario, Cluster), Failure> {
+pub(crate) fn deploy(text: &str) -> Result<(Scenario, Clusters), Failure> {
     let invalid = |message: String| Failure::new(Property::ValidText, message);
     let scenario = Scenario::parse(text).map_err(|errors| invalid(errors[0].to_string()))?;
-    let cluster = Settings::NONE.start(&scenario);
+    let cluster = Settings::NONE.start_clusters(&scenario);
     Ok((scenario, cluster.map_err(|error| invalid(error.to_string()))?))
 }
 
@@ -51,22 +57,44 @@ pub(crate) fn without_repairs(text: &str) -> Vec<String> {
 impl Run {
     pub(crate) fn start(text: &str, also_required: Option<Property>) -> Result<Run, Failure> {
         let source = without_repairs(text);
-        let (scenario, cluster) = deploy(&source.join("\n"))?;
+        let (scenario, clusters) = deploy(&source.join("\n"))?;
         let first = scenario.script().iter().find(|statement| {
             statement.action.command().is_some()
                 || matches!(statement.action, Action::Wait(_) | Action::Steps(_))
         });
         let setup = first.map_or(source.len(), |statement| statement.line as usize - 1);
         Ok(Run {
-            invariants: Invariants::new(&cluster, also_required),
+            invariants: clusters
+                .sites()
+                .iter()
+                .map(|it| Invariants::new(clusters.get(*it), also_required))
+                .collect(),
             scenario: Rc::new(scenario),
-            cluster,
-            events: Vec::new(),
+            clusters,
+            site: Site::Source,
+            events: Events::default(),
             commands: BTreeSet::new(),
             has_skipped_commands: false,
             played: source[..setup].to_vec(),
             source,
         })
+    }
+
+    pub(crate) fn cluster(&self) -> &Cluster {
+        self.clusters.get(self.site)
+    }
+
+    pub(crate) fn invariants(&self) -> &Invariants {
+        &self.invariants[self.site as usize]
+    }
+
+    pub(crate) fn has_clients(&self) -> bool {
+        self.site == self.clusters.active_site()
+    }
+
+    /// Whether no cluster may have lost or deleted a committed record.
+    pub(crate) fn keeps_all_records(&self) -> bool {
+        self.invariants.iter().all(|it| it.is_durable() && !it.has_deleted)
     }
 
     /// A scenario that plays the run so far.
@@ -100,38 +128,71 @@ impl Run {
 
     /// Submits a command, unless the cluster rejects it.
     pub(crate) fn submit(&mut self, command: &Command) -> Checked {
+        let command = &command.clone().on(self.site);
         self.submit_as(command, self.scenario.format_command(command)).map(drop)
     }
 
     fn submit_as(&mut self, command: &Command, line: String) -> Result<bool, Failure> {
-        let seen = self.events.len();
+        let seen = self.events.each_ref().map(Vec::len);
         // The line is written first, in case the command panics.
         self.played.push(line);
-        if self.cluster.submit(command, &mut self.events).is_err() {
+        if self.clusters.submit(command, &mut self.events).is_err() {
             self.played.pop();
             return Ok(false);
         }
-        self.invariants.note_command(command, &self.cluster);
-        self.invariants.check(&self.cluster, &self.events[seen..]).map(|()| true)
+        let (site, command) = self.clusters.route(command);
+        self.invariants[site as usize].note_command(command, self.clusters.get(site));
+        let acting = match *command {
+            Command::Pair(PairCommand::StopCluster(site, _) | PairCommand::StartCluster(site)) => {
+                Some(site)
+            }
+            Command::Pair(PairCommand::FailOver) => Some(Site::Target),
+            Command::Pair(_) => None,
+            _ => Some(site),
+        };
+        self.check(seen, acting).map(|()| true)
     }
 
     pub(crate) fn wait(&mut self, ms: Millis) -> Checked {
         self.played.push(format!("wait {ms}ms"));
-        let until = self.cluster.now() + ms;
+        let until = self.clusters.now() + ms;
         let mut steps_at_once = 0;
-        while let Some(at) = self.cluster.next_at().filter(|at| *at <= until) {
-            steps_at_once = if at == self.cluster.now() { steps_at_once + 1 } else { 0 };
+        while let Some(at) = self.clusters.next_at().filter(|at| *at <= until) {
+            steps_at_once = if at == self.clusters.now() { steps_at_once + 1 } else { 0 };
             ensure!(steps_at_once < STEPS_AT_ONCE_MAX, EventOrder, "time stands still at {at} ms");
             self.step(until)?;
         }
-        self.cluster.run_until(until, &mut self.events);
+        self.clusters.run_until(until, &mut self.events);
         Ok(())
     }
 
     fn step(&mut self, skip_until: Millis) -> Checked {
-        let seen = self.events.len();
-        self.cluster.step_or_skip(skip_until, &mut self.events);
-        self.invariants.check(&self.cluster, &self.events[seen..])
+        let seen = self.events.each_ref().map(Vec::len);
+        let acting = self
+            .clusters
+            .sites()
+            .iter()
+            .copied()
+            .find(|it| self.clusters.get(*it).next_at() == self.clusters.next_at());
+        self.clusters.step_or_skip(skip_until, &mut self.events);
+        self.check(seen, acting)
+    }
+
+    /// Checks the state, and each cluster's events after those that were seen.
+    fn check(&mut self, seen: [usize; 2], acting: Option<Site>) -> Checked {
+        for (index, (invariants, site)) in self.invariants.iter_mut().zip(Site::ALL).enumerate() {
+            let (cluster, events) = (self.clusters.get(site), &self.events[index][seen[index]..]);
+            invariants.check(cluster, events)?;
+            if acting == Some(site) {
+                invariants.check_bytes(cluster, events)?;
+            }
+        }
+        let Some(pair) = self.clusters.pair().filter(|_| self.keeps_all_records()) else {
+            return Ok(());
+        };
+        self.events[0][seen[0]..]
+            .iter()
+            .try_for_each(|it| mirror::check_translation(pair, &it.fact))
     }
 
     /// Plays the run's text as users do, and checks that the same happens.
@@ -139,7 +200,8 @@ impl Run {
         let (scenario, _) = deploy(&self.text())?;
         let timeline = Timeline::run_strict(Rc::new(scenario), Settings::NONE)
             .expect("its cluster has just been started");
-        let differing = self.events.iter().zip(timeline.events()).find(|(ours, its)| ours != its);
+        let differing =
+            self.events[0].iter().zip(timeline.events()).find(|(ours, its)| ours != its);
         ensure!(differing.is_none(), Deterministic, "the replay differs: {differing:?}");
         match timeline.script_end() {
             // A timeline has a budget, and this run has none.
@@ -147,7 +209,7 @@ impl Run {
             end => {
                 ensure!(*end == ScriptEnd::Finished, Deterministic, "the replay ends with {end:?}");
                 let position = timeline.executed().last().map_or(0, |last| last.position);
-                let is_same = timeline.state_at(position).digest() == self.cluster.digest();
+                let is_same = timeline.clusters_at(position).digest() == self.clusters.digest();
                 ensure!(is_same, Deterministic, "the replay ends with another digest");
             }
         }

@@ -26,6 +26,9 @@ pub(crate) fn lines(random: &mut Random, kafka: KafkaVersion, families: &[Family
     if families.contains(&Family::Groups) {
         setup.group();
     }
+    if families.contains(&Family::Mirror) {
+        setup.mirror(brokers);
+    }
     if families.contains(&Family::Sizes) {
         setup.line(format_args!("preload {TOPIC}-0 name=old"));
         setup.set("size", &["20MB", "500MB", "3GB"]);
@@ -113,7 +116,11 @@ impl Setup<'_> {
         if brokers > 1 {
             let racks = ["a,b", "a,b,c"];
             if self.sometimes(3, "broker.rack", &racks[..racks.len().min(brokers as usize - 1)]) {
-                self.sometimes(3, "rack.delay.ms", &[30, 200]);
+                self.sometimes(
+                    3,
+                    "rack.delay.ms",
+                    if self.mirrors_bytes() { &[30] } else { &[30, 200] },
+                );
             }
         }
         self.sometimes(6, "min.insync.replicas", &[brokers.min(2)]);
@@ -125,9 +132,65 @@ impl Setup<'_> {
         }
     }
 
+    /// The target then has to replicate a record within a request's timeout; see the limits in docs/mirror.md.
+    fn mirrors_bytes(&self) -> bool {
+        [Family::Mirror, Family::Sizes].iter().all(|it| self.families.contains(it))
+    }
+
+    fn mirror(&mut self, brokers: u32) {
+        self.line("mirror");
+        let replicas = self.random.number(1..=brokers.min(3));
+        self.add("replication.factor", replicas);
+        self.sometimes(2, "target.min.insync.replicas", &[replicas.min(2)]);
+        self.sometimes(2, "offset.flush.interval.ms", &[2_000, 10_000]);
+        self.sometimes(2, "offset.lag.max", &[0, 3]);
+        self.set("emit.checkpoints.interval.seconds", &[2, 5, 60]);
+        if self.sometimes(2, "sync.group.offsets.enabled", &[true]) {
+            self.set("sync.group.offsets.interval.seconds", &[2, 60]);
+        }
+        self.sometimes(3, "consumer.isolation.level", &["read_committed"]);
+        self.sometimes(3, "replication.policy.class", &["IdentityReplicationPolicy"]);
+        self.sometimes(2, "link.delay.ms", &[50, 2_000]);
+        self.sometimes(
+            4,
+            "link.speed",
+            &[if self.families.contains(&Family::Sizes) { "20MB/s" } else { "5/s" }],
+        );
+    }
+
+    /// Ends a `topic` line.
+    fn tiers(&mut self) {
+        self.add("remote.storage.enable", true);
+        if self.families.contains(&Family::Sizes) {
+            return self.set("local.retention.bytes", &["10MB", "30MB"]);
+        }
+        self.set("segment.records", &[1, 2, 5]);
+        if !self.sometimes(3, "local.retention.ms", &[5_000]) {
+            self.set("local.retention.records", &[1, 3]);
+        }
+        if self.families.contains(&Family::Retention)
+            && !self.sometimes(2, "retention.ms", &[60_000])
+        {
+            self.set("retention.records", &[3, 10]);
+        }
+    }
+
     fn timings(&mut self) {
+        if self.families.contains(&Family::Tiers) {
+            self.line(
+                "set log.initial.task.delay.ms=1000\nset remote.log.manager.task.interval.ms=2000",
+            );
+            if !self.families.contains(&Family::Sizes) {
+                self.line("set log.retention.check.interval.ms=3000");
+            }
+            if self.kafka.has_last_tiered_offset() && self.random.one_in(2) {
+                self.line("set follower.fetch.last.tiered.offset.enable=true");
+            }
+        }
         // Controllers that are far apart often ask for votes at the same time.
-        let is_far = self.families.contains(&Family::Quorum) && self.random.one_in(2);
+        let is_far = self.families.contains(&Family::Quorum)
+            && self.random.one_in(2)
+            && !self.mirrors_bytes();
         let delay = if is_far { self.random.number(10..=400) } else { self.random.number(1..=40) };
         if is_far || self.random.one_in(4) {
             self.line(format_args!("set network.delay.ms={delay}"));
@@ -190,7 +253,9 @@ impl Setup<'_> {
             if self.families.contains(&Family::Retention) {
                 self.set("retention.bytes", &["30MB", "400MB"]);
             }
-        } else if self.families.contains(&Family::Retention) {
+        } else if self.families.contains(&Family::Retention)
+            && !self.families.contains(&Family::Tiers)
+        {
             self.set("segment.records", &[1, 2, 5]);
             if self.sometimes(2, "cleanup.policy", &["compact", "compact,delete"]) {
                 self.sometimes(2, "delete.retention.ms", &[10_000]);
@@ -201,6 +266,9 @@ impl Setup<'_> {
             }
             self.sometimes(2, "retention.ms", &[5_000, 60_000]);
             self.sometimes(3, "retention.records", &[3, 10]);
+        }
+        if self.families.contains(&Family::Tiers) {
+            self.tiers();
         }
     }
 

@@ -1,6 +1,8 @@
-//! Questions about the topic of a partition.
+//! Questions about topics and their records.
 
+use highwater_engine::transactions::{TransactionEnd, TransactionPart};
 use highwater_engine::{Cluster, PartitionId};
+use highwater_protocol::RecordId;
 use highwater_protocol::retention::CleanupPolicy;
 
 /// The topic's first partition, by which commands name the topic.
@@ -12,4 +14,16 @@ pub(crate) fn topic_of(cluster: &Cluster, partition: PartitionId) -> PartitionId
 pub(crate) fn is_compacted(cluster: &Cluster, partition: PartitionId) -> bool {
     let topic = cluster.config().partition(partition);
     topic.is_some_and(|(topic, _)| topic.retention.0.policy != CleanupPolicy::Delete)
+}
+
+/// Whether a record is data, and either in no transaction or in a committed one.
+pub(crate) fn is_outside_or_committed(cluster: &Cluster, record: RecordId) -> bool {
+    let ledger = cluster.ledger();
+    match ledger.part_of(record) {
+        TransactionPart::Of(id) => ledger
+            .batches()
+            .any(|(_, it)| it.part == TransactionPart::Marker(id, TransactionEnd::Commit)),
+        TransactionPart::Marker(..) => false,
+        TransactionPart::None => record != RecordId::GAP,
+    }
 }

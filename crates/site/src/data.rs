@@ -9,7 +9,7 @@ use highwater_playground::challenge;
 use highwater_scenario::library::{slugs, text};
 use serde_json::{Value, json};
 
-use crate::{card, library, myths, played, scenarios, search};
+use crate::{card, library, lost_site, myths, played, scenarios, search};
 
 pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
     let recordings = played::recordings()?;
@@ -28,6 +28,7 @@ pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
             "groups": library::groups(lang),
             "myths": myths::all(lang),
             "challenges": Value::from_iter(challenge::ALL.iter().map(|it| (it.id, it.title(lang)))),
+            "lostSite": lost_site::columns(lang)?,
             "settingsTable": card::html(lang, lang.pick("", "../")),
             "searchEntries": search::entries(lang),
         });

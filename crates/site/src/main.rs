@@ -9,6 +9,7 @@ mod data;
 mod exports;
 mod library;
 mod listing;
+mod lost_site;
 mod myths;
 mod opening;
 mod played;

@@ -44,6 +44,26 @@ macro_rules! requests {
     )*};
 }
 
+/// ListOffsets in the version that knows local log start offsets (KIP-405).
+pub(crate) struct ListLocalOffsets(pub(crate) ListOffsets);
+
+impl sealed::Sealed for ListLocalOffsets {}
+
+impl Request for ListLocalOffsets {
+    const NAME: &str = ListOffsets::NAME;
+    const KEY: i16 = ListOffsets::KEY;
+    const VERSIONS: RangeInclusive<i16> = 8..=8;
+    type Response = ListOffsetsResponseData;
+
+    fn encode(&self, buffer: &mut BytesMut, version: i16) -> Result<()> {
+        self.0.write(buffer, version)
+    }
+
+    fn decode(buffer: &mut Bytes, version: i16) -> Result<Self::Response> {
+        ListOffsetsResponseData::read(buffer, version)
+    }
+}
+
 requests! {
     ListOffsets = 2, 1..=7, ListOffsetsRequestData, ListOffsetsResponseData;
     // Version 7 came with Kafka 2.1. Before version 4, topic creation can't be turned off.

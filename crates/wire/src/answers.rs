@@ -238,6 +238,10 @@ impl Answered {
     }
 }
 
+/// The prefix of a question about the target of a pair.
+#[doc(hidden)]
+pub const ABOUT_TARGET: &str = "target ";
+
 /// The question why an event happened, which the page and the answers ask most.
 #[must_use]
 pub fn why_event(event: u32) -> String {

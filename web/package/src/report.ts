@@ -121,8 +121,45 @@ export interface ByteOutcome {
   endsWithFewerCopies: boolean;
 }
 
+/** What the clients did in the target. The times cover the whole run, in the cluster that they used. */
+export interface FailoverOutcome {
+  acknowledged: number;
+  acknowledgedBytes: number;
+  lost: number;
+  rejected: number;
+  unknown: number;
+  abortedByTimeout: number;
+  unprocessed: number;
+  groupLag: number | null;
+  rebalancingMs: number;
+  withoutWritesMs: number;
+  withoutLeaderMs: number;
+  withoutReadsMs: number;
+}
+
+/** The target of a mirror. Counts are records. */
+export interface MirrorOutcome {
+  /** Acknowledged by the source, and yet to be copied. */
+  lag: number;
+  /** Acknowledged by the source, and neither in the target nor on the way there. */
+  missing: number;
+  missingBytes: number;
+  duplicated: number;
+  /** In the target, although the source has aborted or lost them. */
+  extra: number;
+  /** By the group, on both clusters together. */
+  skipped: number;
+  repeated: number;
+  storageFactor: number;
+  endsWithoutLeader: boolean;
+  diverged: boolean;
+  failover: FailoverOutcome | null;
+}
+
 /** Counts are records. */
 export interface Outcome {
+  /** Only in a run with a mirror. The other fields describe the source. */
+  mirror?: MirrorOutcome;
   /** Only in a run with sizes, whose records stand for different numbers of bytes. */
   bytes?: ByteOutcome;
   /** Includes those that were lost afterwards. */

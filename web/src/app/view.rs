@@ -8,7 +8,7 @@ use super::App;
 use crate::components::{
     About, Actions, Answer, ChallengeBanner, Compare, Dials, Explorer, FailureTable, Failures,
     Header, InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu, Operate,
-    Outcome, Placement, Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid,
+    Outcome, PairBar, Placement, Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid,
     StressTest, Summary, Tabs, Transport, Ui, Verdict,
 };
 use crate::intent::Panel;
@@ -89,6 +89,7 @@ impl App {
                         <ChallengeBanner ..moment() />
                         if !embed { <Failures ..run() /> }
                         <div class="screen">
+                            <PairBar ..moment() />
                             <Placement ..moment() />
                             <div class="stage-frame" ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
                                 <div class="ruler" aria-hidden="true" />

@@ -10,6 +10,7 @@ use yew::prelude::*;
 
 use super::Ui;
 use super::controls::Range;
+use super::copies::{mirror_controls, tier_controls};
 use crate::intent::Intent;
 
 /// The stops of the slider for the delay between racks, in ms.
@@ -19,12 +20,13 @@ const VOTERS: [u8; 3] = [1, 3, 5];
 
 pub(super) fn controls(ui: &Ui) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
-    let (cluster, scenario) = (store.timeline().last(), store.scenario());
-    let brokers = (store.timeline().state_at(0).brokers().len() as u8, READER_BROKERS_MAX as u8);
+    let (cluster, scenario) = (store.timeline().last_clusters().source(), store.scenario());
+    let brokers =
+        (store.timeline().clusters_at(0).source().brokers().len() as u8, READER_BROKERS_MAX as u8);
     let brokers =
         count(ui, "brokers", Label::Brokers.text(lang).into(), brokers, ClusterChange::Brokers);
     if !store.has_changeable_cluster() {
-        return html! { <>{ brokers }<p class="hint">{ words::fixed(lang) }</p></> };
+        return html! { <>{ brokers }{ tier_controls(ui) }{ mirror_controls(ui) }<p class="hint">{ words::fixed(lang) }</p></> };
     }
     let partitions = (scenario.topics()[0].partitions as u8, PARTITIONS_MAX);
     let consumers = (cluster.config().group.0.map_or(1, |group| group.consumers), CONSUMERS_MAX);
@@ -34,6 +36,8 @@ pub(super) fn controls(ui: &Ui) -> Html {
             { count(ui, "partitions", words::partitions_label(lang), partitions, ClusterChange::Partitions) }
             { count(ui, "consumers", words::consumers_label(lang), consumers, ClusterChange::Consumers) }
             { super::load::controls(ui) }
+            { tier_controls(ui) }
+            { mirror_controls(ui) }
             { controllers(ui, cluster) }
             { sites(ui, cluster) }
             if !scenario.has_sizes() { <p class="hint">{ words::replays(lang) }</p> }

@@ -1,9 +1,11 @@
 //! Every failure under the user's settings, beside the usual or the pinned ones.
 
+use highwater_engine::mirror::Site;
+use highwater_phrase::mirror;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_playground::caveats;
-use highwater_playground::comparison::FailureScenario;
+use highwater_playground::comparison::{Comparison, FailureScenario};
 use highwater_playground::grid::Cell;
 use highwater_playground::label::{CellLabel, class_title};
 use highwater_protocol::KafkaVersion;
@@ -67,7 +69,7 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
             <div class="advice">
                 if let Some(comparison) = &comparison {
                     <div data-testid="tradeoff">
-                        <p>{ comparison.survival(lang) }</p>
+                        <p>{ survival(ui, comparison) }</p>
                         for line in comparison.gain_and_cost(lang) { { " " }<p class="hint">{ line }</p> }
                     </div>
                 }
@@ -97,11 +99,22 @@ pub(crate) fn FailureTable(ui: &Ui) -> Html {
     }
 }
 
+/// The failures hit a source, so their counts don't stand below a target or a scenario about a mirror.
+fn survival(ui: &Ui, comparison: &Comparison<'_>) -> String {
+    let store = ui.store();
+    let run = store.timeline();
+    if run.pair().is_some() && (run.shown() == Site::Target || !store.scenario().is_own_cluster()) {
+        mirror::source_only(ui.lang)
+    } else {
+        comparison.survival(ui.lang)
+    }
+}
+
 /// What the settings survive, in one line that opens the tables.
 #[component]
 pub(crate) fn Summary(ui: &Ui) -> Html {
     let store = ui.store();
-    let survival = store.comparison(store.dial_settings()).map(|it| it.survival(ui.lang));
+    let survival = store.comparison(store.dial_settings()).map(|it| survival(ui, &it));
     let intent = if store.has_drawer() { Intent::CloseDrawer } else { Intent::Show(None) };
     html! {
         <button type="button" class="summary tile" data-testid="summary" aria-controls="drawer"

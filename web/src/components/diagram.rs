@@ -40,9 +40,12 @@ impl Drawn {
         let is_detailed = store.options.detailed;
         let scene = if is_detailed {
             let view = View { recent: &recent, course: &store.course, pan: store.pan };
-            SceneSnapshot::detailed(&state, view)
+            SceneSnapshot::detailed(&state, view).in_pair(&run.clusters_at(position), run.shown())
         } else {
-            store.drawn_part(SceneSnapshot::around(&state, &recent, record.map(|it| it.offset)))
+            store.drawn_part(
+                SceneSnapshot::around(&state, &recent, record.map(|it| it.offset))
+                    .in_pair(&run.clusters_at(position), run.shown()),
+            )
         };
         let diagram = |height| store.diagram(&scene, height).marking(record.map(|it| &*it.name));
         let full = diagram(store.picture_height(which));

@@ -104,6 +104,8 @@ fn text(notice: &Notice, store: &Store, locale: &Locale) -> String {
         Notice::ActionsDropped => highwater_phrase::status::actions_dropped(locale.lang),
         Notice::NotFetched => Label::NotFetched.text(locale.lang).into(),
         Notice::ScriptStopped => playground::script_stopped(locale.lang),
+        Notice::MirrorNotCovered => highwater_phrase::mirror::not_covered(locale.lang),
+        Notice::TiersNotCovered => highwater_phrase::tiers::not_covered(locale.lang),
         Notice::SameResult => result::last_change_same(locale.lang),
         Notice::Finding => highwater_phrase::status::finding_cuts(locale.lang),
         Notice::Dropped(count) => menus::dropped(locale.lang, count),

@@ -16,7 +16,7 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     // Traffic soon pushes the lost records out of the picture.
     let is_milestone = store.timeline().is_live() && now.event.is_some();
     let lost = is_milestone
-        .then(|| store.timeline().score_at(store.position()))
+        .then(|| store.timeline().score_at(store.position()).for_clients())
         .filter(|it| it.lost > 0)
         .map(|it| it.amounts().lost);
     let is_welcome = now.sentence.what == Text::Welcome.text(ui.lang);

@@ -5,6 +5,7 @@ use highwater_playground::label::Severity;
 use highwater_playground::result::CopiesResult;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::own_cluster::Load;
+use highwater_scenario::settings::Setting;
 use yew::prelude::*;
 
 use super::Ui;
@@ -16,7 +17,7 @@ use crate::store::Offer;
 pub(crate) fn ResultLines(ui: &Ui) -> Html {
     let store = ui.store();
     let Some(lines) = store.result_lines() else { return Html::default() };
-    let has_loss = store.timeline().score_at(store.position()).lost > 0;
+    let has_loss = store.timeline().score_at(store.position()).for_clients().lost > 0;
     html! {
         <div class="result" data-testid="result">
             for line in lines {
@@ -26,6 +27,9 @@ pub(crate) fn ResultLines(ui: &Ui) -> Html {
                         { " " }{ ui.button("result-why", Label::AskWhy.text(ui.lang), Intent::AskWhyLost) }
                     }
                 </p>
+            }
+            if let Some(line) = store.result().filter(|it| it.before().is_none()).and_then(|it| it.now.group_line(ui.lang)) {
+                <div class="copies" data-testid="group-result"><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</div>
             }
             { for store.copies_result().map(|it| copies(ui, it)) }
         </div>
@@ -57,6 +61,11 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
         Some(Offer::Failure(it)) => {
             ("clearer", words::try_failure(lang, it.title(lang)), Intent::ClearerFailure(it.name))
         }
+        Some(Offer::SyncedOffsets) => (
+            "what-if-synced",
+            highwater_phrase::mirror::what_if_synced(lang),
+            Intent::Set(Setting::SyncGroupOffsets, Some(1)),
+        ),
         Some(Offer::BreakIt) => ("break-it", words::break_it(lang), Intent::Failure(HEALTHY)),
     };
     html! {

@@ -19,7 +19,7 @@ use crate::intent::Intent;
 pub(crate) fn Score(ui: &Ui) -> Html {
     let store = ui.store();
     let (run, position) = (store.timeline(), store.position());
-    let score = run.score_at(position);
+    let score = run.score_at(position).for_clients();
     let has_groups = run.last().groups().next().is_some();
     let has_producer = !has_groups || run.last().traffic().records > 0;
     html! {

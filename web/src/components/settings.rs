@@ -4,7 +4,7 @@ use highwater_engine::PartitionId;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, caption, menus};
 use highwater_playground::costs::Costs;
-use highwater_playground::grid;
+use highwater_playground::pair;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::settings::Setting;
@@ -48,7 +48,7 @@ pub(crate) struct DialsProps {
 #[component]
 pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
-    let (config, at) = (store.config(), grid::slider_position(store.scenario(), store.overrides()));
+    let (config, at) = (store.config(), pair::slider_position(store.timeline()));
     let most = RF_MAX.max(config.brokers.len() as u8);
     let chosen = store.overrides().acks().unwrap_or_else(|| store.timeline().acks());
     let acks = [Acks::None, Acks::Leader, Acks::All].map(|acks| {
@@ -59,6 +59,7 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
         if in_force.is_unclean { UncleanElection::Enabled } else { UncleanElection::Disabled };
     let present = store
         .dial_settings()
+        .with_replication_factor(Some(at.rf))
         .with_min_insync_replicas(Some(in_force.min_isr))
         .with_unclean(Some(unclean));
     let costs = Costs::of(&store.compared_failures()[0], &present, lang);
@@ -91,13 +92,14 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     );
     html! {
         <section class="dials tile" aria-label={Label::Settings.text(lang)}>
+            if store.timeline().pair().is_some() { <b class="dials-cluster">{ highwater_phrase::mirror::title(lang, store.timeline().shown()) }</b> }
             { count(ui, Setting::ReplicationFactor, rf, (at.rf, most)) }
             { count(ui, Setting::MinInsyncReplicas, min_isr, (at.min_isr, most)) }
             <div class="dial">
                 <span id="unclean-name">{ Text::Unclean.text(lang) }{ unclean }</span>
                 <span class="segments" role="group" aria-labelledby="unclean-name" title={Setting::UncleanElection.row().name}>
                     for (id, text, is_on) in [("unclean-off", Text::Off, false), ("unclean-on", Text::On, true)] {
-                        { ui.toggle(id, text.text(lang), is_on == at.unclean, Intent::Set(Setting::UncleanElection, Some(is_on.into()))) }
+                        { ui.toggle(id, text.text(lang), is_on == at.unclean, Intent::Set(Setting::UncleanElection.on(store.timeline().shown()), Some(is_on.into()))) }
                     }
                 </span>
             </div>
@@ -126,6 +128,8 @@ fn test_id(setting: Setting) -> &'static str {
 /// A slider under Kafka's name, which a badge can follow.
 fn count(ui: &Ui, setting: Setting, badge: Html, (value, most): (u8, u8)) -> Html {
     let (id, label) = (test_id(setting), setting.row().name);
+    let site = ui.store().timeline().shown();
+    let setting = setting.on(site);
     html! {
         <label class="slider" ~style={format!("--filled:{}", super::percent(value - 1, most.max(value) - 1))}>
             <span>{ label }{ badge }</span><b>{ value }</b>

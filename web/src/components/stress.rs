@@ -41,6 +41,7 @@ pub(crate) fn StressTest(ui: &Ui) -> Html {
         <section class="grid stress" data-testid="stress" aria-busy={(done < count).to_string()}>
             <h2>{ words::stress_title(lang, count) }</h2>
             if store.scenario().has_sizes() { <p>{ capacity::stress_without_load(lang) }</p> }
+            if store.timeline().pair().is_some() { <p>{ highwater_phrase::mirror::source_only(lang) }</p> }
             <progress max={count.to_string()} value={done.to_string()} aria-label={words::stress_progress(lang, done, count)} />
             { position_table(here.unclean, |at| cell(ui, stress, at, here)) }
             <p class="hint">

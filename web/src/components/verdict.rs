@@ -3,6 +3,7 @@
 use highwater_answers::outcome::reservation;
 use highwater_engine::EventId;
 use highwater_engine::capacity::Amount;
+use highwater_phrase::mirror;
 use highwater_phrase::tell::{self, Card};
 use highwater_phrase::{Label, capacity, caption};
 use highwater_playground::caveats;
@@ -23,11 +24,22 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
     let cards = tell::cards(&state, &|id| tell::removed_by(run.event(id)?), lang);
     let (violations, remarks): (Vec<_>, Vec<_>) = cards.iter().partition(|(_, breaks, _)| *breaks);
     let (broken, at_end) = (!violations.is_empty(), position == run.len());
-    let mut score = run.score_at(position);
+    let mut score = run.score_at(position).for_clients();
     score.completion = store.outcome.completion;
     let doubt = reservation(&score)
         .filter(|_| at_end || run.is_live() || score.lost > 0)
         .map(|label| label.text(lang));
+    let lacking = Some(score.missing_in_target())
+        .filter(|it| *it > 0)
+        .map(|it| mirror::status_lacks(lang, mirror::records(lang, it)));
+    let skipping = score.mirror.filter(|it| it.skipped > 0).map(|it| {
+        format!(
+            "{} {}",
+            mirror::group(lang),
+            mirror::skips(lang, mirror::records(lang, it.skipped))
+        )
+    });
+    let doubt = lacking.as_deref().or(skipping.as_deref()).or(doubt);
     let kept_so_far = match score.amounts().acknowledged {
         Amount::Records(count) => caption::kept_so_far(lang, count),
         Amount::Bytes(bytes) => capacity::kept(lang, capacity::size(bytes)),

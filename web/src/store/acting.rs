@@ -58,7 +58,7 @@ impl Store {
     fn issue(&mut self, commands: Vec<Command>, start: usize) -> bool {
         let (mut position, before) = (start, self.before_settings());
         let result: Result<(), Refusal> = commands.into_iter().try_for_each(|command| {
-            position = self.timeline.act(position, command)?;
+            position = self.timeline.act(position, command.on(self.timeline.shown()))?;
             Ok(())
         });
         if position != start {

@@ -2,6 +2,8 @@
 //!
 //! Here it is only decided which question and which answer stand; what they mean is the answers'.
 
+use highwater_engine::mirror::Site;
+use highwater_wire::answers::ABOUT_TARGET;
 use std::rc::Rc;
 
 use highwater_phrase::Lang;
@@ -63,6 +65,7 @@ impl Slot {
 /// Something to be asked. While it stays the same the answer does, too.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Wish {
+    site: Site,
     /// What it is about.
     pub text: Rc<str>,
     /// The position at which it is asked.
@@ -79,6 +82,9 @@ impl Wish {
     pub fn message(&self, slot: Slot) -> Request {
         let text = self.text.to_string();
         match slot {
+            Slot::Question if self.site == Site::Target => {
+                Request::Ask { position: self.position, question: format!("{ABOUT_TARGET}{text}") }
+            }
             Slot::Question => Request::Ask { position: self.position, question: text },
             Slot::Mistakes => Request::Check { lang: self.lang, scenario: text },
         }
@@ -97,6 +103,12 @@ impl Store {
     }
 
     pub(super) fn ask_why_lost(&mut self) {
+        if let Some(pair) = self.timeline.clusters_at(self.position).pair()
+            && let Some(first) = pair.records().iter().find(|it| it.fate.is_missing())
+        {
+            return self
+                .ask(format!("record {}", pair.source.ledger().record_name(first.record)).into());
+        }
         let state = self.timeline.state_at(self.position);
         let Some(batch) =
             state.lost_records().into_keys().next().map(|id| state.ledger().batch(id))
@@ -137,7 +149,7 @@ impl Store {
             Slot::Question => (self.inquiry.question.clone()?, self.position, self.run),
             Slot::Mistakes => (self.invalid_text.clone()?, 0, 0),
         };
-        Some(Wish { text, position, lang: self.lang, run })
+        Some(Wish { site: self.timeline.shown(), text, position, lang: self.lang, run })
     }
 
     /// The message that makes the run known to the program that answers.

@@ -66,8 +66,10 @@ impl Store {
 
     /// Takes the result of two runs, or else that of the failure that is shown.
     fn set_result(&mut self, of_both: Option<RunResult>) {
-        let failure = self.failure.filter(|name| *name != HEALTHY);
-        self.result = of_both.or_else(|| failure.and_then(|_| RunResult::of(&self.timeline)));
+        let has_result = self.failure.is_some_and(|name| name != HEALTHY)
+            || self.timeline.is_live() && self.outcome.has_failed_over();
+        self.result =
+            of_both.or_else(|| has_result.then(|| RunResult::of(&self.timeline)).flatten());
         self.result_speed.take();
     }
 

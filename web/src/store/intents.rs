@@ -43,6 +43,8 @@ impl Store {
             | Intent::Tick(_) => self.move_in_time(intent),
             Intent::StepMode(mode) => self.mode = mode,
             Intent::Speed(speed) => self.speed = speed,
+            Intent::SelectCluster(site) => self.select_cluster(site),
+            Intent::ActOnPair(command) => self.act_on_pair(command),
             Intent::Act(act) => self.act(act),
             Intent::Branch(branch) => {
                 self.timeline.select(branch);

@@ -20,6 +20,8 @@ pub enum Offer<'a> {
     Failure(&'a FailureScenario),
     /// The running cluster.
     BreakIt,
+    /// The same failover with `sync.group.offsets.enabled`.
+    SyncedOffsets,
 }
 
 impl Store {
@@ -79,6 +81,14 @@ impl Store {
     pub fn offer(&self) -> Offer<'_> {
         let shown = self.shown_step();
         if self.wants_advice {
+            Offer::BreakIt
+        } else if self.timeline.pair().is_some_and(|it| {
+            it.has_failed_over()
+                && it.source.partitions().any(|id| it.checkpoint(id).is_some())
+                && !it.config().settings.syncs_group_offsets
+        }) {
+            Offer::SyncedOffsets
+        } else if self.outcome.has_failed_over() {
             Offer::BreakIt
         } else if shown.is_none()
             && !self.has_earlier_change()

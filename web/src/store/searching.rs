@@ -23,6 +23,14 @@ use crate::intent::{Panel, SearchWish};
 impl Store {
     pub(super) fn wish_of_search(&mut self, wish: SearchWish) {
         match wish {
+            SearchWish::Start | SearchWish::Worst if self.timeline.pair().is_some() => {
+                self.notice = Some(super::Notice::MirrorNotCovered)
+            }
+            SearchWish::Start | SearchWish::Worst
+                if self.timeline.last().deployment().has_tiered_topics() =>
+            {
+                self.notice = Some(super::Notice::TiersNotCovered)
+            }
             SearchWish::Question(index) => {
                 let Some(question) = Forbidden::ALL.get(index).copied() else { return };
                 let under = Under::Settings;

@@ -42,7 +42,9 @@ impl Store {
         if !matches!(self.source, Source::Library(_)) || self.source.is_of_playground() {
             return self.dial_settings();
         }
-        let chosen = self.overrides.filter(|setting, _| !setting.is_of_group());
+        let chosen = self
+            .overrides
+            .filter(|setting, _| !setting.is_of_group() && setting != Setting::RemoteStorage);
         chosen.over(&Settings::of_kafka(KafkaVersion::latest()))
     }
 
@@ -74,6 +76,12 @@ impl Store {
     pub(super) fn set(&mut self, setting: Setting, value: Option<u32>) {
         let run = self.run;
         self.leave_finding();
+        if setting == Setting::RemoteStorage
+            && value == Some(1)
+            && !self.scenario.has_local_retention()
+        {
+            self.change_cluster(ClusterChange::LocalRetention);
+        }
         if setting.is_of_group() && self.scenario.group().is_none() {
             self.change_cluster(ClusterChange::Consumers(1));
         }
@@ -161,6 +169,8 @@ impl Store {
         let place = StoryPlace::of(&self.timeline, self.position);
         let was_playing = self.is_playing;
         let before = std::mem::replace(&mut self.overrides, overrides);
+        // A slider keeps its cluster while it is dragged.
+        self.selected = is_slider(setting).then(|| self.timeline.shown());
         self.timeline = timeline;
         self.guesses.forget();
         // While one slider is dragged, the run before the drag is what the reader compares with.

@@ -53,7 +53,9 @@ impl Store {
     #[must_use]
     pub fn is_fitted(&self) -> bool {
         let is_small_run = (self.timeline.is_live() || self.stops_at_captions)
-            && (self.timeline.last().partitions().count() == 1 || self.has_placement());
+            && (self.timeline.last().partitions().count() == 1
+                || self.timeline.pair().is_some()
+                || self.has_placement());
         self.before_run().is_some()
             || self.is_calm() && (self.result().is_some() || self.is_narrow() && is_small_run)
     }
@@ -176,18 +178,22 @@ impl Store {
 
     fn least_height_of(&self, run: &Timeline) -> i32 {
         let last = run.last();
+        // Room is kept for the clients in either cluster.
+        let in_pair = |scene: SceneSnapshot| {
+            scene.in_pair(run.last_clusters(), run.last_clusters().active_site())
+        };
         if self.options.detailed {
-            let scene = SceneSnapshot::detailed(last, View::default());
+            let scene = in_pair(SceneSnapshot::detailed(last, View::default()));
             self.diagram(&scene, 0).preferred_height().min(DETAILED_HEIGHT_MAX)
         } else if self.is_fitted() {
             let mut subject = self.subject.clone();
             subject.controller |= !self.stage().is_stacked();
-            let scene = self.drawn_part(SceneSnapshot::of(last, &[]));
+            let scene = self.drawn_part(in_pair(SceneSnapshot::of(last, &[])));
             // Without a result, the user is about to press the brokers' buttons, which need rows of the full height.
             let has_details = self.stage().has_details || self.result().is_none();
             Stage { has_details, ..self.stage() }.least_height_of(&scene, &subject, self.lang)
         } else {
-            self.diagram(&self.drawn_part(SceneSnapshot::of(last, &[])), 0).least_height()
+            self.diagram(&self.drawn_part(in_pair(SceneSnapshot::of(last, &[]))), 0).least_height()
         }
     }
 }

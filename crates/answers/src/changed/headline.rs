@@ -1,9 +1,11 @@
 //! The headline of a comparison: what was lost, and what it cost.
 
 use highwater_engine::capacity::Amount;
+use highwater_engine::mirror::Site;
 use highwater_phrase::outcome::{Finding, Relation, comparison, duration};
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang, releases, result, step, tradeoffs as words};
+use highwater_phrase::{mirror, tiers};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
@@ -92,6 +94,7 @@ pub(super) fn loss(scenario: &Scenario, settings: &Settings, now: &RunOutcome) -
         0 if now.unprocessed == 0
             && now.aborted_by_timeout == 0
             && !now.diverged
+            && now.missing_in_target() == 0
             && now.lost_commits == 0
             && !now.ends_without_leader =>
         {
@@ -106,6 +109,9 @@ pub(super) fn loss(scenario: &Scenario, settings: &Settings, now: &RunOutcome) -
 /// A sentence for each cost that has changed and is no [`Finding`].
 fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<String> {
     let mut costs = Vec::new();
+    if now.missing_in_target() > 0 && !now.has_failed_over() {
+        costs.push(mirror::status_lacks(lang, mirror::records(lang, now.missing_in_target())));
+    }
     let writes = now.without_writes.abs_diff(before.without_writes);
     let reads = now.without_reads.abs_diff(before.without_reads);
     // A longer outage delays writes and reads alike, which needs no sentence of its own.
@@ -229,7 +235,10 @@ pub(super) fn short_settings(
     let replicas = scenario.effective_settings(now).replication_factor().unwrap_or(u8::MAX);
     let name = |setting: Setting, value: u32| {
         let write = |value: u32| match setting {
-            Setting::UncleanElection => {
+            Setting::TargetUncleanElection
+            | Setting::SyncGroupOffsets
+            | Setting::RemoteStorage
+            | Setting::UncleanElection => {
                 (if value == 0 { Text::Off } else { Text::On }).text(lang).to_owned()
             }
             _ => setting.row().write(value),
@@ -245,6 +254,17 @@ pub(super) fn short_settings(
             Setting::MinInsyncReplicas if is_capped() => {
                 result::capped_minimum(lang, text, replicas)
             }
+            Setting::TargetReplicationFactor => {
+                format!("{} RF {text}", mirror::site(lang, Site::Target))
+            }
+            Setting::TargetMinInsyncReplicas => {
+                format!("{} min ISR {text}", mirror::site(lang, Site::Target))
+            }
+            Setting::TargetUncleanElection => {
+                format!("{} {} {text}", mirror::site(lang, Site::Target), words::unclean(lang))
+            }
+            Setting::SyncGroupOffsets => format!("{} {text}", mirror::offset_sync(lang)),
+            Setting::RemoteStorage => format!("{} {text}", tiers::title(lang).to_lowercase()),
             Setting::UncleanElection => format!("{} {text}", words::unclean(lang)),
             _ => format!("{}={text}", setting.row().name),
         }

@@ -114,6 +114,7 @@ fn play(own: &Timeline, settings: Settings) -> PlayedColumn {
     let Ok(mut timeline) = Timeline::run(Rc::clone(own.model()), settings) else {
         return played;
     };
+    timeline.show(own.shown());
     let mut spent = 0;
     for deed in own.deeds() {
         // Another run gets to a time by other steps; a reader acted at a time.

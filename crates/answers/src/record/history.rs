@@ -203,11 +203,11 @@ fn verdict(subject: &RecordSubject<'_>) -> Entry {
         Some(leader) if !is_acked && !subject.held(leader.broker).is_empty() => {
             Statement::KeptWithoutAck
         }
-        None if !is_acked && !subject.holders().is_empty() => Statement::Undecided,
+        None if !is_acked && is_in_a_log(subject) => Statement::Undecided,
         _ if !is_acked => Statement::NotAcknowledged,
         _ if state.ledger().is_aborted_by_timeout(batch) => Statement::AbortedByTimeout,
         Some(leader) if !subject.held(leader.broker).is_empty() => Statement::Kept,
-        None if !subject.holders().is_empty() => Statement::Undecided,
+        None if is_in_a_log(subject) => Statement::Undecided,
         _ => Statement::Cleaned,
     };
     (statement, None)
@@ -226,9 +226,14 @@ fn last_copy(subject: &RecordSubject<'_>, removals: &[Entry]) -> Option<Entry> {
         return Some((statement, None));
     }
     match removals.last()? {
-        (Statement::Removed(broker, _), when) if holders.is_empty() => {
+        (Statement::Removed(broker, _), when) if !is_in_a_log(subject) => {
             Some((Statement::HeldLastBy(vec![broker.0]), *when))
         }
         _ => None,
     }
+}
+
+/// On a disk, or in remote segments that a log refers to.
+fn is_in_a_log(subject: &RecordSubject<'_>) -> bool {
+    subject.state.brokers().iter().any(|it| !subject.held(it.id).is_empty())
 }

@@ -70,9 +70,15 @@ fn of_broker(subject: &RecordSubject<'_>, broker: BrokerId) -> ReplicaHistory {
     let removals: Vec<_> = positions.into_iter().map(|at| removal(subject, broker, at)).collect();
     let states = match subject.state.replica(broker, subject.partition()) {
         Some(replica) if !held.is_empty() => {
+            let (remote, local): (Vec<u32>, _) =
+                held.iter().partition(|at| replica.log.is_remote(Offset(**at)));
             let (disk, cache): (Vec<u32>, _) =
-                held.iter().partition(|at| Offset(**at) < replica.log.on_disk());
-            let parts = [(CopyState::OnDisk, disk), (CopyState::InPageCache, cache)];
+                local.iter().partition(|at| Offset(**at) < replica.log.on_disk());
+            let parts = [
+                (CopyState::Remote, remote),
+                (CopyState::OnDisk, disk),
+                (CopyState::InPageCache, cache),
+            ];
             parts.into_iter().filter(|(_, offsets)| !offsets.is_empty()).collect()
         }
 

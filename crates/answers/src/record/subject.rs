@@ -131,7 +131,10 @@ impl<'a> RecordSubject<'a> {
     /// Who holds any of the records at the moment.
     pub(super) fn holders(&self) -> Vec<u8> {
         let ids = self.state.brokers().iter().map(|broker| broker.id);
-        ids.filter(|id| !self.held(*id).is_empty()).map(|id| id.0).collect()
+        let is_local = |id, at: &u32| {
+            self.state.replica(id, self.partition()).is_some_and(|it| it.log.local_start().0 <= *at)
+        };
+        ids.filter(|id| self.held(*id).iter().any(|at| is_local(*id, at))).map(|id| id.0).collect()
     }
 
     /// What took the records from copies, oldest first.

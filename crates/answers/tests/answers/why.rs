@@ -55,6 +55,14 @@ fn is_a_deed(fact: &Fact) -> bool {
             | Fact::EventRelayed { .. }
             | Fact::TimeSkipped { .. }
             | Fact::DiskFilled { .. }
+            | Fact::MirrorStopped { .. }
+            | Fact::MirrorLinkCut { .. }
+            | Fact::MirrorLinkHealed { .. }
+            | Fact::ClusterStopped { .. }
+            | Fact::ClusterStarted { .. }
+            | Fact::FailedOver { .. }
+            | Fact::RemoteStorageStopped
+            | Fact::RemoteStorageStarted
             | Fact::Broken(_)
     )
 }

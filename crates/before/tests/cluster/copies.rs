@@ -52,6 +52,27 @@ fn a_log_that_retention_keeps_at_its_size_still_has_a_write_rate() {
 }
 
 #[test]
+fn offsets_in_remote_storage_do_not_lower_the_write_rate() {
+    let [mut earlier, mut later] =
+        snapshots().map(|it| serde_json::from_str::<Value>(&it).unwrap());
+    for index in 0..4 {
+        earlier["brokers"]["value"][index]["logDirs"] =
+            later["brokers"]["value"][index]["logDirs"].clone();
+        for snapshot in [&mut earlier, &mut later] {
+            let offsets = &mut snapshot["brokers"]["value"][index]["offsets"]["value"];
+            offsets["earliestLocal"] = offsets["earliest"].clone();
+            for key in ["earliestLocal", "latest"] {
+                let topics = offsets[key].as_object_mut().unwrap().values_mut();
+                topics
+                    .flat_map(|it| it.as_object_mut().unwrap().values_mut())
+                    .for_each(|it| *it = json!(it.as_u64().unwrap() + 1_000_000));
+            }
+        }
+    }
+    assert_answer(&format!("{earlier:#}\n{later:#}"), json!({}), Some(true), "receive 1 MB/s");
+}
+
+#[test]
 fn a_second_snapshot_that_gives_no_rates_is_refused() {
     let [earlier, later] = snapshots();
     for other in [

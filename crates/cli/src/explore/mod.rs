@@ -19,6 +19,7 @@ use highwater_explorer::session::{
     KafkaSearch, Report, SearchAnswer, SearchRequest, SearchSession, Stage, Violation,
 };
 use highwater_phrase::{Lang, Locale};
+use highwater_phrase::{mirror, tiers};
 use highwater_scenario::Settings;
 
 pub(crate) use args::ExploreArgs;
@@ -46,6 +47,15 @@ pub(crate) fn explore(args: &ExploreArgs) -> Result<CommandResult, CommandResult
         return Ok(card::card(args));
     }
     let source = args.source.as_deref().map(source::load).transpose()?;
+    match source.as_ref().map(|it| it.deployment()) {
+        Some(it) if it.mirror.0.is_some() => {
+            return Err(CommandResult::bad_input(mirror::not_covered(args.lang.get())));
+        }
+        Some(it) if it.has_tiered_topics() => {
+            return Err(CommandResult::bad_input(tiers::not_covered(args.lang.get())));
+        }
+        _ => {}
+    }
     let request = request::of(args, source.as_deref())?;
     let settings = Settings::NONE.with_replication_factor(args.topic.0.replication_factor());
     let ids = source

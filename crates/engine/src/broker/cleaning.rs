@@ -16,6 +16,7 @@ use highwater_protocol::retention::{
 use highwater_protocol::{ErrorCode, Offset, PartitionId, RecordId};
 
 use super::state::Broker;
+use super::tiers::local_segments;
 use crate::effects::BrokerTimer;
 use crate::event::Fact;
 use crate::ids::BatchId;
@@ -30,10 +31,17 @@ impl Broker {
     pub(super) fn remind_of_old_records(&self, turn: &mut Turn<'_>) {
         let topics = &turn.config.topics;
         let cleans = topics.iter().any(|topic| topic.retention.0.policy.compacts());
+        self.schedule_remote_log_task(turn);
         if topics.iter().any(|topic| topic.retention != Rare::default())
+            || turn.hosts.deployment.has_tiered_topics()
             || turn.hosts.deployment.capacity.0.topics.values().any(|it| it.retention.is_some())
         {
-            self.remind(turn.now + FIRST_CHECK, BrokerTimer::Retention, turn);
+            self.remind(
+                turn.now
+                    + turn.hosts.deployment.brokers.initial_task_delay.0.unwrap_or(FIRST_CHECK),
+                BrokerTimer::Retention,
+                turn,
+            );
         }
         if cleans {
             self.remind(turn.now + CLEANER_BACKOFF, BrokerTimer::Cleaner, turn);
@@ -56,6 +64,7 @@ impl Broker {
 
     /// Deletes what its topics don't keep any longer.
     pub(super) fn delete_old_records(&mut self, turn: &mut Turn<'_>) {
+        self.delete_local_segments(turn);
         for (id, kept) in self.kept(turn) {
             if turn.hosts.log_size(self.id, id) > 0 && turn.hosts.retains_bytes(turn.config, id) {
                 self.delete_old_bytes(id, kept.0.time, turn);
@@ -118,7 +127,10 @@ impl Broker {
     /// Its copies, and how much their topics keep.
     fn kept(&self, turn: &Turn<'_>) -> Vec<(PartitionId, Kept)> {
         let topic = |id: &PartitionId| {
-            let (topic, _) = turn.config.partition(*id)?;
+            let (topic, _) = turn
+                .config
+                .partition(*id)
+                .filter(|_| turn.hosts.deployment.tiering_of(turn.config, *id).is_none())?;
             Some((*id, (topic.retention.0, topic.compaction_lag.0)))
         };
         self.replicas.keys().filter_map(topic).collect()
@@ -140,7 +152,12 @@ impl crate::Cluster {
         let found = self.replica(broker, partition).zip(self.config().partition(partition));
         let Some((replica, (topic, _))) = found else { return Vec::new() };
         let kept = (topic.retention.0, topic.compaction_lag.0);
-        segments(&replica.log, &kept, self.ledger()).iter().map(|segment| segment.base).collect()
+        let segments = if self.is_tiered(partition) {
+            local_segments(&replica.log, kept.0, self.ledger())
+        } else {
+            segments(&replica.log, &kept, self.ledger())
+        };
+        segments.iter().map(|segment| segment.base).collect()
     }
 }
 

@@ -121,7 +121,10 @@ impl Broker {
         match replica.accept_fetch(request, reply, kafka) {
             FetchOutcome::Ignored => {}
             FetchOutcome::Cut(cut) => self.note_cut(partition, cut, turn),
-            FetchOutcome::Refused(_, reaction) => {
+            FetchOutcome::Refused(error, reaction) => {
+                if error == ErrorCode::OffsetMovedToTieredStorage {
+                    self.request_local_start(leader, partition, turn);
+                }
                 self.on_fetch_refused(leader, partition, reaction, turn);
             }
             FetchOutcome::Accepted(accepted) => {
@@ -191,6 +194,13 @@ impl Broker {
         let (by, entries) = (RemovedBy::Cut(cut.rule), cut.entries.to_vec());
         self.remove(partition, by, (cut.from, cut.to, entries), turn);
         self.rebuild_numbers(partition, false, turn.ledger);
+        if cut.to < cut.from
+            && self
+                .replica(partition)
+                .is_some_and(|it| it.log.retention_start() < cut.to && it.log.start() == cut.to)
+        {
+            turn.fact(Fact::LogStartReset { partition, broker: self.id, to: cut.to });
+        }
     }
 
     pub(super) fn remove(

@@ -29,8 +29,9 @@ impl Broker {
             Some(log.end())
         } else {
             let topic = turn.config.partition(partition);
-            let active = topic
-                .and_then(|(topic, _)| topic.retention.0.active_segment(log.start(), log.end()));
+            let active = topic.and_then(|(topic, _)| {
+                topic.retention.0.active_segment(log.rolled_at(), log.end())
+            });
             let rolled = active.filter(|base| log.recovery_point() < *base);
             rolled
                 .map(|base| batch_start(log, base, turn))

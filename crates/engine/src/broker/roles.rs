@@ -121,6 +121,7 @@ impl Broker {
     fn start_leading(&mut self, partition: PartitionId, change: &RoleChange, turn: &mut Turn<'_>) {
         let now = wall_clock(turn.now);
         self.settled.remove(&partition);
+        self.find_log_start(partition, turn);
         let Some(replica) = self.replica(partition) else { return };
         let Some(leadership) = replica.leadership() else { return };
         let (log_end, high_watermark) = (replica.log.end(), replica.log.high_watermark());

@@ -1,10 +1,14 @@
 //! Retention and log recovery of logs that are measured in bytes. The rules are in `highwater_protocol::segments`.
 
+use highwater_protocol::Offset;
 use highwater_protocol::PartitionId;
 use highwater_protocol::bandwidth::time_for;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::log::ReplicaLog;
 use highwater_protocol::recovery::Shutdown;
 use highwater_protocol::segments::DELETE_DELAY;
+use highwater_protocol::segments::TopicSizes;
+use highwater_protocol::tiers::Tiering;
 
 use super::state::Broker;
 use crate::capacity::{DeletedFiles, Limit};
@@ -20,43 +24,124 @@ impl Broker {
         turn: &mut Turn<'_>,
     ) {
         let Some(log) = self.replica(partition).map(|it| &it.log) else { return };
-        let (now, sizes, own) =
-            (turn.run_time(), &turn.ledger.sizes.0, turn.hosts.storage.0.log(self.id, partition));
-        // What is stored before the entries of this size at the end of the log.
-        let before =
-            |bytes: u64| own.stored.saturating_sub(bytes.saturating_add_signed(own.received));
-        let uncommitted = sizes.sum(log.range(log.high_watermark(), log.end()));
-        let committed = if uncommitted == 0 { own.stored } else { before(uncommitted) };
-        let expired = before(
-            sizes.since(log.entries(), retention_time.map_or(0, |it| now.saturating_sub(it))),
-        );
-        let deployment = &turn.hosts.deployment;
-        let bytes = deployment
-            .capacity
-            .0
-            .topic(turn.config, partition)
-            .deletable(own.stored, committed, expired);
-        if bytes == 0 {
+        let limits = turn.hosts.deployment.capacity.0.topic(turn.config, partition);
+        let Some(gone) = self.delete_bytes(partition, log, (limits, retention_time), 0, turn)
+        else {
             return;
-        }
-        let until = now + deployment.brokers.segment_delete_delay.0.unwrap_or(DELETE_DELAY);
-        let dir = (self.id, turn.hosts.dir_of(self.id, partition));
-        turn.hosts.storage.0.deleted.push(DeletedFiles { dir, bytes, until });
-        turn.hosts.storage.0.log_mut(self.id, partition).stored -= bytes;
-        let gone = sizes
-            .sum(log.entries())
-            .saturating_add_signed(own.received)
-            .saturating_sub(own.stored - bytes);
-        let to = log
-            .start()
-            .plus(sizes.count_within(log.entries().iter(), gone))
-            .min(log.high_watermark());
+        };
+        let to = first_kept(log, gone, turn);
         if self.leads(partition) {
             turn.ledger.sizes.0.delete(log.entries(), gone);
         }
         if log.start() < to {
             self.delete_records(partition, to, turn);
         }
+    }
+
+    /// Deletes the segments past these limits, but keeps so many bytes at the end. Returns how many bytes of its entries the disk then lacks.
+    fn delete_bytes(
+        &self,
+        partition: PartitionId,
+        log: &ReplicaLog,
+        (limits, time): (TopicSizes, Option<Millis>),
+        kept: u64,
+        turn: &mut Turn<'_>,
+    ) -> Option<u64> {
+        let (sizes, own) = (&turn.ledger.sizes.0, turn.hosts.storage.0.log(self.id, partition));
+        // What is stored before the entries of this size at the end of the log.
+        let before =
+            |bytes: u64| own.stored.saturating_sub(bytes.saturating_add_signed(own.received));
+        let kept = kept.max(sizes.sum(log.range(log.high_watermark(), log.end())));
+        let eligible = if kept == 0 { own.stored } else { before(kept) };
+        let bytes =
+            Some(limits.deletable(own.stored, eligible, before(recent_bytes(log, time, turn))))
+                .filter(|it| *it > 0)?;
+        let until = turn.run_time()
+            + turn.hosts.deployment.brokers.segment_delete_delay.0.unwrap_or(DELETE_DELAY);
+        let dir = (self.id, turn.hosts.dir_of(self.id, partition));
+        turn.hosts.storage.0.deleted.push(DeletedFiles { dir, bytes, until });
+        turn.hosts.storage.0.log_mut(self.id, partition).stored -= bytes;
+        Some(
+            sizes
+                .sum(log.entries())
+                .saturating_add_signed(own.received)
+                .saturating_sub(own.stored - bytes),
+        )
+    }
+
+    /// Applies local retention. Returns the new local start, and whether the active segment has expired.
+    pub(super) fn delete_local_bytes(
+        &self,
+        partition: PartitionId,
+        log: &ReplicaLog,
+        tiering: Tiering,
+        time: Option<Millis>,
+        turn: &mut Turn<'_>,
+    ) -> (Offset, bool) {
+        let (uploaded, partial) = turn.hosts.remote.0.uploaded(partition, log);
+        let pending =
+            turn.ledger.sizes.0.sum(log.range(uploaded, log.end())).saturating_sub(partial);
+        let limits =
+            tiering.local_sizes(turn.hosts.deployment.capacity.0.topic(turn.config, partition));
+        // What a follower has of the next entry may not be uploaded.
+        let is_copying = turn.hosts.storage.0.log(self.id, partition).received > 0;
+        let gone =
+            self.delete_bytes(partition, log, (limits, time), pending.max(is_copying.into()), turn);
+        (
+            gone.map_or(log.local_start(), |it| first_kept(log, it, turn).min(uploaded)),
+            recent_bytes(log, time, turn) == 0,
+        )
+    }
+
+    /// Uploads the closed segments below an offset. Returns the bounds of the entries that are complete with them.
+    pub(super) fn upload_bytes(
+        &self,
+        partition: PartitionId,
+        log: &ReplicaLog,
+        last_stable: Offset,
+        turn: &mut Turn<'_>,
+    ) -> [Offset; 2] {
+        let (sizes, stored) = (&turn.ledger.sizes.0, turn.hosts.log_size(self.id, partition));
+        let stable = stored.saturating_sub(sizes.sum(log.range(last_stable, log.end())));
+        let closed = if log.rolled_at() == log.end() {
+            stable
+        } else {
+            stable - turn.hosts.deployment.capacity.0.topic(turn.config, partition).active(stable)
+        };
+        let bytes = sizes.sum(log.entries()).saturating_sub(stored - closed);
+        let end = first_kept(log, bytes, turn).min(last_stable);
+        if let Some(next) = log.entry(end) {
+            let partial = turn.hosts.remote.0.partial.get_or_insert_with(next.record, || 0);
+            *partial = (bytes - sizes.sum(log.range(log.start(), end))).max(*partial);
+        }
+        [turn.hosts.remote.0.uploaded(partition, log).0, end]
+    }
+
+    /// Applies total retention to the segments that are only remote, and returns the new log start offset.
+    pub(super) fn delete_remote_bytes(
+        &self,
+        partition: PartitionId,
+        log: &ReplicaLog,
+        time: Option<Millis>,
+        turn: &mut Turn<'_>,
+    ) -> Offset {
+        let total: u64 = log.entries().iter().map(|it| turn.ledger.retained_size(it.record)).sum();
+        let [remote, expired] =
+            [turn.hosts.log_size(self.id, partition), recent_bytes(log, time, turn)]
+                .map(|it| total.saturating_sub(it));
+        let bytes @ 1.. = turn
+            .hosts
+            .deployment
+            .capacity
+            .0
+            .topic(turn.config, partition)
+            .deletable(total, remote, expired)
+        else {
+            return log.start();
+        };
+        let gone = turn.ledger.sizes.0.sum(log.entries()) - (total - bytes);
+        turn.ledger.sizes.0.delete(log.entries(), gone);
+        first_kept(log, gone, turn).min(log.local_start())
     }
 
     /// Starts log recovery, if there is any to do at a known speed, and returns how long it takes.
@@ -86,4 +171,19 @@ impl Broker {
     pub(super) fn is_recovering_logs(&self, turn: &Turn<'_>) -> bool {
         turn.hosts.storage.0.recoveries.get(&self.id).is_some_and(|it| turn.run_time() < it.end)
     }
+}
+
+/// The bytes that a retention time keeps.
+fn recent_bytes(log: &ReplicaLog, time: Option<Millis>, turn: &Turn<'_>) -> u64 {
+    turn.ledger
+        .sizes
+        .0
+        .since(log.entries(), time.map_or(0, |it| turn.run_time().saturating_sub(it)))
+}
+
+/// The first entry that is not wholly within the first so many bytes.
+fn first_kept(log: &ReplicaLog, bytes: u64, turn: &Turn<'_>) -> Offset {
+    log.start()
+        .plus(turn.ledger.sizes.0.count_within(log.entries().iter(), bytes))
+        .min(log.high_watermark())
 }

@@ -63,6 +63,13 @@ impl Broker {
         append: Option<Append>,
         turn: &mut Turn<'_>,
     ) {
+        if turn.ledger.is_external(batch) {
+            return turn.ledger.external.0.responses.push((
+                batch,
+                attempt,
+                result.ok().and(append),
+            ));
+        }
         let names = result.is_err_and(|error| client::names_leader(error, turn.kafka()));
         let partition = turn.ledger.batch(batch).partition;
         let leader = self.image.partition(partition).filter(|_| names).and_then(|known| {
@@ -118,6 +125,9 @@ impl Broker {
                     preferred_read_replica(replica, &self.image.brokers, rack, position)
                 }) {
                     return Ok(ConsumerAnswer::PreferredReplica(follower));
+                }
+                if turn.hosts.remote.0.withholds(&replica.log, position) {
+                    return Err(ErrorCode::UnknownServerError);
                 }
                 let entries = read::readable(&replica.log, last_stable, reader, position)?;
                 let aborted = match request.isolation {

@@ -7,6 +7,7 @@ use super::errors::RecentErrors;
 use super::metadata::ClientMetadata;
 use super::producer::Producer;
 use crate::event::Fact;
+use crate::idempotence::Idempotence;
 use crate::ids::{BatchId, TransactionId};
 use crate::image::MetadataImage;
 use crate::transactions::TransactionPart;
@@ -49,6 +50,16 @@ impl Producer {
     pub(crate) fn start(&mut self, image: &MetadataImage) {
         self.metadata = ClientMetadata::of(image);
         self.is_down = false;
+    }
+
+    /// Takes over the settings of another producer of the same application.
+    pub(crate) fn configure_like(&mut self, other: &Producer) {
+        (self.client, self.accumulator.max_in_flight) =
+            (other.client, other.accumulator.max_in_flight);
+        self.traffic.0.earlier.0 = other.traffic.0.records + other.traffic.0.buffered();
+        if let Some(is_on) = other.numbering.setting() {
+            self.numbering.set(if is_on { Idempotence::On } else { Idempotence::Off });
+        }
     }
 
     /// Fails the batches of a transaction that were never sent. Source: `RecordAccumulator.abortUndrainedBatches`.

@@ -119,7 +119,7 @@ impl Producer {
         let stream = traffic.streams.get_mut(&partition)?;
         let (count, acks) = (std::mem::take(&mut stream.buffered), stream.settings.acks);
         let more = if count > 1 { "+" } else { "" };
-        let name = format!("{NAME_PREFIX}{}{more}", traffic.records + 1);
+        let name = format!("{NAME_PREFIX}{}{more}", traffic.earlier.0 + traffic.records + 1);
         let batch = turn.ledger.open(name.into(), count, partition, acks);
         if let bytes @ 1.. = std::mem::take(&mut stream.buffered_bytes.0) {
             let (first, now) = (turn.ledger.batch(batch).first, turn.run_time());

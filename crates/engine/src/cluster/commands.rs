@@ -86,6 +86,15 @@ impl Cluster {
                 self.retiring.0 = self.retiring.0.minus(kept);
                 self.administer(command);
             }
+            Command::Pair(_) | Command::OnTarget(_) => {}
+            Command::StopRemoteStorage => {
+                self.hosts.remote.0.is_down = true;
+                self.effects.fact(Fact::RemoteStorageStopped);
+            }
+            Command::StartRemoteStorage => {
+                self.hosts.remote.0.is_down = false;
+                self.effects.fact(Fact::RemoteStorageStarted);
+            }
             Command::StopTraffic => self.producer.stop_traffic(),
             Command::SetIdempotence(value) => {
                 self.producer.numbering.set(*value);

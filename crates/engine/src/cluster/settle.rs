@@ -196,9 +196,10 @@ impl Cluster {
             Message::ConsumerAsks(request) | Message::ConsumerAnswer(request, _) => {
                 Some(request.partition)
             }
-            Message::LogBounds(partition) | Message::LogBoundsAnswer(partition, _) => {
-                Some(*partition)
-            }
+            Message::LocalStart { partition, .. }
+            | Message::LocalStartAnswer { partition, .. }
+            | Message::LogBounds(partition)
+            | Message::LogBoundsAnswer(partition, _) => Some(*partition),
             Message::AlterPartition(_, requests) => requests.last().map(|only| only.partition),
             Message::EpochEnds(questions) => questions.last().map(|only| only.partition),
             Message::FencedEpochEnds(questions) => questions.last().map(|(only, _)| only.partition),
@@ -325,6 +326,7 @@ fn is_periodic(timer: Timer) -> bool {
                     | BrokerTimer::Checkpoint
                     | BrokerTimer::Retention
                     | BrokerTimer::Cleaner
+                    | BrokerTimer::RemoteLog
                     | BrokerTimer::Flush
             )
         }

@@ -77,6 +77,7 @@ impl Cluster {
         });
         self.ledger.clock.0.skip(now, time);
         self.effects.fact(Fact::TimeSkipped { time });
+        self.run_remote_log_tasks();
         self.settle(&mut Handling::of(None, out));
         self.update_transfers(out);
     }
@@ -144,7 +145,7 @@ impl Cluster {
             &self.replica(flow.leader, partition)?.log,
             self.replica(flow.follower, partition)?.log.end(),
         );
-        if end < source.start() {
+        if end < source.local_start() {
             return Some(0);
         }
         if flow.is_in_sync || !flow.is_behind || !self.holds_records(partition) {
@@ -293,6 +294,7 @@ impl Cluster {
                 start = start.max(replica.log.end());
             }
         }
+        start = start.max(self.hosts.remote.0.uploaded(partition, log).0);
         let record = log.range(start, end).last()?.record;
         let batch = self.ledger.batch(self.ledger.batch_of(record)?.0);
         let is_typical = batch.is_traffic()

@@ -42,6 +42,7 @@ impl Cluster {
     /// `settle` has controllers, coordinators or an outbox to poll.
     fn kind_of_replication(&self) -> StepKind {
         let is_plain = self.hosts.faults.is_empty()
+            && !self.is_remote_storage_down()
             && self.kafka().isr_change() != IsrChange::ZooKeeperWrite
             && self.quorum.voters.is_empty()
             && self.group.0.groups.is_empty()

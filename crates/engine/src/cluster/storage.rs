@@ -121,15 +121,19 @@ impl Cluster {
             && sizes.of(last) > 0
             && sizes.of(next) > 0
         {
-            let copying: Vec<_> =
-                storage.logs.values_mut().filter(|it| it.next == Some(next)).collect();
+            let copying = storage.logs.values().filter(|it| it.next == Some(next));
             let common = copying
-                .iter()
                 .map(|it| it.received)
                 .min()
                 .unwrap_or(0)
                 .clamp(0, sizes.of(next) as i64 - 1);
-            copying.into_iter().for_each(|it| it.received -= common);
+            // A replica that ends with the same entry, and has not begun the next, now lacks those bytes.
+            let replicas = self.brokers.iter().filter_map(|it| it.replica(partition));
+            for replica in
+                replicas.filter(|it| it.log.entries().last().is_some_and(|it| it.record == last))
+            {
+                storage.log_mut(replica.broker, partition).received -= common;
+            }
             sizes.transfer(next, last, common as u64);
         }
         let log = storage.log_mut(broker, partition);
@@ -141,7 +145,7 @@ impl Cluster {
     pub(super) fn deleted_ahead_of(&self, transfer: &Transfer) -> Option<i64> {
         let Transfer { partition, flow: Flow { leader, follower, is_in_sync, .. }, .. } = *transfer;
         if is_in_sync
-            || self.replica(leader, partition)?.log.start()
+            || self.replica(leader, partition)?.log.local_start()
                 != self.replica(follower, partition)?.log.end()
         {
             return None;

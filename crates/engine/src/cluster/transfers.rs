@@ -52,7 +52,7 @@ impl Cluster {
         };
         // A leader that has lost its page cache must not take back what it had sent.
         if source.leadership().is_none()
-            || replica.log.end() < source.log.start()
+            || replica.log.end() < source.log.local_start()
             || self.deleted_ahead_of(transfer).is_some()
         {
             return;
@@ -211,6 +211,7 @@ impl Cluster {
         leadership.remote(follower.id)?;
         if !self.network.reaches(follower.node(), leader.id)
             || !self.network.reaches(leader.node(), follower.id)
+            || self.awaits_remote_storage(follower.id, partition)
         {
             return None;
         }

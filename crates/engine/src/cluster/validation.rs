@@ -52,6 +52,15 @@ impl Cluster {
             {
                 Err(Refusal::Producer(ProducerRefusal::NotRunning))
             }
+            Command::Pair(_) | Command::OnTarget(_) => Err(Refusal::NoMirror),
+            Command::StopRemoteStorage | Command::StartRemoteStorage
+                if !self.deployment().has_tiered_topics() =>
+            {
+                Err(Refusal::NoRemoteStorage)
+            }
+            Command::StopRemoteStorage if !self.is_remote_storage_down() => Ok(()),
+            Command::StartRemoteStorage if self.is_remote_storage_down() => Ok(()),
+            Command::StopRemoteStorage | Command::StartRemoteStorage => Err(Refusal::Unchanged),
             Command::Producer(command) => self.check_producer_command(command),
             Command::Produce(wish) => self.check_produce(wish),
             Command::Host(id, action) => self.check_host(*id, *action),

@@ -53,6 +53,13 @@ impl Refusal {
             Refusal::Unsupported(kafka) => format!("Kafka {kafka} does not support that"),
             Refusal::IdempotenceConflict => "idempotence needs acks=all and retries".to_owned(),
             Refusal::BrokerExists(id) => format!("broker {} exists already", ids.get(*id)),
+            Refusal::NoRemoteStorage => "no topic has remote.storage.enable=true".to_owned(),
+            Refusal::NotWithMirror => "that is not modelled with a mirror".to_owned(),
+            Refusal::NoMirror => "the cluster has no mirror".to_owned(),
+            Refusal::Unchanged => "it is in that state already".to_owned(),
+            Refusal::FailedOver => {
+                "the clients have failed over, and failback is not modelled".to_owned()
+            }
             Refusal::DiskTooSmall(id) => {
                 format!("the logs of broker {} need a larger disk-size", ids.get(*id))
             }

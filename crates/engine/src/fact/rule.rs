@@ -144,6 +144,9 @@ rules! {
     RegistrationTimeout = "initial.broker.registration.timeout.ms · KRaft";
     ConnectionTimeoutZk = "zookeeper.connection.timeout.ms · ZooKeeper";
     LogDirReportTimeout = "log.dir.failure.timeout.ms" since LogDirReportTimeout;
+    TieredStorage = "RemoteLogManager, KIP-405 · Kafka 3.6";
+    MirrorMaker = "MirrorSourceTask, KIP-382 · Kafka 2.4";
+    OffsetTranslation = "MirrorCheckpointTask, KIP-545 · Kafka 2.7";
 }
 
 /// Rules that depend on more than which fact it is.

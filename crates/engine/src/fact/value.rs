@@ -13,6 +13,7 @@ use crate::config::PartitionId;
 use crate::consumer::LogEdge;
 use crate::idempotence::Idempotence;
 use crate::ledger::BatchId;
+use crate::mirror::Site;
 use crate::verdict::Verdict;
 
 /// A value of a fact.
@@ -91,6 +92,7 @@ fields! {
     Rc<str>: text => Value::Word(text);
     ErrorCode: error => Value::Word(error.name());
     LogEdge: edge => Value::Word(edge.name());
+    Site: site => Value::Word(site.name());
     Stop: how => Value::Word(how.name());
     LeaderRecoveryState: state => Value::Word(state.name());
     UncleanElection: set => Value::Switch(*set == UncleanElection::Enabled);

@@ -88,7 +88,8 @@ impl Comparison {
                     &take.timeline().state_at(position),
                     &[],
                     Some(record.offset),
-                ),
+                )
+                .in_pair(&take.timeline().clusters_at(position), take.timeline().shown()),
                 None => take.snapshot(scene, beat),
             };
             Pane { take, side, snapshot, at, size, is_stacked }

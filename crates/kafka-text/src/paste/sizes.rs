@@ -96,6 +96,9 @@ impl Samples {
                         topic,
                         number,
                     ))?;
+                    // The size is that of the local log, so offsets in remote storage don't count.
+                    let local = offsets.earliest_local.as_ref().unwrap_or(&offsets.earliest);
+                    let earliest = earliest.max(lookup(local, topic, number)?);
                     Some((number, Sample { timestamp: offsets.timestamp, size, earliest, latest }))
                 });
                 logs.entry(topic.clone()).or_default().extend(samples);

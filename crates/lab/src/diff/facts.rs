@@ -1,9 +1,11 @@
 //! The state of the engine, as conditions that can be checked on a real cluster.
 
 use highwater_engine::Cluster;
+use highwater_engine::pair::Clusters;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::{BrokerList, BrokerSet, LeaderEpoch, Offset, PartitionId};
+use highwater_scenario::condition::MirrorClaim;
 use highwater_scenario::condition::{Claim, Condition, Polarity, RecordRef, ReplicaList};
 use highwater_scenario::judge;
 use highwater_scenario::model::Scenario;
@@ -12,7 +14,40 @@ use crate::engine::is_produced;
 use crate::witness::is_internal;
 
 /// Everything that is compared after a step, causes before their effects.
-pub(super) fn of(scenario: &Scenario, state: &Cluster) -> Vec<Condition> {
+pub(super) fn of(scenario: &Scenario, clusters: &Clusters) -> Vec<Condition> {
+    let mut facts = of_cluster(scenario, clusters.source());
+    let Some(pair) = clusters.pair() else { return facts };
+    // Only the cluster with the clients has readers. The final comparison covers what was written and processed in the target.
+    facts.retain(|it| !(pair.has_failed_over() && matches!(it.claim, Claim::Reader(..))));
+    let in_target = of_cluster(scenario, pair.target).into_iter().filter(|it| {
+        !matches!(
+            it.claim,
+            Claim::Acked(_) | Claim::Pending(_) | Claim::Unknown(..) | Claim::Done(..)
+        )
+    });
+    facts
+        .extend(in_target.map(|it| Condition { claim: Claim::OnTarget(Box::new(it.claim)), ..it }));
+    let offsets = pair
+        .source
+        .partitions()
+        .flat_map(|id| {
+            [MirrorClaim::Position(id, Offset(0)), MirrorClaim::Checkpoint(id, Offset(0))]
+        })
+        .map(Claim::Mirror);
+    let positions = pair
+        .target
+        .group_partitions()
+        .map(|id| Claim::OnTarget(Box::new(Claim::Position(id, Offset(0)))));
+    facts.extend(
+        offsets
+            .chain(positions)
+            .map(|it| judge::actual_in(clusters, &it))
+            .filter(|it| it.polarity == Polarity::Is),
+    );
+    facts
+}
+
+fn of_cluster(scenario: &Scenario, state: &Cluster) -> Vec<Condition> {
     // The value in a claim is a placeholder, which the engine replaces if it has one.
     let actual = |claim: Claim| judge::actual(state, &claim);
     let value = |claim| Some(actual(claim)).filter(|found| found.polarity == Polarity::Is);

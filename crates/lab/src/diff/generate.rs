@@ -2,6 +2,7 @@
 
 mod clients;
 mod cluster;
+pub(super) mod pair;
 mod setup;
 
 use std::collections::BTreeSet;

@@ -53,7 +53,7 @@ impl Prediction {
         let empty = Prediction {
             case: Case { steps: Vec::new() },
             scenario: Rc::clone(run.model()),
-            initial: facts::of(run.model(), &run.state_at(0)),
+            initial: facts::of(run.model(), &run.clusters_at(0)),
             facts: Vec::new(),
             waits: Vec::new(),
         };
@@ -72,9 +72,10 @@ impl Prediction {
     fn then(&self, step: &str) -> Result<Prediction, String> {
         let before = self.script(FullCheck::LastStep);
         let run = play(&format!("{before}\n{step}\nwait {HORIZON}ms"), |_| {})?;
-        let settled = facts::of(run.model(), &run.state_at(script_end(&run)));
+        let settled = facts::of(run.model(), &run.clusters_at(script_end(&run)));
         let start = run.time_at(script_end(&run)).saturating_sub(HORIZON);
-        let facts_after = |ms| facts::of(run.model(), &run.state_at(run.position_at(start + ms)));
+        let facts_after =
+            |ms| facts::of(run.model(), &run.clusters_at(run.position_at(start + ms)));
         let seconds = (1..HORIZON / SECOND).map(|seconds| seconds * SECOND);
         let last_change = seconds.filter(|ms| facts_after(*ms) != settled).max().unwrap_or(0);
         // Leave time for a commit even if the engine predicts none.

@@ -155,6 +155,6 @@ fn line_endings_and_encodings_do_not_change_a_case() {
         std::fs::write(&file, bytes).unwrap();
         let case = super::read(&file);
         std::fs::remove_file(&file).unwrap();
-        assert_eq!(case.unwrap().0, Case::read(text));
+        assert_eq!(case.unwrap(), Case::read(text));
     }
 }

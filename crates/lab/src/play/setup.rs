@@ -1,5 +1,9 @@
 //! Brings a real cluster to the state in which a script begins.
 
+use highwater_engine::command::{Command, PairCommand};
+use std::collections::BTreeSet;
+use std::fs::File;
+use std::path::Path;
 use std::rc::Rc;
 use std::thread;
 use std::time::Duration;
@@ -12,19 +16,67 @@ use highwater_scenario::Timeline;
 use highwater_scenario::model::Scenario;
 
 use super::{PATIENCE, Performance, RealPlayer};
+use super::{PlayPlan, rejection};
 use crate::capacity;
 use crate::clients::{ProducerNews, Reply};
+use crate::cluster::RealCluster;
 use crate::failure::{LabFailure, LabResult};
 use crate::files::{log_dir, log_dir_link};
+use crate::mirror;
+use crate::names::ClusterNames;
 use crate::names::names_of;
 use crate::operator::Operator;
 use crate::plans;
 use crate::room::wait_for;
 use crate::sight::{Sight, list};
+use crate::stops::Stops;
+use crate::target::{self, Target};
 
-impl RealPlayer<'_> {
+impl<'a> RealPlayer<'a> {
+    pub(super) fn start(
+        wish: &'a PlayPlan,
+        engine: &Timeline,
+        cache: &Path,
+        say: &'a mut dyn FnMut(&str),
+    ) -> LabResult<Self> {
+        let scenario = &wish.scenario;
+        let for_clusters = engine.executed().iter().filter(|it| {
+            matches!(
+                it.action.command(),
+                Some(Command::Pair(PairCommand::StopCluster(..) | PairCommand::StartCluster(_)))
+            )
+        });
+        // Clusters start one at a time: a burst of starting JVMs makes the running ones miss their timeouts.
+        let start_lock = File::open(cache)
+            .and_then(|folder| folder.lock().map(|()| folder))
+            .map_err(LabFailure::while_to("wait for other clusters to start"))?;
+        let (cluster, clients) = RealCluster::start(plans::plan(wish, cache)?)?;
+        drop(start_lock);
+        let names = ClusterNames::of(scenario, wish.kafka, engine.last());
+        let mut stage = RealPlayer {
+            wish,
+            played: Performance { cluster, clients, names, lines: Vec::new() },
+            lost: BTreeSet::new(),
+            idempotence: None,
+            late: None,
+            stops: Stops::default(),
+            rejections: engine.events().filter_map(rejection).collect(),
+            say,
+            before_cluster_commands: for_clusters
+                .map(|it| engine.clusters_at(it.position - 1))
+                .collect(),
+        };
+        stage.set_up(engine)?;
+        if let Some(own) = target::of(scenario) {
+            stage.played.cluster.target =
+                Some(Target::start(scenario, own, wish.kafka.name(), wish.release.clone())?);
+            mirror::start(&mut stage.played.cluster)?;
+        }
+        Ok(stage)
+    }
+
     /// Makes the topics and writes what is in the logs before the script begins.
-    pub(super) fn set_up(&mut self, engine: &Timeline) -> LabResult<()> {
+    fn set_up(&mut self, engine: &Timeline) -> LabResult<()> {
         let start = engine.state_at(0);
         let scenario = Rc::clone(&self.wish.scenario);
         let partitions: Vec<_> = start.partitions().collect();
@@ -51,8 +103,12 @@ impl RealPlayer<'_> {
                 UncleanElection::Enabled => "unclean.leader.election.enable=true",
                 UncleanElection::Disabled => "unclean.leader.election.enable=false",
             }));
-            let kept =
-                [plans::kept(topic), capacity::topic_settings(&scenario, &topic.name)].concat();
+            let kept = [
+                plans::kept(topic),
+                capacity::topic_settings(&scenario, &topic.name),
+                crate::tiers::topic_settings(&scenario, topic),
+            ]
+            .concat();
             words.extend(kept.iter().map(String::as_str));
             words.extend(
                 plans::throttles(&scenario).then_some("follower.replication.throttled.replicas=*"),

@@ -12,6 +12,7 @@ use highwater_protocol::generation::IsrChange;
 use super::{Sentence, Teller, control, group, replication};
 use crate::capacity::{estimate, size};
 use crate::compose::{TextValue, sentence, text};
+use crate::mirror;
 
 impl Teller<'_> {
     pub(super) fn fact(&self, fact: &Fact) -> Sentence {
@@ -29,6 +30,9 @@ impl Teller<'_> {
             }
             Fact::Restored { batch, broker, .. } => {
                 sentence!(locale, Restored { broker, records: self.records(*batch) })
+            }
+            Fact::Acked { batch } if self.cluster.ledger().is_external(*batch) => {
+                sentence!(locale, MirrorAcked { records: self.records(*batch) })
             }
             Fact::Acked { batch } => self.acked(*batch),
             Fact::Refused { batch, error } => self.refused(*batch, *error),
@@ -200,6 +204,57 @@ impl Teller<'_> {
                     time: &estimate(locale.lang, *time)
                 }
             ),
+            Fact::SegmentsUploaded { broker, to, .. } => {
+                sentence!(locale, SegmentsUploaded { broker, to })
+            }
+            Fact::LocalSegmentsDeleted { broker, to, .. } => {
+                sentence!(locale, LocalSegmentsDeleted { broker, to })
+            }
+            Fact::RemoteSegmentsDeleted { broker, segments, .. } => {
+                sentence!(locale, RemoteSegmentsDeleted { broker, segments })
+            }
+            Fact::RemoteSegmentsSkipped { broker, to, .. } => {
+                sentence!(locale, RemoteSegmentsSkipped { broker, to })
+            }
+            Fact::LogStartReset { broker, to, .. } => {
+                sentence!(locale, LogStartReset { broker, to })
+            }
+            Fact::MirrorFetched { from, to, .. } => sentence!(locale, MirrorFetched { from, to }),
+            Fact::MirrorPositionStored { offset, .. } => {
+                sentence!(locale, MirrorPositionStored { offset })
+            }
+            Fact::MirrorPositionReset { from, to, .. } => {
+                sentence!(locale, MirrorPositionReset { from, to })
+            }
+            Fact::CheckpointEmitted { source, target, .. } => {
+                sentence!(locale, CheckpointEmitted { source, target })
+            }
+            Fact::GroupOffsetSynced { offset, .. } => {
+                sentence!(locale, GroupOffsetSynced { offset })
+            }
+            Fact::RemoteStorageStopped => sentence!(locale, RemoteStorageStopped),
+            Fact::RemoteStorageStarted => sentence!(locale, RemoteStorageStarted),
+            Fact::MirrorStarted => sentence!(locale, MirrorStarted),
+            Fact::MirrorLinkCut { cluster } => {
+                sentence!(locale, MirrorLinkCut { cluster: mirror::site(locale.lang, *cluster) })
+            }
+            Fact::MirrorLinkHealed { cluster } => {
+                sentence!(locale, MirrorLinkHealed { cluster: mirror::site(locale.lang, *cluster) })
+            }
+            Fact::ClusterStopped { cluster, .. } => {
+                sentence!(locale, ClusterStopped { cluster: mirror::site(locale.lang, *cluster) })
+            }
+            Fact::ClusterStarted { cluster } => {
+                sentence!(locale, ClusterStarted { cluster: mirror::site(locale.lang, *cluster) })
+            }
+            Fact::MirrorStopped { how: highwater_engine::Stop::Clean } => {
+                sentence!(locale, MirrorShutDown)
+            }
+            Fact::MirrorStopped { .. } => sentence!(locale, MirrorCrashed),
+            Fact::FailedOver { unmirrored: 0 } => sentence!(locale, FailedOverWhole),
+            Fact::FailedOver { unmirrored } => {
+                sentence!(locale, FailedOver { records: mirror::records(locale.lang, *unmirrored) })
+            }
             Fact::Overtaken { broker, .. } => sentence!(locale, Overtaken { broker }),
             Fact::BrokerAdded { broker } => sentence!(locale, BrokerAdded { broker }),
             Fact::RetirementStarted { broker } => sentence!(locale, RetirementStarted { broker }),

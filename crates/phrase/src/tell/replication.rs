@@ -79,6 +79,7 @@ pub(super) fn refused(lang: Lang, error: ErrorCode) -> &'static str {
     let key = match error {
         ErrorCode::FencedLeaderEpoch => Key::FetchRefusedFenced,
         ErrorCode::UnknownLeaderEpoch => Key::FetchRefusedUnknownEpoch,
+        ErrorCode::OffsetMovedToTieredStorage => Key::FetchRefusedTiered,
         ErrorCode::OffsetOutOfRange => Key::FetchRefusedOutOfRange,
         ErrorCode::NotLeaderOrFollower => Key::FetchRefusedNotLeader,
         _ => Key::FetchRefusedOtherwise,

@@ -57,6 +57,7 @@ impl Teller<'_> {
                 };
                 why.push(' ');
                 why.push_str(&match ids(loss.last_copies).as_slice() {
+                    [] if self.cluster.is_tiered(loss.partition) => text!(locale, TierNotRestored),
                     [] => text!(locale, NoCopyLeft),
                     // It drops it or ends its process, as its high watermark has it.
                     holders if !self.cluster.kafka().cuts_to_shorter_leader() => {

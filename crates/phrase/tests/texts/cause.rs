@@ -1,11 +1,13 @@
 //! Where chains of causes begin, and what they add.
 
 use highwater_engine::application::{ApplicationCommand as A, Safeguard};
+use highwater_engine::command::PairCommand;
 use highwater_engine::command::ProducerCommand;
 use highwater_engine::command::{Command as C, Election, Node, Produce, Stop};
 use highwater_engine::consumer::StartAt;
 use highwater_engine::fact::Root as R;
 use highwater_engine::idempotence::Idempotence;
+use highwater_engine::mirror::Site;
 use highwater_engine::traffic::{Partitioning, Traffic, TrafficPlan};
 use highwater_engine::transactions::TransactionEnd;
 use highwater_phrase::cause::{self, Actor, Detail as D, StandingWord as S, Title as T};
@@ -110,6 +112,10 @@ fn roots(page: &mut Page) {
         C::StartMember(_) => [C::StartMember(2)],
         C::StartSizedTraffic(_) => [C::from(TrafficPlan { traffic: Traffic { partition: P, rate: 1, acks: Acks::All }, retries: None, partitioning: None, bytes: Some(500_000) })],
         C::AddBroker(..) => [C::AddBroker(two, None)],
+        C::StopRemoteStorage => [C::StopRemoteStorage],
+        C::StartRemoteStorage => [C::StartRemoteStorage],
+        C::Pair(_) => [PairCommand::FailOver, PairCommand::StopMirror(Stop::Crash), PairCommand::CutMirror(Site::Source)].map(C::Pair),
+        C::OnTarget(_) => [C::Start(two).on(Site::Target)],
         C::RetireBroker(_) => [C::RetireBroker(two)],
         C::CreateTopic { .. } => [C::CreateTopic { topic: P, partitions: 1, replication_factor: 3 }],
         C::SlowMember(..) => [C::SlowMember(1, 300)],

@@ -1,5 +1,6 @@
 //! Every fact of the engine, told in both languages: a new one asks for its row.
 
+use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
 use highwater_engine::command::{Node, Stop};
@@ -238,6 +239,25 @@ fn facts(page: &mut Page) {
         F::BrokerAdded { .. } => [F::BrokerAdded { broker: b(1) }],
         F::RetirementStarted { .. } => [F::RetirementStarted { broker: b(1) }],
         F::Drained { .. } => [F::Drained { broker: b(1) }],
+        F::SegmentsUploaded { .. } => [F::SegmentsUploaded { partition: P, broker: b(1), from: Offset(10), to: Offset(30) }],
+        F::LocalSegmentsDeleted { .. } => [F::LocalSegmentsDeleted { partition: P, broker: b(1), to: Offset(20) }],
+        F::RemoteSegmentsDeleted { .. } => [F::RemoteSegmentsDeleted { partition: P, broker: b(1), segments: 3 }],
+        F::RemoteSegmentsSkipped { .. } => [F::RemoteSegmentsSkipped { partition: P, broker: b(1), from: Offset(10), to: Offset(30) }],
+        F::LogStartReset { .. } => [F::LogStartReset { partition: P, broker: b(1), to: Offset(20) }],
+        F::RemoteStorageStopped => [F::RemoteStorageStopped],
+        F::RemoteStorageStarted => [F::RemoteStorageStarted],
+        F::MirrorFetched { .. } => [F::MirrorFetched { partition: P, from: Offset(10), to: Offset(30) }],
+        F::MirrorPositionStored { .. } => [F::MirrorPositionStored { partition: P, offset: Offset(3) }],
+        F::MirrorPositionReset { .. } => [F::MirrorPositionReset { partition: P, from: Offset(10), to: Offset(30) }, F::MirrorPositionReset { partition: P, from: Offset(3), to: Offset(1) }],
+        F::CheckpointEmitted { .. } => [F::CheckpointEmitted { partition: P, source: Offset(50), target: Offset(1) }],
+        F::GroupOffsetSynced { .. } => [F::GroupOffsetSynced { partition: P, offset: Offset(1) }],
+        F::MirrorStopped { .. } => [F::MirrorStopped { how: Stop::Clean }, F::MirrorStopped { how: Stop::Crash }],
+        F::MirrorStarted => [F::MirrorStarted],
+        F::MirrorLinkCut { .. } => [F::MirrorLinkCut { cluster: Site::Source }],
+        F::MirrorLinkHealed { .. } => [F::MirrorLinkHealed { cluster: Site::Target }],
+        F::ClusterStopped { .. } => [F::ClusterStopped { cluster: Site::Source, how: Stop::Crash }],
+        F::ClusterStarted { .. } => [F::ClusterStarted { cluster: Site::Target }],
+        F::FailedOver { .. } => [F::FailedOver { unmirrored: 0 }, F::FailedOver { unmirrored: 2 }],
         F::Broken(_) => [F::Broken(super::outcome::diverged(0))],
     }
 }

@@ -71,6 +71,7 @@ fn facts(page: &mut Page) {
 fn copies(page: &mut Page) {
     let say = |state: C| page.text(state, |lang| state.say(lang));
     samples! { say; C;
+        C::Remote => [C::Remote],
         C::OnDisk => [C::OnDisk],
         C::InPageCache => [C::InPageCache],
         C::Cut(..) => [C::Cut(CutRule::EpochEndOffset)],

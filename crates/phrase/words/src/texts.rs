@@ -30,6 +30,8 @@ catalogues!(
     "cluster/",
     "copies/",
     "capacity/",
+    "tiers/",
+    "mirror/",
     "files/",
     "hosts/",
     "logs/",

@@ -103,6 +103,7 @@ impl Comparison<'_> {
             Some(sentence),
             commits.map(|it| words::commits_lost(lang, it)),
             open.map(|it| words::no_verdict(lang, it)),
+            self.healthy.cell.outcome.mirror.map(|_| highwater_phrase::mirror::source_only(lang)),
         ];
         sentences.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }

@@ -1,5 +1,6 @@
 //! The ways in which one run can be better or worse than another.
 
+use highwater_phrase::{mirror, tiers};
 use std::cmp::Ordering;
 
 use highwater_answers::outcome::ack_latency;
@@ -7,6 +8,7 @@ use highwater_engine::capacity::Amount;
 use highwater_phrase::{Lang, capacity, menus, result as words, tradeoffs};
 use highwater_protocol::produce::Acks;
 
+use super::CopiesResult;
 use super::Side;
 use crate::advice::OUTAGE_MS;
 use crate::grid::Cell;
@@ -30,12 +32,22 @@ pub enum Effect {
     Rebalancing,
     Storage,
     AckTime,
+    /// Of a pair that has not failed over.
+    MissingInTarget,
+    /// Likewise.
+    DuplicatesInTarget,
+    OnlyInTarget,
+    TargetStorage,
+    /// How long replicas are out of sync, with and without tiered storage.
+    Rebuild,
 }
 
 impl Effect {
     /// The most important first.
-    const ALL: [Effect; 15] = [
+    const ALL: [Effect; 20] = [
         Effect::Loss,
+        Effect::MissingInTarget,
+        Effect::OnlyInTarget,
         Effect::Divergence,
         Effect::Aborted,
         Effect::Unprocessed,
@@ -48,6 +60,9 @@ impl Effect {
         Effect::Duplicates,
         Effect::Reprocessed,
         Effect::Rebalancing,
+        Effect::DuplicatesInTarget,
+        Effect::Rebuild,
+        Effect::TargetStorage,
         Effect::Storage,
         Effect::AckTime,
     ];
@@ -61,7 +76,15 @@ impl Effect {
 
     /// Whether records are harmed, rather than delayed or stored.
     pub(super) fn is_harm(self) -> bool {
-        matches!(self, Effect::Loss | Effect::Divergence | Effect::Aborted | Effect::Unprocessed)
+        matches!(
+            self,
+            Effect::Loss
+                | Effect::Divergence
+                | Effect::Aborted
+                | Effect::MissingInTarget
+                | Effect::OnlyInTarget
+                | Effect::Unprocessed
+        )
     }
 
     /// Less is better.
@@ -91,6 +114,33 @@ impl Effect {
                 Ordering::Equal
             }
             Effect::Loss => own.loss_size().cmp(&other.loss_size()),
+            Effect::MissingInTarget | Effect::DuplicatesInTarget if a.has_failed_over() => {
+                Ordering::Equal
+            }
+            // What the source has lost is said once.
+            Effect::MissingInTarget | Effect::OnlyInTarget if a.lost != b.lost => Ordering::Equal,
+            Effect::MissingInTarget
+                if a.missing_in_target() < b.missing_in_target()
+                    && a.mirror.is_some_and(|it| it.ends_without_leader) =>
+            {
+                Ordering::Equal
+            }
+            Effect::MissingInTarget => a.missing_in_target().cmp(&b.missing_in_target()),
+            Effect::DuplicatesInTarget => {
+                a.mirror.map(|it| it.duplicated).cmp(&b.mirror.map(|it| it.duplicated))
+            }
+            Effect::OnlyInTarget => a.mirror.map(|it| it.extra).cmp(&b.mirror.map(|it| it.extra)),
+            Effect::TargetStorage => {
+                a.mirror.map(|it| it.storage_factor).cmp(&b.mirror.map(|it| it.storage_factor))
+            }
+            Effect::Rebuild => match (now.copies, before.copies) {
+                (Some(CopiesResult::Restored(a)), Some(CopiesResult::Restored(b)))
+                    if now.is_tiered != before.is_tiered =>
+                {
+                    times(a, b)
+                }
+                _ => Ordering::Equal,
+            },
             Effect::Divergence => a.diverged.cmp(&b.diverged),
             Effect::Aborted => a.aborted_by_timeout.cmp(&b.aborted_by_timeout),
             Effect::Unprocessed => own.unprocessed().cmp(&other.unprocessed()),
@@ -162,6 +212,24 @@ impl Effect {
         match self {
             Effect::Loss if b.lost == 0 => now.records_with_cause(lang),
             Effect::Loss => words::was(lang, now.records(lang), loss(other, lang)),
+            Effect::MissingInTarget => {
+                counted(|it| it.outcome.missing_in_target(), mirror::missing)
+            }
+            Effect::DuplicatesInTarget => {
+                counted(|it| it.outcome.mirror.map_or(0, |it| it.duplicated), mirror::duplicated)
+            }
+            Effect::OnlyInTarget => {
+                counted(|it| it.outcome.mirror.map_or(0, |it| it.extra), mirror::extra)
+            }
+            Effect::TargetStorage => {
+                let [now, before] = [a, b].map(|it| it.mirror.map_or(0, |it| it.storage_factor));
+                mirror::storage(lang, now, before)
+            }
+            Effect::Rebuild => {
+                let [now, before] =
+                    [a, b].map(|it| time(it.bytes.map_or(0, |it| it.with_fewer_copies)));
+                tiers::rebuild(lang, now, before)
+            }
             Effect::Divergence if a.diverged => words::diverged(lang),
             Effect::Divergence => words::agree(lang),
             Effect::Aborted => counted(|it| it.outcome.aborted_by_timeout, words::aborted),

@@ -10,6 +10,7 @@ use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{RunOutcome, Timeline};
 
+use super::failover;
 use super::record::{MarkedRecord, first_lost};
 use super::{Service, Side};
 use crate::advice::OUTAGE_MS;
@@ -35,7 +36,10 @@ pub(super) fn decisive<const N: usize>(runs: [&Timeline; N], start: Option<Milli
             && (differs(a.without_writes, b.without_writes)
                 || differs(a.without_reads, b.without_reads));
         let lost = sides[worse].cell.outcome.lost;
-        if only_outages_differ && let Some(period) = longest_difference(runs[0], runs[N - 1]) {
+        if let Some(time) = failover::time(runs[N - 1]) {
+            time
+        } else if only_outages_differ && let Some(period) = longest_difference(runs[0], runs[N - 1])
+        {
             before_repair(period)
         } else if lost > 0 {
             of_loss(&runs, runs[worse], lost, name.as_deref())
@@ -55,7 +59,11 @@ pub(super) fn decisive<const N: usize>(runs: [&Timeline; N], start: Option<Milli
     for (side, run) in sides.iter_mut().zip(runs) {
         side.position = time.map_or(run.len(), |time| run.position_at(time));
         side.service = Service::at(run, side.position);
-        side.record = name.as_ref().and_then(|name| MarkedRecord::shown(run, side.position, name));
+        side.record = if side.cell.outcome.has_failed_over() {
+            failover::first_missing(run)
+        } else {
+            name.as_ref().and_then(|name| MarkedRecord::shown(run, side.position, name))
+        };
     }
     sides
 }

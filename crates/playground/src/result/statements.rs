@@ -25,6 +25,8 @@ pub enum RecordsResult {
     LogLost,
     /// The whole log, because the last leader was elected with an empty one.
     EmptyLastLeader,
+    /// After a failover, the target lacks so many records that the source acknowledged, and has lost none of its own.
+    MissingInTarget(u32),
 }
 
 /// What happened to the writes.
@@ -52,6 +54,13 @@ impl Side {
             (_, 0) if self.never_writes() => RecordsResult::NoneWritten,
             (_, 0) if cell.is_clear() => RecordsResult::NothingLost,
             (_, 0) => RecordsResult::Undecided,
+            (_, count)
+                if cell.outcome.has_failed_over()
+                    && count == cell.outcome.missing_in_target()
+                    && self.acks != Acks::None =>
+            {
+                RecordsResult::MissingInTarget(count)
+            }
             (LostLogs::All, _) if self.elects_empty_leader => RecordsResult::EmptyLastLeader,
             (LostLogs::All, _) => RecordsResult::LogLost,
             (LostLogs::Some, _) => RecordsResult::PartitionLost,

@@ -6,6 +6,7 @@ use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, Node};
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, capacity, result as words};
+use highwater_phrase::{mirror, tiers};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::{Completion, Timeline};
@@ -138,6 +139,14 @@ impl RunResult {
     #[must_use]
     pub fn verdicts(&self, side: &Side, run: &Timeline, lang: Lang) -> Vec<Line> {
         let Some(before) = self.before() else { return Vec::new() };
+        if !self.losses_differ()
+            && [before, &self.now].iter().any(|it| it.group_verdict(lang).is_some())
+        {
+            return vec![
+                side.group_verdict(lang)
+                    .unwrap_or_else(|| Line::short(Severity::Unknown, mirror::skips_nothing(lang))),
+            ];
+        }
         let (cell, effects) = (&side.cell, Effect::between(before, &self.now).concat());
         let writes = match side.ack_time() {
             // A loss is shown at the moment of an election, when whether writes work says little.
@@ -209,6 +218,7 @@ impl Side {
             (Some(one_copy), true) => Some(words::also_lucky(lang, one_copy)),
             (None, true) => Some(words::lucky(lang)),
             (None, false) if self.elects_sooner_than(before) => Some(words::unclean_risk(lang)),
+            (None, false) if self.is_tiered && !before.is_tiered => Some(tiers::risk(lang)),
             (one_copy, false) => one_copy,
         }
     }
@@ -250,6 +260,14 @@ impl Side {
             RecordsResult::Lost(_) if let Amount::Bytes(bytes) = cell.outcome.amounts().lost => {
                 return capacity::acked_lost(lang, capacity::size(bytes));
             }
+            RecordsResult::MissingInTarget(_)
+                if let Amount::Bytes(bytes) = cell.outcome.amounts().lost =>
+            {
+                return mirror::lacks(lang, capacity::size(bytes));
+            }
+            RecordsResult::MissingInTarget(count) => {
+                mirror::lacks(lang, mirror::records(lang, count))
+            }
             RecordsResult::SentLost(1) => words::one_sent_lost(lang),
             RecordsResult::SentLost(count) => words::many_sent_lost(lang, count),
             RecordsResult::Lost(1) => words::one_lost(lang),
@@ -290,7 +308,7 @@ impl Side {
 /// Whether a run with traffic accepts writes at a position.
 #[must_use]
 pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> {
-    (run.is_live() && run.state_at(position).producer().is_up())
+    (run.is_live() && run.clusters_at(position).active().producer().is_up())
         .then(|| availability(run, position, lang))
 }
 
@@ -298,11 +316,11 @@ pub fn write_state(run: &Timeline, position: usize, lang: Lang) -> Option<Line> 
 #[must_use]
 pub fn availability(run: &Timeline, position: usize, lang: Lang) -> Line {
     let Service { stopped, total, .. } = Service::at(run, position);
-    let (severity, text) = match Availability::of(&run.state_at(position), run.acks()) {
+    let (severity, text) = match Availability::of(run.clusters_at(position).active(), run.acks()) {
         _ if (1..total).contains(&stopped.len()) => {
             (Severity::Outage, words::some_stopped(lang, stopped.len(), total))
         }
-        Availability::Writable if writes_to_former_leader(&run.state_at(position)) => {
+        Availability::Writable if writes_to_former_leader(run.clusters_at(position).active()) => {
             (Severity::Outage, words::at_former_leader(lang))
         }
         Availability::Writable => (Severity::Unknown, Text::Writable.text(lang).to_owned()),

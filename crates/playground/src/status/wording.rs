@@ -2,6 +2,7 @@
 
 use highwater_engine::Cluster;
 use highwater_engine::capacity::CatchUp;
+use highwater_phrase::tiers;
 use highwater_phrase::{Lang, Locale, Sentence, capacity, status as words};
 
 use super::{Status, StatusLine};
@@ -55,12 +56,18 @@ impl Status {
             Status::BehindAppend(_) => words::behind_append(lang),
             Status::ConsumersWait(_) => words::consumers_wait(lang),
             Status::ProducerErrors(id) => words::producer_errors(cluster, *id, lang).join(" "),
+            Status::OutOfSequence(_) => words::out_of_sequence(lang),
             Status::LeaderUnknown(_) => words::leader_unknown(lang),
             Status::CatchUp(copy) => capacity::catch_up(locale, copy),
             Status::Bottleneck(copy) => capacity::bottleneck(locale, copy),
             Status::LogRecovery(id, ms) => {
                 capacity::recovers(lang, locale.id(*id), capacity::estimate(lang, *ms))
             }
+            Status::RemoteStorageDown => tiers::is_down(lang),
+            Status::FollowerAwaitsRemoteStorage(_, id) => {
+                tiers::follower_waits(lang, locale.id(*id))
+            }
+            Status::ReadsAwaitRemoteStorage(_) => tiers::reads_wait(lang),
             Status::Healthy => words::healthy(lang),
             Status::UnderReplicated { isr, replicas, .. } => {
                 words::under_replicated(lang, isr, replicas)

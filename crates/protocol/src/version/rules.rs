@@ -249,3 +249,29 @@ impl Rule {
         ROWS[self as usize].source
     }
 }
+
+/// Features that change nothing unless they are configured, and so don't tell two versions' rules apart.
+#[doc(hidden)]
+impl KafkaVersion {
+    /// KIP-405. It was in early access until 3.9.
+    #[must_use]
+    pub fn has_tiered_storage(self) -> bool {
+        self.is_at_least(Release(3, 6), Strict)
+    }
+
+    /// `follower.fetch.last.tiered.offset.enable` (KIP-1023).
+    #[must_use]
+    pub fn has_last_tiered_offset(self) -> bool {
+        self.is_at_least(Release(4, 3), Strict)
+    }
+
+    /// MirrorMaker 2 (KIP-382).
+    #[must_use]
+    pub fn has_mirror_maker(self) -> bool {
+        self.is_at_least(Release(2, 4), Kip320)
+    }
+
+    fn is_at_least(self, release: Release, generation: Generation) -> bool {
+        self.release().map_or(self.generation() >= generation, |it| it >= release)
+    }
+}

@@ -1,5 +1,6 @@
 //! Claims as text.
 
+use highwater_protocol::Offset;
 use std::fmt::{self, Write};
 
 use highwater_engine::config::PartitionId;
@@ -8,6 +9,7 @@ use highwater_protocol::{BrokerId, ErrorCode};
 
 use super::command;
 use crate::condition::{Claim, DISCREPANCIES, DISTANCES, RecordRef, UNDER_WAY};
+use crate::condition::{MirrorClaim, MirrorCount};
 use crate::model::Scenario;
 
 /// A word, then a record.
@@ -131,6 +133,19 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
             }))
         }
         Claim::Application(claim) => super::application::write_claim(out, scenario, claim),
+        Claim::OnTarget(claim) => write!(out, "target {}", scenario.format_claim(claim)),
+        Claim::Remote(record) => of_record(out, "remote", record),
+        Claim::Mirrored(record, copies) => write!(out, "mirrored {record} = {copies}"),
+        Claim::Mirror(MirrorClaim::Count(which, count)) => {
+            write!(out, "mirror {} = {count}", MirrorCount::NAMES[*which as usize].0)
+        }
+        Claim::Mirror(MirrorClaim::Position(id, offset)) => {
+            of_offset(out, scenario, "mirror position", *id, *offset)
+        }
+        Claim::Mirror(MirrorClaim::Checkpoint(id, offset)) => {
+            of_offset(out, scenario, "mirror checkpoint", *id, *offset)
+        }
+        Claim::Uploaded(id, offset) => of_offset(out, scenario, "uploaded", *id, *offset),
         Claim::OfGroup(name, claim) => {
             write!(out, "group {name} {}", scenario.format_claim(claim))
         }
@@ -241,6 +256,10 @@ fn write_of_replica(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
             of_replica(out, scenario, "leo", (*partition, *broker))?;
             write!(out, " = {offset}")
         }
+        Claim::LocalStart(partition, broker, offset) => {
+            of_replica(out, scenario, "local-start", (*partition, *broker))?;
+            write!(out, " = {offset}")
+        }
         Claim::Lso(partition, broker, offset) => {
             of_replica(out, scenario, "lso", (*partition, *broker))?;
             write!(out, " = {offset}")
@@ -282,4 +301,15 @@ fn write_of_replica(out: &mut String, scenario: &Scenario, claim: &Claim) -> fmt
         }
         _ => Ok(()),
     }
+}
+
+fn of_offset(
+    out: &mut String,
+    scenario: &Scenario,
+    word: &str,
+    partition: PartitionId,
+    offset: Offset,
+) -> fmt::Result {
+    of_partition(out, scenario, word, partition)?;
+    write!(out, " = {offset}")
 }

@@ -108,6 +108,10 @@ pub(crate) fn write(out: &mut String, scenario: &Scenario, command: &Command) ->
                 write!(out, " broker.rack={}", scenario.deployment().rack_name(it))
             })
         }
+        Command::StopRemoteStorage => out.write_str("stop remote-storage"),
+        Command::StartRemoteStorage => out.write_str("start remote-storage"),
+        Command::OnTarget(command) => write!(out, "target {}", scenario.format_command(command)),
+        Command::Pair(command) => super::mirror::write_command(out, *command),
         Command::RetireBroker(id) => write!(out, "retire-broker {}", ids.get(*id)),
         &Command::CreateTopic { topic, partitions, replication_factor } => {
             out.push_str("create-");

@@ -7,6 +7,7 @@ mod application;
 mod claim;
 mod command;
 mod group;
+mod mirror;
 mod setup;
 mod template;
 
@@ -98,6 +99,7 @@ fn write_scenario(out: &mut String, scenario: &Scenario) -> fmt::Result {
     setup::write_timings(out, scenario)?;
     setup::write_topics(out, scenario)?;
     group::write(out, scenario)?;
+    mirror::write_setup(out, scenario)?;
     for preload in &scenario.preloads {
         setup::write_preload(out, scenario, preload)?;
     }
@@ -219,6 +221,7 @@ fn write_statement(
             return write_text(out, "say", text, &rest, english_first);
         }
         Action::Template(template) => out.push_str(&template.source),
+        Action::OnTarget(template) => write!(out, "target {}", template.source)?,
         Action::End => out.push_str("end"),
         Action::Reconfigure(command) => {
             command::write(out, scenario, command)?;

@@ -122,6 +122,7 @@ pub(super) fn write_topic(
 ) -> fmt::Result {
     write!(out, "topic {}", topic.name)?;
     let sizes = scenario.deployment().capacity.0.topics.get(&topic.name);
+    let tiering = scenario.deployment().tiering.0.get(&topic.name);
     let inherits = scenario.deployment().inherits_min_isr(&topic.name, topic.min_insync_replicas);
     write_settings(out, Scope::Topic, |setting| match (setting, setting.row().field) {
         (Setting::MinInsyncReplicas, _) if inherits => None,
@@ -135,6 +136,8 @@ pub(super) fn write_topic(
             CleanupPolicy::CompactAndDelete => Some("compact,delete".to_owned()),
         },
         (Setting::RetentionBytes, _) => sizes?.retention.map(exact_size),
+        (_, Field::Tiering(get, _)) => get(tiering?).map(|value| setting.row().write(value)),
+        (Setting::LocalRetentionBytes, _) => tiering?.local_bytes.map(exact_size),
         (Setting::SegmentBytes, _) => sizes?.segment.map(exact_size),
         _ => None,
     })

@@ -29,7 +29,8 @@ pub(super) fn measured(
 ) -> Option<Claim> {
     Some(match claim {
         Claim::Position(id, _) => Claim::Position(*id, group?.progress(*id)?.position),
-        Claim::Committed(id, _) => Claim::Committed(*id, group?.progress(*id)?.committed),
+        // MirrorMaker commits for a group that has not read yet.
+        Claim::Committed(id, _) => Claim::Committed(*id, group?.committed(*id)),
         Claim::Effect(id, _) => Claim::Effect(*id, group?.progress(*id)?.effect),
         Claim::Apart(which, id, _) => {
             Claim::Apart(*which, *id, group?.progress(*id)?.distance(*which)?)

@@ -16,6 +16,7 @@ use super::brokers::{broker, brokers};
 use super::conditions::{condition, optional_error, partition_equals};
 use super::cursor::{Cursor, Parsed, words};
 use super::finish::partition_before;
+use super::mirror;
 use super::names::Names;
 use super::produce::{PRODUCE_OPTIONS, produce, traffic};
 use super::producer;
@@ -24,6 +25,7 @@ pub(crate) use super::script_heads::{SCRIPT_HEADS, ScriptHead};
 use super::{additions, hosts, templates};
 use crate::budget::WAIT_MAX;
 use crate::condition::{Claim, Condition};
+use crate::error::ScenarioError;
 use crate::error::{Alternative, Problem};
 use crate::generations::Generations;
 use crate::roles::TemplateKind;
@@ -33,7 +35,7 @@ use crate::settings::{Setting, Settings};
 /// The largest offset to consume from.
 pub(super) const MOST_OFFSET: u32 = 1_000_000;
 
-const STOPS: &[(&str, Stop)] =
+pub(super) const STOPS: &[(&str, Stop)] =
     &[("clean", Stop::Clean), ("crash", Stop::Crash), ("power-cut", Stop::PowerCut)];
 
 /// For which generations and under which setting a line is.
@@ -71,6 +73,19 @@ pub(crate) fn read(
     let cursor = &mut cursor;
     let mut options: &[Alternative] = &[];
     let action = match head {
+        ScriptHead::Target => return mirror::on_target(cursor, names),
+        ScriptHead::Application(head)
+            if names.deployment.mirror.0.is_some() && !mirror::supports(head) =>
+        {
+            return Err(ScenarioError::new(
+                cursor.line,
+                1,
+                Problem::ConflictsWith { other: "mirror" },
+            )
+            .found(
+                SCRIPT_HEADS.iter().find(|it| it.1 == ScriptHead::Application(head)).map(|it| it.0),
+            ));
+        }
         ScriptHead::Produce => {
             options = PRODUCE_OPTIONS;
             Action::Command(produce(cursor, names)?)
@@ -187,6 +202,13 @@ fn isolation(cursor: &mut Cursor<'_>) -> Parsed<Isolation> {
 /// Everything that is done to a broker or a link.
 fn fault(head: ScriptHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Command> {
     Ok(match head {
+        _ if let Some(command) = mirror::command(head, cursor, names)? => Command::Pair(command),
+        ScriptHead::Stop if names.takes_keyword(cursor, "remote-storage") => {
+            Command::StopRemoteStorage
+        }
+        ScriptHead::Start if names.takes_keyword(cursor, "remote-storage") => {
+            Command::StartRemoteStorage
+        }
         ScriptHead::Cut => {
             let (a, b) = link(cursor, names)?;
             Command::CutLink(a, b)

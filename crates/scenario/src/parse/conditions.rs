@@ -52,11 +52,15 @@ fn simple_condition(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Condition>
         }
         Err(mistake) => return Err(mistake),
     };
-    let mut claim = claim(head, cursor, names)?;
-    if let Some(comparison) = cursor.comparison.take() {
-        claim = Claim::Compare(comparison, Box::new(claim));
+    Ok(Condition { polarity, claim: compared(claim(head, cursor, names)?, cursor) })
+}
+
+/// The claim with the comparison that was read in it.
+fn compared(claim: Claim, cursor: &mut Cursor<'_>) -> Claim {
+    match cursor.comparison.take() {
+        Some(comparison) => Claim::Compare(comparison, Box::new(claim)),
+        None => claim,
     }
-    Ok(Condition { polarity, claim })
 }
 
 fn claim(head: ConditionHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Claim> {
@@ -173,6 +177,24 @@ fn claim(head: ConditionHead, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<
         ConditionHead::UncleanElections => Claim::UncleanElections(number(cursor)?),
         ConditionHead::OfPartition(make) => make(optional_partition(cursor, names)?),
         ConditionHead::Verdicts => Claim::Verdicts(number(cursor)?),
+        ConditionHead::Mirror => Claim::Mirror(super::mirror::claim(cursor, names)?),
+        ConditionHead::Mirrored => {
+            names.require_mirror(cursor)?;
+            Claim::Mirrored(names.record(cursor)?, number(cursor)?)
+        }
+        ConditionHead::Target => {
+            names.require_mirror(cursor)?;
+            let heads = Vec::from_iter(HEADS.iter().copied().filter(|(_, it)| {
+                !matches!(
+                    it,
+                    ConditionHead::Mirror | ConditionHead::Mirrored | ConditionHead::Target
+                )
+            }));
+            Claim::OnTarget(Box::new(compared(
+                claim(cursor.choice(&heads)?, cursor, names)?,
+                cursor,
+            )))
+        }
         ConditionHead::Quiet => Claim::Quiet,
     })
 }
@@ -276,12 +298,15 @@ pub(crate) fn replica(cursor: &mut Cursor<'_>, names: &Names) -> Parsed<(Partiti
 fn of_replica(reading: Reading, cursor: &mut Cursor<'_>, names: &Names) -> Parsed<Claim> {
     let (partition, broker) = replica(cursor, names)?;
     match reading {
-        Reading::Leo | Reading::Hw | Reading::Lso => cursor.relation()?,
+        Reading::Leo | Reading::Hw | Reading::Lso | Reading::LocalStart => cursor.relation()?,
         Reading::Epochs | Reading::Log => cursor.equals()?,
     }
     Ok(match reading {
         Reading::Leo => Claim::Leo(partition, broker, Offset(cursor.number(0, MOST)?)),
         Reading::Hw => Claim::Hw(partition, broker, Offset(cursor.number(0, MOST)?)),
+        Reading::LocalStart => {
+            Claim::LocalStart(partition, broker, Offset(cursor.number(0, MOST)?))
+        }
         Reading::Lso => Claim::Lso(partition, broker, Offset(cursor.number(0, MOST)?)),
         Reading::Epochs => {
             Claim::Epochs(partition, broker, list(cursor, Kind::EpochStart, epoch_line)?)

@@ -111,6 +111,9 @@ pub(super) fn configure(topic: &TopicDraft, names: &mut Names) -> Parsed<TopicSe
             .topics
             .insert(Rc::clone(&setup.name), topic.sizes);
     }
+    if topic.tiering != Default::default() {
+        Rc::make_mut(&mut names.deployment).tiering.0.insert(Rc::clone(&setup.name), topic.tiering);
+    }
     let mut setup = setup.clone();
     if topic.inherits_min_isr {
         setup.min_insync_replicas = inherit_min_isr(&setup.name, names);
@@ -153,6 +156,7 @@ pub(crate) fn references(
     for (head, line, tokens) in &draft.references {
         let mut cursor = after_head(*line, tokens);
         let result = match head {
+            SetupHead::Mirror => super::mirror::setup(&mut cursor, names),
             SetupHead::Assign => assign(&mut cursor, names, &mut assigned),
             SetupHead::Group => match &group {
                 Some((before, _)) => {

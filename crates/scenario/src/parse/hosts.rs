@@ -56,7 +56,7 @@ fn limit_value(
 }
 
 /// `5/s` or `6/min`
-fn per_minute(cursor: &mut Cursor<'_>) -> Parsed<u32> {
+pub(super) fn per_minute(cursor: &mut Cursor<'_>) -> Parsed<u32> {
     let wrong = cursor.unexpected(vec![
         Alternative::Kind(Kind::Throttle),
         Alternative::Kind(Kind::Speed),

@@ -18,6 +18,7 @@ mod group;
 mod guess;
 mod hosts;
 mod lexer;
+mod mirror;
 mod names;
 mod notes;
 mod predict;
@@ -192,6 +193,7 @@ impl ScenarioReader<'_> {
             self.errors.extend(result.err());
         }
         let (preloads, group) = self.resolve(&draft, &script);
+        mirror::admit_target_brokers(&mut self.names);
         // A line that could not be read may have been the `for` or the `end`.
         if self.errors.is_empty() {
             self.check_loops(&script);
@@ -354,7 +356,10 @@ impl ScenarioReader<'_> {
                 {
                     self.names.client = Some(*client);
                 }
-                if let Some(Command::AddBroker(id, _)) = action.command() {
+                if let Some(Command::AddBroker(id, _)) = action
+                    .command()
+                    .map(|it| if let Command::OnTarget(inner) = it { inner } else { it })
+                {
                     self.names.brokers.push(*id);
                 }
                 let is_translation = self.script.last_mut().is_some_and(|last| {

@@ -52,6 +52,8 @@ pub(crate) enum ScriptHead {
     Let,
     For,
     End,
+    Target,
+    Failover,
 }
 
 pub(crate) const SCRIPT_HEADS: &[(&str, ScriptHead)] = &[
@@ -115,6 +117,8 @@ pub(crate) const SCRIPT_HEADS: &[(&str, ScriptHead)] = &[
     ("let", ScriptHead::Let),
     ("for", ScriptHead::For),
     ("end", ScriptHead::End),
+    ("target", ScriptHead::Target),
+    ("failover", ScriptHead::Failover),
 ];
 
 const fn limit(limit: Limit) -> (&'static str, ScriptHead) {

@@ -37,6 +37,7 @@ pub(crate) enum SetupHead {
     Assign,
     Preload,
     Group,
+    Mirror,
 }
 
 pub(crate) const SETUP_HEADS: &[(&str, SetupHead)] = &[
@@ -52,6 +53,7 @@ pub(crate) const SETUP_HEADS: &[(&str, SetupHead)] = &[
     ("assign", SetupHead::Assign),
     ("preload", SetupHead::Preload),
     ("group", SetupHead::Group),
+    ("mirror", SetupHead::Mirror),
 ];
 
 /// One or more of these words, up to the end of the line.
@@ -126,7 +128,7 @@ impl<'t> Draft<'t> {
             SetupHead::Cluster => self.read_cluster(cursor),
             SetupHead::OwnCluster => cursor.end(Vec::new()).map(|()| self.is_own_cluster = true),
             SetupHead::Topic => topic::read(cursor).map(|topic| self.topics.push(topic)),
-            SetupHead::Assign | SetupHead::Preload | SetupHead::Group => {
+            SetupHead::Assign | SetupHead::Preload | SetupHead::Group | SetupHead::Mirror => {
                 self.references.push((head, cursor.line, tokens));
                 Ok(())
             }
@@ -200,7 +202,9 @@ impl<'t> Draft<'t> {
 
     fn read_cluster(&mut self, mut cursor: Cursor<'_>) -> Parsed<()> {
         if let Some(before) = &self.cluster {
-            return Err(cursor.fail(Problem::Repeated { before: before.line }));
+            return Err(cursor
+                .fail(Problem::Repeated { before: before.line })
+                .accepting(vec![Alternative::Word("mirror")]));
         }
         let value = cluster::read(&mut cursor)?;
         self.cluster = Some(Given { value, line: cursor.line });

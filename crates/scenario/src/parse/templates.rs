@@ -71,7 +71,9 @@ pub(super) fn binding(
 
 /// The name that a line gives, even if it has an error, so that its uses are not errors as well.
 pub(super) fn declared_name(head: ScriptHead, mut cursor: Cursor<'_>) -> Option<Rc<str>> {
-    if !matches!(head, ScriptHead::Let | ScriptHead::For) {
+    if !(matches!(head, ScriptHead::Let | ScriptHead::For)
+        || head == ScriptHead::Target && cursor.takes_word("let"))
+    {
         cursor.skip_past("as");
     }
     alias(&mut cursor).ok()

@@ -1,5 +1,7 @@
 //! The limits of a recording.
 
+use highwater_protocol::lag::Millis;
+
 use super::*;
 use crate::model::Scenario;
 use crate::settings::Settings;
@@ -9,7 +11,7 @@ fn run(preloads: &str, ms: Millis) -> Recording {
     let scenario = Scenario::parse(&format!("{head}{preloads}")).expect("it reads");
     let config = Settings::default().config(&scenario);
     let mut recording =
-        Recording::new(Cluster::start(config).expect("it fits together"), Keep::Frames);
+        Recording::new(Cluster::start(config).expect("it fits together").into(), Keep::Frames);
     recording.go_on(ms);
     recording
 }
@@ -23,7 +25,7 @@ fn what_is_kept_of_a_run_does_not_grow_with_it() {
     let preload = |index| format!("preload t name=p{index}x records=1000\n");
     let large = run(&(0..20).map(preload).collect::<String>(), 600_000);
     assert!(40 * CHUNK < large.len());
-    assert!(large.keyframes.len() <= budget::states_max(&large.head, large.appended));
+    assert!(large.keyframes.len() <= budget::states_max(large.head.source(), large.appended));
     assert!((2..=22).contains(&large.keyframes.len()), "{}", large.keyframes.len());
     assert_eq!(large.keyframes[0].0, 0);
 }

@@ -1,7 +1,7 @@
 //! Lets time pass in a recording: step by step, and by skips where a run has sizes.
 
-use highwater_engine::Cluster;
 use highwater_engine::cluster::StepKind;
+use highwater_engine::pair::{Clusters, Events};
 use highwater_protocol::lag::Millis;
 
 use super::{FrameCause, Recording};
@@ -15,13 +15,13 @@ impl Recording {
     pub(crate) fn proceed(
         &mut self,
         until: Millis,
-        ends: Option<&dyn Fn(&Cluster) -> bool>,
+        ends: Option<&dyn Fn(&Clusters) -> bool>,
     ) -> bool {
         let Some(most) = self.head.skippable(until) else { return self.step() };
         let is_too_long = |time: &Millis| {
             ends.is_some_and(|ends| {
                 let mut trial = self.head.clone();
-                trial.skip(*time, &mut Vec::new());
+                trial.skip(*time, &mut Events::default());
                 ends(&trial)
             })
         };
@@ -43,7 +43,7 @@ impl Recording {
     }
 
     fn is_rebuilding(&self) -> bool {
-        self.head.has_sizes() && self.head.now() < 2 * WAIT_MAX && self.head.is_rebuilding()
+        self.source().has_sizes() && self.head.now() < 2 * WAIT_MAX && self.source().is_rebuilding()
     }
 
     /// Steps up to a position, as long as the run is live.

@@ -1,6 +1,8 @@
 //! Puts the brokers that roles stand for into commands and conditions.
 
 use highwater_engine::broker::Process;
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::Clusters;
 use highwater_engine::{Cluster, Command, Node, Refusal};
 use highwater_protocol::{BrokerId, BrokerList};
 
@@ -10,6 +12,8 @@ use crate::prediction::Subject;
 
 /// Resolves the selectors of one line, from left to right.
 pub(crate) struct Binder<'a> {
+    clusters: &'a Clusters,
+    /// The one whose roles are meant.
     cluster: &'a Cluster,
     names: &'a Names,
     selectors: std::slice::Iter<'a, Selector>,
@@ -22,10 +26,16 @@ pub(crate) struct Binder<'a> {
 }
 
 impl<'a> Binder<'a> {
-    pub(crate) fn new(cluster: &'a Cluster, names: &'a Names, selectors: &'a [Selector]) -> Self {
+    pub(crate) fn new(
+        clusters: &'a Clusters,
+        site: Site,
+        names: &'a Names,
+        selectors: &'a [Selector],
+    ) -> Self {
         let selectors = selectors.iter();
         Binder {
-            cluster,
+            clusters,
+            cluster: clusters.get(site),
             names,
             selectors,
             selected: Vec::new(),
@@ -205,6 +215,12 @@ impl<'a> Binder<'a> {
                 // A part about nobody is left out: it neither fulfills an `or` nor blocks an `and`.
                 parts.retain(|part| !part.parts().is_empty());
             }
+            Claim::OnTarget(claim) => {
+                let source = std::mem::replace(&mut self.cluster, self.clusters.get(Site::Target));
+                let bound = self.condition(&Condition { polarity, claim: (**claim).clone() });
+                self.cluster = source;
+                return bound.on_target();
+            }
             Claim::Isr(_, set) | Claim::Elr(_, set) if !set.is_empty() => {
                 *set = self.list().into_iter().collect();
             }
@@ -280,6 +296,7 @@ fn broker_of_claim(claim: &mut Claim) -> Option<&mut BrokerId> {
         | Claim::IsrHas(_, id)
         | Claim::Leo(_, id, _)
         | Claim::Lso(_, id, _)
+        | Claim::LocalStart(_, id, _)
         | Claim::Hw(_, id, _)
         | Claim::Epochs(_, id, _)
         | Claim::Log(_, id, _)

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use highwater_engine::Command;
 use highwater_engine::application::ApplicationCommand;
 
-use crate::condition::{Claim, Condition, RecordRef};
+use crate::condition::Condition;
 use crate::prediction::Subject;
 use crate::script::Action;
 
@@ -40,7 +40,7 @@ impl BatchNames {
     }
 
     pub(super) fn apply_to(&self, condition: &mut Condition) {
-        for record in records_of(&mut condition.claim) {
+        for record in condition.claim.records_mut() {
             self.rename(&mut record.batch);
         }
     }
@@ -49,29 +49,5 @@ impl BatchNames {
         if let Some(count @ 2..) = self.0.get(name) {
             *name = format!("{name}-{count}").into();
         }
-    }
-}
-
-fn records_of(claim: &mut Claim) -> Vec<&mut RecordRef> {
-    match claim {
-        Claim::Pending(record)
-        | Claim::Acked(record)
-        | Claim::Answered(record)
-        | Claim::Refused(record, _)
-        | Claim::Unknown(record, _)
-        | Claim::Lost(record)
-        | Claim::Kept(record)
-        | Claim::Gone(record)
-        | Claim::Has(_, record)
-        | Claim::Visible(record)
-        | Claim::Read(record)
-        | Claim::Done(record, _) => vec![record],
-        Claim::Amiss(_, _, records) => records.iter_mut().collect(),
-        Claim::Log(_, _, lines) => lines.iter_mut().map(|line| &mut line.record).collect(),
-        Claim::Compare(_, claim) | Claim::OfGroup(_, claim) => records_of(claim),
-        Claim::All(parts) | Claim::Any(parts) => {
-            parts.iter_mut().flat_map(|part| records_of(&mut part.claim)).collect()
-        }
-        _ => Vec::new(),
     }
 }

@@ -1,6 +1,7 @@
 //! Finds out on a copy of the cluster whether a wait will come true, so that a reader never sits through one that won't.
 
 use highwater_engine::Cluster;
+use highwater_engine::pair::{Clusters, Events};
 
 use super::Deadline;
 use crate::budget::{self, WORK_MAX};
@@ -26,28 +27,29 @@ pub(super) struct Lookahead {
 impl Lookahead {
     pub(super) fn forecast(
         &mut self,
-        now: &Cluster,
+        now: &Clusters,
         wanted: &Condition,
         stops: &[(u32, Condition)],
     ) -> Forecast {
-        let ends = |cluster: &Cluster| {
-            judge::holds(cluster, wanted)
-                || stops.iter().any(|(_, stop)| judge::holds(cluster, stop))
+        let ends = |cluster: &Clusters| {
+            judge::holds_in(cluster, wanted)
+                || stops.iter().any(|(_, stop)| judge::holds_in(cluster, stop))
         };
         if ends(now) {
             return Forecast::Ends;
         }
-        let substitute =
-            Condition::all(wanted.parts().iter().map(|part| decided(now, &part.claim)).collect());
+        let substitute = Condition::all(
+            wanted.parts().iter().map(|part| decided(now.source(), &part.claim)).collect(),
+        );
         let mut deadline = Deadline::starting(now);
-        let (mut cluster, mut events) = (now.clone(), Vec::new());
+        let (mut cluster, mut events) = (now.clone(), Events::default());
         let mut is_decided = false;
         // A wait that costs more than a whole run can't end. After that much, nothing more is expected of a quiet cluster.
         let is_hurried = self.work > WORK_MAX;
         let limit = self.work + if is_hurried { WORK_MAX / 8 } else { WORK_MAX };
-        self.work += now.ledger().record_count();
+        self.work += now.source().ledger().record_count();
         while !ends(&cluster) {
-            is_decided = is_decided || judge::holds(&cluster, &substitute);
+            is_decided = is_decided || judge::holds_in(&cluster, &substitute);
             let gives_up = self.work > limit || is_hurried && is_decided && cluster.is_quiet();
             if gives_up || !deadline.allows_step(&cluster) {
                 return Forecast::Never(is_decided.then_some(substitute));
@@ -56,8 +58,8 @@ impl Lookahead {
                 return Forecast::OverBudget;
             }
             cluster.step_or_skip(deadline.latest, &mut events);
-            events.clear();
-            self.work += budget::step(&cluster) + cluster.ledger().record_count() / 128;
+            events.iter_mut().for_each(Vec::clear);
+            self.work += budget::step_of(&cluster) + cluster.source().ledger().record_count() / 128;
         }
         Forecast::Ends
     }

@@ -1,5 +1,6 @@
 //! Plays captions and questions. Each is shown only where it is known to hold.
 
+use highwater_engine::mirror::Site;
 use std::rc::Rc;
 
 use super::{ScriptEnd, ScriptPlayer};
@@ -31,12 +32,12 @@ impl ScriptPlayer<'_> {
         let shown = match &statement.action {
             Action::Template(template) if let TemplateKind::Say(_, guard) = &template.kind => {
                 let head = self.recording.head();
-                let binder = Binder::new(head, &self.names, &template.selectors);
+                let binder = Binder::new(head, Site::Source, &self.names, &template.selectors);
                 // Of several alternatives in a row, the first that holds is shown.
                 let is_first = self.caption_here().is_none_or(|caption| caption.text.is_none());
                 let holds =
                     (is_first || *guard == Guard::Expected) && self.guard_holds(guard, binder);
-                holds.then(|| captions::filled(text, head, &self.names)).flatten()
+                holds.then(|| captions::filled(text, head.source(), &self.names)).flatten()
             }
             _ => self.is_written_for_this_run(statement).then(|| text.clone()),
         };
@@ -65,8 +66,12 @@ impl ScriptPlayer<'_> {
     ) -> Result<(), ScriptEnd> {
         let asked = match &statement.action {
             Action::Template(template) => {
-                let mut binder =
-                    Binder::new(self.recording.head(), &self.names, &template.selectors);
+                let mut binder = Binder::new(
+                    self.recording.head(),
+                    Site::Source,
+                    &self.names,
+                    &template.selectors,
+                );
                 binder.subject(subject).filter(|_| match &template.kind {
                     TemplateKind::Predict(_, guard) => self.guard_holds(guard, binder),
                     _ => self.is_written_for_this_run(statement),
@@ -94,7 +99,7 @@ impl ScriptPlayer<'_> {
             Guard::If(condition) => {
                 let mut condition = binder.condition(condition);
                 self.batch_names.apply_to(&mut condition);
-                !binder.is_incomplete && judge::holds(self.recording.head(), &condition)
+                !binder.is_incomplete && judge::holds_in(self.recording.head(), &condition)
             }
         }
     }

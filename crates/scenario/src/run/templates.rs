@@ -1,6 +1,7 @@
 //! Plays the statements with roles: each becomes plain actions when its line runs.
 
 use highwater_engine::Command;
+use highwater_engine::mirror::Site;
 use highwater_protocol::BrokerId;
 
 use super::{Held, ScriptEnd, ScriptPlayer};
@@ -16,13 +17,18 @@ impl ScriptPlayer<'_> {
         &mut self,
         statement: &Statement,
         template: &Template,
+        site: Site,
     ) -> Result<(), ScriptEnd> {
         let line = statement.line;
-        let mut binder = Binder::new(self.recording.head(), &self.names, &template.selectors);
+        let mut binder = Binder::new(self.recording.head(), site, &self.names, &template.selectors);
         let mut actions = bind(template, &mut binder);
         let Binder { selected, unfilled, .. } = binder;
         if let Some(name) = &template.name {
-            self.played.bindings.push((line, name.clone(), selected.clone()));
+            self.played.bindings.push((
+                line,
+                name.clone(),
+                if site == Site::Source { selected.clone() } else { Vec::new() },
+            ));
             self.names.insert(name.clone(), selected);
         }
         if let Some(role) = unfilled {
@@ -50,17 +56,23 @@ impl ScriptPlayer<'_> {
                 && has_roles
                 && !statement.is_user_action
             {
-                self.wait_for_zookeeper_session(line, broker)?;
+                self.wait_for_zookeeper_session(line, site, broker)?;
             }
-            self.act(line, action)
+            self.act(line, action.on(site))
         })
     }
 
     /// A process that starts within its predecessor's ZooKeeper session exits. A script with roles is meant for every
     /// release, and can't know how long that session lasts.
-    fn wait_for_zookeeper_session(&mut self, line: u32, broker: BrokerId) -> Result<(), ScriptEnd> {
+    fn wait_for_zookeeper_session(
+        &mut self,
+        line: u32,
+        site: Site,
+        broker: BrokerId,
+    ) -> Result<(), ScriptEnd> {
         let (head, expired) = (self.recording.head(), Condition::is(Claim::Fenced(broker)));
-        if self.has_zookeeper_sessions() && !judge::holds(head, &expired) {
+        let expired = if site == Site::Target { expired.on_target() } else { expired };
+        if self.has_zookeeper_sessions() && !judge::holds_in(head, &expired) {
             self.until_or_give_up(line, &expired)
         } else {
             Ok(())
@@ -68,7 +80,7 @@ impl ScriptPlayer<'_> {
     }
 
     fn has_zookeeper_sessions(&self) -> bool {
-        let kafka = self.recording.head().kafka();
+        let kafka = self.recording.source().kafka();
         kafka.release().is_some() && kafka.uses_zookeeper()
     }
 }

@@ -35,6 +35,8 @@ impl Scenario {
         let own = |setting: Setting| match setting.row().field {
             Field::Deployment(get, _) => Some(get(&deployment)),
             Field::Group(get, _) => get(config.group.0.as_ref()?),
+            Field::Mirror(get, _) => get(deployment.mirror.0.as_ref()?),
+            Field::Tiering(get, _) => deployment.tiering.0.values().filter_map(get).max(),
             Field::Safeguard(which) => Some(self.first_value_of(which).encode()),
             Field::Other if setting == Setting::Client => deployment.client.map(Encoded::encode),
             Field::Other if setting == Setting::MaxPollRecords => {
@@ -102,6 +104,11 @@ impl Settings {
         for (setting, value) in self.iter() {
             if let Field::Deployment(_, set) = setting.row().field {
                 set(Rc::make_mut(&mut deployment), value);
+            } else if let (Field::Mirror(_, set), Some(mut mirror)) =
+                (setting.row().field, deployment.mirror.0)
+            {
+                set(&mut mirror, value);
+                Rc::make_mut(&mut deployment).mirror.0 = Some(mirror);
             }
         }
         let kafka = self.kafka(scenario);
@@ -113,6 +120,32 @@ impl Settings {
         }
         if scenario.topics.iter().any(|it| it.is_created_later()) {
             Rc::make_mut(&mut deployment).creates_topics.0 = true;
+        }
+        // A release without tiered storage plays without it; see `Settings::unsupported`.
+        let tiers = if kafka.has_tiered_storage() {
+            self.get(Setting::RemoteStorage).map(bool::decode)
+        } else {
+            Some(false)
+        };
+        if tiers == Some(true) {
+            for topic in scenario
+                .topics
+                .iter()
+                .filter(|it| *it.name != *OFFSETS_TOPIC && !it.retention.policy.compacts())
+            {
+                Rc::make_mut(&mut deployment)
+                    .tiering
+                    .0
+                    .entry(Rc::clone(&topic.name))
+                    .or_default()
+                    .is_enabled = true;
+            }
+        } else if tiers == Some(false) && deployment.has_tiered_topics() {
+            Rc::make_mut(&mut deployment)
+                .tiering
+                .0
+                .values_mut()
+                .for_each(|it| it.is_enabled = false);
         }
         if let Some(records) = self.get(Setting::MaxPollRecords) {
             Rc::make_mut(&mut deployment).max_poll_records.insert(None, records);
@@ -306,7 +339,7 @@ impl Settings {
 
 /// The first so many brokers, and as many more as are needed: the numbers after the last, then the
 /// lowest that are free.
-fn with_count(brokers: &[BrokerId], count: usize) -> Vec<BrokerId> {
+pub(crate) fn with_count(brokers: &[BrokerId], count: usize) -> Vec<BrokerId> {
     let count = count.clamp(1, usize::from(BrokerId::MAX.0) + 1);
     let mut ids: Vec<BrokerId> = brokers.iter().take(count).copied().collect();
     let next = brokers.last().map_or(0, |last| last.0 + 1);

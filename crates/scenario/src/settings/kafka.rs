@@ -118,7 +118,12 @@ impl Settings {
             let value = scenario.effective_settings(self).get(setting)?;
             Some(format!("{}={}", setting.row().name, setting.row().write(value)))
         };
-        settings.filter_map(text).collect()
+        let is_tiered = self
+            .get(Setting::RemoteStorage)
+            .map_or(scenario.deployment().has_tiered_topics(), bool::decode);
+        let tiers = (is_tiered && !kafka.has_tiered_storage())
+            .then(|| format!("{}=true", Setting::RemoteStorage.row().name));
+        settings.filter_map(text).chain(tiers).collect()
     }
 
     fn release(&self) -> Option<Release> {

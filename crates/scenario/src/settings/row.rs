@@ -5,8 +5,10 @@ use highwater_engine::capacity::Limit;
 use highwater_engine::config::Timings;
 use highwater_engine::deployment::{BrokerSettings, Deployment};
 use highwater_engine::group::GroupConfig;
+use highwater_engine::mirror::MirrorConfig;
 use highwater_protocol::flush::FlushPolicy;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::tiers::Tiering;
 use highwater_protocol::version::Release;
 use highwater_protocol::{Generation, KafkaVersion};
 
@@ -62,6 +64,7 @@ pub enum Scope {
     Set,
     Group,
     App,
+    Mirror,
 }
 
 /// The type and range of a setting.
@@ -96,6 +99,8 @@ pub(crate) enum Field {
     Safeguard(Safeguard),
     /// What every broker starts with.
     Limit(Limit),
+    Tiering(fn(&Tiering) -> Option<u32>, fn(&mut Tiering, u32)),
+    Mirror(fn(&MirrorConfig) -> Option<u32>, fn(&mut MirrorConfig, u32)),
     /// It depends on other settings, so its statement has code for it.
     Other,
 }
@@ -124,6 +129,7 @@ impl Scope {
             Scope::Set | Scope::SetTopic => "set",
             Scope::Group => "group",
             Scope::App => "app",
+            Scope::Mirror => "mirror",
         }
     }
 }

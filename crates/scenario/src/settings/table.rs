@@ -15,8 +15,9 @@ use highwater_protocol::internal_topics::{
     CONSUMER_SESSION_TIMEOUT, MIN_SESSION_TIMEOUT, REPLICATION_FACTOR, TRANSACTION_MIN_ISR,
     max_session_timeout,
 };
-use highwater_protocol::retention::CHECK_INTERVAL;
+use highwater_protocol::retention::{CHECK_INTERVAL, FIRST_CHECK};
 use highwater_protocol::segments::DELETE_DELAY;
+use highwater_protocol::tiers::TASK_INTERVAL;
 use highwater_protocol::version::MetadataMode;
 
 use super::row::Fallback::{Release, Required, Value};
@@ -91,6 +92,14 @@ const fn group(name: &'static str, kind: Kind, field: Field) -> Row {
     Row::new(Scope::Group, name, kind, field)
 }
 
+const fn tiered(name: &'static str, kind: Kind, field: Field) -> Row {
+    topic(name, kind, field).only_in(KafkaVersion::has_tiered_storage)
+}
+
+const fn mirror(name: &'static str, kind: Kind, field: Field) -> Row {
+    Row::new(Scope::Mirror, name, kind, field)
+}
+
 const fn safeguard(which: Safeguard) -> Row {
     Row::new(Scope::App, which.name(), Boolean, Field::Safeguard(which)).compared()
 }
@@ -142,6 +151,10 @@ settings! {
     RetentionRecords: topic("retention.records", Number(0, RECORDS_MAX), field!(Topic.retention.size?));
     SegmentRecords: topic("segment.records", Number(1, RECORDS_MAX), field!(Topic.retention.segment?));
 
+    RemoteStorage: tiered("remote.storage.enable", Boolean, field!(Tiering.is_enabled)).compared();
+    LocalRetentionMs: tiered("local.retention.ms", Number(1, WAIT_MAX as u32), field!(Tiering.local_time?));
+    LocalRetentionBytes: tiered("local.retention.bytes", List("50GB"), Field::Other);
+    LocalRetentionRecords: tiered("local.retention.records", Number(0, RECORDS_MAX), field!(Tiering.local_records?));
     FlushMessages: topic("flush.messages", Number(1, RECORDS_MAX), field!(Flush.messages?));
     FlushMs: topic("flush.ms", Number(0, MOST_MS), field!(Flush.interval?));
     RecoveryStrategy: Row::new(Scope::SetTopic, "unclean.recovery.strategy", Words(&["Aggressive", "Balanced", "None"]), Field::Other);
@@ -172,6 +185,12 @@ settings! {
     FlushSchedulerInterval: broker("log.flush.scheduler.interval.ms", Number(10, MOST_MS), field!(Broker.flush_scheduler_interval?));
     RetentionCheckInterval: broker("log.retention.check.interval.ms", Number(1_000, MOST_MS), field!(Broker.retention_check_interval.0?))
         .default(Release(|_| CHECK_INTERVAL.encode()));
+    InitialTaskDelay: broker("log.initial.task.delay.ms", MS, field!(Broker.initial_task_delay.0?))
+        .default(Release(|_| FIRST_CHECK.encode()));
+    RemoteLogTaskInterval: broker("remote.log.manager.task.interval.ms", Number(500, MOST_MS), field!(Broker.remote_log_task_interval.0?))
+        .default(Release(|_| TASK_INTERVAL.encode())).only_in(KafkaVersion::has_tiered_storage);
+    LastTieredOffset: broker("follower.fetch.last.tiered.offset.enable", Boolean, field!(Broker.fetches_last_tiered_offset.0))
+        .only_in(KafkaVersion::has_last_tiered_offset);
     SegmentDeleteDelay: broker("log.segment.delete.delay.ms", Number(0, MOST_MS), field!(Broker.segment_delete_delay.0?))
         .default(Release(|_| DELETE_DELAY.encode()));
     ReplicaFetchMaxBytes: broker("replica.fetch.max.bytes", BUFFER, field!(Broker.fetch_sizes.0.partition?))
@@ -223,4 +242,27 @@ settings! {
     DrainOnRevoke: safeguard(Safeguard::DrainOnRevoke);
     KeyOrder: safeguard(Safeguard::KeyOrder);
     Outbox: safeguard(Safeguard::Outbox);
+
+    TargetBrokers: mirror("target.brokers", COUNT, field!(Mirror.brokers?));
+    TargetReplicationFactor: mirror("target.replication.factor", COUNT, field!(Mirror.settings.replication_factor))
+        .compared().other_name("replication.factor").reader_range(1, READER_BROKERS_MAX);
+    TargetMinInsyncReplicas: mirror("target.min.insync.replicas", COUNT, field!(Mirror.min_insync_replicas))
+        .compared().reader_range(1, READER_BROKERS_MAX);
+    TargetUncleanElection: mirror("target.unclean.leader.election.enable", Boolean, field!(Mirror.unclean)).compared();
+    ReplicationPolicy: mirror("replication.policy.class", Words(&["DefaultReplicationPolicy", "IdentityReplicationPolicy"]),
+        field!(Mirror.settings.keeps_topic_names))
+        .other_words(&[
+            ("org.apache.kafka.connect.mirror.DefaultReplicationPolicy", "DefaultReplicationPolicy"),
+            ("org.apache.kafka.connect.mirror.IdentityReplicationPolicy", "IdentityReplicationPolicy"),
+        ]);
+    MirrorIsolation: mirror("consumer.isolation.level", Words(&["read_uncommitted", "read_committed"]), field!(Mirror.settings.isolation))
+        .compared().other_name("source.consumer.isolation.level");
+    OffsetFlushInterval: mirror("offset.flush.interval.ms", Number(100, MOST_MS), field!(Mirror.settings.flush_interval)).compared();
+    OffsetLagMax: mirror("offset.lag.max", Number(0, RECORDS_MAX), field!(Mirror.settings.max_offset_lag)).compared();
+    CheckpointsInterval: mirror("emit.checkpoints.interval.seconds", Number(1, 3_600), field!(Mirror.settings.checkpoint_seconds));
+    SyncGroupOffsets: mirror("sync.group.offsets.enabled", Boolean, field!(Mirror.settings.syncs_group_offsets)).compared();
+    SyncGroupOffsetsInterval: mirror("sync.group.offsets.interval.seconds", Number(1, 3_600), field!(Mirror.settings.group_sync_seconds));
+    LinkDelay: mirror("link.delay.ms", Number(0, 10_000), field!(Mirror.delay)).compared();
+    LinkSpeed: mirror("link.speed", List("10MB/s"), Field::Other);
+    ShownCluster: mirror("show", Words(&["source", "target"]), field!(Mirror.shown));
 }

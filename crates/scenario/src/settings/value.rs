@@ -4,11 +4,14 @@ use highwater_engine::PartitionId;
 use highwater_engine::config::Timings;
 use highwater_engine::deployment::Deployment;
 use highwater_engine::group::{CommitTime, GroupConfig};
+use highwater_engine::mirror::{MirrorConfig, Site};
 use highwater_protocol::client_library::ClientLibrary;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::read::Isolation;
+use highwater_protocol::tiers::Tiering;
 use highwater_protocol::unclean_recovery::RecoveryStrategy;
 use highwater_protocol::version::{MetadataMode, Release};
 use highwater_protocol::{Generation, KafkaVersion, Offset};
@@ -66,6 +69,8 @@ choices! {
     Acks: [Acks::All, Acks::Leader, Acks::None];
     CommitTime: [CommitTime::After, CommitTime::Before, CommitTime::Auto];
     Assignor: [Assignor::Range, Assignor::Sticky, Assignor::CooperativeSticky];
+    Site: Site::ALL;
+    Isolation: [Isolation::ReadUncommitted, Isolation::ReadCommitted];
     RecoveryStrategy: RecoveryStrategy::ALL;
     GroupProtocol: [GroupProtocol::Classic, GroupProtocol::Consumer];
 }
@@ -138,6 +143,8 @@ impl Row {
             }
             (Fallback::Engine, Field::Broker(get, _)) => get(&Deployment::default().brokers),
             (Fallback::Engine, Field::Flush(..) | Field::Limit(_)) => None,
+            (Fallback::Engine, Field::Tiering(get, _)) => get(&Tiering::default()),
+            (Fallback::Engine, Field::Mirror(get, _)) => get(&MirrorConfig::default()),
             (Fallback::Engine, Field::Topic(get, _)) => get(&TopicSetup::named("".into())),
             (Fallback::Engine, Field::Group(get, _)) => {
                 get(&GroupConfig::new(PartitionId(0), PartitionId(0)))

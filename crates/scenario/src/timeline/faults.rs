@@ -23,6 +23,7 @@ enum Fault {
 impl Fault {
     fn of(command: &Command) -> Option<Fault> {
         Some(match *command {
+            Command::OnTarget(ref command) => return Fault::of(command),
             Command::Stop(_, how) | Command::Restart(_, how) => Fault::Stop(how),
             Command::Slow(_, 1..) => Fault::Slow,
             Command::Host(_, action) => Fault::Host(action),
@@ -42,7 +43,7 @@ impl Timeline {
     #[must_use]
     pub fn has_same_faults(&self, other: &Timeline) -> bool {
         let [own, others] = [self, other].map(Timeline::faults);
-        let sizes = [self, other].map(|run| run.last().brokers().len());
+        let sizes = [self, other].map(|run| run.source().brokers().len());
         let is_same =
             |(&(fault, count), &(other, other_count)): (&(Fault, usize), &(Fault, usize))| {
                 fault == other
@@ -70,7 +71,7 @@ impl Timeline {
     }
 
     pub(super) fn spares_replicas(&self) -> bool {
-        let state = self.last();
+        let state = self.source();
         let has_replica = |broker| {
             user_partitions(state)
                 .filter_map(|id| state.registration(id))
@@ -83,9 +84,11 @@ impl Timeline {
                 | Command::Restart(id, _)
                 | Command::Slow(id, _)
                 | Command::Host(id, _) => Some(has_replica(id)),
-                Command::CutLink(..) | Command::Reassign(..) | Command::StopController(..) => {
-                    Some(true)
-                }
+                Command::Pair(_)
+                | Command::OnTarget(_)
+                | Command::CutLink(..)
+                | Command::Reassign(..)
+                | Command::StopController(..) => Some(true),
                 _ => None,
             })
             .peekable();

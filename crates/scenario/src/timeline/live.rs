@@ -39,14 +39,14 @@ impl Timeline {
     pub fn extend_until(&mut self, time: Millis) {
         // How much is skipped depends on where a wait ends, so a link has to record it.
         let gap = time.saturating_sub(self.last().now());
-        if self.last().has_sizes()
+        if self.source().has_sizes()
             && self.is_live()
             && gap > STEPPED_MAX
             && self.advance(gap).is_ok()
         {
             return;
         }
-        while self.last().next_at().is_some_and(|next| next <= time)
+        while self.last_clusters().next_at().is_some_and(|next| next <= time)
             && self.extend_to(self.len() + 1)
         {}
     }
@@ -57,7 +57,7 @@ impl Timeline {
         until: Millis,
     ) -> impl Iterator<Item = (Range<Millis>, Availability)> {
         let acks = self.acks();
-        let periods = self.recording().availability.periods(until);
+        let periods = self.availability_log().periods(until);
         periods.map(move |(period, status)| (period, status.availability(acks)))
     }
 
@@ -65,7 +65,7 @@ impl Timeline {
     #[doc(hidden)]
     pub fn unreadable_periods(&self) -> impl Iterator<Item = Range<Millis>> {
         let is_accepted = self.is_live() && self.acks() != Acks::All;
-        let periods = self.recording().availability.periods(self.last().now());
+        let periods = self.availability_log().periods(self.last().now());
         periods.filter(move |(_, it)| is_accepted && it.holds_records).map(|(period, _)| period)
     }
 
@@ -74,7 +74,7 @@ impl Timeline {
     #[must_use]
     pub fn time_without_new_reads(&self, until: Millis) -> Millis {
         let is_accepted = self.is_live() && self.acks() != Acks::All;
-        let periods = self.recording().availability.periods(until);
+        let periods = self.availability_log().periods(until);
         periods
             .filter(|(_, it)| !it.is_readable || is_accepted && it.holds_records)
             .map(|(it, _)| it.end - it.start)
@@ -84,7 +84,7 @@ impl Timeline {
     /// When some consumer group was rebalancing, from the start up to a time.
     #[doc(hidden)]
     pub fn rebalances(&self, until: Millis) -> impl Iterator<Item = Range<Millis>> {
-        let periods = self.recording().availability.periods(until);
+        let periods = self.availability_log().periods(until);
         periods.filter(|(_, status)| status.is_rebalancing).map(|(period, _)| period)
     }
 }

@@ -56,11 +56,16 @@ impl Timeline {
                 .deviations()
                 .any(|it| !matches!(it.kind, DeviationKind::Overridden(_)))
                 || self.skipped_user_actions().next().is_some(),
-            is_live: self.last().has_traffic(),
-            timed_out: timed_out(self.last()),
-            lost_logs: if self.is_live() { LostLogs::of(self.last()) } else { LostLogs::None },
+            is_live: self.last_clusters().active().has_traffic(),
+            timed_out: timed_out(self.source()) + self.pair().map_or(0, |it| timed_out(it.target)),
+            lost_logs: if self.is_live() && !self.pair().is_some_and(|it| it.has_failed_over()) {
+                LostLogs::of(self.source())
+            } else {
+                LostLogs::None
+            },
             spares_replicas: self.spares_replicas(),
-            ends_stopped: Availability::of(self.last(), self.acks()) != Availability::Writable
+            ends_stopped: Availability::of(self.last_clusters().active(), self.acks())
+                != Availability::Writable
                 || self.ends_overloaded(),
         }
     }
@@ -88,7 +93,8 @@ impl Timeline {
         }
         let own = self.settings.without_version();
         let own = Timeline::play_as(Rc::clone(&self.scenario), own, Fit::Authored, Keep::Outcome)?;
-        Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last()))
+        Ok(RunOutcome::of_records(own.last()) == RunOutcome::of_records(self.last())
+            && own.pair().map(|it| it.counts()) == self.pair().map(|it| it.counts()))
     }
 
     fn play_as(
@@ -97,7 +103,7 @@ impl Timeline {
         fit: Fit,
         keep: Keep,
     ) -> Result<Timeline, ConfigError> {
-        let start = settings.start(&scenario)?;
+        let start = settings.start_clusters(&scenario)?;
         let mut recording = Recording::new(start, keep);
         let played = run::play(&scenario, &settings, fit, &mut recording);
         recording.settle(usize::MAX);
@@ -113,6 +119,7 @@ impl Timeline {
             selected: BranchId(0),
             deeds: Vec::new(),
             undone: Vec::new(),
+            shown: None,
         })
     }
 }

@@ -64,6 +64,8 @@ impl SceneSnapshot {
             producer_is_up: Some(cluster.producer().is_up())
                 .filter(|is_up| !is_up || cluster.ledger().has_transactions()),
             other_partitions: Vec::new(),
+            copies: Vec::from_iter(super::copies::remote_storage(cluster, &scene)),
+            has_clients: true,
             sizes: crate::sizes::of(cluster),
             replaced_disks: cluster.replaced_disks(),
             all_brokers: cluster.brokers().iter().map(|it| it.id).collect(),

@@ -109,7 +109,11 @@ pub(crate) fn has_produced(cluster: &Cluster) -> bool {
 /// The producer's batches, newest first.
 fn sent(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
     let ledger = cluster.ledger();
-    let batches = (0..ledger.batch_count()).rev().map(|index| ledger.batch(BatchId(index as u16)));
+    let batches = (0..ledger.batch_count())
+        .rev()
+        .map(|index| BatchId(index as u16))
+        .filter(|id| !ledger.is_external(*id))
+        .map(|id| ledger.batch(id));
     // What is committed by a group is none of the producer's business.
     let own = batches.filter(|batch| !cluster.config().is_internal(batch.partition));
     let own = own.filter(|batch| !matches!(batch.part, TransactionPart::Marker(..)));

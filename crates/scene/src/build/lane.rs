@@ -44,7 +44,7 @@ pub(super) fn of(
         membership: membership(home.id, partition),
         epoch: replica.leader_epoch.map_or(partition.epoch, |epoch| epoch.0),
         first_epoch: partition.first_epoch,
-        start: log.start().0,
+        start: log.local_start().0,
         leo: log.end().0,
         hw: log.high_watermark().0,
         disk: log.on_disk().0,
@@ -167,7 +167,7 @@ fn committed_end(cluster: &Cluster, log: &ReplicaLog) -> Offset {
 
 fn runs(log: &ReplicaLog, committed_end: Offset) -> Vec<CellRun> {
     let mut runs = Vec::new();
-    let (start, end) = (log.start(), log.end());
+    let (start, end) = (log.local_start(), log.end());
     let hw = committed_end.clamp(start, end);
     let mut from = start.0;
     for (entries, committed) in [(log.range(start, hw), true), (log.range(hw, end), false)] {
@@ -218,7 +218,7 @@ fn cells(
     let mut cells = Vec::new();
     for offset in spans.iter().flat_map(|span| span.from..span.to) {
         let at = Offset(offset);
-        if let Some(entry) = log.entry(at) {
+        if let Some(entry) = log.entry(at).filter(|_| !log.is_remote(at)) {
             let scar = gone
                 .get(&offset)
                 .is_some_and(|old| old.record != entry.record && is_lost(cluster, old.record));
@@ -308,6 +308,6 @@ fn removed(
 }
 
 /// Whether a record is one of those that the outcome counts as lost.
-fn is_lost(cluster: &Cluster, record: RecordId) -> bool {
+pub(super) fn is_lost(cluster: &Cluster, record: RecordId) -> bool {
     cluster.ledger().batch_of(record).is_some_and(|(id, index)| cluster.is_lost(id, index))
 }

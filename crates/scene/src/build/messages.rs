@@ -78,7 +78,10 @@ fn said(cluster: &Cluster, to: Node, message: &Message) -> Said {
         Message::FencedEpochEnds(questions) => epoch_request(questions.first().map(|it| &it.0)),
         Message::EpochEndsAnswer(answers) => epoch_response(answers.first().map(|it| it.1)),
         Message::FencedEpochEndsAnswer(answers) => epoch_response(answers.first().map(|it| it.0.1)),
-        Message::LogBounds(_) => Said::request(MessageWord::LogBounds),
+        Message::LocalStartAnswer { start, .. } => {
+            Said::answer(MessageWord::LogEdge { name: "=", offset: Some(start.offset.0) })
+        }
+        Message::LocalStart { .. } | Message::LogBounds(_) => Said::request(MessageWord::LogBounds),
         Message::LogBoundsAnswer(_, Ok((start, end))) => {
             Said::answer(MessageWord::LogBoundsAnswer { bounds: Some((start.0, end.0)) })
         }

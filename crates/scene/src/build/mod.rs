@@ -3,6 +3,7 @@
 mod application;
 mod cleanup;
 mod clients;
+mod copies;
 mod focus;
 mod group;
 mod guide;

@@ -28,6 +28,7 @@ pub(super) fn spans(
         let id = PartitionId(partition.id);
         for replica in cluster.brokers().iter().filter_map(|broker| broker.replica(id)) {
             spans.push(around(replica.log.end().0, TAIL));
+            spans.extend(cluster.is_tiered(id).then(|| around(replica.log.local_start().0, NEAR)));
             spans.push(around(replica.log.high_watermark().0, NEAR));
         }
         spans.extend(partition.guide.map(|guide| around(guide.offset, NEAR)));

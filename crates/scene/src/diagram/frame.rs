@@ -50,6 +50,7 @@ pub(super) struct Frame {
     /// The cards with the consumer groups' progress.
     pub(super) groups: Vec<Box4>,
     pub(super) panels: Vec<Box4>,
+    pub(super) copies: Vec<Box4>,
     /// The middle of the line of offsets.
     pub(super) axis: Option<i32>,
     pub(super) footer: Option<Box4>,
@@ -126,16 +127,20 @@ fn least_row(diagram: &Diagram<'_>, card_width: i32) -> i32 {
 }
 
 fn row_count(diagram: &Diagram<'_>) -> i32 {
-    diagram.scene.brokers.len().max(1) as i32 + diagram.groups().count() as i32
+    diagram.scene.brokers.len().max(1) as i32
+        + diagram.groups().count() as i32
+        + diagram.copies().len() as i32
 }
 
 fn headings_height(diagram: &Diagram<'_>) -> i32 {
-    if diagram.is_grouped_by_isr() {
-        let elr = HEADING + PADDING + touch_margin(diagram);
-        HEADING + PADDING + if diagram.subject.elr { elr } else { 0 }
-    } else {
-        names_height(diagram) + (HEADING + PADDING) * racks::regions(diagram).len() as i32
-    }
+    let of_copies: i32 = diagram.copies().iter().map(|it| it.heading_height()).sum();
+    of_copies
+        + if diagram.is_grouped_by_isr() {
+            let elr = HEADING + PADDING + touch_margin(diagram);
+            HEADING + PADDING + if diagram.subject.elr { elr } else { 0 }
+        } else {
+            names_height(diagram) + (HEADING + PADDING) * racks::regions(diagram).len() as i32
+        }
 }
 
 /// The height of the partitions' names and ISR sizes, where no region has them.
@@ -275,7 +280,8 @@ impl Frame {
         let least = least_row(diagram, centre.w - 2 * inset);
         let mut room = centre.h - headings_height(diagram);
         let groups = (diagram.groups().count() as i32).min((room / least - 2).max(1));
-        let rows = scene.brokers.len().max(1) as i32 + groups;
+        let others = groups + diagram.copies().len() as i32;
+        let rows = scene.brokers.len().max(1) as i32 + others;
         let panels = ((room - rows * least) / PANEL).clamp(0, diagram.panels().len() as i32);
         room -= panels * PANEL;
         let spare = if diagram.is_touch { 0 } else { 4 };
@@ -292,7 +298,7 @@ impl Frame {
             || room < rows * least
             || self.partitions < scene.partitions.len();
         room -= if has_footer { FOOTER } else { 0 };
-        let shown = rows.min(room / least).max(1 + groups);
+        let shown = rows.min(room / least).max(1 + others);
         self.hidden_brokers = (rows - shown) as usize;
         // The group's card needs a second line for its offsets.
         let group_extra = match room / shown {
@@ -320,6 +326,11 @@ impl Frame {
         for _ in 0..groups {
             self.groups.push(Box4 { y, h: self.card.h + group_extra / groups, ..self.card });
             y += step + group_extra / groups;
+        }
+        for row in diagram.copies() {
+            y += row.heading_height();
+            self.copies.push(self.card.down(y));
+            y += step;
         }
         for _ in 0..panels {
             self.panels.push(Box4 { y, h: PANEL - 3, ..self.card });

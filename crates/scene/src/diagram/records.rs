@@ -102,7 +102,12 @@ pub(super) fn log(
         if let Some(cell) = lane.cells.iter().find(|cell| cell.offset == offset) {
             shapes.push(record(canvas, lane, cell, area, top));
         } else if is_deleted(canvas.diagram, lane, offset) {
-            let deleted = Term::Deleted.text(canvas.diagram.locale.lang);
+            let lang = canvas.diagram.locale.lang;
+            let deleted = if canvas.diagram.is_remote(lane.partition, offset) {
+                highwater_phrase::tiers::storage_short(lang).to_lowercase()
+            } else {
+                Term::Deleted.text(lang)
+            };
             let line = Line::first(&[&deleted, "–"], Style::Note, area.w);
             shapes.extend(line.map(|line| line.centred(area.centre())));
         }
@@ -144,8 +149,7 @@ pub(super) fn twin<'a>(diagram: &Diagram<'a>, lane: &LaneView) -> Option<&'a Lan
 
 fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top: i32) -> Shape {
     let (diagram, lang) = (canvas.diagram, canvas.diagram.locale.lang);
-    let y = if cell.scar { area.h / 7 } else { 0 };
-    let (state, own) = (state(diagram, cell), Box4 { x: 0, y, h: area.h - y, ..area });
+    let (state, own) = (state(diagram, cell), tile_area(cell, area));
     let is_here = cell.fate == Fate::Here;
     let omitted = diagram.subject.omitted;
     let is_unflushed = is_here && !cell.on_disk && !omitted.flush;
@@ -157,12 +161,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     if cell.fate == Fate::Lost && cell.offset >= lane.leo {
         shapes.insert(1, slash(own, Style::Bad));
     }
-    let name = match cell.name.strip_prefix('#') {
-        // The first letters of a label say nothing about the record.
-        Some(letters) => Line::first(&[&cell.name, letters], Style::Strong, own.w),
-        None => Line::fit(&[&cell.name], Style::Strong, own.w),
-    };
-    shapes.extend(name.map(|line| line.tone(state).centred(own.centre())));
+    shapes.extend(name(cell, own, state));
     if cell.scar {
         shapes.insert(0, replaced(own));
     }
@@ -248,4 +247,19 @@ fn hw_label(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32)
     Some(
         Shape::group(HW_LABEL, [Style::FlagHw, Style::Slide, changed], (x, 0), shapes).marked(mark),
     )
+}
+
+/// A tile within its place. It leaves room for a lost record behind it.
+pub(super) fn tile_area(cell: &Cell, place: Box4) -> Box4 {
+    let y = if cell.scar { place.h / 7 } else { 0 };
+    Box4 { x: 0, y, h: place.h - y, ..place }
+}
+
+pub(super) fn name(cell: &Cell, own: Box4, state: Style) -> Option<Shape> {
+    let name = match cell.name.strip_prefix('#') {
+        // The first letters of a label say nothing about the record.
+        Some(letters) => Line::first(&[&cell.name, letters], Style::Strong, own.w),
+        None => Line::fit(&[&cell.name], Style::Strong, own.w),
+    };
+    name.map(|line| line.tone(state).centred(own.centre()))
 }

@@ -39,7 +39,12 @@ impl Window {
         let lanes = diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
         let lanes: Vec<&LaneView> =
             lanes.map(AsRef::as_ref).filter(|lane| lane.partition == partition.id).collect();
-        let end = lanes.iter().map(|lane| lane.leo).max().unwrap_or(0);
+        let end = lanes
+            .iter()
+            .map(|lane| lane.leo)
+            .chain(copied_ends(diagram, partition).map(|it| it + 1))
+            .max()
+            .unwrap_or(0);
         let least = least_pitch(diagram, &lanes, log);
         let fold = if diagram.is_detailed { FOLD_DETAILED } else { FOLD };
         let fits = |offsets: &BTreeSet<u32>| {
@@ -49,7 +54,8 @@ impl Window {
         let fixed = diagram
             .offsets
             .filter(|span| lanes.iter().all(|lane| span.from <= lane.leo && lane.leo <= span.to));
-        let spans = fixed.into_iter().flat_map(|span| [0..span.to, span.from..span.to]);
+        let spans =
+            fixed.into_iter().flat_map(|span| [0, span.from].map(|from| from..span.to.max(end)));
         let fixed =
             spans.filter(|span| span.len() <= TAIL as usize).map(BTreeSet::from_iter).find(fits);
         let widest = if fixed.is_some() { least.max(72) } else { least };
@@ -166,13 +172,24 @@ fn by_importance(
     let end = leader.map_or(longest, |lane| lane.leo);
     let last = end.saturating_sub(1);
     let is_following = diagram.offsets.is_none();
-    let cells = || lanes.iter().flat_map(|lane| &lane.cells);
+    let cells = || {
+        lanes
+            .iter()
+            .flat_map(|lane| &lane.cells)
+            .chain(diagram.copied_cells(partition.id).flatten())
+    };
     let lost = cells().filter(|cell| cell.scar || cell.fate == Fate::Lost).map(|cell| cell.offset);
     let lost: BTreeSet<u32> = lost.filter(|at| !is_following || at + LOSS_KEPT >= end).collect();
 
     let marked = cells().filter(|cell| diagram.marked == Some(&*cell.name));
     let mut wanted: Vec<u32> = marked.map(|cell| cell.offset).chain([last]).collect();
     wanted.extend(lost.first());
+    wanted.extend(copied_ends(diagram, partition));
+    if !diagram.copies().is_empty() {
+        wanted.extend(
+            leader.into_iter().filter(|it| it.start > 0).flat_map(|it| [it.start - 1, it.start]),
+        );
+    }
     if diagram.is_detailed {
         wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
     }
@@ -199,4 +216,9 @@ fn by_importance(
     let reach = diagram.offsets.map_or(u32::MAX, |span| span.to);
     wanted.extend(longest..reach.min(longest + TAIL));
     wanted
+}
+
+/// The last offset of each copy outside the ISR.
+fn copied_ends(diagram: &Diagram<'_>, partition: &PartitionView) -> impl Iterator<Item = u32> {
+    diagram.copied_cells(partition.id).filter_map(|cells| Some(cells.last()?.offset))
 }

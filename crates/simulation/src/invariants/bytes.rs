@@ -105,7 +105,8 @@ impl Bytes {
             .0
             .topics
             .get(&topic.name)
-            .is_none_or(|it| it.retention.is_none());
+            .is_none_or(|it| it.retention.is_none())
+            && !cluster.is_tiered(partition);
         let held: u64 =
             replica.log.entries().iter().map(|it| cluster.ledger().size_of(it.record)).sum();
         let stored = cluster.hosts().log_size(broker, partition);

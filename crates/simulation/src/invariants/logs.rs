@@ -35,6 +35,12 @@ impl Logs {
                     place()
                 );
 
+                ensure!(
+                    log.local_start() <= log.high_watermark(),
+                    ValidLog,
+                    "{}: records that are not committed have left the disk",
+                    place()
+                );
                 let epochs = log.epochs().entries();
                 // Up to 2.0.0, an epoch whose records were all deleted stays beside the next one.
                 let keeps_empty = cluster.kafka().assign_rule() == AssignRule::OnlyGrowing;

@@ -1,5 +1,6 @@
 //! What is said about two runs of one script: gain and cost, the headline, and the differences.
 
+use highwater_engine::pair::{MirrorCounts, Pair};
 use std::rc::Rc;
 
 use highwater_answers::Moment;
@@ -45,7 +46,7 @@ pub(super) fn check(report: &mut Report, before: &Evidence<'_>, now: &Evidence<'
     let Some([gains, costs]) = result.effects() else { return };
     gains.iter().for_each(|it| report.check(state, &("The gain", it), is_better(&new, &old, *it)));
     costs.iter().for_each(|it| report.check(state, &("The cost", it), is_better(&old, &new, *it)));
-    let is_new_loss = old.tally.lost.is_empty() && !new.tally.lost.is_empty();
+    let is_new_loss = old.lost() == 0 && new.lost() > 0;
     report.check(state, &("The costs", &costs), !is_new_loss || costs.contains(&Effect::Loss));
 }
 
@@ -71,7 +72,7 @@ impl<'a> Measured<'a> {
         let run = self.evidence.run;
         let lengths = (0..run.len()).map(|at| (at, run.time_at(at + 1) - run.time_at(at)));
         lengths
-            .filter(|(at, ms)| *ms > 0 && holds(State(&run.state_at(*at))))
+            .filter(|(at, ms)| *ms > 0 && holds(State(run.clusters_at(*at).active())))
             .map(|(_, ms)| ms)
             .sum()
     }
@@ -93,6 +94,24 @@ impl<'a> Measured<'a> {
         })
     }
 
+    /// The counts of a pair, which `pair::check` compares with the logs.
+    fn mirror(&self) -> MirrorCounts {
+        self.evidence.run.pair().map(Pair::counts).unwrap_or_default()
+    }
+
+    fn failed_over(&self) -> Option<Pair<'a>> {
+        self.evidence.run.pair().filter(|it| it.has_failed_over())
+    }
+
+    /// The cluster that the clients use.
+    fn active(&self) -> State<'a> {
+        State(self.evidence.run.last_clusters().active())
+    }
+
+    fn lost(&self) -> usize {
+        self.failed_over().map_or(self.tally.lost.len(), |_| self.mirror().missing as usize)
+    }
+
     fn has_diverged(&self) -> bool {
         self.evidence.has(|it| {
             matches!(it, Fact::Broken(Verdict::Diverged { .. } | Verdict::TombstoneMissed { .. }))
@@ -108,6 +127,9 @@ impl<'a> Measured<'a> {
     }
 
     fn unprocessed(&self) -> usize {
+        if let Some(pair) = self.failed_over() {
+            return pair.unprocessed().len();
+        }
         let state = self.state;
         let written = state.ledger().batches().filter(|(id, it)| {
             state.is_data(it)
@@ -123,11 +145,15 @@ impl<'a> Measured<'a> {
     }
 
     fn reprocessed(&self) -> usize {
+        if self.failed_over().is_some() {
+            return self.mirror().repeated as usize;
+        }
         self.count(|it| matches!(it, Fact::WorkDone { times: 2, .. }))
     }
 
     fn may_have_duplicates(&self) -> bool {
-        self.state.ledger().batches().any(|(_, it)| it.appends.len() > 1)
+        self.mirror().duplicated > 0
+            || self.state.ledger().batches().any(|(_, it)| it.appends.len() > 1)
             || self.evidence.has(|it| matches!(it, Fact::EventRelayed { .. }))
     }
 
@@ -149,7 +175,7 @@ fn is_better(good: &Measured<'_>, bad: &Measured<'_>, effect: Effect) -> bool {
     match effect {
         // The loss of a whole log is worse than that of any part.
         Effect::Loss => {
-            is_less(&|it| it.tally.lost.len() as u64)
+            is_less(&|it| it.lost() as u64)
                 || is_less(&|it| super::sizes::size_of(it.state, it.tally.lost.iter().copied()))
                 || bad.tally.lost.first().is_some_and(|it| Some(it) < good.tally.lost.first())
         }
@@ -184,6 +210,22 @@ fn is_better(good: &Measured<'_>, bad: &Measured<'_>, effect: Effect) -> bool {
         Effect::Rebalancing => {
             is_less(&|it| it.time(|it| it.groups().any(|it| it.is_rebalancing())))
         }
+        Effect::MissingInTarget => is_less(&|it| it.mirror().missing.into()),
+        Effect::DuplicatesInTarget => is_less(&|it| it.mirror().duplicated.into()),
+        Effect::OnlyInTarget => is_less(&|it| it.mirror().extra.into()),
+        Effect::TargetStorage => is_less(&|it| {
+            it.evidence
+                .run
+                .pair()
+                .map_or(0, |it| it.target.brokers().iter().map(|it| it.replicas.len() as u64).sum())
+        }),
+        Effect::Rebuild => is_less(&|it| {
+            it.time(|it| {
+                it.data_partitions()
+                    .filter_map(|id| it.registration(id))
+                    .any(|it| it.isr.len() < it.replicas.len())
+            })
+        }),
         Effect::Storage => good.replicas() < bad.replicas(),
         Effect::AckTime => {
             let [good, bad] =
@@ -196,8 +238,10 @@ fn is_better(good: &Measured<'_>, bad: &Measured<'_>, effect: Effect) -> bool {
 fn finding_holds(old: &Measured<'_>, new: &Measured<'_>, finding: Finding) -> bool {
     let (tally, state) = (&new.tally, new.state);
     match finding {
-        Finding::NothingLost => tally.lost.is_empty() && !lacks_leader(state),
-        Finding::Lost(count) | Finding::SentLost(count) => count as usize == tally.lost.len(),
+        Finding::NothingLost => {
+            new.lost() == 0 && new.mirror().missing == 0 && !lacks_leader(new.active())
+        }
+        Finding::Lost(count) | Finding::SentLost(count) => count as usize == new.lost(),
         Finding::Aborted(count) => {
             count == 0
                 || count <= tally.acknowledged && new.evidence.has_timed_out_transaction(state)
@@ -236,7 +280,7 @@ fn finding_holds(old: &Measured<'_>, new: &Measured<'_>, finding: Finding) -> bo
                 )
             })
         }
-        Finding::EndsWithoutLeader(has) => has == lacks_leader(state),
+        Finding::EndsWithoutLeader(has) => has == lacks_leader(new.active()),
         Finding::WithoutWrites { now, before } => {
             [now, before] == [new, old].map(Measured::without_writes)
         }

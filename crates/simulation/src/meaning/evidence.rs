@@ -68,6 +68,10 @@ impl<'a> Evidence<'a> {
                 | Fact::Replicated { broker, partition, from, to } => {
                     self.stored.extend(range(broker, partition, from, to).map(|it| (it, broker)));
                 }
+                Fact::RemoteSegmentsSkipped { broker, partition, to, .. } => {
+                    let start = state.log(broker, partition).map_or(to, |it| it.start());
+                    self.stored.extend(range(broker, partition, start, to).map(|it| (it, broker)));
+                }
                 Fact::HighWatermarkMoved {
                     broker,
                     partition,
@@ -138,7 +142,7 @@ impl<'a> Evidence<'a> {
             brokers.iter().filter_map(|it| state.log(*it, batch.partition)).any(|log| {
                 match log.entry(offset) {
                     Some(entry) => entry.record == record,
-                    None if offset < log.start() => self.committed.contains(&record),
+                    None if offset < log.retention_start() => self.committed.contains(&record),
                     None => log
                         .range(offset, offset.plus(1))
                         .iter()

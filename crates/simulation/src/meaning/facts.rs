@@ -5,6 +5,7 @@ use highwater_engine::broker::Process;
 use highwater_engine::event::{HighWatermarkCause, IsrChangedBy, RemovedBy};
 use highwater_engine::host::HostAction;
 use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::pair::MirrorState;
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Event, Fact, Node, Stop};
 use highwater_protocol::Offset;
@@ -14,6 +15,7 @@ use highwater_protocol::produce::Acks;
 use super::evidence::Evidence;
 use super::said::{Said, is_held};
 use super::state::{State, records, set};
+use super::tiers::is_uploaded;
 use super::{Report, claims_nothing, reasons};
 
 pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>, state: State<'_>, event: &Event) {
@@ -254,6 +256,55 @@ impl Said<'_> {
             Fact::LogRecoveryStarted { broker, bytes, .. } => {
                 bytes <= state.hosts().disk_used(broker) && !state.broker(broker)?.is_up()
             }
+            Fact::SegmentsUploaded { broker, partition, from, to } => {
+                state.leads(broker, partition)
+                    && to <= log(broker)?.high_watermark()
+                    && is_uploaded(state, broker, partition, from..to)?
+            }
+            Fact::LocalSegmentsDeleted { broker, partition, to }
+            | Fact::RemoteSegmentsSkipped { broker, partition, to, .. } => {
+                log(broker)?.local_start() == to
+                    && is_uploaded(state, broker, partition, Offset(to.0 - 1)..to)?
+            }
+            Fact::RemoteSegmentsDeleted { partition, segments, .. } => {
+                segments as usize <= self.before().remote_segments(partition).count()
+            }
+            Fact::LogStartReset { broker, to, .. } => log(broker)?.start() == to,
+            Fact::RemoteStorageStopped => state.is_remote_storage_down(),
+            Fact::RemoteStorageStarted => !state.is_remote_storage_down(),
+            Fact::MirrorFetched { from, to, .. } => {
+                from < to && self.of_pair(|it| it.state() != MirrorState::Stopped)?
+            }
+            Fact::MirrorPositionStored { partition, offset } => {
+                self.of_pair(|it| it.stored_position(partition))?? == offset
+            }
+            Fact::MirrorPositionReset { partition, from, to } => {
+                from != to
+                    && self.of_pair(|it| {
+                        it.source
+                            .acting_leader(partition)
+                            .map(|it| (it.log.start()..=it.log.end()).contains(&to))
+                    })??
+            }
+            Fact::CheckpointEmitted { partition, source, .. } => {
+                self.of_pair(|it| it.source.committed(partition))?? == source
+            }
+            Fact::GroupOffsetSynced { partition, offset } => self.of_pair(|it| {
+                it.target
+                    .ledger()
+                    .batches()
+                    .filter_map(|(_, batch)| it.target.ledger().commit_in(batch.first))
+                    .any(|it| (it.partition, it.offset) == (partition, offset))
+            })?,
+            Fact::ClusterStopped { cluster, .. } => self.of_pair(|it| {
+                it.get(cluster).brokers().iter().all(|broker| {
+                    broker.process != Process::Running
+                        || it.get(cluster).frozen_brokers().contains(broker.id)
+                })
+            })?,
+            Fact::FailedOver { unmirrored } => {
+                self.of_pair(|it| super::pair::lacking(it).contains(&unmirrored))?
+            }
             Fact::Overtaken { broker, partition } => state.hosts().log_size(broker, partition) == 0,
             Fact::BrokerAdded { broker } => state.broker(broker)?.replicas.is_empty(),
             Fact::RetirementStarted { broker } => state.broker(broker).is_some(),
@@ -353,6 +404,11 @@ impl Said<'_> {
             | Fact::ApplicationConfigured { .. }
             | Fact::RetentionSet { .. }
             | Fact::GateClosed { .. }
+            | Fact::MirrorStarted
+            | Fact::MirrorStopped { .. }
+            | Fact::MirrorLinkCut { .. }
+            | Fact::MirrorLinkHealed { .. }
+            | Fact::ClusterStarted { .. }
             | Fact::GateOpened { .. } => self.is_commanded(),
             Fact::OffsetWithheld { .. }
             | Fact::RequestRefused { .. }

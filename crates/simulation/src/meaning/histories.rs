@@ -23,6 +23,9 @@ pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>, moment: Moment
         (cluster.ledger().batches().map(|(_, it)| it).collect(), evidence.lost(state));
     let chosen = [all.first(), all.get(all.len() / 2), all.last()].into_iter().flatten().copied();
     for batch in chosen.chain(lost.first().and_then(|it| state.batch_of(*it))) {
+        // In the target of a mirror, a name leads to one of its copies.
+        let batch =
+            cluster.ledger().by_name(&batch.name).map_or(batch, |id| cluster.ledger().batch(id));
         let subject = Subject {
             evidence,
             state,
@@ -123,7 +126,11 @@ impl Subject<'_> {
                 set_of_ids(brokers).iter().all(|it| self.had(it) && !holders.contains(it))
             }
             Statement::Nowhere => {
-                brokers.all(|it| !records(batch).all(|record| state.holds(it, record)))
+                brokers.filter_map(|it| state.log(it, batch.partition)).all(|log| {
+                    !records(batch).all(|record| {
+                        log.range(log.local_start(), log.end()).iter().any(|it| it.record == record)
+                    })
+                })
             }
         })
     }
@@ -150,6 +157,10 @@ impl Subject<'_> {
                     log.entry(at).is_some_and(|entry| records(batch).any(|it| it == entry.record))
                         && (at < log.on_disk()) == (copy == CopyState::OnDisk)
                 })
+            }
+            CopyState::Remote => {
+                let start = state.log(id, batch.partition)?.local_start();
+                offsets.iter().all(|at| *at < start.0)
             }
             CopyState::Cut(rule) => was_removed(RemovedBy::Cut(rule)),
             CopyState::PowerCut => was_removed(RemovedBy::PowerCut),

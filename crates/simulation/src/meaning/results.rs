@@ -1,5 +1,6 @@
 //! The score at a moment, and the result of a run.
 
+use highwater_engine::pair::Pair;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -159,6 +160,9 @@ pub(super) fn check_side(report: &mut Report, evidence: &Evidence<'_>, side: &Si
     let state = State(evidence.run.last());
     let tally = Tally::of(evidence, state);
     let (records, writes) = (side.records_result(), side.writes_result());
+    if let Some(pair) = evidence.run.pair().filter(|it| it.has_failed_over()) {
+        return report.check(state, &records, hold_after_failover(pair, records));
+    }
     report.check(state, &records, records_hold(evidence, &tally, records));
     report.check(state, &writes, writes_hold(evidence, &tally, writes));
     if let Some(record) = &side.record {
@@ -194,7 +198,12 @@ fn records_hold(evidence: &Evidence<'_>, tally: &Tally, result: RecordsResult) -
     let is_all_lost = !lost.is_empty() && oldest().all(|it| lost.contains(it));
     match result {
         RecordsResult::NothingLost => {
-            lost.is_empty() && state.data_partitions().all(|id| state.leader(id).is_some())
+            lost.is_empty()
+                && state.data_partitions().all(|id| state.leader(id).is_some())
+                && evidence
+                    .run
+                    .pair()
+                    .is_none_or(|it| super::pair::lacking(it).contains(&it.counts().lag))
         }
         RecordsResult::NoneWritten => tally.acknowledged == 0,
         RecordsResult::Undecided => claims_nothing("it says that the run does not show the answer"),
@@ -202,6 +211,9 @@ fn records_hold(evidence: &Evidence<'_>, tally: &Tally, result: RecordsResult) -
             lost.is_empty()
                 && (state.groups().next().is_some()
                     || state.ledger().has_transactions()
+                    || evidence.run.pair().is_some_and(|it| {
+                        *super::pair::lacking(it).end() > 0 || !it.target.verdicts().is_empty()
+                    })
                     || evidence.has(|it| matches!(it, Fact::Broken(_))))
         }
         RecordsResult::Lost(count) => {
@@ -210,6 +222,7 @@ fn records_hold(evidence: &Evidence<'_>, tally: &Tally, result: RecordsResult) -
         RecordsResult::SentLost(count) => {
             count as usize == lost.len() && lost_acks().any(|it| it == Acks::None)
         }
+        RecordsResult::MissingInTarget(_) => false,
         RecordsResult::PartitionLost => oldest().any(|it| lost.contains(it)),
         RecordsResult::LogLost => is_all_lost,
         RecordsResult::EmptyLastLeader => {
@@ -217,6 +230,25 @@ fn records_hold(evidence: &Evidence<'_>, tally: &Tally, result: RecordsResult) -
                 && evidence.has(|it| {
                     matches!(it, Fact::LeaderElected { from: ElectedFrom::LastKnownLeader, .. })
                 })
+        }
+    }
+}
+
+/// What counts then is what the target has.
+fn hold_after_failover(pair: Pair<'_>, result: RecordsResult) -> bool {
+    let (lacking, lag) = (super::pair::lacking(pair), pair.counts().lag);
+    let lost_there: u32 = pair.target.lost_records().values().sum();
+    match result {
+        RecordsResult::NothingLost | RecordsResult::OtherHarm | RecordsResult::NoneWritten => {
+            lacking.contains(&lag)
+        }
+        RecordsResult::Undecided => claims_nothing("it says that the run does not show the answer"),
+        RecordsResult::MissingInTarget(count) => lacking.contains(&(count + lag)),
+        RecordsResult::Lost(count) | RecordsResult::SentLost(count) => {
+            (*lacking.start()..=lacking.end() + lost_there).contains(&(count + lag))
+        }
+        RecordsResult::PartitionLost | RecordsResult::LogLost | RecordsResult::EmptyLastLeader => {
+            lacking.end() + lost_there > 0
         }
     }
 }

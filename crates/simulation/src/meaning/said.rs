@@ -1,6 +1,10 @@
 //! An event in its step, and the longer predicates of `facts`.
 
+use std::rc::Rc;
+
+use highwater_engine::Cluster;
 use highwater_engine::event::{ElectedFrom, HeldBack};
+use highwater_engine::pair::Pair;
 use highwater_engine::{Event, Fact, PartitionId};
 use highwater_protocol::{BrokerId, Offset};
 use highwater_scenario::FrameCause;
@@ -20,6 +24,14 @@ pub(super) struct Said<'a> {
 impl Said<'_> {
     fn position(&self) -> usize {
         self.evidence.run.position_of(self.event.id).unwrap_or_default()
+    }
+
+    pub(super) fn before(&self) -> Rc<Cluster> {
+        self.evidence.run.state_at(self.position() - 1)
+    }
+
+    pub(super) fn of_pair<T>(&self, read: impl Fn(Pair<'_>) -> T) -> Option<T> {
+        self.evidence.run.clusters_at(self.position()).pair().map(read)
     }
 
     pub(super) fn is_commanded(&self) -> bool {
@@ -65,7 +77,7 @@ impl Said<'_> {
         leader: BrokerId,
         from: ElectedFrom,
     ) -> Option<bool> {
-        let (state, before) = (self.state, self.evidence.run.state_at(self.position() - 1));
+        let (state, before) = (self.state, self.before());
         let new = state.registration(id)?;
         // The same step can have created the partition.
         let old = before.registration(id).unwrap_or(new);

@@ -1,5 +1,6 @@
 //! The status line of a live run. What it says of writes and reads is tried on a copy of the cluster.
 
+use highwater_protocol::ErrorCode;
 use std::cell::LazyCell;
 
 use highwater_engine::group_obstacle::GroupObstacle;
@@ -153,6 +154,10 @@ fn holds<'a>(
             });
             !state.broker(id)?.is_up() && ends.any(|it| it == state.now() + ms)
         }
+Status::RemoteStorageDown => state.is_remote_storage_down() && writes_succeed(),
+Status::FollowerAwaitsRemoteStorage(id, follower) => state.is_remote_storage_down() && !trial().has(|it| matches!(*it, Fact::RemoteSegmentsSkipped { partition, broker, .. } if (partition, broker) == (id, follower))) && state.log(follower, id)?.end() <= state.log(state.leader(id)?, id)?.local_start(),
+Status::ReadsAwaitRemoteStorage(id) => { let log = state.log(state.leader(id)?, id)?; state.is_remote_storage_down() && log.start() < log.local_start() }
+Status::OutOfSequence(id) => evidence.has(|it| matches!(*it, Fact::WillRetry { batch, error: ErrorCode::OutOfOrderSequenceNumber } if state.ledger().batch(batch).partition == id)),
         Status::ProducerDown => !state.producer().is_up(),
         Status::Obstacle(id, ref obstacle) => obstacle_holds(state, trial, id, obstacle)?,
         Status::Group(index, ref obstacle) => {

@@ -6,13 +6,14 @@ use highwater_kafka_text::snapshot::{Absence, ByPartition, LogDir, Offsets};
 use kacrab_protocol::generated::DescribeLogDirsResponseData;
 use kacrab_protocol::generated::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 
-use super::{Answer, Failure, Node, View, check};
-use crate::requests::{DescribeLogDirs, ListOffsets};
+use super::{Answer, Failure, Node, View, check, optional};
+use crate::requests::{DescribeLogDirs, ListLocalOffsets, ListOffsets};
 
 // The special values of a ListOffsets request.
 const CONSUMER: i32 = -1;
 const LATEST: i64 = -1;
 const EARLIEST: i64 = -2;
+const EARLIEST_LOCAL: i64 = -4;
 
 /// Kafka gives -1 for an unknown value.
 fn known(partition: i32, value: i64) -> Option<(u32, u64)> {
@@ -62,6 +63,10 @@ impl Node<'_> {
             timestamp: UNIX_EPOCH.elapsed().unwrap_or_default().as_millis() as u64,
             earliest,
             latest,
+            earliest_local: match optional(self.list_offsets(view, EARLIEST_LOCAL))? {
+                Err(Absence::Unsupported) => None,
+                answer => Some(answer.unwrap_or_default()),
+            },
         })
     }
 
@@ -84,8 +89,12 @@ impl Node<'_> {
         if topics.is_empty() {
             return Ok(ByPartition::new());
         }
-        let response =
-            self.ask(&ListOffsets { replica_id: CONSUMER, topics, ..Default::default() })?;
+        let request = ListOffsets { replica_id: CONSUMER, topics, ..Default::default() };
+        let response = if timestamp == EARLIEST_LOCAL {
+            self.ask(&ListLocalOffsets(request))?
+        } else {
+            self.ask(&request)?
+        };
         let offsets = response.topics.iter().map(|topic| {
             let answered = topic.partitions.iter().filter(|it| check(it.error_code).is_ok());
             (

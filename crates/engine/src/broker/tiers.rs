@@ -1,0 +1,259 @@
+//! Uploads, local retention and a follower's start in tiered topics. The rules are in `highwater_protocol::tiers`.
+
+use highwater_protocol::log::ReplicaLog;
+use highwater_protocol::retention::{Retention, Segment};
+use highwater_protocol::tiers::{FollowerStart, TASK_INTERVAL, Tiering};
+use highwater_protocol::{BrokerId, Offset, PartitionId};
+
+use super::state::{Broker, Fetcher};
+use crate::capacity::LogBytes;
+use crate::command::Node;
+use crate::effects::BrokerTimer;
+use crate::event::Fact;
+use crate::ledger::Ledger;
+use crate::network::Message;
+use crate::stable;
+use crate::turn::Turn;
+
+impl Broker {
+    pub(super) fn schedule_remote_log_task(&self, turn: &mut Turn<'_>) {
+        if turn.hosts.deployment.has_tiered_topics() {
+            let interval =
+                turn.hosts.deployment.brokers.remote_log_task_interval.0.unwrap_or(TASK_INTERVAL);
+            self.remind(turn.now + interval, BrokerTimer::RemoteLog, turn);
+        }
+    }
+
+    fn tiered_partitions(&self, turn: &Turn<'_>) -> Vec<(PartitionId, Tiering)> {
+        self.replicas
+            .keys()
+            .filter_map(|id| Some((*id, turn.hosts.deployment.tiering_of(turn.config, *id)?)))
+            .collect()
+    }
+
+    /// Uploads the closed segments of the partitions that it leads, and applies their total retention.
+    pub(crate) fn run_remote_log_task(&mut self, turn: &mut Turn<'_>) {
+        for (partition, _) in self.tiered_partitions(turn) {
+            if self.acting_leader(partition).is_some()
+                && !turn.hosts.remote.0.is_down
+                && !turn.hosts.is_offline(self.id, partition)
+            {
+                self.upload(partition, turn);
+                self.delete_remote_segments(partition, turn);
+            }
+        }
+    }
+
+    fn upload(&self, partition: PartitionId, turn: &mut Turn<'_>) {
+        let Some(log) = self.replica(partition).map(|it| &it.log) else { return };
+        let last_stable = stable::last_stable(turn.ledger, log).min(log.high_watermark());
+        let bases = if is_measured_in_bytes(partition, log, turn) {
+            self.upload_bytes(partition, log, last_stable, turn).to_vec()
+        } else {
+            let segments = local_segments(log, total_retention(partition, turn), turn.ledger);
+            segments
+                .iter()
+                .map(|it| it.base)
+                .chain((log.rolled_at() == log.end()).then_some(log.end()))
+                .collect()
+        };
+        if let Some(offsets) =
+            turn.hosts.remote.0.log_mut(partition).upload(log, &bases, last_stable)
+        {
+            turn.fact(Fact::SegmentsUploaded {
+                partition,
+                broker: self.id,
+                from: offsets.start,
+                to: offsets.end,
+            });
+        }
+    }
+
+    fn delete_remote_segments(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
+        let Some(log) = self.replica(partition).map(|it| &it.log) else { return };
+        let retention = total_retention(partition, turn);
+        let to = if is_measured_in_bytes(partition, log, turn) {
+            self.delete_remote_bytes(partition, log, retention.time, turn)
+        } else {
+            let remote = turn.hosts.remote.0.log_mut(partition);
+            let own = remote
+                .segments()
+                .filter(|it| log.is_remote(it.base) && log.entry(it.base) == it.entry(it.base));
+            let mut bounds: Vec<Offset> = own
+                .map(|it| it.base)
+                .chain([log.start(), log.local_start(), log.rolled_at(), log.end()])
+                .collect();
+            bounds.sort();
+            let uploaded = remote.uploaded_end(log).min(log.high_watermark());
+            retention.new_start(
+                &segments(log, &bounds, retention, turn.ledger),
+                log.end(),
+                uploaded,
+                turn.run_time(),
+            )
+        };
+        if log.start() < to {
+            self.delete_records(partition, to, turn);
+        }
+        if let Some(segments @ 1..) = self
+            .replica(partition)
+            .map(|it| turn.hosts.remote.0.log_mut(partition).delete_unreferenced(&it.log))
+        {
+            turn.fact(Fact::RemoteSegmentsDeleted { partition, broker: self.id, segments });
+        }
+    }
+
+    /// Deletes the segments that are uploaded and past local retention. An active segment past it is rolled.
+    pub(crate) fn delete_local_segments(&mut self, turn: &mut Turn<'_>) {
+        let broker = self.id;
+        for (partition, tiering) in self.tiered_partitions(turn) {
+            let Some(log) = self.replica(partition).map(|it| &it.log) else { continue };
+            let retention = tiering.local_retention(total_retention(partition, turn));
+            let (to, rolls) = if is_measured_in_bytes(partition, log, turn) {
+                self.delete_local_bytes(partition, log, tiering, retention.time, turn)
+            } else {
+                let (segments, committed) =
+                    (local_segments(log, retention, turn.ledger), log.high_watermark());
+                let (uploaded, _) = turn.hosts.remote.0.uploaded(partition, log);
+                let [to, expired] = [uploaded.min(committed), committed]
+                    .map(|limit| retention.new_start(&segments, log.end(), limit, turn.run_time()));
+                if let Some(bytes) = turn.hosts.storage.0.logs.get_mut(&(broker, partition)) {
+                    bytes.stored = bytes
+                        .stored
+                        .saturating_sub(turn.ledger.sizes.0.sum(log.range(log.local_start(), to)));
+                }
+                (to, expired == log.end() && segments.last().is_some_and(|it| it.base == to))
+            };
+            if log.local_start() < to && self.leads(partition) {
+                turn.fact(Fact::LocalSegmentsDeleted { partition, broker, to });
+            }
+            let Some(replica) = self.replica_mut(partition) else { continue };
+            replica.log.raise_local_start(to);
+            if rolls {
+                replica.log.roll();
+            }
+        }
+    }
+
+    /// A new leader's log starts with the first remote segment that it finds.
+    pub(super) fn find_log_start(&mut self, partition: PartitionId, turn: &Turn<'_>) {
+        if let Some(remote) = turn.hosts.remote.0.logs.get(&partition)
+            && let Some(replica) = self.replica_mut(partition)
+        {
+            replica.log.drop_before(remote.log_start(&replica.log));
+        }
+    }
+
+    /// A follower has got `OFFSET_MOVED_TO_TIERED_STORAGE`.
+    pub(super) fn request_local_start(
+        &mut self,
+        leader: BrokerId,
+        partition: PartitionId,
+        turn: &mut Turn<'_>,
+    ) {
+        let skips_uploaded = turn.hosts.deployment.brokers.fetches_last_tiered_offset.0
+            && turn.kafka().has_last_tiered_offset()
+            && self.replica(partition).is_some_and(|it| it.log.end() == Offset::ZERO);
+        turn.send(Node::Broker(leader), Message::LocalStart { partition, skips_uploaded });
+    }
+
+    pub(super) fn send_local_start(
+        &self,
+        follower: Node,
+        partition: PartitionId,
+        skips_uploaded: bool,
+        turn: &mut Turn<'_>,
+    ) {
+        let Some(replica) = self.acting_leader(partition) else { return };
+        let start =
+            turn.hosts.remote.0.log_mut(partition).follower_start(&replica.log, skips_uploaded);
+        let bytes = if skips_uploaded {
+            turn.hosts.remote.0.uploaded(partition, &replica.log).1
+        } else {
+            0
+        };
+        turn.send(
+            follower,
+            Message::LocalStartAnswer {
+                partition,
+                leader_epoch: replica.leader_epoch,
+                start,
+                bytes,
+            },
+        );
+    }
+
+    /// Discards the log, and continues at `start` and so many bytes. Without remote storage the follower tries again after its backoff.
+    pub(super) fn restart_log(
+        &mut self,
+        leader: BrokerId,
+        partition: PartitionId,
+        start: FollowerStart,
+        bytes: u64,
+        turn: &mut Turn<'_>,
+    ) {
+        let (broker, remote) = (self.id, &turn.hosts.remote.0);
+        let Some(log) = remote
+            .logs
+            .get(&partition)
+            .filter(|_| !remote.is_down)
+            .and_then(|it| it.follower_log(start))
+        else {
+            return;
+        };
+        let Some(replica) = self
+            .replica_mut(partition)
+            .filter(|it| it.following().is_some() && it.log.end() < start.offset)
+        else {
+            return;
+        };
+        let offsets = (log.start(), log.end());
+        let from = std::mem::replace(&mut replica.log, log).end();
+        if turn.ledger.has_sizes() {
+            *turn.hosts.storage.0.log_mut(broker, partition) =
+                LogBytes { received: bytes as i64, ..LogBytes::default() };
+        }
+        self.producers.remove(&partition);
+        self.note_numbers(partition, offsets, turn.ledger);
+        turn.fact(Fact::RemoteSegmentsSkipped { partition, broker, from, to: start.offset });
+        self.delayed.remove(&partition);
+        if self.fetchers.get(&leader) == Some(&Fetcher::Idle) {
+            self.pump_all(turn);
+        }
+    }
+}
+
+fn is_measured_in_bytes(partition: PartitionId, log: &ReplicaLog, turn: &Turn<'_>) -> bool {
+    turn.ledger.has_sizes()
+        && turn.hosts.retains_bytes(turn.config, partition)
+        && turn.ledger.sizes.0.sum(log.entries()) > 0
+}
+
+fn total_retention(partition: PartitionId, turn: &Turn<'_>) -> Retention {
+    turn.config.partition(partition).map(|(topic, _)| topic.retention.0).unwrap_or_default()
+}
+
+pub(super) fn local_segments(
+    log: &ReplicaLog,
+    retention: Retention,
+    ledger: &Ledger,
+) -> Vec<Segment> {
+    segments(log, &[log.local_start(), log.rolled_at(), log.end()], retention, ledger)
+}
+
+/// The segments of a log that was rolled at these offsets, and by size between them.
+fn segments(
+    log: &ReplicaLog,
+    bounds: &[Offset],
+    retention: Retention,
+    ledger: &Ledger,
+) -> Vec<Segment> {
+    let between = |&[from, to]: &[Offset; 2]| {
+        retention.segments(
+            from,
+            log.range(from, to).iter().map(|it| ledger.written_at(it.record)),
+            None,
+        )
+    };
+    bounds.array_windows().flat_map(between).collect()
+}

@@ -1,0 +1,236 @@
+//! One cluster, or two under one clock with MirrorMaker 2 between them.
+//!
+//! Of things that are due at once, the source's come first, then the target's, then MirrorMaker's.
+
+mod checkpoints;
+mod commands;
+mod reading;
+mod records;
+mod state;
+mod writing;
+
+use std::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+use highwater_protocol::lag::Millis;
+pub use records::{MirrorCounts, MirrorFate, MirroredRecord};
+use state::{MirrorMaker, PairTurn};
+pub use state::{MirrorState, Pair};
+
+use crate::cluster::{Cluster, StepKind};
+use crate::command::{Command, Refusal};
+use crate::digest::StableHasher;
+use crate::event::Event;
+use crate::mirror::{MirrorConfig, Site};
+
+/// The events of the source, and those of the target. Each cluster numbers its own.
+pub type Events = [Vec<Event>; 2];
+
+/// The state of a run. A copy shares each part until that changes.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Clusters {
+    source: Rc<Cluster>,
+    mirror: Option<(Rc<Cluster>, Rc<MirrorMaker>)>,
+}
+
+impl From<Cluster> for Clusters {
+    fn from(cluster: Cluster) -> Clusters {
+        Clusters { source: Rc::new(cluster), mirror: None }
+    }
+}
+
+impl Clusters {
+    /// A pair at time 0. Both clusters have the same partitions and preloads, which count as mirrored.
+    #[must_use]
+    pub fn mirrored(source: Cluster, target: Cluster, config: MirrorConfig) -> Clusters {
+        let maker = MirrorMaker::new(&source, config);
+        Clusters { source: Rc::new(source), mirror: Some((Rc::new(target), Rc::new(maker))) }
+    }
+
+    #[inline]
+    #[must_use]
+    pub fn source(&self) -> &Cluster {
+        &self.source
+    }
+
+    /// A cluster of the pair, or the only one.
+    #[inline]
+    #[must_use]
+    pub fn get(&self, site: Site) -> &Rc<Cluster> {
+        match (site, &self.mirror) {
+            (Site::Target, Some((target, _))) => target,
+            _ => &self.source,
+        }
+    }
+
+    #[inline]
+    #[must_use]
+    pub fn sites(&self) -> &'static [Site] {
+        if self.mirror.is_some() { &Site::ALL } else { &[Site::Source] }
+    }
+
+    #[inline]
+    #[must_use]
+    pub fn pair(&self) -> Option<Pair<'_>> {
+        self.mirror.as_ref().map(|(target, maker)| Pair { source: &self.source, target, maker })
+    }
+
+    /// Where the producer and the group are.
+    #[inline]
+    #[must_use]
+    pub fn active_site(&self) -> Site {
+        if self.pair().is_some_and(Pair::has_failed_over) { Site::Target } else { Site::Source }
+    }
+
+    #[inline]
+    #[must_use]
+    pub fn active(&self) -> &Cluster {
+        self.get(self.active_site())
+    }
+
+    #[inline]
+    #[must_use]
+    pub fn now(&self) -> Millis {
+        self.source.now()
+    }
+
+    #[inline]
+    #[must_use]
+    pub fn next_at(&self) -> Option<Millis> {
+        let Some(pair) = self.pair() else { return self.source.next_at() };
+        [pair.source.next_at(), pair.target.next_at(), pair.maker.next_at]
+            .into_iter()
+            .flatten()
+            .min()
+    }
+
+    /// Whether only idle fetches, steady traffic and periodic tasks are left.
+    #[must_use]
+    pub fn is_quiet(&self) -> bool {
+        self.source.is_quiet()
+            && self
+                .pair()
+                .is_none_or(|it| it.source.has_traffic() || it.is_idle() && it.target.is_quiet())
+    }
+
+    /// As [`Cluster::digest`].
+    #[must_use]
+    pub fn digest(&self) -> u64 {
+        let Some(mirror) = &self.mirror else { return self.source.digest() };
+        let mut hasher = StableHasher::new(self.source.digest());
+        mirror.hash(&mut hasher);
+        hasher.finish()
+    }
+
+    /// As [`Cluster::events_digest`].
+    #[must_use]
+    pub fn events_digest(&self) -> u64 {
+        self.source
+            .events_digest()
+            .wrapping_add(self.pair().map_or(0, |it| it.target.events_digest()))
+    }
+
+    /// As [`Cluster::take_step`].
+    #[inline]
+    pub fn take_step(&mut self, out: &mut Events) -> Option<StepKind> {
+        if self.mirror.is_none() {
+            return Rc::make_mut(&mut self.source).take_step(&mut out[0]);
+        }
+        let at = self.next_at()?;
+        Some(self.turn(out)?.step(at))
+    }
+
+    /// As [`Cluster::run_until`].
+    pub fn run_until(&mut self, until: Millis, out: &mut Events) {
+        while self.next_at().is_some_and(|at| at <= until) {
+            self.take_step(out);
+        }
+        Rc::make_mut(&mut self.source).run_until(until, &mut out[0]);
+        if let Some(turn) = self.turn(out) {
+            turn.target.now = turn.source.now;
+        }
+    }
+
+    /// As [`Cluster::skippable`]. A pair skips no time.
+    #[inline]
+    #[must_use]
+    pub fn skippable(&self, until: Millis) -> Option<Millis> {
+        if self.mirror.is_some() { None } else { self.source.skippable(until) }
+    }
+
+    /// As [`Cluster::skip`].
+    pub fn skip(&mut self, time: Millis, out: &mut Events) {
+        Rc::make_mut(&mut self.source).skip(time, &mut out[0]);
+    }
+
+    /// As [`Cluster::step_or_skip`].
+    pub fn step_or_skip(&mut self, until: Millis, out: &mut Events) {
+        match self.skippable(until) {
+            Some(time) => self.skip(time, out),
+            None => _ = self.take_step(out),
+        }
+    }
+
+    /// The cluster that a command goes to, and the command there. Those for the producer and the group follow them.
+    #[must_use]
+    pub fn route<'a>(&self, command: &'a Command) -> (Site, &'a Command) {
+        self.pair().map_or((Site::Source, command), |it| it.route(command))
+    }
+
+    /// As [`Cluster::check`].
+    pub fn check(&self, command: &Command) -> Result<(), Refusal> {
+        self.pair().map_or_else(|| self.source.check(command), |it| it.check(command))
+    }
+
+    /// As [`Cluster::submit`].
+    pub fn submit(&mut self, command: &Command, out: &mut Events) -> Result<(), Refusal> {
+        match self.turn(out) {
+            Some(mut turn) => turn.submit(command),
+            None => Rc::make_mut(&mut self.source).submit(command, &mut out[0]),
+        }
+    }
+
+    fn turn<'a>(&'a mut self, out: &'a mut Events) -> Option<PairTurn<'a>> {
+        let (target, maker) = self.mirror.as_mut()?;
+        Some(PairTurn {
+            source: Rc::make_mut(&mut self.source),
+            target: Rc::make_mut(target),
+            maker: Rc::make_mut(maker),
+            out,
+        })
+    }
+}
+
+impl PairTurn<'_> {
+    fn step(&mut self, at: Millis) -> StepKind {
+        (self.source.now, self.target.now) = (at, at);
+        let kind = if self.source.next_at() == Some(at) {
+            self.source.take_step(&mut self.out[0])
+        } else if self.target.next_at() == Some(at) {
+            self.target.take_step(&mut self.out[1])
+        } else {
+            None
+        };
+        let before = (self.target.event_count(), self.target.ledger.batch_count());
+        self.run_mirror();
+        kind.filter(|_| before == (self.target.event_count(), self.target.ledger.batch_count()))
+            .unwrap_or(StepKind::Other)
+    }
+
+    /// MirrorMaker does all that it can do now.
+    fn run_mirror(&mut self) {
+        self.take_responses();
+        self.run_periodic_tasks();
+        // Partitions take turns on a link with a limited bandwidth.
+        let (first, count) = (self.maker.next_reader, self.maker.tasks.len());
+        for index in (first..first + count).map(|it| it % count) {
+            self.receive(index);
+            self.fetch(index);
+            self.write(index);
+        }
+        self.take_responses();
+        self.send_syncs();
+        self.finish_shutdown();
+        self.maker.schedule(self.source.now);
+    }
+}

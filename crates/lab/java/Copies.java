@@ -1,0 +1,31 @@
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/** Observes the topics that MirrorMaker writes. */
+final class Copies {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** `dump SERVERS TOPIC PARTITION`: every committed record as `KEY:VALUE`, in hexadecimal. */
+    static String dump(String[] words) {
+        var partition = new TopicPartition(words[2], Integer.parseInt(words[3]));
+        Map<String, Object> settings = Map.of("bootstrap.servers", words[1], "auto.offset.reset", "earliest", "fetch.max.wait.ms", 50);
+        var records = new StringJoiner(" ");
+        try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            consumer.assign(List.of(partition));
+            while (consumer.position(partition, TIMEOUT) < consumer.endOffsets(List.of(partition), TIMEOUT).get(partition)) {
+                consumer.poll(TIMEOUT).forEach(record -> records.add(hex(record.key()) + ":" + hex(record.value())));
+            }
+        }
+        return records.toString();
+    }
+
+    private static String hex(byte[] bytes) {
+        return bytes == null ? "" : HexFormat.of().formatHex(bytes);
+    }
+}

@@ -1,0 +1,81 @@
+//! The target of a mirrored pair. It is deployed like the source, with the topics that MirrorMaker creates.
+
+use highwater_protocol::control::UncleanElection;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use highwater_engine::group::GroupConfig;
+use highwater_engine::mirror::{MirrorConfig, Site};
+use highwater_engine::pair::Clusters;
+use highwater_engine::start::ConfigError;
+
+use super::{Setting, Settings, with_count};
+use crate::model::Scenario;
+use crate::retold::with_settings;
+use crate::script::OFFSETS_TOPIC;
+
+#[doc(hidden)]
+impl Settings {
+    /// As [`Settings::start`], with the target if the scenario has a mirror.
+    pub fn start_clusters(&self, scenario: &Scenario) -> Result<Clusters, ConfigError> {
+        let source = self.start(scenario)?;
+        let Some(mirror) = source.deployment().mirror.0 else { return Ok(source.into()) };
+        Ok(Clusters::mirrored(
+            source,
+            Settings::NONE.start(&self.target(scenario, &mirror))?,
+            mirror,
+        ))
+    }
+
+    /// The target as a cluster of its own.
+    #[must_use]
+    pub fn target(&self, scenario: &Scenario, mirror: &MirrorConfig) -> Scenario {
+        let mut target = with_settings(scenario, self).with_script(Vec::new());
+        let brokers = mirror
+            .brokers
+            .unwrap_or(scenario.brokers.len() as u8)
+            .max(mirror.settings.replication_factor);
+        target.brokers = with_count(&scenario.brokers, brokers.into());
+        target.group = target.group.map(|it| GroupConfig { consumers: 0, ..it });
+        let unclean = Some(mirror.unclean).filter(|it| {
+            (*it == UncleanElection::Enabled) != target.kafka().unclean_election_default()
+        });
+        for topic in &mut target.topics {
+            topic.assignments.fill(None);
+            (topic.min_insync_replicas, topic.unclean) = (mirror.min_insync_replicas, unclean);
+            if *topic.name != *OFFSETS_TOPIC {
+                (topic.name, topic.replication_factor) = (
+                    mirror.settings.remote_topic(&topic.name).into(),
+                    mirror.settings.replication_factor,
+                );
+            }
+        }
+        let deployment = Rc::make_mut(&mut target.deployment);
+        (deployment.mirror.0, deployment.min_insync_replicas) = (None, mirror.min_insync_replicas);
+        deployment.inheriting_topics = target.topics.iter().map(|it| Rc::clone(&it.name)).collect();
+        rename(&mut deployment.flush_policies, mirror);
+        rename(&mut deployment.capacity.0.topics, mirror);
+        rename(&mut deployment.tiering.0, mirror);
+        target
+    }
+}
+
+impl Setting {
+    /// The setting that its control changes in a cluster of a pair.
+    #[must_use]
+    pub fn on(self, site: Site) -> Setting {
+        match (self, site) {
+            (Setting::ReplicationFactor, Site::Target) => Setting::TargetReplicationFactor,
+            (Setting::MinInsyncReplicas, Site::Target) => Setting::TargetMinInsyncReplicas,
+            (Setting::UncleanElection, Site::Target) => Setting::TargetUncleanElection,
+            _ => self,
+        }
+    }
+}
+
+fn rename<T>(by_topic: &mut BTreeMap<Rc<str>, T>, mirror: &MirrorConfig) {
+    *by_topic = std::mem::take(by_topic)
+        .into_iter()
+        .map(|(name, it)| (mirror.settings.remote_topic(&name).into(), it))
+        .collect();
+}

@@ -1,0 +1,79 @@
+//! Mirrors and tiered storage, beyond the library's recorded scenarios.
+
+use highwater_engine::pair::MirrorFate;
+use highwater_scenario::Timeline;
+use highwater_scenario::model::Scenario;
+
+use crate::capacity::{play, text};
+
+fn fates(run: &Timeline) -> Vec<MirrorFate> {
+    run.pair().unwrap().records().iter().map(|it| it.fate).collect()
+}
+
+#[test]
+fn a_mirror_changes_nothing_in_the_source() {
+    let [alone, mut mirrored] = ["", "mirror link.delay.ms=300;"].map(|mirror| {
+play(&format!("brokers=3;topic t rf=3;{mirror}traffic 2/s;wait 3s;stop 0 crash;wait 20s;traffic off;wait 5s")).outcome() });
+    assert_eq!(mirrored.mirror.take().map(|it| it.missing + it.lag), Some(0));
+    assert_eq!(alone, mirrored);
+}
+
+#[test]
+fn each_missing_record_has_its_cause() {
+    for (script, fate) in [
+        ("stop mirror clean;produce m;wait 1s", MirrorFate::Pending),
+        ("stop mirror clean;produce m;wait 1s;stop source crash", MirrorFate::Stranded),
+        (
+            "cut mirror source;produce m;wait 1s;failover;heal mirror source;wait 1s",
+            MirrorFate::Copied,
+        ),
+        (
+            "stop mirror clean;produce m;wait 1s;restart 0 power-cut;wait 20s",
+            MirrorFate::LostInSource,
+        ),
+        ("produce m;wait 1s;target restart 0 power-cut;wait 20s", MirrorFate::LostInTarget),
+    ] {
+        assert_eq!(
+            fates(&play(&format!("brokers=1;topic t rf=1;mirror replication.factor=1;{script}"))),
+            [fate],
+            "{script}"
+        );
+    }
+}
+
+#[test]
+fn a_link_below_the_write_rate_falls_behind() {
+    let [slow, fast] = [1, 10].map(|speed| {
+let run = play(&format!("brokers=3;topic t rf=3;mirror link.speed={speed}/s;traffic 2/s;wait 30s;traffic off;stop source crash;failover"));
+run.outcome().missing_in_target() });
+    assert!((29..=33).contains(&slow) && fast <= 1, "{slow} {fast}");
+}
+
+#[test]
+fn a_rebuild_copies_only_the_local_log() {
+    let [whole, tiered] = ["", "remote.storage.enable=true local.retention.bytes=10GB"].map(|tiers| {
+let run = play(&format!("brokers=3 network.speed=100MB/s;topic t rf=3 {tiers};preload t name=old size=100GB;stop 2 crash;replace-disk 2;start 2;wait 1h;expect isr-size = 3"));
+run.outcome().bytes.unwrap().replicated / 1_000_000_000 });
+    assert!(whole == 100 && (10..=11).contains(&tiered), "{whole} {tiered}");
+}
+
+#[test]
+fn what_is_not_modelled_is_refused_at_its_line() {
+    for (rest, line, cause) in [
+        ("brokers=3;topic t rf=3;mirror;mirror", 5, "third cluster"),
+        ("brokers=3;topic t rf=3;mirror tasks.max=2", 4, "tasks.max"),
+        ("brokers=3;topic t rf=3;failover", 4, "`mirror` line"),
+        ("brokers=3;topic t rf=3;mirror;target produce m", 5, "failover"),
+        ("brokers=3 kafka=2.3;topic t rf=3;mirror", 4, "2.3"),
+        ("brokers=3 kafka=3.5;topic t rf=3 remote.storage.enable=true", 3, "3.5"),
+        ("brokers=3;topic t rf=3 remote.storage.enable=true cleanup.policy=compact", 3, "compact"),
+        (
+            "brokers=3;topic t rf=3 remote.storage.enable=true retention.ms=5000 local.retention.ms=9000",
+            3,
+            "retention.ms",
+        ),
+    ] {
+        let error = Scenario::parse(&text(rest)).expect_err(rest)[0].to_string();
+        assert!(error.starts_with(&format!("{line}:")) && error.contains(cause), "{rest}: {error}");
+    }
+}

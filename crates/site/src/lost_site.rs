@@ -1,0 +1,24 @@
+//! The numbers of Learn's chapter "A site is lost", from the runs of its two figures.
+
+use std::error::Error;
+use std::rc::Rc;
+
+use highwater_phrase::Lang;
+use highwater_phrase::outcome::duration;
+use highwater_scenario::{Settings, Timeline, library};
+use serde_json::{Value, json};
+
+pub(crate) fn columns(lang: Lang) -> Result<Value, Box<dyn Error>> {
+    Ok(
+        json!({ "stretched": column("site-lost-stretched", lang)?, "mirrored": column("site-lost-mirrored", lang)? }),
+    )
+}
+
+fn column(slug: &str, lang: Lang) -> Result<Value, Box<dyn Error>> {
+    let run = Timeline::run(Rc::new(library::scenario(slug).ok_or(slug)?), Settings::NONE)?;
+    let (_, first_ack) = run.last().ledger().ack_latencies().next().ok_or(slug)?;
+    let outcome = run.outcome().for_clients();
+    Ok(
+        json!({ "ackMs": first_ack, "lost": outcome.lost, "outage": duration(lang, outcome.without_writes) }),
+    )
+}

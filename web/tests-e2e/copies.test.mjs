@@ -1,0 +1,42 @@
+// A mirror and tiered storage in the playground.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768 } });
+
+const click = (page, id) => page.getByTestId(id).click();
+const says = (page, text) => page.getByText(text).first().waitFor();
+
+test("on a phone, a failover says what the target lacks, and synced offsets end the skipping", async (t) => {
+  const { page } = await open(t, { path: "", width: 390, height: 780 });
+  await reader.shape(page, { "mirror-on": true });
+  await page.getByRole("button", { name: "Lose the source" }).click();
+  await says(page, "The source is down");
+  await page.getByRole("button", { name: "Fail over" }).click();
+  await page.getByTestId("group-result").filter({ hasText: /skips \d+ record/ }).waitFor();
+  await says(page, /the target lacks \d+ record/);
+  assert.equal(await page.getByTestId("rf").inputValue(), "2");
+  await assertAccessible(page);
+  await click(page, "what-if-synced");
+  await says(page, "skips nothing");
+  await click(page, "show-source");
+  assert.equal(await page.getByTestId("rf").inputValue(), "3");
+});
+
+test("the source's failures give no all-clear below a target", async (t) => {
+  const { page } = await open(t, { path: "", hash: "mirror-failover" });
+  const summary = await page.getByTestId("summary").filter({ hasText: "only the source" }).innerText();
+  assert.doesNotMatch(summary, /No loss/);
+});
+
+test("under a load, tiered storage shortens a rebuild", async (t) => {
+  const { page } = await open(t, { path: "" });
+  await reader.fail(page, "disk-dies");
+  await reader.shape(page, { "load-2": true, "tiered-on": true });
+  await says(page, /back in sync after .*, not 1 h 33 min/);
+});
