@@ -109,7 +109,7 @@ test("leaving a library scenario drops its release, and keeps the user's setting
   assert.equal(await page.getByTestId("acks-1").getAttribute("aria-pressed"), "true");
 });
 
-const SLIDERS = ["rf", "min-isr", "brokers", "partitions", "consumers", "rack-delay", "data-size", "write-rate", "copy-speed"];
+const SLIDERS = ["rf", "min-isr", "brokers", "partitions", "consumers", "rack-delay", "data-size", "write-rate", "copy-speed", "mirror-delay"];
 
 /** Uses a control of the picture, a menu, the settings, the failures or the operations, or moves in time. Returns its name. */
 function press([first, second]) {

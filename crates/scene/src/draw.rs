@@ -135,7 +135,8 @@ pub(crate) mod key {
     pub(crate) const GROUP: u32 = 9;
     pub(crate) const QUORUM: u32 = 10;
     pub(crate) const RACKS: u32 = 11;
-    pub(crate) const COPIES: u32 = 12;
+    pub(crate) const MIRROR: u32 = 12;
+    pub(crate) const COPIES: u32 = 13;
     pub(crate) const BROKER: u32 = 100;
     pub(crate) const VOTER: u32 = 400;
     pub(crate) const MEMBER: u32 = 700;

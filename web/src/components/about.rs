@@ -44,7 +44,7 @@ pub(crate) fn About(ui: &Ui) -> Html {
                 <dt>{ Label::Scenario.text(lang) }</dt>
                 <dd>{ format!("{} · {}", store.scenario().slug(), store.kafka()) }</dd>
                 <dt>{ Label::Digest.text(lang) }</dt>
-                <dd><code data-testid="digest">{ hex(store.timeline().last().events_digest()) }</code></dd>
+                <dd><code data-testid="digest">{ hex(store.timeline().last_clusters().source().events_digest()) }</code></dd>
             </dl>
             <h2>{ Label::Keys.text(lang) }</h2>
             <dl class="fate">

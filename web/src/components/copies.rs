@@ -16,7 +16,7 @@ use super::controls::Range;
 use crate::intent::Intent;
 
 /// In ms.
-const DELAYS: [u32; 6] = [0, 40, 250, 1_000, 2_000, 5_000];
+const DELAYS: [u32; 6] = [0, 40, 250, 750, 2_000, 5_000];
 
 /// Above the picture of a pair: its two clusters, and the next step of a lost site.
 #[component]

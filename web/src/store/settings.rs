@@ -80,7 +80,12 @@ impl Store {
             && value == Some(1)
             && !self.scenario.has_local_retention()
         {
+            let depth = self.undo_stack.depth();
             self.change_cluster(ClusterChange::LocalRetention);
+            if self.scenario.has_local_retention() {
+                self.set(setting, value);
+                return self.undo_stack.merge_since(depth);
+            }
         }
         if setting.is_of_group() && self.scenario.group().is_none() {
             self.change_cluster(ClusterChange::Consumers(1));

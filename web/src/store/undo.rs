@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use highwater_engine::mirror::Site;
 use highwater_playground::comparison::FailureScenario;
 use highwater_playground::playback::Playback;
 use highwater_scenario::model::Scenario;
@@ -24,6 +25,7 @@ pub(super) struct Snapshot {
     position: usize,
     clock: Playback,
     is_finding: bool,
+    shown: Site,
 }
 
 /// The moments before each change, and those that were undone. The nearest comes last.
@@ -34,6 +36,15 @@ pub(super) struct UndoStack {
 }
 
 impl UndoStack {
+    pub(super) fn depth(&self) -> usize {
+        self.past.len()
+    }
+
+    /// Makes one change of those since it had this depth.
+    pub(super) fn merge_since(&mut self, depth: usize) {
+        self.past.truncate(depth + 1);
+    }
+
     /// Notes the moment before a change.
     pub(super) fn push(&mut self, before: Snapshot) {
         self.past.push(before);
@@ -68,6 +79,7 @@ impl Store {
             position: self.position,
             clock: self.clock,
             is_finding: self.stops_at_captions,
+            shown: self.timeline.shown(),
         }
     }
 
@@ -112,7 +124,7 @@ impl Store {
         (self.source, self.text, self.scenario) =
             (snapshot.source, snapshot.text, snapshot.scenario);
         (self.overrides, self.searched_from) = (snapshot.settings, snapshot.searched_from);
-        self.failures = snapshot.failures;
+        (self.failures, self.selected) = (snapshot.failures, Some(snapshot.shown));
         (self.notice, self.last_set) = (None, None);
         (self.plays_finding, self.stops_at_captions) = (false, snapshot.is_finding);
         self.compare_with(snapshot.before, true);

@@ -12,8 +12,8 @@ use highwater_protocol::mirror::MirrorSettings;
 use super::default_group;
 use crate::model::Scenario;
 
-/// At a record per second, one is always on the link.
-const MIRROR_DELAY: Millis = 1_000;
+/// At a record per second, one is mostly on the link, and the first is copied before the first checkpoint.
+const MIRROR_DELAY: Millis = 750;
 const TASK_INTERVAL: Millis = 1_000;
 const SEGMENT_RECORDS: u32 = 3;
 /// With a load, brokers keep one part in so many.

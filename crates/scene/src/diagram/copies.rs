@@ -98,10 +98,9 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     for ((row, area), key) in diagram.copies().iter().zip(&frame.copies).zip(key::COPIES..) {
         let mut shapes = vec![rect([Style::Card, when(row.is_down, Style::Off)], frame.card, 7)];
         if let Some((wordings, tone)) = row.heading(diagram.locale.lang) {
-            shapes.extend(
-                Line::fit(&wordings, Style::Strong, area.w - 8)
-                    .map(|it| it.tone(tone).at(area.x + 4, -HEADING / 2)),
-            );
+            let line = Line::fit(&wordings, Style::Strong, area.w - 8)
+                .map(|it| it.tone(tone).at(area.x + 4, area.y - HEADING / 2));
+            canvas.part(key::MIRROR, Vec::from_iter(line));
         }
         // It has no power button, so its name has that room too.
         shapes.extend(label(
@@ -158,7 +157,7 @@ fn log(diagram: &Diagram<'_>, row: &CopyRow, column: &Column) -> Vec<Shape> {
             .chain(records::name(cell, own, state));
         Some(Shape::group(
             cell.offset,
-            class([when(diagram.marked == Some(&*cell.name), Style::Changed)]),
+            class([Style::Record, when(diagram.marked == Some(&*cell.name), Style::Changed)]),
             (area.x, area.y),
             shapes.collect(),
         ))
