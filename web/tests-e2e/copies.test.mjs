@@ -23,7 +23,7 @@ test("on a phone, a failover says what the target lacks, and synced offsets end 
   assert.equal(await page.getByTestId("rf").inputValue(), "2");
   await assertAccessible(page);
   await click(page, "what-if-synced");
-  await says(page, "skips nothing");
+  await says(page, /\b0 unprocessed \(before: [1-9]/);
   await click(page, "show-source");
   assert.equal(await page.getByTestId("rf").inputValue(), "3");
 });
