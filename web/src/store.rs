@@ -267,7 +267,7 @@ impl Store {
             overrides: *opened.timeline.settings(),
             timeline: opened.timeline,
             last_set: None,
-            selected: None,
+            selected: opened.selected,
             compared_with: None,
             shows_before: false,
             result: None,
@@ -422,10 +422,8 @@ impl Store {
             Source::FreePlay => (link::FREE_PLAY, None),
             Source::OwnText => (link::OWN_TEXT, Some(Rc::clone(&self.text))),
         };
-        Link {
-            text,
-            before: self.before_settings(),
-            ..Link::to(slug, &self.timeline, self.position)
-        }
+        let link = Link::to(slug, &self.timeline, self.position);
+        let settings = link.settings.with(Setting::ShownCluster, self.selected.map(|it| it as u32));
+        Link { text, settings, before: self.before_settings(), ..link }
     }
 }

@@ -20,12 +20,17 @@ test("on a phone, a failover says what the target lacks, and synced offsets end 
   await page.getByRole("button", { name: "Fail over" }).click();
   await page.getByTestId("group-result").filter({ hasText: /skips \d+ record/ }).waitFor();
   await says(page, /the target lacks \d+ record/);
+  await says(page, "they stop until you fail over");
   assert.equal(await page.getByTestId("rf").inputValue(), "2");
   await assertAccessible(page);
   await click(page, "what-if-synced");
-  await says(page, /\b0 unprocessed \(before: [1-9]/);
+  await says(page, /\b0 skipped \(before: [1-9]/);
   await click(page, "show-source");
   assert.equal(await page.getByTestId("rf").inputValue(), "3");
+  await page.waitForURL(/show=source/);
+  await page.reload();
+  await says(page, /\b0 skipped/);
+  assert.equal(await page.getByTestId("show-source").getAttribute("aria-pressed"), "true");
 });
 
 test("the source's failures give no all-clear below a target", async (t) => {
@@ -39,4 +44,21 @@ test("under a load, tiered storage shortens a rebuild", async (t) => {
   await reader.fail(page, "disk-dies");
   await reader.shape(page, { "load-2": true, "tiered-on": true });
   await says(page, /back in sync after .*, not 1 h 33 min/);
+  await page.getByTestId("before-diagram").filter({ hasText: /[1-9]% of 500 GB/ }).waitFor();
+});
+
+test("a listed failure shows the source, and a source that returns fills the gap in the target", async (t) => {
+  const { page } = await open(t, { path: "" });
+  await reader.shape(page, { "mirror-on": true });
+  await click(page, "show-target");
+  await says(page, /source \d+ → \d+, not committed/);
+  await says(page, "MirrorMaker: running");
+  await page.getByRole("button", { name: "Lose the source" }).click();
+  await page.getByRole("button", { name: "Fail over" }).click();
+  await page.getByTestId("result").filter({ hasText: "the target lacks" }).waitFor();
+  await page.getByRole("button", { name: "Start the source" }).click();
+  await page.getByTestId("result").filter({ hasNotText: "the target lacks" }).waitFor();
+  assert.match(await page.getByTestId("diagram").textContent(), /running · 0 behind/);
+  await reader.fail(page, "disk-dies");
+  assert.equal(await page.getByTestId("show-source").getAttribute("aria-pressed"), "true");
 });

@@ -60,6 +60,7 @@ pub fn record(moment: Moment<'_>, name: &str) -> Option<Answer> {
             .map(|(subject, pair)| outside::across_mirror(subject, pair)),
     );
     if let Some(subject) = &shown {
+        blocks.extend(clusters.pair().and_then(|pair| outside::skipped_in_target(subject, pair)));
         blocks.extend(
             clusters.pair().map(|_| Block::Heading(mirror::title(lang, moment.timeline.shown()))),
         );

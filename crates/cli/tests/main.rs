@@ -10,6 +10,7 @@ mod compat_aliases;
 mod compat_api;
 mod compat_api_588ab220;
 mod compat_node_ids;
+mod copies;
 mod explore;
 mod explore_options;
 mod files;

@@ -101,6 +101,7 @@ impl Document<'_> {
             Problem::Missing { statement } => {
                 Some(Example { key: statement.to_owned(), prefix: String::new() })
             }
+            Problem::NoMirror => Some(Example { key: "mirror".to_owned(), prefix: String::new() }),
             _ => self.example(error.line),
         };
         Diagnostic { from, to, severity: Severity::Error, message, side: None, fix, example }

@@ -111,8 +111,11 @@ impl Cluster {
         let (mut newest, mut count) = (BTreeMap::new(), 0);
         for record in entries.map(|entry| entry.record).filter(|it| *it != RecordId::GAP) {
             if !std::mem::replace(&mut is_seen[record.0 as usize], true)
-                && let Some(batch) =
-                    self.ledger.batch_of(record).map(|(id, _)| self.ledger.batch(id))
+                && let Some(batch) = self
+                    .ledger
+                    .batch_of(record)
+                    .filter(|(id, _)| !self.ledger.is_external(*id))
+                    .map(|(id, _)| self.ledger.batch(id))
                 && batch.is_traffic()
             {
                 let changes = self.producer.replaced_at.0.partition_point(|first| *first <= record);

@@ -212,25 +212,32 @@ impl PairTurn<'_> {
             None
         };
         let before = (self.target.event_count(), self.target.ledger.batch_count());
-        self.run_mirror();
+        self.run_mirror(kind.is_none());
         kind.filter(|_| before == (self.target.event_count(), self.target.ledger.batch_count()))
             .unwrap_or(StepKind::Other)
     }
 
-    /// MirrorMaker does all that it can do now.
-    fn run_mirror(&mut self) {
+    /// MirrorMaker does all that it can do now. It writes only in a step of its own, so that the state after a cluster's
+    /// step shows what that step did.
+    fn run_mirror(&mut self, is_own_step: bool) {
         self.take_responses();
-        self.run_periodic_tasks();
+        if is_own_step {
+            self.run_periodic_tasks();
+        }
+        let mut needs_step = false;
         // Partitions take turns on a link with a limited bandwidth.
         let (first, count) = (self.maker.next_reader, self.maker.tasks.len());
         for index in (first..first + count).map(|it| it % count) {
             self.receive(index);
             self.fetch(index);
-            self.write(index);
+            if let Some(leader) = self.next_request(index) {
+                if is_own_step { self.write(index, leader) } else { needs_step = true }
+            }
         }
-        self.take_responses();
+        // A response lets the next request follow.
+        needs_step |= self.take_responses();
         self.send_syncs();
         self.finish_shutdown();
-        self.maker.schedule(self.source.now);
+        self.maker.schedule(self.source.now, needs_step);
     }
 }

@@ -240,6 +240,7 @@ fn side_name(side: &Settings) -> String {
         "min" => format!("min ISR {value}"),
         "rf" => format!("RF {value}"),
         "unclean" => format!("unclean {value}"),
+        "sync.group.offsets.enabled" => format!("offset sync {value}"),
         // The long names of a group's settings would take the place of the title.
         key if key.contains('.') => value.to_owned(),
         key => format!("{key}={value}"),

@@ -217,9 +217,11 @@ impl Take {
     fn add(&mut self, position: usize, said: ShotText) {
         let from = self.scenes.last().map_or(0, |scene| scene.position);
         let events = (from + 1..=position).flat_map(|at| self.timeline.events_at(at));
-        let is_loss = events.into_iter().any(
-            |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
-        );
+        let lost_at = |at| self.timeline.score_at(at).for_clients().lost;
+        let is_loss = self.timeline.pair().is_some() && lost_at(from) < lost_at(position)
+            || events.into_iter().any(
+                |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
+            );
         let beats = self.beats(from, position).end_at(position);
         self.scenes.push(Shot { position, beats, is_loss, said });
     }

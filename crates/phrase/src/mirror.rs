@@ -44,6 +44,15 @@ messages! {
     not_covered() = PairNotCovered;
     source_only() = PairSourceOnly;
     skips_nothing() = PairSkipsNothing;
+    until_failover() = PairUntilFailover;
+    until_failover_after(time) = PairUntilFailoverAfter;
+    skipped(count) = PairSkipped;
+    fewer_replicas() = PairFewerReplicas;
+    offset_none() = PairOffsetNone;
+    offset_in_source(source) = PairOffsetInSource;
+    offset_translated(source, target) = PairOffsetTranslated;
+    offset_committed(target) = PairOffsetCommitted;
+    offset_synced(source, target) = PairOffsetSynced;
 }
 
 /// A cluster's name within a sentence.
@@ -84,6 +93,7 @@ pub fn fate(lang: Lang, fate: MirrorFate) -> String {
         MirrorFate::Copied => text!(lang, PairFateCopied),
         MirrorFate::Pending => text!(lang, PairFatePending),
         MirrorFate::Stranded => text!(lang, PairFateStranded),
+        MirrorFate::Buffered => text!(lang, PairFateBuffered),
         MirrorFate::LostInSource => text!(lang, PairFateLostInSource),
         MirrorFate::DeletedInSource => text!(lang, PairFateDeletedInSource),
         MirrorFate::Skipped => text!(lang, PairFateSkipped),

@@ -241,7 +241,7 @@ fn of_milestone(run: &Timeline, milestones: &[Milestone], position: usize, lang:
     };
     // The group's first rebalance in the target is part of the failover.
     if let Some(event) = failover::event(run)
-        .filter(|it| run.position_of(it.id) <= Some(position) && Some(at) <= failover::time(run))
+        .filter(|it| run.position_of(it.id) <= Some(position) && at <= it.at + failover::RESUMED_MS)
     {
         return Caption::new(narration::sentence(run, event, lang), Some(event), at);
     }

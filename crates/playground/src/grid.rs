@@ -119,7 +119,12 @@ impl Cell {
     /// Whether the run shows that the whole failure loses nothing.
     #[must_use]
     pub fn is_clear(&self) -> bool {
-        !self.is_harmed() && !self.is_partial && reservation(&self.outcome).is_none()
+        let awaits_mirror =
+            self.outcome.mirror.is_some_and(|it| it.failover.is_some() && it.lag > 0);
+        !awaits_mirror
+            && !self.is_harmed()
+            && !self.is_partial
+            && reservation(&self.outcome).is_none()
     }
 }
 

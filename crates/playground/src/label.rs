@@ -71,6 +71,9 @@ impl CellLabel {
             _ if outcome.aborted_by_timeout > 0 => {
                 (Severity::Loss, result::aborted(lang, outcome.aborted_by_timeout))
             }
+            _ if outcome.has_failed_over() && outcome.skipped > 0 => {
+                (Severity::Loss, mirror::skipped(lang, outcome.skipped))
+            }
             _ if cell.unprocessed() > 0 => {
                 (Severity::Loss, menus::harm_skipped(lang, cell.unprocessed()))
             }

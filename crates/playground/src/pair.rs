@@ -11,13 +11,15 @@ use highwater_scenario::Timeline;
 use highwater_scenario::settings::Scope;
 use highwater_scenario::sweep::Position;
 
-use crate::status::StatusLine;
+use crate::status::{Status, StatusLine};
 
-/// The cluster in which two runs differ. With equal outcomes, it is the one whose settings do.
+/// The cluster in which two runs differ. With equal outcomes, it is the one whose settings do. After a failover, the result is about the target.
 #[must_use]
 pub fn differing_site(before: &Timeline, now: &Timeline) -> Site {
-    if now.pair().is_none() {
-        return Site::Source;
+    match now.pair() {
+        None => return Site::Source,
+        Some(pair) if pair.has_failed_over() => return Site::Target,
+        Some(_) => {}
     }
     let [mut old, mut new] = [before, now].map(Timeline::outcome);
     let targets_differ = old.mirror.take() != new.mirror.take();
@@ -60,8 +62,9 @@ impl PairStatus {
             (true, Site::Source, _) => Some(PairStatus::ClientsLeft),
             (true, Site::Target, _) | (false, Site::Source, MirrorState::Copying) => None,
             _ if pair.is_down(Site::Source) => Some(PairStatus::SourceDown),
+            // The group is not meant to run in the target yet.
             (false, _, state) => StatusLine::of_obstacle(pair.get(shown))
-                .is_none()
+                .is_none_or(|it| shown == Site::Target && matches!(it.what, Status::Group(..)))
                 .then_some(PairStatus::Mirror(state)),
         }
     }

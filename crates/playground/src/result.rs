@@ -11,15 +11,14 @@ mod service;
 mod statements;
 mod wording;
 
-use highwater_engine::Fact;
 use std::rc::Rc;
 
 use highwater_answers::changed::Change;
-use highwater_engine::{Category, PartitionId};
+use highwater_engine::{Category, Cluster, Fact, PartitionId};
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::{Settings, Timeline};
+use highwater_scenario::{FrameCause, Settings, Timeline};
 
 use crate::advice::OUTAGE_MS;
 use crate::grid::Cell;
@@ -68,6 +67,8 @@ pub struct Side {
     is_tiered: bool,
     /// Whether the group failed over without a committed offset in the target.
     lacked_offsets: bool,
+    /// For how long the source was down before the failover.
+    failover_wait: Option<Millis>,
     /// For how long new records are accepted and can't be read.
     unreadable: Millis,
     /// The settings that the run starts with.
@@ -83,7 +84,8 @@ impl Side {
         let (cell, end) = (Cell::of_run(run), run.last());
         Side {
             loses_without_ack: cell.outcome.lost > 0
-                && end.lost_records().keys().any(|id| end.ledger().batch(*id).acks == Acks::None),
+                && end.lost_records().keys().any(|id| end.ledger().batch(*id).acks == Acks::None)
+                || failover::misses_without_ack(run),
             ends_at_silent_broker: end
                 .traffic()
                 .running()
@@ -91,6 +93,7 @@ impl Side {
             is_overloaded: run.ends_overloaded(),
             is_tiered: end.deployment().has_tiered_topics(),
             lacked_offsets: failover::lacked_offsets(run),
+            failover_wait: failover::wait(run),
             cell,
             position: run.len(),
             record: None,
@@ -200,6 +203,19 @@ impl RunResult {
             _ if position == 0 => 0,
             _ => before.position_at(time),
         }
+    }
+
+    /// The state of that run at the result, which can be in the middle of a time that it skips.
+    #[must_use]
+    pub fn state_before(&self, before: &Timeline, now: &Timeline) -> Option<Rc<Cluster>> {
+        let position = self.before()?.position;
+        let mut state = before.state_at(position);
+        let time = now.time_at(self.now.position).saturating_sub(state.now()) / 1_000 * 1_000;
+        if time > 0 && before.frames().nth(position).is_some_and(|it| it.cause == FrameCause::Skip)
+        {
+            Rc::make_mut(&mut state).skip(time, &mut Vec::new());
+        }
+        Some(state)
     }
 
     /// The speed at which a replay reaches the result in at most ten seconds, in percent of the normal one.

@@ -163,6 +163,11 @@ impl StatusLine {
         let line = leader_unknown(cluster)
             .or_else(|| out_of_sequence(cluster))
             .or_else(|| {
+                catch_ups(cluster)
+                    .max_by_key(time_left)
+                    .map(|it| StatusLine::new(Status::CatchUp(it), [Status::Bottleneck(it)]))
+            })
+            .or_else(|| {
                 cluster.is_remote_storage_down().then(|| {
                     StatusLine::new(
                         Status::RemoteStorageDown,
@@ -170,18 +175,16 @@ impl StatusLine {
                     )
                 })
             })
-            .or_else(|| {
-                catch_ups(cluster)
-                    .max_by_key(time_left)
-                    .map(|it| StatusLine::new(Status::CatchUp(it), [Status::Bottleneck(it)]))
-            })
             .or_else(|| log_recovery(cluster).map(|it| StatusLine::new(it, None)))
             .or_else(|| reassignment(cluster))
             .or_else(|| under_replicated(cluster, worst?))
             .or_else(|| slow_member(cluster))
             .unwrap_or_else(|| healthy(cluster));
-        let duplicated =
-            user_partitions(cluster).map(|id| cluster.duplicated_records(id).len() as u32).sum();
+        let ledger = cluster.ledger();
+        let duplicated = user_partitions(cluster)
+            .flat_map(|id| cluster.duplicated_records(id))
+            .filter(|it| ledger.batch_of(*it).is_some_and(|(id, _)| !ledger.is_external(id)))
+            .count() as u32;
         let is_reordered = || user_partitions(cluster).any(|id| cluster.reordered_records(id) > 0);
         if cluster.traffic().records > 0 && (duplicated > 0 || is_reordered()) {
             return StatusLine::new(line.what, [Status::RetryHarm { duplicated }]);

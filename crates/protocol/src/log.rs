@@ -163,7 +163,7 @@ impl ReplicaLog {
     /// Sets the high watermark as a follower does: clamped to the log, and it may go down.
     /// Says whether it changed. Source: `UnifiedLog.updateHighWatermark`.
     pub fn set_high_watermark(&mut self, to: Offset) -> bool {
-        let clamped = to.clamp(self.local_start(), self.end());
+        let clamped = to.clamp(self.start, self.end());
         let changed = clamped != self.high_watermark;
         self.high_watermark = clamped;
         changed
@@ -276,7 +276,7 @@ impl ReplicaLog {
         let batches = checked.iter().enumerate().map(batch);
         recovery::mend_epochs(&mut self.epochs, batches, &loaded, rule);
         self.recovery_point = loaded.recovery_point;
-        self.high_watermark = checkpointed_high_watermark.clamp(self.local_start(), self.end());
+        self.high_watermark = checkpointed_high_watermark.clamp(self.start, self.end());
     }
 
     /// Replaces the epochs by those of `leader-epoch-checkpoint`. The file is synced on every change, so it can be

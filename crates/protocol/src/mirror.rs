@@ -1,6 +1,6 @@
 //! MirrorMaker 2 (KIP-382): topic names, offset syncs, and the translation of a group's offsets.
 //!
-//! Source: `OffsetSyncWriter`, `OffsetSyncStore`, `MirrorCheckpointTask` (4.3).
+//! Source: `OffsetSyncWriter`, `OffsetSyncStore`, `MirrorCheckpointTask`, `DefaultConfigPropertyFilter` (4.3).
 
 use crate::Offset;
 use crate::lag::Millis;
@@ -53,6 +53,16 @@ impl MirrorSettings {
     #[must_use]
     pub fn remote_topic(&self, topic: &str) -> String {
         if self.keeps_topic_names { topic.to_owned() } else { format!("source.{topic}") }
+    }
+}
+
+/// The value that a topic's setting has in its copy. `config.properties.exclude` leaves some to the target's brokers.
+#[must_use]
+pub fn remote_config<T>(name: &str, source: T, target_default: T) -> T {
+    if matches!(name, "min.insync.replicas" | "unclean.leader.election.enable") {
+        target_default
+    } else {
+        source
     }
 }
 

@@ -85,11 +85,15 @@ pub struct FollowerStart {
 
 /// The remote segments of a partition, in the order of their upload. After an unclean election they can overlap.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct RemoteLog(Vec<Arc<RemoteSegment>>);
+pub struct RemoteLog {
+    segments: Vec<Arc<RemoteSegment>>,
+    /// How far segments were deleted on purpose.
+    retention_start: Offset,
+}
 
 impl RemoteLog {
     pub fn segments(&self) -> impl DoubleEndedIterator<Item = &RemoteSegment> {
-        self.0.iter().map(AsRef::as_ref)
+        self.segments.iter().map(AsRef::as_ref)
     }
 
     /// How far a log is uploaded. Only its own epochs count, each up to where it ends in that log.
@@ -109,28 +113,30 @@ impl RemoteLog {
         bases: &[Offset],
         last_stable: Offset,
     ) -> Option<Range<Offset>> {
-        let (uploaded, known) = (self.uploaded_end(log), self.0.len());
+        let (uploaded, known) = (self.uploaded_end(log), self.segments.len());
         for &[base, end] in
             bases.array_windows().filter(|[_, end]| uploaded < *end && *end <= last_stable)
         {
-            self.0.push(Arc::new(RemoteSegment {
+            self.segments.push(Arc::new(RemoteSegment {
                 base,
                 entries: log.range(base, end).to_vec(),
                 epochs: log.epochs().clone(),
             }));
         }
-        Some(self.0.get(known)?.base..self.0.last()?.end())
+        Some(self.segments.get(known)?.base..self.segments.last()?.end())
     }
 
     /// Deletes the segments below the leader's log start offset, and those whose epochs all precede its first one.
     /// Returns how many of them retention had not reached.
     pub fn delete_unreferenced(&mut self, leader: &ReplicaLog) -> u32 {
-        self.0.retain(|it| leader.retention_start() < it.end());
-        let (first, before) = (leader.epochs().entries().first().map(|it| it.epoch), self.0.len());
-        self.0.retain(|it| {
+        let expired = self.segments.extract_if(.., |it| it.end() <= leader.retention_start());
+        self.retention_start = expired.map(|it| it.end()).fold(self.retention_start, Ord::max);
+        let (first, before) =
+            (leader.epochs().entries().first().map(|it| it.epoch), self.segments.len());
+        self.segments.retain(|it| {
             leader.start() < it.end() && it.entries.last().map(|it| it.epoch) >= first
         });
-        (before - self.0.len()) as u32
+        (before - self.segments.len()) as u32
     }
 
     /// A follower starts at the leader's local start. With `follower.fetch.last.tiered.offset.enable`, an empty one skips all that is uploaded.
@@ -161,13 +167,11 @@ impl RemoteLog {
         Some(log)
     }
 
-    /// Where the log of a new leader starts: an earlier leader may have deleted remote segments that it refers to.
-    #[must_use]
-    pub fn log_start(&self, log: &ReplicaLog) -> Offset {
-        Offset(
-            log.local_start().0
-                - self.entries_in(log.epochs(), log.start()..log.local_start()).len() as u32,
-        )
+    /// Moves the start of a new leader's log past the remote segments that an earlier leader has deleted.
+    pub fn update_log_start(&self, log: &mut ReplicaLog) {
+        let found = self.entries_in(log.epochs(), log.start()..log.local_start()).len();
+        log.drop_before(Offset(log.local_start().0 - found as u32));
+        log.note_deleted(self.retention_start);
     }
 
     /// The entries at these offsets under these epochs, after the last one that is missing.

@@ -78,7 +78,8 @@ impl Recording {
             availability,
             len: 0,
             keyframes: first.into_iter().collect(),
-            keyframe_every: CHUNK,
+            // The clusters of a pair take turns, and a keyframe copies both.
+            keyframe_every: CHUNK * start.sites().len(),
             step_cost: budget::step_of(&start),
             head: start,
             work: 0,

@@ -13,7 +13,9 @@ fn fates(run: &Timeline) -> Vec<MirrorFate> {
 #[test]
 fn a_mirror_changes_nothing_in_the_source() {
     let [alone, mut mirrored] = ["", "mirror link.delay.ms=300;"].map(|mirror| {
-play(&format!("brokers=3;topic t rf=3;{mirror}traffic 2/s;wait 3s;stop 0 crash;wait 20s;traffic off;wait 5s")).outcome() });
+        let script = "traffic 2/s;wait 3s;stop 0 crash;wait 20s;traffic off;wait 5s";
+        play(&format!("brokers=3;topic t rf=3;{mirror}{script}")).outcome()
+    });
     assert_eq!(mirrored.mirror.take().map(|it| it.missing + it.lag), Some(0));
     assert_eq!(alone, mirrored);
 }
@@ -31,6 +33,7 @@ fn each_missing_record_has_its_cause() {
             "stop mirror clean;produce m;wait 1s;restart 0 power-cut;wait 20s",
             MirrorFate::LostInSource,
         ),
+        ("cut mirror target;produce m;wait 1s;failover", MirrorFate::Buffered),
         ("produce m;wait 1s;target restart 0 power-cut;wait 20s", MirrorFate::LostInTarget),
     ] {
         assert_eq!(
@@ -44,16 +47,22 @@ fn each_missing_record_has_its_cause() {
 #[test]
 fn a_link_below_the_write_rate_falls_behind() {
     let [slow, fast] = [1, 10].map(|speed| {
-let run = play(&format!("brokers=3;topic t rf=3;mirror link.speed={speed}/s;traffic 2/s;wait 30s;traffic off;stop source crash;failover"));
-run.outcome().missing_in_target() });
+        let script = "traffic 2/s;wait 30s;traffic off;stop source crash;failover";
+        let run = play(&format!("brokers=3;topic t rf=3;mirror link.speed={speed}/s;{script}"));
+        run.outcome().missing_in_target()
+    });
     assert!((29..=33).contains(&slow) && fast <= 1, "{slow} {fast}");
 }
 
 #[test]
 fn a_rebuild_copies_only_the_local_log() {
-    let [whole, tiered] = ["", "remote.storage.enable=true local.retention.bytes=10GB"].map(|tiers| {
-let run = play(&format!("brokers=3 network.speed=100MB/s;topic t rf=3 {tiers};preload t name=old size=100GB;stop 2 crash;replace-disk 2;start 2;wait 1h;expect isr-size = 3"));
-run.outcome().bytes.unwrap().replicated / 1_000_000_000 });
+    let [whole, tiered] =
+        ["", "remote.storage.enable=true local.retention.bytes=10GB"].map(|tiers| {
+            let setup = format!("brokers=3 network.speed=100MB/s;topic t rf=3 {tiers}");
+            let script = "stop 2 crash;replace-disk 2;start 2;wait 1h;expect isr-size = 3";
+            let run = play(&format!("{setup};preload t name=old size=100GB;{script}"));
+            run.outcome().bytes.unwrap().replicated / 1_000_000_000
+        });
     assert!(whole == 100 && (10..=11).contains(&tiered), "{whole} {tiered}");
 }
 
@@ -76,4 +85,13 @@ fn what_is_not_modelled_is_refused_at_its_line() {
         let error = Scenario::parse(&text(rest)).expect_err(rest)[0].to_string();
         assert!(error.starts_with(&format!("{line}:")) && error.contains(cause), "{rest}: {error}");
     }
+}
+
+#[test]
+fn a_slow_target_gets_each_sized_record_once() {
+    let setup = "brokers=2;set network.delay.ms=396;set request.timeout.ms=3000;topic t rf=1";
+    let script = "traffic 4MB/s;wait 3s;traffic off;wait 120s";
+    let outcome = play(&format!("{setup};mirror;{script}")).outcome();
+    assert!(outcome.acknowledged > 0);
+    assert_eq!(outcome.mirror.map(|it| [it.lag, it.missing, it.duplicated]), Some([0; 3]));
 }

@@ -82,6 +82,7 @@ pub struct SceneSnapshot {
     pub(crate) copies: Vec<crate::copies::CopyRow>,
     /// Whether the producer and the group use this cluster.
     pub(crate) has_clients: bool,
+    pub(crate) mirrored_offsets: BTreeMap<u16, crate::copies::MirroredOffsets>,
     pub(crate) sizes: BTreeMap<u8, crate::sizes::BrokerSizes>,
 }
 

@@ -2,6 +2,8 @@
 
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::{MirrorCounts, MirrorState};
+use highwater_protocol::Offset;
+use highwater_protocol::mirror::OffsetPair;
 
 use crate::model::Cell;
 
@@ -25,4 +27,12 @@ pub(crate) enum Holder {
         mirror: MirrorState,
         counts: MirrorCounts,
     },
+}
+
+/// A group's offsets in a partition that it has yet to read in the target.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct MirroredOffsets {
+    pub(crate) source: Option<Offset>,
+    pub(crate) checkpoint: Option<OffsetPair>,
+    pub(crate) target: Option<Offset>,
 }

@@ -18,6 +18,9 @@ struct Options {
     /// The first seed; the following runs count up from it
     #[arg(long, value_name = "N", default_value_t = 0)]
     seed: u64,
+    /// What is added for the next seed. A family of scenarios recurs at a fixed distance
+    #[arg(long, value_name = "N", default_value_t = 1)]
+    step: u64,
     /// How long to run; 0 plays one seed
     #[arg(long, value_name = "M", default_value_t = 0)]
     minutes: u32,
@@ -57,7 +60,7 @@ fn simulate(options: &Options) -> bool {
         if start.elapsed() >= duration || (failures > 0 && !options.keep_going) {
             break;
         }
-        seed = seed.wrapping_add(1);
+        seed = seed.wrapping_add(options.step);
     }
     let coverage = &simulation.coverage;
     eprintln!(

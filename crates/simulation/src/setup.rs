@@ -116,11 +116,7 @@ impl Setup<'_> {
         if brokers > 1 {
             let racks = ["a,b", "a,b,c"];
             if self.sometimes(3, "broker.rack", &racks[..racks.len().min(brokers as usize - 1)]) {
-                self.sometimes(
-                    3,
-                    "rack.delay.ms",
-                    if self.mirrors_bytes() { &[30] } else { &[30, 200] },
-                );
+                self.sometimes(3, "rack.delay.ms", &[30, 200]);
             }
         }
         self.sometimes(6, "min.insync.replicas", &[brokers.min(2)]);
@@ -130,11 +126,6 @@ impl Setup<'_> {
             self.sometimes(3, "disk.speed", &["20MB/s", "200MB/s"]);
             self.sometimes(2, "log.retention.check.interval.ms", &[3_000]);
         }
-    }
-
-    /// The target then has to replicate a record within a request's timeout; see the limits in docs/mirror.md.
-    fn mirrors_bytes(&self) -> bool {
-        [Family::Mirror, Family::Sizes].iter().all(|it| self.families.contains(it))
     }
 
     fn mirror(&mut self, brokers: u32) {
@@ -188,9 +179,7 @@ impl Setup<'_> {
             }
         }
         // Controllers that are far apart often ask for votes at the same time.
-        let is_far = self.families.contains(&Family::Quorum)
-            && self.random.one_in(2)
-            && !self.mirrors_bytes();
+        let is_far = self.families.contains(&Family::Quorum) && self.random.one_in(2);
         let delay = if is_far { self.random.number(10..=400) } else { self.random.number(1..=40) };
         if is_far || self.random.one_in(4) {
             self.line(format_args!("set network.delay.ms={delay}"));

@@ -7,6 +7,7 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ClusterChange, Load};
+use highwater_scenario::settings::Setting;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
 use highwater_simulation::meaning::{self, Report};
@@ -119,6 +120,39 @@ fn the_faults_of_a_brokers_menu() {
             format!("{fault:?} {acks:?}"),
             meaning::of_run(&play(Scenario::parse(&text).expect(&text), USUAL, *acks)),
         )
+    });
+}
+
+#[test]
+fn a_failover_after_each_wait_beside_one_changed_setting() {
+    let scripts = [
+        "",
+        "stop source crash",
+        "stop source crash\nwait 20s",
+        "stop source crash\nwait 130s",
+        "cut mirror source\nwait 5s\nstop source crash",
+        "cut mirror target\nwait 5s",
+        "stop 0 crash\nwait 20s\nstop source crash",
+    ];
+    let changes = [
+        (Setting::SyncGroupOffsets, 1),
+        (Setting::LinkDelay, 0),
+        (Setting::TargetMinInsyncReplicas, 3),
+        (Setting::ReplicationFactor, 2),
+    ];
+    let cases = scripts.map(|script| ACKS.map(|acks| (script, acks))).concat();
+    assert_true(&cases, 10_000, |&(script, acks)| {
+        let setup = "\ngroup consumers=1\nmirror link.delay.ms=750\nconsume ";
+        let text = Failure::NONE.text().replacen("\nconsume ", setup, 1);
+        let text = format!("{text}\nwait 5500ms\n{script}\nfailover\nwait 20s\n");
+        let before = play(Scenario::parse(&text).expect(&text), USUAL, acks);
+        let mut report = meaning::of_run(&before);
+        for (setting, value) in changes {
+            let settings = before.settings().with(setting, Some(value));
+            let now = Timeline::run(Rc::clone(before.model()), settings).expect("it starts");
+            report.failures.extend(meaning::of_change(&before, &now).failures);
+        }
+        (format!("{script:?} {acks:?}"), report)
     });
 }
 

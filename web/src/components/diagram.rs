@@ -36,7 +36,11 @@ impl Drawn {
     fn of(store: &Store, which: Which) -> Drawn {
         let (run, position) = store.shown(which);
         let record = store.held_side(which).and_then(|side| side.record.as_ref());
-        let (state, recent) = (run.state_at(position), recent_events(run, position));
+        let result = store.result().filter(|_| which == Which::Before && store.is_held());
+        let state = result
+            .and_then(|it| it.state_before(run, store.timeline()))
+            .unwrap_or_else(|| run.state_at(position));
+        let recent = recent_events(run, position);
         let is_detailed = store.options.detailed;
         let scene = if is_detailed {
             let view = View { recent: &recent, course: &store.course, pan: store.pan };

@@ -1,5 +1,7 @@
 //! The same failure under every replication factor and minimum, and the smallest change that helps.
 
+use highwater_engine::mirror::Site;
+use highwater_phrase::mirror;
 use highwater_phrase::playground::{self as words, Text};
 use highwater_phrase::{menus, tradeoffs};
 use highwater_playground::advice::recommend;
@@ -55,7 +57,10 @@ pub(crate) fn SettingsGrid(ui: &Ui) -> Html {
     );
     html! {
         <section class="grid" data-testid="grid" aria-busy={visible.contains(&None).to_string()}>
-            <h2>{ Text::GridTitle.text(lang) }</h2>
+            <h2>
+                { Text::GridTitle.text(lang) }
+                if store.timeline().pair().is_some() { { " · " }{ mirror::title(lang, Site::Source) } }
+            </h2>
             if let Some(example) = &store.grid.example {
                 <p class="hint">{ words::example(lang, &example.title(lang)) }</p>
             }

@@ -1,5 +1,6 @@
 //! The sentence below the picture.
 
+use highwater_engine::Fact;
 use highwater_phrase::playground::{self, Text};
 use highwater_phrase::{Label, capacity};
 use highwater_playground::caption::Kind;
@@ -15,7 +16,11 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     let now = store.now();
     // Traffic soon pushes the lost records out of the picture.
     let is_milestone = store.timeline().is_live() && now.event.is_some();
-    let lost = is_milestone
+    let counts_loss = now
+        .event
+        .and_then(|id| store.timeline().event(id))
+        .is_some_and(|it| matches!(it.fact, Fact::FailedOver { .. }));
+    let lost = (is_milestone && !counts_loss)
         .then(|| store.timeline().score_at(store.position()).for_clients())
         .filter(|it| it.lost > 0)
         .map(|it| it.amounts().lost);

@@ -2,12 +2,14 @@
 
 use std::rc::Rc;
 
+use highwater_engine::mirror::Site;
 use highwater_playground::challenge::Challenge;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Link, Note, OWN_TEXT};
 use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::Setting;
 use highwater_scenario::{Timeline, failures};
 
 use super::failures::on_cluster_of;
@@ -28,6 +30,8 @@ pub(super) struct Opened {
     pub(super) at: usize,
     /// The settings of a second run.
     pub(super) before: Option<Settings>,
+    /// The selected cluster of a pair.
+    pub(super) selected: Option<Site>,
 }
 
 /// The scenario of the library whose text is needed for what a link asks for, if any is.
@@ -64,12 +68,23 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
             link.notes.push(instead(asked, slug));
         }
     }
+    // A selection is no difference between two runs.
+    let selected = link.settings.get(Setting::ShownCluster).map(|it| Site::ALL[it as usize]);
+    link.settings = link.settings.with(Setting::ShownCluster, None);
     if let Some(text) = text
         && let Ok(scenario) = Scenario::parse(&text)
         && let Ok(timeline) = link.play(Rc::new(scenario))
     {
         let notice = (!link.notes.is_empty()).then_some(Notice::BrokenLink(link.notes));
-        return Opened { source, timeline, text, notice, at: link.at, before: link.before };
+        return Opened {
+            source,
+            timeline,
+            text,
+            notice,
+            at: link.at,
+            before: link.before,
+            selected,
+        };
     }
     // A test reads the text of free play, so this ends.
     let mut opened = open(&Link { slug: FREE_PLAY.to_owned(), ..Link::default() }, None);
@@ -171,6 +186,7 @@ impl Store {
         self.forget_search();
         self.guesses.forget();
         self.last_set = None;
+        self.selected = opened.selected;
         self.compare_as_linked(opened.before, shows_change);
         self.plays_finding = false;
         self.menu = None;

@@ -38,7 +38,9 @@ impl Store {
     }
 
     pub(super) fn act_on_pair(&mut self, command: PairCommand) {
-        if command != PairCommand::FailOver {
+        let has_failed_over =
+            self.timeline.clusters_at(self.position).active_site() == Site::Target;
+        if command != PairCommand::FailOver && !has_failed_over {
             return self.act(Action::Do(Command::Pair(command)));
         }
         self.selected = Some(Site::Target);

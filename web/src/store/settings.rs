@@ -174,8 +174,9 @@ impl Store {
         let place = StoryPlace::of(&self.timeline, self.position);
         let was_playing = self.is_playing;
         let before = std::mem::replace(&mut self.overrides, overrides);
-        // A slider keeps its cluster while it is dragged.
-        self.selected = is_slider(setting).then(|| self.timeline.shown());
+        // A slider keeps its cluster while it is dragged. So does the source's switch, where the target would be shown.
+        let is_switch = setting == Setting::UncleanElection && self.outcome.has_failed_over();
+        self.selected = (is_slider(setting) || is_switch).then(|| self.timeline.shown());
         self.timeline = timeline;
         self.guesses.forget();
         // While one slider is dragged, the run before the drag is what the reader compares with.

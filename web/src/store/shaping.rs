@@ -125,6 +125,7 @@ impl Store {
                 notice: None,
                 at: 0,
                 before,
+                selected: self.selected,
             },
             false,
         );

@@ -101,14 +101,23 @@ impl Store {
             Some(id) => scene.of_partition(id.0).without_groups(),
             // Its script cuts them only to hold fetches back.
             None if self.is_finding() => scene.without_broker_cuts(),
+            // Two pictures of a pair leave a phone no room for brokers without a replica.
+            None if self.stage().is_stacked()
+                && self.timeline.pair().is_some()
+                && let [only] = &scene.partitions[..] =>
+            {
+                let id = only.id;
+                scene.of_partition(id)
+            }
             None => scene,
         }
     }
 
-    /// Where a result leaves little room, consumers are drawn only if their settings are compared.
+    /// Where a result leaves little room, consumers are drawn only if their settings are compared, or after a failover.
     fn shows_groups(&self) -> bool {
         let group = |settings: &Settings| settings.filter(|setting, _| setting.is_of_group());
         match self.before_settings() {
+            _ if self.timeline.pair().is_some_and(|it| it.has_failed_over()) => true,
             Some(before) => group(&before) != group(&self.overrides),
             None => !(self.is_fitted() && self.is_narrow() && self.result().is_some()),
         }

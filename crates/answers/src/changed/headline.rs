@@ -120,11 +120,11 @@ fn changed_costs(before: &RunOutcome, now: &RunOutcome, lang: Lang) -> Vec<Strin
         costs.push(words::reads_changed(lang, now, before));
     }
     // Acks that waited through an outage are not typical of a setting.
+    // With `acks=0` the time is zero, because there is no ack.
     if now.without_writes.max(before.without_writes) < NOTICEABLE_MS
         && let (Some(now), Some(before)) = (now.ack_latency_p50, before.ack_latency_p50)
-        // With `acks=0` the time is zero, because there is no ack.
-&& now.min(before) > 0
-&& 4 * now.abs_diff(before) > now.max(before)
+        && now.min(before) > 0
+        && 4 * now.abs_diff(before) > now.max(before)
     {
         let [now, before] = [now, before].map(|ms| ack_latency(lang, ms));
         costs.push(words::latency_changed(lang, now, before));

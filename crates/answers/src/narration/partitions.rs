@@ -44,9 +44,12 @@ impl Step<'_> {
         let after = self.after;
         let is_up = |broker| after.broker(broker).is_some_and(|broker| broker.is_up());
         let Some(leader) = state.leader else {
-            let is_waiting = after.election_is_decided(id) && state.replicas.iter().any(|id| is_up(*id))
-// A replaced or cancelled reassignment can leave an eligible replica unelected.
-&& !state.isr.iter().chain(&state.elr).any(|id| is_up(*id) && matches!(after.standing(*id), BrokerStanding::Active(_)));
+            // A replaced or cancelled reassignment can leave an eligible replica unelected.
+            let is_waiting = after.election_is_decided(id)
+                && state.replicas.iter().any(|id| is_up(*id))
+                && !state.isr.iter().chain(&state.elr).any(|id| {
+                    is_up(*id) && matches!(after.standing(*id), BrokerStanding::Active(_))
+                });
             let clause = if is_waiting { Clause::NoEligibleLeader } else { Clause::NoLeader };
             return self.add_in(id, Rank::Cause, AT_END, clause);
         };

@@ -1,5 +1,7 @@
 //! The history of a batch or record as values, before it is worded.
 
+use std::ops::Range;
+
 use highwater_engine::event::{HighWatermarkCause, RemovedBy};
 use highwater_engine::ledger::{Append, ProduceOutcome};
 use highwater_engine::transactions::TransactionPart;
@@ -8,8 +10,8 @@ use highwater_engine::{Event, EventId, Fact};
 use highwater_phrase::difference::FateWord;
 use highwater_phrase::fate::{CopyState, Term};
 use highwater_phrase::tell;
-use highwater_protocol::BrokerId;
 use highwater_protocol::produce::Acks;
+use highwater_protocol::{BrokerId, Offset, RecordId};
 
 use super::replicas::{self, ReplicaHistory, When};
 use super::subject::RecordSubject;
@@ -153,7 +155,10 @@ fn read(subject: &RecordSubject<'_>, event: &Event) -> Option<Entry> {
             let consumer = state.members().iter().find(|it| it.id.consumer == member)?;
             // A consumer that exits at once keeps nothing of what it has polled.
             let is_polled = match consumer.is_up {
-                true => consumer.work.iter().any(|it| subject.contains(it.record)),
+                true => {
+                    consumer.work.iter().any(|it| subject.contains(it.record))
+                        || is_processed_at_once(subject, event, from..to)
+                }
                 false => {
                     subject.was_in(event.id, state.registration(partition)?.leader?, from.0..to.0)
                 }
@@ -163,6 +168,30 @@ fn read(subject: &RecordSubject<'_>, event: &Event) -> Option<Entry> {
         _ => return None,
     };
     Some((statement, Some(subject.when(event.id))))
+}
+
+/// Whether the step of a poll also finishes the work on the records, which leaves nothing of them in the consumer.
+fn is_processed_at_once(subject: &RecordSubject<'_>, poll: &Event, polled: Range<Offset>) -> bool {
+    let batch = subject.ledger();
+    let mut events = subject.moment.timeline.events_at(subject.when(poll.id).position).iter();
+    events.any(|event| {
+        let (Fact::WorkDone { partition, offset, .. }
+        | Fact::DuplicateSkipped { partition, offset, .. }) = event.fact
+        else {
+            return false;
+        };
+        let is_done = |record| {
+            let [before, after] = [subject.past.before(poll.id), subject.past.after(poll.id)]
+                .map(|it| it.groups().map(|it| it.times_done(record)).sum::<u32>());
+            before < after || after > 0 && matches!(event.fact, Fact::DuplicateSkipped { .. })
+        };
+        let indexes = batch.appends.iter().filter_map(|it| offset.0.checked_sub(it.first.0));
+        partition == batch.partition
+            && polled.contains(&offset)
+            && indexes
+                .map(|it| RecordId(batch.first.0 + it))
+                .any(|it| subject.contains(it) && is_done(it))
+    })
 }
 
 fn removals(replicas: &[ReplicaHistory]) -> Vec<Entry> {

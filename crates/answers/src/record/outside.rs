@@ -3,6 +3,7 @@
 use highwater_engine::ledger::BatchId;
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::{MirroredRecord, Pair};
+use highwater_phrase::picture::Term;
 use highwater_phrase::{Lang, mirror, record_label, tiers};
 use highwater_protocol::RecordId;
 
@@ -54,6 +55,17 @@ pub(super) fn across_mirror(subject: &RecordSubject<'_>, pair: Pair<'_>) -> Bloc
         ),
         records.iter().map(sentence).collect(),
     )
+}
+
+/// The records that were written after the failover, and that the group has skipped.
+pub(super) fn skipped_in_target(subject: &RecordSubject<'_>, pair: Pair<'_>) -> Option<Block> {
+    let lang = subject.lang();
+    let skipped = pair.unprocessed().into_iter().filter(|(it, is_passed)| {
+        *is_passed && subject.contains(*it) && pair.origin(*it).is_none()
+    });
+    let sentences = Vec::from_iter(skipped.map(|(it, _)| (it, mirror::group_skipped(lang))));
+    (subject.moment.timeline.shown() == Site::Target && !sentences.is_empty())
+        .then(|| list(subject, Term::ConsumerGroup.text(lang), sentences))
 }
 
 fn describe(

@@ -124,6 +124,14 @@ fn arrival(subject: &RecordSubject<'_>, broker: BrokerId) -> Option<When> {
             (partition, id) == (subject.partition(), broker)
                 && subject.was_in(event.id, broker, from.0..to.0)
         }
+        // From then on its log refers to the remote segment.
+        Fact::RemoteSegmentsSkipped { partition, broker: id, to, .. }
+            if (partition, id) == (subject.partition(), broker) =>
+        {
+            let position = subject.when(event.id).position;
+            subject.was_in(event.id, broker, 0..to.0)
+                && subject.held_at(position - 1, broker).is_empty()
+        }
         _ => false,
     });
     let at_start = || {

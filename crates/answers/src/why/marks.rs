@@ -160,6 +160,7 @@ impl CopyPlace<'_> {
         let last = self.last(|fact| match fact {
             Fact::Appended { partition, broker, .. } => (*partition, *broker) == (id, home),
             Fact::Replicated { partition, broker, from, to }
+            | Fact::RemoteSegmentsSkipped { partition, broker, from, to }
             | Fact::Removed { partition, broker, from, to, .. } => {
                 (*partition, *broker) == (id, home) && from != to
             }

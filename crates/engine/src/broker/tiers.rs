@@ -124,7 +124,15 @@ impl Broker {
                 }
                 (to, expired == log.end() && segments.last().is_some_and(|it| it.base == to))
             };
-            if log.local_start() < to && self.leads(partition) {
+            // A former leader can have deleted their remote segments already.
+            let is_remote = turn
+                .hosts
+                .remote
+                .0
+                .logs
+                .get(&partition)
+                .is_some_and(|it| it.segments().any(|it| it.base < to));
+            if log.local_start() < to && self.leads(partition) && is_remote {
                 turn.fact(Fact::LocalSegmentsDeleted { partition, broker, to });
             }
             let Some(replica) = self.replica_mut(partition) else { continue };
@@ -140,7 +148,7 @@ impl Broker {
         if let Some(remote) = turn.hosts.remote.0.logs.get(&partition)
             && let Some(replica) = self.replica_mut(partition)
         {
-            replica.log.drop_before(remote.log_start(&replica.log));
+            remote.update_log_start(&mut replica.log);
         }
     }
 

@@ -14,6 +14,7 @@ use highwater_protocol::{BrokerId, ErrorCode, PartitionId, client};
 use super::state::{Broker, DelayedProduce, ParkedFetch};
 use crate::command::Node;
 use crate::consumer::{Asks, ConsumerAnswer, ConsumerRequest, LogEdge};
+use crate::effects::BrokerTimer;
 use crate::event::Fact;
 use crate::ids::BatchId;
 use crate::image::KnownLeader;
@@ -35,6 +36,19 @@ impl Broker {
     /// Gives up on writes that have waited too long.
     pub(super) fn expire_produce(&mut self, turn: &mut Turn<'_>) {
         let (now, before) = (turn.now, self.delayed_produce.len());
+        // An external batch with a size stands for many requests, each with its own timeout.
+        let expires = now + turn.config.timings.request_timeout;
+        let mut is_extended = false;
+        for write in self.delayed_produce.iter_mut().filter(|it| it.expires <= now) {
+            if turn.ledger.is_external(write.batch)
+                && turn.ledger.batch_size(turn.ledger.batch(write.batch)) > 0
+            {
+                (write.expires, is_extended) = (expires, true);
+            }
+        }
+        if is_extended {
+            self.remind(expires, BrokerTimer::ProduceExpiry, turn);
+        }
         self.answer_delayed(turn, |_, write| {
             (write.expires <= now).then_some(Err(ErrorCode::RequestTimedOut))
         });

@@ -31,6 +31,26 @@ impl Command {
         }
     }
 
+    /// A failover moves one group, and no state that the producing application keeps. Only MirrorMaker creates the target's partitions.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn works_with_mirror(&self) -> bool {
+        match self {
+            Command::Application(
+                ApplicationCommand::AddGroup(..)
+                | ApplicationCommand::TakeSnapshot(_)
+                | ApplicationCommand::LoadSnapshot(_)
+                | ApplicationCommand::CloseGate(_)
+                | ApplicationCommand::OpenGate(_)
+                | ApplicationCommand::Publish(..),
+            ) => false,
+            Command::OnTarget(command) => {
+                !matches!(**command, Command::CreateTopic { .. } | Command::Grow(..))
+            }
+            _ => true,
+        }
+    }
+
     /// The same for a cluster of a pair, if it can be given to either.
     #[doc(hidden)]
     #[must_use]
@@ -57,20 +77,7 @@ impl Pair<'_> {
 
     pub(super) fn check(self, command: &Command) -> Result<(), Refusal> {
         let is_change = match *command {
-            Command::Application(
-                ApplicationCommand::AddGroup(..)
-                | ApplicationCommand::TakeSnapshot(_)
-                | ApplicationCommand::LoadSnapshot(_)
-                | ApplicationCommand::CloseGate(_)
-                | ApplicationCommand::OpenGate(_)
-                | ApplicationCommand::Publish(..),
-            ) => return Err(Refusal::NotWithMirror),
-            // The target's topics are MirrorMaker's to create.
-            Command::OnTarget(ref command)
-                if matches!(**command, Command::CreateTopic { .. } | Command::Grow(..)) =>
-            {
-                return Err(Refusal::NotWithMirror);
-            }
+            _ if !command.works_with_mirror() => return Err(Refusal::NotWithMirror),
             Command::Pair(PairCommand::FailOver) if self.has_failed_over() => {
                 return Err(Refusal::FailedOver);
             }
@@ -127,7 +134,7 @@ impl PairTurn<'_> {
             (_, Command::Pair(command)) => self.carry_out(*command),
             (site, command) => self.submit_to(site, command)?,
         }
-        self.run_mirror();
+        self.run_mirror(false);
         Ok(())
     }
 

@@ -18,6 +18,8 @@ pub enum MirrorFate {
     Pending,
     /// It is only in the source, which is down or which the clients have left, and MirrorMaker can't copy it now.
     Stranded,
+    /// Likewise, but MirrorMaker has read it and can't write it to the target now.
+    Buffered,
     /// The source lost it before MirrorMaker read it.
     LostInSource,
     /// Retention or an administrator deleted it before that.
@@ -134,6 +136,12 @@ impl Pair<'_> {
                 || self.end_of(batch) != Some(TransactionEnd::Commit) =>
             {
                 MirrorFate::NotRequired
+            }
+            Traces { is_buffered: true, .. }
+                if (self.is_down(Site::Source) || self.has_failed_over())
+                    && self.target_leader(batch.partition).is_none() =>
+            {
+                MirrorFate::Buffered
             }
             Traces { is_buffered: true, .. } => MirrorFate::Pending,
             Traces { is_ahead: true, .. }

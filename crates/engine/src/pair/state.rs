@@ -170,7 +170,7 @@ impl MirrorMaker {
     }
 
     /// Finds the next time at which it can do something that no step of a cluster leads to.
-    pub(super) fn schedule(&mut self, now: Millis) {
+    pub(super) fn schedule(&mut self, now: Millis, needs_step: bool) {
         let own = match self.process {
             Process::Running => self.due.into_iter().min(),
             Process::Stopping(until) => Some(until),
@@ -179,7 +179,12 @@ impl MirrorMaker {
         let times = self.tasks.iter().flat_map(|Task { memory, .. }| {
             [memory.response.as_ref().map_or(memory.fetch_at, |it| it.due), memory.write_at]
         });
-        self.next_at = times.chain(own).chain([self.link_free_at]).filter(|at| now < *at).min();
+        self.next_at = times
+            .chain([self.link_free_at])
+            .filter(|at| now < *at)
+            .chain(own)
+            .chain(needs_step.then_some(now))
+            .min();
     }
 }
 
@@ -278,6 +283,7 @@ impl<'a> Pair<'a> {
 
     pub(super) fn is_idle(self) -> bool {
         !matches!(self.maker.process, Process::Stopping(_))
+            && self.maker.next_at != Some(self.source.now)
             && self.maker.tasks.iter().all(|Task { memory, .. }| {
                 memory.response.is_none() && memory.fetch_at.max(memory.write_at) <= self.source.now
             })

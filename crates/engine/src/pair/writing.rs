@@ -2,12 +2,13 @@
 
 use std::rc::Rc;
 
+use highwater_protocol::lag::Millis;
 use highwater_protocol::log::Entry;
 use highwater_protocol::mirror::OffsetPair;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 
-use super::state::{Pair, PairTurn, Process, Write};
+use super::state::{Connection, Memory, Pair, PairTurn, Process, Write};
 use crate::event::{EventId, Fact};
 use crate::ids::BatchId;
 use crate::ledger::{Append, RECORDS_MAX};
@@ -19,6 +20,16 @@ impl Pair<'_> {
         let leader = self.target.broker(self.target.serving_leader(partition)?.broker)?;
         (self.reaches(Site::Target) && self.target.admits(leader, partition, Acks::All))
             .then_some(leader.id)
+    }
+
+    /// Until when the leader lets the request in flight wait for its followers.
+    fn expiry(self, memory: &Memory) -> Option<Millis> {
+        let (leader, write) = (self.target.broker(memory.request?.0)?, memory.writes.front()?);
+        leader
+            .delayed_produce
+            .iter()
+            .find(|it| (it.batch, it.attempt) == (write.batch, write.attempt))
+            .map(|it| it.expires)
     }
 }
 
@@ -94,22 +105,33 @@ impl PairTurn<'_> {
         batch
     }
 
-    /// Sends all batches that are not acknowledged, unless a request is in flight. A record with a size fills a request.
-    pub(super) fn write(&mut self, index: usize) {
+    /// Where a request can be sent now, if there are batches and none is in flight.
+    pub(super) fn next_request(&mut self, index: usize) -> Option<Connection> {
         let (pair, now) = (self.view(), self.target.now);
         let task = &pair.maker.tasks[index];
         let is_broken =
             task.memory.request.is_some_and(|it| pair.connection(Site::Target, it.0) != Some(it));
         if task.memory.writes.is_empty() || now < task.memory.write_at && !is_broken {
-            return;
+            return None;
         }
-        let request =
+        let leader =
             pair.target_leader(task.partition).and_then(|it| pair.connection(Site::Target, it));
+        let expiry = pair.expiry(&task.memory).filter(|_| leader == task.memory.request);
         let memory = &mut self.maker.tasks[index].memory;
-        (memory.request, memory.write_at) = (request, now);
-        let Some((leader, _)) = request else { return };
+        if let Some(expiry) = expiry {
+            memory.write_at = expiry;
+            return None;
+        }
+        (memory.request, memory.write_at) = (None, now);
+        leader
+    }
+
+    /// Sends all batches that are not acknowledged. A record with a size fills a request.
+    pub(super) fn write(&mut self, index: usize, connection @ (leader, _): Connection) {
+        let memory = &mut self.maker.tasks[index].memory;
+        memory.request = Some(connection);
         memory.attempt += 1;
-        memory.write_at += self.target.config.timings.request_timeout;
+        memory.write_at = self.target.now + self.target.config.timings.request_timeout;
         for write in &mut memory.writes {
             write.attempt = memory.attempt;
             self.target.write_external(
@@ -124,9 +146,10 @@ impl PairTurn<'_> {
         }
     }
 
-    pub(super) fn take_responses(&mut self) {
+    /// Returns whether there were any.
+    pub(super) fn take_responses(&mut self) -> bool {
         if self.target.ledger.external.0.responses.is_empty() {
-            return;
+            return false;
         }
         for (batch, attempt, append) in std::mem::take(&mut self.target.ledger.external.0.responses)
         {
@@ -138,6 +161,7 @@ impl PairTurn<'_> {
                 self.take_response(batch, attempt, append);
             }
         }
+        true
     }
 
     fn take_response(&mut self, batch: BatchId, attempt: u32, append: Option<Append>) {

@@ -211,6 +211,9 @@ impl Effect {
         };
         match self {
             Effect::Loss if b.lost == 0 => now.records_with_cause(lang),
+            Effect::Loss if a.lost == 0 && own.is_harmed() => {
+                words::was(lang, loss(own, lang), loss(other, lang))
+            }
             Effect::Loss => words::was(lang, now.records(lang), loss(other, lang)),
             Effect::MissingInTarget => {
                 counted(|it| it.outcome.missing_in_target(), mirror::missing)
@@ -233,6 +236,12 @@ impl Effect {
             Effect::Divergence if a.diverged => words::diverged(lang),
             Effect::Divergence => words::agree(lang),
             Effect::Aborted => counted(|it| it.outcome.aborted_by_timeout, words::aborted),
+            Effect::Unprocessed
+                if a.has_failed_over()
+                    && [own, other].iter().all(|it| it.unprocessed() == it.outcome.skipped) =>
+            {
+                counted(Cell::unprocessed, mirror::skipped)
+            }
             Effect::Unprocessed => counted(Cell::unprocessed, menus::harm_skipped),
             Effect::LostCommits => counted(|it| it.outcome.lost_commits, words::lost_commits),
             Effect::WriteOutage if now.never_writes() => words::never_work(lang),

@@ -1,24 +1,58 @@
 //! The result of a failover.
 
-use highwater_engine::{Event, Fact};
+use highwater_engine::mirror::Site;
+use highwater_engine::{Category, Event, Fact};
 use highwater_phrase::{Lang, mirror as words, record_label};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
 use super::{Line, MarkedRecord, Side};
 use crate::label::Severity;
 
 /// By then a group has joined, and has found where to start.
-const RESUMED_MS: Millis = 4_500;
+pub(crate) const RESUMED_MS: Millis = 4_500;
 
 pub(crate) fn event(run: &Timeline) -> Option<&Event> {
     run.pair()?;
     run.events().find(|it| matches!(it.fact, Fact::FailedOver { .. }))
 }
 
-/// The moment that shows it.
-pub(crate) fn time(run: &Timeline) -> Option<Millis> {
-    event(run).map(|it| it.at + RESUMED_MS)
+/// The moment that shows it, and what was done or copied later.
+pub(super) fn time(run: &Timeline) -> Option<Millis> {
+    let failover = event(run)?.at;
+    let is_change = |fact: &Fact| {
+        matches!(fact, Fact::MirrorFetched { .. } | Fact::Broken(_))
+            || matches!(fact.category(), Category::Fault | Category::Operation)
+    };
+    let later = Site::ALL
+        .map(|site| run.showing(site).events().rfind(|it| is_change(&it.fact)).map(|it| it.at));
+    Some(later.into_iter().flatten().fold(failover, Ord::max) + RESUMED_MS)
+}
+
+/// Whether the target lacks a record that was sent with `acks=0`.
+pub(super) fn misses_without_ack(run: &Timeline) -> bool {
+    run.pair().filter(|it| it.has_failed_over()).is_some_and(|pair| {
+        let ledger = pair.source.ledger();
+        pair.records()
+            .iter()
+            .filter(|it| it.fate.is_missing())
+            .filter_map(|it| ledger.batch_of(it.record))
+            .any(|(id, _)| ledger.batch(id).acks == Acks::None)
+    })
+}
+
+/// For how long the source had been down; `None` if the clients left one that was running.
+pub(super) fn wait(run: &Timeline) -> Option<Millis> {
+    let source = run.showing(Site::Source);
+    let failover = event(&source)?;
+    run.clusters_at(source.position_of(failover.id)?)
+        .pair()
+        .filter(|it| it.is_down(Site::Source))?;
+    let last_stop = source
+        .events()
+        .rfind(|it| it.id < failover.id && matches!(it.fact, Fact::Stopped { .. }))?;
+    Some(failover.at - last_stop.at)
 }
 
 pub(super) fn lacked_offsets(run: &Timeline) -> bool {

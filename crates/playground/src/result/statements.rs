@@ -39,6 +39,8 @@ pub enum WritesResult {
     /// They stopped for so long, and with `acks=0` their results are unknown.
     Paused(Millis),
     Failed(Millis, u32),
+    /// The source was down for so long before the failover, and so many failed.
+    UntilFailover(Millis, u32),
     /// They pile up, because the followers can't keep up.
     Overloaded,
     NeverResumed,
@@ -57,7 +59,7 @@ impl Side {
             (_, count)
                 if cell.outcome.has_failed_over()
                     && count == cell.outcome.missing_in_target()
-                    && self.acks != Acks::None =>
+                    && !self.loses_without_ack =>
             {
                 RecordsResult::MissingInTarget(count)
             }
@@ -78,6 +80,8 @@ impl Side {
             WritesResult::Overloaded
         } else if cell.ends_stopped || self.ends_at_silent_broker {
             WritesResult::NeverResumed
+        } else if let Some(wait) = self.failover_wait.filter(|it| it.abs_diff(time) < OUTAGE_MS) {
+            WritesResult::UntilFailover(wait, cell.failed())
         } else if cell.failed() > 0 {
             WritesResult::Failed(time, cell.failed())
         } else if time < OUTAGE_MS {

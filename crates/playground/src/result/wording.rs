@@ -13,6 +13,7 @@ use highwater_scenario::{Completion, Timeline};
 
 use super::effects::{Effect, failed_writes};
 use super::{OneCopy, RecordsResult, RunResult, Service, Side, WritesResult};
+use crate::advice::OUTAGE_MS;
 use crate::costs;
 use crate::label::{CellLabel, Severity, loss, short_duration};
 
@@ -219,6 +220,9 @@ impl Side {
             (None, true) => Some(words::lucky(lang)),
             (None, false) if self.elects_sooner_than(before) => Some(words::unclean_risk(lang)),
             (None, false) if self.is_tiered && !before.is_tiered => Some(tiers::risk(lang)),
+            (None, false) if Effect::TargetStorage.compare(self, before).is_lt() => {
+                Some(mirror::fewer_replicas(lang))
+            }
             (one_copy, false) => one_copy,
         }
     }
@@ -291,10 +295,20 @@ impl Side {
             WritesResult::Waited(ms) => words::waited(lang, time(ms)),
             WritesResult::WaitedForRestart(ms) => words::waited_for_restart(lang, time(ms)),
             WritesResult::Paused(ms) => words::paused(lang, time(ms)),
+            WritesResult::Failed(0, _) => failed_writes(lang, self.cell.failed_amount()),
             WritesResult::Failed(ms, _) if let Amount::Bytes(bytes) = self.cell.failed_amount() => {
                 capacity::stopped_and_failed(lang, time(ms), capacity::size(bytes))
             }
             WritesResult::Failed(ms, count) => words::failed(lang, time(ms), count),
+            WritesResult::UntilFailover(ms, count) => {
+                let stop = if ms < OUTAGE_MS {
+                    mirror::until_failover(lang)
+                } else {
+                    mirror::until_failover_after(lang, time(ms))
+                };
+                let failed = (count > 0).then(|| failed_writes(lang, self.cell.failed_amount()));
+                Vec::from_iter([stop].into_iter().chain(failed)).join(lang.pick(", ", "; "))
+            }
             WritesResult::Overloaded => capacity::pile_up(lang),
             WritesResult::NeverResumed => words::never_resumed(lang),
             WritesResult::NeverWork => words::never_work(lang),

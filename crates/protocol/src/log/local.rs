@@ -73,7 +73,7 @@ impl ReplicaLog {
     }
 
     /// Starts the log later, because the remote segments before that are gone.
-    pub fn drop_before(&mut self, start: Offset) {
+    pub(crate) fn drop_before(&mut self, start: Offset) {
         let retained = self.retention_start();
         if self.raise_start(start).is_ok() {
             self.local.dropped = self.start.0 - retained.0;

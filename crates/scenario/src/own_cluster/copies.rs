@@ -1,10 +1,9 @@
 //! A mirror and tiered storage for a user's cluster. Their intervals are short enough to watch.
 
-use highwater_engine::group::CommitTime;
 use std::rc::Rc;
 
 use highwater_engine::consumer::LogEdge;
-use highwater_engine::group::GroupConfig;
+use highwater_engine::group::CommitTime;
 use highwater_engine::mirror::MirrorConfig;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::mirror::MirrorSettings;
@@ -37,11 +36,11 @@ impl Scenario {
             })
         });
         if is_on {
-            self.group.get_or_insert(GroupConfig {
-                reset: LogEdge::Latest,
-                commit: CommitTime::After,
-                ..default_group()
-            });
+            let usual = default_group();
+            let group = self.group.get_or_insert(usual);
+            if (group.reset, group.commit) == (usual.reset, usual.commit) {
+                (group.reset, group.commit) = (LogEdge::Latest, CommitTime::After);
+            }
         }
     }
 

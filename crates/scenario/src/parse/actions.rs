@@ -25,7 +25,6 @@ pub(crate) use super::script_heads::{SCRIPT_HEADS, ScriptHead};
 use super::{additions, hosts, templates};
 use crate::budget::WAIT_MAX;
 use crate::condition::{Claim, Condition};
-use crate::error::ScenarioError;
 use crate::error::{Alternative, Problem};
 use crate::generations::Generations;
 use crate::roles::TemplateKind;
@@ -74,18 +73,7 @@ pub(crate) fn read(
     let mut options: &[Alternative] = &[];
     let action = match head {
         ScriptHead::Target => return mirror::on_target(cursor, names),
-        ScriptHead::Application(head)
-            if names.deployment.mirror.0.is_some() && !mirror::supports(head) =>
-        {
-            return Err(ScenarioError::new(
-                cursor.line,
-                1,
-                Problem::ConflictsWith { other: "mirror" },
-            )
-            .found(
-                SCRIPT_HEADS.iter().find(|it| it.1 == ScriptHead::Application(head)).map(|it| it.0),
-            ));
-        }
+
         ScriptHead::Produce => {
             options = PRODUCE_OPTIONS;
             Action::Command(produce(cursor, names)?)
@@ -133,6 +121,7 @@ pub(crate) fn read(
         ScriptHead::Producer => Action::Command(producer::setting(cursor)?),
         _ => Action::Command(fault(head, cursor, names)?),
     };
+    mirror::check_supported(&action, head, cursor, names)?;
     Ok((templates::with_roles(cursor, action)?, restriction_and_end(cursor, options)?))
 }
 

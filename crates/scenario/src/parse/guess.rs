@@ -25,6 +25,9 @@ pub(super) fn statement(mut cursor: Cursor<'_>) -> Option<String> {
     if verb == "consumer" {
         return Some("consume from earliest".to_owned());
     }
+    if verb == "fail" && cursor.takes_word("over") {
+        return Some("failover".to_owned());
+    }
     let (_, head, mode) = VERBS.iter().find(|(verbs, ..)| verbs.contains(&&*verb))?;
     while ["-9", "the", "broker"].iter().any(|filler| cursor.takes_word(filler)) {}
     let start = cursor.position();

@@ -8,7 +8,6 @@ use highwater_engine::mirror::{Bandwidth, MirrorConfig, Site};
 use highwater_protocol::Offset;
 
 use super::actions::{self, Restriction, SCRIPT_HEADS, STOPS, ScriptHead};
-use super::application::ApplicationHead;
 use super::conditions::{number, optional_partition};
 use super::cursor::{Cursor, Parsed, words};
 use super::hosts::per_minute;
@@ -64,15 +63,19 @@ pub(super) fn admit_target_brokers(names: &mut Names) {
     }
 }
 
-/// A failover moves one group, and no state that the producing application keeps.
-pub(super) fn supports(head: ApplicationHead) -> bool {
-    !matches!(
-        head,
-        ApplicationHead::AddGroup
-            | ApplicationHead::Snapshot
-            | ApplicationHead::Gate
-            | ApplicationHead::Publish
-    )
+pub(super) fn check_supported(
+    action: &Action,
+    head: ScriptHead,
+    cursor: &Cursor<'_>,
+    names: &Names,
+) -> Parsed<()> {
+    if names.deployment.mirror.0.is_none()
+        || action.command().is_none_or(Command::works_with_mirror)
+    {
+        return Ok(());
+    }
+    let word = SCRIPT_HEADS.iter().find(|it| it.1 == head).map(|it| it.0);
+    Err(ScenarioError::new(cursor.line, 1, Problem::ConflictsWith { other: "mirror" }).found(word))
 }
 
 impl Names {
@@ -96,9 +99,7 @@ pub(super) fn on_target(
     names: &mut Names,
 ) -> Parsed<(Action, Restriction)> {
     names.require_mirror(cursor)?;
-    if cursor.peek_word().is_some_and(|it| ["create-topic", "grow"].contains(&it.text)) {
-        return Err(cursor.fail(Problem::ConflictsWith { other: "target" }));
-    }
+    let conflict = cursor.fail(Problem::ConflictsWith { other: "target" });
     let wrong = cursor.fail(Problem::NotOnTarget);
     let head = cursor.choice(SCRIPT_HEADS)?;
     let is_allowed = head.can_be_refused()
@@ -116,6 +117,9 @@ pub(super) fn on_target(
     let (mut action, restriction) = actions::read(head, cursor.clone(), names)?;
     if action.command().is_some_and(|it| it.is_for_clients() || matches!(it, Command::Pair(_))) {
         return Err(wrong);
+    }
+    if action.command().is_some_and(|it| !it.clone().on(Site::Target).works_with_mirror()) {
+        return Err(conflict);
     }
     if let Action::Template(template) = &mut action {
         template.source = template.source.trim_start_matches("target ").into();

@@ -1,6 +1,5 @@
 //! The target of a mirrored pair. It is deployed like the source, with the topics that MirrorMaker creates.
 
-use highwater_protocol::control::UncleanElection;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -8,6 +7,8 @@ use highwater_engine::group::GroupConfig;
 use highwater_engine::mirror::{MirrorConfig, Site};
 use highwater_engine::pair::Clusters;
 use highwater_engine::start::ConfigError;
+use highwater_protocol::control::UncleanElection;
+use highwater_protocol::mirror::remote_config;
 
 use super::{Setting, Settings, with_count};
 use crate::model::Scenario;
@@ -42,7 +43,12 @@ impl Settings {
         });
         for topic in &mut target.topics {
             topic.assignments.fill(None);
-            (topic.min_insync_replicas, topic.unclean) = (mirror.min_insync_replicas, unclean);
+            topic.min_insync_replicas = remote_config(
+                "min.insync.replicas",
+                topic.min_insync_replicas,
+                mirror.min_insync_replicas,
+            );
+            topic.unclean = remote_config("unclean.leader.election.enable", topic.unclean, unclean);
             if *topic.name != *OFFSETS_TOPIC {
                 (topic.name, topic.replication_factor) = (
                     mirror.settings.remote_topic(&topic.name).into(),

@@ -66,6 +66,7 @@ impl SceneSnapshot {
             other_partitions: Vec::new(),
             copies: Vec::from_iter(super::copies::remote_storage(cluster, &scene)),
             has_clients: true,
+            mirrored_offsets: Default::default(),
             sizes: crate::sizes::of(cluster),
             replaced_disks: cluster.replaced_disks(),
             all_brokers: cluster.brokers().iter().map(|it| it.id).collect(),

@@ -1,6 +1,7 @@
 //! Reads remote storage and the other cluster of a pair.
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::{Clusters, MirroredRecord, Pair};
@@ -10,7 +11,7 @@ use highwater_protocol::{Offset, RecordId};
 use super::lane::is_lost;
 use super::{TAIL, record_name, tail};
 use crate::application::SceneSnapshot;
-use crate::copies::{CopyRow, Holder};
+use crate::copies::{CopyRow, Holder, MirroredOffsets};
 use crate::model::{Cell, Fate, Scene, Span};
 
 fn cell(cluster: &Cluster, Offset(offset): Offset, record: RecordId, fate: Fate) -> Cell {
@@ -89,7 +90,35 @@ impl SceneSnapshot {
             ids().map(|id| (id.0, cluster_cells(pair, site, id, &missing, &self.scene))).collect();
         self.copies.push(CopyRow { holder, is_down: pair.is_down(site), lanes });
         self.has_clients = clusters.active_site() == shown;
-        if self.has_clients { self } else { self.without_groups() }
+        match shown {
+            Site::Target => self.with_mirrored_offsets(pair),
+            Site::Source if self.has_clients => self,
+            Site::Source => self.without_groups(),
+        }
+    }
+
+    /// They take the place of a position until the group has one.
+    fn with_mirrored_offsets(mut self, pair: Pair<'_>) -> SceneSnapshot {
+        let Some(view) = self.scene.group.as_mut().map(Rc::make_mut) else { return self };
+        for id in pair.target.groups().take(1).flat_map(|it| it.partitions()) {
+            let target = pair.target.committed(id);
+            if !self.has_clients
+                || target.is_none()
+                    && pair.target.reader_of(id).is_none()
+                    && !pair.is_down(Site::Target)
+            {
+                view.lanes.retain(|it| it.partition != id.0);
+                self.mirrored_offsets.insert(
+                    id.0,
+                    MirroredOffsets {
+                        source: pair.source.committed(id),
+                        checkpoint: pair.checkpoint(id),
+                        target,
+                    },
+                );
+            }
+        }
+        self
     }
 }
 

@@ -24,18 +24,16 @@ fn lane(
     let log = &cluster.acting_leader(id)?.log;
     let committed = progress.committed.unwrap_or_default();
     let has_skipped = group.has_skipped(id);
+    let passed = group.undone(id).take_while(|(at, _)| *at < progress.position);
+    let skipped =
+        Vec::from_iter(passed.filter(|(at, record)| has_skipped(*at, *record)).map(|(at, _)| at.0));
     let work = |offset: u32| {
         let record = log.entry(Offset(offset))?.record;
         let state = match group.times_done(record) {
             0 if group.has_applied(record) => WorkView::Done(1),
             0 if group.is_processing(id, Offset(offset)) => WorkView::InHand,
             0 if offset < committed.0 => WorkView::Never,
-            // A group that has failed over can start after copies that it has not read, without a commit.
-            0 if cluster.ledger().is_external(cluster.ledger().batch_of(record)?.0)
-                && has_skipped(Offset(offset), record) =>
-            {
-                WorkView::Never
-            }
+            0 if skipped.binary_search(&offset).is_ok() => WorkView::Never,
             0 => return None,
             times => WorkView::Done(times),
         };

@@ -30,6 +30,22 @@ impl<'a> Diagram<'a> {
         self
     }
 
+    /// Wordings of the group's offsets in both clusters, the longest first.
+    pub(super) fn mirrored_offsets(&self, partition: u16) -> Option<Vec<String>> {
+        let (it, lang) = (self.applications?.mirrored_offsets.get(&partition)?, self.locale.lang);
+        let long = match (it.target, it.checkpoint) {
+            (Some(target), _) => {
+                it.source.map(|source| mirror::offset_synced(lang, source.0, target.0))
+            }
+            (None, Some(it)) => Some(mirror::offset_translated(lang, it.source.0, it.target.0)),
+            (None, None) => it.source.map(|it| mirror::offset_in_source(lang, it.0)),
+        };
+        let short = it
+            .target
+            .map_or_else(|| mirror::offset_none(lang), |it| mirror::offset_committed(lang, it.0));
+        Some(long.into_iter().chain([short]).collect())
+    }
+
     pub(super) fn is_remote(&self, partition: u16, offset: u32) -> bool {
         self.copies()
             .iter()

@@ -20,6 +20,13 @@ pub(super) fn describe(diagram: &Diagram<'_>) -> Vec<String> {
         parts.extend(name.map(|name| format!("{} {name}", Term::Group.text(diagram.locale.lang))));
         let lines = describe::group_lanes(diagram.scene, &group.lanes, diagram.locale.lang);
         parts.extend(lines.iter().map(|line| format!("{consumer} {line}")));
+        parts.extend(
+            diagram
+                .scene
+                .partitions
+                .iter()
+                .filter_map(|it| diagram.mirrored_offsets(it.id)?.into_iter().next()),
+        );
         let work = group.lanes.iter().flat_map(|lane| &lane.work);
         parts.extend(work.map(|cell| format!("{} {}", cell.offset, describe::work(cell.state))));
     }
@@ -59,6 +66,9 @@ fn card(canvas: &Canvas<'_>, name: Option<&str>, group: &GroupView, card: Box4) 
         let area = Box4 { h: card.h - column.area.y, ..column.area }.down(card.y);
         if let Some(lane) = group.lanes.iter().find(|lane| lane.partition == partition.id) {
             shapes.extend(progress(diagram, lane, column, area, inline));
+        } else if let Some(wordings) = diagram.mirrored_offsets(partition.id) {
+            let line = Line::first(&wordings, Style::Note, area.right() - column.log.x);
+            shapes.extend(line.map(|line| line.at(column.log.x, area.centre().1)));
         } else if partition.leader.is_none() {
             let line = Line::first(
                 &[Label::NoLeaderToFollow.text(diagram.locale.lang)],

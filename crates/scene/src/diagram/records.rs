@@ -103,12 +103,12 @@ pub(super) fn log(
             shapes.push(record(canvas, lane, cell, area, top));
         } else if is_deleted(canvas.diagram, lane, offset) {
             let lang = canvas.diagram.locale.lang;
-            let deleted = if canvas.diagram.is_remote(lane.partition, offset) {
-                highwater_phrase::tiers::storage_short(lang).to_lowercase()
+            let (deleted, sign) = if canvas.diagram.is_remote(lane.partition, offset) {
+                (highwater_phrase::tiers::storage_short(lang).to_lowercase(), "↓")
             } else {
-                Term::Deleted.text(lang)
+                (Term::Deleted.text(lang), "–")
             };
-            let line = Line::first(&[&deleted, "–"], Style::Note, area.w);
+            let line = Line::first(&[&deleted, sign], Style::Note, area.w);
             shapes.extend(line.map(|line| line.centred(area.centre())));
         }
     }

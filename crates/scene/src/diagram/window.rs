@@ -10,7 +10,7 @@ use super::text::text_width;
 use crate::build::TAIL;
 use crate::draw::Style;
 use crate::layout::Box4;
-use crate::model::{Fate, LaneView, PartitionView, Span};
+use crate::model::{Fate, LaneView, PartitionView, Span, WorkView};
 
 /// The space between two records.
 const GAP: i32 = 6;
@@ -184,6 +184,9 @@ fn by_importance(
     let marked = cells().filter(|cell| diagram.marked == Some(&*cell.name));
     let mut wanted: Vec<u32> = marked.map(|cell| cell.offset).chain([last]).collect();
     wanted.extend(lost.first());
+    if !diagram.copies().is_empty() {
+        wanted.extend(skipped_and_repeated(diagram, partition));
+    }
     wanted.extend(copied_ends(diagram, partition));
     if !diagram.copies().is_empty() {
         wanted.extend(
@@ -221,4 +224,18 @@ fn by_importance(
 /// The last offset of each copy outside the ISR.
 fn copied_ends(diagram: &Diagram<'_>, partition: &PartitionView) -> impl Iterator<Item = u32> {
     diagram.copied_cells(partition.id).filter_map(|cells| Some(cells.last()?.offset))
+}
+
+/// The first record that a group has skipped, and the first that it has processed twice.
+fn skipped_and_repeated(
+    diagram: &Diagram<'_>,
+    partition: &PartitionView,
+) -> impl Iterator<Item = u32> {
+    [WorkView::Never, WorkView::Done(2)].into_iter().filter_map(|state| {
+        let lanes = diagram
+            .groups()
+            .flat_map(|(_, group)| &group.lanes)
+            .filter(|it| it.partition == partition.id);
+        lanes.flat_map(|it| &it.work).find(|it| it.state == state).map(|it| it.offset)
+    })
 }

@@ -36,9 +36,9 @@ impl Logs {
                 );
 
                 ensure!(
-                    log.local_start() <= log.high_watermark(),
+                    log.local_start() <= log.end(),
                     ValidLog,
-                    "{}: records that are not committed have left the disk",
+                    "{}: the local log starts after its end",
                     place()
                 );
                 let epochs = log.epochs().entries();

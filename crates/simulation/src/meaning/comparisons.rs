@@ -60,7 +60,7 @@ struct Measured<'a> {
 impl<'a> Measured<'a> {
     fn of(evidence: &'a Evidence<'a>) -> Measured<'a> {
         let state = State(evidence.run.last());
-        Measured { evidence, state, tally: Tally::of(evidence, state) }
+        Measured { evidence, state, tally: Tally::for_clients(evidence) }
     }
 
     fn count(&self, is_meant: impl Fn(&Fact) -> bool) -> usize {

@@ -103,6 +103,32 @@ impl<'a> Evidence<'a> {
                             .flat_map(|it| range(it, partition, from, to)),
                     );
                 }
+                // What a group has processed, it has fetched.
+                Fact::WorkDone { partition, offset, .. }
+                | Fact::DuplicateSkipped { partition, offset, .. } => {
+                    let batches =
+                        state.ledger().batches().filter(|(_, it)| it.partition == partition);
+                    let appended = batches.flat_map(|(_, batch)| {
+                        batch.appends.iter().filter_map(|it| {
+                            records(batch).nth(offset.0.checked_sub(it.first.0)? as usize)
+                        })
+                    });
+                    let mut found = Vec::from_iter(appended);
+                    // Several records can have had that offset.
+                    if found.len() > 1 {
+                        let before = self
+                            .run
+                            .state_at(self.run.position_of(event.id).map_or(0, |it| it - 1));
+                        let is_duplicate = matches!(event.fact, Fact::DuplicateSkipped { .. });
+                        found.retain(|id| {
+                            state.groups().zip(before.groups()).any(|(new, old)| {
+                                new.times_done(*id)
+                                    > if is_duplicate { 0 } else { old.times_done(*id) }
+                            })
+                        });
+                    }
+                    self.fetched.extend(found);
+                }
                 Fact::Polled { .. } => self
                     .fetched
                     .extend(state.members().iter().flat_map(|it| &it.work).map(|it| it.record)),

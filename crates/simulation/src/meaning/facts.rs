@@ -264,6 +264,7 @@ impl Said<'_> {
             Fact::LocalSegmentsDeleted { broker, partition, to }
             | Fact::RemoteSegmentsSkipped { broker, partition, to, .. } => {
                 log(broker)?.local_start() == to
+                    && to <= log(broker)?.high_watermark()
                     && is_uploaded(state, broker, partition, Offset(to.0 - 1)..to)?
             }
             Fact::RemoteSegmentsDeleted { partition, segments, .. } => {

@@ -123,7 +123,14 @@ impl Subject<'_> {
             Statement::Undecided => !is_lost && leader.is_none() && !holders.is_empty(),
             Statement::HeldBy(brokers) => set_of_ids(brokers).minus(holders).is_empty(),
             Statement::HeldLastBy(brokers) => {
-                set_of_ids(brokers).iter().all(|it| self.had(it) && !holders.contains(it))
+                let is_on_disk = |id| {
+                    state.log(id, batch.partition).is_some_and(|log| {
+                        log.range(log.local_start(), log.end())
+                            .iter()
+                            .any(|it| records(batch).any(|record| it.record == record))
+                    })
+                };
+                set_of_ids(brokers).iter().all(|it| self.had(it) && !is_on_disk(it))
             }
             Statement::Nowhere => {
                 brokers.filter_map(|it| state.log(it, batch.partition)).all(|log| {

@@ -45,7 +45,7 @@ pub(super) fn check(report: &mut Report, moment: Moment<'_>) {
             (originals.contains_key(&name), copies.contains_key(&name));
         let holds = match record.fate {
             MirrorFate::Copied => is_in_target,
-            MirrorFate::Pending | MirrorFate::NotRequired => !is_in_target,
+            MirrorFate::Pending | MirrorFate::Buffered | MirrorFate::NotRequired => !is_in_target,
             MirrorFate::Stranded | MirrorFate::Skipped => is_in_source && !is_in_target,
             MirrorFate::LostInSource | MirrorFate::DeletedInSource => {
                 !is_in_source && !is_in_target

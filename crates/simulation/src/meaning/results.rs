@@ -8,6 +8,7 @@ use highwater_answers::Moment;
 use highwater_engine::Fact;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::mirror::Site;
 use highwater_phrase::record_label;
 use highwater_playground::result::{RecordsResult, RunResult, Side, WritesResult};
 use highwater_playground::strip;
@@ -51,6 +52,7 @@ impl Tally {
             let Some(batch) = event
                 .fact
                 .batch()
+                .filter(|id| !state.ledger().is_external(*id))
                 .map(|id| state.0.ledger().batch(id))
                 .filter(|it| state.is_data(it))
             else {
@@ -82,6 +84,21 @@ impl Tally {
         tally
     }
 
+    /// At the end of a run. The writes include those after a failover; the losses are the source's.
+    pub(super) fn for_clients(evidence: &Evidence<'_>) -> Tally {
+        let mut tally = Tally::of(evidence, State(evidence.run.last()));
+        if evidence.run.pair().is_some_and(Pair::has_failed_over) {
+            let run = evidence.run.showing(Site::Target);
+            let target = Tally::of(&Evidence::at_end(&run), State(run.last()));
+            tally.acknowledged += target.acknowledged;
+            tally.rejected += target.rejected;
+            tally.rejected_bytes += target.rejected_bytes;
+            tally.unknown += target.unknown;
+            tally.ack_times.extend(target.ack_times);
+        }
+        tally
+    }
+
     /// The long pauses between acknowledgements, up to the end of a run.
     pub(super) fn pauses(&self, end: Millis) -> Vec<Millis> {
         let times: Vec<Millis> = [&[0][..], &self.ack_times, &[end]].concat();
@@ -104,8 +121,8 @@ impl Tally {
 pub(super) fn has_steady_traffic(evidence: &Evidence<'_>) -> bool {
     let run = evidence.run;
     State(run.last()).data_partitions().count() == 1
-        && run.last().has_traffic()
-        && run.state_at(run.position_at(0)).has_traffic()
+        && run.last_clusters().active().has_traffic()
+        && run.clusters_at(run.position_at(0)).active().has_traffic()
         && !evidence.has(|it| *it == Fact::ProducerCrashed)
 }
 
@@ -158,13 +175,13 @@ pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>) {
 
 pub(super) fn check_side(report: &mut Report, evidence: &Evidence<'_>, side: &Side) {
     let state = State(evidence.run.last());
-    let tally = Tally::of(evidence, state);
+    let tally = Tally::for_clients(evidence);
     let (records, writes) = (side.records_result(), side.writes_result());
+    report.check(state, &writes, writes_hold(evidence, &tally, writes));
     if let Some(pair) = evidence.run.pair().filter(|it| it.has_failed_over()) {
         return report.check(state, &records, hold_after_failover(pair, records));
     }
     report.check(state, &records, records_hold(evidence, &tally, records));
-    report.check(state, &writes, writes_hold(evidence, &tally, writes));
     if let Some(record) = &side.record {
         let is_lost = tally
             .lost
@@ -239,9 +256,8 @@ fn hold_after_failover(pair: Pair<'_>, result: RecordsResult) -> bool {
     let (lacking, lag) = (super::pair::lacking(pair), pair.counts().lag);
     let lost_there: u32 = pair.target.lost_records().values().sum();
     match result {
-        RecordsResult::NothingLost | RecordsResult::OtherHarm | RecordsResult::NoneWritten => {
-            lacking.contains(&lag)
-        }
+        RecordsResult::NothingLost => lacking.contains(&0),
+        RecordsResult::OtherHarm | RecordsResult::NoneWritten => lacking.contains(&lag),
         RecordsResult::Undecided => claims_nothing("it says that the run does not show the answer"),
         RecordsResult::MissingInTarget(count) => lacking.contains(&(count + lag)),
         RecordsResult::Lost(count) | RecordsResult::SentLost(count) => {
@@ -269,6 +285,25 @@ fn writes_hold(evidence: &Evidence<'_>, tally: &Tally, result: WritesResult) -> 
             failed == 0 && pause_for(ms) && evidence.has(|it| matches!(it, Fact::Started { .. }))
         }
         WritesResult::Failed(ms, count) => failed == count && pause_for(ms),
+        WritesResult::UntilFailover(ms, count) => {
+            failed == count
+                && pause_for(ms)
+                && evidence.events.iter().any(|it| {
+                    matches!(it.fact, Fact::FailedOver { .. })
+                        && evidence
+                            .run
+                            .clusters_at(
+                                evidence
+                                    .run
+                                    .position_at(it.at - ms)
+                                    .min(evidence.run.position_of(it.id).unwrap_or(0)),
+                            )
+                            .source()
+                            .brokers()
+                            .iter()
+                            .all(|it| !it.is_up())
+                })
+        }
         WritesResult::NeverResumed => {
             !is_steady || tally.ack_times.last().is_none_or(|at| at + IN_FLIGHT_MS < end)
         }

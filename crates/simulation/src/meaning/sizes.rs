@@ -75,6 +75,16 @@ pub(super) fn catches_up(state: State<'_>, copy: &CatchUp) -> Option<bool> {
         && state.catch_ups().len() == 1
         && later.catch_ups().len() == 1
         && state.deployment().capacity.0.topics.values().all(|it| it.retention.is_none());
+    // Writes that wait for their acks come in bursts, between which the follower reaches the log end.
+    let has_bursts = || {
+        let mut trial = state.0.clone();
+        (1..WATCH_SECONDS).any(|second| {
+            trial.run_until(state.now() + second * 1_000, &mut Vec::new());
+            let [own, leaders] = [copy.follower, leader]
+                .map(|id| State(&trial).log(id, copy.partition).map(|it| it.end()));
+            own == leaders
+        })
+    };
     // A leader's quota begins with a burst.
     let slack = 3 * copy.write_rate.max(copy.rate)
         + state.hosts().limit(leader, Limit::LeaderThrottle).map_or(0, |it| 10 * it.bytes);
@@ -86,6 +96,7 @@ pub(super) fn catches_up(state: State<'_>, copy: &CatchUp) -> Option<bool> {
                     (written + copy.backlog * (WATCH_SECONDS * 1_000).min(ms) / ms.max(1))
                         .abs_diff(copied)
                         <= slack
+                        || has_bursts()
                 }
             },
     )

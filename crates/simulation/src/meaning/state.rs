@@ -54,14 +54,15 @@ impl<'a> State<'a> {
         matches!(self.standing(broker), BrokerStanding::Active(_))
     }
 
-    /// Whether the controller can choose a broker's replica.
+    /// Whether the controller can choose a broker's replica. For that it has to know which of its directories work.
     pub(super) fn is_available(self, broker: BrokerId, id: PartitionId) -> bool {
         self.registration(id).is_some_and(|it| it.replicas.contains(&broker))
             && self.is_active(broker)
             && self.broker(broker).is_some_and(|it| it.is_up())
             && !self.hosts().is_offline(broker, id)
-// The controller does not know yet which of its directories work.
-&& !self.in_flight().any(|(_, it)| it.from == Node::Broker(broker) && matches!(it.message, Message::OfflineReplicas(_)))
+            && !self.in_flight().any(|(_, it)| {
+                it.from == Node::Broker(broker) && matches!(it.message, Message::OfflineReplicas(_))
+            })
     }
 
     pub(super) fn responds_to(self, broker: BrokerId, node: Node) -> bool {

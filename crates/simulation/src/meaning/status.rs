@@ -46,10 +46,15 @@ impl Trial {
             last_due + backlog + TRIAL_MS + 8 * slowest + 20 * state.config().timings.network_delay,
             &mut events,
         );
+        // The last fetch of a follower that has stopped can still make it count as caught up.
         let change = events.iter().position(|it| {
             matches!(it.fact, Fact::MetadataApplied { .. } | Fact::BecameLeader { .. })
-// The last fetch of a follower that has stopped can still make it count as caught up.
-|| matches!(it.fact, Fact::FetchNoted { follower, leader, .. } if !state.responds_to(follower, Node::Broker(leader)))
+                || match it.fact {
+                    Fact::FetchNoted { follower, leader, .. } => {
+                        !state.responds_to(follower, Node::Broker(leader))
+                    }
+                    _ => false,
+                }
                 || matches!(
                     it.fact.category(),
                     Category::Fault
@@ -154,10 +159,27 @@ fn holds<'a>(
             });
             !state.broker(id)?.is_up() && ends.any(|it| it == state.now() + ms)
         }
-Status::RemoteStorageDown => state.is_remote_storage_down() && writes_succeed(),
-Status::FollowerAwaitsRemoteStorage(id, follower) => state.is_remote_storage_down() && !trial().has(|it| matches!(*it, Fact::RemoteSegmentsSkipped { partition, broker, .. } if (partition, broker) == (id, follower))) && state.log(follower, id)?.end() <= state.log(state.leader(id)?, id)?.local_start(),
-Status::ReadsAwaitRemoteStorage(id) => { let log = state.log(state.leader(id)?, id)?; state.is_remote_storage_down() && log.start() < log.local_start() }
-Status::OutOfSequence(id) => evidence.has(|it| matches!(*it, Fact::WillRetry { batch, error: ErrorCode::OutOfOrderSequenceNumber } if state.ledger().batch(batch).partition == id)),
+        Status::RemoteStorageDown => state.is_remote_storage_down() && writes_succeed(),
+        Status::FollowerAwaitsRemoteStorage(id, follower) => {
+            state.is_remote_storage_down()
+                && !trial().has(|it| match *it {
+                    Fact::RemoteSegmentsSkipped { partition, broker, .. } => {
+                        (partition, broker) == (id, follower)
+                    }
+                    _ => false,
+                })
+                && state.log(follower, id)?.end() <= state.log(state.leader(id)?, id)?.local_start()
+        }
+        Status::ReadsAwaitRemoteStorage(id) => {
+            let log = state.log(state.leader(id)?, id)?;
+            state.is_remote_storage_down() && log.start() < log.local_start()
+        }
+        Status::OutOfSequence(id) => evidence.has(|it| match *it {
+            Fact::WillRetry { batch, error: ErrorCode::OutOfOrderSequenceNumber } => {
+                state.ledger().batch(batch).partition == id
+            }
+            _ => false,
+        }),
         Status::ProducerDown => !state.producer().is_up(),
         Status::Obstacle(id, ref obstacle) => obstacle_holds(state, trial, id, obstacle)?,
         Status::Group(index, ref obstacle) => {
