@@ -422,8 +422,11 @@ impl Store {
             Source::FreePlay => (link::FREE_PLAY, None),
             Source::OwnText => (link::OWN_TEXT, Some(Rc::clone(&self.text))),
         };
-        let link = Link::to(slug, &self.timeline, self.position);
-        let settings = link.settings.with(Setting::ShownCluster, self.selected.map(|it| it as u32));
-        Link { text, settings, before: self.before_settings(), ..link }
+        Link {
+            text,
+            before: self.before_settings(),
+            shown: self.selected,
+            ..Link::to(slug, &self.timeline, self.position)
+        }
     }
 }

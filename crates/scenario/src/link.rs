@@ -27,6 +27,7 @@ use std::hash::Hasher;
 use std::rc::Rc;
 
 use highwater_engine::digest::StableHasher;
+use highwater_engine::mirror::Site;
 use highwater_engine::start::ConfigError;
 
 pub use deeds::{DEEDS_MAX, repeat};
@@ -56,6 +57,8 @@ pub struct Link {
     pub settings: Settings,
     /// The settings of a second run, which is shown as "Before".
     pub before: Option<Settings>,
+    /// The selected cluster of a pair.
+    pub shown: Option<Site>,
     /// The text of a scenario that the link brings along.
     pub text: Option<Rc<str>>,
     /// What was done to the run, as `Scenario::format_deeds` writes it.
@@ -158,6 +161,10 @@ impl Link {
                 Ok(before) => self.before = Some(before),
                 Err(_) => return false,
             },
+            "show" if self.shown.is_none() => {
+                self.shown = Site::ALL.into_iter().find(|it| it.name() == value);
+                return self.shown.is_some();
+            }
             "at" if self.at == 0 => match value.parse() {
                 Ok(at) => self.at = at,
                 Err(_) => return false,
@@ -183,6 +190,7 @@ impl Link {
     fn write_with(&self, text: Option<&str>) -> String {
         let mut pairs = self.settings.pairs();
         pairs.extend(self.before.map(|it| ("before", it.write().replace('&', ","))));
+        pairs.extend(self.shown.map(|it| ("show", it.name().to_owned())));
         pairs.extend(text.map(text_pair));
         if !self.deeds.is_empty() {
             pairs.push(("do", encoded(&self.deeds)));

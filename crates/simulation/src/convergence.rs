@@ -44,7 +44,7 @@ pub(crate) fn check(run: &mut Run) -> Checked {
         run.clusters
             .pair()
             .filter(|_| run.keeps_all_records())
-            .map_or(Ok(()), mirror::check_complete)
+            .map_or(Ok(()), |pair| mirror::check_complete(pair, &run.events[0]))
     })?
 }
 
@@ -98,6 +98,10 @@ fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked,
     // With a long round trip, a large log takes longer to copy than any timeout.
     if run.cluster().is_rebuilding() {
         run.wait(MAX_HOURS as Millis * 3_600_000)?;
+    }
+    // A group that takes a second for each record can have a backlog of more than all those waits.
+    if run.cluster().groups().any(|it| it.partitions().any(|id| it.lag(id) > Some(0))) {
+        run.wait(3_600_000)?;
     }
     // Without a delivery timeout, a batch behind a gap uses all its retries, which can take an hour.
     for _ in 0..run.cluster().producer().pending.len().min(MAX_HOURS) {

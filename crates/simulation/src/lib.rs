@@ -115,12 +115,26 @@ impl Simulation {
     /// Removes lines and settings for as long as the same check fails.
     #[must_use]
     pub fn shrink(&self, found: Counterexample) -> Counterexample {
+        self.shrink_while(found, || true)
+    }
+
+    /// The same while there is time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shrink_while(
+        &self,
+        found: Counterexample,
+        has_time: impl Fn() -> bool,
+    ) -> Counterexample {
         // Without its `cluster` line, any text would fail this check.
         if found.failure.property == Property::ValidText {
             return found;
         }
         let (check, in_presentation) = (found.failure.check, self.play(&found.text).is_ok());
         shrink::shrink(found, |text| {
+            if !has_time() {
+                return None;
+            }
             let result =
                 if in_presentation { self.replay(text) } else { self.play(text).map(drop) };
             result.err().filter(|smaller| smaller.failure.check == check)

@@ -11,6 +11,9 @@ use highwater_simulation::Simulation;
 /// After so many runs, a kind of command or event that was not reached is a failure.
 const RUNS_FOR_COVERAGE: u64 = 3_000;
 
+/// A long run would otherwise spend its time on one failure.
+const SHRINK_TIME: Duration = Duration::from_secs(30);
+
 /// Plays random clusters and faults. A failure is shrunk, and printed as a scenario.
 #[derive(Parser)]
 #[command(name = "cargo xtask simulate")]
@@ -54,7 +57,8 @@ fn simulate(options: &Options) -> bool {
     loop {
         if let Err(found) = simulation.run(seed) {
             eprintln!("seed {seed} failed: {}", found.failure);
-            println!("{}", simulation.shrink(found));
+            let began = Instant::now();
+            println!("{}", simulation.shrink_while(found, || began.elapsed() < SHRINK_TIME));
             failures += 1;
         }
         if start.elapsed() >= duration || (failures > 0 && !options.keep_going) {

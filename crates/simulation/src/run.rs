@@ -14,7 +14,7 @@ use highwater_scenario::{Action, ScriptEnd, Timeline};
 
 use crate::commands::kind_of;
 use crate::failure::{Checked, Failure, Property, ensure};
-use crate::invariants::{Invariants, mirror};
+use crate::invariants::Invariants;
 
 /// The line between the faults and the repairs.
 const REPAIRS: &str = "finally";
@@ -187,12 +187,7 @@ impl Run {
                 invariants.check_bytes(cluster, events)?;
             }
         }
-        let Some(pair) = self.clusters.pair().filter(|_| self.keeps_all_records()) else {
-            return Ok(());
-        };
-        self.events[0][seen[0]..]
-            .iter()
-            .try_for_each(|it| mirror::check_translation(pair, &it.fact))
+        Ok(())
     }
 
     /// Plays the run's text as users do, and checks that the same happens.

@@ -9,7 +9,6 @@ use highwater_scenario::Settings;
 use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Link, Note, OWN_TEXT};
 use highwater_scenario::model::Scenario;
-use highwater_scenario::settings::Setting;
 use highwater_scenario::{Timeline, failures};
 
 use super::failures::on_cluster_of;
@@ -68,9 +67,7 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
             link.notes.push(instead(asked, slug));
         }
     }
-    // A selection is no difference between two runs.
-    let selected = link.settings.get(Setting::ShownCluster).map(|it| Site::ALL[it as usize]);
-    link.settings = link.settings.with(Setting::ShownCluster, None);
+
     if let Some(text) = text
         && let Ok(scenario) = Scenario::parse(&text)
         && let Ok(timeline) = link.play(Rc::new(scenario))
@@ -83,7 +80,7 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
             notice,
             at: link.at,
             before: link.before,
-            selected,
+            selected: link.shown,
         };
     }
     // A test reads the text of free play, so this ends.

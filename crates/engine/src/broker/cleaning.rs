@@ -183,8 +183,14 @@ pub(super) fn check_batch_key(
     let policy = topic.map_or(CleanupPolicy::Delete, |(topic, _)| topic.retention.0.policy);
     let ledger: &Ledger = turn.ledger;
     let is_marker = matches!(ledger.batch(batch).part, TransactionPart::Marker(..));
-    check_key(policy, is_marker || ledger.key_of(ledger.batch(batch).first).is_some())
-        .map_err(|_| turn.kafka().invalid_record_error())
+    // An external batch can be the copy of a preloaded one, whose keys are not modelled.
+    check_key(
+        policy,
+        is_marker
+            || ledger.is_external(batch)
+            || ledger.key_of(ledger.batch(batch).first).is_some(),
+    )
+    .map_err(|_| turn.kafka().invalid_record_error())
 }
 
 /// A record as the cleaner sees it; `None` for gaps and for what belongs to transactions, which stays.

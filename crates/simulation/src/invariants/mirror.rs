@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use highwater_engine::pair::Pair;
-use highwater_engine::{Cluster, Fact, PartitionId};
+use highwater_engine::{Cluster, Event, Fact, PartitionId};
 use highwater_protocol::Offset;
 use highwater_scenario::outcome::user_partitions;
 
@@ -23,31 +23,24 @@ fn committed(cluster: &Cluster, id: PartitionId) -> BTreeMap<String, Offset> {
         .collect()
 }
 
-/// A group that starts at a translated offset gets every record that it has not committed.
-pub(crate) fn check_translation(pair: Pair<'_>, fact: &Fact) -> Checked {
-    let Fact::CheckpointEmitted { partition, source, target } = *fact else { return Ok(()) };
-    let copies = committed(pair.target, partition);
-    // The copies of a record that the source has twice can't be told apart.
-    let is_unique = |name: &str| {
-        pair.source
-            .duplicated_records(partition)
-            .iter()
-            .all(|it| pair.source.ledger().record_name(*it) != name)
-    };
-    for (name, offset) in committed(pair.source, partition) {
-        let is_skipped = source <= offset
-            && copies.get(&name).is_some_and(|it| *it < target)
-            && is_unique(&name);
-        ensure!(!is_skipped, Mirrored, "{source} is translated to {target}, which is after {name}");
-    }
-    Ok(())
-}
-
-pub(crate) fn check_complete(pair: Pair<'_>) -> Checked {
+/// After repair the target has every record, and a group that starts at any translated offset gets all that it has not committed.
+pub(crate) fn check_complete(pair: Pair<'_>, events: &[Event]) -> Checked {
     for id in user_partitions(pair.source) {
+        let checkpoints = Vec::from_iter(events.iter().filter_map(|it| match it.fact {
+            Fact::CheckpointEmitted { partition, source, target } if partition == id => {
+                Some((source, target))
+            }
+            _ => None,
+        }));
         let copies = committed(pair.target, id);
-        let lacking = committed(pair.source, id).into_keys().find(|it| !copies.contains_key(it));
-        ensure!(lacking.is_none(), Mirrored, "the target lacks {lacking:?}");
+        for (name, offset) in committed(pair.source, id) {
+            let copy = copies.get(&name);
+            ensure!(copy.is_some(), Mirrored, "the target lacks {name}");
+            let skipping = checkpoints
+                .iter()
+                .find(|(source, target)| *source <= offset && copy < Some(target));
+            ensure!(skipping.is_none(), Mirrored, "the checkpoint {skipping:?} skips {name}");
+        }
     }
     Ok(())
 }

@@ -95,6 +95,7 @@ impl Tally {
             tally.rejected_bytes += target.rejected_bytes;
             tally.unknown += target.unknown;
             tally.ack_times.extend(target.ack_times);
+            tally.ack_times.sort_unstable();
         }
         tally
     }
