@@ -51,7 +51,7 @@ test("a listed failure shows the source, and a source that returns fills the gap
   const { page } = await open(t, { path: "" });
   await reader.shape(page, { "mirror-on": true });
   await click(page, "show-target");
-  await says(page, /source \d+ → \d+, not committed/);
+  await says(page, /offset \d+ → \d+, not committed/);
   await says(page, "MirrorMaker: running");
   await page.getByRole("button", { name: "Lose the source" }).click();
   await page.getByRole("button", { name: "Fail over" }).click();

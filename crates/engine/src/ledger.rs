@@ -32,6 +32,8 @@ pub const BATCH_RECORDS_MAX: u32 = 1_000;
 /// The most records that are written in one run. As each batch has one at least, and each write brings
 /// one marker of a transaction at most, no [`BatchId`] is ever given twice.
 pub const RECORDS_MAX: u32 = 20_000;
+/// Further repetitions of an offset commit are told apart by a number.
+const PRIMES_MAX: usize = 100;
 const _: () = assert!(2 * RECORDS_MAX <= u16::MAX as u32);
 
 /// What the producer knows of a batch.
@@ -334,11 +336,12 @@ impl Ledger {
         if RECORDS_MAX <= self.records {
             return None;
         }
-        let mut name = format!("{read}={}", commit.offset);
-        // A group that lost a commit makes it again.
-        while self.by_name(&name).is_some() {
-            name.push('\'');
-        }
+        let plain = format!("{read}={}", commit.offset);
+        // A group that lost a commit makes it again. In a long outage it retries thousands of times.
+        let mut primed = (0..PRIMES_MAX).map(|count| plain.clone() + &"'".repeat(count));
+        let name = primed
+            .find(|it| self.by_name(it).is_none())
+            .unwrap_or_else(|| format!("{plain}'{}", self.records));
         let batch = self.open(name.into(), 1, to, Acks::All);
         self.outside.0.commits.insert(batch, commit);
         Some(batch)

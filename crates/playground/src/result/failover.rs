@@ -1,11 +1,11 @@
 //! The result of a failover.
 
 use highwater_engine::mirror::Site;
-use highwater_engine::{Category, Event, Fact};
+use highwater_engine::{Event, Fact};
 use highwater_phrase::{Lang, mirror as words, record_label};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Timeline;
+use highwater_scenario::{FrameCause, Timeline};
 
 use super::{Line, MarkedRecord, Side};
 use crate::label::Severity;
@@ -20,14 +20,12 @@ pub(crate) fn event(run: &Timeline) -> Option<&Event> {
 
 /// The moment that shows it, and what was done or copied later.
 pub(super) fn time(run: &Timeline) -> Option<Millis> {
-    let failover = event(run)?.at;
-    let is_change = |fact: &Fact| {
-        matches!(fact, Fact::MirrorFetched { .. } | Fact::Broken(_))
-            || matches!(fact.category(), Category::Fault | Category::Operation)
-    };
-    let later = Site::ALL
-        .map(|site| run.showing(site).events().rfind(|it| is_change(&it.fact)).map(|it| it.at));
-    Some(later.into_iter().flatten().fold(failover, Ord::max) + RESUMED_MS)
+    event(run)?;
+    let (source, target) = (run.showing(Site::Source), run.showing(Site::Target));
+    let command = source.frames().rfind(|it| matches!(it.cause, FrameCause::Command(_)))?;
+    let change =
+        target.events().rfind(|it| matches!(it.fact, Fact::MirrorFetched { .. } | Fact::Broken(_)));
+    Some(change.map_or(0, |it| it.at).max(command.at) + RESUMED_MS)
 }
 
 /// Whether the target lacks a record that was sent with `acks=0`.
@@ -77,27 +75,32 @@ impl Side {
     /// What the group has skipped or repeated, if it has failed over.
     #[must_use]
     pub fn group_line(&self, lang: Lang) -> Option<Line> {
-        let Line { severity, lead, .. } = self.group_verdict(lang)?;
+        let harms = self.group_harms(lang);
+        let severity = harms.first()?.severity;
+        let lead = Vec::from_iter(harms.into_iter().map(|it| it.lead)).join(", ");
         let text =
             if self.lacked_offsets { format!("{lead}. {}", words::no_offset(lang)) } else { lead };
         Some(Line::new(severity, words::group(lang), text))
     }
 
+    /// The worse of the two, which is all that fits above a picture.
     pub(super) fn group_verdict(&self, lang: Lang) -> Option<Line> {
-        let mirror = self
-            .cell
-            .outcome
-            .mirror
-            .filter(|it| it.failover.is_some() && it.skipped + it.repeated > 0)?;
-        let skips =
-            (mirror.skipped > 0).then(|| words::skips(lang, words::records(lang, mirror.skipped)));
-        let repeats = (mirror.repeated > 0)
-            .then(|| words::repeats(lang, words::records(lang, mirror.repeated)));
-        let severity = if skips.is_some() { Severity::Loss } else { Severity::Outage };
-        Some(Line::new(
-            severity,
-            Vec::from_iter(skips.into_iter().chain(repeats)).join(", "),
-            String::new(),
-        ))
+        self.group_harms(lang).into_iter().next()
+    }
+
+    fn group_harms(&self, lang: Lang) -> Vec<Line> {
+        let Some(mirror) = self.cell.outcome.mirror.filter(|it| it.failover.is_some()) else {
+            return Vec::new();
+        };
+        let skips = (mirror.skipped > 0)
+            .then(|| (Severity::Loss, words::skips(lang, words::records(lang, mirror.skipped))));
+        let repeats = (mirror.repeated > 0).then(|| {
+            (Severity::Outage, words::repeats(lang, words::records(lang, mirror.repeated)))
+        });
+        skips
+            .into_iter()
+            .chain(repeats)
+            .map(|(severity, lead)| Line::new(severity, lead, String::new()))
+            .collect()
     }
 }
