@@ -44,7 +44,7 @@ test("under a load, tiered storage shortens a rebuild", async (t) => {
   await reader.fail(page, "disk-dies");
   await reader.shape(page, { "load-2": true, "tiered-on": true });
   await says(page, /back in sync after .*, not 1 h 33 min/);
-  await page.getByTestId("before-diagram").filter({ hasText: /[1-9]% of 500 GB/ }).waitFor();
+  await page.getByTestId("before-diagram").filter({ hasText: "1 h 28 min left" }).waitFor();
 });
 
 test("a listed failure shows the source, and a source that returns fills the gap in the target", async (t) => {

@@ -88,12 +88,8 @@ fn check_cluster(run: &mut Run) -> Checked {
 
 /// Waits until a check passes, and returns its last result. The outer error is a broken invariant.
 fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked, Failure> {
-    for seconds in WAITS {
-        repair::operate(run)?;
-        run.wait(seconds * 1_000)?;
-        if holds(run).is_ok() {
-            return Ok(Ok(()));
-        }
+    if holds_after_visits(run, &holds)? {
+        return Ok(Ok(()));
     }
     // With a long round trip, a large log takes longer to copy than any timeout.
     if run.cluster().is_rebuilding() {
@@ -109,7 +105,20 @@ fn eventually(run: &mut Run, holds: impl Fn(&Run) -> Checked) -> Result<Checked,
             run.wait(3_600_000)?;
         }
     }
+    // A broker that is being retired stops after its copy.
+    holds_after_visits(run, &holds)?;
     Ok(holds(run))
+}
+
+fn holds_after_visits(run: &mut Run, holds: &impl Fn(&Run) -> Checked) -> Result<bool, Failure> {
+    for seconds in WAITS {
+        repair::operate(run)?;
+        run.wait(seconds * 1_000)?;
+        if holds(run).is_ok() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 fn write_everywhere(run: &mut Run, name: &str, retries: u32) -> Checked {

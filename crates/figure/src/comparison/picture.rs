@@ -90,6 +90,15 @@ impl Comparison {
                     Some(record.offset),
                 )
                 .in_pair(&take.timeline().clusters_at(position), take.timeline().shown()),
+                None if run == 0
+                    && side.is_some_and(|it| it.position == take.positions(scene, beat).1)
+                    && take.timeline().last().has_sizes()
+                    && take.timeline().pair().is_none()
+                    && let Some(state) =
+                        self.result.state_before(take.timeline(), takes[1].timeline()) =>
+                {
+                    SceneSnapshot::of(&state, &[])
+                }
                 None => take.snapshot(scene, beat),
             };
             Pane { take, side, snapshot, at, size, is_stacked }

@@ -226,7 +226,7 @@ fn copied_ends(diagram: &Diagram<'_>, partition: &PartitionView) -> impl Iterato
     diagram.copied_cells(partition.id).filter_map(|cells| Some(cells.last()?.offset))
 }
 
-/// The first record that a group has skipped, and the first that it has processed twice.
+/// The last record that a group has skipped, and the last that it has processed twice.
 fn skipped_and_repeated(
     diagram: &Diagram<'_>,
     partition: &PartitionView,
@@ -236,6 +236,6 @@ fn skipped_and_repeated(
             .groups()
             .flat_map(|(_, group)| &group.lanes)
             .filter(|it| it.partition == partition.id);
-        lanes.flat_map(|it| &it.work).find(|it| it.state == state).map(|it| it.offset)
+        lanes.flat_map(|it| &it.work).filter(|it| it.state == state).map(|it| it.offset).max()
     })
 }

@@ -403,7 +403,6 @@ impl Said<'_> {
             | Fact::IdempotenceSet { .. }
             | Fact::ClientSet { .. }
             | Fact::ApplicationConfigured { .. }
-            | Fact::RetentionSet { .. }
             | Fact::GateClosed { .. }
             | Fact::MirrorStarted
             | Fact::MirrorStopped { .. }
@@ -411,6 +410,13 @@ impl Said<'_> {
             | Fact::MirrorLinkHealed { .. }
             | Fact::ClusterStarted { .. }
             | Fact::GateOpened { .. } => self.is_commanded(),
+            Fact::RetentionSet { ref topic, .. } => {
+                self.is_commanded()
+                    || super::pair::has_source_retention(
+                        evidence.run.clusters_at(self.position()).pair()?,
+                        topic,
+                    )
+            }
             Fact::OffsetWithheld { .. }
             | Fact::RequestRefused { .. }
             | Fact::ElectionRefused { .. }

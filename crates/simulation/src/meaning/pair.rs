@@ -161,3 +161,9 @@ fn work(moment: Moment<'_>, pair: Pair<'_>) -> Option<BTreeMap<String, u32>> {
     }
     Some(counted(done))
 }
+
+/// Whether a topic of the target has the retention limits of its original.
+pub(super) fn has_source_retention(pair: Pair<'_>, topic: &str) -> bool {
+    let mut topics = pair.source.config().topics.iter().zip(&pair.target.config().topics);
+    topics.any(|(original, copy)| *copy.name == *topic && original.retention == copy.retention)
+}

@@ -22,7 +22,7 @@ pub(super) struct Said<'a> {
 }
 
 impl Said<'_> {
-    fn position(&self) -> usize {
+    pub(super) fn position(&self) -> usize {
         self.evidence.run.position_of(self.event.id).unwrap_or_default()
     }
 
