@@ -181,9 +181,15 @@ fn is_processed_at_once(subject: &RecordSubject<'_>, poll: &Event, polled: Range
             return false;
         };
         let is_done = |record| {
+            if matches!(event.fact, Fact::DuplicateSkipped { .. }) {
+                let leader =
+                    subject.past.after(poll.id).registration(partition).and_then(|it| it.leader);
+                return leader
+                    .is_some_and(|it| subject.was_in(poll.id, it, offset.0..offset.0 + 1));
+            }
             let [before, after] = [subject.past.before(poll.id), subject.past.after(poll.id)]
                 .map(|it| it.groups().map(|it| it.times_done(record)).sum::<u32>());
-            before < after || after > 0 && matches!(event.fact, Fact::DuplicateSkipped { .. })
+            before < after
         };
         let indexes = batch.appends.iter().filter_map(|it| offset.0.checked_sub(it.first.0));
         partition == batch.partition

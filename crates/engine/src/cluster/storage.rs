@@ -116,6 +116,12 @@ impl Cluster {
             .replica(broker, partition)
             .and_then(|it| it.log.entries().last())
             .map(|it| it.record);
+        // A record has one size, so one that a retry has duplicated can't take them.
+        let last = last.filter(|it| {
+            self.ledger
+                .batch_of(*it)
+                .is_some_and(|(id, _)| self.ledger.batch(id).appends.len() <= 1)
+        });
         let (storage, sizes) = (&mut self.hosts.storage.0, &mut self.ledger.sizes.0);
         if let Some((next, last)) = storage.log(broker, partition).next.zip(last)
             && sizes.of(last) > 0

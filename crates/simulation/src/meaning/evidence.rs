@@ -7,7 +7,7 @@ use highwater_engine::ledger::{BatchId, ProduceOutcome};
 use highwater_engine::transactions::{EndedBy, TransactionPart};
 use highwater_engine::{Event, Fact};
 use highwater_protocol::lag::Millis;
-use highwater_protocol::{BrokerId, Offset, RecordId};
+use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 use highwater_scenario::Timeline;
 
 use super::state::{State, records};
@@ -103,28 +103,34 @@ impl<'a> Evidence<'a> {
                             .flat_map(|it| range(it, partition, from, to)),
                     );
                 }
-                // What a group has processed, it has fetched.
+                // Work that takes no time is done in the step of its poll.
                 Fact::WorkDone { partition, offset, .. }
-                | Fact::DuplicateSkipped { partition, offset, .. } => {
+                | Fact::DuplicateSkipped { partition, offset, .. }
+                    if polls(events, partition, offset) =>
+                {
                     let batches =
                         state.ledger().batches().filter(|(_, it)| it.partition == partition);
-                    let appended = batches.flat_map(|(_, batch)| {
+                    let mut found = Vec::from_iter(batches.flat_map(|(_, batch)| {
                         batch.appends.iter().filter_map(|it| {
                             records(batch).nth(offset.0.checked_sub(it.first.0)? as usize)
                         })
-                    });
-                    let mut found = Vec::from_iter(appended);
+                    }));
                     // Several records can have had that offset.
-                    if found.len() > 1 {
+                    if matches!(event.fact, Fact::DuplicateSkipped { .. }) {
+                        found.retain(|id| {
+                            state.leader(partition).is_some_and(|it| {
+                                range(it, partition, offset, offset.next()).any(|it| it == *id)
+                            })
+                        });
+                    } else if found.len() > 1 {
                         let before = self
                             .run
                             .state_at(self.run.position_of(event.id).map_or(0, |it| it - 1));
-                        let is_duplicate = matches!(event.fact, Fact::DuplicateSkipped { .. });
                         found.retain(|id| {
-                            state.groups().zip(before.groups()).any(|(new, old)| {
-                                new.times_done(*id)
-                                    > if is_duplicate { 0 } else { old.times_done(*id) }
-                            })
+                            state
+                                .groups()
+                                .zip(before.groups())
+                                .any(|(new, old)| new.times_done(*id) > old.times_done(*id))
                         });
                     }
                     self.fetched.extend(found);
@@ -228,4 +234,11 @@ impl<'a> Evidence<'a> {
     pub(super) fn has(&self, is_meant: impl Fn(&Fact) -> bool) -> bool {
         self.last(is_meant).is_some()
     }
+}
+
+fn polls(events: &[Event], id: PartitionId, offset: Offset) -> bool {
+    events.iter().any(|it| match it.fact {
+        Fact::Polled { partition, from, to, .. } => partition == id && (from..to).contains(&offset),
+        _ => false,
+    })
 }
