@@ -72,7 +72,9 @@ fn check_cluster(run: &mut Run) -> Checked {
     // After a gap in its sequence numbers, an idempotent producer loses one more write.
     write_everywhere(run, "first", 2)?;
     run.wait(10_000)?;
-    if run.cluster().partitions().any(|id| run.cluster().final_error(id).is_some()) {
+    // Keys go to other partitions once the producer knows that their topic has grown.
+    let has_keys = user_partitions(run.cluster()).any(|id| is_compacted(run.cluster(), id));
+    if has_keys || run.cluster().partitions().any(|id| run.cluster().final_error(id).is_some()) {
         // That write can itself leave a gap, if a metadata request has yet to time out.
         run.wait(run.cluster().config().timings.request_timeout)?;
         write_everywhere(run, "second", 2)?;

@@ -135,7 +135,8 @@ impl Cluster {
     /// Whether a broker epoch was given to an earlier process, whose connection has closed since.
     fn is_superseded(&self, id: BrokerId, epoch: BrokerEpoch) -> bool {
         let process = self.broker(id).map(|broker| IncarnationId(broker.incarnation));
-        let registration = self.controller.controller.image().brokers.get(id);
+        let registration =
+            self.controller_states().find_map(|it| it.controller.image().brokers.get(id));
         // A restart that ZooKeeper's controller does not notice leaves the registration as it was.
         (!self.kafka().uses_zookeeper() || self.awaits_own_registration(id))
             && registration.is_some_and(|it| it.epoch != epoch || Some(it.incarnation) != process)

@@ -153,6 +153,8 @@ impl Cluster {
     }
 
     fn has_replicas(&self, id: BrokerId) -> bool {
-        self.controller.controller.image().existing().any(|(_, it)| it.replicas.contains(&id))
+        self.controller_states()
+            .flat_map(|it| it.controller.image().existing())
+            .any(|(_, it)| it.replicas.contains(&id))
     }
 }

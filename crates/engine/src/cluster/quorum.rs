@@ -36,6 +36,11 @@ impl Cluster {
         (acting(&mut self.controller, &mut self.quorum.active), &mut self.effects)
     }
 
+    /// The committed state of the controller, and that of an active one with its uncommitted records.
+    pub(super) fn controller_states(&self) -> impl Iterator<Item = &ControllerNode> {
+        [&self.controller].into_iter().chain(self.quorum.active.as_ref().map(|it| &it.node))
+    }
+
     /// The controllers that vote on which of them is active; none if there is only one.
     #[must_use]
     pub fn voters(&self) -> &[VoterNode] {

@@ -170,8 +170,12 @@ pub(super) fn loss_cause(
 fn loss_holds(evidence: &Evidence<'_>, state: State<'_>, loss: &Loss) -> Option<bool> {
     let (record, (id, cause)) = (first_lost(state, loss), loss_cause(evidence, state, loss));
     let had_it = evidence.stored.contains(&(record, id));
+    // Compaction can have removed the first of them before the broker copied the batch.
+    let had_rest = crate::topics::is_compacted(&state, loss.partition)
+        && (1..loss.end.0 - loss.first.0)
+            .any(|it| evidence.stored.contains(&(RecordId(record.0 + it), id)));
     let was_removed = |how| {
-        had_it
+        (had_it || had_rest)
             && evidence.has(
                 |it| matches!(*it, Fact::Removed { broker, by, .. } if (broker, by) == (id, how)),
             )
