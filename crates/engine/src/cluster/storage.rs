@@ -10,6 +10,7 @@ use crate::effects::LostRecords;
 use crate::event::Fact;
 use crate::fact::Category;
 use crate::host::DiskFault;
+use crate::ledger::{Batch, ProduceOutcome};
 
 impl Cluster {
     pub(super) fn account_for(&mut self, fact: &Fact) {
@@ -102,6 +103,14 @@ impl Cluster {
                 topic.active(it) == it || it <= self.hosts.storage.0.tolerance(partition)
             });
         let rolled = Offset(log.end().0 - inside - u32::from(straddles));
+        // A broker recognizes a retry only by a whole batch.
+        let is_retriable =
+            |batch: &Batch| batch.numbered.is_some() && batch.outcome == ProduceOutcome::Pending;
+        let split = log
+            .entry(rolled)
+            .and_then(|it| self.ledger.batch_of(it.record))
+            .filter(|(id, _)| is_retriable(self.ledger.batch(*id)));
+        let rolled = Offset(rolled.0.saturating_sub(split.map_or(0, |(_, index)| index)));
         if active < size
             && log.recovery_point() < rolled
             && let Some(replica) = self.broker_mut(broker).and_then(|it| it.replica_mut(partition))
