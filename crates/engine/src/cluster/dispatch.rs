@@ -101,11 +101,12 @@ impl Cluster {
                 }
             }
             (Process::Running | Process::ShuttingDown, _) | (_, Message::RegisterAnswer(_)) => {
-                if process == Process::Starting
-                    && matches!(message, Message::RegisterAnswer(Ok(_)))
-                    && self.has_missed_metadata(to)
+                if process == Process::Starting && matches!(message, Message::RegisterAnswer(Ok(_)))
                 {
-                    self.effects.publish_to(to);
+                    self.reset_fetch_connections(to);
+                    if self.has_missed_metadata(to) {
+                        self.effects.publish_to(to);
+                    }
                 }
                 let (mut turn, mut nodes) = self.turn(Node::Broker(to));
                 if let Some(broker) = nodes.broker(to) {

@@ -25,6 +25,17 @@ fn connection(sent: &InFlight) -> Option<(BrokerId, BrokerId)> {
 }
 
 impl Cluster {
+    /// A new process does not respond to the fetch requests that were waiting in the one before. Their connections
+    /// outlast it if it still had a message in flight to that follower.
+    pub(super) fn reset_fetch_connections(&mut self, leader: BrokerId) {
+        for follower in self.config.brokers.clone() {
+            if self.network.in_flight.values().all(|it| connection(it) != Some((follower, leader)))
+            {
+                self.break_connection(follower, leader);
+            }
+        }
+    }
+
     /// Sets a timer if the round trip of a message that is sent now takes too long.
     #[inline]
     pub(super) fn time_replica_request(&mut self, sent: &InFlight) {
