@@ -53,6 +53,9 @@ messages! {
     offset_translated(source, target) = PairOffsetTranslated;
     offset_committed(target) = PairOffsetCommitted;
     offset_synced(source, target) = PairOffsetSynced;
+    lucky() = PairLucky;
+    none_lost_this_time() = PairNoneLostThisTime;
+    still_at_risk() = PairStillAtRisk;
 }
 
 /// A cluster's name within a sentence.

@@ -3,6 +3,7 @@
 mod actions;
 mod captions;
 mod caveats;
+mod failover;
 mod fairness;
 mod model;
 mod own_cluster;

@@ -26,16 +26,16 @@ const STEPS: [&str; 9] =
 const PHONE: PictureSize = PictureSize { width: 368, height: 316 };
 const DESKTOP: PictureSize = PictureSize { width: 880, height: 380 };
 
-fn play(scenario: &Rc<Scenario>, settings: &str) -> Timeline {
+pub(crate) fn play(scenario: &Rc<Scenario>, settings: &str) -> Timeline {
     Timeline::run(Rc::clone(scenario), Settings::read(&format!("kafka=4.4&{settings}")).unwrap())
         .unwrap()
 }
 
-fn compare(before: &Timeline, now: &Timeline) -> Option<RunResult> {
+pub(crate) fn compare(before: &Timeline, now: &Timeline) -> Option<RunResult> {
     RunResult::of_change(before, now, Rc::new(Change::new(before, now)))
 }
 
-fn said(result: &RunResult) -> String {
+pub(crate) fn said(result: &RunResult) -> String {
     result.lines(En).map(|it| format!("{} {}", it.lead, it.text).trim().to_owned()).join(" | ")
 }
 

@@ -211,6 +211,9 @@ impl Effect {
         };
         match self {
             Effect::Loss if b.lost == 0 => now.records_with_cause(lang),
+            Effect::Loss if now.fails_over_without_loss() => {
+                words::was(lang, mirror::none_lost_this_time(lang), loss(other, lang))
+            }
             Effect::Loss if a.lost == 0 && own.is_harmed() => {
                 words::was(lang, loss(own, lang), loss(other, lang))
             }

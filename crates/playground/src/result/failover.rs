@@ -72,6 +72,15 @@ pub(super) fn first_missing(run: &Timeline) -> Option<MarkedRecord> {
 }
 
 impl Side {
+    /// That depends on the moment of the failure: no ack waits for the mirror.
+    pub(super) fn fails_over_without_loss(&self) -> bool {
+        let outcome = &self.cell.outcome;
+        outcome.lost == 0
+            && outcome
+                .mirror
+                .is_some_and(|it| it.failover.is_some() && it.lag == 0 && !it.ends_without_leader)
+    }
+
     /// What the group has skipped or repeated, if it has failed over.
     #[must_use]
     pub fn group_line(&self, lang: Lang) -> Option<Line> {

@@ -118,6 +118,8 @@ impl RunResult {
             && before.elects_sooner_than(now)
         {
             Line::new(Severity::Outage, words::cost(lang), words::leader_later(lang))
+        } else if costs.is_empty() && now.fails_over_without_loss() {
+            Line::new(Severity::Outage, words::cost(lang), mirror::still_at_risk(lang))
         } else {
             line(Severity::Outage, words::cost(lang), &costs)
         };
@@ -250,6 +252,9 @@ impl Side {
         let loss = match self.records_result() {
             RecordsResult::OtherHarm => return CellLabel::of(cell, lang).headline,
             RecordsResult::NoneWritten => return words::none_written(lang),
+            RecordsResult::NothingLost if cell.outcome.has_failed_over() => {
+                return mirror::lucky(lang);
+            }
             RecordsResult::NothingLost => return words::nothing_lost(lang),
             RecordsResult::Undecided => return words::undecided(lang),
             RecordsResult::LogLost | RecordsResult::EmptyLastLeader => {

@@ -1,0 +1,43 @@
+//! The result of a failover on a user's cluster.
+
+use std::rc::Rc;
+
+use highwater_phrase::Lang::En;
+use highwater_playground::result::RunResult;
+use highwater_scenario::Settings;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::own_cluster::ClusterChange;
+
+use crate::result::{compare, play, said};
+
+const MIRROR: ClusterChange = ClusterChange::Mirror(true);
+
+fn lost_source(changes: &[ClusterChange]) -> Rc<Scenario> {
+    let settings = Settings::read("kafka=4.4").unwrap();
+    let cluster = changes.iter().fold(Failure::NONE.scenario(), |it, change| {
+        it.on_changed_cluster(Some(*change), &settings).unwrap().scenario
+    });
+    let text = format!("{cluster}\nwait 10500ms\nstop source crash\nfailover\nwait 20s\n");
+    Rc::new(Scenario::parse(&text).expect(&text))
+}
+
+#[test]
+fn a_mirror_that_had_caught_up_is_not_called_safe() {
+    let scenario = lost_source(&[MIRROR]);
+    let [slow, fast] = [750, 0]
+        .map(|ms| play(&scenario, &format!("sync.group.offsets.enabled=true&link.delay.ms={ms}")));
+    let alone = said(&RunResult::of(&fast).unwrap());
+    assert!(alone.contains("each is at risk until it is mirrored"), "{alone}");
+    let compared = said(&compare(&slow, &fast).unwrap());
+    assert!(compared.starts_with("Gain: none lost this time"), "{compared}");
+}
+
+#[test]
+fn the_group_skips_records_whether_partitions_or_the_mirror_came_first() {
+    let partitions = ClusterChange::Partitions(3);
+    for changes in [[MIRROR, partitions], [partitions, MIRROR]] {
+        let result = RunResult::of(&play(&lost_source(&changes), "rf=3")).unwrap();
+        assert!(result.now.group_line(En).unwrap().text.starts_with("skips"), "{changes:?}");
+    }
+}
