@@ -31,7 +31,7 @@ const POSITIONS: [&str; 15] = [
     "acks=all",
 ];
 
-fn open(slug: &str) -> Figure {
+pub(crate) fn open(slug: &str) -> Figure {
     Figure::with_release(Rc::new(library::scenario(slug).expect(slug)))
 }
 

@@ -2,6 +2,7 @@
 
 mod comparison;
 mod controls;
+mod copies;
 mod diagrams;
 mod library;
 mod producer;

@@ -27,6 +27,7 @@ fn a_guessed_word_gets_the_one_of_the_language() {
         ("crash", "stop leader crash"),
         ("shutdown the leader in hw", "stop leader clean in hw"),
         ("unplug followers except 1", "stop followers except 1 power-cut"),
+        ("fail over", "failover"),
         ("bounce 2", "restart 2 clean"),
         ("send m", "produce"),
         ("sleep 5s", "wait"),

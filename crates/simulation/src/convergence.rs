@@ -3,6 +3,7 @@
 use highwater_engine::command::{Election, Produce, RecordKey};
 use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::pair::Pair;
 use highwater_engine::reconcile::Discrepancy;
 use highwater_engine::{Cluster, Command, PartitionId};
 use highwater_protocol::lag::Millis;
@@ -33,19 +34,20 @@ pub(crate) fn check(run: &mut Run) -> Checked {
         run.site = *site;
         check_cluster(run)?;
     }
-    if run
-        .clusters
-        .pair()
-        .is_none_or(|it| ![it.source, it.target].into_iter().all(preconditions::quorum_can_elect))
-    {
+    if comparable_pair(run).is_none() {
         return Ok(());
     }
     eventually(run, |run| {
-        run.clusters
-            .pair()
-            .filter(|_| run.keeps_all_records())
-            .map_or(Ok(()), |pair| mirror::check_complete(pair, &run.events[0]))
+        comparable_pair(run).map_or(Ok(()), |pair| mirror::check_complete(pair, &run.events[0]))
     })?
+}
+
+/// The pair, if both clusters can be repaired and have kept all their records.
+pub(crate) fn comparable_pair(run: &Run) -> Option<Pair<'_>> {
+    run.clusters.pair().filter(|it| {
+        run.keeps_all_records()
+            && [it.source, it.target].into_iter().all(preconditions::quorum_can_elect)
+    })
 }
 
 /// Waits for the replicas, then writes to every partition and waits for the clients.

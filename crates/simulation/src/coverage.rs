@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use highwater_engine::{Event, Fact};
 
 use crate::commands::KINDS;
+use crate::convergence::comparable_pair;
 use crate::run::Run;
 
 /// Lists the kinds of event, with a `match` without a wildcard: a new fact does not compile until it is here.
@@ -64,6 +65,8 @@ facts! {
 pub struct Coverage {
     commands: BTreeSet<&'static str>,
     facts: BTreeSet<&'static str>,
+    /// Whether a translated offset was checked against a repaired target.
+    has_checked_checkpoint: bool,
     /// How many runs have passed.
     pub runs: u64,
     /// How many events they had.
@@ -76,6 +79,8 @@ impl Coverage {
         if self.facts.len() < FACTS.len() {
             self.facts.extend(run.events.iter().flatten().map(|event| kind_of(&event.fact)));
         }
+        self.has_checked_checkpoint |= comparable_pair(run).is_some()
+            && run.events[0].iter().any(|it| matches!(it.fact, Fact::CheckpointEmitted { .. }));
         self.runs += 1;
         self.events += run.events.iter().flatten().count() as u64;
     }
@@ -89,6 +94,10 @@ impl Coverage {
     #[must_use]
     pub fn missing(&self) -> Vec<&'static str> {
         let commands = KINDS.iter().map(|kind| kind.name).filter(|it| !self.commands.contains(it));
-        commands.chain(FACTS.iter().copied().filter(|it| !self.facts.contains(it))).collect()
+        let facts = FACTS.iter().copied().filter(|it| !self.facts.contains(it));
+        commands
+            .chain(facts)
+            .chain((!self.has_checked_checkpoint).then_some("a checked checkpoint"))
+            .collect()
     }
 }

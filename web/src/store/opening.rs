@@ -67,7 +67,6 @@ pub(super) fn open(asked: &Link, file: Option<&str>) -> Opened {
             link.notes.push(instead(asked, slug));
         }
     }
-
     if let Some(text) = text
         && let Ok(scenario) = Scenario::parse(&text)
         && let Ok(timeline) = link.play(Rc::new(scenario))

@@ -73,7 +73,6 @@ pub(crate) fn read(
     let mut options: &[Alternative] = &[];
     let action = match head {
         ScriptHead::Target => return mirror::on_target(cursor, names),
-
         ScriptHead::Produce => {
             options = PRODUCE_OPTIONS;
             Action::Command(produce(cursor, names)?)

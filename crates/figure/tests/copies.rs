@@ -1,0 +1,47 @@
+//! Figures with a mirror or tiered storage.
+
+use highwater_figure::Figure;
+use highwater_phrase::Lang;
+use highwater_scenario::Settings;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::own_cluster::{ClusterChange, Load};
+use highwater_scene::sketch::PictureSize;
+
+use crate::comparison::open;
+
+fn picture(figure: &Figure, scene: usize) -> String {
+    let end = (scene, figure.beat_count(scene).saturating_sub(1));
+    figure.picture(end, PictureSize { width: 880, height: 600 }, false, Lang::En)
+}
+
+#[test]
+fn a_failover_is_a_loss_only_if_the_target_lacks_records() {
+    for (name, losses) in [("site-lost-mirrored", 1), ("mirror-failover", 0)] {
+        let figure = open(name);
+        let scenes = figure.take().unwrap().scenes();
+        assert_eq!(scenes.iter().filter(|it| it.is_loss).count(), losses, "{name}");
+    }
+}
+
+#[test]
+fn the_target_shows_the_offsets_that_a_real_mirror_translated() {
+    let mut figure = open("mirror-failover");
+    assert!(picture(&figure, 2).contains("offset 50 → 1, not committed"));
+    figure.choose(1);
+    assert!(picture(&figure, 2).contains("source 50, committed here 1"));
+}
+
+#[test]
+fn a_whole_rebuild_is_drawn_at_the_time_when_the_tiered_one_ends() {
+    let settings = Settings::read("kafka=4.4&remote.storage.enable=true").unwrap();
+    let changes = [ClusterChange::Load(Some(Load::MEDIUM)), ClusterChange::LocalRetention];
+    let scenario =
+        changes.into_iter().fold(Failure::named("disk-dies").unwrap().scenario(), |it, change| {
+            it.on_changed_cluster(Some(change), &settings).unwrap().scenario
+        });
+    let mut figure = Figure::new(scenario.into(), settings);
+    figure.compare_with(Some(Settings::read("kafka=4.4&remote.storage.enable=false").unwrap()));
+    let svg = picture(&figure, figure.comparison().unwrap().result_scene);
+    // All of it takes 1 h 33 min.
+    assert!(svg.contains("1 h 28 min left"), "{svg}");
+}
