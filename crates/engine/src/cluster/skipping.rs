@@ -227,12 +227,15 @@ impl Cluster {
         if !self.has_traffic() && !self.group_is_quiet() {
             return false;
         }
+        // Only work on the traffic goes on throughout a skip.
+        let is_loaded = |id| self.traffic().loads().any(|it| it.partition == id);
         self.groups().all(|group| {
             let is_read = |id| {
                 self.acting_leader(id).is_none_or(|leader| {
                     group.reader_of(id).is_some_and(|(member, position)| {
                         member.is_up
                             && member.work.len() <= 1
+                            && member.work.iter().all(|it| is_loaded(it.partition))
                             && leader.log.high_watermark() <= position.next()
                     })
                 })

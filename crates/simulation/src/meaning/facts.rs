@@ -91,7 +91,15 @@ impl Said<'_> {
                 batch()?.outcome == ProduceOutcome::Refused(error) && batch()?.appends.is_empty()
             }
             Fact::Unknown { error, .. } => batch()?.outcome == ProduceOutcome::Unknown(error),
-            Fact::WillRetry { .. } => !matches!(batch()?.outcome, ProduceOutcome::Acked(_)),
+            // With acks=0, the retry can count as written in the same step.
+            Fact::WillRetry { batch: id, .. } => {
+                !matches!(batch()?.outcome, ProduceOutcome::Acked(_))
+                    || evidence.run.events().any(|it| {
+                        it.id > event.id
+                            && matches!(it.fact, Fact::Acked { .. })
+                            && it.fact.batch() == Some(id)
+                    })
+            }
             Fact::LeaderLearned { leader, epoch, .. } => {
                 epoch < known()?.leader_epoch || leader.is_none() || leader == known()?.leader
             }
