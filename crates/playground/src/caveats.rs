@@ -1,5 +1,6 @@
 //! What a reader must know to draw the right conclusion from the score, the table and the grid.
 
+use highwater_engine::capacity::Amount;
 use highwater_engine::idempotence::Idempotence;
 use highwater_engine::{Cluster, Fact};
 use highwater_phrase::capacity;
@@ -16,12 +17,30 @@ use crate::grid::Cell;
 use crate::label::{differs, short_duration};
 use crate::stress::Trial;
 
+/// MirrorMaker and an outbox relay also duplicate records, which idempotence does not prevent.
+#[must_use]
+pub fn duplicated_by_retries(state: &Cluster) -> u32 {
+    let ledger = state.ledger();
+    user_partitions(state)
+        .flat_map(|id| state.duplicated_records(id))
+        .filter_map(|it| ledger.batch_of(it))
+        .filter(|(id, _)| !ledger.is_external(*id) && ledger.batch(*id).appends.len() > 1)
+        .count() as u32
+}
+
 /// The duplicates and the reordered records that retries have left in the logs: `1 duplicated`, `3 out of order`.
 #[must_use]
 pub fn retry_harms(state: &Cluster, duplicated: u32, lang: Lang) -> Vec<String> {
     let reordered: u32 = user_partitions(state).map(|id| state.reordered_records(id)).sum();
-    let duplicates = (duplicated > 0)
-        .then(|| capacity::duplicated(lang, RunOutcome::of_records(state).amounts().duplicated));
+    let duplicates = (duplicated > 0).then(|| {
+        let all = RunOutcome::of_records(state);
+        let amount = if all.duplicated == duplicated {
+            all.amounts().duplicated
+        } else {
+            Amount::Records(duplicated)
+        };
+        capacity::duplicated(lang, amount)
+    });
     duplicates
         .into_iter()
         .chain((reordered > 0).then(|| words::reordered(lang, reordered)))

@@ -180,11 +180,7 @@ impl StatusLine {
             .or_else(|| under_replicated(cluster, worst?))
             .or_else(|| slow_member(cluster))
             .unwrap_or_else(|| healthy(cluster));
-        let ledger = cluster.ledger();
-        let duplicated = user_partitions(cluster)
-            .flat_map(|id| cluster.duplicated_records(id))
-            .filter(|it| ledger.batch_of(*it).is_some_and(|(id, _)| !ledger.is_external(id)))
-            .count() as u32;
+        let duplicated = crate::caveats::duplicated_by_retries(cluster);
         let is_reordered = || user_partitions(cluster).any(|id| cluster.reordered_records(id) > 0);
         if cluster.traffic().records > 0 && (duplicated > 0 || is_reordered()) {
             return StatusLine::new(line.what, [Status::RetryHarm { duplicated }]);

@@ -177,3 +177,12 @@ fn what_a_new_user_misread_is_explained() {
     }
     expect_test::expect_file!["explained.txt"].assert_eq(&captions);
 }
+
+#[test]
+fn a_duplicate_from_an_outbox_is_not_blamed_on_retries() {
+    let lines = "app outbox=true; create-topic u rf=3; wait 2s; publish e to t-0,u-0; wait 15ms; stop producer crash; start producer";
+    let mut run = play("", lines, "");
+    let caption = caption_at(&mut run, 40, Lang::En);
+    assert_eq!(run.outcome().duplicated, 1);
+    assert!(!caption.contains("Retries"), "{caption}");
+}

@@ -52,7 +52,7 @@ pub(crate) fn Verdict(ui: &Ui) -> Html {
                 <h2>{ doubt.unwrap_or(kept.text(lang)) }</h2>
                 if doubt.is_none() { <p class="hint">{ kept_so_far }</p> }
             }
-            if let Some(harm) = caveats::of_retries(&state, score.duplicated, lang) { <p data-testid="retry-harm">{ harm }</p> }
+            if let Some(harm) = caveats::of_retries(&state, caveats::duplicated_by_retries(&state), lang) { <p data-testid="retry-harm">{ harm }</p> }
             { for violations.iter().take(CARDS_MAX).map(|(event, _, card)| violation(ui, *event, card)) }
             { for remarks.iter().map(|(_, _, card)| remark(card)) }
             // played/marks.css shows the link where such a page exists.
