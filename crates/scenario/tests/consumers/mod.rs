@@ -1,5 +1,6 @@
 //! Consumers and groups: small scenarios whose expectations are Kafka's behavior, and properties of random runs.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::fs;
 use std::rc::Rc;
@@ -157,4 +158,16 @@ proptest! {
         }
         prop_assert_eq!(failures(&text), [""; 0], "{}", text);
     }
+}
+
+#[test]
+fn a_commit_that_is_retried_for_minutes_keeps_short_and_distinct_names() {
+    let setup = "brokers=3;topic t rf=1;topic __consumer_offsets rf=3;group t consumers=1";
+    let replicas = "assign t-0 = 2;assign __consumer_offsets-0 = 0,1,2";
+    let script = "wait 5s;cut 1 controller;stop 0 clean;produce a;wait 120s";
+    let run = crate::capacity::play(&format!("{setup};{replicas};{script}"));
+    let ledger = run.last().ledger();
+    let names = BTreeSet::from_iter(ledger.batches().map(|(_, it)| ledger.record_name(it.first)));
+    assert_eq!(names.len(), ledger.batches().count());
+    assert!(names.len() > 300 && names.iter().all(|it| it.len() < 110), "{}", names.len());
 }
