@@ -35,7 +35,7 @@ impl Trial {
             .map(|(_, it)| state.ledger().run_time(it.due))
             .max()
             .unwrap_or(state.now());
-        // A batch with sizes takes up to a second for each of its records.
+        // A batch with sizes takes up to a second for each of its records, and so does the one that fills up behind it.
         let pending = state.producer().pending.keys().map(|id| state.ledger().batch(*id));
         let backlog = pending
             .filter(|it| state.ledger().batch_size(it) > 0)
@@ -43,7 +43,11 @@ impl Trial {
             .max()
             .unwrap_or(0);
         cluster.run_until(
-            last_due + backlog + TRIAL_MS + 8 * slowest + 20 * state.config().timings.network_delay,
+            last_due
+                + 2 * backlog
+                + TRIAL_MS
+                + 8 * slowest
+                + 20 * state.config().timings.network_delay,
             &mut events,
         );
         // The last fetch of a follower that has stopped can still make it count as caught up.
