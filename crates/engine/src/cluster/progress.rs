@@ -38,7 +38,16 @@ impl Cluster {
     pub fn catch_ups(&self) -> Vec<CatchUp> {
         let storage = &self.hosts.storage.0;
         let is_limited = |it: &Transfer| it.share.limited_by != LimitedBy::Writes;
-        if !storage.transfers.iter().any(is_limited) {
+        // A throttle applies once the leader learns that the follower has left the ISR, which changes all rates.
+        let awaits_throttle = |it @ Transfer { partition, flow, .. }: &Transfer| {
+            is_limited(it)
+                && flow.is_in_sync
+                && (flow.is_listed_on_leader || flow.is_listed_on_follower)
+                && self.registration(*partition).is_some_and(|it| !it.isr.contains(&flow.follower))
+        };
+        if !storage.transfers.iter().any(is_limited)
+            || storage.transfers.iter().any(awaits_throttle)
+        {
             return Vec::new();
         }
         let (flows, backlogs) =
