@@ -5,6 +5,7 @@
 
 use highwater_protocol::bandwidth::{LimitedBy, bytes_in, catch_up_time, time_for};
 use highwater_protocol::control::election::{PREFERRED_TASK_PERIOD, UNCLEAN_TASK_PERIOD};
+use highwater_protocol::fetch::FetchReply;
 use highwater_protocol::group::MemberId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
@@ -294,7 +295,8 @@ impl Cluster {
                 end =
                     end.min(if has_writeback { replica.log.on_disk() } else { replica.log.end() });
             } else {
-                start = start.max(replica.log.end());
+                start =
+                    start.max(replica.log.end()).max(self.end_in_flight(replica.broker, partition));
             }
         }
         start = start.max(self.hosts.remote.0.uploaded(partition, log).0);
@@ -317,6 +319,22 @@ impl Cluster {
             && self.last_completed(partition)?.count == 1
             && self.serves_producer(partition, acks))
         .then_some(Representative { record, place: Some((leader, Offset(end.0 - 1))) })
+    }
+
+    /// The end of the records that are on their way to a follower.
+    fn end_in_flight(&self, follower: BrokerId, partition: PartitionId) -> Offset {
+        let messages = self.network.in_flight.values().filter(|it| it.to == Node::Broker(follower));
+        let parts = messages.flat_map(|it| match &it.message {
+            Message::FetchAnswer(parts) => &parts[..],
+            _ => &[],
+        });
+        let ends = parts.filter_map(|(id, request, reply)| match reply {
+            FetchReply::Records { entries, .. } if *id == partition => {
+                Some(Offset(request.offset.0 + entries.len() as u32))
+            }
+            _ => None,
+        });
+        ends.max().unwrap_or_default()
     }
 
     /// Skipped writes count with the latest time to acknowledge, which must not be that of a backlog.
