@@ -180,9 +180,10 @@ fn what_a_new_user_misread_is_explained() {
 
 #[test]
 fn a_duplicate_from_an_outbox_is_not_blamed_on_retries() {
-    let lines = "app outbox=true; create-topic u rf=3; wait 2s; publish e to t-0,u-0; wait 15ms; stop producer crash; start producer";
+    let lines = "app outbox=true; create-topic u rf=3; wait 2s; publish e to t-0,u-0; wait 15ms; stop producer crash; start producer; traffic 1/s";
     let mut run = play("", lines, "");
     let caption = caption_at(&mut run, 40, Lang::En);
     assert_eq!(run.outcome().duplicated, 1);
+    assert_eq!(highwater_playground::caveats::duplicated_by_retries(run.last()), 0);
     assert!(!caption.contains("Retries"), "{caption}");
 }
