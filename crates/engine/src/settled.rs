@@ -103,7 +103,9 @@ impl Cluster {
         let timings = &self.config.timings;
         let round_trip =
             2 * (timings.network_delay + self.extra_delay(leader.node(), Node::Broker(id)));
-        let lag = if self.has_traffic() {
+        let has_new_records =
+            leader.replica(partition).is_some_and(|it| it.log.high_watermark() < it.log.end());
+        let lag = if self.has_traffic() || has_new_records {
             // A fetch shows only that it had caught up at the fetch before.
             2 * round_trip + timings.replica_fetch_wait_max
         } else if self.kafka.equal_end_is_caught_up() {
