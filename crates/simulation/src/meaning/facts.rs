@@ -93,12 +93,9 @@ impl Said<'_> {
             Fact::Unknown { error, .. } => batch()?.outcome == ProduceOutcome::Unknown(error),
             // With acks=0, the retry can count as written in the same step.
             Fact::WillRetry { batch: id, .. } => {
+                let mut later = evidence.run.events().filter(|it| it.id > event.id);
                 !matches!(batch()?.outcome, ProduceOutcome::Acked(_))
-                    || evidence.run.events().any(|it| {
-                        it.id > event.id
-                            && matches!(it.fact, Fact::Acked { .. })
-                            && it.fact.batch() == Some(id)
-                    })
+                    || later.any(|it| it.fact == Fact::Acked { batch: id })
             }
             Fact::LeaderLearned { leader, epoch, .. } => {
                 epoch < known()?.leader_epoch || leader.is_none() || leader == known()?.leader
