@@ -60,6 +60,8 @@ impl Broker {
         if replica.log.raise_start(to).is_ok() && replica.leadership().is_some() {
             turn.fact(Fact::RecordsDeleted { partition, broker: self.id, to });
         }
+        // A consumer that waits at an open transaction can now be out of range.
+        self.wake_consumers(partition, turn);
     }
 
     /// Deletes what its topics don't keep any longer.
