@@ -91,6 +91,7 @@ impl Coverage {
     }
 
     /// The kinds of command that no cluster has accepted, and the kinds of event that have not happened.
+    /// It also says if no checkpoint of a mirror was checked.
     #[must_use]
     pub fn missing(&self) -> Vec<&'static str> {
         let commands = KINDS.iter().map(|kind| kind.name).filter(|it| !self.commands.contains(it));

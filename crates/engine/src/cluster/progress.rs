@@ -33,7 +33,7 @@ impl Cluster {
             .min(self.hosts.log_size(leader, partition))
     }
 
-    /// The followers that fetch as fast as they can.
+    /// The followers that fetch as fast as they can. None is listed while a throttle is about to apply.
     #[must_use]
     pub fn catch_ups(&self) -> Vec<CatchUp> {
         let storage = &self.hosts.storage.0;
