@@ -110,7 +110,7 @@ impl Invariants {
                 matches!(event.fact, Fact::RecordsDeleted { .. } | Fact::LogCompacted { .. });
             self.has_unnoticed_loss |=
                 self.may_lose_records && matches!(event.fact, Fact::RestartUnnoticed { .. });
-            self.may_lose_records |= records::has_stale_follower_state(cluster, event);
+            self.may_lose_records |= records::has_stale_follower_state(cluster, event, events);
             self.may_lose_records |= self.records.loses_deleted(event);
             records::check_verdict(self, cluster, event)?;
             self.records.check(cluster, event)?;

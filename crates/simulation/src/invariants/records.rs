@@ -46,11 +46,21 @@ pub(super) fn check_verdict(run: &Invariants, cluster: &Cluster, event: &Event) 
 }
 
 /// Hazard 5 of docs/hazards.md: a leader is elected again, and still counts on a record that a follower has truncated.
-pub(super) fn has_stale_follower_state(cluster: &Cluster, event: &Event) -> bool {
+pub(super) fn has_stale_follower_state(cluster: &Cluster, event: &Event, step: &[Event]) -> bool {
     let Fact::BecameLeader { partition, broker, .. } = event.fact else { return false };
     let Some(leader) = cluster.replica(broker, partition) else { return false };
+    // With a smaller ISR, the election itself commits that record.
+    let advanced_from = step.iter().find_map(|it| match it.fact {
+        Fact::HighWatermarkMoved { partition: id, broker: on, from, .. }
+            if (id, on) == (partition, broker) =>
+        {
+            Some(from)
+        }
+        _ => None,
+    });
+    let committed = advanced_from.unwrap_or(leader.log.high_watermark());
     leader.leadership().iter().flat_map(|it| &it.remotes).any(|remote| {
-        let uncommitted = remote.log_end.filter(|end| leader.log.high_watermark() < *end);
+        let uncommitted = remote.log_end.filter(|end| committed < *end);
         uncommitted.zip(cluster.replica(remote.id, partition)).is_some_and(|(end, follower)| {
             let last = Offset(end.0 - 1);
             follower.log.entry(last) != leader.log.entry(last)
