@@ -39,8 +39,6 @@ pub(crate) struct Status {
     /// Whether a leader accepts writes without `acks=all`, and commits none because its ISR is below the minimum.
     pub(crate) holds_records: bool,
     pub(crate) is_rebalancing: bool,
-    /// Only noted in a run with sizes.
-    pub(crate) lacks_copies: bool,
 }
 
 impl Status {
@@ -54,8 +52,6 @@ impl Status {
             is_readable: user_partitions(cluster).all(|id| cluster.serves_consumer(id)),
             holds_records: !acknowledges_all
                 && user_partitions(cluster).any(|id| cluster.holds_records(id)),
-            lacks_copies: cluster.has_sizes()
-                && user_partitions(cluster).any(|id| cluster.lacks_copies(id)),
             is_rebalancing: cluster.groups().any(GroupStatus::is_rebalancing),
         }
     }
@@ -73,10 +69,50 @@ impl Status {
     }
 }
 
-/// Every change of the status with its time, in order.
+/// Every change of a value with its time, in order.
+#[derive(Clone, PartialEq, Eq)]
+struct Changes<T>(Vec<(Millis, T)>);
+
+impl<T> Default for Changes<T> {
+    fn default() -> Changes<T> {
+        Changes(Vec::new())
+    }
+}
+
+impl<T: Copy + Eq> Changes<T> {
+    fn ends_with(&self, value: T) -> bool {
+        self.0.last().is_some_and(|(_, last)| *last == value)
+    }
+
+    fn note(&mut self, at: Millis, value: T) {
+        if !self.ends_with(value) {
+            self.0.push((at, value));
+        }
+    }
+
+    fn before(&self, end: Millis) -> Changes<T> {
+        Changes(self.0.iter().take_while(|(at, _)| *at < end).copied().collect())
+    }
+
+    fn periods(&self, until: Millis) -> impl Iterator<Item = (Range<Millis>, T)> {
+        let ends = self.0.iter().skip(1).map(|(at, _)| *at).chain([until]);
+        let periods = self.0.iter().zip(ends);
+        periods
+            .map(move |((at, value), end)| (*at..end.min(until), *value))
+            .filter(|(period, _)| !period.is_empty())
+    }
+
+    fn time(&self, until: Millis, applies: &dyn Fn(T) -> bool) -> Millis {
+        self.periods(until).filter(|(_, it)| applies(*it)).map(|(it, _)| it.end - it.start).sum()
+    }
+}
+
+/// The status of a cluster over time.
 #[derive(Clone, Default)]
 pub(crate) struct AvailabilityLog {
-    changes: Vec<(Millis, Status)>,
+    changes: Changes<Status>,
+    /// Clients don't notice it, so it does not split the periods of their status.
+    lacks_copies: Changes<bool>,
     /// Whether the last entry is known to hold for the last state that was noted.
     is_current: bool,
 }
@@ -84,16 +120,20 @@ pub(crate) struct AvailabilityLog {
 impl AvailabilityLog {
     /// For how long something was the case.
     pub(crate) fn time(&self, until: Millis, applies: &dyn Fn(Status) -> bool) -> Millis {
-        self.periods(until)
-            .filter(|(_, status)| applies(*status))
-            .map(|(it, _)| it.end - it.start)
-            .sum()
+        self.changes.time(until, applies)
+    }
+
+    pub(crate) fn time_with_fewer_copies(&self, until: Millis) -> Millis {
+        self.lacks_copies.time(until, &|lacks| lacks)
     }
 
     /// The log of a run that continues from this state.
     pub(crate) fn forked_at(&self, state: &Cluster) -> AvailabilityLog {
-        let earlier = self.changes.iter().take_while(|(at, _)| *at < state.now());
-        let mut log = AvailabilityLog { changes: earlier.copied().collect(), is_current: false };
+        let mut log = AvailabilityLog {
+            changes: self.changes.before(state.now()),
+            lacks_copies: self.lacks_copies.before(state.now()),
+            is_current: false,
+        };
         log.note(state, StepKind::Other);
         log
     }
@@ -106,26 +146,20 @@ impl AvailabilityLog {
             self.evaluate(state);
         }
         debug_assert!(
-            !self.is_current
-                || self.changes.last().is_some_and(|(_, last)| *last == Status::of(state)),
+            !self.is_current || self.changes.ends_with(Status::of(state)),
             "replication changes no status"
         );
     }
 
     fn evaluate(&mut self, state: &Cluster) {
-        let status = Status::of(state);
-        if self.changes.last().is_none_or(|(_, last)| *last != status) {
-            self.changes.push((state.now(), status));
-        }
+        self.changes.note(state.now(), Status::of(state));
+        self.lacks_copies
+            .note(state.now(), user_partitions(state).any(|id| state.lacks_copies(id)));
         self.is_current = true;
     }
 
     pub(crate) fn periods(&self, until: Millis) -> impl Iterator<Item = (Range<Millis>, Status)> {
-        let ends = self.changes.iter().skip(1).map(|(at, _)| *at).chain([until]);
-        let periods = self.changes.iter().zip(ends);
-        periods
-            .map(move |((at, status), end)| (*at..end.min(until), *status))
-            .filter(|(period, _)| !period.is_empty())
+        self.changes.periods(until)
     }
 }
 
@@ -148,6 +182,11 @@ mod tests {
         }
         let actual = &run.recording().availability;
         assert!(actual.changes == expected.changes, "{} with {overrides:?}", scenario.slug);
+        assert!(
+            actual.lacks_copies == expected.lacks_copies,
+            "{} with {overrides:?}",
+            scenario.slug
+        );
     }
 
     #[test]

@@ -160,7 +160,10 @@ impl Timeline {
                 .pair()
                 .map(|it| MirrorOutcome::of(it, self.recording().client_availability(), acks)),
             bytes: records.bytes.map(|it| ByteOutcome {
-                with_fewer_copies: time(&|status| status.lacks_copies),
+                with_fewer_copies: self
+                    .recording()
+                    .availability
+                    .time_with_fewer_copies(state.now()),
                 ..it
             }),
             ..records

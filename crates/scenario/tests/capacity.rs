@@ -132,3 +132,9 @@ fn writes_that_time_out_behind_slow_followers_count_as_an_outage() {
     );
     assert!(run.outcome().without_writes > 480_000, "{:?}", run.outcome());
 }
+
+#[test]
+fn the_time_with_fewer_copies_begins_before_the_first_record_with_a_size() {
+    let run = play("brokers=3;topic t rf=3;stop 2 crash;wait 60s;traffic 1MB/s;wait 10s");
+    assert_eq!(run.score_at(script_end(&run)).bytes.unwrap().with_fewer_copies, 70_000);
+}

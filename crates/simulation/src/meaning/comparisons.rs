@@ -67,14 +67,9 @@ impl<'a> Measured<'a> {
         self.evidence.events.iter().filter(|it| is_meant(&it.fact)).count()
     }
 
-    /// For how long something holds, by looking at every state.
+    /// For how long something holds in the cluster that the clients use.
     fn time(&self, holds: impl Fn(State<'_>) -> bool) -> Millis {
-        let run = self.evidence.run;
-        let lengths = (0..run.len()).map(|at| (at, run.time_at(at + 1) - run.time_at(at)));
-        lengths
-            .filter(|(at, ms)| *ms > 0 && holds(State(run.clusters_at(*at).active())))
-            .map(|(_, ms)| ms)
-            .sum()
+        self.evidence.time(|it| holds(State(it.active())))
     }
 
     fn without_writes(&self) -> Millis {

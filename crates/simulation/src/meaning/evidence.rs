@@ -1,5 +1,6 @@
 //! What has happened to each record so far, collected from the events and the logs right after them.
 
+use highwater_engine::pair::Clusters;
 use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_engine::event::HighWatermarkCause;
@@ -229,6 +230,13 @@ impl<'a> Evidence<'a> {
     /// The last event with such a fact.
     pub(super) fn last(&self, is_meant: impl Fn(&Fact) -> bool) -> Option<&'a Event> {
         self.events.iter().rev().find(|it| is_meant(&it.fact)).copied()
+    }
+
+    /// For how long something holds in the whole run, by looking at every state.
+    pub(super) fn time(&self, holds: impl Fn(&Clusters) -> bool) -> Millis {
+        let run = self.run;
+        let lengths = (0..run.len()).map(|at| (at, run.time_at(at + 1) - run.time_at(at)));
+        lengths.filter(|(at, ms)| *ms > 0 && holds(&run.clusters_at(*at))).map(|(_, ms)| ms).sum()
     }
 
     pub(super) fn has(&self, is_meant: impl Fn(&Fact) -> bool) -> bool {

@@ -71,7 +71,13 @@ pub(super) fn catches_up(state: State<'_>, copy: &CatchUp) -> Option<bool> {
     let Some((copied, written)) = grown(copy.follower).zip(grown(leader)) else {
         return Some(true);
     };
+    // Another partition's writes begin or end when its leader learns of a new ISR, and they share the links.
+    let keeps_isr = |id| {
+        let isr = |it: &Cluster| Some(it.acting_leader(id)?.leadership()?.isr.committed());
+        isr(&state) == isr(&later)
+    };
     let is_steady = written.abs_diff(copy.write_rate * WATCH_SECONDS) <= 2 * copy.write_rate
+        && state.data_partitions().filter(|id| *id != copy.partition).all(keeps_isr)
         && state.catch_ups().len() == 1
         && later.catch_ups().len() == 1
         && state.deployment().capacity.0.topics.values().all(|it| it.retention.is_none());
@@ -131,8 +137,8 @@ pub(super) fn is_bottleneck(state: State<'_>, copy: &CatchUp) -> Option<bool> {
 
 pub(super) fn copies_hold(evidence: &Evidence<'_>, result: CopiesResult) -> bool {
     let state = State(evidence.run.last());
-    let is_short = |id| {
-        state.registration(id).is_some_and(|known| {
+    let is_short = |state: State<'_>| {
+        state.data_partitions().filter_map(|id| state.0.registration(id)).any(|known| {
             known.isr.iter().filter(|it| state.broker(**it).is_some_and(|it| it.is_up())).count()
                 < known.replicas.len() - known.adding.len()
         })
@@ -142,17 +148,9 @@ pub(super) fn copies_hold(evidence: &Evidence<'_>, result: CopiesResult) -> bool
             !state.has_sizes() && evidence.has(|it| matches!(it, Fact::Replicated { .. }))
         }
         CopiesResult::Restored(ms) => {
-            !state.data_partitions().any(is_short)
-                && evidence.events.iter().any(|it| {
-                    matches!(
-                        it.fact,
-                        Fact::Stopped { .. }
-                            | Fact::IsrChanged { .. }
-                            | Fact::PartitionCreated { .. }
-                    ) && it.at + ms <= state.now()
-                })
+            !is_short(state) && ms == evidence.time(|it| is_short(State(it.source())))
         }
-        CopiesResult::StillMissing => state.data_partitions().any(is_short),
+        CopiesResult::StillMissing => is_short(state),
         CopiesResult::NeverCatchesUp(copy) => {
             copy.rate <= copy.write_rate
                 && catches_up(state, &copy) == Some(true)

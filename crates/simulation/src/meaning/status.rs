@@ -224,8 +224,10 @@ fn holds<'a>(
         }
         Status::SlowFollower(broker) => state.broker(broker)?.slow > 0 && is_in_an_isr(broker),
         Status::SlowBystander(broker) => state.broker(broker)?.slow > 0 && !is_in_an_isr(broker),
-        Status::RetryHarm { .. } => {
-            evidence.has(|it| matches!(it, Fact::ProduceSent { attempt: 2.., .. }))
+        Status::RetryHarm { duplicated } => {
+            let repeated = state.ledger().batches().filter(|(_, it)| it.appends.len() > 1);
+            duplicated <= repeated.map(|(_, it)| it.count).sum()
+                && evidence.has(|it| matches!(it, Fact::ProduceSent { attempt: 2.., .. }))
         }
     })
 }
