@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_phrase::Lang::En;
+use highwater_playground::label::Severity;
 use highwater_playground::result::RunResult;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
@@ -29,8 +30,12 @@ fn a_mirror_that_had_caught_up_is_not_called_safe() {
         .map(|ms| play(&scenario, &format!("sync.group.offsets.enabled=true&link.delay.ms={ms}")));
     let alone = said(&RunResult::of(&fast).unwrap());
     assert!(alone.contains("each is at risk until it is mirrored"), "{alone}");
-    let compared = said(&compare(&slow, &fast).unwrap());
+    let result = compare(&slow, &fast).unwrap();
+    let compared = said(&result);
     assert!(compared.starts_with("Gain: none lost this time"), "{compared}");
+    assert!(compared.contains("still at risk until it is mirrored"), "{compared}");
+    let [heading] = &result.verdicts(&result.now, &fast, En)[..] else { panic!("one heading") };
+    assert_eq!((heading.severity, &*heading.lead), (Severity::Unknown, "none lost this time"));
 }
 
 #[test]

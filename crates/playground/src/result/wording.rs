@@ -175,6 +175,12 @@ impl RunResult {
             }
             _ if cell.is_harmed() => Some(CellLabel::of(cell, lang).headline),
             _ if side.severity() == Severity::Unknown || self.effects().is_none() => None,
+            _ if self.losses_differ()
+                && cell.outcome.acknowledged > 0
+                && side.fails_over_without_loss() =>
+            {
+                return vec![Line::short(Severity::Unknown, mirror::none_lost_this_time(lang))];
+            }
             None if cell.outcome.acknowledged == 0 && cell.failed() > 0 => {
                 return vec![Line::short(
                     Severity::Outage,
