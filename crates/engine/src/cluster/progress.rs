@@ -40,8 +40,9 @@ impl Cluster {
         let is_limited = |it: &Transfer| it.share.limited_by != LimitedBy::Writes;
         // A throttle applies once the leader learns that the follower has left the ISR, which changes all rates.
         let awaits_throttle = |it @ Transfer { partition, flow, .. }: &Transfer| {
+            let leadership = || self.replica(flow.leader, *partition)?.leadership();
             is_limited(it)
-                && flow.is_in_sync
+                && leadership().is_some_and(|it| it.isr.committed().contains(flow.follower))
                 && (flow.is_listed_on_leader || flow.is_listed_on_follower)
                 && self.registration(*partition).is_some_and(|it| !it.isr.contains(&flow.follower))
         };
