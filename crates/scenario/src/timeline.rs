@@ -149,6 +149,12 @@ impl Timeline {
             .map_or(&[], |index| self.recording().frames(self.shown()).events_of(index))
     }
 
+    /// The events with a lower number. This is much faster than looking up each of them.
+    #[doc(hidden)]
+    pub fn events_before(&self, end: EventId) -> impl DoubleEndedIterator<Item = &Event> {
+        self.recording().frames(self.shown()).events_before(end)
+    }
+
     /// An event of the selected branch.
     #[must_use]
     pub fn event(&self, id: EventId) -> Option<&Event> {

@@ -109,11 +109,11 @@ fn what_was_found_stays_fixed() {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/regressions");
     let files: Vec<_> = fs::read_dir(folder).expect(folder).flatten().collect();
     assert!(!files.is_empty());
-    for file in files {
+    files.par_iter().for_each(|file| {
         let text = fs::read_to_string(file.path()).expect(folder);
         if let Err(found) = Simulation::default().replay(&text) {
             panic!("{found}");
         }
         assert!(outcomes(&play(&text)).iter().all(|held| *held == Held::Yes), "{text}");
-    }
+    });
 }

@@ -149,7 +149,7 @@ impl<'a> RecordSubject<'a> {
     /// What has happened, oldest first.
     pub(super) fn events(&self) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
         let past = self.past;
-        (0..past.until.0).filter_map(move |id| past.event(EventId(id)))
+        past.timeline.events_before(past.until)
     }
 
     /// Whether a leader appended one of the records in a range. This needs no replay.

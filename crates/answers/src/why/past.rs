@@ -104,12 +104,11 @@ impl History for Past<'_> {
         Past::command_of(self, id)
     }
 
-    /// Goes through the steps, which is much faster than looking up each event by its number.
     fn last(&self, before: EventId, is_meant: &dyn Fn(&Fact) -> bool) -> Option<EventId> {
-        let newest = EventId(before.min(self.until).0.checked_sub(1)?);
-        let steps = (1..=self.position_of(newest)).rev();
-        let mut events = steps.flat_map(|at| self.timeline.events_at(at).iter().rev());
-        events.find(|it| it.id <= newest && is_meant(&it.fact)).map(|it| it.id)
+        self.timeline
+            .events_before(before.min(self.until))
+            .rfind(|it| is_meant(&it.fact))
+            .map(|it| it.id)
     }
 
     fn last_command(&self, before: EventId, is_meant: &dyn Fn(&Command) -> bool) -> Option<usize> {

@@ -69,6 +69,13 @@ impl Frames {
         self.chunks.iter().flat_map(|chunk| &chunk.events)
     }
 
+    pub(crate) fn events_before(&self, end: EventId) -> impl DoubleEndedIterator<Item = &Event> {
+        let count = self.chunks.partition_point(|chunk| chunk.first_event < end.0);
+        self.chunks[..count].iter().flat_map(move |chunk| {
+            &chunk.events[..chunk.events.len().min((end.0 - chunk.first_event) as usize)]
+        })
+    }
+
     /// The events of the frame that leads from position `index` to the next.
     pub(crate) fn events_of(&self, index: usize) -> &[Event] {
         let found = self.chunks.get(index / CHUNK).and_then(|chunk| {
