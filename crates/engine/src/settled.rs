@@ -95,7 +95,22 @@ impl Cluster {
                 !is_member && (recovers(id) || copies(id))
                     || self.keeps_membership(partition, leader, *id, is_member)
                         && !self.may_lag_at_times(partition, leader, *id)
+                        && (is_member || !self.reaches_high_watermark(partition, leader, *id))
             })
+    }
+
+    /// Even a follower that is too slow to stay in the ISR joins it while the high watermark stands still.
+    fn reaches_high_watermark(
+        &self,
+        partition: PartitionId,
+        leader: &Broker,
+        id: BrokerId,
+    ) -> bool {
+        let is_written = self.hosts.storage.0.appends.contains_key(&(leader.id, partition));
+        (!is_written || self.holds_records(partition))
+            && self.will_run(id, partition)
+            && !self.awaits_remote_storage(id, partition)
+            && self.broker(id).is_some_and(|it| self.fetches_complete(leader, it))
     }
 
     /// Whether a follower's fetches are so far apart that its membership depends on when the leader checks it.
@@ -157,8 +172,13 @@ impl Cluster {
     /// Whether a follower's fetches make their round trip within `replica.lag.time.max.ms`, and before they time out.
     pub(crate) fn keeps_up(&self, leader: &Broker, follower: &Broker) -> bool {
         let round_trip = 2 * self.extra_delay(leader.node(), follower.node());
+        round_trip < self.config.timings.replica_lag_time_max
+            && self.fetches_complete(leader, follower)
+    }
+
+    fn fetches_complete(&self, leader: &Broker, follower: &Broker) -> bool {
+        let round_trip = 2 * self.extra_delay(leader.node(), follower.node());
         !self.is_cut(leader.node(), follower.node())
-            && round_trip < self.config.timings.replica_lag_time_max
             && replica_request_timeout(self.kafka).is_none_or(|timeout| round_trip < timeout)
     }
 
