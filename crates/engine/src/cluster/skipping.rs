@@ -13,6 +13,7 @@ use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 use super::{Cluster, Handling};
 use crate::broker::{Broker, Process};
 use crate::capacity::{Limit, Transfer};
+use crate::client::member::GroupConsumer;
 use crate::command::Node;
 use crate::effects::{BrokerTimer, ClientTimer, ControllerTimer, Effects, Timer};
 use crate::event::{Event, Fact};
@@ -209,6 +210,7 @@ impl Cluster {
             && self.agenda.timers().all(can_wait)
             && self.clients_know_partitions()
             && self.groups_keep_up()
+            && self.members().iter().all(|it| !it.is_up || self.only_processes_traffic(it))
     }
 
     /// Clients find a new partition at their next metadata refresh, which a skip would postpone.
@@ -224,20 +226,24 @@ impl Cluster {
                     .all(|id| self.producer.metadata.leader(id).is_some()))
     }
 
+    /// Other work ends, and a commit times out, whether or not the group has a coordinator.
+    fn only_processes_traffic(&self, member: &GroupConsumer) -> bool {
+        let is_written = |id| self.hosts.storage.0.appends.keys().any(|(_, it)| *it == id);
+        member.work.len() <= 1
+            && member.work.iter().all(|it| is_written(it.partition))
+            && !member.retries_commit(self.now)
+    }
+
     fn groups_keep_up(&self) -> bool {
         if !self.has_traffic() && !self.group_is_quiet() {
             return false;
         }
-        // Only work on the traffic goes on throughout a skip.
-        let is_loaded = |id| self.traffic().loads().any(|it| it.partition == id);
+
         self.groups().all(|group| {
             let is_read = |id| {
                 self.acting_leader(id).is_none_or(|leader| {
                     group.reader_of(id).is_some_and(|(member, position)| {
-                        member.is_up
-                            && member.work.len() <= 1
-                            && member.work.iter().all(|it| is_loaded(it.partition))
-                            && leader.log.high_watermark() <= position.next()
+                        member.is_up && leader.log.high_watermark() <= position.next()
                     })
                 })
             };

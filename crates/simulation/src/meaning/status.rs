@@ -1,6 +1,8 @@
 //! The status line of a live run. What it says of writes and reads is tried on a copy of the cluster.
 
+use highwater_engine::capacity::Limit;
 use highwater_protocol::ErrorCode;
+use highwater_protocol::bandwidth::time_for;
 use std::cell::LazyCell;
 
 use highwater_engine::group_obstacle::GroupObstacle;
@@ -44,7 +46,7 @@ impl Trial {
             .unwrap_or(0);
         cluster.run_until(
             last_due
-                + 2 * backlog
+                + 2 * backlog.max(time_to_replicate(state))
                 + TRIAL_MS
                 + 8 * slowest
                 + 20 * state.config().timings.network_delay,
@@ -105,6 +107,16 @@ impl Trial {
             )
         })
     }
+}
+
+/// How long the slowest link needs to copy the pending batches to every broker, up to half of a request's timeout.
+fn time_to_replicate(state: State<'_>) -> Millis {
+    let (ledger, brokers) = (state.ledger(), state.brokers());
+    let bytes: u64 =
+        state.producer().pending.keys().map(|id| ledger.batch_size(ledger.batch(*id))).sum();
+    let limits = brokers.iter().filter_map(|it| state.hosts().limit(it.id, Limit::NetworkSpeed));
+    let times = limits.filter_map(|it| time_for(bytes * brokers.len() as u64, it.bytes));
+    times.max().unwrap_or(0).min(state.config().timings.request_timeout / 2)
 }
 
 pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>, state: State<'_>) {

@@ -53,10 +53,15 @@ impl GroupConsumer {
 
     /// Whether it waits for a commit's response, or retries one and has not timed out.
     pub(super) fn waits_for_commit(&self, now: Millis) -> bool {
+        !self.commits.is_empty() || self.retries_commit(now)
+    }
+
+    /// Whether the application is blocked by a commit that has failed, and has not timed out.
+    pub(crate) fn retries_commit(&self, now: Millis) -> bool {
         let retries = self.commit_deadline.is_some_and(|deadline| now < deadline);
         // Without a coordinator, an application that commits after its work is assumed to keep polling.
         let blocks = self.is_rejected || self.config.commit != CommitTime::After;
-        !self.commits.is_empty() || (blocks && retries && self.has_news(&self.config))
+        self.commits.is_empty() && blocks && retries && self.has_news(&self.config)
     }
 
     /// When the next auto-commit is due, or the wait for a commit ends.
