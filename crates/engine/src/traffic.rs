@@ -79,6 +79,8 @@ pub struct Load {
     /// Bytes per second.
     pub rate: u64,
     pub record_size: u64,
+    /// The time between two records.
+    pub(crate) interval: Millis,
 }
 
 /// The traffic of a run.
@@ -147,6 +149,8 @@ impl TrafficState {
                 acks: stream.settings.acks,
                 rate,
                 record_size,
+                interval: (1_000 * stream.reached().len() as Millis)
+                    .div_ceil(stream.settings.rate.max(1).into()),
             })
         })
     }

@@ -3,17 +3,17 @@
 //! A skip changes no node. It adds the writes of that time to the size of an earlier record that has fared as they would,
 //! moves bytes at the current rates, and brings the timers of rare tasks forward. It ends before anything else can happen.
 
+mod groups;
+
 use highwater_protocol::bandwidth::{LimitedBy, bytes_in, catch_up_time, time_for};
 use highwater_protocol::control::election::{PREFERRED_TASK_PERIOD, UNCLEAN_TASK_PERIOD};
 use highwater_protocol::fetch::FetchReply;
-use highwater_protocol::group::MemberId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 
 use super::{Cluster, Handling};
 use crate::broker::{Broker, Process};
 use crate::capacity::{Limit, Transfer};
-use crate::client::member::GroupConsumer;
 use crate::command::Node;
 use crate::effects::{BrokerTimer, ClientTimer, ControllerTimer, Effects, Timer};
 use crate::event::{Event, Fact};
@@ -210,7 +210,6 @@ impl Cluster {
             && self.agenda.timers().all(can_wait)
             && self.clients_know_partitions()
             && self.groups_keep_up()
-            && self.members().iter().all(|it| !it.is_up || self.only_processes_traffic(it))
     }
 
     /// Clients find a new partition at their next metadata refresh, which a skip would postpone.
@@ -224,39 +223,6 @@ impl Cluster {
                     .partitions()
                     .filter(is_led)
                     .all(|id| self.producer.metadata.leader(id).is_some()))
-    }
-
-    /// Other work ends, and a commit times out, whether or not the group has a coordinator.
-    fn only_processes_traffic(&self, member: &GroupConsumer) -> bool {
-        let is_written = |id| self.hosts.storage.0.appends.keys().any(|(_, it)| *it == id);
-        member.work.len() <= 1
-            && member.work.iter().all(|it| is_written(it.partition))
-            && !member.retries_commit(self.now)
-    }
-
-    fn groups_keep_up(&self) -> bool {
-        if !self.has_traffic() && !self.group_is_quiet() {
-            return false;
-        }
-
-        self.groups().all(|group| {
-            let is_read = |id| {
-                self.acting_leader(id).is_none_or(|leader| {
-                    group.reader_of(id).is_some_and(|(member, position)| {
-                        member.is_up && leader.log.high_watermark() <= position.next()
-                    })
-                })
-            };
-            let coordinator = self.elected_leader(group.config().offsets);
-            let heartbeats = |id: MemberId| {
-                group.members().any(|it| it.id == id && it.is_up)
-                    && coordinator
-                        .is_none_or(|it| self.network.reaches(Node::Member(id.consumer), it))
-            };
-            group.state().members.iter().all(|it| heartbeats(it.claim.member))
-                && (!self.has_traffic()
-                    || !group.is_rebalancing() && group.partitions().all(is_read))
-        })
     }
 
     /// A periodic election that would change nothing does not end a skip.
