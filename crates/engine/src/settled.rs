@@ -121,8 +121,10 @@ impl Cluster {
         let has_new_records =
             leader.replica(partition).is_some_and(|it| it.log.high_watermark() < it.log.end());
         let lag = if self.has_traffic() || has_new_records {
-            // A fetch shows only that it had caught up at the fetch before.
-            2 * round_trip + timings.replica_fetch_wait_max
+            // A fetch shows only that it had caught up at the fetch before, or earlier if it joined with a backlog.
+            let times = leader.fetch_times.get(&(partition, id));
+            let shown = times.map_or(0, |it| it.last_fetch.saturating_sub(it.last_caught_up));
+            shown.max(round_trip) + round_trip + timings.replica_fetch_wait_max
         } else if self.kafka.equal_end_is_caught_up() {
             0
         } else {

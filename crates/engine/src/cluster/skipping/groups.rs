@@ -1,5 +1,6 @@
 //! Whether consumer groups stay as they are while time is skipped.
 
+use highwater_protocol::PartitionId;
 use highwater_protocol::group::MemberId;
 use highwater_protocol::lag::Millis;
 
@@ -31,7 +32,17 @@ impl Cluster {
             group.state().members.iter().all(|it| heartbeats(it.claim.member))
                 && group.members().all(|it| !it.is_up || self.member_keeps_up(it, group.config()))
                 && (!self.has_traffic()
-                    || !group.is_rebalancing() && group.partitions().all(is_read))
+                    || !group.is_rebalancing()
+                        && self.has_fetching_isr(group.config().offsets)
+                        && group.partitions().all(is_read))
+        })
+    }
+
+    /// A follower that does not fetch stays in the ISR only until the group commits.
+    fn has_fetching_isr(&self, offsets: PartitionId) -> bool {
+        let leader = self.elected_leader(offsets).and_then(|id| self.broker(id));
+        leader.zip(self.registration(offsets)).is_none_or(|(leader, state)| {
+            state.isr.iter().all(|id| self.replicates(leader, offsets, *id))
         })
     }
 
