@@ -56,6 +56,27 @@ fn a_fault_counts_until_the_metadata_can_show_it() {
 }
 
 #[test]
+fn a_start_or_a_truncation_outdates_an_earlier_snapshot() {
+    for message in [
+        "INFO [BrokerServer id=3] Transition from SHUTDOWN to STARTING (kafka.server.BrokerServer)",
+        "INFO [BrokerServer id=3] Transition from STARTING to STARTED (kafka.server.BrokerServer)",
+        "INFO [KafkaRaftServer nodeId=3] Kafka Server started (kafka.server.KafkaRaftServer)",
+        "INFO [KafkaServer id=3] started (kafka.server.KafkaServer)",
+        "INFO [LogLoader partition=orders-0, dir=/d] Recovering unflushed segment 0. (kafka.log.LogLoader)",
+        "INFO [UnifiedLog partition=orders-0, dir=/d] Truncating to offset 0 (kafka.log.UnifiedLog)",
+    ] {
+        assert_passes(&at("28 10:20:00", message), true);
+        assert_passes(&at("28 10:30:00", message), false);
+    }
+}
+
+#[test]
+fn the_line_that_decides_is_not_called_skipped() {
+    let paste = file("healthy.txt") + &file("sarama.log");
+    assert_answer(&paste, json!({"restart": 1}), Some(false), "reports a fault|!Skipped");
+}
+
+#[test]
 fn a_later_fault_in_another_time_zone_does_not_look_older() {
     for (start, fault, passes) in [
         (Some("28 00:00:00"), "28 02:20:00", true),

@@ -73,7 +73,7 @@ fn a_log_never_gives_an_all_clear() {
         "can't show that no record was lost|!can be restarted",
     );
     assert_answer(
-        "[2026-01-01 10:00:10,000] INFO Kafka Server started\n",
+        "[2026-01-01 10:00:10,000] INFO Registered signal handlers\n",
         json!({}),
         None,
         "no known log message",
@@ -106,7 +106,7 @@ fn a_log_that_may_be_newer_than_the_isrs_prevents_an_all_clear() {
         ("[KafkaServer id=3] shut down completed", false),
         ("[BrokerServer id=3] Transition from STARTED to SHUTTING_DOWN", false),
         ("[BrokerServer id=3] Transition from SHUTTING_DOWN to SHUTDOWN", false),
-        ("[BrokerServer id=3] Transition from SHUTDOWN to STARTING", true),
+        ("[BrokerServer id=3] Transition from SHUTDOWN to STARTING", false),
         ("Terminating process due to signal SIGTERM", false),
         (
             "[Controller id=1] Newly added brokers: , deleted brokers: 3, all live brokers: 1,2",

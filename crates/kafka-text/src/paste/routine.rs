@@ -91,7 +91,6 @@ const ROUTINE_PHRASES: &[&str] = &[
     "name=registration] Node",
     "Node -1 disconnected",
     "The active controller appears to be node",
-    "Transition from SHUTDOWN to STARTING",
     "fenced=-1, inControlledShutdown=0",
     "not in preferred replica",
     "because it does not exist",
@@ -114,7 +113,7 @@ const STATE_COMPONENTS: &[&str] = &[
     "state.change.logger",
 ];
 
-/// Of their lines, only these are routine: new topics, settings, periodic tasks and a completed start.
+/// Of their lines, only these are routine: new topics, settings and periodic tasks.
 const ROUTINE_STATE_PHRASES: &[&str] = &[
     "CreateTopics result",
     "Creating new partition",
@@ -132,8 +131,6 @@ const ROUTINE_STATE_PHRASES: &[&str] = &[
     "Leader imbalance ratio",
     "Periodic task",
     "from metadata cache in response to UpdateMetadata",
-    "from STARTING to STARTED",
-    "] started",
     "deleted brokers: , all live",
     "deleted brokers: , bounced brokers: ,",
 ];

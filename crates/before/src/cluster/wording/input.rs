@@ -43,8 +43,10 @@ impl Analysis {
         lines.extend(zones.contains(&Zone::AssumedUtc).then(|| text::assumed_utc(lang)));
         let may_matter = zones.contains(&Zone::Unknown) && !paste.doubts.is_empty();
         lines.extend(may_matter.then(|| text::unknown_zone(lang)));
+        let unused =
+            paste.skipped.iter().filter(|it| !paste.doubts.contains(&Doubt::LoggedFault(it.line)));
         let (noise, other): (Vec<_>, Vec<_>) =
-            paste.skipped.iter().partition(|line| line.reason == SkipReason::Noise);
+            unused.partition(|line| line.reason == SkipReason::Noise);
         let noise: Vec<_> = noise.iter().map(|it| paste.locate(it.line)).collect();
         let noise = noise.chunk_by(|a, b| a.0 == b.0 && a.1 <= b.1).map(|lines| {
             let numbers: Vec<u32> = lines.iter().map(|(_, line)| *line as u32).collect();

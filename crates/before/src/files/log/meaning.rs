@@ -90,6 +90,7 @@ impl Subject {
             Message::OutOfOrderSequence => Subject::OutOfOrderSequence,
             Message::Routine
             | Message::BrokerLeaving
+            | Message::BrokerStarting
             | Message::BecameFollower { .. }
             | Message::Truncating { .. } => return None,
         })
@@ -234,6 +235,7 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::Rebalanced => text::rebalanced(lang),
         Message::Routine
         | Message::BrokerLeaving
+        | Message::BrokerStarting
         | Message::BecameFollower { .. }
         | Message::Truncating { .. } => text::only_routine(lang),
     }

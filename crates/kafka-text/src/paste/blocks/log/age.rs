@@ -104,8 +104,8 @@ impl Delays {
                 | Message::IsrUpdateRejected,
             ) => self.session,
             None if has(&["ERROR", "FATAL"]) => self.session,
+            None | Some(Message::BrokerStarting) => 0,
             Some(_) => Delays::PROPAGATION,
-            None => 0,
         }
     }
 }

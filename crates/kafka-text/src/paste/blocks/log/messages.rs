@@ -42,6 +42,8 @@ pub enum Message {
     },
     /// A step of a broker's shutdown or failure, which another line reports.
     BrokerLeaving,
+    /// A step of a broker's start. A broker that was killed logs nothing else about that.
+    BrokerStarting,
     LogDirFailed,
     BecameLeader {
         epoch: String,
@@ -116,7 +118,6 @@ impl Message {
             Message::IsrExpanded { .. }
                 | Message::IsrUpdated { is_under_min: false, .. }
                 | Message::BecameLeader { .. }
-                | Message::Truncated { .. }
                 | Message::CommitRejected
                 | Message::PollTimeout
                 | Message::OffsetOutOfRange

@@ -89,6 +89,11 @@ pub(super) const ROWS: &[Row] = &[
     ("to SHUTTING_DOWN", r"{S} Transition from \w+ to SHUTTING_DOWN", |_| Message::BrokerLeaving),
     ("to SHUTDOWN", r"{S} Transition from \w+ to SHUTDOWN", |_| Message::BrokerLeaving),
     ("Terminating process due to signal", "", |_| Message::BrokerLeaving),
+    ("Transition from SHUTDOWN to STARTING", "", |_| Message::BrokerStarting),
+    ("Transition from STARTING to STARTED", "", |_| Message::BrokerStarting),
+    ("Kafka Server started", "", |_| Message::BrokerStarting),
+    ("] started", r"{S} started", |_| Message::BrokerStarting),
+    ("Recovering unflushed segment", "", |_| Message::BrokerStarting),
     // The controllers
     ("deleted brokers: ", r"deleted brokers: \d", |_| Message::BrokerLeaving),
     ("because its session has timed out", r"Fencing broker (?<a>\d+)", |it| Message::Fenced {
