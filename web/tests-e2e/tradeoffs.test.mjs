@@ -84,6 +84,11 @@ test("the charts and the score follow the moment", async (t) => {
   await shows(page, "chart-isr", /0–5$/);
 });
 
+test("the score counts preloaded records among those that could be lost", async (t) => {
+  const { page } = await open(t, { hash: "two-crashes" });
+  await shows(page, "score-acknowledged", /^1$/);
+});
+
 test("a consumer scenario has the group's score", async (t) => {
   const { page } = await open(t, { hash: "lag-zero" });
   await reader.toEnd(page);
