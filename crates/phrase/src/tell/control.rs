@@ -23,6 +23,10 @@ pub(super) fn isr_changed(locale: &Locale, from: &[BrokerId], to: &[BrokerId]) -
     let isr = to;
     match (gone.is_empty(), come.is_empty()) {
         (false, true) if isr.is_empty() => text!(locale, IsrEmptied { gone: List(&gone) }),
+        (false, true) if gone.len() > 1 => {
+            let gone = Vec::from_iter(gone.into_iter().map(BrokerId));
+            text!(locale, IsrShrunkBySeveral { gone: &gone[..], to: isr })
+        }
         (false, true) => text!(locale, IsrShrunk { gone: List(&gone), to: isr }),
         (true, false) => text!(locale, IsrGrown { come: List(&come), to: isr }),
         _ => text!(locale, IsrReplaced { from: from, to: isr }),

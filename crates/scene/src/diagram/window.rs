@@ -196,6 +196,8 @@ fn by_importance(
     if diagram.is_detailed {
         wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
     }
+    // No dots stand for records beyond the end of every log, so these must not give way to older ones.
+    wanted.extend(lost.range(longest..).take(3));
     // A picture that is held at a record shows losses and the ends of the other logs, rather than the latest writes.
     if diagram.marked.is_some() {
         wanted.extend(lost.iter().take(3));
