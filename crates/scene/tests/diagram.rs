@@ -96,7 +96,7 @@ fn a_cut_link_has_its_cross_beside_the_broker_that_is_cut_off() {
 #[test]
 fn records_that_every_log_has_lost_come_before_older_ones() {
     let script = "produce k x9\nwait 1s\nflush 0\nproduce a\nproduce b\nproduce c\nwait 1s\nstop 0 power-cut";
-    let drawing = draw_at(&play(1, "", script), 340, 340, Lang::En);
+    let drawing = draw_at(&play(1, "", script), 300, 340, Lang::En);
     assert!(["a", "b", "c"].iter().all(|name| has_label(&drawing, name)));
 }
 
