@@ -62,6 +62,10 @@ fn a_start_or_a_truncation_outdates_an_earlier_snapshot() {
         "INFO [BrokerServer id=3] Transition from STARTING to STARTED (kafka.server.BrokerServer)",
         "INFO [KafkaRaftServer nodeId=3] Kafka Server started (kafka.server.KafkaRaftServer)",
         "INFO [KafkaServer id=3] started (kafka.server.KafkaServer)",
+        "INFO [Kafka Server 3], started (kafka.server.KafkaServer)",
+        "INFO starting (kafka.server.KafkaServer)",
+        "INFO Registered broker 3 at path /brokers/ids/3 (kafka.zk.KafkaZkClient)",
+        "INFO [Controller id=1] Newly added brokers: 3, deleted brokers: , all live brokers: 1,2,3",
         "INFO [LogLoader partition=orders-0, dir=/d] Recovering unflushed segment 0. (kafka.log.LogLoader)",
         "INFO [UnifiedLog partition=orders-0, dir=/d] Truncating to offset 0 (kafka.log.UnifiedLog)",
     ] {

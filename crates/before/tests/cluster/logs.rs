@@ -114,7 +114,7 @@ fn a_log_that_may_be_newer_than_the_isrs_prevents_an_all_clear() {
         ),
         (
             "[Controller id=1] Newly added brokers: 3, deleted brokers: , all live brokers: 1,2,3",
-            true,
+            false,
         ),
         ("[Partition orders-0 broker=1] ISR updated to 1,2  and version updated to 7", false),
         ("[Partition orders-0 broker=1] ISR updated to 3,1,2  and version updated to 7", true),

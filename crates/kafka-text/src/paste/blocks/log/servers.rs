@@ -93,9 +93,13 @@ pub(super) const ROWS: &[Row] = &[
     ("Transition from STARTING to STARTED", "", |_| Message::BrokerStarting),
     ("Kafka Server started", "", |_| Message::BrokerStarting),
     ("] started", r"{S} started", |_| Message::BrokerStarting),
+    ("], started", r"{S} started", |_| Message::BrokerStarting),
+    ("starting (kafka.server.KafkaServer)", "", |_| Message::BrokerStarting),
+    ("at path /brokers/ids/", r"Registered broker \d", |_| Message::BrokerStarting),
     ("Recovering unflushed segment", "", |_| Message::BrokerStarting),
     // The controllers
     ("deleted brokers: ", r"deleted brokers: \d", |_| Message::BrokerLeaving),
+    ("Newly added brokers: ", r"Newly added brokers: \d", |_| Message::BrokerStarting),
     ("because its session has timed out", r"Fencing broker (?<a>\d+)", |it| Message::Fenced {
         brokers: it.list("a"),
     }),
