@@ -101,6 +101,16 @@ fn records_that_every_log_has_lost_come_before_older_ones() {
 }
 
 #[test]
+fn dots_stand_for_the_lost_records_that_do_not_fit() {
+    let run = play(1, "", "produce k\nwait 1s\nflush 0\nproduce a x9\nwait 1s\nstop 0 power-cut");
+    for (width, has_dots) in [(300, true), (1300, false)] {
+        let drawing = draw_at(&run, width, 340, Lang::En);
+        let is_fold = |shape: &Shape| svg::shape(shape).contains("d-fold");
+        assert_eq!(shapes(&drawing).iter().any(|(shape, _)| is_fold(shape)), has_dots, "{width}");
+    }
+}
+
+#[test]
 fn the_window_keeps_the_log_end_and_a_replica_that_is_far_behind() {
     let run = play(3, "", "produce first\nwait 1s\nstop 2 clean\nwait 20s\ntraffic 5/s\nwait 2min");
     let scene = Scene::tail(run.last(), &[]);

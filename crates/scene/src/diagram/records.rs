@@ -90,9 +90,13 @@ pub(super) fn log(
 ) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for (fold, x) in &column.window.folds {
+        let is_lost_in_fold =
+            |cell: &Cell| cell.fate == Fate::Lost && (fold.from..fold.to).contains(&cell.offset);
         if canvas.diagram.is_detailed {
             shapes.extend(details::folded(lane, column, *fold, *x));
-        } else if fold.from.max(lane.start) < fold.to.min(lane.leo) {
+        } else if fold.from.max(lane.start) < fold.to.min(lane.leo)
+            || lane.cells.iter().any(is_lost_in_fold)
+        {
             let dots = trace("M# #h0m4 0h0m4 0h0", &[x - 4, column.log.centre().1]);
             shapes.push(Shape::path(class([Style::Fold]), dots));
         }

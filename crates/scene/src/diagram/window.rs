@@ -39,9 +39,14 @@ impl Window {
         let lanes = diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
         let lanes: Vec<&LaneView> =
             lanes.map(AsRef::as_ref).filter(|lane| lane.partition == partition.id).collect();
+        let lost = lanes
+            .iter()
+            .flat_map(|lane| &lane.cells)
+            .filter(|cell| cell.fate == Fate::Lost && !diagram.is_detailed);
         let end = lanes
             .iter()
             .map(|lane| lane.leo)
+            .chain(lost.map(|cell| cell.offset + 1))
             .chain(copied_ends(diagram, partition).map(|it| it + 1))
             .max()
             .unwrap_or(0);
@@ -185,7 +190,7 @@ fn by_importance(
     let mut wanted: Vec<u32> = marked.map(|cell| cell.offset).chain([last]).collect();
     wanted.extend(lost.first());
     if !diagram.copies().is_empty() {
-        wanted.extend(skipped_and_repeated(diagram, partition));
+        wanted.extend(skipped_and_repeated(diagram, partition, 1));
     }
     wanted.extend(copied_ends(diagram, partition));
     if !diagram.copies().is_empty() {
@@ -196,7 +201,7 @@ fn by_importance(
     if diagram.is_detailed {
         wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
     }
-    // No dots stand for records beyond the end of every log, so these must not give way to older ones.
+    // Only these show that records have vanished from every log, so they must not give way to older ones.
     wanted.extend(lost.range(longest..).take(3));
     // A picture that is held at a record shows losses and the ends of the other logs, rather than the latest writes.
     if diagram.marked.is_some() {
@@ -206,6 +211,9 @@ fn by_importance(
     }
     wanted.extend(lanes.iter().filter_map(|lane| lane.leo.checked_sub(1)));
     wanted.extend(lost.iter().take(3));
+    if !diagram.copies().is_empty() {
+        wanted.extend(skipped_and_repeated(diagram, partition, 3));
+    }
     if !is_following {
         wanted.extend(partition.guide.map(|guide| guide.offset));
         let group = diagram.groups().flat_map(|(_, group)| &group.lanes);
@@ -228,16 +236,18 @@ fn copied_ends(diagram: &Diagram<'_>, partition: &PartitionView) -> impl Iterato
     diagram.copied_cells(partition.id).filter_map(|cells| Some(cells.last()?.offset))
 }
 
-/// The last record that a group has skipped, and the last that it has processed twice.
+/// The last records that a group has skipped, and the last that it has processed twice.
 fn skipped_and_repeated(
     diagram: &Diagram<'_>,
     partition: &PartitionView,
+    count: usize,
 ) -> impl Iterator<Item = u32> {
-    [WorkView::Never, WorkView::Done(2)].into_iter().filter_map(|state| {
+    [WorkView::Never, WorkView::Done(2)].into_iter().flat_map(move |state| {
         let lanes = diagram
             .groups()
             .flat_map(|(_, group)| &group.lanes)
             .filter(|it| it.partition == partition.id);
-        lanes.flat_map(|it| &it.work).filter(|it| it.state == state).map(|it| it.offset).max()
+        let work = lanes.flat_map(|it| &it.work).filter(|it| it.state == state);
+        BTreeSet::from_iter(work.map(|it| it.offset)).into_iter().rev().take(count)
     })
 }
