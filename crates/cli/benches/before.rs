@@ -10,6 +10,8 @@ use std::{env, fs, io, thread};
 
 use fastrand::Rng;
 
+const LOGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/logs");
+
 const PARTITIONS_PER_TOPIC: usize = 20;
 
 /// Values with their share of the topics, in percent.
@@ -62,6 +64,20 @@ fn mixed(partitions: usize) -> String {
         (2..=30).map(|id| format!("node{id}:9092 (id: {id} rack: zone{}) -> (\n)\n", id % 3)),
     );
     text
+}
+
+/// Recorded lines in a random order. One in twenty is from a fault.
+fn log(bytes: usize) -> io::Result<String> {
+    let read = |name: &str| fs::read_to_string(format!("{LOGS}/{name}.log"));
+    let faults = ["shutdown", "peer-shut-down", "smaller-isr", "committed-lost", "disk-full"];
+    let texts = [read("routine")?, faults.into_iter().map(read).collect::<io::Result<_>>()?];
+    let [routine, faults] = texts.each_ref().map(|text| Vec::from_iter(text.lines()));
+    let (mut rng, mut text) = (Rng::with_seed(7), String::new());
+    while text.len() < bytes {
+        let lines = if rng.usize(..20) == 0 { &faults } else { &routine };
+        text.extend([lines[rng.usize(..lines.len())], "\n"]);
+    }
+    Ok(text)
 }
 
 fn save(name: &str, text: &str) -> io::Result<PathBuf> {
@@ -129,6 +145,12 @@ fn main() -> io::Result<()> {
     let last_copy = save("last-copy.txt", &last_copy)?;
     let letters = save("letters.txt", &"a\n".repeat(60 << 20))?;
 
+    let log = save("server.log", &log(120 << 20)?)?;
+    let with_log = |label, binary: &str| {
+        let mut case = Case::new(label, binary, &log);
+        case.command.args(["--describe", &format!("{LOGS}/healthy.json")]);
+        case
+    };
     let current = env!("CARGO_BIN_EXE_highwater");
     let mut json = Case::new("200,000 partitions, --json", current, &large);
     json.command.arg("--json");
@@ -139,9 +161,11 @@ fn main() -> io::Result<()> {
         Case::new("31 replicas", current, &wide),
         Case::new("31 replicas, ISR of one", current, &last_copy),
         Case::new("31 replicas, offline", current, &offline),
+        with_log("120 MiB of log", current),
         Case { exit_code: 2, ..Case::new("120 MiB of short lines", current, &letters) },
     ];
     let old = env::args().skip(1).find(|argument| !argument.starts_with("--"));
+    cases.extend(old.as_ref().map(|old| with_log("120 MiB of log, old", old)));
     cases.extend(old.as_ref().map(|old| Case::new("20,000 partitions, old", old, &small)));
     // The cases alternate, so that a slow period of the machine affects them all.
     for _ in 0..5 {

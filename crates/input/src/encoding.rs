@@ -45,17 +45,19 @@ pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
 /// Like [`decode`], with U+FFFD for invalid bytes. Kafka's output is ASCII, but a prompt beside it can be in any code page.
 #[must_use]
 pub fn decode_lossy(bytes: &[u8]) -> String {
-    if let Ok(text) = decode(bytes) {
-        return text;
-    }
-    let Some(unit) = utf16_unit(bytes) else { return normalize(&String::from_utf8_lossy(bytes)) };
+    decode_lossy_as(bytes, utf16_unit(bytes))
+}
+
+/// Without a way to read a UTF-16 code unit, the bytes are UTF-8.
+pub(crate) fn decode_lossy_as(bytes: &[u8], unit: Option<fn([u8; 2]) -> u16>) -> String {
+    let Some(unit) = unit else { return normalize(&String::from_utf8_lossy(bytes)) };
     let units: Vec<u16> =
         bytes.chunks(2).map(|pair| pair.try_into().map_or(0xfffd, unit)).collect();
     normalize(&String::from_utf16_lossy(&units))
 }
 
 /// These texts begin with an ASCII character, so a zero byte identifies UTF-16 without a mark.
-fn utf16_unit(bytes: &[u8]) -> Option<fn([u8; 2]) -> u16> {
+pub(crate) fn utf16_unit(bytes: &[u8]) -> Option<fn([u8; 2]) -> u16> {
     match bytes {
         [0xff, 0xfe, ..] | [1..=0x7f, 0, ..] => Some(u16::from_le_bytes),
         [0xfe, 0xff, ..] | [0, 1..=0x7f, ..] => Some(u16::from_be_bytes),

@@ -6,6 +6,8 @@ mod encoding;
 mod markup;
 mod noise;
 #[doc(hidden)]
+pub mod stream;
+#[doc(hidden)]
 pub mod units;
 
 use std::borrow::Cow;

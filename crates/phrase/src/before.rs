@@ -343,6 +343,7 @@ messages! {
     unknown_voters() = BeforeUnknownVoters;
     #[doc(hidden)]
     logged_fault(line) = BeforeLoggedFault;
+    logged_start(line) = BeforeLoggedStart;
     #[doc(hidden)]
     logged_isr(line) = BeforeLoggedIsr;
     #[doc(hidden)]

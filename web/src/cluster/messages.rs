@@ -1,19 +1,31 @@
 //! The messages between before.html and its worker.
 
 use highwater_before::cluster::{Options, Progress, Report};
+use highwater_input::stream::Source;
 use highwater_phrase::Lang;
 use highwater_wire::by_name;
 use js_sys::Uint8Array;
 use serde::{Deserialize, Serialize};
 
 /// A file or a large paste. Only the worker decodes it.
-#[derive(Clone, Serialize, Deserialize)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Attachment {
     /// Its name in errors.
     pub name: String,
     /// Its content.
     #[serde(with = "serde_wasm_bindgen::preserve")]
     pub bytes: Uint8Array,
+}
+
+impl Source for Attachment {
+    fn size(&self) -> usize {
+        self.bytes.length() as usize
+    }
+
+    fn read_at(&self, offset: usize, buffer: &mut [u8]) -> std::io::Result<()> {
+        self.bytes.subarray(offset as u32, (offset + buffer.len()) as u32).copy_to(buffer);
+        Ok(())
+    }
 }
 
 impl PartialEq for Attachment {

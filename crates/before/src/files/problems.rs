@@ -21,6 +21,8 @@ pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
         Problem::TooManyServices => text::too_many_services(lang, MAX_SERVICES),
         Problem::InvalidVariable => text::bad_variable(lang),
         Problem::TooLarge => text::too_large(lang, MAX_BYTES >> 20),
+        Problem::Truncated => text::truncated(lang),
+        Problem::Unreadable(cause) => cause.clone(),
     };
     Error::new(error.line, message)
 }

@@ -75,9 +75,35 @@ fn a_start_or_a_truncation_outdates_an_earlier_snapshot() {
 }
 
 #[test]
-fn the_line_that_decides_is_not_called_skipped() {
-    let paste = file("healthy.txt") + &file("sarama.log");
+fn recognized_lines_are_not_called_skipped() {
+    let paste = file("healthy.txt") + &file("sarama.log").repeat(2);
     assert_answer(&paste, json!({"restart": 1}), Some(false), "reports a fault|!Skipped");
+}
+
+#[test]
+fn a_start_is_not_called_a_fault() {
+    let paste = file("healthy.json") + &at("28 10:30:00", "INFO Kafka Server started");
+    assert_answer(&paste, json!({"restart": 1}), Some(false), "a broker started|!a fault");
+}
+
+#[test]
+fn a_fetcher_that_only_waited_for_a_new_leader_has_not_stopped() {
+    let fenced = "INFO [ReplicaFetcher replicaId=3] Partition orders-0 has an older epoch (0)";
+    let follows =
+        "INFO [Broker id=3] Follower orders-0 starts at leader epoch 1 with high watermark 5.";
+    for (lines, expected) in [
+        ([fenced, FAILED, follows], "the leader has changed|!stops replicating"),
+        ([follows, fenced, FAILED], "stops replicating"),
+        ([SHRINK, FAILED, follows], "stops replicating"),
+        ([fenced, FAILED, &follows.replace("id=3", "id=2")], "stops replicating"),
+    ] {
+        assert_answer(
+            &lines.map(|line| at("28 10:30:00", line)).concat(),
+            json!({}),
+            None,
+            expected,
+        );
+    }
 }
 
 #[test]

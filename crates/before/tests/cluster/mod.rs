@@ -16,6 +16,7 @@ mod real_cluster;
 mod restarts;
 mod scenarios;
 mod snapshots;
+mod streams;
 mod understood;
 mod versions;
 

@@ -1,10 +1,11 @@
 //! `highwater before`: reads files or a cluster, and prints what `highwater-before` finds out about the cluster.
 
 mod files;
+mod input;
 mod json;
 
-use std::fs::{self, File};
-use std::io::{self, IsTerminal, Read, Write};
+use std::fs;
+use std::io::{self, IsTerminal, Write};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
@@ -15,7 +16,6 @@ use highwater_before::cluster::{Analysis, Error, Options, Progress, Report};
 use highwater_before::files::Input;
 use highwater_before::inputs::{AnalysisError, Checked, check};
 use highwater_before::standing::EventKind;
-use highwater_input::{MAX_BYTES, decode_lossy};
 use highwater_phrase::Lang;
 use highwater_protocol::Generation;
 use highwater_protocol::version::MetadataMode;
@@ -161,13 +161,15 @@ pub(crate) fn before(args: &BeforeArgs) -> Result<CommandResult, CommandResult> 
 }
 
 fn check_files(args: &BeforeArgs, options: &Options) -> Result<Checked, CommandResult> {
-    let mut texts = args.describe.iter().map(|file| read(file)).collect::<Result<Vec<_>, _>>()?;
+    let mut sources =
+        args.describe.iter().map(|file| input::open(file)).collect::<Result<Vec<_>, _>>()?;
     if args.cluster.name().is_some() {
-        texts.push(args.cluster.take(args.lang.get())?.to_json());
+        sources.push(Box::new(args.cluster.take(args.lang.get())?.to_json().into_bytes()));
     }
-    let stdin = if texts.len() > 1 { "stdin" } else { "" };
+    let stdin = if sources.len() > 1 { "stdin" } else { "" };
     let names = args.describe.iter().map(|name| if name == "-" { stdin } else { name }).chain([""]);
-    let inputs: Vec<_> = names.zip(&texts).map(|(name, text)| Input::new(name, text)).collect();
+    let inputs: Vec<_> =
+        names.zip(&sources).map(|(name, source)| Input::streamed(name, &**source)).collect();
     check(&inputs, options, args.lang.get(), &mut progress())
         .map_err(|error| CommandResult::bad_input(error.to_string()))
 }
@@ -194,26 +196,10 @@ fn options(args: &BeforeArgs) -> Result<Options, CommandResult> {
     options.controllers = args.controllers.clone().or(args.separate_controllers.then(Vec::new));
     options.down.clone_from(&args.down);
     options.restart = args.restart.first().copied();
-    options.plan = args.reassign.first().map(|file| read(file)).transpose()?;
+    options.plan = args.reassign.first().map(|file| input::read(file)).transpose()?;
     options.set_min_isr = args.set.first().copied();
     options.without = args.without.iter().map(|kind| kind.name().to_owned()).collect();
     Ok(options)
-}
-
-/// The text of a file, or of stdin for `-`.
-fn read(file: &str) -> Result<String, CommandResult> {
-    let (mut bytes, limit) = (Vec::new(), MAX_BYTES as u64 + 1);
-    let length = match file {
-        "-" => io::stdin().take(limit).read_to_end(&mut bytes),
-        path => File::open(path).and_then(|file| file.take(limit).read_to_end(&mut bytes)),
-    };
-    match length {
-        Ok(..=MAX_BYTES) => Ok(decode_lossy(&bytes)),
-        Ok(_) => {
-            Err(CommandResult::bad_input(format!("{file}: larger than {} MiB", MAX_BYTES >> 20)))
-        }
-        Err(error) => Err(CommandResult::bad_input(format!("{file}: {error}"))),
-    }
 }
 
 /// An error with the name of its file, and its line there.

@@ -35,6 +35,8 @@ pub enum Doubt {
     OfflineInIsr(String, u32),
     /// This line of a log reports a fault, which may be newer than the partitions.
     LoggedFault(usize),
+    /// This line of a log reports that a broker started, which may be newer than the partitions.
+    LoggedStart(usize),
     /// This line of a log has an ISR without a broker that is described as in sync.
     LoggedIsr(usize),
     /// The command on this line may have stopped a broker after the partitions were described.

@@ -148,6 +148,9 @@ pub struct Paste {
     /// How the logs compare with the snapshot.
     #[doc(hidden)]
     pub log_ages: blocks::log::Ages,
+    /// The lines in `skipped` that were read as the messages of a log.
+    #[doc(hidden)]
+    pub log_messages: BTreeSet<usize>,
     /// The name of each input, and the number of lines before it. Line numbers run through all of them.
     inputs: Vec<(String, usize)>,
 }

@@ -12,17 +12,26 @@ pub(super) struct OtherLines {
     pub(super) is_listing_settings: bool,
     /// The first line that reports a fault.
     fault: Option<usize>,
+    /// The first line of a broker's start.
+    start: Option<usize>,
     /// For each partition, each ISR that a log has, with its first line.
     isrs: BTreeMap<String, BTreeMap<String, usize>>,
-    /// The number and the beginning of each line that was not understood.
-    unknown: Vec<(usize, String)>,
+    /// The number and the beginning of the first line that was not understood.
+    first_unknown: Option<(usize, String)>,
+    unknown_count: usize,
+    /// Lines of one word, which may be the name of a topic.
+    words: Vec<(usize, String)>,
+    /// The lines with a known message that the reader of topics has skipped.
+    pub(super) messages: BTreeSet<usize>,
 }
 
 impl OtherLines {
     pub(super) fn read(&mut self, line: usize, text: &str) {
         self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
         if !self.is_listing_settings {
-            self.add(line, text, Entry::parse(line, text).as_ref());
+            let entry = Entry::parse(line, text);
+            self.messages.extend(entry.is_some().then_some(line));
+            self.add(line, text, entry.as_ref());
         }
     }
 
@@ -37,7 +46,17 @@ impl OtherLines {
         // The time would fill half of the excerpt.
         let level = text.split_whitespace().take(5).find(|word| is_log(word));
         let start = level.and_then(|word| text.find(word)).unwrap_or(0);
-        self.unknown.push((line, excerpt(&text[start..])));
+        let unknown = (line, excerpt(&text[start..]));
+        if text.contains(char::is_whitespace) {
+            self.count_unknown(unknown);
+        } else {
+            self.words.push(unknown);
+        }
+    }
+
+    fn count_unknown(&mut self, unknown: (usize, String)) {
+        self.first_unknown = self.first_unknown.take().into_iter().chain([unknown]).min();
+        self.unknown_count += 1;
     }
 
     pub(super) fn add_fault(&mut self, line: usize) {
@@ -52,7 +71,9 @@ impl OtherLines {
         {
             return false;
         }
-        if message.is_fault() {
+        if *message == Message::BrokerStarting {
+            self.start = self.start.into_iter().chain([line]).min();
+        } else if message.is_fault() {
             self.add_fault(line);
         } else if let Some(isr) = message.isr() {
             self.isrs
@@ -65,21 +86,23 @@ impl OtherLines {
     }
 
     pub(super) fn doubts(mut self, topics: &[PastedTopic]) -> impl Iterator<Item = Doubt> + use<> {
-        if !self.unknown.is_empty() {
+        if !self.words.is_empty() {
             // The output of `--list` adds nothing if each of its topics is described.
             let names: BTreeSet<&str> = topics.iter().map(|topic| &*topic.described.name).collect();
-            self.unknown.retain(|(_, text)| !names.contains(&**text));
+            for (line, word) in std::mem::take(&mut self.words) {
+                if !names.contains(&*word) {
+                    self.count_unknown((line, word));
+                }
+            }
         }
         let logged = self
             .fault
             .map(Doubt::LoggedFault)
+            .or(self.start.map(Doubt::LoggedStart))
             .or_else(|| self.smaller_isr(topics).map(Doubt::LoggedIsr));
-        let count = self.unknown.len();
-        let unknown = self.unknown.into_iter().min().map(|(line, text)| Doubt::NotUnderstood {
-            line,
-            text,
-            count,
-        });
+        let count = self.unknown_count;
+        let unknown =
+            self.first_unknown.map(|(line, text)| Doubt::NotUnderstood { line, text, count });
         logged.into_iter().chain(unknown)
     }
 

@@ -99,6 +99,7 @@ impl Reader {
         reader.end_strimzi();
         reader.paste.doubts.extend(reader.stop_after_description().map(Doubt::StopCommand));
         let paste = &mut reader.paste;
+        paste.log_messages = std::mem::take(&mut reader.other_lines.messages);
         paste.doubts.extend(std::mem::take(&mut reader.other_lines).doubts(&paste.topics));
         paste.has_current_voters = !paste.voters.is_empty();
         if !paste.has_current_voters {

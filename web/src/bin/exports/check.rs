@@ -5,7 +5,6 @@ use highwater_before::cluster::{Analysis, Options, Progress, Report};
 use highwater_before::files::{Explanation, Input};
 use highwater_before::inputs::{self, AnalysisError, Checked};
 use highwater_before::medium::{Medium, Page};
-use highwater_input::decode_lossy;
 use highwater_phrase::{Lang, cluster as text, files, pack};
 use highwater_protocol::node_ids::NodeIds;
 use highwater_web::cluster::messages::{Answer, Check, Documents, InputError, Request, Response};
@@ -111,11 +110,9 @@ impl Latest {
 
 fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, InputError> {
     let Check { lang, text, attachments, options } = request;
-    let typed = (!text.trim().is_empty()).then_some((String::new(), text));
-    let files = attachments.into_iter().map(|file| (file.name, decode_lossy(&file.bytes.to_vec())));
-    let (names, texts): (Vec<String>, Vec<String>) = typed.into_iter().chain(files).unzip();
-    let inputs: Vec<Input<'_>> =
-        names.iter().zip(&texts).map(|(name, text)| Input::new(name, text)).collect();
+    let typed = (!text.trim().is_empty()).then(|| ("", Input::new("", &text)));
+    let files = attachments.iter().map(|file| (&*file.name, Input::streamed(&file.name, file)));
+    let (names, inputs): (Vec<&str>, Vec<Input<'_>>) = typed.into_iter().chain(files).unzip();
     let checked = inputs::check(&inputs, &options, lang, notify)
         .map_err(|error| InputError::new("description", error.to_string()))?;
     let (topics, explanation) = match checked {
@@ -138,15 +135,11 @@ fn check(request: Check, notify: &mut dyn FnMut(Progress)) -> Result<Latest, Inp
     Ok(Latest { topics, explanation, lang, is_hypothetical, expanded: Vec::new() })
 }
 
-fn locate(
-    AnalysisError { input, error }: AnalysisError,
-    names: &[String],
-    lang: Lang,
-) -> InputError {
+fn locate(AnalysisError { input, error }: AnalysisError, names: &[&str], lang: Lang) -> InputError {
     let name = input.and_then(|index| names.get(index));
     let cause = error.say(lang);
     let message = match name {
-        Some(name) if name.is_empty() => text::in_input(lang, cause),
+        Some(&"") => text::in_input(lang, cause),
         Some(name) => format!("{name}: {cause}"),
         None if error.field() == "plan" => text::in_plan(lang, cause),
         None => cause,

@@ -43,8 +43,10 @@ impl Analysis {
         lines.extend(zones.contains(&Zone::AssumedUtc).then(|| text::assumed_utc(lang)));
         let may_matter = zones.contains(&Zone::Unknown) && !paste.doubts.is_empty();
         lines.extend(may_matter.then(|| text::unknown_zone(lang)));
-        let unused =
-            paste.skipped.iter().filter(|it| !paste.doubts.contains(&Doubt::LoggedFault(it.line)));
+        let unused = paste.skipped.iter().filter(|it| {
+            !paste.log_messages.contains(&it.line)
+                && !paste.doubts.contains(&Doubt::LoggedFault(it.line))
+        });
         let (noise, other): (Vec<_>, Vec<_>) =
             unused.partition(|line| line.reason == SkipReason::Noise);
         let noise: Vec<_> = noise.iter().map(|it| paste.locate(it.line)).collect();

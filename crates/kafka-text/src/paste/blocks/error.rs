@@ -31,6 +31,10 @@ pub enum Problem {
     /// An environment variable is neither `NAME: value` nor `- NAME=value`.
     InvalidVariable,
     TooLarge,
+    /// The file became shorter while it was read, as when a log is rotated.
+    Truncated,
+    /// The message of the operating system.
+    Unreadable(String),
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -70,7 +74,7 @@ impl Problem {
             | Problem::StrayService
             | Problem::TooManyServices
             | Problem::InvalidVariable => Some(OtherFile::Compose),
-            Problem::TooLarge => None,
+            Problem::TooLarge | Problem::Truncated | Problem::Unreadable(_) => None,
         }
     }
 }

@@ -6,6 +6,7 @@ pub mod checkpoint;
 pub mod compose;
 mod error;
 pub mod group;
+mod input;
 mod lines;
 pub mod log;
 mod properties;
@@ -19,33 +20,19 @@ use crate::described::{DescriptionError, Wanted};
 use compose::Format;
 use error::Parsed;
 pub use error::{Expected, FileError, Problem};
+pub use input::Input;
 use lines::Line;
 pub use lines::{excerpt, is_name};
-use log::Use;
+use log::{Summary, Use};
 
 /// The largest total size of the inputs that contain such files, other than logs.
 pub const MAX_BYTES: usize = 4 << 20;
 
-/// A file or a paste.
-#[derive(Clone, Copy, Debug)]
-pub struct Input<'a> {
-    name: &'a str,
-    text: &'a str,
-}
-
-impl<'a> Input<'a> {
-    /// The name is a path, or empty for a paste.
-    #[must_use]
-    pub fn new(name: &'a str, text: &'a str) -> Self {
-        Input { name, text }
-    }
-
-    /// Whether it may have more than topics. A large description is not copied and searched line by line.
-    fn may_have_files(&self) -> bool {
-        let text = self.text.trim_start_matches('\u{feff}');
-        let has_marks = || checkpoint::has_path(text) || properties::has_keys(text);
-        text.len() <= MAX_BYTES && (!has_topic_data(text) || has_marks()) || has_file_start(text)
-    }
+/// Whether a text may have more than topics. A large description is not copied and searched line by line.
+fn may_have_files(text: &str) -> bool {
+    let text = text.trim_start_matches('\u{feff}');
+    let has_marks = || checkpoint::has_path(text) || properties::has_keys(text);
+    text.len() <= MAX_BYTES && (!has_topic_data(text) || has_marks()) || has_file_start(text)
 }
 
 fn has_file_start(text: &str) -> bool {
@@ -86,19 +73,25 @@ pub enum Block<'a> {
 /// The blocks of all inputs.
 #[must_use]
 pub fn read<'a>(inputs: &[Input<'a>]) -> Vec<Block<'a>> {
-    read_with(inputs, log::Context::of(inputs))
+    let mut summaries = Vec::new();
+    for input in inputs {
+        match Summary::of(input) {
+            Ok(summary) => summaries.push(summary),
+            Err(error) => return vec![Block::Damaged { input: input.name, error }],
+        }
+    }
+    read_with(inputs, &summaries, log::Context::of(&summaries))
 }
 
-fn read_with<'a>(inputs: &[Input<'a>], context: log::Context) -> Vec<Block<'a>> {
+fn read_with<'a>(
+    inputs: &[Input<'a>],
+    summaries: &[Summary],
+    context: log::Context,
+) -> Vec<Block<'a>> {
     let mut reader = Reader { log: log::Log::new(context), ..Reader::default() };
     let mut texts: Vec<Cow<'a, str>> = Vec::new();
-    for input in inputs {
-        let rest = match context.has_log(input.text) {
-            true if input.text.len() > MAX_BYTES => reader.read_large_log(input).map(Cow::from),
-            false if !input.may_have_files() => Ok(input.text.into()),
-            _ => reader.read(input).map(Cow::from),
-        };
-        match rest {
+    for (input, summary) in inputs.iter().zip(summaries) {
+        match reader.read(input, summary) {
             Ok(rest) => {
                 reader.lines += rest.split('\n').count();
                 texts.push(rest);
@@ -112,7 +105,13 @@ fn read_with<'a>(inputs: &[Input<'a>], context: log::Context) -> Vec<Block<'a>> 
     let Reader { mut blocks, mut skipped, mut log, properties, .. } = reader;
     blocks.extend(properties.map(|(input, file)| Block::Cluster { input, file }));
     if blocks.is_empty() && log.lines == 0 {
-        texts = inputs.iter().map(|input| input.text.into()).collect();
+        texts.clear();
+        for input in inputs {
+            match input.text() {
+                Ok(text) => texts.push(text),
+                Err(error) => return vec![Block::Damaged { input: input.name, error }],
+            }
+        }
     }
     let (other_lines, log_ages) = (log.finish(), log.ages.clone());
     blocks.extend((!log.entries.is_empty()).then_some(Block::Log(log)));
@@ -141,7 +140,7 @@ fn read_with<'a>(inputs: &[Input<'a>], context: log::Context) -> Vec<Block<'a>> 
     if let Some(actual) =
         paste.as_ref().ok().map(|it| context.beside(it)).filter(|it| *it != context)
     {
-        return read_with(inputs, actual);
+        return read_with(inputs, summaries, actual);
     }
     if let Err(DescriptionError {
         wanted: wanted @ (Wanted::DescribedLine | Wanted::Topics),
@@ -152,7 +151,7 @@ fn read_with<'a>(inputs: &[Input<'a>], context: log::Context) -> Vec<Block<'a>> 
     {
         *wanted = Wanted::KnownFormat;
         // A log lacks a known message, not a known format.
-        if inputs.iter().any(|input| log::has_log_format(input.text)) {
+        if summaries.iter().any(|it| it.has_log_format) {
             found.clear();
         }
     }
@@ -181,36 +180,54 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    /// Like `read`, but line by line. The readers of other files need all lines at once, so those are refused here.
-    fn read_large_log(&mut self, input: &Input<'a>) -> Parsed<String> {
-        if input.text.len() > highwater_input::MAX_BYTES {
-            return Ok(input.text.to_owned());
+    /// Returns the text with the lines that were read left empty.
+    fn read(&mut self, input: &Input<'a>, summary: &Summary) -> Parsed<Cow<'a, str>> {
+        let has_log = self.log.context.has_log(summary);
+        if has_log && summary.bytes > highwater_input::MAX_BYTES {
+            // The reader of topics refuses it, and names the limit.
+            return input.text();
         }
-        let mut log = log::Reader::new(&mut self.log, input.text, self.lines);
-        let mut remainder = String::new();
-        for (number, raw) in (1..).zip(input.text.lines().flat_map(|it| it.split('\r'))) {
-            let cleaned = clean(raw);
-            if Line::new(number, &strip_markup(&cleaned))
-                .is_some_and(|it| log.read(&it) != Use::Log)
-            {
-                remainder.push_str(raw);
+        if has_log && summary.bytes > MAX_BYTES {
+            return self.stream_log(input, summary).map(Cow::from);
+        }
+        let text = input.text()?;
+        if has_log || may_have_files(&text) {
+            self.read_whole(input.name, &text).map(Cow::from)
+        } else {
+            Ok(text)
+        }
+    }
+
+    /// The readers of other files need all lines at once, so those are refused here.
+    fn stream_log(&mut self, input: &Input<'a>, summary: &Summary) -> Parsed<String> {
+        let mut log = log::Reader::new(&mut self.log, summary, self.lines);
+        let (mut remainder, mut number) = (String::new(), 0);
+        input.for_each_chunk(&mut |chunk| {
+            for raw in chunk.lines().flat_map(|it| it.split('\r')) {
+                number += 1;
+                let cleaned = clean(raw);
+                if Line::new(number, &strip_markup(&cleaned))
+                    .is_some_and(|it| log.read(&it) != Use::Log)
+                {
+                    remainder.push_str(raw);
+                }
+                remainder.push('\n');
             }
-            remainder.push('\n');
-        }
+        })?;
         if has_file_start(&remainder) { Err(Problem::TooLarge.at(0)) } else { Ok(remainder) }
     }
 
-    /// Returns the text with the lines that were read left empty.
-    fn read(&mut self, input: &Input<'a>) -> Parsed<String> {
-        if input.text.len() > MAX_BYTES {
+    fn read_whole(&mut self, input: &'a str, text: &str) -> Parsed<String> {
+        if text.len() > MAX_BYTES {
             return Err(Problem::TooLarge.at(0));
         }
-        let cleaned: String = clean(input.text).split_inclusive('\n').map(strip_markup).collect();
+        let cleaned: String = clean(text).split_inclusive('\n').map(strip_markup).collect();
         let lines = Line::all(&cleaned);
         let mut compose = compose::Finder::default();
         let mut properties = properties::Finder::default();
-        let mut log = log::Reader::new(&mut self.log, &cleaned, self.lines);
-        let mut checkpoints = checkpoint::Reader::new(input.name, has_topic_data(&cleaned));
+        let summary = Summary::of(&Input::new(input, &cleaned))?;
+        let mut log = log::Reader::new(&mut self.log, &summary, self.lines);
+        let mut checkpoints = checkpoint::Reader::new(input, has_topic_data(&cleaned));
         let mut groups = group::Reader::default();
         let mut remainder = vec![""; cleaned.split('\n').count()];
         // Lines that may say whose checkpoint follows.
@@ -219,14 +236,13 @@ impl<'a> Reader<'a> {
         while let Some(line) = rest.first() {
             let length = if let Some(document) = compose.find(rest) {
                 let file = compose::File::read(&document)?;
-                self.blocks.push(Block::Cluster { input: input.name, file });
+                self.blocks.push(Block::Cluster { input, file });
                 document.length
             } else if !log.is_listing_settings()
-                && let Some((service, length)) = properties.find(rest, input.name)
+                && let Some((service, length)) = properties.find(rest, input)
             {
-                let new = || {
-                    (input.name, compose::File::new(Format::Properties, line.number, Vec::new()))
-                };
+                let new =
+                    || (input, compose::File::new(Format::Properties, line.number, Vec::new()));
                 let services = &mut self.properties.get_or_insert_with(new).1.services;
                 services.push(service);
                 if services.len() > compose::MAX_SERVICES {
@@ -246,7 +262,7 @@ impl<'a> Reader<'a> {
                     Use::Other if checkpoints.note_source(line.text) => labels.push(line),
                     Use::Other => {
                         remainder[line.number - 1] = line.raw;
-                        self.skipped.extend(skipped(input.name, line));
+                        self.skipped.extend(skipped(input, line));
                     }
                 }
                 rest = &rest[1..];

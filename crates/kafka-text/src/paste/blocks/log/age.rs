@@ -25,23 +25,39 @@ pub enum Zone {
     Unknown,
 }
 
-impl Zone {
-    pub(super) fn of(lines: impl Iterator<Item = impl AsRef<str>>, taken_at: i64) -> Zone {
-        let (mut known, mut end) = (Vec::new(), None);
-        for line in lines {
-            if let Some(Timestamp { seconds, offset: None }) = Timestamp::of_line(line.as_ref()) {
-                end = end.max(Some(seconds));
-                known.extend(start_offset(line.as_ref(), seconds).map(|offset| (offset, seconds)));
-            }
+/// What the times without a zone in a log reveal about it.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Clock {
+    /// The offset from UTC at a start, and that start's time.
+    start: Option<(i64, i64)>,
+    end: Option<i64>,
+}
+
+impl Clock {
+    pub(super) fn read(&mut self, line: &str) {
+        if let Some(Timestamp { seconds, offset: None }) = Timestamp::of_line(line) {
+            let start = start_offset(line, seconds).map(|offset| (offset, seconds));
+            *self = self.merge(Clock { start, end: Some(seconds) });
         }
+    }
+
+    pub(super) fn merge(self, other: Clock) -> Clock {
         // Of several zones, the westernmost makes the lines newest.
-        match (known.into_iter().min_by_key(|(offset, at)| (*offset, -at)), end) {
+        let start =
+            self.start.into_iter().chain(other.start).min_by_key(|(offset, at)| (*offset, -at));
+        Clock { start, end: self.end.max(other.end) }
+    }
+
+    pub(super) fn zone(self, taken_at: i64) -> Zone {
+        match (self.start, self.end) {
             (Some((offset, at)), _) => Zone::Known { offset, at },
             (_, Some(end)) if (end - taken_at).abs() <= NEAR => Zone::AssumedUtc,
             _ => Zone::Unknown,
         }
     }
+}
 
+impl Zone {
     /// The latest moment in UTC that a time can mean.
     pub(super) fn latest(self, time: Timestamp) -> i64 {
         let offset = match self {

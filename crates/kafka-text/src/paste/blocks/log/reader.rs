@@ -4,7 +4,7 @@ use highwater_input::{is_fence, is_log, is_prompt};
 
 use super::age::{Delays, Zone};
 use super::timestamp::Timestamp;
-use super::{Entry, Log, Message, is_tool_output};
+use super::{Entry, Log, Message, Summary, is_tool_output};
 use crate::paste::blocks::lines::Line;
 use crate::paste::{configs, gaps, harmless, has_topic_data, routine};
 
@@ -46,12 +46,12 @@ pub(crate) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(crate) fn new(log: &'a mut Log, text: &str, lines_before: usize) -> Reader<'a> {
+    pub(crate) fn new(log: &'a mut Log, input: &Summary, lines_before: usize) -> Reader<'a> {
         Reader {
             lines_before,
-            has_log: log.context.has_log(text),
-            has_tool_output: log.context.snapshot.is_none() && text.lines().any(is_tool_output),
-            zone: log.context.zone_of(text),
+            has_log: log.context.has_log(input),
+            has_tool_output: log.context.snapshot.is_none() && input.has_tool_output,
+            zone: log.context.zone_of(input),
             delays: Delays::new(),
             event: None,
             above: String::new(),

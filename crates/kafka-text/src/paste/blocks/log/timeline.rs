@@ -10,6 +10,7 @@ const WITH_DATE: usize = 19;
 pub(super) fn merge(entries: &mut Vec<Entry>) {
     sort(entries);
     remove_repeated_elections(entries);
+    remove_resumed_fetchers(entries);
     let mut partitions: BTreeMap<Option<String>, Truncations> = BTreeMap::new();
     for entry in entries {
         partitions.entry(entry.partition.clone()).or_default().read(entry);
@@ -43,6 +44,26 @@ fn remove_repeated_elections(entries: &mut Vec<Entry>) {
         Message::UncleanElection { .. } => is_named(entry) || !names_partition,
         _ => true,
     });
+}
+
+/// A follower that learns of a new leader epoch from its leader marks the partition as failed, until the controller's
+/// update arrives (`AbstractFetcherThread.onPartitionFenced`). If the log has that update, only the leader has changed.
+fn remove_resumed_fetchers(entries: &mut [Entry]) {
+    let (mut fenced, mut waiting) = (BTreeSet::new(), BTreeMap::new());
+    for Entry { message, partition, broker, .. } in entries {
+        let Some(replica) = partition.as_deref().zip(*broker) else { continue };
+        let was_fenced = fenced.remove(&replica);
+        match message {
+            Message::LeaderChanged => _ = fenced.insert(replica),
+            Message::FetcherFailed if was_fenced => _ = waiting.insert(replica, message),
+            Message::BecameFollower { .. } | Message::BecameLeader { .. } => {
+                if let Some(failure) = waiting.remove(&replica) {
+                    *failure = Message::Routine;
+                }
+            }
+            _ => {}
+        }
+    }
 }
 
 /// Finds a partition's truncations below the high watermark, of which some releases don't warn (KAFKA-19474).

@@ -1,0 +1,72 @@
+//! Inputs that are decoded while they are read.
+
+use std::io;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use highwater_before::files::{Input, MAX_BYTES};
+use highwater_before::inputs::{Checked, check};
+use highwater_input::stream::Source;
+use highwater_phrase::Lang;
+use serde_json::json;
+
+use super::understood::file;
+
+fn shrink(time: &str) -> String {
+    format!(
+        "[2026-12-28 {time},000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.\n"
+    )
+}
+
+/// 1,000 lines, which are too large to be loaded at once.
+fn routine() -> String {
+    format!("[2026-12-28 10:00:00,000] INFO {}\n", "a".repeat(MAX_BYTES / 1_000)).repeat(1_000)
+}
+
+fn headline(inputs: &[Input<'_>]) -> String {
+    let options = serde_json::from_value(json!({"restart": 1})).unwrap();
+    match check(inputs, &options, Lang::En, &mut |_| {}) {
+        Ok(Checked::Topics { analysis, .. }) => analysis.unwrap().report(Lang::En).headline,
+        Ok(Checked::Files(_)) => panic!("no topics"),
+        Err(error) => error.to_string(),
+    }
+}
+
+#[test]
+fn a_snapshot_at_the_end_dates_the_lines_before_it() {
+    let gap = format!("{}\n", " ".repeat(1_000)).repeat(300);
+    let snapshot = file("healthy.json").replace("\"takenAt\"", &(gap + "\"takenAt\""));
+    let text = [shrink("10:00:00"), routine(), shrink("10:30:00"), snapshot].concat();
+    let said = headline(&[Input::streamed("all.txt", &text.replace('\n', "\r\n").into_bytes())]);
+    assert!(said.starts_with("all.txt: Line 1002 reports a fault"), "{said}");
+}
+
+/// A file that is emptied once so many bytes have been read.
+#[derive(Debug)]
+struct Rotated {
+    bytes: Vec<u8>,
+    after: usize,
+    read: AtomicUsize,
+}
+
+impl Source for Rotated {
+    fn size(&self) -> usize {
+        self.bytes.len()
+    }
+
+    fn read_at(&self, offset: usize, buffer: &mut [u8]) -> io::Result<()> {
+        if self.read.fetch_add(buffer.len(), Ordering::Relaxed) >= self.after {
+            return Err(io::ErrorKind::UnexpectedEof.into());
+        }
+        self.bytes.read_at(offset, buffer)
+    }
+}
+
+#[test]
+fn a_log_that_is_truncated_in_either_pass_is_an_error() {
+    let (snapshot, text) = (file("healthy.json"), routine() + &shrink("10:30:00"));
+    for after in [1, text.len() + 1] {
+        let log = Rotated { bytes: text.clone().into_bytes(), after, read: 0.into() };
+        let said = headline(&[Input::new("", &snapshot), Input::streamed("server.log", &log)]);
+        assert!(said.starts_with("server.log") && said.contains("was truncated"), "{said}");
+    }
+}

@@ -1,0 +1,61 @@
+//! A file or a paste, as a text or as bytes that are decoded while they are read.
+
+use std::borrow::Cow;
+use std::io;
+
+use highwater_input::stream::{self, Source};
+
+use super::error::{FileError, Parsed, Problem};
+
+/// A file or a paste.
+#[derive(Clone, Copy, Debug)]
+pub struct Input<'a> {
+    pub(super) name: &'a str,
+    content: Content<'a>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Content<'a> {
+    Text(&'a str),
+    Stream(&'a dyn Source),
+}
+
+impl<'a> Input<'a> {
+    /// The name is a path, or empty for a paste.
+    #[must_use]
+    pub fn new(name: &'a str, text: &'a str) -> Self {
+        Input { name, content: Content::Text(text) }
+    }
+
+    /// An input that is loaded as a whole only if it is not a large log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn streamed(name: &'a str, source: &'a dyn Source) -> Self {
+        Input { name, content: Content::Stream(source) }
+    }
+
+    /// Each chunk consists of whole lines.
+    pub(super) fn for_each_chunk(&self, visit: &mut dyn FnMut(&str)) -> Parsed<()> {
+        match self.content {
+            Content::Text(text) => visit(text),
+            Content::Stream(source) => stream::for_each_chunk(source, visit)?,
+        }
+        Ok(())
+    }
+
+    pub(super) fn text(&self) -> Parsed<Cow<'a, str>> {
+        Ok(match self.content {
+            Content::Text(text) => text.into(),
+            Content::Stream(source) => stream::read_to_string(source)?.into(),
+        })
+    }
+}
+
+impl From<io::Error> for FileError {
+    fn from(error: io::Error) -> FileError {
+        match error.kind() {
+            io::ErrorKind::UnexpectedEof => Problem::Truncated.at(0),
+            _ => Problem::Unreadable(error.to_string()).at(0),
+        }
+    }
+}

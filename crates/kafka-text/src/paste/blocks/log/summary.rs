@@ -1,0 +1,133 @@
+//! The first of two passes over the inputs. A line's age depends on a snapshot and a time zone, which can come after it.
+
+use highwater_input::{clean, is_log, strip_colours, strip_markup, unquote};
+
+use super::age::{Clock, Zone};
+use super::patterns::may_be_message;
+use super::timestamp::Timestamp;
+use super::{Entry, is_tool_output};
+use crate::paste::blocks::error::Parsed;
+use crate::paste::blocks::{Input, MAX_BYTES};
+use crate::paste::{Paste, has_topic_data, routine, snapshot};
+use crate::snapshot::FORMAT;
+
+/// What one input contains.
+#[derive(Default)]
+pub(crate) struct Summary {
+    /// The size of its decoded text.
+    pub(crate) bytes: usize,
+    /// Whether some line has a log level or a time.
+    pub(crate) has_log_format: bool,
+    pub(super) has_tool_output: bool,
+    has_topic_data: bool,
+    may_have_message: bool,
+    has_message: bool,
+    is_server_log: bool,
+    clock: Clock,
+    /// Of its latest snapshot.
+    taken_at: Option<i64>,
+}
+
+impl Summary {
+    pub(crate) fn of(input: &Input<'_>) -> Parsed<Summary> {
+        let mut summary = Summary::default();
+        // A snapshot's first field and its time can be in different chunks.
+        let mut snapshots = String::new();
+        input.for_each_chunk(&mut |chunk| {
+            summary.read(chunk);
+            if !snapshots.is_empty() || chunk.contains(FORMAT) {
+                snapshots.extend(chunk.split_inclusive('\n').filter(|line| line.contains('"')));
+            }
+        })?;
+        summary.taken_at = snapshot::taken_at(&snapshots).and_then(utc);
+        Ok(summary)
+    }
+
+    fn read(&mut self, chunk: &str) {
+        self.bytes += chunk.len();
+        // Searching a whole chunk is much faster than searching each of its lines.
+        let (may_have_topics, may_be_server) =
+            (has_topic_data(chunk), routine::is_from_server(chunk));
+        for line in chunk.lines().filter(|line| line.len() >= "isrs".len()) {
+            if is_tool_output(line) {
+                self.has_tool_output = true;
+                continue;
+            }
+            if may_have_topics && !self.has_topic_data {
+                self.has_topic_data =
+                    !has_level_or_time(line) && !may_be_message(line) && has_topic_data(line);
+            }
+            if line.len() < "00:00:00".len() {
+                continue;
+            }
+            self.has_log_format = self.has_log_format || has_level_or_time(line);
+            self.is_server_log =
+                self.is_server_log || may_be_server && routine::is_from_server(line);
+            if !self.has_message && may_be_message(line) {
+                self.may_have_message = true;
+                self.has_message = Entry::parse(0, &clean(line)).is_some();
+            }
+            if Timestamp::is_in(line) {
+                self.clock.read(unquote(&strip_markup(&clean(line))).trim());
+            }
+        }
+    }
+}
+
+/// What all inputs together show.
+#[derive(Clone, Copy, PartialEq, Default)]
+pub(crate) struct Context {
+    /// Whether logs are read. A tool's few log lines without a known message are left to the reader of topics.
+    is_expected: bool,
+    /// Whether some input has a known message, and none describes topics.
+    pub(super) is_alone: bool,
+    /// The time of a snapshot, and the time zone of the brokers' logs.
+    pub(super) snapshot: Option<(i64, Zone)>,
+}
+
+impl Context {
+    pub(crate) fn of(inputs: &[Summary]) -> Context {
+        let has_message = inputs.iter().any(|it| it.has_message);
+        let servers = inputs.iter().filter(|it| it.is_server_log);
+        let clock = servers.map(|it| it.clock).fold(Clock::default(), Clock::merge);
+        let taken_at = inputs.iter().filter_map(|it| it.taken_at).max();
+        Context {
+            is_expected: has_message
+                || taken_at.is_some()
+                || inputs.iter().any(|it| it.bytes > MAX_BYTES || it.is_server_log),
+            is_alone: has_message
+                && !inputs.iter().any(|it| it.has_tool_output || it.has_topic_data),
+            snapshot: taken_at.map(|taken_at| (taken_at, clock.zone(taken_at))),
+        }
+    }
+
+    /// What holds if the inputs turn out to have these topics.
+    pub(crate) fn beside(self, paste: &Paste) -> Context {
+        let taken_at = paste.taken_at.as_deref().and_then(utc);
+        let snapshot = self.snapshot.filter(|(assumed, _)| taken_at == Some(*assumed));
+        Context { is_alone: false, snapshot, ..self }
+    }
+
+    /// Whether an input has lines that are read as a log.
+    pub(crate) fn has_log(self, input: &Summary) -> bool {
+        self.is_expected && (input.has_log_format || input.may_have_message)
+    }
+
+    /// A broker writes several files, of which only one shows the time zone.
+    pub(super) fn zone_of(self, input: &Summary) -> Zone {
+        let Some((taken_at, of_servers)) = self.snapshot else { return Zone::Unknown };
+        match input.clock.zone(taken_at) {
+            Zone::AssumedUtc | Zone::Unknown if input.is_server_log => of_servers,
+            own => own,
+        }
+    }
+}
+
+fn utc(text: &str) -> Option<i64> {
+    let time = Timestamp::of_line(text)?;
+    Some(time.seconds - time.offset?)
+}
+
+fn has_level_or_time(line: &str) -> bool {
+    is_log(&strip_colours(line)) || Timestamp::of_line(line).is_some()
+}
