@@ -81,6 +81,15 @@ fn recognized_lines_are_not_called_skipped() {
 }
 
 #[test]
+fn a_message_copied_from_a_web_page_is_explained() {
+    let explain = |space| super::answer(&[&file("sarama.log").replace(' ', space)], json!({}));
+    assert!(explain(" ").0.contains("Timeline"));
+    for space in ["\u{a0}", "&nbsp;"] {
+        assert_eq!(explain(space), explain(" "));
+    }
+}
+
+#[test]
 fn a_start_is_not_called_a_fault() {
     let paste = file("healthy.json") + &at("28 10:30:00", "INFO Kafka Server started");
     assert_answer(&paste, json!({"restart": 1}), Some(false), "a broker started|!a fault");

@@ -192,7 +192,7 @@ impl<'a> Reader<'a> {
         }
         let text = input.text()?;
         if has_log || may_have_files(&text) {
-            self.read_whole(input.name, &text).map(Cow::from)
+            self.read_whole(input.name, &text, summary).map(Cow::from)
         } else {
             Ok(text)
         }
@@ -217,7 +217,7 @@ impl<'a> Reader<'a> {
         if has_file_start(&remainder) { Err(Problem::TooLarge.at(0)) } else { Ok(remainder) }
     }
 
-    fn read_whole(&mut self, input: &'a str, text: &str) -> Parsed<String> {
+    fn read_whole(&mut self, input: &'a str, text: &str, summary: &Summary) -> Parsed<String> {
         if text.len() > MAX_BYTES {
             return Err(Problem::TooLarge.at(0));
         }
@@ -225,8 +225,8 @@ impl<'a> Reader<'a> {
         let lines = Line::all(&cleaned);
         let mut compose = compose::Finder::default();
         let mut properties = properties::Finder::default();
-        let summary = Summary::of(&Input::new(input, &cleaned))?;
-        let mut log = log::Reader::new(&mut self.log, &summary, self.lines);
+
+        let mut log = log::Reader::new(&mut self.log, summary, self.lines);
         let mut checkpoints = checkpoint::Reader::new(input, has_topic_data(&cleaned));
         let mut groups = group::Reader::default();
         let mut remainder = vec![""; cleaned.split('\n').count()];

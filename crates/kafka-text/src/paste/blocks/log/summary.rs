@@ -1,6 +1,6 @@
 //! The first of two passes over the inputs. A line's age depends on a snapshot and a time zone, which can come after it.
 
-use highwater_input::{clean, is_log, strip_colours, strip_markup, unquote};
+use highwater_input::{clean, is_log, strip_markup, unquote};
 
 use super::age::{Clock, Zone};
 use super::patterns::may_be_message;
@@ -34,7 +34,9 @@ impl Summary {
         // A snapshot's first field and its time can be in different chunks.
         let mut snapshots = String::new();
         input.for_each_chunk(&mut |chunk| {
-            summary.read(chunk);
+            summary.bytes += chunk.len();
+            let chunk = clean(chunk);
+            summary.read(&chunk);
             if !snapshots.is_empty() || chunk.contains(FORMAT) {
                 snapshots.extend(chunk.split_inclusive('\n').filter(|line| line.contains('"')));
             }
@@ -44,11 +46,12 @@ impl Summary {
     }
 
     fn read(&mut self, chunk: &str) {
-        self.bytes += chunk.len();
         // Searching a whole chunk is much faster than searching each of its lines.
         let (may_have_topics, may_be_server) =
             (has_topic_data(chunk), routine::is_from_server(chunk));
         for line in chunk.lines().filter(|line| line.len() >= "isrs".len()) {
+            let line = strip_markup(line);
+            let line = unquote(&line).trim();
             if is_tool_output(line) {
                 self.has_tool_output = true;
                 continue;
@@ -65,11 +68,9 @@ impl Summary {
                 self.is_server_log || may_be_server && routine::is_from_server(line);
             if !self.has_message && may_be_message(line) {
                 self.may_have_message = true;
-                self.has_message = Entry::parse(0, &clean(line)).is_some();
+                self.has_message = Entry::parse(0, line).is_some();
             }
-            if Timestamp::is_in(line) {
-                self.clock.read(unquote(&strip_markup(&clean(line))).trim());
-            }
+            self.clock.read(line);
         }
     }
 }
@@ -129,5 +130,5 @@ fn utc(text: &str) -> Option<i64> {
 }
 
 fn has_level_or_time(line: &str) -> bool {
-    is_log(&strip_colours(line)) || Timestamp::of_line(line).is_some()
+    is_log(line) || Timestamp::of_line(line).is_some()
 }

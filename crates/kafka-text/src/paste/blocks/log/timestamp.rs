@@ -57,10 +57,6 @@ impl Timestamp {
         })
     }
 
-    pub(super) fn is_in(line: &str) -> bool {
-        find(line).is_some()
-    }
-
     /// The first time in a line, as `2025-03-04 09:12:40.118` or without the date.
     pub(super) fn text_in(line: &str) -> Option<String> {
         Some(line[find(line)?].replace('T', " ").replace(',', ".").replace('/', "-"))
