@@ -4,6 +4,7 @@ use highwater_figure::Figure;
 use highwater_phrase::Lang;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ClusterChange, Load};
 use highwater_scene::sketch::PictureSize;
 
@@ -44,4 +45,14 @@ fn a_whole_rebuild_is_drawn_at_the_time_when_the_tiered_one_ends() {
     let svg = picture(&figure, figure.comparison().unwrap().result_scene);
     // All of it takes 1 h 33 min.
     assert!(svg.contains("1 h 28 min left"), "{svg}");
+}
+
+#[test]
+fn records_that_a_failover_repeats_come_before_the_latest_ones() {
+    let script = "scenario s\ncluster brokers=3 kafka=4.4\ntopic t rf=3\ngroup consumers=1 auto.offset.reset=earliest\n\
+        mirror show=target\nproduce a x2\nuntil committed = 2\nuntil mirrored a = 1\nstop source crash\nwait 1s\nfailover\n\
+        produce b x20\nuntil target position = 22\nuntil quiet\nsay en \"Done.\"\nsay ko \"끝.\"";
+    let figure = Figure::new(Scenario::parse(script).unwrap().into(), Settings::NONE);
+    let svg = picture(&figure, figure.take().unwrap().scenes().len() - 1);
+    assert_eq!(svg.matches("×2<").count(), 2, "{svg}");
 }

@@ -197,6 +197,7 @@ fn by_importance(
         wanted.extend(
             leader.into_iter().filter(|it| it.start > 0).flat_map(|it| [it.start - 1, it.start]),
         );
+        wanted.extend(skipped_and_repeated(diagram, partition, 3));
     }
     if diagram.is_detailed {
         wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
@@ -211,9 +212,6 @@ fn by_importance(
     }
     wanted.extend(lanes.iter().filter_map(|lane| lane.leo.checked_sub(1)));
     wanted.extend(lost.iter().take(3));
-    if !diagram.copies().is_empty() {
-        wanted.extend(skipped_and_repeated(diagram, partition, 3));
-    }
     if !is_following {
         wanted.extend(partition.guide.map(|guide| guide.offset));
         let group = diagram.groups().flat_map(|(_, group)| &group.lanes);
