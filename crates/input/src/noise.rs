@@ -34,7 +34,8 @@ pub fn is_noise(line: &str) -> bool {
     is_fence(line) || is_prompt(line) || is_log(line)
 }
 
-/// A line without the `>` of a quoted mail, the `service |` of Docker Compose, or what `journalctl` puts before a log's own time.
+/// A line without the `>` of a quoted mail, the `service |` of Docker Compose, or what `journalctl`, `kubectl logs`,
+/// `docker logs` and `grep` put before a log's own time.
 #[must_use]
 pub fn unquote(mut line: &str) -> &str {
     while let Some(rest) = line.trim_start().strip_prefix('>') {
@@ -44,7 +45,31 @@ pub fn unquote(mut line: &str) -> &str {
         return rest;
     }
     let is_name = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
-    line.trim_start_matches(is_name).trim_start().strip_prefix('|').unwrap_or(line)
+    let line = line.trim_start_matches(is_name).trim_start().strip_prefix('|').unwrap_or(line);
+    let line = line
+        .strip_prefix("[pod/")
+        .and_then(|it| it.split_once("] "))
+        .map_or(line, |(_, rest)| rest);
+    after_container_time(line).or_else(|| after_grep_prefix(line)).unwrap_or(line)
+}
+
+/// `[2026-12-28 …`
+fn starts_with_date(text: &str) -> bool {
+    matches!(text.as_bytes(), [b'[', b'2', _, _, _, b'-', _, _, b'-', ..])
+}
+
+/// `2026-12-28T10:00:00.123456789Z stdout F [2026-12-28 …`. It stays where it is a message's only time.
+fn after_container_time(line: &str) -> Option<&str> {
+    let (time, rest) = line.trim_start().split_once(' ')?;
+    let is_time = matches!(time.as_bytes(), [b'2', _, _, _, b'-', _, _, b'-', _, _, b'T', ..]);
+    let rest = rest.strip_prefix("stdout F ").or(rest.strip_prefix("stderr F ")).unwrap_or(rest);
+    (is_time && (starts_with_date(rest) || rest.starts_with('\t'))).then_some(rest)
+}
+
+/// `server.log:12:[2026-12-28 …`
+fn after_grep_prefix(line: &str) -> Option<&str> {
+    let (prefix, rest) = line.split_at(line.find(['[', ' '])?);
+    (prefix.ends_with([':', '-']) && starts_with_date(rest)).then_some(rest)
 }
 
 /// `Dec 28 10:00:00 host kafka-server-start.sh[12]: [2026-12-28 …`
@@ -53,5 +78,6 @@ fn after_journal_prefix(line: &str) -> Option<&str> {
         return None;
     }
     let (prefix, rest) = line.split_once("]: ")?;
-    (prefix.split_whitespace().count() == 5 && rest.starts_with('[')).then_some(rest)
+    let is_kafka = rest.starts_with('[') || prefix.contains(" kafka-server-st");
+    (prefix.split_whitespace().count() == 5 && is_kafka).then_some(rest)
 }

@@ -314,9 +314,9 @@ messages! {
     #[doc(hidden)]
     playground_assumed(value) = BeforePlaygroundAssumed;
     #[doc(hidden)]
-    on() = SwitchedOn;
+    on() = BeforeOn;
     #[doc(hidden)]
-    off() = SwitchedOff;
+    off() = BeforeOff;
     #[doc(hidden)]
     playground_impossible() = BeforePlaygroundImpossible;
     #[doc(hidden)]
@@ -344,6 +344,9 @@ messages! {
     #[doc(hidden)]
     logged_fault(line) = BeforeLoggedFault;
     logged_start(line) = BeforeLoggedStart;
+    logged_leader_change(line) = BeforeLoggedLeaderChange;
+    zone_of_start(zone) = BeforeZoneOfStart;
+    empty_input(name) = BeforeEmptyInput;
     #[doc(hidden)]
     logged_isr(line) = BeforeLoggedIsr;
     #[doc(hidden)]

@@ -36,6 +36,7 @@ messages! {
     no_broker() = FilesNoBroker;
     duplicate_id(id) = FilesDuplicateId;
     too_large(size) = FilesTooLarge;
+    compressed() = FilesCompressed;
     truncated() = FilesTruncated;
     too_many_checkpoints(files, epochs) = FilesTooManyCheckpoints;
     too_many_brokers(max) = FilesTooManyBrokers;

@@ -21,6 +21,7 @@ pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
         Problem::TooManyServices => text::too_many_services(lang, MAX_SERVICES),
         Problem::InvalidVariable => text::bad_variable(lang),
         Problem::TooLarge => text::too_large(lang, MAX_BYTES >> 20),
+        Problem::Compressed => text::compressed(lang),
         Problem::Truncated => text::truncated(lang),
         Problem::Unreadable(cause) => cause.clone(),
     };

@@ -90,6 +90,77 @@ fn a_message_copied_from_a_web_page_is_explained() {
 }
 
 #[test]
+fn the_last_lines_of_a_failover_outdate_an_earlier_snapshot() {
+    for message in [
+        "INFO [GroupCoordinator 3]: Elected as the group coordinator for partition 5 in epoch {}",
+        "INFO Finished loading offsets and group metadata from __consumer_offsets-5 in 9 milliseconds for epoch {}",
+        "INFO Finished unloading __consumer_offsets-5 for coordinator epoch OptionalInt[{}].",
+        "INFO Scheduling loading of metadata from __consumer_offsets-5 with epoch {}",
+        "INFO Ignored unloading metadata for __consumer_offsets-5 in epoch OptionalInt[{}]",
+    ] {
+        for (time, epoch, passes) in
+            [("28 10:30:00", "0", true), ("28 10:30:00", "1", false), ("28 10:20:00", "1", true)]
+        {
+            assert_passes(&at(time, &message.replace("{}", epoch)), passes);
+        }
+    }
+    let follows = at(
+        "28 10:30:00",
+        "INFO Truncating partition orders-0 with TruncationState(offset=0, completed=true)",
+    );
+    assert_passes(&follows, false);
+    assert_passes(
+        &(at("28 10:30:00", "INFO Created log for partition orders-0 in /d") + &follows),
+        true,
+    );
+}
+
+#[test]
+fn a_clients_time_zone_does_not_date_a_brokers_lines() {
+    let start = at("28 17:00:00", "INFO ProducerConfig values:") + &at("28 17:00:00", START);
+    assert_passes(&(start.clone() + &at("28 10:30:00", SHRINK)), false);
+    // A client within the broker, such as a metrics reporter.
+    let paste = [file("healthy.json"), at("28 16:59:58", SHRINK), start, at("28 19:00:00", SHRINK)];
+    assert_answer(&paste.concat(), json!({}), Some(true), "read as UTC+09:00");
+}
+
+#[test]
+fn the_prefixes_of_tools_do_not_hide_a_lines_age() {
+    for (prefix, trace) in [
+        ("2026-12-28T{}:00.123456789Z ", EXCEPTION),
+        ("2026-12-28T{}:00.123456789Z stdout F ", EXCEPTION),
+        ("kafka-1  | 2026-12-28T{}:00.123456789Z ", EXCEPTION),
+        ("[pod/kafka-1/kafka] ", EXCEPTION),
+        ("Dec 28 {}:00 k1 kafka-server-start.sh[12]: ", EXCEPTION),
+        ("12:", ""),
+        ("logs/server.log.2026-12-28-10:12:", ""),
+    ] {
+        for (time, passes) in [("10:20", true), ("10:30", false)] {
+            let log = at(&format!("28 {time}:00"), "ERROR Send failed") + trace;
+            let lines = log.split_inclusive('\n').map(|line| prefix.replace("{}", time) + line);
+            assert_passes(&String::from_iter(lines), passes);
+        }
+    }
+}
+
+#[test]
+fn an_empty_log_is_named() {
+    let lines = restart(&file("healthy.json"), "").input.lines;
+    assert!(lines.contains(&"server.log is empty.".to_owned()), "{lines:?}");
+}
+
+#[test]
+fn a_fault_is_the_whole_headline() {
+    let log = at("28 10:30:00", SHRINK) + &at("28 10:30:00", "WARN Something new").repeat(2);
+    assert_answer(
+        &(file("healthy.json") + &log),
+        json!({}),
+        Some(false),
+        "without the log.\n|!harmless",
+    );
+}
+
+#[test]
 fn a_start_is_not_called_a_fault() {
     let paste = file("healthy.json") + &at("28 10:30:00", "INFO Kafka Server started");
     assert_answer(&paste, json!({"restart": 1}), Some(false), "a broker started|!a fault");
@@ -106,12 +177,10 @@ fn a_fetcher_that_only_waited_for_a_new_leader_has_not_stopped() {
         ([SHRINK, FAILED, follows], "stops replicating"),
         ([fenced, FAILED, &follows.replace("id=3", "id=2")], "stops replicating"),
     ] {
-        assert_answer(
-            &lines.map(|line| at("28 10:30:00", line)).concat(),
-            json!({}),
-            None,
-            expected,
-        );
+        let log = |time| lines.map(|line| at(time, line)).concat();
+        assert_answer(&log("28 10:30:00"), json!({}), None, expected);
+        assert_passes(&log("28 10:30:00"), false);
+        assert_passes(&log("28 10:25:20"), expected.contains("!stops"));
     }
 }
 

@@ -64,9 +64,28 @@ impl Source for Rotated {
 #[test]
 fn a_log_that_is_truncated_in_either_pass_is_an_error() {
     let (snapshot, text) = (file("healthy.json"), routine() + &shrink("10:30:00"));
-    for after in [1, text.len() + 1] {
+    for after in [100, text.len() + 100] {
         let log = Rotated { bytes: text.clone().into_bytes(), after, read: 0.into() };
         let said = headline(&[Input::new("", &snapshot), Input::streamed("server.log", &log)]);
         assert!(said.starts_with("server.log") && said.contains("was truncated"), "{said}");
+    }
+}
+
+#[test]
+fn a_file_that_can_not_be_streamed_is_refused_with_its_cause() {
+    let properties = "node.id=1\nmin.insync.replicas=2\n".to_owned() + &routine();
+    let logged = routine()
+        + "[2026-12-28 10:30:00,000] INFO KafkaConfig values:\n\tprocess.roles = [broker]\n"
+        + &shrink("10:30:00");
+    for (bytes, expected) in [
+        (&b"\x1f\x8b\x08\0"[..], "Decompress"),
+        (properties.as_bytes(), "at most 4 MiB"),
+        (logged.as_bytes(), "reports a fault"),
+    ] {
+        let said = headline(&[
+            Input::new("", &file("healthy.json")),
+            Input::streamed("a", &bytes.to_vec()),
+        ]);
+        assert!(said.contains(expected), "{said}");
     }
 }

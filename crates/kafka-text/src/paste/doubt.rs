@@ -2,7 +2,7 @@
 
 use crate::snapshot::Absence;
 
-/// One reason.
+/// One reason. Those from a log are in the order of their severity.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Doubt {
     /// ACLs hide this many partitions.
@@ -39,6 +39,8 @@ pub enum Doubt {
     LoggedStart(usize),
     /// This line of a log has an ISR without a broker that is described as in sync.
     LoggedIsr(usize),
+    /// This line of a log follows a change of leader, which may be newer than the partitions.
+    LoggedLeaderChange(usize),
     /// The command on this line may have stopped a broker after the partitions were described.
     StopCommand(usize),
     /// Lines that were not read, and are not known to be harmless.
@@ -55,6 +57,18 @@ pub enum Doubt {
 }
 
 impl Doubt {
+    /// Whether a log shows an event that the partitions may lack.
+    #[must_use]
+    pub fn is_logged(&self) -> bool {
+        matches!(
+            self,
+            Doubt::LoggedFault(_)
+                | Doubt::LoggedStart(_)
+                | Doubt::LoggedIsr(_)
+                | Doubt::LoggedLeaderChange(_)
+        )
+    }
+
     /// Whether partitions may be missing.
     #[must_use]
     pub fn is_gap(&self) -> bool {

@@ -151,6 +151,9 @@ pub struct Paste {
     /// The lines in `skipped` that were read as the messages of a log.
     #[doc(hidden)]
     pub log_messages: BTreeSet<usize>,
+    /// The names of the files without content, which a failed export leaves.
+    #[doc(hidden)]
+    pub empty_inputs: Vec<String>,
     /// The name of each input, and the number of lines before it. Line numbers run through all of them.
     inputs: Vec<(String, usize)>,
 }

@@ -10,10 +10,10 @@ use super::{Doubt, PastedTopic, excerpt, harmless, routine};
 #[derive(Default)]
 pub(super) struct OtherLines {
     pub(super) is_listing_settings: bool,
-    /// The first line that reports a fault.
-    fault: Option<usize>,
-    /// The first line of a broker's start.
-    start: Option<usize>,
+    /// The first line of the most serious kind.
+    logged: Option<Doubt>,
+    /// The partitions whose creation was logged.
+    created: BTreeSet<Option<String>>,
     /// For each partition, each ISR that a log has, with its first line.
     isrs: BTreeMap<String, BTreeMap<String, usize>>,
     /// The number and the beginning of the first line that was not understood.
@@ -60,7 +60,11 @@ impl OtherLines {
     }
 
     pub(super) fn add_fault(&mut self, line: usize) {
-        self.fault = Some(self.fault.map_or(line, |first| first.min(line)));
+        self.note(Doubt::LoggedFault(line));
+    }
+
+    fn note(&mut self, doubt: Doubt) {
+        self.logged = self.logged.take().into_iter().chain([doubt]).min();
     }
 
     /// Returns whether the message is whole.
@@ -71,11 +75,18 @@ impl OtherLines {
         {
             return false;
         }
-        if *message == Message::BrokerStarting {
-            self.start = self.start.into_iter().chain([line]).min();
-        } else if message.is_fault() {
-            self.add_fault(line);
-        } else if let Some(isr) = message.isr() {
+        match message {
+            Message::BrokerStarting => self.note(Doubt::LoggedStart(line)),
+            Message::CoordinatorChanged => self.note(Doubt::LoggedLeaderChange(line)),
+            Message::LogCreated => _ = self.created.insert(partition.clone()),
+            // A follower does this whenever it starts to fetch from a leader.
+            Message::Truncating { .. } if !self.created.contains(partition) => {
+                self.note(Doubt::LoggedLeaderChange(line))
+            }
+            _ if message.is_fault() => self.add_fault(line),
+            _ => {}
+        }
+        if let Some(isr) = message.isr() {
             self.isrs
                 .entry(partition.clone().unwrap_or_default())
                 .or_default()
@@ -95,15 +106,15 @@ impl OtherLines {
                 }
             }
         }
-        let logged = self
-            .fault
-            .map(Doubt::LoggedFault)
-            .or(self.start.map(Doubt::LoggedStart))
-            .or_else(|| self.smaller_isr(topics).map(Doubt::LoggedIsr));
+        if let Some(line) = self.smaller_isr(topics) {
+            self.note(Doubt::LoggedIsr(line));
+        }
         let count = self.unknown_count;
         let unknown =
             self.first_unknown.map(|(line, text)| Doubt::NotUnderstood { line, text, count });
-        logged.into_iter().chain(unknown)
+        // The advice for several lines is to leave the log out, which would also hide the known event.
+        let unknown = unknown.filter(|_| count == 1 || self.logged.is_none());
+        self.logged.into_iter().chain(unknown)
     }
 
     /// The first line whose ISR lacks a member of the described one. A partition that is not described may be on any broker.

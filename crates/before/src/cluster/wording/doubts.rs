@@ -34,6 +34,9 @@ impl Analysis {
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
             Doubt::LoggedFault(line) => self.at_line(*line, |line| text::logged_fault(lang, line)),
             Doubt::LoggedStart(line) => self.at_line(*line, |line| text::logged_start(lang, line)),
+            Doubt::LoggedLeaderChange(line) => {
+                self.at_line(*line, |line| text::logged_leader_change(lang, line))
+            }
             Doubt::LoggedIsr(line) => self.at_line(*line, |line| text::logged_isr(lang, line)),
             Doubt::StopCommand(line) => self.at_line(*line, |line| text::stop_command(lang, line)),
             Doubt::NotUnderstood { line, text, count } => {

@@ -1,5 +1,7 @@
 //! What was read, skipped, missing and assumed.
 
+use std::collections::BTreeSet;
+
 use highwater_kafka_text::paste::blocks::log::{Ages, Zone};
 use highwater_kafka_text::paste::{Doubt, SkipReason};
 use highwater_phrase::{Lang, before as text, grouped};
@@ -11,6 +13,13 @@ use crate::event_kind::EventKind;
 
 fn in_file(name: &str, text: String) -> String {
     if name.is_empty() { text } else { format!("{name}: {text}") }
+}
+
+/// As `UTC-08:00`.
+fn known_zone(zone: &Zone) -> Option<String> {
+    let Zone::Known { offset, .. } = zone else { return None };
+    let (sign, minutes) = (if *offset < 0 { '-' } else { '+' }, offset.abs() / 60);
+    Some(format!("UTC{sign}{:02}:{:02}", minutes / 60, minutes % 60))
 }
 
 impl Analysis {
@@ -41,6 +50,12 @@ impl Analysis {
         lines
             .extend((*outdated > 0).then(|| text::outdated_lines(lang, grouped(*outdated as u64))));
         lines.extend(zones.contains(&Zone::AssumedUtc).then(|| text::assumed_utc(lang)));
+        let known = BTreeSet::from_iter(zones.iter().filter_map(known_zone));
+        lines.extend(
+            (!known.is_empty())
+                .then(|| text::zone_of_start(lang, Vec::from_iter(known).join(", "))),
+        );
+        lines.extend(paste.empty_inputs.iter().map(|name| text::empty_input(lang, name)));
         let may_matter = zones.contains(&Zone::Unknown) && !paste.doubts.is_empty();
         lines.extend(may_matter.then(|| text::unknown_zone(lang)));
         let unused = paste.skipped.iter().filter(|it| {

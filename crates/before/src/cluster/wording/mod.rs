@@ -12,6 +12,7 @@ mod sections;
 mod tools;
 
 use highwater_kafka_text::commands::BOOTSTRAP_SERVER as SERVER;
+use highwater_kafka_text::paste::Doubt;
 use highwater_phrase::{Lang, before as text};
 
 use super::copies::Received;
@@ -109,10 +110,12 @@ impl Analysis {
             }
             self.unknowns_of(self.groups(Question::Change))
         } else {
-            sentences.push(match worst {
-                Some(group) => say(group),
-                None if self.model.is_reliable() => text::state_safe(lang),
-                None => text::nothing_in_part(lang),
+            let is_logged = self.model.paste.doubts.iter().any(Doubt::is_logged);
+            sentences.extend(match worst {
+                Some(group) => Some(say(group)),
+                None if self.model.is_reliable() => Some(text::state_safe(lang)),
+                None if is_logged => None,
+                None => Some(text::nothing_in_part(lang)),
             });
             let harmful = brokers
                 .iter()
@@ -126,7 +129,8 @@ impl Analysis {
                 sentences.push(text::not_restartable_count(lang, harmful));
             }
             sentences.extend(
-                (worst.is_none() && !self.advice.is_empty()).then(|| text::has_advice(lang)),
+                (worst.is_none() && !is_logged && !self.advice.is_empty())
+                    .then(|| text::has_advice(lang)),
             );
             if worst.is_some() { self.unknowns_of(self.groups.iter()) } else { self.unknowns() }
         };

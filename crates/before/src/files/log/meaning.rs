@@ -91,6 +91,8 @@ impl Subject {
             Message::Routine
             | Message::BrokerLeaving
             | Message::BrokerStarting
+            | Message::CoordinatorChanged
+            | Message::LogCreated
             | Message::BecameFollower { .. }
             | Message::Truncating { .. } => return None,
         })
@@ -236,6 +238,8 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::Routine
         | Message::BrokerLeaving
         | Message::BrokerStarting
+        | Message::CoordinatorChanged
+        | Message::LogCreated
         | Message::BecameFollower { .. }
         | Message::Truncating { .. } => text::only_routine(lang),
     }

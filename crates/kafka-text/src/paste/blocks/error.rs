@@ -31,6 +31,7 @@ pub enum Problem {
     /// An environment variable is neither `NAME: value` nor `- NAME=value`.
     InvalidVariable,
     TooLarge,
+    Compressed,
     /// The file became shorter while it was read, as when a log is rotated.
     Truncated,
     /// The message of the operating system.
@@ -74,7 +75,10 @@ impl Problem {
             | Problem::StrayService
             | Problem::TooManyServices
             | Problem::InvalidVariable => Some(OtherFile::Compose),
-            Problem::TooLarge | Problem::Truncated | Problem::Unreadable(_) => None,
+            Problem::TooLarge
+            | Problem::Compressed
+            | Problem::Truncated
+            | Problem::Unreadable(_) => None,
         }
     }
 }

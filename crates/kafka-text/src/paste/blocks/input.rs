@@ -34,6 +34,23 @@ impl<'a> Input<'a> {
         Input { name, content: Content::Stream(source) }
     }
 
+    /// Rotated logs often are. The signatures are those of gzip, ZIP, Zstandard and xz.
+    pub(super) fn refuse_compressed(&self) -> Parsed<()> {
+        const SIGNATURES: [&[u8]; 4] =
+            [b"\x1f\x8b", b"PK\x03\x04", b"\x28\xb5\x2f\xfd", b"\xfd7zX"];
+        let mut start = [0; 4];
+        if let Content::Stream(source) = self.content
+            && source.size() >= start.len()
+        {
+            source.read_at(0, &mut start)?;
+        }
+        if SIGNATURES.iter().any(|it| start.starts_with(it)) {
+            Err(Problem::Compressed.at(0))
+        } else {
+            Ok(())
+        }
+    }
+
     /// Each chunk consists of whole lines.
     pub(super) fn for_each_chunk(&self, visit: &mut dyn FnMut(&str)) -> Parsed<()> {
         match self.content {

@@ -117,6 +117,11 @@ fn read_with<'a>(
     blocks.extend((!log.entries.is_empty()).then_some(Block::Log(log)));
     let mut paste = reader::Reader::read(&texts.join("\n"), other_lines).and_then(|mut read| {
         read.paste.log_ages = log_ages;
+        let empty = inputs
+            .iter()
+            .zip(summaries)
+            .filter(|(input, it)| it.bytes == 0 && !input.name.is_empty());
+        read.paste.empty_inputs = empty.map(|(input, _)| input.name.to_owned()).collect();
         let mut lines = 0;
         for (input, text) in inputs.iter().zip(&texts) {
             read.paste.inputs.push((input.name.to_owned(), lines));
@@ -214,7 +219,14 @@ impl<'a> Reader<'a> {
                 remainder.push('\n');
             }
         })?;
-        if has_file_start(&remainder) { Err(Problem::TooLarge.at(0)) } else { Ok(remainder) }
+        // A broker logs its settings with spaces around the sign.
+        let has_properties =
+            remainder.lines().any(|line| !line.contains(" =") && properties::has_keys(line));
+        if has_properties || has_file_start(&remainder) {
+            Err(Problem::TooLarge.at(0))
+        } else {
+            Ok(remainder)
+        }
     }
 
     fn read_whole(&mut self, input: &'a str, text: &str, summary: &Summary) -> Parsed<String> {

@@ -33,14 +33,41 @@ pub(super) struct Clock {
     end: Option<i64>,
 }
 
-impl Clock {
-    pub(super) fn read(&mut self, line: &str) {
-        if let Some(Timestamp { seconds, offset: None }) = Timestamp::of_line(line) {
-            let start = start_offset(line, seconds).map(|offset| (offset, seconds));
-            *self = self.merge(Clock { start, end: Some(seconds) });
+/// Reads the times of one input. A client's log that is pasted beside a broker's may be in another zone.
+#[derive(Default)]
+pub(super) struct Times {
+    all: Clock,
+    last_server_line: Option<i64>,
+    has_server_start: bool,
+    has_client: bool,
+}
+
+impl Times {
+    pub(super) fn read(&mut self, line: &str, is_from_server: bool) {
+        const CLIENTS: [&str; 3] = ["[Producer clientId=", "[Consumer clientId=", "Config values:"];
+        let Some(Timestamp { seconds, offset: None }) = Timestamp::of_line(line) else { return };
+        let start = start_offset(line, seconds).map(|offset| (offset, seconds));
+        self.all = self.all.merge(Clock { start, end: Some(seconds) });
+        self.has_server_start |= start.is_some()
+            && self.last_server_line.is_some_and(|it| (seconds - it).abs() < MINUTE);
+        if is_from_server {
+            self.last_server_line = Some(seconds);
+        } else {
+            self.has_client |= CLIENTS.iter().any(|mark| line.contains(mark));
         }
     }
 
+    pub(super) fn clock(&self) -> Clock {
+        match self.last_server_line {
+            end @ Some(_) if self.has_client && !self.has_server_start => {
+                Clock { start: None, end }
+            }
+            _ => self.all,
+        }
+    }
+}
+
+impl Clock {
     pub(super) fn merge(self, other: Clock) -> Clock {
         // Of several zones, the westernmost makes the lines newest.
         let start =
@@ -120,7 +147,13 @@ impl Delays {
                 | Message::IsrUpdateRejected,
             ) => self.session,
             None if has(&["ERROR", "FATAL"]) => self.session,
-            None | Some(Message::BrokerStarting) => 0,
+            None
+            | Some(
+                Message::BrokerStarting
+                | Message::CoordinatorChanged
+                | Message::LogCreated
+                | Message::Truncating { .. },
+            ) => 0,
             Some(_) => Delays::PROPAGATION,
         }
     }

@@ -44,6 +44,9 @@ pub enum Message {
     BrokerLeaving,
     /// A step of a broker's start. A broker that was killed logs nothing else about that.
     BrokerStarting,
+    /// A coordinator loads or unloads a partition in a leader epoch after the first.
+    CoordinatorChanged,
+    LogCreated,
     LogDirFailed,
     BecameLeader {
         epoch: String,
@@ -127,6 +130,7 @@ impl Message {
                 | Message::WrongBroker
                 | Message::BootstrapFailed
                 | Message::Rebalanced
+                | Message::LogCreated
                 | Message::Routine
         )
     }

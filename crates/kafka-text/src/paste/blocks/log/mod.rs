@@ -66,9 +66,11 @@ impl Log {
     /// Orders the entries, and returns what the reader of topics has to know.
     pub(super) fn finish(&mut self) -> OtherLines {
         timeline::merge(&mut self.entries);
-        // Only the merged entries show that a truncation which a fetcher announced is a loss.
-        let is_loss = |it: &&Entry| matches!(it.message, Message::TruncatedCommitted { .. });
-        for entry in self.entries.iter().filter(is_loss).filter(|it| !it.is_outdated) {
+        // Only the merged entries show whether a truncation is a loss, and whether a fetcher has resumed.
+        let is_fault = |it: &&Entry| {
+            matches!(it.message, Message::TruncatedCommitted { .. } | Message::FetcherFailed)
+        };
+        for entry in self.entries.iter().filter(is_fault).filter(|it| !it.is_outdated) {
             self.other_lines.add_fault(entry.line);
         }
         std::mem::take(&mut self.other_lines)

@@ -144,7 +144,9 @@ impl<'a> Reader<'a> {
 
     /// Notes what a line that may be current says against an all-clear, or leaves that to the reader of topics.
     fn check(&mut self, number: usize, text: &str, entry: Option<&Entry>) -> Use {
-        if !self.concerns_topics(text, entry.is_some()) {
+        // `Log::finish` sees whether it resumes.
+        let is_failed_fetcher = entry.is_some_and(|it| it.message == Message::FetcherFailed);
+        if is_failed_fetcher || !self.concerns_topics(text, entry.is_some()) {
             return Use::Log;
         }
         let may_be_from_tool = self.event.is_none_or(|it| it.may_be_from_tool);

@@ -3,6 +3,9 @@
 use super::Message;
 use super::patterns::{Groups, Row};
 
+/// As `epoch 3`, `epoch Some(3)` or `epoch OptionalInt[3]`.
+const LATER_EPOCH: &str = r"epoch (?:\w+[(\[])?[1-9]";
+
 pub(super) const ROWS: &[Row] = &[
     // `Partition`
     ("Shrinking ISR", r"ISR (?:for partition {P} )?from (?<a>{L}) to (?<b>{L})", |it| {
@@ -97,6 +100,14 @@ pub(super) const ROWS: &[Row] = &[
     ("starting (kafka.server.KafkaServer)", "", |_| Message::BrokerStarting),
     ("at path /brokers/ids/", r"Registered broker \d", |_| Message::BrokerStarting),
     ("Recovering unflushed segment", "", |_| Message::BrokerStarting),
+    // `LogManager`
+    ("Created log for partition", r"partition {P}", |_| Message::LogCreated),
+    // `GroupCoordinator`, `GroupMetadataManager`, `TransactionCoordinator` and `CoordinatorRuntime`
+    ("coordinator for partition", LATER_EPOCH, |_| Message::CoordinatorChanged),
+    ("offsets and group metadata from", LATER_EPOCH, |_| Message::CoordinatorChanged),
+    ("Finished unloading", LATER_EPOCH, |_| Message::CoordinatorChanged),
+    ("loading of metadata f", LATER_EPOCH, |_| Message::CoordinatorChanged),
+    ("unloading metadata for", LATER_EPOCH, |_| Message::CoordinatorChanged),
     // The controllers
     ("deleted brokers: ", r"deleted brokers: \d", |_| Message::BrokerLeaving),
     ("Newly added brokers: ", r"Newly added brokers: \d", |_| Message::BrokerStarting),

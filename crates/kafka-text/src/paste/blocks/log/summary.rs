@@ -2,7 +2,7 @@
 
 use highwater_input::{clean, is_log, strip_markup, unquote};
 
-use super::age::{Clock, Zone};
+use super::age::{Clock, Times, Zone};
 use super::patterns::may_be_message;
 use super::timestamp::Timestamp;
 use super::{Entry, is_tool_output};
@@ -23,13 +23,14 @@ pub(crate) struct Summary {
     may_have_message: bool,
     has_message: bool,
     is_server_log: bool,
-    clock: Clock,
+    times: Times,
     /// Of its latest snapshot.
     taken_at: Option<i64>,
 }
 
 impl Summary {
     pub(crate) fn of(input: &Input<'_>) -> Parsed<Summary> {
+        input.refuse_compressed()?;
         let mut summary = Summary::default();
         // A snapshot's first field and its time can be in different chunks.
         let mut snapshots = String::new();
@@ -64,13 +65,13 @@ impl Summary {
                 continue;
             }
             self.has_log_format = self.has_log_format || has_level_or_time(line);
-            self.is_server_log =
-                self.is_server_log || may_be_server && routine::is_from_server(line);
+            let is_from_server = may_be_server && routine::is_from_server(line);
+            self.is_server_log |= is_from_server;
             if !self.has_message && may_be_message(line) {
                 self.may_have_message = true;
                 self.has_message = Entry::parse(0, line).is_some();
             }
-            self.clock.read(line);
+            self.times.read(line, is_from_server);
         }
     }
 }
@@ -90,7 +91,7 @@ impl Context {
     pub(crate) fn of(inputs: &[Summary]) -> Context {
         let has_message = inputs.iter().any(|it| it.has_message);
         let servers = inputs.iter().filter(|it| it.is_server_log);
-        let clock = servers.map(|it| it.clock).fold(Clock::default(), Clock::merge);
+        let clock = servers.map(|it| it.times.clock()).fold(Clock::default(), Clock::merge);
         let taken_at = inputs.iter().filter_map(|it| it.taken_at).max();
         Context {
             is_expected: has_message
@@ -117,7 +118,7 @@ impl Context {
     /// A broker writes several files, of which only one shows the time zone.
     pub(super) fn zone_of(self, input: &Summary) -> Zone {
         let Some((taken_at, of_servers)) = self.snapshot else { return Zone::Unknown };
-        match input.clock.zone(taken_at) {
+        match input.times.clock().zone(taken_at) {
             Zone::AssumedUtc | Zone::Unknown if input.is_server_log => of_servers,
             own => own,
         }
