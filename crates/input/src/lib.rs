@@ -22,9 +22,13 @@ pub const MAX_BYTES: usize = 128 << 20;
 /// The text with `\n` line endings and plain spaces, and without colour codes and invisible characters.
 #[must_use]
 pub fn clean(text: &str) -> String {
+    let is_plain = |text: &str| all_bytes(text, |byte| matches!(byte, b' '..=b'~' | b'\t' | b'\n'));
+    if is_plain(text) {
+        return text.to_owned();
+    }
     let mut cleaned = String::with_capacity(text.len());
     for line in encoding::normalize(text).split_inclusive('\n') {
-        if all_bytes(line, |byte| matches!(byte, b' '..=b'~' | b'\t' | b'\n')) {
+        if is_plain(line) {
             cleaned.push_str(line);
         } else {
             cleaned.extend(strip_colours(line).chars().filter_map(plain));
