@@ -50,6 +50,9 @@ fn a_fault_counts_until_the_metadata_can_show_it() {
         ("28 10:24:50", FAILED, true),
         ("28 10:25:30", "ERROR Something new", false),
         ("28 10:25:00", "ERROR Something new", true),
+        ("28 10:25:30", "ERROR Error while unloading metadata for a-1 in epoch 3", false),
+        ("28 10:25:37", "INFO Truncating partition a-0 with TruncationState(offset=0)", false),
+        ("28 10:30:00", "INFO Created log for partition a-0 [10:30:01] WARN Slow disk", false),
     ] {
         assert_passes(&at(time, message), passes);
     }

@@ -93,7 +93,8 @@ impl OtherLines {
                 .entry(isr.to_owned())
                 .or_insert(line);
         }
-        true
+        // After a missing line break, a warning follows the message.
+        message.is_fault() || !(text.contains("] INFO ") && routine::has_warning(text))
     }
 
     pub(super) fn doubts(mut self, topics: &[PastedTopic]) -> impl Iterator<Item = Doubt> + use<> {

@@ -146,14 +146,12 @@ impl Delays {
                 | Message::BrokerLeaving
                 | Message::IsrUpdateRejected,
             ) => self.session,
-            None if has(&["ERROR", "FATAL"]) => self.session,
-            None
-            | Some(
-                Message::BrokerStarting
-                | Message::CoordinatorChanged
-                | Message::LogCreated
-                | Message::Truncating { .. },
-            ) => 0,
+            None | Some(Message::CoordinatorChanged | Message::LogCreated)
+                if has(&["ERROR", "FATAL"]) =>
+            {
+                self.session
+            }
+            None | Some(Message::BrokerStarting | Message::CoordinatorChanged) => 0,
             Some(_) => Delays::PROPAGATION,
         }
     }
