@@ -1,33 +1,40 @@
-// A figure's sliders.
+// A figure's settings. As in the playground, a number has a slider, and any other setting a button for each value.
 
 import type { ControlValue } from "wasm:player";
 
-import { element } from "./dom.ts";
+import { button, element } from "./dom.ts";
 
-export class Control {
-  readonly root: HTMLElement;
-  private readonly input: HTMLInputElement;
-  private readonly value = element("b", { "aria-hidden": "true" });
+export interface Control {
+  root: HTMLElement;
+  update: (control: ControlValue) => void;
+}
 
-  /** `onChange` gets a setting such as `min=2`, also while the thumb is dragged. */
-  constructor({ name, label, positions }: ControlValue, onChange: (setting: string) => void) {
-    const isSwitch = positions.length === 2;
-    const input = isSwitch
-      ? element("input", { name, type: "checkbox", role: "switch" })
-      : element("input", { name, type: "range", min: "1", max: String(positions.length) });
-    const current = () => positions[isSwitch ? Number(input.checked) : input.valueAsNumber - 1];
-    input.addEventListener("input", () => onChange(`${name}=${current()}`));
-    this.input = input;
-    this.root = element("label", {}, element("span", {}, label, " ", this.value), input);
-  }
+/** `onChange` gets a setting such as `min=2`, also while a thumb is dragged. */
+export function createControl(control: ControlValue, onChange: (setting: string) => void): Control {
+  const choose = (index: number) => onChange(`${control.name}=${control.positions[index]}`);
+  return control.buttons ? segments(control.label, control.buttons, choose) : slider(control, choose);
+}
 
-  update({ value, positions }: ControlValue): void {
-    if (this.input.type === "checkbox") {
-      this.input.checked = value === positions[1];
-    } else {
-      this.input.valueAsNumber = positions.indexOf(value) + 1;
-      this.input.setAttribute("aria-valuetext", value);
-      this.value.textContent = value;
-    }
-  }
+function slider({ name, label, positions }: ControlValue, choose: (index: number) => void): Control {
+  const input = element("input", { name, type: "range", min: "1", max: String(positions.length) });
+  const shown = element("b", { "aria-hidden": "true" });
+  input.addEventListener("input", () => choose(input.valueAsNumber - 1));
+  return {
+    root: element("label", {}, element("span", {}, label, " ", shown), input),
+    update({ value }) {
+      input.valueAsNumber = positions.indexOf(value) + 1;
+      input.setAttribute("aria-valuetext", value);
+      shown.textContent = value;
+    },
+  };
+}
+
+function segments(label: string, texts: string[], choose: (index: number) => void): Control {
+  const buttons = texts.map((text, index) => button(text, () => choose(index)));
+  return {
+    root: element("div", { role: "group", "aria-label": label }, element("span", {}, label), element("span", { class: "segments" }, ...buttons)),
+    update({ value, positions }) {
+      buttons.forEach((choice, index) => choice.setAttribute("aria-pressed", String(positions[index] === value)));
+    },
+  };
 }

@@ -177,7 +177,7 @@ export class FigureElement extends HTMLElement implements HighwaterFigure {
 
   private applyLanguage(): void {
     this.frame.lang = this.language;
-    this.earlyNext.textContent = `${FIGURE_LABELS[this.language].FigureNext} ▶`;
+    this.earlyNext.textContent = `${FIGURE_LABELS[this.language].FigureNext} ❯`;
   }
 
   private whenLoaded(command: () => void): void {

@@ -2,7 +2,7 @@
 
 import type { Outline, Player, Question } from "wasm:player";
 
-import { element } from "./dom.ts";
+import { button, element } from "./dom.ts";
 import type { FigureState } from "./figure.d.ts";
 import { type Context, menu, share, type Source, tabLink, workbenchUrl } from "./menu.ts";
 import { Picture } from "./picture.ts";
@@ -129,6 +129,7 @@ export class Playback {
     const { result } = this.outline;
     if (result?.scene === this.scene) {
       const lines = result.lines.map(({ tone, lead, text }) => element("span", { class: "result" }, element("b", { class: tone }, lead), ` ${text} `));
+      lines[1].append(button(result.why, () => this.showCause(result.cause)), " ");
       const site = siteUrl();
       if (result.example && site) {
         const { lang } = this.source;
@@ -138,6 +139,12 @@ export class Playback {
     }
     const { lead, rest } = this.outline.scenes[this.scene];
     this.view.setCaption(...prefix, element("b", {}, lead), rest);
+  }
+
+  /** The cause takes the place of the result, since a figure's height is fixed. */
+  private showCause(cause: string): void {
+    const back = button(FIGURE_LABELS[this.source.lang].FigureBack, () => this.showCaption());
+    this.view.setCaption(element("span", { class: "result" }, `${cause} `, back));
   }
 
   private async advance(): Promise<void> {

@@ -8,7 +8,7 @@ declare module "wasm:player" {
     settings: string;
     before?: string;
     controls: ControlValue[];
-    result?: { scene: number; lines: { tone: string; lead: string; text: string }[]; example?: { label: string; fragment: string } };
+    result?: { scene: number; lines: { tone: string; lead: string; text: string }[]; why: string; cause: string; example?: { label: string; fragment: string } };
   }
 
   export interface ControlValue {
@@ -16,8 +16,10 @@ declare module "wasm:player" {
     name: string;
     label: string;
     value: string;
-    /** Its values from left to right. A control with two is a switch. */
+    /** Its values from left to right. */
     positions: string[];
+    /** The text of a button for each value. A number has none, and gets a slider. */
+    buttons?: string[];
   }
 
   export interface Scene {

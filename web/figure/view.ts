@@ -2,7 +2,7 @@
 
 import type { OpenError, Outline, Question } from "wasm:player";
 
-import { Control } from "./controls.ts";
+import { type Control, createControl } from "./controls.ts";
 import { button, type Content, element } from "./dom.ts";
 
 export type Labels = Record<FigureLabel, string>;
@@ -30,11 +30,11 @@ export class View {
   constructor({ title, sides, controls }: Outline, picture: HTMLElement, private readonly labels: Labels, actions: Actions) {
     const toggleMenu = () => (this.panel.hidden ? this.openPanel(actions.menu()) : this.closePanel());
     this.sides = sides.map((name, side) => button(name, () => actions.choose(side)));
-    this.back = button("◀", actions.back, { "aria-label": labels.FigureBack });
+    this.back = button("❮", actions.back, { "aria-label": labels.FigureBack });
     this.next = button("", actions.next, { class: "go" });
     this.more = button("⋯", toggleMenu, { class: "more", "aria-label": labels.FigureMore });
     const group = element("span", { class: "sides", role: "group", "aria-label": labels.FigureSides }, ...this.sides);
-    this.controls = controls.map((control) => new Control(control, actions.reconfigure));
+    this.controls = controls.map((control) => createControl(control, actions.reconfigure));
     const sliders = element("div", { class: "controls" }, ...this.controls.map(({ root }) => root));
     this.children = [
       element("header", {}, element("h3", { title }, title), group, this.more),
@@ -63,7 +63,7 @@ export class View {
       return dot;
     }));
     this.back.disabled = current === 0;
-    this.next.textContent = current + 1 < scenes.length ? `${labels.FigureNext} ▶` : `↺ ${labels.FigureAgain}`;
+    this.next.textContent = current + 1 < scenes.length ? `${labels.FigureNext} ❯` : `↺ ${labels.FigureAgain}`;
     this.sides.forEach((choice, index) => choice.setAttribute("aria-pressed", String(index === side)));
     this.closePanel();
   }

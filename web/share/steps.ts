@@ -94,7 +94,8 @@ export class Steps {
     if (form === "fileFrame") return [copyField(snippets.frame(title, htmlName(text)), messages)];
     const figure = (this.figure ??= openFigure(this.subject, text));
     if (form === "html") return [saveButton({ ...choices, ...figure, text, page, site: target?.base })];
-    if (form === "mermaid") return [copyField(snippets.fenced("mermaid", figure.player.sequence()), messages)];
+    const cause = this.subject.kind === "run" ? this.subject.sequence : undefined;
+    if (form === "mermaid") return [copyField(snippets.fenced("mermaid", cause ?? figure.player.sequence()), messages)];
 
     this.bothSides ??= openBothSides(figure);
     const oneSide = { player: figure.player, scene: choices.atMoment || kind === "figure" ? figure.scene : 0 };

@@ -35,6 +35,8 @@ export interface SharedRun extends Common {
   /** The run with the user's actions, unless they can't be written as text. */
   text?: string;
   position: number;
+  /** The diagrams of Why? for Mermaid, if the run has a result. */
+  sequence?: string;
   /** The part of its link after `#`. */
   fragment: string;
   /** The same without the position. */

@@ -347,12 +347,7 @@ impl App {
         let brokers: Vec<u8> = self.store.borrow().config().brokers.iter().map(|id| id.0).collect();
         let speed = self.store.borrow().speed;
         match keys::intent(event, speed, &brokers) {
-            Some(Intent::CloseMenu)
-                if self.store.borrow().menu.is_none()
-                    && self.store.borrow().inquiry.question.is_none() =>
-            {
-                false
-            }
+            Some(Intent::CloseMenu) if !self.store.borrow().has_something_to_close() => false,
             Some(intent) => {
                 self.store.borrow_mut().apply(intent);
                 true
@@ -390,14 +385,12 @@ impl App {
         if self.store.borrow().is_playing() && (fast || 0 < rest) {
             return;
         }
-        let news = self.store.borrow().now();
+        let news = || self.store.borrow().now();
         let text = match self.store.borrow().position() {
-            _ if let Some(lines) = self.store.borrow().result_lines() => {
-                lines.map(|line| format!("{} {}", line.lead, line.text)).join("\n")
-            }
+            _ if let Some(text) = self.store.borrow().announcement() => text,
             0 => String::new(),
-            _ if news.kind == Kind::Status => news.sentence.what.clone(),
-            _ => caption::at_time(self.store.borrow().lang, news.at, &news.sentence.what),
+            _ if news().kind == Kind::Status => news().sentence.what.clone(),
+            _ => caption::at_time(self.store.borrow().lang, news().at, &news().sentence.what),
         };
         if text == self.live.0 {
             return;

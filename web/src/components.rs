@@ -6,6 +6,7 @@ mod about;
 mod actions;
 mod answer;
 mod breaking;
+mod cause;
 mod cell;
 mod charts;
 mod client_menus;
@@ -34,7 +35,9 @@ mod script;
 mod settings;
 mod shapes;
 mod stress;
+mod terms;
 mod timeline;
+mod tools;
 mod transport;
 mod verdict;
 
@@ -45,6 +48,7 @@ pub(crate) use {
     actions::Actions,
     answer::{Answer, Questions},
     breaking::Explorer,
+    cause::Why,
     compare::Compare,
     comparison::{FailureTable, Summary},
     failures::{ChallengeBanner, Failures},
@@ -63,6 +67,8 @@ pub(crate) use {
     script::Script,
     settings::{Dials, InForce, MoreSettings},
     stress::StressTest,
+    terms::Definition,
+    tools::Tools,
     transport::Transport,
     verdict::Verdict,
 };

@@ -63,9 +63,18 @@ pub(crate) fn has_focus(selector: &str) -> bool {
 
 /// Scrolls as little as is needed to show the first element that fits.
 pub(crate) fn scroll_to(selector: &str) {
+    scroll(selector, ScrollLogicalPosition::Nearest);
+}
+
+/// Scrolls an element to the top of the screen.
+pub(crate) fn scroll_to_top(selector: &str) {
+    scroll(selector, ScrollLogicalPosition::Start);
+}
+
+fn scroll(selector: &str, position: ScrollLogicalPosition) {
     if let Some(found) = first(selector) {
         let options = ScrollIntoViewOptions::new();
-        options.set_block(ScrollLogicalPosition::Nearest);
+        options.set_block(position);
         found.scroll_into_view_with_scroll_into_view_options(&options);
     }
 }

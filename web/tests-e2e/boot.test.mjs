@@ -81,7 +81,7 @@ test("a program that stops in the middle of a visit says so", async (t) => {
     // Something else that changes the document, such as an extension, is as good a reason as any.
     const original = Node.prototype.insertBefore;
     Node.prototype.insertBefore = () => { throw new Error("broken"); };
-    document.querySelector("[data-testid=to-end]").click();
+    document.querySelector("[data-testid=play]").dispatchEvent(new KeyboardEvent("keydown", { key: "End", bubbles: true }));
     await new Promise((resolve) => setTimeout(resolve, 50));
     Node.prototype.insertBefore = original;
   });

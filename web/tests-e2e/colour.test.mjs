@@ -139,8 +139,8 @@ for (const theme of ["light", "dark"]) {
     await mkdir(PICTURES, { recursive: true });
     for (const type of ["achromatopsia", "protanopia", "deuteranopia", "tritanopia"]) {
       await devtools.send("Emulation.setEmulatedVisionDeficiency", { type });
-      for (const moment of ["to-start", "to-end"]) {
-        await page.getByTestId(moment).click();
+      for (const moment of ["toStart", "toEnd"]) {
+        await reader[moment](page);
         const path = join(PICTURES, `${theme}-${type}-${moment}.png`);
         await page.getByTestId("figure").screenshot({ path });
       }
@@ -167,8 +167,8 @@ for (const theme of ["light", "dark"]) {
 test("in forced colours the picture has the system's colours and no other", async (t) => {
   const { page } = await open(t, { lang: "en", hash: "kip101-loss?gen=hw" });
   await page.emulateMedia({ forcedColors: "active" });
-  for (const moment of ["to-start", "to-end"]) {
-    await page.getByTestId(moment).click();
+  for (const moment of ["toStart", "toEnd"]) {
+    await reader[moment](page);
     const strange = await page.evaluate(() => {
       const probe = document.body.appendChild(document.createElement("i"));
       const named = ["Canvas", "CanvasText", "Highlight"].map((name) => {

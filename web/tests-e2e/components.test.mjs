@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { DETAILED, useBrowser } from "./browser.mjs";
+import { toEnd, toStart } from "./reader.mjs";
 import { shown } from "./reader.mjs";
 
 const { open } = useBrowser(DETAILED);
@@ -42,13 +43,13 @@ test("the picture has every broker, its role, its log and its flags", async (t) 
 });
 
 test("a lost record is marked, and a card names it", async (t) => {
-  const { count, press, text } = await mount(t, "kip101-loss?gen=hw");
+  const { page, count, text } = await mount(t, "kip101-loss?gen=hw");
   assert.equal(await count(BROKEN), 0);
-  await press("to-end");
+  await toEnd(page);
   assert.equal(await count(BROKEN), 1);
   assert.match(await text("verdict"), /m2/);
   assert.ok((await count("[data-testid=stage] .c .lost")) > 0);
-  await press("to-start");
+  await toStart(page);
   assert.equal(await count(BROKEN), 0);
 });
 
@@ -88,14 +89,14 @@ test("what a place shows can be asked about, and that opens no menu", async (t) 
 });
 
 test("another generation plays the script again and tells the difference", async (t) => {
-  const { count, press, set, text } = await mount(t, "kip101-loss?gen=hw");
+  const { page, count, press, set, text } = await mount(t, "kip101-loss?gen=hw");
   await set("generation", "kip101", "change");
   assert.match(await text("difference"), /m2/);
-  await press("to-end");
+  await toEnd(page);
   assert.equal(await count(BROKEN), 0);
   await press("reset-settings");
   assert.equal(await count("[data-testid=difference]:not([hidden])"), 0);
-  await press("to-end");
+  await toEnd(page);
   assert.equal(await count(BROKEN), 1);
 });
 

@@ -38,7 +38,7 @@ test("a docker-compose file opens in the playground, and a failure keeps its clu
   const tab = await follow(page, answer.getByRole("link", { name: "Open this cluster" }));
   await tab.getByTestId("min-isr").fill("3");
   await tab.getByTestId("summary").click();
-  for (const failure of ["zone-power-cut", "crash-mid-write"]) {
+  for (const failure of ["zone-power-cut", "crash-before-copy"]) {
     await tab.getByTestId(`yours-${failure}`).click();
     await tab.locator(`[data-testid="yours-${failure}"][aria-current="true"]`).waitFor();
     assert.match(await tab.getByTestId("diagram").textContent(), /703/);

@@ -24,6 +24,7 @@ const scenes = (page) => page.locator("highwater-figure").evaluate((figure) =>
     figure.go(index + 1);
     return figure.state;
   }));
+const choice = (page, setting, name) => page.getByRole("group", { name: setting, exact: true }).getByRole("button", { name, exact: true });
 const losesRecord = async (page) => (await scenes(page)).some(({ lost }) => lost);
 
 test("a stuck script is reported with its line in the first scene", async (t) => {
@@ -53,7 +54,7 @@ test("a value on neither side of the switch replaces the switch", async (t) => {
 test("the sliders cause a loss and prevent it, and a copied link keeps them", async (t) => {
   const page = await openFigure(t, { scenario: "wait-or-lose", controls: "rf,min,unclean" });
   assert.equal(await losesRecord(page), false);
-  await page.getByRole("switch", { name: "unclean election" }).check();
+  await choice(page, "unclean election", "on").click();
   assert.match(await page.locator(".say").innerText(), /Cost: .* lost/);
   assert.equal(await losesRecord(page), true);
   await drag(page.getByRole("slider", { name: "replication.factor" }), 5);
@@ -66,13 +67,13 @@ test("the sliders cause a loss and prevent it, and a copied link keeps them", as
   await page.getByRole("button", { name: "Share" }).click();
   await page.goto(await copy(page, "Link"));
   await page.locator(".go").waitFor();
-  assert.deepEqual(await page.locator(".controls b").allTextContents(), ["5", "2", ""]);
-  assert.ok(await page.getByRole("switch").isChecked());
+  assert.deepEqual(await page.locator(".controls b").allTextContents(), ["5", "2"]);
+  assert.equal(await choice(page, "unclean election", "on").getAttribute("aria-pressed"), "true");
 });
 
 test("a line in the text shows sliders, which fit a narrow phone", async (t) => {
   const page = await openFigure(t, { text: `${HEADER}controls rf,min,unclean\nproduce m\nuntil answered m\n` }, { width: 320, height: 600 });
-  const labels = await page.locator(".controls label").all();
+  const labels = await page.locator(".controls > *").all();
   assert.equal(labels.length, 3);
   for (const label of labels) {
     const { x, width } = await label.boundingBox();
@@ -87,13 +88,15 @@ test("an unknown control is named", async (t) => {
 
 test("a page has the sliders that matter, which show two runs, and the playground gets both", async (t) => {
   const { page } = await open(t, { path: "en/acks-and-a-crash.html", started: false, width: 390, height: 664 });
-  await page.getByRole("slider", { name: "acks" }).press("ArrowLeft");
-  assert.equal(await page.getByRole("switch").count(), 0, "no replica is stale");
+  await choice(page, "acks", "1").press("Enter");
+  assert.equal(await page.getByRole("group", { name: "unclean election" }).count(), 0, "no replica is stale");
   assert.match(await page.locator("[data-run=before]").textContent(), /acks=all.*m2 kept/);
   assert.match(await page.locator("[data-run=now]").textContent(), /acks=1.*m2 lost/);
   const lines = await page.locator(".result").allInnerTexts();
   assert.match(lines[1], /Cost: 1 acknowledged record is lost/);
   await assertAccessible(page, "two runs");
+  await page.getByRole("button", { name: "Why?", exact: true }).click();
+  assert.match(await page.locator(".say").innerText(), /sent m2 again; with acks=1, the leader acknowledged m2 before any follower/);
 
   const playground = await page.locator(".highwater-try-it").getAttribute("href");
   await page.getByRole("button", { name: "Close" }).press("Enter");
@@ -101,7 +104,7 @@ test("a page has the sliders that matter, which show two runs, and the playgroun
   assert.equal(await losesRecord(page), true);
   await page.goto(playground);
   await page.getByTestId("before-heading").getByText("acks=all").waitFor();
-  for (const line of lines) await page.locator(".result", { hasText: line.trim() }).waitFor();
+  for (const line of lines) await page.locator(".result", { hasText: line.replace("Why?", "").trim() }).waitFor();
 });
 
 test("in a frame, the same page keeps its switch and its height", async (t) => {
@@ -110,4 +113,13 @@ test("in a frame, the same page keeps its switch and its height", async (t) => {
   await frame.getByRole("button", { name: "acks=1" }).waitFor();
   assert.equal(await frame.getByRole("slider").count(), 0);
   assert.equal((await frame.locator("highwater-figure").boundingBox()).height, 430);
+});
+
+test("on its own page, a narrow figure grows instead of cutting its second run", async (t) => {
+  const { page } = await open(t, { path: "en/follower-fetch.html", started: false, width: 390, height: 664 });
+  await page.getByRole("slider", { name: "min.insync.replicas" }).press("End");
+  await page.locator("[data-run=now]").waitFor();
+  assert.ok(await page.locator(".picture").evaluate((picture) => picture.scrollHeight <= picture.clientHeight));
+  await page.getByRole("button", { name: "Close" }).press("Enter");
+  assert.equal((await page.locator("highwater-figure").boundingBox()).height, 560);
 });

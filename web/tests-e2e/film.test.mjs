@@ -32,14 +32,14 @@ const records = async (picture) => (await picture.locator("text").allTextContent
 test("the live page takes over in the middle of the film, with its picture and caption", async (t) => {
   const { page, release } = await openDelayed(t, { held: true });
   await page.locator("#early-next").waitFor();
-  await runUntil(page, 200, async () => (await page.locator(".what").innerText()).includes("crashes"));
+  await runUntil(page, 200, async () => (await records(page.locator(".playing"))).includes("crashed"));
   const [picture, caption] = [await records(page.locator(".playing")), await page.locator(".what").innerText()];
-  assert.ok(picture.includes("crashed"));
+  assert.ok(caption.includes("crashes"));
   release();
   await runUntil(page, 1, async () => (await page.getByTestId(/^(now|diagram)$/).count()) === 2);
   assert.deepEqual(await records(page.getByTestId("diagram")), picture);
   assert.ok((await page.getByTestId("now").innerText()).includes(caption));
-  await page.clock.runFor(8_000);
+  await page.clock.runFor(12_000);
   await page.getByTestId("result").waitFor();
 });
 
@@ -58,7 +58,7 @@ test("a film that has ended hands over a page that holds at the result", async (
   const { page, release } = await openDelayed(t);
   await page.locator("#early-next").click();
   const picture = await records(page.locator(".playing"));
-  assert.ok(picture.includes("#P"));
+  assert.ok(picture.includes("#O"));
   release();
   await page.getByTestId("result").waitFor();
   assert.deepEqual(await records(page.getByTestId("diagram")), picture);

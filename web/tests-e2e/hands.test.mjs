@@ -89,7 +89,7 @@ test("at 360 px the transport has 44 px for a finger, and everything else 24", a
         .filter(({ width, height, least }) => height + 0.5 < least || width + 0.5 < least);
     });
     assert.deepEqual(small, [], lang);
-    assert.ok((await page.locator(".transport button").count()) >= 8);
+    assert.equal(await page.locator(".transport button").count(), 3);
     await close();
   }
 });

@@ -113,13 +113,13 @@ for (const root of ["app", "static"]) {
 test("a page without a charset that loads the script twice shows Korean", async (t) => {
   const page = await openPost(t, `<highwater-figure lang="ko" scenario="two-crashes"></highwater-figure>${SCRIPT}`, { contentType: "text/html" });
   assert.notEqual(await page.evaluate(() => document.characterSet), "UTF-8");
-  assert.equal(await page.locator(".go").innerText(), "계속 ▶");
+  assert.equal(await page.locator(".go").innerText(), "계속 ❯");
   assert.equal(await page.locator("h3").innerText(), /^title ko "(.*)"/m.exec(read("../../scenarios/two-crashes.hw"))[1]);
 });
 
 test("data-source and data-controls are read, and a broken encoding is named", async (t) => {
   const page = await openPost(t, `<highwater-figure data-source="${encodeURIComponent(SCENARIO)}" data-controls="unclean"></highwater-figure>`);
-  assert.equal(await page.locator(".controls input").getAttribute("name"), "unclean");
+  assert.equal(await page.locator(".controls > *").getAttribute("aria-label"), "unclean election");
   await page.locator("highwater-figure").evaluate(({ dataset }) => (dataset.source = "100%"));
   assert.match(await page.locator(".mistakes").innerText(), /data-source is not percent-encoded/);
 });

@@ -24,7 +24,7 @@ function measure(picture) {
   const texts = picture.querySelectorAll("text");
   for (const node of texts) {
     const box = inkOf(node);
-    const record = node.closest(".c");
+    const record = node.closest(".c, .producer");
     const covered = boxes.find((other) => overlap(box, other.box) && !record?.contains(other.node));
     if (covered) defects.push(`${node.textContent} overlaps ${covered.node.textContent || covered.node.classList}`);
     // Panels are below the cards. Each has several boxes, and its title stands beside them.

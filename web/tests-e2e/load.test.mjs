@@ -41,7 +41,7 @@ test("two runs of different lengths survive undo", async (t) => {
   await click(page, "what-if-loaded");
   await page.getByTestId("rf").fill("2");
   await shows(page, "copies", "Copies now");
-  await reader.fail(page, "crash-mid-write");
+  await reader.fail(page, "crash-before-copy");
   await click(page, "undo");
   await shows(page, "copies", "Copies now");
 });

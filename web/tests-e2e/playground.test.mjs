@@ -234,7 +234,7 @@ test("a challenge is judged as it is played", async (t) => {
 
 test("the detailed view is one press away", async (t) => {
   const { page } = await open(t);
-  await click(page, "detailed");
+  await page.getByTestId("detail").selectOption("requests");
   await shows(page, "stage", "LEO");
 });
 

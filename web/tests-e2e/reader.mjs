@@ -61,15 +61,9 @@ export async function shape(page, controls) {
   await page.keyboard.press("Escape");
 }
 
-/** Moves the film to its end, or to its start, as the room allows: a phone has only the line for that. */
-export const toEnd = async (page) => {
-  const button = page.getByTestId("to-end");
-  return (await button.isVisible()) ? button.click() : seek(page, await length(page));
-};
-export const toStart = async (page) => {
-  const button = page.getByTestId("to-start");
-  return (await button.isVisible()) ? button.click() : seek(page, 0);
-};
+/** Moves the timeline to its end, or to its start. */
+export const toEnd = async (page) => seek(page, await length(page));
+export const toStart = (page) => seek(page, 0);
 
 /** Waits until `holds` says so, as long as a busy machine may need; says whether it came to that. */
 export async function comes(page, holds) {
@@ -183,4 +177,15 @@ export function hasVisibleFocus(page) {
     return style.outlineStyle !== "none" && Number.parseFloat(style.outlineWidth) >= 2;
   };
   return comes(page, () => page.evaluate(isSeen));
+}
+
+/** Fails unless these are wholly on the screen, and no frame cuts them. Only the site's header may have scrolled away. */
+export async function assertInView(page, ids, state) {
+  await shown(page);
+  for (const id of ["rf", ...ids]) {
+    const share = await page.getByTestId(id).evaluate((element) => new Promise((resolve) => {
+      new IntersectionObserver(([entry]) => resolve(entry.intersectionRatio)).observe(element);
+    }));
+    assert.ok(share > 0.99, `${state}: ${share} of ${id}`);
+  }
 }

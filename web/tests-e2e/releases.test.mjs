@@ -52,7 +52,7 @@ test("every other release is one press further", async (t) => {
 });
 
 test("a client library brings its acks", async (t) => {
-  const { page } = await open(t, { hash: "crash-mid-write?kafka=4.4" });
+  const { page } = await open(t, { hash: "crash-before-copy?kafka=4.4" });
   assert.equal(await lostAtEnd(page), 0);
   await reader.show(page, "settings");
   await page.getByTestId("client").selectOption("sarama");
@@ -62,7 +62,7 @@ test("a client library brings its acks", async (t) => {
 
 test("a client library replaces the acks that a failure carried over from another", async (t) => {
   const { page } = await open(t, { hash: "playground?kafka=3.6&metadata=zookeeper&client=java" });
-  await reader.fail(page, "crash-mid-write");
+  await reader.fail(page, "crash-before-copy");
   await reader.show(page, "settings");
   await page.getByTestId("client").selectOption("sarama");
   assert.equal(await lostAtEnd(page), 1);
@@ -70,7 +70,7 @@ test("a client library replaces the acks that a failure carried over from anothe
 });
 
 test("the search uses the client's acks, and the next failure has the user's release again", async (t) => {
-  const { page } = await open(t, { hash: "crash-mid-write?kafka=3.6&metadata=zookeeper&client=sarama" });
+  const { page } = await open(t, { hash: "crash-before-copy?kafka=3.6&metadata=zookeeper&client=sarama" });
   await page.getByTestId("find-worst").click();
   await page.getByText("One fault is enough").waitFor();
   assert.match(await page.getByTestId("search-differences").innerText(), /2\.1 – 3\.6.*3\.6 ZooKeeper/);

@@ -77,7 +77,7 @@ test("the playground saves both of its runs, with the same result", async (t) =>
   const saved = await openSaved(t, page, await download(page, "HTML file"));
   const lines = await saved.locator(".result").allInnerTexts();
   assert.deepEqual(lines.map((line) => expected.includes(line.trim())), [true, true], `${lines} | ${expected}`);
-  assert.equal(await saved.locator(".controls input").count(), 4);
+  assert.equal(await saved.locator(".controls > *").count(), 4);
 });
 
 test("offline.html takes a figure's attributes from its address", async (t) => {

@@ -71,7 +71,7 @@ for (const lang of ["ko", "en"]) {
       const figure = await figureOf(page, chapter);
       const buttons = await figure.locator("button").allInnerTexts();
       for (const name of await page.locator(`#${chapter} kbd`).allInnerTexts()) {
-        assert.ok(buttons.some((text) => text.replace(" ▶", "") === name), `${chapter}: ${name} is none of ${buttons}`);
+        assert.ok(buttons.some((text) => text.replace(" ❯", "") === name), `${chapter}: ${name} is none of ${buttons}`);
       }
     }
   });

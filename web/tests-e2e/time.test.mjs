@@ -12,7 +12,7 @@ const { length, position, shown } = reader;
 
 /** A run that asks the reader nothing. */
 const ROUND = "divergence-200";
-/** A tablet: a phone has the line alone, without buttons for its ends. */
+/** A phone has no choice of how far a step goes. */
 const TABLET = { width: 820, height: 740 };
 
 const isPlaying = (page) => page.getByTestId("play").and(page.getByLabel("Pause")).isVisible();
@@ -46,14 +46,15 @@ for (const touch of [false, true]) {
     const size = touch ? TABLET : {};
     const { page } = await open(t, { lang: "en", hash: ROUND, motion: "no-preference", touch, ...size });
     const press = (target) => (touch ? target.tap() : target.click());
-    await useControls(page, (id) => press(page.getByTestId(id)));
+    const ends = { "to-start": reader.toStart, "to-end": reader.toEnd };
+    await useControls(page, (id) => ends[id]?.(page) ?? press(page.getByTestId(id)));
     assert.equal(await speed(page), "1×");
     await page.getByTestId("speed").selectOption({ label: "4×" });
     assert.equal(await speed(page), "4×");
     for (const mode of ["mode-event", "mode-round", "mode-meaning"]) {
       await press(page.getByTestId(mode));
       assert.equal(await page.getByTestId(mode).getAttribute("aria-pressed"), "true");
-      await page.getByTestId("to-start").click();
+      await reader.toStart(page);
       await page.getByTestId("step").click();
       assert.ok((await position(page)) > 0, mode);
     }

@@ -36,16 +36,16 @@ test("the table equals `highwater failures`", async (t) => {
 test("both columns can be watched, and watching the reference keeps the user's settings", async (t) => {
   const { page } = await open(t);
   await click(page, "acks-1");
-  await click(page, "yours-crash-mid-write");
+  await click(page, "yours-crash-before-copy");
   await toSecond(page, 5);
-  await shows(page, "now", "in the middle of a write");
+  await shows(page, "now", /Broker 0 crash/i);
   await reader.toEnd(page);
   assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["1", "20 ms"]);
-  await click(page, "reference-crash-mid-write");
+  await click(page, "reference-crash-before-copy");
   await reader.toEnd(page);
   assert.deepEqual([await text(page, "score-lost"), await text(page, "score-latency")], ["0", "40 ms"]);
   assert.equal(await text(page, "reference"), "3 / 2 / 1");
-  await click(page, "reference-crash-mid-write");
+  await click(page, "reference-crash-before-copy");
   assert.equal(await text(page, "reference"), "3 / 2 / all");
 });
 
@@ -66,8 +66,8 @@ test("a change that makes no difference is one press from a failure where it doe
   await shows(page, "cost-unclean", "may lose records");
   await shows(page, "result", "No difference");
   await click(page, "clearer");
-  assert.equal(await text(page, "title"), "Stale brokers return first");
-  await shows(page, "result", /28 s instead of 86 s.*20 acknowledged records are lost/);
+  assert.equal(await text(page, "title"), "Stale broker returns");
+  await shows(page, "result", /15 s instead of 33 s.*3 acknowledged records are lost/);
   assert.equal(await page.getByTestId("clearer").count(), 0);
 });
 

@@ -41,7 +41,7 @@ test("Back restores a replaced run, and Forward the new one", async (t) => {
   const own = await script(page);
   await reader.fail(page, "rolling-restart");
   const failure = await script(page);
-  await page.getByTestId("detailed").click();
+  await page.getByTestId("detail").selectOption("requests");
   await reader.fail(page, "two-crashes");
   assert.ok(await reader.comes(page, async () => (await script(page)).includes("scenario two-crashes")));
   for (const [direction, expected] of [["goBack", failure], ["goBack", own], ["goForward", failure]]) {
@@ -104,7 +104,7 @@ function press([first, second]) {
 const look = (page) => page.evaluate(() => {
   const find = (id) => document.querySelector(`[data-testid=${id}]`);
   const settings = new URL(find("script-edit").href).hash;
-  return { run: settings, picture: find("diagram").getAttribute("aria-label"), caption: find("now").querySelector(".what").textContent.trim() };
+  return { run: settings, picture: find("diagram").getAttribute("aria-label"), caption: (find("now").querySelector(".what") ?? find("result")).textContent.trim() };
 });
 
 test("after 200 random presses and slider moves, undo returns to each earlier picture", async (t) => {

@@ -13,8 +13,8 @@ import { Host } from "./host.ts";
 
 declare const encoding: typeof gif;
 
-/** How long the first and the last frame are shown, in ms. */
-const HOLD_MS = 3_000;
+/** How long the last frame is shown, in ms. */
+const HOLD_MS = 6_000;
 const FRAME_MS = 250;
 
 const [dist] = process.argv.slice(2);
@@ -23,17 +23,18 @@ const host = await Host.start(resolve(process.env.INIT_CWD ?? ".", dist));
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 900, height: 720 } });
 await page.goto(`${host.url}index.html?lang=en`);
-await page.getByTestId("result").waitFor();
+await page.getByTestId("to-result").click();
 
 const frames: { png: string; ms: number }[] = [];
 async function record(ms: number): Promise<void> {
   const [png] = await Promise.all([page.screenshot({ animations: "disabled" }), page.waitForTimeout(FRAME_MS)]);
-  frames.push({ png: png.toString("base64"), ms });
+  const [last, encoded] = [frames.at(-1), png.toString("base64")];
+  if (last?.png === encoded) last.ms += ms;
+  else frames.push({ png: encoded, ms });
 }
-await record(HOLD_MS);
 await page.getByTestId("acks-1").click();
 await page.getByTestId("to-result").waitFor();
-while (await page.getByTestId("result").isHidden()) await record(FRAME_MS);
+while (await page.getByTestId("to-result").isVisible()) await record(FRAME_MS);
 await record(HOLD_MS);
 
 await page.setViewportSize({ width: 1366, height: 768 });

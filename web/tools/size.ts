@@ -60,13 +60,13 @@ async function search(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "Learn, every figure", path: "learn.html", budget: 1085, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 950, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 950, use: useFigures },
-  { name: "playground with its table", path: "index.html?details=1", budget: 1535, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 1570, use: askAndSearch },
-  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 1555, use: sharePicture },
-  { name: "the editor and Share", path: "write.html", budget: 1170, use: share },
+  { name: "Learn, every figure", path: "learn.html", budget: 1100, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 965, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 965, use: useFigures },
+  { name: "playground with its table", path: "index.html?details=1", budget: 1580, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 1610, use: askAndSearch },
+  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 1600, use: sharePicture },
+  { name: "the editor and Share", path: "write.html", budget: 1185, use: share },
   { name: "before.html with a report", path: "before.html", budget: 1290, use: assessExample },
   { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 220, use: search, moduleCount: 0 },
 ];

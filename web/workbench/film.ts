@@ -10,7 +10,7 @@ interface Frame {
 
 export interface Film {
   title: string;
-  settings: string;
+  tagline: string;
   showResult: string;
   nextStep: string;
   frameMs: number;
@@ -53,7 +53,7 @@ class Projector {
     this.packets.classList.add("diagram");
     this.poster.className = "cluster poster playing";
     this.part(".chips").textContent = this.film.title;
-    this.part(".film-settings").textContent = this.film.settings;
+    this.part(".film-tagline").textContent = this.film.tagline;
     this.part("#early-step").hidden = true;
     const button = this.part("#early-next");
     button.hidden = false;

@@ -21,8 +21,7 @@ function keepEarlyPresses(early: HTMLElement): void {
     if (!step) return;
     observer.disconnect();
     if (hasPressedNext) document.querySelector<HTMLElement>(".next")?.focus();
-    // Beside a result, that button is under Details.
-    if (presses > 0) (step.offsetParent ? step : document.querySelector<HTMLElement>("[data-testid=play]"))?.focus();
+    if (presses > 0) step.focus();
     for (let press = 0; press < presses; press += 1) step.click();
   }).observe(document.body, { childList: true, subtree: true });
 }

@@ -45,7 +45,7 @@ fn a_replaced_failure_keeps_its_row_and_names_its_replacement() {
     assert_eq!([&rows[4]["scenario"], &rows[4]["class"]], ["long-maintenance", "everyday"]);
     let (current, replaced): (Vec<_>, Vec<_>) =
         rows.iter().partition(|it| it["replacedBy"].is_null());
-    assert_eq!((current.len(), replaced.len()), (11, 7));
+    assert_eq!((current.len(), replaced.len()), (11, 8));
     for old in replaced {
         assert!(
             current

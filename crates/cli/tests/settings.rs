@@ -105,7 +105,7 @@ fn each_of_the_failures_is_a_scenario_that_run_plays_with_the_same_outcome() {
     let flags = "--rf 2 --min-isr 1 --unclean true --acks 1 --json";
     let report = json(&format!("failures {flags}"));
     let failures = report["failures"].as_array().unwrap();
-    assert_eq!((failures.len(), &report["rf"], &report["acks"]), (18, &2.into(), &"1".into()));
+    assert_eq!((failures.len(), &report["rf"], &report["acks"]), (19, &2.into(), &"1".into()));
     for failure in failures {
         let name = failure["scenario"].as_str().unwrap();
         assert_eq!(failure["outcome"], json(&format!("run {name} {flags}"))["outcome"], "{name}");

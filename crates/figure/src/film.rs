@@ -290,7 +290,7 @@ fn root(height: i32) -> String {
 }
 
 /// The colours of a dark picture.
-const DARK: &str = ".stage{--ink:#ecebe7;--soft:#a2a6ad;--line:#353a40;--card:#1a1d21;--loss:#ff8a7a;--good:#6fd3a6;--ask:#2a2a24}";
+const DARK: &str = ".stage{--ink:#eceae4;--soft:#a6aeb8;--line:#33383f;--card:#1a1d21;--loss:#ff8a80;--good:#58d3a4;--ask:#21252a}";
 
 /// When each layer is seen, as rules of a style sheet.
 struct LayerTimes {

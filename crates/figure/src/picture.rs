@@ -29,7 +29,9 @@ impl Take {
         size: PictureSize,
         lang: Lang,
     ) -> Diagram<'a> {
-        Diagram::of(snapshot, &self.subject, size, lang).offsets(self.course)
+        Diagram::of(snapshot, &self.subject, size, lang)
+            .offsets(self.course)
+            .with_replica_details(self.has_replica_details)
     }
 
     /// What travels through the diagram during a beat of a scene.
@@ -47,6 +49,9 @@ pub(crate) fn align(takes: &mut [Take]) {
     let courses = takes.iter().map(|take| take.course);
     let whole = courses.reduce(|a, b| Span { from: a.from.min(b.from), to: a.to.max(b.to) });
     let subject = subject(takes);
+    if takes.iter().any(is_about_own_watermarks) {
+        takes.iter_mut().for_each(Take::show_replica_details);
+    }
     for take in takes {
         take.subject = subject.clone();
         // The sides can differ in the size of the group.
@@ -54,6 +59,39 @@ pub(crate) fn align(takes: &mut [Take]) {
             Subject::of(take.timeline().last(), take.timeline().events()).members;
         take.course = whole.unwrap_or(take.course);
     }
+}
+
+/// The author's captions in both languages, in lower case.
+fn captions(take: &Take) -> impl Iterator<Item = String> {
+    let texts = take.timeline().narrations().flat_map(|(_, text)| [text.english(), text.korean()]);
+    texts.map(str::to_lowercase)
+}
+
+/// Whether a run or its captions are about a checkpoint, or about the high watermark of a replica other than the leader.
+fn is_about_own_watermarks(take: &Take) -> bool {
+    const WATERMARK: [&str; 3] = ["hw", "watermark", "워터마크"];
+    const OWNER: [&str; 12] = [
+        "follower",
+        "checkpoint",
+        "truncat",
+        "learn",
+        "'s h",
+        "its h",
+        "own h",
+        "whose h",
+        "팔로워",
+        "체크포인트",
+        "의 hw",
+        "자기 hw",
+    ];
+    // Without leader epochs, a follower's own high watermark decides what it truncates.
+    !take.timeline().last().kafka().has_epoch_cache()
+        || captions(take).any(|caption| {
+            caption.split(". ").any(|sentence| {
+                let names = |words: &[&str]| words.iter().any(|word| sentence.contains(word));
+                names(&WATERMARK) && names(&OWNER)
+            })
+        })
 }
 
 /// What the runs of a figure are about: the nodes that act in them, and those that captions name.
@@ -71,11 +109,12 @@ fn subject(takes: &[Take]) -> Subject {
             elr: hides(Concept::Elr),
             flush: hides(Concept::Flush),
         };
-        let texts =
-            take.timeline().narrations().flat_map(|(_, text)| [text.english(), text.korean()]);
-        let text = texts.collect::<String>().to_lowercase();
+        let text: String = captions(take).collect();
         let names = |words: [&str; 2]| words.iter().any(|word| text.contains(word));
         subject.elr |= names(["elr", "eligible leader"]);
+        subject.flush |= names(["flush", "플러시"])
+            || names(["page cache", "페이지 캐시"])
+            || names(["in memory", "on disk"]);
         subject.producer |= names(["producer", "프로듀서"]);
         subject.consumer |= names(["consumer", "컨슈머"]) && subject.members.is_empty();
         // The engine's captions attribute elections and ISR changes to the controller.

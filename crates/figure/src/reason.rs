@@ -80,6 +80,7 @@ impl Take {
             .iter()
             .filter(|broker| !broker.process.is_down())
             .flat_map(|broker| &broker.lanes)
+            .filter(|lane| self.has_replica_details || is_leader(&view, lane))
             .collect();
         let said = |lane: &&Rc<LaneView>| named.contains(&lane.hw);
         // The broker that is named first is the one that the text is about.

@@ -7,6 +7,7 @@ use highwater_engine::ledger::BatchId;
 use highwater_engine::{Category, Cluster, Node, PartitionId};
 use highwater_phrase::{Lang, Locale, record_label};
 use highwater_protocol::Offset;
+use highwater_scene::sequence::{Entry, Sequence, Tone};
 use highwater_scene::sketch::travel::{Freight, News, Travel};
 
 use crate::beat::message;
@@ -22,13 +23,8 @@ impl Figure {
         let Some(take) = self.take() else { return String::new() };
         let last = take.timeline().last();
         let brokers = last.brokers().iter().map(|broker| Node::Broker(broker.id));
-        let mut diagram = Sequence {
-            take,
-            locale: Locale::of(lang, last),
-            nodes: [Node::Producer].into_iter().chain(brokers).collect(),
-            requested: BTreeSet::new(),
-            lines: Vec::new(),
-        };
+        let mut diagram =
+            Builder { take, sequence: Sequence::new(brokers), requested: BTreeSet::new() };
         if let Some(side) = self.sides().get(self.side()) {
             diagram.note(side);
         }
@@ -38,21 +34,18 @@ impl Figure {
             diagram.note(&take.text(index, lang));
             from = scene.position;
         }
-        diagram.text()
+        diagram.sequence.mermaid(&Locale::of(lang, last))
     }
 }
 
-struct Sequence<'a> {
+struct Builder<'a> {
     take: &'a Take,
-    locale: Locale,
-    /// The participants so far.
-    nodes: Vec<Node>,
+    sequence: Sequence,
     /// The batches whose request has been drawn.
     requested: BTreeSet<BatchId>,
-    lines: Vec<String>,
 }
 
-impl Sequence<'_> {
+impl Builder<'_> {
     /// Draws what happens after one position, up to another.
     fn events(&mut self, from: usize, to: usize, lang: Lang) {
         let timeline = self.take.timeline();
@@ -88,64 +81,30 @@ impl Sequence<'_> {
             Fact::Refused { batch, .. } | Fact::Unknown { batch, .. }
                 if self.requested.insert(batch) =>
             {
-                self.arrow(
-                    travel.to,
-                    "->>",
-                    travel.from,
-                    &record_label(&after.ledger().batch(batch).name),
-                );
+                let text = record_label(&after.ledger().batch(batch).name);
+                self.sequence.push(Entry::Records { from: travel.to, to: travel.from, text });
             }
             _ => {}
         }
-        let (arrow, text) = match &travel.freight {
+        let Travel { from, to, .. } = travel;
+        let response = |text, tone| Entry::Response { from, to, text, tone };
+        self.sequence.push(match &travel.freight {
             Freight::Records(span, _) => {
                 let more =
                     if span.len() == 1 { String::new() } else { format!(" +{}", span.len() - 1) };
-                (
-                    "->>",
-                    record_name(&travel, span.from, after).unwrap_or(format!("@{}", span.from))
-                        + &more,
-                )
+                let name =
+                    record_name(&travel, span.from, after).unwrap_or(format!("@{}", span.from));
+                Entry::Records { from, to, text: name + &more }
             }
-            Freight::HighWatermark(offset) => ("-->>", format!("HW {offset}")),
-            Freight::Word(text, News::Bad) => ("--x", text.clone()),
-            Freight::Word(text, _) => ("-->>", text.clone()),
-        };
-        self.arrow(travel.from, arrow, travel.to, &text);
+            Freight::HighWatermark(offset) => response(format!("HW {offset}"), Tone::Plain),
+            Freight::Word(text, News::Bad) => response(text.clone(), Tone::Failure),
+            Freight::Word(text, _) => response(text.clone(), Tone::Plain),
+        });
         true
     }
 
-    fn arrow(&mut self, from: Node, arrow: &str, to: Node, text: &str) {
-        for node in [from, to] {
-            if !self.nodes.contains(&node) {
-                self.nodes.push(node);
-            }
-        }
-        self.lines.push(format!("{}{arrow}{}: {}", self.id(from), self.id(to), escaped(text)));
-    }
-
     fn note(&mut self, text: &str) {
-        let last = self.nodes.last().copied().unwrap_or(Node::Producer);
-        self.lines.push(format!("Note over P,{}:wrap: {}", self.id(last), escaped(text)));
-    }
-
-    fn id(&self, node: Node) -> String {
-        match node {
-            Node::Broker(id) => format!("B{}", self.locale.ids.get(id)),
-            Node::Producer => "P".to_owned(),
-            Node::Consumer => "C".to_owned(),
-            Node::Controller => "K".to_owned(),
-            Node::Voter(id) => format!("K{}", id.0),
-            Node::Member(id) => format!("G{id}"),
-        }
-    }
-
-    fn text(&self) -> String {
-        let participant = |node: &Node| {
-            format!("participant {} as {}", self.id(*node), self.locale.heading(*node))
-        };
-        let lines = self.nodes.iter().map(participant).chain(self.lines.iter().cloned());
-        lines.fold("sequenceDiagram\n".to_owned(), |text, line| text + "  " + &line + "\n")
+        self.sequence.push(Entry::remark(text.to_owned()));
     }
 }
 
@@ -156,14 +115,4 @@ fn record_name(travel: &Travel, offset: u32, after: &Cluster) -> Option<String> 
     };
     let entry = after.replica(broker, PartitionId(travel.partition))?.log.entry(Offset(offset))?;
     Some(record_label(&after.ledger().record_name(entry.record)))
-}
-
-/// Mermaid ends a text at `;` and `#`, and reads tags, directives and formulas in it.
-fn escaped(text: &str) -> String {
-    let escape = |c: char| match c {
-        ';' | '#' | '<' | '>' | '&' | '%' | '$' => format!("#{};", u32::from(c)),
-        '\n' => " ".to_owned(),
-        c => c.to_string(),
-    };
-    text.chars().map(escape).collect()
 }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use highwater_answers::assessment::Assessment;
 use highwater_answers::changed::Change;
 use highwater_answers::{narration, notices};
-use highwater_engine::event::{Event, Fact};
+use highwater_engine::event::{Event, Fact, HighWatermarkCause};
 use highwater_engine::{Category, EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
 use highwater_playground::result::RunResult;
@@ -30,6 +30,8 @@ pub struct Take {
     /// The offsets that the run is about.
     pub(crate) course: Span,
     pub(crate) subject: Subject,
+    /// Whether each replica shows its own high watermark.
+    pub(crate) has_replica_details: bool,
 }
 
 /// One text and the way there.
@@ -86,6 +88,7 @@ impl Take {
             scenes: Vec::new(),
             course: Span { from, to: to.max(from + 1) },
             subject: Subject::default(),
+            has_replica_details: false,
         };
         take.cut();
         take
@@ -97,6 +100,14 @@ impl Take {
         for (position, said) in scenes {
             self.add(position, said);
         }
+    }
+
+    /// Shows each replica's own high watermark, and animates the responses that move it.
+    pub(crate) fn show_replica_details(&mut self) {
+        self.has_replica_details = true;
+        self.set_scenes(
+            self.scenes.iter().map(|shot| (shot.position, shot.said.clone())).collect(),
+        );
     }
 
     /// The run.
@@ -208,8 +219,14 @@ impl Take {
         let hides_hw = self.timeline.model().hidden().contains(&Concept::HighWatermark);
         for position in from + 1..=to {
             let events = self.timeline.events_at(position).iter();
-            let shown =
-                events.filter(|it| !hides_hw || it.fact.category() != Category::HighWatermark);
+            let shown = events.filter(|event| match event.fact {
+                _ if hides_hw => event.fact.category() != Category::HighWatermark,
+                Fact::HighWatermarkMoved {
+                    cause: HighWatermarkCause::FollowerResponse { .. },
+                    ..
+                } => self.has_replica_details,
+                _ => true,
+            });
             beats.step(position, &Vec::from_iter(shown), || self.timeline.state_at(position));
         }
         beats

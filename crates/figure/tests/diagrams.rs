@@ -112,3 +112,44 @@ fn a_partition_has_a_heading_even_if_the_first_broker_has_no_replica_of_it() {
     let drawing = take.diagram(&snapshot, PictureSize { width: 768, height: 258 }, Lang::En).draw();
     assert!(["orders-0", "orders-1", "no replica"].iter().all(|text| has_label(&drawing, text)));
 }
+
+/// Every scene of a figure on a phone, as SVG.
+fn on_a_phone(slug: &str, settings: &str) -> Vec<String> {
+    let figure =
+        Figure::parse(&library::text(slug).unwrap(), Settings::read(settings).unwrap()).unwrap();
+    let size = PictureSize { width: 388, height: 312 };
+    let scenes = figure.take().unwrap().scenes().iter().enumerate();
+    scenes
+        .map(|(scene, shot)| figure.picture((scene, shot.beats.len() - 1), size, false, Lang::En))
+        .collect()
+}
+
+#[test]
+fn followers_have_their_own_high_watermarks_only_where_a_caption_is_about_them() {
+    for (slug, lines) in
+        [("one-beat-late", 3), ("divergence-200", 2), ("committed-records", 1), ("mirror-lag", 1)]
+    {
+        let counts = on_a_phone(slug, "").into_iter().map(|svg| svg.matches("flag-hw").count());
+        assert_eq!(counts.max(), Some(lines), "{slug}");
+    }
+}
+
+#[test]
+fn a_lost_record_that_no_log_shows_is_named() {
+    for (slug, settings, label) in [
+        ("site-lost-mirrored", "", ">m2 is missing<"),
+        ("min-isr-1-lab", "acks=0", ">b sent, lost<"),
+        ("acks-all-alone", "acks=0", " sent, lost<"),
+    ] {
+        assert!(on_a_phone(slug, settings).last().unwrap().contains(label), "{slug}");
+    }
+}
+
+#[test]
+fn a_lost_record_that_a_log_still_has_keeps_the_colour_of_its_epoch() {
+    let pictures = on_a_phone("divergence-200", "").concat();
+    let is_lost_and_filled = |group: &str| {
+        [">x<", "d-tile lost", "d-tile d-committed e"].iter().all(|part| group.contains(part))
+    };
+    assert!(pictures.split("<g ").any(is_lost_and_filled));
+}

@@ -1,7 +1,7 @@
 //! The arguments of a text. Those that name brokers compile only with a [`Locale`], which has the brokers' ids.
 
 use highwater_engine::Node;
-use highwater_protocol::BrokerId;
+use highwater_protocol::{BrokerId, BrokerSet};
 
 use crate::compose::{TextValue, text};
 use crate::step::list;
@@ -93,6 +93,12 @@ impl Locale {
                 text!(self, SeveralBrokers { ids: &list(self.lang, &ids) })
             }
         }
+    }
+
+    /// A set of brokers within a sentence: `brokers 1 and 2`.
+    #[must_use]
+    pub fn broker_names(&self, brokers: BrokerSet) -> String {
+        self.brokers(&Vec::from_iter(brokers.iter().map(|broker| broker.0)))
     }
 
     /// Brokers in braces, for tables and the labels of requests: `{1, 2}`.

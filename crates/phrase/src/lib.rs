@@ -44,12 +44,16 @@ mod compose;
 #[doc(hidden)]
 pub mod copies;
 pub mod danger;
+#[doc(hidden)]
+pub mod decisions;
 pub mod difference;
 pub mod fate;
 pub mod fault;
 pub mod figure;
 pub mod files;
 pub mod generation;
+#[doc(hidden)]
+pub mod glossary;
 pub mod hosts;
 pub mod inspect;
 mod keys;
@@ -62,6 +66,8 @@ pub mod logs;
 pub mod menus;
 #[doc(hidden)]
 pub mod mirror;
+#[doc(hidden)]
+pub mod moments;
 pub mod operator;
 pub mod outcome;
 pub mod pack;
@@ -93,5 +99,5 @@ pub use label::Label;
 pub use lang::Lang;
 pub use locale::Locale;
 #[doc(hidden)]
-pub use record_label::record_label;
+pub use record_label::{record_label, traffic_number};
 pub use tell::Sentence;

@@ -3,6 +3,10 @@
 use crate::compose::messages;
 
 messages! {
+    group_process() = MenuGroupProcess;
+    group_disk() = MenuGroupDisk;
+    group_network() = MenuGroupNetwork;
+    group_partition() = MenuGroupPartition;
     cluster() = ShapeCluster;
     combined_needs_kraft() = ShapeCombinedNeedsKraft;
     operate_below_minimum(min) = OperateBelowMinimum;

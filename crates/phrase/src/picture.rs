@@ -202,6 +202,25 @@ messages! {
     #[doc(hidden)] tombstone() = DiagramTombstone;
     #[doc(hidden)] last_in_sync() = DiagramLastInSync;
     #[doc(hidden)] no_connection() = DiagramNoConnection;
+    #[doc(hidden)] readable(hw) = DiagramReadable;
+    #[doc(hidden)] committed_end(hw) = DiagramCommittedEnd;
+    #[doc(hidden)] waiting_count(count) = DiagramWaitingCount;
+    #[doc(hidden)] awaits_ack() = DiagramAwaitsAck;
+    #[doc(hidden)] retrying() = DiagramRetrying;
+    #[doc(hidden)] rejected_retrying() = DiagramRejectedRetrying;
+    #[doc(hidden)] resent() = DiagramResent;
+    #[doc(hidden)] failed() = DiagramFailed;
+    #[doc(hidden)] sent_without_ack() = DiagramSentWithoutAck;
+    #[doc(hidden)] unaware_of_loss() = DiagramUnawareOfLoss;
+    #[doc(hidden)] eligible() = DiagramEligible;
+    #[doc(hidden)] formerly_in_sync() = DiagramFormerlyInSync;
+    #[doc(hidden)] diverges_at(offset) = DiagramDivergesAt;
+    #[doc(hidden)] diverged() = DiagramDiverged;
+    #[doc(hidden)] leader_down() = DiagramLeaderDown;
+    #[doc(hidden)] not_noticed() = DiagramNotNoticed;
+    #[doc(hidden)]
+    in_memory() = DiagramInMemory;
+    #[doc(hidden)] missing(name) = DiagramMissing;
     #[doc(hidden)] isr_definition() = DefinitionIsr;
     #[doc(hidden)] elr_definition() = DefinitionElr;
     #[doc(hidden)] hw_definition() = DefinitionHw;

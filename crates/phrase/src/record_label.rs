@@ -16,6 +16,16 @@ pub fn record_label(name: &str) -> String {
     lettered().unwrap_or_else(|| name.to_owned())
 }
 
+/// 9 for `#I`: the number of the traffic's record that has this label.
+#[doc(hidden)]
+#[must_use]
+pub fn traffic_number(label: &str) -> Option<u32> {
+    label.strip_prefix('#')?.bytes().try_fold(0_u32, |number, letter| {
+        let digit = letter.is_ascii_uppercase().then(|| letter - b'A' + 1)?;
+        number.checked_mul(26)?.checked_add(digit.into())
+    })
+}
+
 /// A to Z for 1 to 26, then AA.
 fn letters(number: u32) -> String {
     number.checked_sub(1).map_or(String::new(), |index| {

@@ -46,8 +46,6 @@ messages! {
     never_work() = ResultNeverWork;
     rejects_all() = ResultRejectsAll;
     empty_leader() = ResultEmptyLeader;
-    former_isr(size) = ResultFormerIsr;
-    empty_elr() = ResultEmptyElr;
     new_disk() = ResultNewDisk;
     empty_log() = ResultEmptyLog;
     empty_last_leader() = ResultEmptyLastLeader;
@@ -85,7 +83,13 @@ messages! {
     start_with() = ResultStartWith;
     usual() = ResultUsual;
     break_it() = ResultBreakIt;
-    details() = ResultDetails;
+    leader_down() = ResultLeaderDown;
+    next() = ResultNext;
+    detail() = ResultDetail;
+    detail_simple() = ResultDetailSimple;
+    detail_charts() = ResultDetailCharts;
+    detail_requests() = ResultDetailRequests;
+    tools() = ResultTools;
     library() = ResultLibrary;
     searching() = ResultSearching;
     epoch_colours() = ResultEpochColours;

@@ -1,6 +1,8 @@
 //! What a user can do to the cluster, and the menus that offer it.
 
 mod clients;
+mod groups;
+mod next_write;
 mod sites;
 
 use std::rc::Rc;
@@ -13,7 +15,7 @@ use highwater_engine::consumer::{LogEdge, StartAt};
 use highwater_engine::host::HostAction;
 use highwater_engine::{Cluster, Command, Node, PartitionId, Stop};
 use highwater_phrase::outcome::duration;
-use highwater_phrase::{Label, Lang, Locale, hosts, result};
+use highwater_phrase::{Label, Lang, Locale, hosts, moments, result};
 use highwater_protocol::BrokerId;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
@@ -23,6 +25,12 @@ use highwater_scenario::Settings;
 pub use crate::compat::available;
 #[doc(hidden)]
 pub use clients::{consumer_menu, key_partitions, producer_menu, traffic_plan};
+#[doc(hidden)]
+pub use groups::grouped;
+#[doc(hidden)]
+pub use next_write::leader_of_traffic;
+
+pub(crate) use next_write::crash_in_next_write;
 
 /// The delay of a slow broker, each way, in ms.
 const SLOW_MS: u64 = 200;
@@ -41,6 +49,8 @@ pub enum Action {
     CrashOrStart(Node),
     /// Crashes a broker if it runs, and empties its disk.
     DestroyDisk(BrokerId),
+    /// Crashes a leader when only it has the next record. This is added to the history.
+    CrashInNextWrite(BrokerId),
     /// Cuts a link, or heals it if it is cut.
     ToggleLink(Node, Node),
     /// Sends a record with a new name.
@@ -73,7 +83,7 @@ impl Action {
             Action::ToggleLink(a, b) if cluster.is_cut(a, b) => vec![Command::HealLink(a, b)],
             Action::ToggleLink(a, b) => vec![Command::CutLink(a, b)],
             Action::Produce => Vec::from_iter(one_record(cluster, settings).map(Command::Produce)),
-            Action::Statement(_) | Action::Extend(_) => Vec::new(),
+            Action::Statement(_) | Action::Extend(_) | Action::CrashInNextWrite(_) => Vec::new(),
         }
     }
 }
@@ -163,6 +173,13 @@ pub fn broker_menu(cluster: &Cluster, broker: &Broker, lang: Lang) -> Vec<MenuIt
         Some(item(name, menu_label(&command, lang)?, Action::Do(command)))
     };
     let mut items: Vec<MenuItem> = commands.into_iter().filter_map(fixed).collect();
+    if leader_of_traffic(cluster) == Some(id) {
+        items.push(item(
+            "crash-in-write",
+            moments::crash_in_write(lang),
+            Action::CrashInNextWrite(id),
+        ));
+    }
     items.push(item("destroy-disk", result::destroy_disk(lang), Action::DestroyDisk(id)));
     items.extend(sites::items(cluster, id, lang));
     let others = cluster.brokers().iter().filter(|other| other.id != id).map(Broker::node);

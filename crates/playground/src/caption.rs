@@ -3,12 +3,14 @@
 //! It depends only on the run and the position, so scrubbing to a position shows the same as playing to it.
 
 use highwater_answers::narration::{self, events_between};
+use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
 use highwater_phrase::status::{earlier, recovered};
 use highwater_phrase::{Label, Lang, Locale, Sentence, result, tell};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
+use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::{Direction, Timeline};
 
 use crate::label::short_duration;
@@ -143,7 +145,10 @@ impl Caption {
         let state = run.state_at(position);
         let is_old = shown_until.max(recovery().unwrap_or(self.at) + OLD_MS) < now;
         match StatusLine::of_obstacle(&state).map(|it| it.sentence(&state, lang)) {
-            Some(sentence) if shown_until < now => return self.replaced(sentence, lang),
+            Some(sentence) if shown_until < now => {
+                let event = shrink_below_minimum(run, &state).or(self.event);
+                return Caption { event, ..self.replaced(sentence, lang) };
+            }
             Some(sentence) if self.sentence.why.is_empty() => caption.sentence.why = sentence.what,
             None if is_old && (self.event.is_some() || is_important) && state.has_traffic() => {
                 return self.replaced(StatusLine::of_working(&state).sentence(&state, lang), lang);
@@ -184,6 +189,22 @@ impl Caption {
     fn fixed(what: &str, why: &str, at: Millis) -> Caption {
         Caption::new(Sentence { what: what.to_owned(), why: why.to_owned() }, None, at)
     }
+}
+
+/// The last change of an ISR that is too small now. It explains the status better than a later election does.
+fn shrink_below_minimum(run: &Timeline, state: &Cluster) -> Option<EventId> {
+    let is_short = |id| {
+        matches!(
+            state.obstacle(id, run.acks()),
+            Some(Obstacle::TooFewInSync { .. } | Obstacle::HighWatermarkHeld { .. })
+        )
+    };
+    let short = user_partitions(state).find(|id| is_short(*id))?;
+    let is_change = |event: &&Event| {
+        event.at <= state.now()
+            && matches!(event.fact, Fact::IsrChanged { partition, .. } if partition == short)
+    };
+    run.events().rfind(is_change).map(|event| event.id)
 }
 
 /// Whether an event is routine replication in a run that is about its consumers.

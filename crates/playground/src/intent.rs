@@ -12,7 +12,9 @@ use highwater_scenario::sweep::Position;
 use highwater_scenario::{BranchId, Direction, PredictedValue};
 
 use crate::actions::Action;
+use crate::glossary::Term;
 use crate::steps::Step;
+use crate::store::Detail;
 use crate::stress::Fault;
 
 /// How far a step goes.
@@ -120,10 +122,14 @@ pub enum Intent {
     Incident(u32, Position),
     /// The grid's history under these settings.
     Watch(highwater_scenario::Settings),
-    /// Switch between the diagram and the detailed view.
-    ToggleDetailed,
-    /// Show or hide the charts, the tables and the further buttons.
-    ToggleDetails,
+    /// Show more or less.
+    SetDetail(Detail),
+    /// Show the cause of the result in place of the pictures.
+    ShowCause,
+    /// Ask for the chain of events behind the result.
+    AskForChain,
+    /// Show the definition of a term, or none.
+    Define(Option<Term>),
     /// Close the tables and panels.
     CloseDrawer,
     /// Explain the first lost record.

@@ -7,6 +7,8 @@ pub mod alternatives;
 #[doc(hidden)]
 pub mod caption;
 #[doc(hidden)]
+pub mod cause;
+#[doc(hidden)]
 pub mod caveats;
 pub mod challenge;
 #[doc(hidden)]
@@ -16,12 +18,16 @@ pub mod comparison;
 mod compat;
 #[doc(hidden)]
 pub mod costs;
+#[doc(hidden)]
+pub mod glossary;
 pub mod grid;
 #[doc(hidden)]
 pub mod intent;
 #[doc(hidden)]
 pub mod label;
 pub mod milestones;
+#[doc(hidden)]
+pub mod moments;
 #[doc(hidden)]
 pub mod operations;
 #[doc(hidden)]
@@ -44,3 +50,4 @@ pub mod store;
 #[doc(hidden)]
 pub mod stress;
 pub mod strip;
+mod write;

@@ -88,7 +88,7 @@ pub(crate) fn wait_for(event: &Event, run: &Timeline) -> Option<Text> {
 }
 
 /// Whether a log is deleted with its disk, rather than by a reassignment.
-fn is_lost_disk(event: &Event, run: &Timeline) -> bool {
+pub(crate) fn is_lost_disk(event: &Event, run: &Timeline) -> bool {
     let cause =
         run.position_of(event.id).and_then(|it| run.frame(it.checked_sub(1)?)).map(|it| &it.cause);
     matches!(cause, Some(FrameCause::Command(command)) if matches!(**command, Command::ReplaceDisk(_)))

@@ -2,13 +2,17 @@
 
 mod pace;
 mod packets;
+mod stop;
 
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 
 use crate::milestones::Milestone;
 pub use pace::Pace;
+pub(crate) use packets::hop;
 pub use packets::{Packet, packet_shapes, packets};
+#[doc(hidden)]
+pub use stop::Stop;
 
 /// The playground opens with a few records in its logs, and the next one about to be written.
 pub const OPENING_MS: Millis = 2_900;
@@ -81,6 +85,9 @@ impl Playback {
         if motion == Motion::Full {
             return self.move_on(run, position, pace, page_micros);
         }
+        if let Pace::Moments(stops) = pace {
+            return self.jump_on(stops, position, page_micros);
+        }
         // A live run starts to play right after an action, whose result has to be seen first.
         let first = if let Pace::Milestones(_) = pace { STILL_MICROS } else { 0 };
         let left = self.still.unwrap_or(first).saturating_sub(page_micros);
@@ -89,13 +96,30 @@ impl Playback {
             return position;
         }
         match pace {
-            Pace::Milestones(_) => self.move_on(run, position, pace, STILL_MICROS),
+            Pace::Milestones(_) | Pace::Moments(_) => {
+                self.move_on(run, position, pace, STILL_MICROS)
+            }
             Pace::Changes | Pace::Captions => {
                 let end = pace.segment(run, position, *self).end;
                 self.micros = run.time_at(end) * 1_000;
                 end
             }
         }
+    }
+
+    /// Goes to the next moment without motion, once the last one has been read.
+    fn jump_on(&mut self, stops: &[Stop], position: usize, page_micros: u64) -> usize {
+        // Playback starts right after an action, whose result has to be seen first.
+        if self.still.replace(0).is_none() {
+            let shown = stops.iter().find(|stop| stop.position == position);
+            self.pause = shown.map_or(STILL_MICROS, |stop| stop.reading * 1_000);
+        }
+        self.pause = self.pause.saturating_sub(page_micros);
+        let Some(stop) = Stop::after(stops, position).filter(|_| self.pause == 0) else {
+            return position;
+        };
+        (self.micros, self.pause) = (stop.at * 1_000, stop.reading * 1_000);
+        stop.position
     }
 
     fn move_on(&mut self, run: &Timeline, mut position: usize, pace: Pace<'_>, page: u64) -> usize {
@@ -108,11 +132,14 @@ impl Playback {
                 return position;
             }
             let segment = pace.segment(run, position, *self);
-            let end = run.time_at(segment.end) * 1_000;
+            let end = segment.until * 1_000;
             let needed = (end.saturating_sub(self.micros) * 1_000).div_ceil(segment.rate);
             if needed > left {
                 self.micros += left * segment.rate / 1_000;
-                return run.position_at(self.now()).clamp(position, segment.end - 1);
+                return run
+                    .position_at(self.now())
+                    .min(segment.end.saturating_sub(1))
+                    .max(position);
             }
             left -= needed;
             (position, self.micros, self.pause) = (segment.end, end, segment.pause * 1_000);

@@ -15,21 +15,18 @@ use highwater_answers::assessment::{Assessment, Details, RecordsResult, ResultLi
 use highwater_answers::changed::Change;
 use highwater_answers::comparison::{Comparison, Length};
 use highwater_engine::{Category, Cluster, Fact, PartitionId};
-use highwater_phrase::{Lang, result as words};
+use highwater_phrase::{Lang, Locale, result as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{FrameCause, Timeline};
 
-use crate::milestones::Milestone;
-use crate::playback::{Motion, Pace, Playback};
+use crate::cause::{Cause, Scope};
 pub use copies::CopiesResult;
 pub use headings::{availability, write_state};
 pub use record::MarkedRecord;
 pub use writes::WritesResult;
 
 /// A replay begins so long before the first fault.
-const LEAD_MS: Millis = 600;
-/// The most page time from there to the result.
-const REPLAY_MS: u32 = 10_000;
+pub(crate) const LEAD_MS: Millis = 600;
 
 /// One run's part of a result: its assessment, and what its events add to that.
 #[derive(Clone, Debug)]
@@ -94,6 +91,7 @@ pub struct RunResult {
     before: Option<(Side, Rc<Change>)>,
     /// The time just before the first fault; `None` for a script without traffic, which is replayed whole.
     pub start: Option<Millis>,
+    pub cause: Cause,
 }
 
 impl RunResult {
@@ -103,7 +101,8 @@ impl RunResult {
         let start = start(&[run])?;
         let assessment = Assessment::of(run);
         let [now] = moment::decisive([run], &Comparison::new(&assessment, &assessment), start);
-        Some(RunResult { now, before: None, start })
+        let cause = Cause::of_run(run, &assessment, scope(partition(None, &now), start));
+        Some(RunResult { now, before: None, start, cause })
     }
 
     /// The same for two runs of one script; also `None` if their settings amount to the same.
@@ -112,9 +111,15 @@ impl RunResult {
         if now.model().plays_alike(before.settings(), now.settings()) {
             return None;
         }
-        let start = start(&[before, now])?;
-        let [before, now] = moment::decisive([before, now], &change.comparison, start);
-        Some(RunResult { now, before: Some((before, change)), start })
+        let runs = [before, now];
+        let start = start(&runs)?;
+        let [before, now] = moment::decisive(runs, &change.comparison, start);
+        let cause = Cause::of_change(
+            runs,
+            &change.comparison,
+            scope(partition(Some(&before), &now), start),
+        );
+        Some(RunResult { now, before: Some((before, change)), start, cause })
     }
 
     /// The run that the present one is compared with.
@@ -126,10 +131,7 @@ impl RunResult {
     /// The partition that it is about: that of its record, or one that accepts no writes, in only one run if possible.
     #[must_use]
     pub fn partition(&self) -> Option<PartitionId> {
-        let sides = || self.before().into_iter().chain([&self.now]);
-        let stopped = sides().flat_map(|it| it.stopped.iter().copied());
-        let of_record = sides().find_map(|it| Some(it.record.as_ref()?.partition));
-        of_record.or_else(|| stopped.min_by_key(|id| sides().all(|it| it.stopped.contains(id))))
+        partition(self.before(), &self.now)
     }
 
     /// The comparison, if there are two runs.
@@ -183,19 +185,31 @@ impl RunResult {
         Some(state)
     }
 
-    /// The speed at which a replay reaches the result in at most ten seconds, in percent of the normal one.
+    /// The cause in words.
     #[must_use]
-    pub fn speed(&self, run: &Timeline, milestones: &[Milestone]) -> u32 {
-        const STEP_MS: u32 = REPLAY_MS / 100;
-        let pace = if run.is_live() { Pace::Milestones(milestones) } else { Pace::Changes };
-        let mut clock = Playback::at(self.start.unwrap_or(0));
-        let (mut position, mut steps) = (self.start.map_or(0, |time| run.position_at(time)), 0);
-        while position < self.now.position {
-            position = clock.play(run, position, pace, Motion::Full, u64::from(STEP_MS) * 1_000);
-            steps += 1;
-        }
-        steps.max(100)
+    pub fn cause_sentence(&self, locale: &Locale) -> String {
+        let settings = self.before.as_ref().map(|(_, change)| change.settings(locale.lang));
+        self.cause.sentence(&settings.unwrap_or_default(), locale)
     }
+
+    pub(crate) fn scope(&self) -> Scope {
+        scope(self.partition(), self.start)
+    }
+}
+
+fn scope(partition: Option<PartitionId>, start: Option<Millis>) -> Scope {
+    Scope {
+        partition: partition.unwrap_or(PartitionId(0)),
+        from: start.map_or(0, |start| start + LEAD_MS),
+    }
+}
+
+/// The value of [`RunResult::partition`].
+fn partition(before: Option<&Side>, now: &Side) -> Option<PartitionId> {
+    let sides = || before.into_iter().chain([now]);
+    let stopped = sides().flat_map(|side| side.stopped.iter().copied());
+    let of_record = sides().find_map(|side| Some(side.record.as_ref()?.partition));
+    of_record.or_else(|| stopped.min_by_key(|id| sides().all(|side| side.stopped.contains(id))))
 }
 
 /// The value of [`RunResult::start`]; `None` if nothing happens in these runs.

@@ -2,7 +2,9 @@
 //! results, scenes and captions from here.
 
 mod captions;
+mod moments;
 
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 use highwater_answers::assessment::Assessment;
@@ -16,6 +18,7 @@ use highwater_scene::diagram::Subject;
 
 use crate::caption::recent_events;
 use crate::milestones::{self, Milestone};
+use crate::moments::Moments;
 use crate::pair::differing_site;
 use crate::result::{RunResult, Side};
 
@@ -50,6 +53,8 @@ pub struct Runs {
     before: Option<(Before, Timeline)>,
     change: Option<Rc<Change>>,
     result: Option<Rc<RunResult>>,
+    /// The moments of the result. A figure does not need them.
+    moments: OnceCell<Moments>,
     milestones: Vec<Milestone>,
     /// The position up to which the milestones are known.
     scanned: usize,
@@ -63,6 +68,7 @@ impl Runs {
             before: None,
             change: None,
             result: None,
+            moments: OnceCell::new(),
             milestones: Vec::new(),
             scanned: 0,
             captions: captions::Cache::default(),
@@ -90,7 +96,7 @@ impl Runs {
         // A run with sizes records the wait that makes it as long as the other.
         let has_only_waited = self.now.is_live() && self.now.selected() == BranchId(0);
         let is_scripted = self.now.deeds().is_empty() || has_only_waited;
-        (self.change, self.result) = (None, None);
+        (self.change, self.result, self.moments) = Default::default();
         if let Some((before, run)) = &mut self.before
             && is_scripted
             && before.settings != *self.now.settings()
@@ -207,7 +213,19 @@ impl Runs {
     pub fn shown(&self, which: Which, position: usize, time: Millis) -> (&Timeline, usize) {
         match (which, self.before().zip(self.result())) {
             (Which::Before, Some((run, result))) => {
-                (run, result.position_before(run, position, time))
+                let moment = self
+                    .moments()
+                    .and_then(|moments| moments.list.get(moments.index_at(position)?));
+                let held = moment
+                    .filter(|moment| time <= moment.at)
+                    .and_then(|moment| moment.before.as_ref());
+                (
+                    run,
+                    held.map_or_else(
+                        || result.position_before(run, position, time),
+                        |moment| moment.position,
+                    ),
+                )
             }
             _ => (&self.now, position),
         }
@@ -218,14 +236,6 @@ impl Runs {
     pub fn scene(&self, which: Which, position: usize, time: Millis) -> SceneSnapshot {
         let (run, position) = self.shown(which, position, time);
         scene(run, position, &run.state_at(position), &recent_events(run, position), None)
-    }
-
-    /// The scene of a run at the result.
-    #[must_use]
-    pub fn result_scene(&self, which: Which) -> Option<SceneSnapshot> {
-        let result = self.result()?;
-        let (run, position) = self.shown(which, result.now.position, 0);
-        result.scene(which, [run, &self.now], &recent_events(run, position))
     }
 
     /// The runs before and now, for a caller that divides them into scenes of its own.

@@ -6,8 +6,14 @@ use highwater_scene::diagram::{Diagram, PictureSize, Subject};
 
 /// The height of the heading above each of two pictures.
 pub const HEADING: i32 = 24;
+/// The height of the sentence below each of two pictures that are side by side.
+const SENTENCE: i32 = 56;
+/// The height of the slider below a long log, as in the style sheet.
+pub const OFFSET_SLIDER: i32 = 28;
 /// The space between two pictures that are side by side.
 const GAP: i32 = 12;
+/// In a narrower one of two pictures, the details would leave room for only a record or two.
+const DETAILS_WIDTH: i32 = 480;
 /// The least width for two pictures side by side.
 const SIDE_BY_SIDE: i32 = 700;
 
@@ -44,7 +50,7 @@ impl Stage {
     pub fn least_height(self, [before, now]: [i32; 2]) -> i32 {
         match (self.has_two, self.is_stacked()) {
             (false, _) => now,
-            (true, false) => before.max(now) + HEADING,
+            (true, false) => before.max(now) + HEADING + SENTENCE,
             (true, true) => before + now + 2 * HEADING,
         }
     }
@@ -58,7 +64,13 @@ impl Stage {
         )
     }
 
-    /// One of its pictures. The ELR appears when it has a member.
+    /// The height that the picture of a run needs at any time.
+    #[must_use]
+    pub fn least_height_of(self, scene: &SceneSnapshot, subject: &Subject, lang: Lang) -> i32 {
+        self.diagram(scene, subject, 0, lang).least_height()
+    }
+
+    /// One of its pictures. Stacked pictures leave out the consumer.
     #[must_use]
     pub fn diagram<'a>(
         self,
@@ -67,27 +79,7 @@ impl Stage {
         height: i32,
         lang: Lang,
     ) -> Diagram<'a> {
-        let mut subject = subject.clone();
-        subject.elr = false;
-        self.fitted(scene, &subject, height, lang)
-    }
-
-    /// The height that the picture of a run needs at any time.
-    #[must_use]
-    pub fn least_height_of(self, scene: &SceneSnapshot, subject: &Subject, lang: Lang) -> i32 {
-        self.fitted(scene, subject, 0, lang).least_height()
-    }
-
-    /// Stacked pictures leave out the clients.
-    fn fitted<'a>(
-        self,
-        scene: &'a SceneSnapshot,
-        subject: &Subject,
-        height: i32,
-        lang: Lang,
-    ) -> Diagram<'a> {
         let (mut subject, width) = (subject.clone(), self.picture_width());
-        subject.producer &= !self.is_stacked();
         if scene.group.is_none() {
             subject.members.clear();
         }
@@ -95,6 +87,10 @@ impl Stage {
         let diagram =
             Diagram::of(scene, &subject, PictureSize { width, height }, lang).interactive();
         let diagram = if self.has_two { diagram.one_of_two() } else { diagram };
-        if !self.has_details || self.is_stacked() { diagram.compact() } else { diagram }
+        if !self.has_details || self.is_stacked() || self.has_two && width < DETAILS_WIDTH {
+            diagram.compact()
+        } else {
+            diagram
+        }
     }
 }

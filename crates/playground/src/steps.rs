@@ -1,13 +1,13 @@
-//! The next step that a result offers. A step is a failure and a position of the controls, so it counts as seen
+//! The next step that a result offers. A step is a failure and a position of the controls, so it is recognized
 //! however the user got there.
 
 use highwater_phrase::{Lang, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
-use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
 use highwater_scenario::settings::Setting;
+use highwater_scenario::{Settings, Timeline};
 
 use crate::comparison::{FailureScenario, baseline};
 
@@ -16,6 +16,14 @@ use crate::comparison::{FailureScenario, baseline};
 pub fn first_link() -> Link {
     let slug = Step::LeaderAcks.failure().to_owned();
     Link { slug, settings: Settings::of_kafka(KafkaVersion::latest()), ..Link::default() }
+}
+
+/// Whether a run is that of [`first_link`].
+pub(crate) fn is_first_run(run: &Timeline) -> bool {
+    let (first, scenario) = (first_link(), run.model());
+    scenario.slug() == first.slug
+        && !scenario.is_own_cluster()
+        && scenario.plays_alike(run.settings(), &first.settings)
 }
 
 /// A failure under settings that differ from the usual ones in one respect.
@@ -35,7 +43,7 @@ pub enum Step {
 
 impl Step {
     /// In the order in which they are offered.
-    const ALL: [Step; 8] = [
+    pub const ALL: [Step; 8] = [
         Step::LeaderAcks,
         Step::OneReplica,
         Step::TwoReplicas,
@@ -50,12 +58,12 @@ impl Step {
     #[must_use]
     pub fn failure(self) -> &'static str {
         match self {
-            Step::LeaderAcks | Step::WhatToSet => "crash-mid-write",
+            Step::LeaderAcks | Step::WhatToSet => "crash-before-copy",
             Step::OneReplica => "disk-dies",
             Step::TwoReplicas | Step::MinimumThreeInMaintenance => "first-broker-maintenance",
-            Step::MinimumOne => "two-down-disk-dies",
-            Step::MinimumThree => "one-down-two-disks-die",
-            Step::Unclean => "stale-and-empty-return",
+            Step::MinimumOne => "one-copy-loses-power",
+            Step::MinimumThree => "two-copies-lose-power",
+            Step::Unclean => "stale-broker-returns",
         }
     }
 
@@ -94,10 +102,10 @@ impl Step {
         }
     }
 
-    /// The step that shows a failure under these settings, if one does.
+    /// The step that compares these settings with the usual ones in a failure, if one does.
     #[must_use]
     pub fn showing(failure: &FailureScenario, settings: &Settings) -> Option<Step> {
-        Step::ALL.into_iter().find(|it| {
+        Step::ALL.into_iter().filter(|step| *step != Step::WhatToSet).find(|it| {
             it.failure() == failure.name && failure.plays_alike(&it.settings(settings), settings)
         })
     }
@@ -115,14 +123,23 @@ impl Step {
         })
     }
 
-    /// The first step that has not been seen, preferring one about the setting that the user has just changed. The very
-    /// first step stays with the failure that is shown, if it can.
+    /// The step's number on the screen and in the address, counted from 1.
     #[must_use]
-    pub fn next(seen: &[Step], failure: Option<&str>, changed: Option<Setting>) -> Step {
-        let unseen =
-            Step::ALL.into_iter().filter(|it| *it != Step::WhatToSet && !seen.contains(it));
-        let rank =
-            |it: &Step| (it.setting() != changed, seen.is_empty() && Some(it.failure()) != failure);
-        unseen.min_by_key(rank).unwrap_or(Step::WhatToSet)
+    pub fn number(self) -> usize {
+        self as usize + 1
+    }
+
+    #[must_use]
+    pub fn next(self) -> Step {
+        Step::ALL.get(self.number()).copied().unwrap_or(Step::WhatToSet)
+    }
+
+    /// The step to begin with: one about the setting that the user has just changed, or else one with the shown failure.
+    #[must_use]
+    pub fn first(failure: Option<&str>, changed: Option<Setting>) -> Step {
+        let steps = Step::ALL.into_iter().filter(|step| *step != Step::WhatToSet);
+        steps
+            .min_by_key(|step| (step.setting() != changed, Some(step.failure()) != failure))
+            .unwrap_or(Step::LeaderAcks)
     }
 }

@@ -13,6 +13,7 @@ mod failures;
 mod grid;
 mod intents;
 mod live;
+mod moments;
 mod opening;
 mod pair;
 mod predicting;
@@ -40,6 +41,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
 
 use crate::challenge::Challenge;
+use crate::glossary::Term;
 use crate::intent::{Menu, Panel, Partitions, StepMode};
 use crate::playback::{Motion, Playback};
 use crate::runs::Runs;
@@ -55,7 +57,8 @@ pub use opening::WRITE;
 pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
 pub use result::Offer;
-pub use startup::{Beginning, LoadingScreen, Options};
+pub use stage::Scenes;
+pub use startup::{Beginning, Detail, LoadingScreen, Options};
 pub use stepping::{SPEED_NORMAL, SPEEDS};
 pub use stress::Stress;
 
@@ -117,8 +120,10 @@ pub struct Store {
     last_set: Option<Setting>,
     /// The gain and the cost before the last change, if two runs were shown then.
     earlier_lines: Option<[ResultLine; 2]>,
-    /// The steps that have been shown.
-    seen_steps: Vec<Step>,
+    /// Whether Why? takes the place of the pictures.
+    shows_cause: bool,
+    /// The term whose definition is shown.
+    pub term: Option<Term>,
     /// Whether the user has asked what to set.
     wants_advice: bool,
     /// The offset that the detailed view is scrolled to.
@@ -203,7 +208,8 @@ impl Store {
             invalid_text: None,
             last_set: None,
             earlier_lines: None,
-            seen_steps: Vec::new(),
+            shows_cause: false,
+            term: None,
             wants_advice: false,
             pan: None,
             position: 0,
@@ -230,6 +236,7 @@ impl Store {
         store.derive();
         store.look_over(&link);
         store.start_at(opened.at);
+        store.resume_step(&link);
         if let Some(screen) = screen.filter(|_| link == first_link()) {
             store.continue_film(screen);
         }
@@ -334,6 +341,7 @@ impl Store {
             text,
             before: self.before_settings(),
             shown: self.choices.site,
+            step: self.shown_step().map(Step::number),
             ..Link::to(slug, &self.runs.now, self.position)
         }
     }

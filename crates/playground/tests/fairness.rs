@@ -48,7 +48,8 @@ fn the_same_machines_fail_at_the_same_times_and_one_has_the_only_replica() {
             let (hit, replica) =
                 (faults(&single), single.last().registration(PartitionId(0)).unwrap().replicas[0]);
             assert!(hit.iter().any(|(_, id)| *id == replica), "{case}");
-            assert_eq!(hit.len() == 1, failure.class() == FailureClass::Everyday, "{case}");
+            let hits_one = hit.iter().all(|(_, id)| *id == replica);
+            assert_eq!(hits_one, failure.class() == FailureClass::Everyday, "{case}");
             if (*failure, layout) == (Failure::ZONE_LOST, SiteLayout::Two) {
                 assert!(
                     scenario.to_string().contains("stop rack:a"),

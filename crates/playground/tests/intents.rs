@@ -91,7 +91,7 @@ fn there_is_one_picture_before_any_fault_and_an_action_applies_to_both_runs() {
 #[test]
 fn before_outlasts_further_changes_and_is_in_the_link_and_in_undo() {
     let mut store = open("", [set("acks=1"), set("rf=4"), Intent::SliderReleased]);
-    assert_eq!(heading(&store, Which::Before), "#F kept");
+    assert_eq!(heading(&store, Which::Before), "#E kept");
     let (both, linked) = (pictures(&store), open(&store.link().write(), []));
     assert_eq!((pictures(&linked), result(&linked)), (both.clone(), result(&store)));
     for intent in [Intent::CloseBefore, Intent::Failure("disk-dies")] {
@@ -158,16 +158,16 @@ fn a_second_change_that_alters_nothing_says_so_and_the_steps_go_on_with_that_set
     let mut store = open("", [set("acks=1"), set("unclean=on")]);
     assert_eq!((store.notice.clone(), &*offer(&mut store)), (Some(Notice::SameResult), "Unclean"));
     store.apply(Intent::TakeStep(Step::Unclean));
-    assert_eq!(offer(&mut store), "OneReplica");
+    assert_eq!(offer(&mut store), "WhatToSet");
 }
 
 #[test]
 fn a_harmless_weaker_setting_gets_its_risk_and_a_failure_that_shows_it() {
     for (setting, risk, failure) in [
-        ("acks=1", "a crash in mid-write", "crash-mid-write"),
+        ("acks=1", "a crash in mid-write", "crash-before-copy"),
         ("rf=2", "2 dead disks", "first-two-disks-die"),
-        ("min=1", "only one copy", "two-down-disk-dies"),
-        ("unclean=on", "an unclean election", "stale-and-empty-return"),
+        ("min=1", "only one copy", "one-copy-loses-power"),
+        ("unclean=on", "an unclean election", "stale-broker-returns"),
     ] {
         let mut store = open("slow-replication?kafka=4.4", [set(setting), Intent::SliderReleased]);
         assert!(result(&store).contains(risk), "{}", result(&store));

@@ -45,7 +45,7 @@ fn find(items: Vec<MenuItem>, id: &str) -> Action {
 
 /// The history after an action that is added to it.
 fn after(text: &str, run: &Timeline, action: Action) -> (String, Timeline) {
-    let with = |statement| history::with_action(text, run, run.len(), statement).unwrap();
+    let with = |statement| history::with_actions(text, run, run.len(), vec![statement]).unwrap();
     let (text, settings) = match action {
         Action::Statement(statement) => (with(statement).to_string(), *run.settings()),
         Action::Extend(command) => {

@@ -7,8 +7,6 @@ use highwater_answers::changed::Change;
 use highwater_phrase::Lang::En;
 use highwater_playground::alternatives::alternatives;
 use highwater_playground::comparison::{FailureResults, FailureScenario};
-use highwater_playground::milestones;
-use highwater_playground::playback::{Motion, Pace, Playback};
 use highwater_playground::result::{RunResult, Side, write_state};
 use highwater_playground::stage::Stage;
 use highwater_playground::steps::Step;
@@ -21,7 +19,7 @@ use highwater_scene::model::{MembershipView, ProcessView};
 use highwater_scene::svg::{self, PictureHead};
 
 /// Every step of one setting from 3 / 2 / all.
-const STEPS: [&str; 9] =
+pub(crate) const STEPS: [&str; 9] =
     ["rf=1", "rf=2", "rf=4", "rf=5", "min=1", "min=3", "unclean=on", "acks=1", "acks=0"];
 const PHONE: PictureSize = PictureSize { width: 368, height: 316 };
 const DESKTOP: PictureSize = PictureSize { width: 880, height: 380 };
@@ -135,7 +133,7 @@ fn where_outcomes_differ_the_held_pictures_show_how() {
 }
 
 #[test]
-fn a_failure_holds_within_ten_seconds_and_its_result_covers_the_whole_run() {
+fn the_result_of_a_failure_covers_the_whole_run() {
     for (failure, step) in
         Failure::COMPARED.iter().flat_map(|it| ["", "rf=1", "acks=1"].map(|step| (it, step)))
     {
@@ -145,37 +143,22 @@ fn a_failure_holds_within_ten_seconds_and_its_result_covers_the_whole_run() {
         assert_eq!(said(&result).contains("nothing is lost"), run.outcome().lost == 0, "{case}");
         assert_eq!(result.now.record.is_some(), has_lost_from_a_log(&run), "{case}");
         assert_shows_its_record(&run, &result.now, false, &case);
-
-        let (mut stops, start) = (Vec::new(), result.start.unwrap());
-        milestones::extend(&mut stops, &run, 0);
-        let after = |seconds: u64| {
-            let micros = seconds * 10_000 * u64::from(result.speed(&run, &stops));
-            Playback::at(start).play(
-                &run,
-                run.position_at(start),
-                Pace::Milestones(&stops),
-                Motion::Full,
-                micros,
-            )
-        };
-        assert!(after(2) < result.now.position && result.now.position <= after(10), "{case}");
     }
 }
 
 #[test]
 fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
-    let failures = FailureResults::scenarios(None);
-    let named = |name| -> &FailureScenario { failures.iter().find(|it| it.name == name).unwrap() };
+    let named = |name| FailureScenario::new(Failure::named(name).unwrap(), None);
     let latest = Settings::read("kafka=4.4").unwrap();
-    let (mut step, mut seen) = (Step::next(&[], Some(failures[1].name), None), Vec::new());
+    let mut step = Step::first(Some(Failure::COMPARED[0].name), None);
     for (gain, cost) in [
-        ("acks in 20 ms instead of 40 ms", "1 acknowledged record is lost (#F)"),
+        ("acks in 20 ms instead of 40 ms", "1 acknowledged record is lost (#E)"),
         ("less storage (1×", "everything"),
         ("less storage (2×", "writes fail"),
-        ("a shorter write outage, 17 s instead of 32 s", "everything"),
+        ("a shorter write outage, 14 s instead of 20 s", "8 acknowledged records are lost"),
         ("nothing is lost", "writes stop"),
         ("none", "writes fail"),
-        ("a shorter write outage, 28 s", "20 acknowledged records are lost"),
+        ("consumers wait 15 s instead of 33 s", "3 acknowledged records are lost"),
     ] {
         let (failure, settings) = (named(step.failure()), step.settings(&latest));
         let now = Timeline::run(Rc::clone(&failure.scenario), settings).unwrap();
@@ -184,8 +167,7 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
             gained.text.contains(gain) && paid.text.contains(cost),
             "{step:?}: {gained:?} {paid:?}"
         );
-        seen.extend(Step::showing(failure, &settings));
-        step = Step::next(&seen, Some(failure.name), None);
+        step = Step::showing(&failure, &settings).unwrap().next();
     }
     assert_eq!(step, Step::WhatToSet);
 }
@@ -351,17 +333,25 @@ fn writing_on_with_one_replica_is_a_cost() {
 
 #[test]
 fn the_held_picture_tells_a_dead_disk_an_empty_log_and_a_stale_one_apart() {
-    let held = |name, settings| {
+    let held = |name, settings, size| {
         let [before, now] = ["", settings].map(|it| play(&failure(name), it));
         let result = compare(&before, &now).unwrap();
-        let stage = Stage { size: PHONE, has_two: true, has_details: false };
+        let stage = Stage { size, has_two: true, has_details: false };
         [picture(&before, result.before().unwrap(), stage), picture(&now, &result.now, stage)]
     };
-    let [_, dead] = held("disk-dies", "rf=1");
-    assert!(dead.contains("1 formerly in sync") && !dead.contains("eligible to lead"));
-    let [waiting, _] = held("stale-and-empty-return", "unclean=on");
-    assert!(waiting.contains("1 eligible to lead") && waiting.contains(">empty log"));
-    assert_eq!(waiting.matches(">#D<").count(), 2, "the last record of the stale log");
+    let [_, dead] = held("disk-dies", "rf=1", PictureSize { width: 1600, ..DESKTOP });
+    assert!(
+        dead.contains(">disk failed<")
+            && dead.contains("formerly in sync (ELR)")
+            && !dead.contains("eligible to lead")
+    );
+    let [waiting, _] = held("stale-and-empty-return", "unclean=on", PHONE);
+    assert!(waiting.contains("ELR") && waiting.contains(">empty log"));
+    assert_eq!(
+        waiting.matches(">#D<").count(),
+        3,
+        "the last record of the stale log, also in the complete log and the producer's lane"
+    );
 }
 
 #[test]

@@ -36,8 +36,8 @@ fn themes_have_their_colours_without_css() {
         let count =
             |colour| picture.data().as_chunks::<4>().0.iter().filter(|it| **it == colour).count();
         assert!(count(paper) > 200_000, "{theme:?}");
-        // A committed record of epoch 0: 85% of #0072b2.
-        assert!(count([0, 0x61, 0x97, 255]) > 200, "{theme:?}");
+        // A committed record of epoch 0.
+        assert!(count([0, 0x72, 0xb2, 255]) > 200, "{theme:?}");
     }
 }
 

@@ -15,7 +15,7 @@ use crate::version::Version;
 
 /// The rows of release `06841c04`, which keep their places in the JSON, each with the failure that replaces it in the table.
 const RELEASED_ROWS: [(&str, Option<&str>); 11] = [
-    ("crash-mid-write", None),
+    ("crash-mid-write", Some("crash-before-copy")),
     ("disk-dies", None),
     ("stale-replica-returns", Some("stale-and-empty-return")),
     ("two-disks-die", Some("first-two-disks-die")),
@@ -96,7 +96,11 @@ pub fn json(settings: &Settings) -> Result<String, String> {
     scenarios.extend(replaced.map(|it| FailureScenario::new(it, None)));
     let mut comparison = compare(&scenarios, settings)?;
     let mut rows = comparison.rows.clone();
-    rows.sort_by_key(|row| released(row.failure.name).unwrap_or(usize::MAX));
+    // Release `e6668579` has the other replacements after those rows, and they keep their places too.
+    let is_later = |name| name == "crash-before-copy";
+    rows.sort_by_key(|row| {
+        (released(row.failure.name).unwrap_or(usize::MAX), is_later(row.failure.name))
+    });
     comparison.rows.retain(|row| replacement(row.failure.name).is_none());
     let failures = rows.iter().map(|row| Entry {
         scenario: row.failure.name,

@@ -55,7 +55,7 @@ impl Failure {
     /// The failures that settings are compared by, in the order of the page. Each hits the same machines at the same
     /// times under all settings, and among them the first replica.
     pub const COMPARED: &[Failure] = files!(
-        "crash-mid-write",
+        "crash-before-copy",
         "disk-dies",
         "first-broker-maintenance",
         "slow-replication",
@@ -72,8 +72,13 @@ impl Failure {
     pub const OTHERS: &[Failure] =
         files!("rolling-restart", "two-brokers-crash", "followers-lag", "maintenance-crash");
 
+    /// Further failures that the playground's steps use, because one decision explains each.
+    pub const OF_STEPS: &[Failure] =
+        files!("one-copy-loses-power", "two-copies-lose-power", "stale-broker-returns");
+
     /// Failures that only their names and links lead to.
     const UNLISTED: &[Failure] = files!(
+        "crash-mid-write",
         "leader-crash",
         "stale-replica-returns",
         "two-disks-die",
@@ -89,6 +94,7 @@ impl Failure {
     pub fn class(self) -> FailureClass {
         match self.name {
             HEALTHY
+            | "crash-before-copy"
             | "crash-mid-write"
             | "disk-dies"
             | "first-broker-maintenance"
@@ -104,7 +110,7 @@ impl Failure {
 
     /// Every one of the playground's scenarios.
     pub fn all() -> impl Iterator<Item = Failure> {
-        [&[Failure::NONE], Failure::COMPARED, Failure::OTHERS, Failure::UNLISTED]
+        [&[Failure::NONE], Failure::COMPARED, Failure::OTHERS, Failure::OF_STEPS, Failure::UNLISTED]
             .concat()
             .into_iter()
     }

@@ -47,14 +47,14 @@ pub fn write(source: &str, timeline: &Timeline) -> Option<String> {
     writer.finish()
 }
 
-/// The history up to a position, followed by an action that is more than one command or needs another set-up.
+/// The history up to a position, followed by actions that are more than one command or need another set-up.
 #[must_use]
 #[doc(hidden)]
-pub fn with_action(
+pub fn with_actions(
     source: &str,
     timeline: &Timeline,
     position: usize,
-    mut action: Action,
+    mut actions: Vec<Action>,
 ) -> Option<Scenario> {
     let (site, timeline) = (timeline.shown(), &*timeline.showing(Site::Source));
     let deeds = timeline.deeds();
@@ -62,12 +62,16 @@ pub fn with_action(
     let (mut writer, from) = Writer::up_to(source, timeline, first, position);
     writer.wait(from, position);
     let mut scenario = Scenario::parse(&writer.finish()?).ok()?;
-    if let Action::Template(template) = &mut action {
-        template.source = template_source(&scenario, template);
+    for action in &mut actions {
+        if let Action::Template(template) = action {
+            template.source = template_source(&scenario, template);
+        }
     }
     let is_live = timeline.clusters_at(position).active().has_traffic();
-    let actions =
-        [action.on(site)].into_iter().chain(is_live.then_some(Action::Wait(AFTERMATH_MS)));
+    let actions = actions
+        .into_iter()
+        .map(|action| action.on(site))
+        .chain(is_live.then_some(Action::Wait(AFTERMATH_MS)));
     scenario
         .script
         .extend(actions.map(|it| Statement { is_user_action: true, ..Statement::of(it) }));

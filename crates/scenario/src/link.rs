@@ -59,6 +59,8 @@ pub struct Link {
     pub before: Option<Settings>,
     /// The selected cluster of a pair.
     pub shown: Option<Site>,
+    /// The number of the playground's step that the run belongs to.
+    pub step: Option<usize>,
     /// The text of a scenario that the link brings along.
     pub text: Option<Rc<str>>,
     /// What was done to the run, as `Scenario::format_deeds` writes it.
@@ -165,6 +167,10 @@ impl Link {
                 self.shown = Site::ALL.into_iter().find(|it| it.name() == value);
                 return self.shown.is_some();
             }
+            "step" if self.step.is_none() => {
+                self.step = value.parse().ok();
+                return self.step.is_some();
+            }
             "at" if self.at == 0 => match value.parse() {
                 Ok(at) => self.at = at,
                 Err(_) => return false,
@@ -191,6 +197,7 @@ impl Link {
         let mut pairs = self.settings.pairs();
         pairs.extend(self.before.map(|it| ("before", it.write().replace('&', ","))));
         pairs.extend(self.shown.map(|it| ("show", it.name().to_owned())));
+        pairs.extend(self.step.map(|number| ("step", number.to_string())));
         pairs.extend(text.map(text_pair));
         if !self.deeds.is_empty() {
             pairs.push(("do", encoded(&self.deeds)));

@@ -10,7 +10,7 @@ use highwater_phrase::application::ApplicationLabel;
 use highwater_protocol::{BrokerId, BrokerSet};
 
 use crate::draw::Style;
-use crate::model::{GroupView, PartitionView, Scene};
+use crate::model::{GroupView, PartitionView, Scene, Span};
 
 /// A short text and its tone.
 pub(crate) type Chip = (ApplicationLabel, Style);
@@ -74,6 +74,14 @@ pub struct SceneSnapshot {
     /// Whether the producer runs, if it has crashed or uses transactions.
     pub(crate) producer_is_up: Option<bool>,
     pub(crate) producer_error: Option<ProducerError>,
+    #[doc(hidden)]
+    pub writes: crate::writes::Writes,
+    /// The offsets at which the scene has a cell for every record.
+    pub(crate) spans: Vec<Span>,
+    /// Where the committed records end, in each partition that has no acting leader.
+    pub(crate) committed_ends: BTreeMap<u16, u32>,
+    /// The offset from which a log differs from its leader's, by broker and partition.
+    pub(crate) divergences: BTreeMap<(u8, u16), u32>,
     /// The LSO, while it keeps a `read_committed` consumer below the high watermark.
     pub(crate) blocking_lso: Option<u32>,
     /// Where the producer and the consumer wait for a response, by partition. It can be a former leader.

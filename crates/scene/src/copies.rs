@@ -14,6 +14,8 @@ pub(crate) struct CopyRow {
     pub(crate) is_down: bool,
     /// By partition.
     pub(crate) lanes: Vec<(u16, Vec<Cell>)>,
+    /// The records that the target lacks, where this row has another record at their offset; each with its partition.
+    pub(crate) covered: Vec<(u16, Cell)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

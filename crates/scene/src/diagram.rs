@@ -1,7 +1,7 @@
 //! The picture of a cluster that figures and the playground share.
 //!
-//! Brokers are cards with aligned offsets, grouped by rack, or else into the ISR, the ELR and the rest. Clients and
-//! controllers stand beside them, or above and below in a narrow picture. A diagram is laid out for
+//! The producer's lane is above the brokers, which are cards with aligned offsets. They keep their rows, and the ISR is a band over
+//! its members. Consumers and controllers stand beside them, or above and below in a narrow picture. A diagram is laid out for
 //! the size it is given and never scaled: with less room, labels get shorter and details are left out.
 //!
 //! A detailed diagram has one more layer: `details` on each replica, and the `requests` in flight.
@@ -12,38 +12,47 @@ mod columns;
 mod copies;
 mod details;
 mod flights;
+mod footer;
 mod frame;
 mod group;
 mod headings;
 mod hosts;
 mod legend;
 mod links;
+mod membership;
 mod nodes;
 mod panels;
 mod peers;
+mod producer;
 mod progress;
 mod racks;
 mod records;
 mod remarks;
 mod requests;
+mod sequence;
 mod subject;
 mod target;
 mod text;
+mod watermark;
 mod window;
 
 use highwater_phrase::picture::Term;
 use highwater_phrase::{Lang, Locale, result};
+use highwater_protocol::BrokerSet;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_protocol::produce::Acks;
 
 use crate::application::{ApplicationPanel, ProducerError, SceneSnapshot};
 use crate::describe;
 use crate::draw::{Picture, Style, hue};
+use crate::layout::Box4;
 use crate::mark::Mark;
-use crate::model::{GroupView, PartitionView, Scene, Span};
+use crate::model::{GroupView, LaneView, PartitionView, Scene, Span};
 pub use crate::sketch::PictureSize;
 use canvas::Canvas;
 use columns::Columns;
+#[doc(hidden)]
+pub use flights::PacketLook;
 pub use flights::Route;
 use frame::Frame;
 #[doc(hidden)]
@@ -53,8 +62,12 @@ pub use remarks::Remark;
 #[doc(hidden)]
 pub use subject::Omitted;
 pub use subject::Subject;
+#[doc(hidden)]
+pub use target::PictureTerm;
 pub use target::{Target, TargetKind};
 pub use text::text_width;
+#[doc(hidden)]
+pub use watermark::Watermark;
 
 /// The style sheet of a diagram. Colours come from custom properties of the page.
 pub const STYLE: &str = include_str!("diagram.css");
@@ -70,7 +83,12 @@ pub struct Diagram<'a> {
     is_detailed: bool,
     is_touch: bool,
     is_compact: bool,
+    has_replica_details: bool,
     marked: Option<&'a str>,
+    marked_brokers: BrokerSet,
+    is_isr_marked: bool,
+    is_watermark_marked: bool,
+    aligned: Option<&'a SceneSnapshot>,
     offsets: Option<Span>,
     highlight: Option<Mark>,
     other: Option<&'a Scene>,
@@ -87,6 +105,26 @@ pub struct Drawing {
     frame: Frame,
     columns: Columns,
     requests: Vec<requests::Request>,
+    lang: Lang,
+    terms: Vec<(PictureTerm, Box4)>,
+    /// The records in the producer's lane, by id.
+    writes: Vec<(u32, Box4)>,
+}
+
+impl Drawing {
+    /// The language of the labels.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    /// The labels that have an entry in the glossary, each at most once.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn terms(&self) -> &[(PictureTerm, Box4)] {
+        &self.terms
+    }
 }
 
 impl<'a> Diagram<'a> {
@@ -102,7 +140,12 @@ impl<'a> Diagram<'a> {
             is_detailed: false,
             is_touch: false,
             is_compact: false,
+            has_replica_details: true,
             marked: None,
+            marked_brokers: BrokerSet::default(),
+            is_isr_marked: false,
+            is_watermark_marked: false,
+            aligned: None,
             offsets: None,
             highlight: None,
             other: None,
@@ -152,6 +195,42 @@ impl<'a> Diagram<'a> {
     #[must_use]
     pub fn marking(self, marked: Option<&'a str>) -> Self {
         Diagram { marked, ..self }
+    }
+
+    /// Outlines the cards of these brokers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn marking_brokers(self, marked_brokers: BrokerSet) -> Self {
+        Diagram { marked_brokers, ..self }
+    }
+
+    /// Outlines the ISR's label.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn marking_isr(self, is_isr_marked: bool) -> Self {
+        Diagram { is_isr_marked, ..self }
+    }
+
+    /// Outlines the label of the leader's high watermark.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn marking_high_watermark(self, is_watermark_marked: bool) -> Self {
+        Diagram { is_watermark_marked, ..self }
+    }
+
+    /// Shows the same offsets in the same columns as the diagram of another run, if both have one width and mark the same record.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn aligned_with(self, other: Option<&'a SceneSnapshot>) -> Self {
+        Diagram { aligned: other, ..self }
+    }
+
+    /// Whether each replica shows its own high watermark or checkpoint, and in an interactive diagram what it has not flushed.
+    /// Otherwise, and in every compact diagram, one line shows the leader's high watermark.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_replica_details(self, has_replica_details: bool) -> Self {
+        Diagram { has_replica_details, ..self }
     }
 
     /// Adds requests, log end offsets and epochs. Nothing is left out of such a diagram, so it can be
@@ -211,14 +290,26 @@ impl<'a> Diagram<'a> {
         let mut canvas = Canvas::new(self, &frame, &columns);
         racks::draw(&mut canvas);
         headings::draw(&mut canvas);
+        footer::draw(&mut canvas);
         links::draw(&mut canvas);
         brokers::draw(&mut canvas);
+        watermark::draw(&mut canvas);
+        let writes = producer::draw(&mut canvas);
         group::draw(&mut canvas);
         copies::draw(&mut canvas);
         nodes::draw(&mut canvas);
-        let (picture, targets) = canvas.finish();
+        let (picture, targets, terms) = canvas.finish();
         let requests = requests::in_flight(self, &frame);
-        Drawing { picture, targets, frame, columns, requests }
+        Drawing {
+            picture,
+            targets,
+            frame,
+            columns,
+            requests,
+            lang: self.locale.lang,
+            terms,
+            writes,
+        }
     }
 
     /// The text alternative.
@@ -236,6 +327,7 @@ impl<'a> Diagram<'a> {
         parts.extend(panels::describe(self));
         parts.extend(copies::describe(self));
         parts.extend(nodes::describe(self));
+        parts.extend(producer::describe(self));
         parts.join(". ")
     }
 
@@ -264,7 +356,7 @@ impl<'a> Diagram<'a> {
         self.applications.map_or(&[], |it| &it.panels)
     }
 
-    /// The error in the producer's box. A figure has no room for it.
+    /// The error in the producer's lane. A figure has no room for it.
     fn producer_error(&self) -> Option<ProducerError> {
         self.applications.filter(|_| self.is_interactive)?.producer_error
     }
@@ -273,11 +365,23 @@ impl<'a> Diagram<'a> {
         self.scene.partitions.len() > 1
     }
 
-    /// Whether the cards are grouped into the ISR, the ELR and the rest. Otherwise each replica shows its own membership.
-    fn is_grouped_by_isr(&self) -> bool {
-        !self.has_several_partitions()
-            && racks::regions(self).is_empty()
-            && !self.subject.omitted.isr
+    /// Whether the diagram is compact and as narrow as a phone, so that it has no margins and only the links that are cut.
+    fn is_slim(&self) -> bool {
+        self.is_compact && self.size.width < 480
+    }
+
+    fn shows_own_watermarks(&self) -> bool {
+        self.is_detailed || self.has_replica_details && !self.is_compact
+    }
+
+    fn shows_flush(&self) -> bool {
+        let has_details = self.is_detailed || self.is_interactive && self.shows_own_watermarks();
+        (has_details || self.subject.flush) && !self.subject.omitted.flush
+    }
+
+    /// The scene, and the one whose columns it shares.
+    fn aligned_scenes(&self) -> impl Iterator<Item = &'a Scene> + use<'a> {
+        [self.scene].into_iter().chain(self.aligned.map(|other| &other.scene))
     }
 
     /// The colour of a leader epoch.
@@ -303,5 +407,25 @@ impl<'a> Diagram<'a> {
     /// The least width and height of a button.
     fn target_size(&self) -> i32 {
         if self.is_touch { target::TOUCH_TARGET } else { target::TARGET }
+    }
+}
+
+impl Scene {
+    /// The replicas of a partition.
+    fn replicas(&self, partition: u16) -> impl Iterator<Item = &LaneView> {
+        let lanes = self.brokers.iter().flat_map(|broker| &broker.lanes);
+        lanes.map(AsRef::as_ref).filter(move |lane| lane.partition == partition)
+    }
+
+    /// The replica that the controller lists as a partition's leader.
+    fn leader(&self, partition: u16) -> Option<&LaneView> {
+        let leader = self.partitions.iter().find(|view| view.id == partition)?.leader?;
+        self.replicas(partition).find(|lane| lane.broker == leader)
+    }
+
+    /// Where the leader's log ends, or without a leader the longest.
+    fn log_end(&self, partition: u16) -> u32 {
+        let longest = || self.replicas(partition).map(|lane| lane.leo).max().unwrap_or(0);
+        self.leader(partition).map_or_else(longest, |lane| lane.leo)
     }
 }

@@ -127,6 +127,7 @@ pub struct Picture {
 pub(crate) mod key {
     pub(crate) const AXIS: u32 = 1;
     pub(crate) const CUTS: u32 = 2;
+    pub(crate) const WATERMARK: u32 = 3;
     pub(crate) const PRODUCER: u32 = 4;
     pub(crate) const CONSUMER: u32 = 5;
     pub(crate) const LEGEND: u32 = 6;

@@ -19,9 +19,12 @@ pub mod draw;
 pub mod layout;
 pub mod mark;
 pub mod model;
+#[doc(hidden)]
+pub mod sequence;
 mod sizes;
 pub mod sketch;
 pub mod svg;
+mod writes;
 
 #[doc(hidden)]
 pub use application::FetchError;
@@ -29,3 +32,5 @@ pub use application::SceneSnapshot;
 pub use build::{View, course};
 pub use mark::Mark;
 pub use model::Scene;
+#[doc(hidden)]
+pub use writes::{WriteState, WriteView, Writes};

@@ -75,7 +75,10 @@ fn one(out: &mut String, shape: &Shape, ids: &NodeIds) {
         Shape::Rect { class, x, y, w, h, r } => {
             out.push_str("<rect");
             classes(out, *class);
-            let _ = write!(out, r#" x="{x}" y="{y}" width="{w}" height="{h}" rx="{r}"/>"#);
+            if (*x, *y) != (0, 0) {
+                let _ = write!(out, r#" x="{x}" y="{y}""#);
+            }
+            let _ = write!(out, r#" width="{w}" height="{h}" rx="{r}"/>"#);
         }
         Shape::Circle { class, cx, cy, r } => {
             out.push_str("<circle");
@@ -90,8 +93,11 @@ fn one(out: &mut String, shape: &Shape, ids: &NodeIds) {
         Shape::Text { class, anchor, x, y, text } => {
             out.push_str("<text");
             classes(out, *class);
-            let anchor = anchor_name(*anchor);
-            let _ = write!(out, r#" x="{x}" y="{y}" text-anchor="{anchor}">"#);
+            let _ = write!(out, r#" x="{x}" y="{y}""#);
+            if *anchor != Anchor::Start {
+                let _ = write!(out, r#" text-anchor="{}""#, anchor_name(*anchor));
+            }
+            out.push('>');
             escape(out, text);
             out.push_str("</text>");
         }

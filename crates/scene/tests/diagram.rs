@@ -45,27 +45,38 @@ fn target(drawing: &Drawing, key: &str) -> Box4 {
     drawing.targets.iter().find(|target| target.key() == key).expect(key).area
 }
 
-/// The brokers, of three, inside the region with this tone.
-fn region(drawing: &Drawing, tone: Style) -> Option<Vec<u8>> {
-    let area = shapes(drawing).into_iter().find_map(|(shape, (_, top))| match *shape {
+/// The brokers, of three, whose cards overlap one of these areas.
+fn brokers_in(drawing: &Drawing, areas: &[Box4]) -> Vec<u8> {
+    let card = |id| drawing.node(broker(id)).expect("drawn");
+    (0..3).filter(|id| areas.iter().any(|area| overlap(*area, card(*id)))).collect()
+}
+
+/// The brokers under the band with this tone.
+fn band(drawing: &Drawing, tone: Style) -> Vec<u8> {
+    let pieces = shapes(drawing).into_iter().filter_map(|(shape, (_, top))| match *shape {
         Shape::Rect { class, x, y, w, h, .. } if class[..2] == [Style::Region, tone] => {
             Some(Box4 { x, y: top + y, w, h })
         }
         _ => None,
-    })?;
-    Some((0..3).filter(|id| overlap(area, drawing.node(broker(*id)).expect("drawn"))).collect())
+    });
+    brokers_in(drawing, &Vec::from_iter(pieces))
+}
+
+fn labelled_as_elr(drawing: &Drawing) -> Vec<u8> {
+    let found = labels(drawing).into_iter().filter(|(text, _)| text.contains("ELR"));
+    brokers_in(drawing, &Vec::from_iter(found.map(|(_, area)| area)))
 }
 
 #[test]
-fn regions_hold_the_members_of_the_isr_and_the_elr() {
+fn the_isr_has_a_band_and_the_elr_has_labels() {
     let script = "stop 1 crash\nwait 20s";
     let enough = draw(&play(3, "min.insync.replicas=2", script));
-    assert_eq!(region(&enough, Style::Healthy), Some(vec![0, 2]));
-    assert_eq!(region(&enough, Style::Eligible), None);
+    assert_eq!(band(&enough, Style::Healthy), [0, 2]);
+    assert_eq!(labelled_as_elr(&enough), [0_u8; 0]);
     // The effective minimum is capped by the replication factor.
     let short = draw(&play(3, "min.insync.replicas=4", script));
-    assert_eq!(region(&short, Style::Stalled), Some(vec![0, 2]));
-    assert_eq!(region(&short, Style::Eligible), Some(vec![1]));
+    assert_eq!(band(&short, Style::Stalled), [0, 2]);
+    assert_eq!(labelled_as_elr(&short), [1]);
     assert!(has_label(&short, "2 in sync (ISR) · below the minimum of 3"));
     let keys =
         |drawing: &Drawing| Vec::from_iter(drawing.picture.parts.iter().map(|part| part.key));
@@ -141,7 +152,7 @@ fn a_recent_loss_can_be_pressed_before_and_after_truncation() {
                 kinds.any(|kind| matches!(kind, TargetKind::Record { is_lost: true, .. })),
                 "{width}: {after}"
             );
-            assert!(has_label(&drawing, "records lost"));
+            assert!(has_label(&drawing, "unaware of the loss"));
         }
     }
 }
@@ -235,7 +246,7 @@ fn a_client_stays_linked_to_the_broker_that_it_waits_for() {
 fn a_dead_leader_is_marked_until_it_is_replaced() {
     for (wait, is_marked) in [("1s", true), ("20s", false)] {
         let drawing = draw_after(&format!("stop 0 crash\nwait {wait}"));
-        assert_eq!(has_label(&drawing, "still listed as the leader"), is_marked);
+        assert_eq!(has_label(&drawing, "leader down, not noticed yet"), is_marked);
     }
 }
 

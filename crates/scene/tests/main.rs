@@ -6,4 +6,6 @@ mod diagram;
 mod long;
 mod own_cluster;
 mod pictures;
+mod producer;
 mod shapes;
+mod still;

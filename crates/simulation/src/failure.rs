@@ -94,7 +94,7 @@ macro_rules! ensure {
 pub(crate) use ensure;
 
 /// Turns a panic into a failure, so that it can be shrunk like any other.
-pub(crate) fn catch_panic(check: impl FnOnce() -> Checked) -> Checked {
+pub(crate) fn catch_panic<T>(check: impl FnOnce() -> Result<T, Failure>) -> Result<T, Failure> {
     catch_unwind(AssertUnwindSafe(check)).unwrap_or_else(|payload| {
         let formatted = payload.downcast_ref::<String>().map(String::as_str);
         let message = formatted.or(payload.downcast_ref::<&str>().copied());

@@ -100,7 +100,9 @@ impl Simulation {
             on_timeline(&run, check_meaning)?;
         }
         if seed.is_multiple_of(COMPARE_EVERY) {
-            on_timeline(&run, second_run::check)?;
+            let report = on_timeline(&run, second_run::check)?;
+            self.coverage.differing += report.differing;
+            self.coverage.without_cause += report.without_cause;
         }
         self.coverage.add(&run);
         Ok(())
@@ -124,7 +126,7 @@ impl Simulation {
     pub fn replay(&self, text: &str) -> Result<(), Counterexample> {
         let run = self.play(text)?;
         present(&run)?;
-        on_timeline(&run, second_run::check)
+        on_timeline(&run, second_run::check).map(drop)
     }
 
     /// Removes lines and settings for as long as the same check fails.
@@ -184,7 +186,10 @@ fn check_meaning(timeline: &Timeline) -> Checked {
     meaning::of_run(timeline).failures.into_iter().next().map_or(Ok(()), Err)
 }
 
-fn on_timeline(run: &Run, check: impl Fn(&Timeline) -> Checked) -> Result<(), Counterexample> {
+fn on_timeline<T>(
+    run: &Run,
+    check: impl Fn(&Timeline) -> Result<T, Failure>,
+) -> Result<T, Counterexample> {
     catch_panic(|| check(&run.on_timeline()?)).map_err(|failure| counterexample(run, failure))
 }
 

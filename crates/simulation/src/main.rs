@@ -77,6 +77,10 @@ fn simulate(options: &Options) -> bool {
         options.seed, coverage.runs, coverage.events
     );
     eprintln!("{}", coverage.losses);
+    eprintln!(
+        "comparisons with different outcomes: {}, of which {} have no cause",
+        coverage.differing, coverage.without_cause
+    );
     let missing = coverage.missing();
     let lacks_coverage = coverage.runs >= RUNS_FOR_COVERAGE && !missing.is_empty();
     if lacks_coverage {

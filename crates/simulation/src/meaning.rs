@@ -4,12 +4,14 @@
 //! does not call the code that chose the sentence. No match over kinds has a wildcard. A predicate returns `None` if
 //! something that the sentence names does not exist, and that counts as false.
 
+mod causes;
 mod clauses;
 mod comparisons;
 mod evidence;
 mod facts;
 mod histories;
 mod measures;
+mod moments;
 mod pair;
 mod picture;
 mod reasons;
@@ -48,7 +50,10 @@ const EXPLAINED_OF_A_KIND: usize = 2;
 pub struct Report {
     /// How many statements were checked.
     pub checked: usize,
-    /// The false ones.
+    /// How many comparisons had different outcomes, and how many of those had no cause.
+    pub differing: usize,
+    pub without_cause: usize,
+    /// The false statements.
     pub failures: Vec<Failure>,
 }
 

@@ -66,8 +66,11 @@ fn every_failure_beside_one_changed_setting() {
             .map(|it| (it, Acks::All))
             .chain([(USUAL, Acks::Leader), (USUAL, Acks::None)])
     };
-    let cases: Vec<_> =
-        offered().into_iter().flat_map(|failure| changes().map(move |it| (failure, it))).collect();
+    let cases: Vec<_> = [&offered(), Failure::OF_STEPS]
+        .concat()
+        .into_iter()
+        .flat_map(|failure| changes().map(move |it| (failure, it)))
+        .collect();
     assert_true(&cases, 1_000, |&(failure, (position, acks))| {
         let (before, now) =
             (play(failure.scenario(), USUAL, Acks::All), play(failure.scenario(), position, acks));

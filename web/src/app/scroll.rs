@@ -2,7 +2,7 @@
 
 use gloo::timers::callback::Timeout;
 
-use crate::intent::Intent;
+use crate::intent::{Intent, Menu};
 use crate::page;
 use crate::store::Store;
 
@@ -11,15 +11,22 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
     if !page::is_small() || store.options.embed {
         return;
     }
-    let selector = match intent {
-        _ if intent.starts_playback() => return page::scroll_to(".stage-frame"),
+    // Two runs need the room of the site's header.
+    let to_settings = || page::scroll_to_top(".dials");
+    let scroll: fn() = match intent {
+        _ if intent.starts_playback() => || page::scroll_to(".stage-frame"),
+        // The menu covers the lower half of the screen.
+        Intent::OpenMenu(Menu::Cluster) => || page::scroll_to_top(".stage-frame"),
+        Intent::CloseMenu if store.menu == Some(Menu::Cluster) => to_settings,
         // These move the controls and choose another failure.
-        Intent::TakeStep(_) | Intent::ClearerFailure(_) => ".dials",
-        Intent::AskNoMore if store.is_calm() && store.is_held() => ".dials",
-        Intent::Operate(_) => ".operations",
-        Intent::Show(None) if !store.has_drawer() => "#drawer",
+        Intent::TakeStep(_) | Intent::ClearerFailure(_) => to_settings,
+        Intent::AskNoMore if store.is_calm() && store.is_held() => to_settings,
+        Intent::ToResult if store.shown_cause().is_some() => to_settings,
+        Intent::ShowCause => || page::scroll_to_top(".cause"),
+        Intent::Operate(_) => || page::scroll_to(".operations"),
+        Intent::Show(None) if !store.has_drawer() => || page::scroll_to("#drawer"),
         _ => return,
     };
     // Once it is drawn.
-    Timeout::new(0, || page::scroll_to(selector)).forget();
+    Timeout::new(0, scroll).forget();
 }

@@ -27,6 +27,7 @@ struct SharedRun<'a> {
     settings: String,
     before: Option<String>,
     position: usize,
+    sequence: Option<String>,
     fragment: String,
     start_fragment: String,
 }
@@ -39,6 +40,7 @@ pub(super) fn open(store: &Store, on: &Callback<Intent>) {
         settings: store.overrides().write(),
         before: store.link().before.map(|it| it.write()),
         position: store.position(),
+        sequence: store.cause_as_mermaid(),
         fragment: store.link().write_whole(),
         start_fragment: Link { at: 0, ..store.link() }.write_whole(),
     };

@@ -2,14 +2,16 @@
 
 use std::rc::Rc;
 
+use highwater_phrase::moments;
+use highwater_playground::moments::Moments;
 use yew::prelude::*;
 
 use super::App;
 use crate::components::{
-    About, Actions, Answer, ChallengeBanner, Compare, Dials, Explorer, FailureTable, Failures,
-    Header, InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu, Operate,
-    Outcome, PairBar, Placement, Questions, Quiz, ResultLines, Runs, Score, Script, SettingsGrid,
-    StressTest, Summary, Tabs, Transport, Ui, Verdict,
+    About, Actions, Answer, ChallengeBanner, Compare, Definition, Dials, Explorer, FailureTable,
+    Failures, Header, InForce, MoreSettings, Narration, NextStep, Notices, OpenFull, OpenMenu,
+    Operate, Outcome, PairBar, Placement, Questions, Quiz, ResultLines, Runs, Score, Script,
+    SettingsGrid, StressTest, Summary, Tabs, Tools, Transport, Ui, Verdict, Why,
 };
 use crate::intent::Panel;
 use crate::store::{Slot, Which};
@@ -32,6 +34,7 @@ pub(super) struct Progress {
     run: u64,
     playing: bool,
     positions: [usize; 2],
+    moment: Option<usize>,
 }
 
 impl Revisions {
@@ -50,6 +53,7 @@ impl App {
         Progress {
             run: store.run(),
             playing: store.is_playing(),
+            moment: store.moment_index(),
             positions: [Which::Before, Which::Now].map(|it| store.shown(it).1),
         }
     }
@@ -68,10 +72,12 @@ impl App {
         let (run, moment) = (|| self.ui(self.revisions.run), || self.ui(self.revisions.position));
         let (embed, detailed) = (store.options.embed, store.options.detailed);
         let has_result = store.result().is_some();
+        let shows_cause = store.shown_cause().is_some();
         let is_tall = !store.is_fitted() && store.least_height() > TALL_PICTURE;
         let class = classes!(
             "page",
             has_result.then_some("has-result"),
+            store.stage().is_stacked().then_some("stacked"),
             store.is_fitted().then_some("fitted"),
             store.is_calm().then_some("calm"),
             (!store.has_drawer()).then_some("no-drawer"),
@@ -91,13 +97,15 @@ impl App {
                         <div class="screen">
                             <PairBar ..moment() />
                             <Placement ..moment() />
-                            <div class="stage-frame" ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
+                            if store.moments().is_some_and(Moments::has_introduction) { <p class="tagline" data-testid="tagline">{ moments::tagline(store.lang) }</p> }
+                            if shows_cause { <Why ..run() /> }
+                            <div class="stage-frame" hidden={shows_cause} ref={&self.stage} ~style={format!("--least:{}", store.least_height())}>
                                 <div class="ruler" aria-hidden="true" />
                                 <Runs ui={moment()} micros={store.micros()} />
                             </div>
                             <div class={classes!("story", is_tall.then_some("follows"))}>
                                 <div class="say" tabindex="0">
-                                    <Narration ..moment() />
+                                    if store.before_run().is_none() { <Narration ..moment() /> }
                                     <ResultLines ..run() />
                                     if store.before_run().is_none() { <Quiz ..moment() /> }
                                     <Notices ..run() />
@@ -107,6 +115,8 @@ impl App {
                         </div>
                         <OpenMenu ..run() />
                         <Transport ..moment() />
+                        if !embed { <Tools ..run() /> }
+                        <Definition ..run() />
                     </div>
                     if !(store.is_calm() && has_result) { <Score ..moment() /> }
                     if store.is_calm() { <Summary ..run() /> }

@@ -5,23 +5,23 @@ use std::rc::Rc;
 use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Label;
 use highwater_playground::actions::Action;
-use highwater_playground::playback::{self, Motion};
+use highwater_playground::playback;
+use highwater_playground::stage::OFFSET_SLIDER;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::Mark;
 use highwater_scene::diagram::{Drawing, Target, TargetKind};
 use highwater_scene::draw::{Part, Shape};
+use highwater_scene::layout::Box4;
 use highwater_scene::model::Span;
 use yew::prelude::*;
 
 use super::controls::Range;
 use super::shapes::{class_text, elements};
+use super::terms::PictureTerms;
 use super::{Ui, percent};
 use crate::intent::{Intent, Menu};
-use crate::store::{Store, Which};
-
-/// The height of the slider below a long log, as in the style sheet.
-const SLIDER_HEIGHT: i32 = 28;
+use crate::store::{Scenes, Store, Which};
 
 /// A diagram at one position.
 struct Drawn {
@@ -32,25 +32,30 @@ struct Drawn {
 }
 
 impl Drawn {
-    fn of(store: &Store, which: Which) -> Drawn {
-        let record = store.held_side(which).and_then(|side| side.record.as_ref());
-        let (scene, is_detailed) = (store.scene(which), store.options.detailed);
-        let diagram = |height| store.diagram(&scene, height).marking(record.map(|it| &*it.name));
+    fn of(store: &Store, scenes: &Scenes, which: Which) -> Drawn {
+        let diagram = |height| store.run_diagram(scenes, which, height);
         let full = diagram(store.picture_height(which));
         let mut drawing = full.draw();
-        let offsets = (is_detailed && drawing.has_folds()).then_some(scene.span);
+        let offsets = (store.options.detailed && drawing.has_folds()).then_some(scenes.now.span);
         if offsets.is_some() {
-            drawing = diagram(store.size.1 - SLIDER_HEIGHT).draw();
+            drawing = diagram(store.size.1 - OFFSET_SLIDER).draw();
         }
         Drawn { description: full.describe().into(), drawing: Rc::new(drawing), offsets }
     }
 }
 
-#[derive(PartialEq, Properties)]
+#[derive(Properties)]
 pub(super) struct DiagramProps {
     pub ui: Ui,
+    pub scenes: Rc<Scenes>,
     pub micros: u64,
     pub which: Which,
+}
+
+impl PartialEq for DiagramProps {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.ui, self.micros, self.which) == (&other.ui, other.micros, other.which)
+    }
 }
 
 /// The name of an element in the picture of a run.
@@ -59,9 +64,9 @@ pub(super) fn test_id(which: Which, name: &str) -> String {
 }
 
 #[component]
-pub(super) fn DiagramStage(DiagramProps { ui, micros, which }: &DiagramProps) -> Html {
+pub(super) fn DiagramStage(DiagramProps { ui, scenes, micros, which }: &DiagramProps) -> Html {
     let store = ui.store();
-    let drawn = use_memo(ui.revision, |_| Drawn::of(&store, *which));
+    let drawn = use_memo(ui.revision, |_| Drawn::of(&store, scenes, *which));
     let Drawn { description, drawing, offsets } = &*drawn;
     let moving = if store.options.detailed {
         drawing.requests(*micros)
@@ -82,6 +87,7 @@ pub(super) fn DiagramStage(DiagramProps { ui, micros, which }: &DiagramProps) ->
                     <g class="diagram">{ elements(&moving, ids) }</g>
                 </svg>
                 <Targets ui={ui.clone()} drawing={drawing.clone()} which={*which} />
+                <PictureTerms ui={ui.clone()} drawing={drawing.clone()} which={*which} />
             </div>
             if let Some(offsets) = offsets { { offset_slider(ui, *offsets) } }
         </div>
@@ -102,9 +108,9 @@ fn offset_slider(ui: &Ui, offsets: Span) -> Html {
     }
 }
 
-/// The dots for records and acknowledgements in transit.
+/// The records and acknowledgements in transit.
 fn packets(store: &Store, which: Which, drawing: &Drawing, micros: u64) -> Vec<Shape> {
-    if store.motion() == Motion::Reduced || store.countdown().is_some() || store.is_held() {
+    if !store.shows_packets() {
         return Vec::new();
     }
     let (run, position) = store.shown(which);
@@ -123,10 +129,10 @@ fn Layer(LayerProps { part, ids }: &LayerProps) -> Html {
 }
 
 #[derive(Properties)]
-struct TargetsProps {
-    ui: Ui,
-    drawing: Rc<Drawing>,
-    which: Which,
+pub(super) struct TargetsProps {
+    pub ui: Ui,
+    pub drawing: Rc<Drawing>,
+    pub which: Which,
 }
 
 impl PartialEq for TargetsProps {
@@ -137,18 +143,10 @@ impl PartialEq for TargetsProps {
 
 #[component]
 fn Targets(TargetsProps { ui, drawing, which }: &TargetsProps) -> Html {
-    let (width, height) = (drawing.picture.width, drawing.picture.height);
     let store = ui.store();
     let ids = store.timeline().last().node_ids();
     let button = |target: &Target| {
-        let area = target.area;
-        let style = format!(
-            "left:{};top:{};width:{};height:{}",
-            percent(area.x, width),
-            percent(area.y, height),
-            percent(area.w, width),
-            percent(area.h, height)
-        );
+        let style = covering(target.area, drawing);
         let broker = if let TargetKind::Menu(id) = target.kind { Some(id) } else { None };
         let mark = match target.kind {
             TargetKind::Record { mark, .. }
@@ -207,6 +205,18 @@ fn Targets(TargetsProps { ui, drawing, which }: &TargetsProps) -> Html {
         _ => true,
     };
     drawing.targets.iter().filter(is_offered).map(button).collect()
+}
+
+/// The style of a button that covers an area of a drawing.
+pub(super) fn covering(area: Box4, drawing: &Drawing) -> String {
+    let (width, height) = (drawing.picture.width, drawing.picture.height);
+    format!(
+        "left:{};top:{};width:{};height:{}",
+        percent(area.x, width),
+        percent(area.y, height),
+        percent(area.w, width),
+        percent(area.h, height)
+    )
 }
 
 fn intent(kind: &TargetKind, ids: &NodeIds) -> Intent {

@@ -34,7 +34,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         let is_shown = store.derived().failure == Some(it.name);
         ui.toggle(&format!("failure-{}", it.name), &title(it), is_shown, Intent::Failure(it.name))
     });
-    let in_menu = || rest.iter().chain(Failure::OTHERS);
+    let in_menu = || rest.iter().chain(Failure::OTHERS).chain(Failure::OF_STEPS);
     let value = match &store.choices().source {
         _ if let Some(failure) = in_menu().find(|it| store.derived().failure == Some(it.name)) => {
             failure.name
@@ -71,7 +71,7 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         ),
     ];
     let groups: Vec<_> = groups.into_iter().chain(scenarios).collect();
-    let options = vec![
+    let mut options = vec![
         (
             OWN_TEXT.to_owned(),
             if first.is_empty() { Text::Failures.text(lang).to_owned() } else { words::more(lang) },
@@ -81,6 +81,8 @@ pub(crate) fn Failures(ui: &Ui) -> Html {
         (FREE_PLAY.to_owned(), Label::FreePlay.text(lang).to_owned()),
         (LIBRARY.to_owned(), result::library(lang)),
     ];
+    // A cluster without traffic is for stepping through single requests.
+    options.retain(|(name, _)| name != FREE_PLAY || value == FREE_PLAY || !store.is_calm());
     let onchange = filtered(&ui.on, |name: String| match &*name {
         FREE_PLAY => Some(Intent::OpenFreePlay),
         OWN_TEXT => None,

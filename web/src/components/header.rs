@@ -1,7 +1,7 @@
 //! Navigation: the site's header, the link out of a frame, and the drawer's tabs.
 
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Label, Lang, tradeoffs as words};
+use highwater_phrase::{Label, Lang, result, tradeoffs as words};
 use yew::prelude::*;
 
 use super::controls::Select;
@@ -87,14 +87,14 @@ pub(crate) fn Tabs(ui: &Ui) -> Html {
     .map(|(panel, id, name)| ui.toggle(id, &name, panel == open, Intent::Show(panel)));
     let value = MENU.iter().find(|(panel, ..)| open == Some(*panel)).map_or("", |(_, id, _)| id);
     let items = MENU.map(|(_, id, name)| (id.to_owned(), name.text(lang).to_owned()));
-    let options: Vec<_> = [(String::new(), words::more(lang))].into_iter().chain(items).collect();
+    let options: Vec<_> = [(String::new(), result::tools(lang))].into_iter().chain(items).collect();
     let onchange = filtered(&ui.on, |chosen: String| {
         MENU.iter().find(|(_, id, _)| *id == chosen).map(|(panel, ..)| Intent::Show(Some(*panel)))
     });
     html! {
         <div class={classes!("panels", (!value.is_empty()).then_some("from-menu"))} role="group">
             { for tabs }
-            <Select id="show-more" label={words::more(lang)} {options} {value} {onchange} />
+            <Select id="show-more" label={result::tools(lang)} {options} {value} {onchange} />
         </div>
     }
 }

@@ -2,8 +2,9 @@
 
 use highwater_engine::Node;
 use highwater_phrase::{Label, menus as words};
-use highwater_playground::actions::broker_menu;
+use highwater_playground::actions::{broker_menu, grouped};
 use highwater_protocol::BrokerId;
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::{Ui, client_menus, cluster_menu, filtered};
@@ -44,7 +45,10 @@ fn of_broker(ui: &Ui, id: BrokerId) -> Html {
     };
     html! {
         <div class="menu" role="menu" data-testid="menu" aria-label={ui.locale().broker(id.0)} onkeydown={filtered(&ui.on, key)}>
-            { for items.into_iter().map(|item| entry(item.id, item.label, Intent::Act(item.action))) }
+            for (title, items) in grouped(&items, ui.lang) {
+                <small aria-hidden="true">{ title }</small>
+                for item in items { { entry(item.id.clone(), item.label.clone(), Intent::Act(item.action.clone())) } }
+            }
             { entry(Some("broker-menu-close".into()), Label::Close.text(ui.lang).into(), Intent::CloseMenu) }
         </div>
     }
@@ -96,8 +100,10 @@ fn walk(step: i32) {
         return;
     };
     let next =
-        if step < 0 { focused.previous_element_sibling() } else { focused.next_element_sibling() };
-    match next.and_then(|next| next.get_attribute("data-testid")) {
+        if step < 0 { Element::previous_element_sibling } else { Element::next_element_sibling };
+    match std::iter::successors(next(&focused), next)
+        .find_map(|next| next.get_attribute("data-testid"))
+    {
         Some(id) => page::focus(&format!(".menu [data-testid=\"{id}\"]")),
         None if step < 0 => page::focus(".menu [role=menuitem]:last-of-type"),
         None => page::focus(".menu [role=menuitem]"),

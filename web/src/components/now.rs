@@ -3,17 +3,28 @@
 use highwater_answers::assessment::Assessment;
 use highwater_engine::Fact;
 use highwater_phrase::playground::{self, Text};
-use highwater_phrase::{Label, capacity};
+use highwater_phrase::{Label, capacity, moments};
+use highwater_playground::actions::{Action, leader_of_traffic};
 use highwater_playground::caption::Kind;
 use highwater_playground::label::short_duration;
 use yew::prelude::*;
 
 use super::Ui;
+use super::terms::with_terms;
 use crate::intent::Intent;
 
 #[component]
 pub(crate) fn Narration(ui: &Ui) -> Html {
     let store = ui.store();
+    if let Some([_, sentence]) = store.sentences() {
+        // The result has its own lines, and each of two runs its own sentence.
+        let hidden = store.result_lines().is_some();
+        return html! {
+            <section class="now" data-testid="now" {hidden} aria-label={Label::Now.text(ui.lang)}>
+                if !hidden { <p class="what">{ with_terms(ui, &sentence) }</p> }
+            </section>
+        };
+    }
     let now = store.now();
     // Traffic soon pushes the lost records out of the picture.
     let is_milestone = store.timeline().is_live() && now.event.is_some();
@@ -32,18 +43,26 @@ pub(crate) fn Narration(ui: &Ui) -> Html {
     } else {
         (now.sentence.what.clone(), now.sentence.why.as_str())
     };
+    let offers_crash = is_welcome && store.challenge.is_none() && !store.options.embed;
+    let leader = offers_crash
+        .then(|| leader_of_traffic(&store.timeline().state_at(store.position())))
+        .flatten();
     html! {
-        <section class={classes!("now", now.is_violation.then_some("alarm"))} data-testid="now" hidden={store.is_held()}
+        <section class={classes!("now", now.is_violation.then_some("alarm"))} data-testid="now"
             aria-label={Label::Now.text(ui.lang)}>
             <div>
                 <p class="what">
                     if is_milestone && now.kind != Kind::Status { <span class="hint">{ short_duration(ui.lang, now.at) }{ " · " }</span> }
-                    { what }
+                    { with_terms(ui, &what) }
                     if let Some(lost) = lost { <span class="loss">{ " " }{ capacity::lost_so_far(ui.lang, lost) }</span> }
                 </p>
                 <p class="why">{ why }</p>
                 if store.options.detailed { <ul class="also">for what in &now.others { <li>{ what }</li> }</ul> }
             </div>
+            if let Some(leader) = leader {
+                <button type="button" class="offer" data-testid="crash-in-write"
+                    onclick={ui.send(Intent::Act(Action::CrashInNextWrite(leader)))}>{ moments::crash_in_write(ui.lang) }</button>
+            }
             <button type="button" data-testid="why" hidden={now.event.is_none()} onclick={ui.send(Intent::AskWhy)}>
                 { Label::AskWhy.text(ui.lang) }
             </button>

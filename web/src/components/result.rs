@@ -1,9 +1,8 @@
 //! The result that takes the place of the caption, and the button that leads to it and on from it.
 
-use highwater_answers::assessment::Assessment;
-use highwater_phrase::{Label, capacity, result as words};
-use highwater_playground::label::Severity;
+use highwater_phrase::{Label, capacity, moments, result as words};
 use highwater_playground::result::CopiesResult;
+use highwater_playground::steps::Step;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::own_cluster::Load;
 use highwater_scenario::settings::Setting;
@@ -11,6 +10,7 @@ use yew::prelude::*;
 
 use super::Ui;
 use super::cell::severity_class;
+use super::terms::with_terms;
 use crate::intent::Intent;
 use crate::store::Offer;
 
@@ -18,17 +18,23 @@ use crate::store::Offer;
 pub(crate) fn ResultLines(ui: &Ui) -> Html {
     let store = ui.store();
     let Some(lines) = store.result_lines() else { return Html::default() };
-    let has_loss = Assessment::at(store.timeline(), store.position()).outcome.lost > 0;
+    let is_advice = store.shown_step() == Some(Step::WhatToSet);
+    let cause = store
+        .sentences()
+        .map(|[_, now]| now)
+        .filter(|_| store.before_run().is_none() && !is_advice);
+    let [first, second] = lines.map(|line| html! { <><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</> });
     html! {
         <div class="result" data-testid="result">
-            for line in lines {
-                <p>
-                    <b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }
-                    if has_loss && line.severity == Severity::Loss {
-                        { " " }{ ui.button("result-why", Label::AskWhy.text(ui.lang), Intent::AskWhyLost) }
-                    }
-                </p>
-            }
+            <p>{ first }</p>
+            <p>{ second }</p>
+            <div class={classes!("reason", cause.is_none().then_some("inline"))}>
+                if let Some(cause) = cause { <span data-testid="sentence">{ with_terms(ui, &cause) }</span> }
+                if !is_advice { { " " }{ ui.button("result-why", Label::AskWhy.text(ui.lang), Intent::ShowCause) } }
+                if let Some(chapter) = store.chapter() {
+                    { " " }<a data-testid="learn" href={format!("learn.html?lang={}#{chapter}", ui.lang.tag())}>{ moments::learn(ui.lang) }</a>
+                }
+            </div>
             if let Some(line) = store.result().filter(|it| it.before().is_none()).and_then(|it| it.now.group_line(ui.lang)) {
                 <div class="copies" data-testid="group-result"><b class={severity_class(line.severity)}>{ line.lead }</b>{ " " }{ line.text }</div>
             }
@@ -69,8 +75,18 @@ pub(crate) fn NextStep(ui: &Ui) -> Html {
         ),
         Some(Offer::BreakIt) => ("break-it", words::break_it(lang), Intent::Failure(HEALTHY)),
     };
+    // Below two stacked pictures, the button shares a row with the result.
+    let is_short = store.stage().is_stacked() && store.shown_step().is_some();
+    let label = match (is_short, store.is_held()) {
+        (false, _) => text.clone(),
+        (true, true) => words::next(lang),
+        (true, false) => moments::title_result(lang),
+    };
     html! {
-        <button type="button" class={classes!("next", store.is_held().then_some("primary"))} data-testid={id}
-            onclick={ui.send(intent)}>{ text }</button>
+        <div class={classes!("onward", is_short.then_some("short"))}>
+            if let Some(step) = store.shown_step() { <small data-testid="step-number">{ moments::step(lang, step.number(), Step::ALL.len()) }</small> }
+            <button type="button" class={classes!("next", store.is_held().then_some("primary"))} data-testid={id}
+                title={is_short.then_some(text)} onclick={ui.send(intent)}>{ label }</button>
+        </div>
     }
 }

@@ -1,4 +1,4 @@
-//! The picture of the run, or those of the runs before and now, each below its heading.
+//! The picture of the run, or those of the runs before and now, each between its heading and its sentence.
 
 use highwater_phrase::result as words;
 use highwater_playground::stage::HEADING;
@@ -6,18 +6,21 @@ use yew::prelude::*;
 
 use super::cell::severity_class;
 use super::diagram::{DiagramStage, test_id};
-use super::{Ui, WithClock};
+use super::terms::with_terms;
+use super::{Narration, Ui, WithClock};
 use crate::intent::Intent;
 use crate::store::Which;
 
 #[component]
 pub(crate) fn Runs(WithClock { ui, micros }: &WithClock) -> Html {
     let stage = ui.store().stage();
+    let scenes = use_memo(ui.revision, |_| ui.store().scenes());
     let run = |which| {
         html! {
             <div>
                 if stage.has_two { <Heading ui={ui.clone()} {which} /> }
-                <DiagramStage ui={ui.clone()} micros={*micros} {which} />
+                <DiagramStage ui={ui.clone()} scenes={scenes.clone()} micros={*micros} {which} />
+                if stage.has_two { <Sentence ui={ui.clone()} {which} /> }
             </div>
         }
     };
@@ -31,13 +34,25 @@ pub(crate) fn Runs(WithClock { ui, micros }: &WithClock) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct HeadingProps {
+struct RunProps {
     ui: Ui,
     which: Which,
 }
 
 #[component]
-fn Heading(HeadingProps { ui, which }: &HeadingProps) -> Html {
+fn Sentence(RunProps { ui, which }: &RunProps) -> Html {
+    html! {
+        <div class="sentence">
+            if let Some(sentences) = ui.store().sentences() {
+                <p data-testid={test_id(*which, "sentence")}>{ with_terms(ui, &sentences[*which as usize]) }</p>
+            }
+            if *which == Which::Now { <Narration ..ui.clone() /> }
+        </div>
+    }
+}
+
+#[component]
+fn Heading(RunProps { ui, which }: &RunProps) -> Html {
     let (store, lang) = (ui.store(), ui.lang);
     let names = use_memo((store.run(), lang), |_| {
         store.change().map(|it| it.settings(lang)).unwrap_or_default()

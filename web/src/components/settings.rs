@@ -4,6 +4,7 @@ use highwater_engine::PartitionId;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, caption, menus};
 use highwater_playground::costs::Costs;
+use highwater_playground::glossary::Term;
 use highwater_playground::pair;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
@@ -12,6 +13,7 @@ use highwater_scenario::sweep::RF_MAX;
 use yew::prelude::*;
 
 use super::controls::Range;
+use super::terms::term;
 use super::{Ui, filtered, kafka};
 use crate::intent::Intent;
 use crate::store::Store;
@@ -93,10 +95,10 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
     html! {
         <section class="dials tile" aria-label={Label::Settings.text(lang)}>
             if store.timeline().pair().is_some() { <b class="dials-cluster">{ highwater_phrase::mirror::title(lang, store.timeline().shown()) }</b> }
-            { count(ui, Setting::ReplicationFactor, rf, (at.rf, most)) }
-            { count(ui, Setting::MinInsyncReplicas, min_isr, (at.min_isr, most)) }
+            { count(ui, Setting::ReplicationFactor, Term::Replica, rf, (at.rf, most)) }
+            { count(ui, Setting::MinInsyncReplicas, Term::Minimum, min_isr, (at.min_isr, most)) }
             <div class="dial">
-                <span id="unclean-name">{ Text::Unclean.text(lang) }{ unclean }</span>
+                <span id="unclean-name">{ term(ui, Text::Unclean.text(lang), Term::UncleanElection) }{ unclean }</span>
                 <span class="segments" role="group" aria-labelledby="unclean-name" title={Setting::UncleanElection.row().name}>
                     for (id, text, is_on) in [("unclean-off", Text::Off, false), ("unclean-on", Text::On, true)] {
                         { ui.toggle(id, text.text(lang), is_on == at.unclean, Intent::Set(Setting::UncleanElection.on(store.timeline().shown()), Some(is_on.into()))) }
@@ -104,7 +106,7 @@ pub(crate) fn Dials(DialsProps { ui, in_force }: &DialsProps) -> Html {
                 </span>
             </div>
             <div class="dial">
-                <span>{ "acks" }</span>
+                <span>{ term(ui, "acks", Term::Acks) }</span>
                 <span class="segments" role="group" aria-label={Label::AcksForAll.text(lang)} data-testid="acks">{ for acks }</span>
             </div>
             <div class="dial">
@@ -126,17 +128,17 @@ fn test_id(setting: Setting) -> &'static str {
 }
 
 /// A slider under Kafka's name, which a badge can follow.
-fn count(ui: &Ui, setting: Setting, badge: Html, (value, most): (u8, u8)) -> Html {
+fn count(ui: &Ui, setting: Setting, meaning: Term, badge: Html, (value, most): (u8, u8)) -> Html {
     let (id, label) = (test_id(setting), setting.row().name);
     let site = ui.store().timeline().shown();
     let setting = setting.on(site);
     html! {
-        <label class="slider" ~style={format!("--filled:{}", super::percent(value - 1, most.max(value) - 1))}>
-            <span>{ label }{ badge }</span><b>{ value }</b>
+        <div class="slider" ~style={format!("--filled:{}", super::percent(value - 1, most.max(value) - 1))}>
+            <span>{ term(ui, label, meaning) }{ badge }</span><b>{ value }</b>
             <Range {id} {label} min={1} max={u64::from(most.max(value))} value={u64::from(value)}
                 oninput={ui.on.reform(move |value| Intent::Set(setting, Some(value as u32)))}
                 onchange={ui.on.reform(|_| Intent::SliderReleased)} />
-        </label>
+        </div>
     }
 }
 

@@ -47,7 +47,7 @@ pub(super) fn Scrubber(ui: &Ui) -> Html {
     } else {
         (position as u64, run.len() as u64, ui.on.reform(|to| Intent::Seek(to as usize)))
     };
-    let wait = store.countdown().filter(|_| !store.is_held());
+    let wait = store.countdown().filter(|_| store.moment().is_none());
     html! {
         <div class="scrub" ~style={format!("--now:{}", percent(value, max.max(1)))}>
             if !store.options.embed && !store.is_calm() && !store.is_finding() { <Charts ..ui.clone() /> }

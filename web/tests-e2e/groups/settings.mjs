@@ -3,6 +3,7 @@
 import "../difference.test.mjs";
 import "../load.test.mjs";
 import "../machines.test.mjs";
+import "../moments.test.mjs";
 import "../own-cluster.test.mjs";
 import "../releases.test.mjs";
 import "../sliders.test.mjs";

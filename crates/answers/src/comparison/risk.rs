@@ -81,17 +81,15 @@ impl Risk {
         let replicas = |count| usual.with_replication_factor(Some(count));
         let minimum = |count| usual.with_min_insync_replicas(Some(count));
         let (failure, weaker, stronger) = match self {
-            Risk::WeakerAcks(acks) => ("crash-mid-write", usual.with_acks(Some(acks)), usual),
+            Risk::WeakerAcks(acks) => ("crash-before-copy", usual.with_acks(Some(acks)), usual),
             Risk::FewerReplicas(1) => ("disk-dies", replicas(1), usual),
             Risk::FewerReplicas(2) => ("first-two-disks-die", replicas(2), usual),
             Risk::FewerReplicas(3) => ("one-down-two-disks-die", usual, replicas(4)),
-            Risk::LowerMinimum(1) => ("two-down-disk-dies", minimum(1), usual),
-            Risk::LowerMinimum(2) => ("one-down-two-disks-die", usual, minimum(3)),
-            Risk::UncleanElection => (
-                "stale-and-empty-return",
-                usual.with_unclean(Some(UncleanElection::Enabled)),
-                usual,
-            ),
+            Risk::LowerMinimum(1) => ("one-copy-loses-power", minimum(1), usual),
+            Risk::LowerMinimum(2) => ("two-copies-lose-power", usual, minimum(3)),
+            Risk::UncleanElection => {
+                ("stale-broker-returns", usual.with_unclean(Some(UncleanElection::Enabled)), usual)
+            }
             Risk::FewerReplicas(_)
             | Risk::LowerMinimum(_)
             | Risk::RemoteStorage

@@ -39,27 +39,33 @@ struct Pane<'a> {
 }
 
 impl Pane<'_> {
-    fn diagram(&self, lang: Lang) -> Diagram<'_> {
+    /// The diagram, with the same columns as that of the other run.
+    fn diagram<'a>(&'a self, other: &'a Pane<'_>, lang: Lang) -> Diagram<'a> {
         let mut subject = self.take.subject.clone();
         // The settings act through these, even where the author has not introduced them.
         (subject.omitted.leader, subject.omitted.isr, subject.omitted.min_isr) =
             (false, false, false);
-        (subject.controller, subject.elr) = (false, false);
-        subject.producer &= !self.is_stacked;
+        subject.controller = false;
         subject.consumer &= !self.is_stacked;
-        let record = self.side.and_then(|it| it.record.as_ref());
+        let record = [self, other].into_iter().find_map(|pane| pane.side?.record.as_ref());
         let diagram = Diagram::of(&self.snapshot, &subject, self.size, lang)
             .offsets(self.take.course)
+            .with_replica_details(self.take.has_replica_details)
+            .aligned_with(Some(&other.snapshot))
             .marking(record.map(|it| &*it.name));
         if self.is_stacked { diagram.compact() } else { diagram }
     }
+}
+
+fn each_with_other<T>([before, now]: &[T; 2]) -> impl Iterator<Item = (&T, &T)> {
+    [(before, now), (now, before)].into_iter()
 }
 
 /// The height that a stacked picture needs at the end of a scene. Two can exceed their room, which then scrolls.
 fn least_height(take: &Take, scene: usize, size: PictureSize) -> i32 {
     let snapshot = take.snapshot(scene, usize::MAX);
     let pane = Pane { take, side: None, snapshot, at: (0, 0), size, is_stacked: true };
-    pane.diagram(Lang::En).least_height()
+    pane.diagram(&pane, Lang::En).least_height()
 }
 
 impl ComparedTakes {
@@ -119,7 +125,9 @@ impl ComparedTakes {
         out.push_str("</title>");
         let names = [("before", words::before(lang)), ("now", words::now(lang))];
         let headings = settings.iter().zip(self.verdicts(&panes, moment, lang));
-        for ((pane, (run, name)), (settings, verdict)) in panes.iter().zip(names).zip(headings) {
+        for (((pane, other), (run, name)), (settings, verdict)) in
+            each_with_other(&panes).zip(names).zip(headings)
+        {
             let _ = write!(
                 out,
                 r#"<g data-run="{run}" transform="translate({} {})">"#,
@@ -139,7 +147,7 @@ impl ComparedTakes {
             let _ = write!(
                 out,
                 r#"<g transform="translate(0 {HEADING})">{}</g></g>"#,
-                to_svg(&pane.diagram(lang))
+                to_svg(&pane.diagram(other, lang))
             );
         }
         out + "</svg>"
@@ -168,11 +176,12 @@ impl ComparedTakes {
         lang: Lang,
     ) -> Vec<Flight> {
         let mut flights = Vec::new();
-        for pane in self.panes((scene, beat), room) {
+        let panes = self.panes((scene, beat), room);
+        for (pane, other) in each_with_other(&panes) {
             let Some(step) = pane.take.scenes().get(scene).and_then(|it| it.beats.get(beat)) else {
                 continue;
             };
-            for mut flight in pane.diagram(lang).flights(&step.travels) {
+            for mut flight in pane.diagram(other, lang).flights(&step.travels) {
                 if let Shape::Group(group) = &mut flight.shape {
                     group.at = (group.at.0 + pane.at.0, group.at.1 + pane.at.1 + HEADING);
                     flights.push(flight);

@@ -183,6 +183,7 @@ macro_rules! playground_labels {
     PressStep;
 
     /// Transport: to the start.
+    #[deprecated(note = "the page no longer shows it")]
     ToStart;
     /// Transport: step back.
     StepBack;
@@ -193,6 +194,7 @@ macro_rules! playground_labels {
     /// Transport: step.
     Step;
     /// Transport: to the end.
+    #[deprecated(note = "the page no longer shows it")]
     ToEnd;
     /// Transport: which steps.
     StepBy;

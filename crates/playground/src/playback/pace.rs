@@ -2,15 +2,16 @@
 
 use highwater_engine::{Category, Weight};
 use highwater_phrase::capacity::LONG_MS;
+use highwater_protocol::lag::Millis;
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Direction, Timeline};
 
-use super::Playback;
 use super::packets::{arrivals, hop};
+use super::{Playback, Stop};
 use crate::milestones::Milestone;
 
 /// Page time for one network hop of a live run, in ms.
-const HOP_MS: u64 = 400;
+pub(super) const HOP_MS: u64 = 400;
 /// Page time for reading about a milestone.
 const MILESTONE_MS: u64 = 1_500;
 /// Page time for the longest wait between milestones.
@@ -28,6 +29,8 @@ const GENERATED_LENGTH: usize = 70;
 pub enum Pace<'a> {
     /// For a live run: slow motion while a record is in transit, and fast-forward between milestones.
     Milestones(&'a [Milestone]),
+    /// For a failure up to its result: at each moment, for as long as reading takes.
+    Moments(&'a [Stop]),
     /// At every change of the picture.
     Changes,
     /// At the script's captions.
@@ -38,6 +41,8 @@ pub enum Pace<'a> {
 pub(super) struct Segment {
     /// Its last position.
     pub(super) end: usize,
+    /// The simulated time at its end.
+    pub(super) until: Millis,
     /// Simulated µs per ms of page time.
     pub(super) rate: u64,
     /// The pause at its end, in ms of page time.
@@ -49,16 +54,29 @@ impl Pace<'_> {
     pub(super) fn segment(self, run: &Timeline, position: usize, clock: Playback) -> Segment {
         let scripted = |start, end, page_ms: fn(u64) -> u64| {
             let micros = (run.time_at(end) - run.time_at(start)) * 1_000;
-            Segment { end, rate: (micros / page_ms(micros)).max(1), pause: reading_time(run, end) }
+            Segment {
+                end,
+                until: run.time_at(end),
+                rate: (micros / page_ms(micros)).max(1),
+                pause: reading_time(run, end),
+            }
         };
         match self {
             Pace::Milestones(milestones) => {
                 let end = run.position_at(run.time_at(position + 1));
                 let is_reached = milestones.iter().any(|it| position < it.to && it.to <= end);
                 let rate = live_rate(run, milestones, position, clock);
-                Segment { end, rate, pause: if is_reached { MILESTONE_MS } else { 0 } }
+                Segment {
+                    end,
+                    until: run.time_at(end),
+                    rate,
+                    pause: if is_reached { MILESTONE_MS } else { 0 },
+                }
             }
-            Pace::Changes => scripted(
+            Pace::Moments(stops) if let Some(stop) = Stop::after(stops, position) => {
+                stop.segment(run, position, clock)
+            }
+            Pace::Moments(_) | Pace::Changes => scripted(
                 run.step_meaningful(position + 1, Direction::Backward),
                 run.step_meaningful(position, Direction::Forward),
                 compressed,

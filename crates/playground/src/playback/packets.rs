@@ -1,13 +1,18 @@
-//! The records and acknowledgements that are in transit.
+//! The records and responses that are in transit.
 
+use highwater_engine::network::{InFlight, Message};
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
+use highwater_phrase::picture::{self, Term};
+use highwater_phrase::{Lang, record_label};
+use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
-use highwater_scene::diagram::Drawing;
+use highwater_scene::diagram::{Drawing, PacketLook};
 use highwater_scene::draw::Shape;
+use highwater_scene::sketch::travel::News;
 
 /// The time of one network hop.
-pub(super) fn hop(run: &Timeline) -> Millis {
+pub(crate) fn hop(run: &Timeline) -> Millis {
     run.last().config().timings.network_delay.max(1)
 }
 
@@ -20,7 +25,7 @@ pub(super) fn arrivals(
     (position + 1..=run.position_at(now + hop(run))).flat_map(|at| run.events_at(at))
 }
 
-/// Records or an acknowledgement in transit.
+/// Records or a response in transit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 #[expect(missing_docs, reason = "the fields are named for what they are")]
@@ -30,24 +35,41 @@ pub struct Packet {
     pub to: Node,
     pub partition: PartitionId,
     pub offset: Option<u32>,
-    /// `None` for an acknowledgement.
+    /// `None` for a response.
     pub epoch: Option<u32>,
     /// How far it has come, in thousandths.
     pub progress: i32,
+    /// The first of the records that it carries or answers, and their number.
+    records: (RecordId, u32),
+    kind: PacketKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum PacketKind {
+    Records,
+    Retry,
+    Ack,
+    Rejection,
 }
 
 /// What is in transit at a simulated time in µs, and will arrive.
 #[must_use]
 pub fn packets(run: &Timeline, position: usize, micros: u64) -> Vec<Packet> {
     let state = run.state_at(position);
-    let progress =
-        |event: &Event| 1_000 - ((event.at * 1_000).saturating_sub(micros) / hop(run)) as i32;
-    arrivals(run, position, micros / 1_000)
-        .filter_map(|event| packet(run, &state, event, progress(event)))
-        .collect()
+    let progress = |due: Millis| 1_000 - ((due * 1_000).saturating_sub(micros) / hop(run)) as i32;
+    let now = micros / 1_000;
+    let fetched =
+        arrivals(run, position, now).filter_map(|event| fetched(&state, event, progress(event.at)));
+    let skipped = state.now() - state.node_time();
+    let produced = state.in_flight().filter_map(|(id, sent)| {
+        let due = Some(sent.due + skipped).filter(|due| *due <= now + hop(run))?;
+        // The ids of events count from 0.
+        produced(&state, sent, u32::MAX - id.0, progress(due))
+    });
+    fetched.chain(produced).filter(|packet| packet.from != packet.to).collect()
 }
 
-/// The same as dots in a drawing.
+/// The same as shapes in a drawing, each with the name of its record.
 #[doc(hidden)]
 #[must_use]
 pub fn packet_shapes(
@@ -56,41 +78,97 @@ pub fn packet_shapes(
     micros: u64,
     drawing: &Drawing,
 ) -> Vec<Shape> {
-    let dot = |it: &Packet| {
-        let route = drawing.route(it.from, it.to, it.partition.0, it.offset)?;
-        Some(drawing.packet(it.id, route.at(it.progress), it.epoch))
+    let shape = |packet: &Packet| {
+        let (RecordId(record), _) = packet.records;
+        let route = drawing.route_of(
+            Some(record),
+            (packet.from, packet.to),
+            packet.partition.0,
+            packet.offset,
+        )?;
+        let news = if packet.kind == PacketKind::Ack { News::Good } else { News::Bad };
+        let look = packet.epoch.map_or(PacketLook::Response(news), PacketLook::Records);
+        drawing.message(
+            packet.id,
+            &packet.text(run.last(), drawing.lang()),
+            look,
+            route,
+            packet.progress,
+        )
     };
-    packets(run, position, micros).iter().filter_map(dot).collect()
+    packets(run, position, micros).iter().filter_map(shape).collect()
 }
 
-fn packet(run: &Timeline, state: &Cluster, event: &Event, progress: i32) -> Option<Packet> {
-    let coordinator = event
-        .fact
-        .batch()
-        .and_then(|batch| run.last().ledger().transactions().marker_sender(batch));
-    let writer = coordinator.map_or(Node::Producer, Node::Broker);
-    let (from, to, partition, offset) = match event.fact {
-        Fact::Appended { partition, broker, first, .. } => {
-            (writer, Node::Broker(broker), partition, Some(first.0))
+impl Packet {
+    fn text(&self, cluster: &Cluster, lang: Lang) -> String {
+        let (first, count) = self.records;
+        let name = record_label(&cluster.ledger().record_name(first));
+        let names = if count > 1 { format!("{name} +{}", count - 1) } else { name };
+        match self.kind {
+            PacketKind::Records => names,
+            PacketKind::Retry => format!("{names} {}", picture::resent(lang)),
+            PacketKind::Ack => format!("{names} ack ✓"),
+            PacketKind::Rejection => format!("{names} {}", Term::Rejected.text(lang)),
         }
-        Fact::Replicated { partition, broker, from, .. } => (
-            Node::Broker(state.acting_leader(partition)?.broker),
-            Node::Broker(broker),
-            partition,
-            Some(from.0),
-        ),
-        Fact::Consumed { partition, broker, from, .. } => {
-            (Node::Broker(broker), Node::Consumer, partition, Some(from.0))
+    }
+}
+
+/// The records that a follower or the consumer gets in an event.
+fn fetched(state: &Cluster, event: &Event, progress: i32) -> Option<Packet> {
+    let (source, to, partition, offsets) = match event.fact {
+        Fact::Replicated { partition, broker, from, to } => {
+            (state.acting_leader(partition)?, Node::Broker(broker), partition, from..to)
         }
-        Fact::Acked { batch } => {
-            let batch = run.last().ledger().batch(batch);
-            let append = batch
-                .acked_append
-                .filter(|append| run.last().ledger().run_time(append.at) < event.at)?;
-            (Node::Broker(append.broker), writer, batch.partition, None)
+        Fact::Consumed { partition, broker, from, to, .. } => {
+            (state.replica(broker, partition)?, Node::Consumer, partition, from..to)
         }
         _ => return None,
     };
-    let epoch = offset.and(state.registration(partition)).map(|it| it.leader_epoch.0);
-    (from != to).then_some(Packet { id: event.id.0, from, to, partition, offset, epoch, progress })
+    let first = source.log.entry(offsets.start).filter(|entry| entry.record != RecordId::GAP)?;
+    Some(Packet {
+        id: event.id.0,
+        from: Node::Broker(source.broker),
+        to,
+        partition,
+        offset: Some(offsets.start.0),
+        epoch: Some(first.epoch.0),
+        progress,
+        records: (first.record, offsets.end.0.saturating_sub(offsets.start.0)),
+        kind: PacketKind::Records,
+    })
+}
+
+/// A produce request to a running broker, or its response.
+fn produced(state: &Cluster, sent: &InFlight, id: u32, progress: i32) -> Option<Packet> {
+    let (batch, kind) = match sent.message {
+        Message::Produce { batch, attempt: ..=1 } => (batch, PacketKind::Records),
+        Message::Produce { batch, .. } => (batch, PacketKind::Retry),
+        Message::ProduceAnswer { batch, result: Ok(_), .. } => (batch, PacketKind::Ack),
+        Message::ProduceAnswer { batch, .. } => (batch, PacketKind::Rejection),
+        _ => return None,
+    };
+    if state.is_cut(sent.from, sent.to) || state.ledger().is_external(batch) {
+        return None;
+    }
+    let batch = state.ledger().batch(batch);
+    let (partition, records) = (batch.partition, (batch.first, batch.count));
+    let (offset, epoch) = match (kind, sent.to) {
+        (PacketKind::Records | PacketKind::Retry, Node::Broker(broker)) => {
+            let replica =
+                state.broker(broker).filter(|broker| broker.is_up())?.replica(partition)?;
+            (Some(replica.log.end().0), Some(state.registration(partition)?.leader_epoch.0))
+        }
+        _ => (None, None),
+    };
+    Some(Packet {
+        id,
+        from: sent.from,
+        to: sent.to,
+        partition,
+        offset,
+        epoch,
+        progress,
+        records,
+        kind,
+    })
 }

@@ -142,6 +142,7 @@ pub fn availability(run: &Timeline, position: usize, lang: Lang) -> ResultLine {
     };
     let text = match noticeable(|service| service.write_outage) {
         Some(_) if stopped < total => words::some_stopped(lang, stopped, total),
+        Some(OutageCause::NoLeader) if lists_all_leaders(state) => words::leader_down(lang),
         Some(OutageCause::NoLeader) => Text::NoLeader.text(lang).to_owned(),
         Some(_) => words::blocked(lang),
         None if writes_to_former_leader(state) => words::at_former_leader(lang),
@@ -157,6 +158,13 @@ fn lasts(run: &Timeline, state: &Cluster, outage: fn(&Service) -> Option<OutageC
     outage_periods(&periods, outage)
         .iter()
         .any(|period| period.contains(&state.now()) && period.end - period.start >= OUTAGE_MS)
+}
+
+/// Whether every partition still has a leader in the controller's metadata.
+fn lists_all_leaders(state: &Cluster) -> bool {
+    user_partitions(state)
+        .filter_map(|id| state.registration(id))
+        .all(|partition| partition.leader.is_some())
 }
 
 /// Such writes can be acknowledged, and the new leader never gets them.

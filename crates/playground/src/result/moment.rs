@@ -85,7 +85,7 @@ fn of_loss(runs: &[&Timeline], run: &Timeline, lost: u32, name: Option<&str>) ->
     let complete = run.time_at(positions.partition_point(is_earlier));
     let ends = runs.iter().flat_map(|run| outages(run)).map(|outage| outage.end);
     let resumed: BTreeSet<Millis> =
-        ends.filter(|end| (complete..complete + FAILOVER_MS).contains(end)).collect();
+        ends.filter(|end| (complete..complete + LONG_OUTAGE_MS).contains(end)).collect();
     let times = resumed.into_iter().rev().chain([complete]).map(|time| time + SETTLE_MS);
     let is_shown = |time: &Millis| {
         name.is_none_or(|name| MarkedRecord::shown(run, run.position_at(*time), name).is_some())

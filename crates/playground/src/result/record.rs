@@ -6,12 +6,11 @@ use std::rc::Rc;
 use highwater_engine::fact::ElectedFrom;
 use highwater_engine::ledger::BatchId;
 use highwater_engine::{Cluster, Fact, PartitionId};
-use highwater_phrase::record_label;
-use highwater_protocol::RecordId;
 use highwater_scenario::Timeline;
-use highwater_scenario::outcome::is_data;
 use highwater_scene::SceneSnapshot;
 use highwater_scene::model::Fate;
+
+use crate::write::{label, records};
 
 /// A record in the picture of one run.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -36,9 +35,16 @@ impl MarkedRecord {
         let scene = SceneSnapshot::around(&run.state_at(position), &[], Some(offset));
         let mut cells = scene.brokers.iter().flat_map(|it| &it.lanes).flat_map(|it| &it.cells);
         let fate = if is_lost { Fate::Lost } else { Fate::Here };
-        let cell = cells.find(|cell| *cell.name == *name && cell.fate == fate)?;
+        let in_log =
+            cells.find(|cell| *cell.name == *name && cell.fate == fate).map(|cell| &cell.name);
+        // Once another record has its offset, a lost record is still in the producer's lane.
+        let in_lane = scene
+            .writes
+            .records
+            .iter()
+            .find(|write| *write.name == *name && write.is_lost && is_lost && run.is_live());
         Some(MarkedRecord {
-            name: Rc::clone(&cell.name),
+            name: Rc::clone(in_log.or(in_lane.map(|write| &write.name))?),
             partition: end.ledger().batch(id).partition,
             offset,
             is_lost,
@@ -58,14 +64,7 @@ fn lost(state: &Cluster) -> impl Iterator<Item = String> {
 
 /// The records that were appended and acknowledged, each as its batch and its index in that.
 fn acknowledged(state: &Cluster) -> impl Iterator<Item = (BatchId, u32)> {
-    let batches =
-        state.ledger().batches().filter(|(_, it)| it.acked_append.is_some() && is_data(state, it));
-    batches.flat_map(|(id, batch)| (0..batch.count).map(move |index| (id, index)))
-}
-
-fn label(state: &Cluster, (id, index): (BatchId, u32)) -> String {
-    let ledger = state.ledger();
-    record_label(&ledger.record_name(RecordId(ledger.batch(id).first.0 + index)))
+    records(state).filter(|(id, _)| state.ledger().batch(*id).acked_append.is_some())
 }
 
 /// Whether the last known leader is elected with an empty log, although unclean election is off and another replica has records.

@@ -7,7 +7,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::recording::{Frame, FrameCause};
 
 use super::{Notice, Store};
-use crate::actions::Action;
+use crate::actions::{Action, crash_in_next_write};
 
 impl Store {
     pub(super) fn act(&mut self, action: Action) {
@@ -21,13 +21,16 @@ impl Store {
         } else {
             self.runs.now.frames().skip(position).any(is_command).then_some(Notice::ActionsDropped)
         };
-        let with = |statement| {
-            history::with_action(&self.choices.text, &self.runs.now, position, statement)
+        let with = |statements| {
+            history::with_actions(&self.choices.text, &self.runs.now, position, statements)
         };
         let is_done = match action {
-            Action::Statement(statement) => self.replay_history(with(statement)),
+            Action::Statement(statement) => self.replay_history(with(vec![statement])),
+            Action::CrashInNextWrite(leader) => {
+                self.replay_history(with(crash_in_next_write(&self.runs.now, position, leader)))
+            }
             Action::Extend(command) => {
-                let history = with(highwater_scenario::Action::Command(command));
+                let history = with(vec![highwater_scenario::Action::Command(command)]);
                 self.replay_changed(
                     history.and_then(|it| it.on_changed_cluster(None, &self.choices.settings)),
                 )

@@ -13,7 +13,7 @@ use highwater_scene::diagram::Subject;
 use super::grid::EXAMPLE;
 use super::{Choices, Grid, Source, Store};
 use crate::comparison::FailureScenario;
-use crate::playback::Playback;
+use crate::playback::{Playback, Stop};
 use crate::runs::Runs;
 use crate::strip::{self, Tick};
 
@@ -39,8 +39,8 @@ pub struct Derived {
     pub subject: Subject,
     /// The offsets that a script without traffic reaches.
     pub(super) course: Vec<u32>,
-    /// The speed of playback up to the result, in percent.
-    pub(super) result_speed: OnceCell<u32>,
+    /// The pace of the moments, in Korean and in English.
+    pub(super) stops: [OnceCell<Vec<Stop>>; 2],
 }
 
 impl Derived {
@@ -87,7 +87,7 @@ impl Derived {
             } else {
                 highwater_scene::course(run.last().config(), run.events())
             },
-            result_speed: OnceCell::new(),
+            stops: Default::default(),
         }
     }
 }

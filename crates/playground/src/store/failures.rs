@@ -9,6 +9,7 @@ use highwater_scenario::link::{Link, OWN_TEXT};
 
 use super::Store;
 use crate::comparison::{FailureResults, FailureScenario, baseline};
+use crate::steps::Step;
 
 impl Store {
     /// The healthy run, then the failures of the table.
@@ -55,7 +56,19 @@ impl Store {
     /// A failure in which the last change of a setting makes more of a difference than in this run.
     #[must_use]
     pub fn clearer_failure(&self) -> Option<&FailureScenario> {
-        self.comparison(self.dial_settings_before()?)?.clearer_failure(&self.change()?.comparison)
+        let (before, now) = (self.dial_settings_before()?, self.dial_settings());
+        let clearer = self.comparison(before)?.clearer_failure(&self.change()?.comparison)?;
+        // If the change is that of a step, the step's failure shows it with a single cause.
+        let is_step = |failure: &&FailureScenario| {
+            self.choices.cluster.is_none()
+                && Step::showing(failure, &now).is_some()
+                && failure.plays_alike(&before, &baseline(&now))
+        };
+        Failure::OF_STEPS
+            .iter()
+            .filter_map(|failure| self.failure_named(failure.name))
+            .find(is_step)
+            .or(Some(clearer))
     }
 
     /// Opens a failure shortly before its first fault.

@@ -2,18 +2,34 @@
 
 use highwater_engine::Node;
 use highwater_scenario::PredictedValue;
-use highwater_wire::answers::why_event;
 
 use super::{Notice, Store};
 use crate::intent::{Intent, Menu, Panel};
 use crate::playback::Motion;
 
 impl Store {
+    /// Whether Escape has an effect.
+    #[must_use]
+    pub fn has_something_to_close(&self) -> bool {
+        self.menu.is_some()
+            || self.term.is_some()
+            || self.inquiry.question.is_some()
+            || self.shows_cause
+    }
+
     /// Carries out a wish.
     pub fn apply(&mut self, intent: Intent) {
         let run = self.run;
         let is_tick = matches!(intent, Intent::Tick(_));
+        let had_term = self
+            .term
+            .take_if(|_| !is_tick && !matches!(intent, Intent::Resize(..) | Intent::Visible(_)))
+            .is_some();
         match intent {
+            Intent::CloseMenu if had_term => {}
+            Intent::CloseMenu if self.menu.is_none() && self.inquiry.question.is_none() => {
+                self.shows_cause = false
+            }
             // Fetching is not the store's work: what is asked for here comes back as `Brought`.
             Intent::OpenLibrary(_) | Intent::Address(_) | Intent::VisitLibrary => {}
             Intent::NotFetched => self.notice = Some(Notice::NotFetched),
@@ -54,11 +70,7 @@ impl Store {
             Intent::Undo => self.undo(),
             Intent::Redo => self.redo(),
             Intent::Ask(question) => self.ask(question.into()),
-            Intent::AskWhy => {
-                if let Some(event) = self.now().event {
-                    self.ask(why_event(event.0).into());
-                }
-            }
+            Intent::AskWhy => self.ask_why(),
             Intent::AskNoMore => self.ask_no_more(),
             Intent::Show(panel) => self.show_panel(panel),
             Intent::Guess(outcome) => self.guess(outcome),
@@ -92,14 +104,13 @@ impl Store {
             Intent::Stress(change) => self.stress.change(change),
             Intent::Incident(number, at) => self.open_incident(number, at),
             Intent::Watch(settings) => self.watch(settings),
-            Intent::ToggleDetailed => {
-                self.options.detailed = !self.options.detailed;
+            Intent::SetDetail(detail) => {
+                self.options.set_detail(detail);
                 self.update_least_height();
             }
-            Intent::ToggleDetails => {
-                self.options.details = !self.options.details;
-                self.update_least_height();
-            }
+            Intent::ShowCause => self.show_cause(),
+            Intent::AskForChain => self.ask_for_chain(),
+            Intent::Define(term) => self.term = term,
             Intent::CloseDrawer => {
                 self.ask_no_more();
                 (self.panel, self.is_table_open) = (None, false);

@@ -138,6 +138,7 @@ impl Store {
         self.take(opened);
         self.look_over(link);
         self.start_at(at);
+        self.resume_step(link);
     }
 
     /// Shows a scenario that somebody wrote, or that was found.

@@ -4,8 +4,10 @@ use highwater_answers::assessment::ResultLine;
 use highwater_phrase::result as words;
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
+use highwater_scenario::link::Link;
 
 use super::Store;
+use crate::cause::{DecisionKind, Topic};
 use crate::comparison::{FailureScenario, baseline};
 use crate::intent::Partitions;
 use crate::label::Severity;
@@ -41,10 +43,13 @@ impl Store {
         !self.is_playing && self.result().is_some_and(|it| it.now.position == self.position)
     }
 
-    /// The lines that take the place of the caption while playback holds.
+    /// The lines of the result, while playback holds there. The gain and the cost of two runs are shown throughout.
     #[must_use]
     pub fn result_lines(&self) -> Option<[ResultLine; 2]> {
-        let (result, lang) = (self.result().filter(|_| self.is_held())?, self.lang);
+        let (result, lang) = (
+            self.result().filter(|result| self.is_held() || result.before().is_some())?,
+            self.lang,
+        );
         if !self.wants_advice {
             return Some(result.lines(lang));
         }
@@ -70,10 +75,11 @@ impl Store {
     #[must_use]
     pub fn copies_result(&self) -> Option<CopiesResult> {
         let result = self.result().filter(|_| !self.wants_advice)?;
-        result.now.copies.or(result
-            .before()
-            .and_then(|it| it.copies)
-            .filter(|it| *it == CopiesResult::CopiedAtOnce))
+        // The size of the log changes a gain or a cost only if writes wait for a copy.
+        let waits_for_copy = result.now.assessment.writes.below_minimum > 0;
+        result.now.copies.filter(|copies| {
+            *copies != CopiesResult::CopiedAtOnce || result.before().is_none() || waits_for_copy
+        })
     }
 
     pub(super) fn gain_and_cost(&self) -> Option<[ResultLine; 2]> {
@@ -101,9 +107,8 @@ impl Store {
             Offer::Failure(clearer)
         } else {
             // A link can have the settings of a step without its second run.
-            let seen: Vec<Step> =
-                self.seen_steps.iter().copied().chain(self.step_of_settings()).collect();
-            Offer::Step(Step::next(&seen, self.derived.failure, self.last_set))
+            let next = self.step_of_settings().map(Step::next);
+            Offer::Step(next.unwrap_or_else(|| Step::first(self.derived.failure, self.last_set)))
         }
     }
 
@@ -115,8 +120,14 @@ impl Store {
             && !self.choices.scenario.plays_alike(&others(&before), &others(&self.choices.settings))
     }
 
-    fn shown_step(&self) -> Option<Step> {
-        self.before_run().and(self.step_of_settings())
+    /// The step that the runs show, however the user got there.
+    #[must_use]
+    pub fn shown_step(&self) -> Option<Step> {
+        if self.wants_advice {
+            Some(Step::WhatToSet)
+        } else {
+            self.before_run().and(self.step_of_settings())
+        }
     }
 
     fn step_of_settings(&self) -> Option<Step> {
@@ -125,13 +136,42 @@ impl Store {
 
     pub(super) fn take_step(&mut self, step: Step) {
         let present = self.chosen_settings();
-        self.seen_steps.extend(self.shown_step().into_iter().chain([step]));
         self.open_failure_beside(step.failure(), step.settings(&present), Some(baseline(&present)));
         if step == Step::WhatToSet {
-            self.seen_steps.clear();
             self.wants_advice = true;
             self.go_to_result();
         }
+    }
+
+    /// Restores the last step, which has the runs of the first screen. Any other step follows from its runs.
+    pub(super) fn resume_step(&mut self, link: &Link) {
+        self.wants_advice = link.step == Some(Step::WhatToSet.number())
+            && self.before_run().is_none()
+            && self.derived.failure == Some(Step::WhatToSet.failure());
+    }
+
+    /// The chapter of Learn on the result's cause.
+    #[must_use]
+    pub fn chapter(&self) -> Option<&'static str> {
+        let result = self.result()?;
+        let kinds = || result.cause.decisions().map(|decision| decision.kind);
+        let is_unclean = kinds().any(|kind| {
+            matches!(
+                kind,
+                DecisionKind::ElectedStale(_)
+                    | DecisionKind::ElectedWithout(_)
+                    | DecisionKind::NoUncleanElection
+            )
+        });
+        Some(match kinds().next().map(DecisionKind::topic).filter(|_| !self.wants_advice) {
+            _ if result.now.assessment.outcome.has_failed_over() => "site",
+            None => "what-to-set",
+            Some(Topic::Ack) => "acknowledgements",
+            Some(Topic::Minimum) => "minimum",
+            Some(Topic::Election) if is_unclean => "unclean",
+            Some(Topic::Election) => "replicas",
+            Some(Topic::Copies) => "disk",
+        })
     }
 
     pub(super) fn go_to_result(&mut self) {
@@ -145,30 +185,23 @@ impl Store {
         if self.plays_finding {
             return self.search_again();
         }
-        self.seen_steps.extend(self.shown_step());
         // The record that the result names has to be in the picture.
         if self.result().is_some() && self.opened.take_if(|it| *it != Partitions::All).is_some() {
             self.update_least_height();
         }
-        match self.result().map(|it| it.start) {
-            None => return,
-            Some(_) if self.motion == Motion::Reduced => return self.go_to_result(),
-            Some(Some(time)) => self.go_to_time(time),
-            Some(None) => self.go_to(0),
+        if self.motion == Motion::Reduced {
+            self.go_to_result();
+        } else if self.result().is_some() {
+            self.go_to_first_fault();
+            self.play();
         }
-        self.play();
     }
 
-    /// The position of the result and the speed on the way there, unless playback is past it.
-    pub(super) fn way_to_result(&self) -> Option<(usize, u32)> {
-        let result = self.result().filter(|it| self.position < it.now.position)?;
-        let speed = match self.motion {
-            Motion::Full => *self
-                .derived
-                .result_speed
-                .get_or_init(|| result.speed(&self.runs.now, self.runs.milestones())),
-            Motion::Reduced => 100,
-        };
-        Some((result.now.position, speed))
+    /// Goes to where a replay begins.
+    pub(super) fn go_to_first_fault(&mut self) {
+        match self.result().and_then(|result| result.start) {
+            Some(time) => self.go_to_time(time),
+            None => self.go_to(0),
+        }
     }
 }

@@ -10,8 +10,9 @@ use highwater_scene::{SceneSnapshot, View};
 use super::{Store, Which};
 use crate::caption::{has_controller_acted, recent_events};
 use crate::intent::Partitions;
-use crate::result::{RunResult, Side, write_state};
-use crate::stage::Stage;
+use crate::moments::MomentKind;
+use crate::result::{RunResult, write_state};
+use crate::stage::{OFFSET_SLIDER, Stage};
 
 /// A narrower picture is assumed to be on a phone.
 const TOUCH_WIDTH: i32 = 520;
@@ -20,6 +21,12 @@ const DETAILED_HEIGHT_MAX: i32 = 460;
 
 /// With more partitions side by side, a log would show only a record or two.
 const PARTITIONS_TOGETHER: usize = 3;
+
+/// The scenes of the runs that are drawn. Each picture needs both, to show the same offsets.
+pub struct Scenes {
+    pub before: Option<SceneSnapshot>,
+    pub now: SceneSnapshot,
+}
 
 impl Store {
     /// The room for the pictures.
@@ -121,6 +128,33 @@ impl Store {
         self.runs.shown(which, self.position, self.clock.now())
     }
 
+    #[must_use]
+    pub fn scenes(&self) -> Scenes {
+        Scenes {
+            before: self.before_run().map(|_| self.scene(Which::Before)),
+            now: self.scene(Which::Now),
+        }
+    }
+
+    /// The diagram of a run at a height, which marks what the moment's sentence names.
+    #[must_use]
+    pub fn run_diagram<'a>(&'a self, scenes: &'a Scenes, which: Which, height: i32) -> Diagram<'a> {
+        let (own, other) = match (which, &scenes.before) {
+            (Which::Before, Some(before)) => (before, Some(&scenes.now)),
+            (_, before) => (&scenes.now, before.as_ref()),
+        };
+        let diagram = self.diagram(own, height).aligned_with(other);
+        let Some(moment) = self.moment().and_then(|moment| moment.of(which)) else {
+            return diagram;
+        };
+        let marks = moment.marks();
+        diagram
+            .marking(moment.record.as_deref())
+            .marking_brokers(marks.brokers)
+            .marking_isr(marks.isr)
+            .marking_high_watermark(marks.high_watermark)
+    }
+
     /// What the picture of a run shows.
     #[must_use]
     pub fn scene(&self, which: Which) -> SceneSnapshot {
@@ -134,7 +168,9 @@ impl Store {
             return SceneSnapshot::detailed(&run.state_at(position), view)
                 .in_pair(&run.clusters_at(position), run.shown());
         }
-        let held = self.is_held().then(|| self.runs.result_scene(which)).flatten();
+        let held = self.moment().and_then(|moment| {
+            self.runs.moment_scene(moment, which, self.position, self.clock.now())
+        });
         self.drawn_part(
             held.unwrap_or_else(|| self.runs.scene(which, self.position, self.clock.now())),
         )
@@ -154,20 +190,21 @@ impl Store {
         let (run, position) = shown[which as usize];
         match self.result().filter(|_| self.is_held()).filter(is_drawn) {
             Some(result) => std::mem::take(&mut result.headings(shown, self.lang)[which as usize]),
+            // At an election, the producer's backoff alone decides which run resumes first.
+            None if self.moment().is_some_and(|moment| moment.kind == MomentKind::Election) => {
+                Vec::new()
+            }
             None => Vec::from_iter(write_state(run, position, self.lang)),
         }
-    }
-
-    /// A run's part of the result, while playback holds there.
-    #[must_use]
-    pub fn held_side(&self, which: Which) -> Option<&Side> {
-        self.result().filter(|_| self.is_held())?.side(which)
     }
 
     /// The height of its picture.
     #[must_use]
     pub fn picture_height(&self, which: Which) -> i32 {
-        if self.is_fitted() {
+        if self.stage().is_stacked() {
+            // The page is as high as these pictures, so it has no spare room to share.
+            self.least_heights[which as usize]
+        } else if self.is_fitted() {
             self.stage().heights(self.least_heights)[which as usize]
         } else if self.has_placement() {
             self.size.1.max(self.least_height())
@@ -186,14 +223,18 @@ impl Store {
     #[must_use]
     pub fn diagram<'a>(&self, scene: &'a SceneSnapshot, height: i32) -> Diagram<'a> {
         let mut subject = self.derived.subject.clone();
+        // A controller that appeared between two moments would move the brokers.
+        let reached = self.result().map_or(0, |result| result.now.position).max(self.position);
         subject.controller |= !self.options.embed
             && !self.stage().is_stacked()
-            && has_controller_acted(&self.runs.now, self.runs.milestones(), self.position);
+            && has_controller_acted(&self.runs.now, self.runs.milestones(), reached);
         if self.is_fitted() {
             return self.stage().diagram(scene, &subject, height, self.lang);
         }
         let size = PictureSize { width: self.size.0, height };
-        let diagram = Diagram::of(scene, &subject, size, self.lang).interactive();
+        let diagram = Diagram::of(scene, &subject, size, self.lang)
+            .interactive()
+            .with_replica_details(self.options.details && !self.options.embed);
         if self.options.detailed {
             diagram.detailed()
         } else if self.is_narrow() && !self.options.embed {
@@ -216,7 +257,9 @@ impl Store {
         };
         if self.options.detailed {
             let scene = in_pair(SceneSnapshot::detailed(last, View::default()));
-            self.diagram(&scene, 0).preferred_height().min(DETAILED_HEIGHT_MAX)
+            let diagram = self.diagram(&scene, 0);
+            let slider = if diagram.draw().has_folds() { OFFSET_SLIDER } else { 0 };
+            (diagram.preferred_height() + slider).min(DETAILED_HEIGHT_MAX)
         } else if self.is_fitted() {
             let mut subject = self.derived.subject.clone();
             subject.controller |= !self.stage().is_stacked();

@@ -45,3 +45,28 @@ pub struct Options {
     /// `challenge=ID`.
     pub challenge: Option<String>,
 }
+
+/// How much the page shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Detail {
+    Simple,
+    /// Also the charts, the tables, and each replica's high watermark.
+    Charts,
+    /// Also every request and response.
+    Requests,
+}
+
+impl Options {
+    #[must_use]
+    pub fn detail(&self) -> Detail {
+        match (self.detailed, self.details) {
+            (true, _) => Detail::Requests,
+            (false, true) => Detail::Charts,
+            (false, false) => Detail::Simple,
+        }
+    }
+
+    pub(super) fn set_detail(&mut self, detail: Detail) {
+        (self.detailed, self.details) = (detail == Detail::Requests, detail != Detail::Simple);
+    }
+}

@@ -33,7 +33,7 @@ impl Store {
     pub(super) fn go_to(&mut self, position: usize) {
         self.is_playing = false;
         self.position = position.min(self.runs.now.len());
-        self.menu = None;
+        (self.menu, self.shows_cause) = (None, false);
         self.count_guesses();
         self.sync_clock();
         self.judge_challenge();
@@ -58,7 +58,7 @@ impl Store {
     }
 
     fn tick(&mut self, ms: u32) {
-        if !self.is_playing || self.menu.is_some() {
+        if !self.is_playing || self.menu.is_some() || self.term.is_some() {
             return;
         }
         self.record_ahead();
@@ -66,17 +66,22 @@ impl Store {
             return;
         }
         let pace = match (self.runs.now.is_live(), self.choices.is_finding) {
+            (true, _) if self.moment_ahead().is_some() => Pace::Moments(self.stops()),
             (true, _) => Pace::Milestones(self.runs.milestones()),
             (false, true) => Pace::Captions,
             (false, false) => Pace::Changes,
         };
         let micros = ms.min(TICK_MAX_MS) * SPEEDS[self.speed.min(SPEEDS.len() - 1)];
-        let (result, percent) = self.way_to_result().unwrap_or((usize::MAX, 100));
-        let micros = u64::from(micros) * u64::from(percent) / 100;
-        let to = self.clock.play(&self.runs.now, self.position, pace, self.motion, micros);
+        let mut clock = self.clock;
+        let to = clock.play(&self.runs.now, self.position, pace, self.motion, micros.into());
+        self.clock = clock;
+        let result = self
+            .result()
+            .map(|result| result.now.position)
+            .filter(|result| self.position < *result && *result <= to);
         // A replay beside the run before does not ask the script's questions again.
         let question = self.next_open(self.position, to).filter(|_| self.before_run().is_none());
-        if let Some(stop) = question.or((result <= to).then_some(result)) {
+        if let Some(stop) = question.or(result) {
             self.go_to(stop);
         } else if to != self.position {
             self.position = to;
@@ -92,7 +97,9 @@ impl Store {
             self.is_playing = false;
             return;
         }
-        if self.position == self.runs.now.len() && !self.runs.now.is_live() {
+        if self.is_held() {
+            self.go_to_first_fault();
+        } else if self.position == self.runs.now.len() && !self.runs.now.is_live() {
             if self.is_open_ended() {
                 self.go_on();
             } else {
@@ -125,6 +132,7 @@ impl Store {
             self.go_on();
         }
         let to = match (mode, direction) {
+            (StepMode::Meaning, _) if let Some(moment) = self.adjacent_moment(direction) => moment,
             (StepMode::Meaning, _) => self.runs.now.step_meaningful(self.position, direction),
             (StepMode::Round, _) => self.runs.now.step_round(self.position, direction),
             (StepMode::Event, Direction::Forward) => self.position + 1,

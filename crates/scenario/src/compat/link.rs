@@ -35,7 +35,17 @@ impl From<Link> for RunLink {
 impl RunLink {
     fn model(&self) -> Link {
         let RunLink { slug, overrides, text, deeds, at, notes } = self.clone();
-        Link { slug, settings: overrides.into(), before: None, shown: None, text, deeds, at, notes }
+        Link {
+            slug,
+            settings: overrides.into(),
+            before: None,
+            shown: None,
+            step: None,
+            text,
+            deeds,
+            at,
+            notes,
+        }
     }
 
     /// The link to a position of a run.

@@ -39,10 +39,10 @@ impl SceneSnapshot {
     }
 
     fn with(cluster: &Cluster, scene: Scene) -> SceneSnapshot {
-        let spans = || tail::spans(cluster, &scene.partitions, &scene.focus, scene.pan);
+        let spans = tail::spans(cluster, &scene.partitions, &scene.focus, scene.pan);
         let groups = cluster.groups().filter_map(|status| {
             let name = status.name().clone()?;
-            Some(AddedGroup { name, view: group::group(cluster, status, &spans()) })
+            Some(AddedGroup { name, view: group::group(cluster, status, &spans) })
         });
         let members = cluster.groups().flat_map(|group| {
             group.members().filter_map(move |it| Some((it.id.consumer, member_state(group, it)?)))
@@ -74,6 +74,10 @@ impl SceneSnapshot {
                 .chain(publisher_panels(cluster))
                 .chain(retention_panels(cluster))
                 .collect(),
+            writes: super::writes::of(cluster, &scene),
+            committed_ends: super::lane::committed_ends(cluster),
+            divergences: super::guide::divergences(cluster),
+            spans,
             scene,
         }
     }

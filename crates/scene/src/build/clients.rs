@@ -11,6 +11,7 @@ use highwater_engine::{Cluster, Node, PartitionId};
 use highwater_phrase::record_label;
 use highwater_protocol::ErrorCode;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::read::Isolation;
 
 use crate::application::{FetchError, ProducerError};
@@ -107,36 +108,41 @@ pub(crate) fn has_produced(cluster: &Cluster) -> bool {
 }
 
 /// The producer's batches, newest first.
-fn sent(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
-    let ledger = cluster.ledger();
-    let batches = (0..ledger.batch_count())
-        .rev()
-        .map(|index| BatchId(index as u16))
-        .filter(|id| !ledger.is_external(*id))
-        .map(|id| ledger.batch(id));
-    // What is committed by a group is none of the producer's business.
-    let own = batches.filter(|batch| !cluster.config().is_internal(batch.partition));
-    let own = own.filter(|batch| !matches!(batch.part, TransactionPart::Marker(..)));
-    // What was preloaded was not sent by this producer, unless it was lost since.
-    own.filter(|batch| batch.outcome != ProduceOutcome::Acked(PRELOADED) || batch.lost_in.is_some())
+pub(super) fn sent(cluster: &Cluster) -> impl Iterator<Item = &Batch> {
+    let ids = (0..cluster.ledger().batch_count()).rev().map(|index| BatchId(index as u16));
+    ids.filter(|id| is_sent_by_producer(cluster, *id)).map(|id| cluster.ledger().batch(id))
 }
 
-/// Preloaded batches count as acknowledged when time began; nothing else can be.
+/// Whether a batch is not MirrorMaker's, an offset commit or a marker. A preloaded batch counts once it is lost.
+pub(super) fn is_sent_by_producer(cluster: &Cluster, id: BatchId) -> bool {
+    let batch = cluster.ledger().batch(id);
+    !cluster.ledger().is_external(id)
+        && !cluster.config().is_internal(batch.partition)
+        && !matches!(batch.part, TransactionPart::Marker(..))
+        && (batch.outcome != ProduceOutcome::Acked(PRELOADED)
+            || batch.lost_in.is_some()
+            || batch.acks == Acks::None)
+}
+
+/// Preloaded batches count as acknowledged when time began; otherwise only a write with `acks=0` can be.
 const PRELOADED: Millis = 0;
 
-fn view(batch: &Batch) -> BatchView {
-    let state = match batch.outcome {
+pub(super) fn batch_state(batch: &Batch) -> BatchState {
+    match batch.outcome {
         ProduceOutcome::Pending => BatchState::Pending,
         ProduceOutcome::Acked(_) if batch.lost_in.is_some() => BatchState::Lost,
         ProduceOutcome::Acked(_) => BatchState::Acked,
         ProduceOutcome::Refused(error) => BatchState::Refused(error.name()),
         ProduceOutcome::Unknown(error) => BatchState::Unknown(error.name()),
-    };
+    }
+}
+
+fn view(batch: &Batch) -> BatchView {
     BatchView {
         name: record_label(&batch.name).into(),
         count: batch.count,
         acks: batch.acks,
-        state,
+        state: batch_state(batch),
     }
 }
 

@@ -64,6 +64,7 @@ pub(super) fn remote_storage(cluster: &Cluster, scene: &Scene) -> Option<CopyRow
         holder: Holder::RemoteStorage,
         is_down: cluster.is_remote_storage_down(),
         lanes: cluster.partitions().filter(|id| cluster.is_tiered(*id)).map(lane).collect(),
+        covered: Vec::new(),
     })
 }
 
@@ -86,9 +87,11 @@ impl SceneSnapshot {
             mirror: pair.state(),
             counts: pair.counts(),
         };
-        let lanes =
-            ids().map(|id| (id.0, cluster_cells(pair, site, id, &missing, &self.scene))).collect();
-        self.copies.push(CopyRow { holder, is_down: pair.is_down(site), lanes });
+        let mut covered = Vec::new();
+        let lanes = ids()
+            .map(|id| (id.0, cluster_cells(pair, site, id, &missing, &self.scene, &mut covered)))
+            .collect();
+        self.copies.push(CopyRow { holder, is_down: pair.is_down(site), lanes, covered });
         self.has_clients = clusters.active_site() == shown;
         match shown {
             Site::Target => self.with_mirrored_offsets(pair),
@@ -122,13 +125,14 @@ impl SceneSnapshot {
     }
 }
 
-/// A cluster's log, with each record that the target lacks at its offset in the source.
+/// A cluster's log, with each record that the target lacks at its offset in the source, or else in `covered`.
 fn cluster_cells(
     pair: Pair<'_>,
     site: Site,
     id: PartitionId,
     missing: &[MirroredRecord],
     scene: &Scene,
+    covered: &mut Vec<(u16, Cell)>,
 ) -> Vec<Cell> {
     let spans = spans(
         pair.get(site.other()),
@@ -145,7 +149,10 @@ fn cluster_cells(
         };
         let lost = cell(pair.source, offset, record.record, Fate::Lost);
         match cells.get_mut(&offset) {
-            Some(other) if other.name != lost.name => other.scar = true,
+            Some(other) if other.name != lost.name => {
+                other.scar = true;
+                covered.push((id.0, lost));
+            }
             _ => _ = cells.insert(offset, lost),
         }
     }

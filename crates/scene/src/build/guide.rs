@@ -1,5 +1,7 @@
 //! Where logs part, or acknowledged records are missing: one line through all lanes.
 
+use std::collections::BTreeMap;
+
 use highwater_engine::verdict::Verdict;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::Offset;
@@ -40,6 +42,28 @@ fn parting(one: &ReplicaLog, other: &ReplicaLog, extent: Extent) -> Option<u32> 
     let pairs = one.range(from, to).iter().zip(other.range(from, to));
     let place = pairs.enumerate().find(|(_, (here, there))| !here.agrees_with(**there))?.0;
     Some(from.0 + place as u32)
+}
+
+/// The offset from which each log differs from its leader's, by broker and partition.
+pub(super) fn divergences(cluster: &Cluster) -> BTreeMap<(u8, u16), u32> {
+    let divergence = |id: PartitionId, log: &ReplicaLog| {
+        let leader = &cluster.replica(cluster.registration(id)?.leader?, id)?.log;
+        let differs = |offset: &u32| {
+            let entries = log.entry(Offset(*offset)).zip(leader.entry(Offset(*offset)));
+            entries.is_some_and(|(own, leaders)| !own.agrees_with(leaders))
+        };
+        let mut offsets = (0..log.end().min(leader.end()).0).rev().take_while(differs);
+        let first = offsets.clone().last();
+        // A retry can put the same records at the same offsets in a later epoch.
+        let record = |log: &ReplicaLog, offset| log.entry(Offset(offset)).map(|entry| entry.record);
+        first.filter(|_| offsets.any(|offset| record(log, offset) != record(leader, offset)))
+    };
+    let all = cluster.brokers().iter().flat_map(|broker| {
+        broker.replicas.iter().filter_map(move |(id, replica)| {
+            Some(((broker.id.0, id.0), divergence(*id, &replica.log)?))
+        })
+    });
+    all.collect()
 }
 
 /// The first offset that the verdicts call lost.

@@ -1,5 +1,6 @@
 //! One copy of a partition: role, offsets, cells and runs.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use highwater_engine::broker::Broker;
@@ -163,6 +164,17 @@ fn committed_end(cluster: &Cluster, log: &ReplicaLog) -> Offset {
         })
     };
     from.plus((0..).zip(log.range(from, log.end())).take_while(is_committed).count() as u32)
+}
+
+/// Where the committed records end in each partition without an acting leader, in the logs that can be elected cleanly.
+pub(super) fn committed_ends(cluster: &Cluster) -> BTreeMap<u16, u32> {
+    let end = |id: PartitionId| {
+        let known = cluster.registration(id)?;
+        let electable = known.isr.iter().chain(known.elr.iter());
+        let replicas = electable.filter_map(|broker| cluster.replica(*broker, id));
+        Some((id.0, replicas.map(|replica| committed_end(cluster, &replica.log).0).max()?))
+    };
+    cluster.partitions().filter(|id| cluster.acting_leader(*id).is_none()).filter_map(end).collect()
 }
 
 fn runs(log: &ReplicaLog, committed_end: Offset) -> Vec<CellRun> {

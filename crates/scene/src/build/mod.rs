@@ -11,6 +11,7 @@ mod lane;
 mod lost_log;
 mod messages;
 mod tail;
+mod writes;
 
 use std::rc::Rc;
 

@@ -5,16 +5,18 @@ use highwater_phrase::picture::{self, Term};
 use highwater_phrase::{Label, capacity, hosts};
 use highwater_protocol::BrokerId;
 
-use super::canvas::{CROWN, Canvas, class, crown, rect, when};
-use super::columns::{Column, has_header};
+use super::canvas::{CROWN, Canvas, class, crown, menu_dots, rect, when};
+use super::columns::has_header;
 use super::target::TargetKind;
 use super::text::{LINE, Line, prefixes};
-use super::{Diagram, details, headings, progress, records, remarks};
+use super::{Diagram, details, membership, progress, records, remarks, watermark};
 use crate::describe;
-use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
-use crate::model::{BrokerView, LaneView, MembershipView, PartitionView, ProcessView, RoleView};
+use crate::model::{BrokerView, LaneView, ProcessView, RoleView};
+
+/// The key of the backgrounds, beside those of the replicas, which are their partitions.
+const BACKGROUND: u32 = u32::MAX;
 
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame, columns) = (canvas.diagram, canvas.frame, canvas.columns);
@@ -27,16 +29,23 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
         } else {
             when(is_down, Style::Off)
         };
-        let differs =
-            when(diagram.is_detailed && details::differs(diagram, broker), Style::Differs);
-        let mut shapes = vec![rect([Style::Card, state, differs], frame.card, 7)];
+        let is_marked = diagram.marked_brokers.contains(BrokerId(broker.id))
+            || diagram.is_detailed && details::differs(diagram, broker);
+        let mut shapes =
+            vec![rect([Style::Card, state, when(is_marked, Style::Differs)], frame.card, 4)];
+        let replicas =
+            diagram.scene.partitions.iter().zip(&columns.partitions).map(|(partition, column)| {
+                (partition, column, broker.lanes.iter().find(|lane| lane.partition == partition.id))
+            });
+        let backgrounds = replicas.clone().filter_map(|(partition, column, lane)| {
+            Some(membership::background(canvas, partition, lane?, column))
+        });
+        shapes.push(Shape::group(BACKGROUND, class([]), (0, 0), backgrounds.flatten().collect()));
         if diagram.is_interactive {
             if columns.power.w > 0 {
                 shapes.extend(canvas.power(node, !is_down, columns.power, top));
             }
-            let (x, y) = columns.menu.centre();
-            shapes
-                .push(Shape::path(class([Style::Menu]), trace("M# #h0m0 6h0m0 6h0", &[x, y - 6])));
+            shapes.push(menu_dots(columns.menu.centre()));
             let label = || diagram.locale.menu_button(broker.id);
             let left = columns.power.right();
             let card = Box4 { x: left, w: frame.card.right() - left, ..frame.card };
@@ -48,17 +57,19 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             diagram.is_detailed && !has_header(diagram, frame.card.w) && !broker.lanes.is_empty();
         let status = if is_beside { Vec::new() } else { status_wordings(diagram, broker) };
         shapes.extend(label(diagram, broker, &status, columns.label));
-        for (partition, column) in diagram.scene.partitions.iter().zip(&columns.partitions) {
-            let lane = broker.lanes.iter().find(|lane| lane.partition == partition.id);
+        for (partition, column, lane) in replicas {
             let mut replica = Vec::new();
             if let Some(lane) = lane {
-                if !diagram.is_grouped_by_isr() {
-                    replica = membership(diagram, partition, lane, column);
-                }
+                let own_crown =
+                    crown_style(diagram, lane).filter(|_| diagram.has_several_partitions());
+                replica.extend(
+                    own_crown.map(|style| crown(column.area.x + 4, column.log.centre().1, style)),
+                );
                 let bar = progress::of_replica(diagram, lane, column.log);
                 if bar.is_none() {
                     replica.extend(records::log(canvas, lane, column, top));
-                    replica.extend(remarks::draw(diagram, partition, lane, column));
+                    replica.extend(watermark::of_replica(canvas, lane, column, top));
+                    replica.extend(remarks::draw(canvas, partition, lane, column, top));
                 }
                 if diagram.is_detailed {
                     let notes =
@@ -138,7 +149,12 @@ fn status(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
 
 /// The status, with the rack unless that is a region. The longest wording comes first.
 fn status_wordings(diagram: &Diagram<'_>, broker: &BrokerView) -> Vec<String> {
-    let mut status = prefixes(&status(diagram, broker));
+    let notes = status(diagram, broker);
+    let mut status = prefixes(&notes);
+    // In a compact diagram the role comes last, and stays if the notes before it have no room.
+    if diagram.is_compact && broker.process == ProcessView::Running {
+        status.extend(notes.last().cloned());
+    }
     let rack = super::hosts::rack(diagram, Node::Broker(BrokerId(broker.id)));
     if let Some(name) = rack.filter(|_| super::racks::regions(diagram).is_empty()) {
         let rack = hosts::rack(diagram.locale.lang, name);
@@ -173,31 +189,6 @@ fn label(diagram: &Diagram<'_>, broker: &BrokerView, status: &[String], area: Bo
     };
     shapes.extend(
         line.map(|line| line.tone(when(broker.process.is_down(), diagram.outage_tone())).at(x, y)),
-    );
-    shapes
-}
-
-/// A replica's own piece of the ISR or ELR. With several partitions, it has its own crown too.
-fn membership(
-    diagram: &Diagram<'_>,
-    partition: &PartitionView,
-    lane: &LaneView,
-    column: &Column,
-) -> Vec<Shape> {
-    let mut shapes = Vec::new();
-    if diagram.subject.omitted.isr {
-        // The outline still shows which partitions a broker has.
-        shapes.extend(
-            diagram.has_several_partitions().then(|| rect([Style::Peer], column.area.grown(-3), 6)),
-        );
-    } else if lane.membership != MembershipView::Outside {
-        let tone = headings::tone(diagram, partition, lane.membership);
-        shapes.push(rect([Style::Region, tone], column.area.grown(-1), 6));
-    }
-    shapes.extend(
-        crown_style(diagram, lane)
-            .filter(|_| diagram.has_several_partitions())
-            .map(|style| crown(column.area.x + 4, column.log.centre().1, style)),
     );
     shapes
 }

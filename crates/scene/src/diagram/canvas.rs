@@ -7,7 +7,7 @@ use highwater_engine::Node;
 use super::Diagram;
 use super::columns::Columns;
 use super::frame::Frame;
-use super::target::{Target, TargetKind};
+use super::target::{PictureTerm, TARGET, Target, TargetKind};
 use crate::draw::trace::trace;
 use crate::draw::{Class, Part, Picture, Shape, Style};
 use crate::layout::Box4;
@@ -18,11 +18,19 @@ pub(super) struct Canvas<'a> {
     pub(super) columns: &'a Columns,
     parts: Vec<Rc<Part>>,
     targets: Vec<Target>,
+    terms: Vec<(PictureTerm, Box4)>,
 }
 
 impl<'a> Canvas<'a> {
     pub(super) fn new(diagram: &'a Diagram<'a>, frame: &'a Frame, columns: &'a Columns) -> Self {
-        Canvas { diagram, frame, columns, parts: Vec::new(), targets: Vec::new() }
+        Canvas {
+            diagram,
+            frame,
+            columns,
+            parts: Vec::new(),
+            targets: Vec::new(),
+            terms: Vec::new(),
+        }
     }
 
     pub(super) fn part(&mut self, key: u32, shapes: Vec<Shape>) {
@@ -43,6 +51,22 @@ impl<'a> Canvas<'a> {
         }
     }
 
+    /// Notes where a term can be pressed, unless an earlier label has it.
+    pub(super) fn term(&mut self, term: PictureTerm, area: Box4) {
+        if self.terms.iter().all(|(noted, _)| *noted != term) {
+            // The labels between the rows grow downwards, away from the terms in the row above.
+            let above = match term {
+                PictureTerm::Isr => 2,
+                PictureTerm::HighWatermark => 0,
+                PictureTerm::Ack | PictureTerm::Elr => (TARGET - area.h) / 2,
+            };
+            self.terms.push((
+                term,
+                Box4 { y: area.y - above, w: area.w.clamp(TARGET, 5 * TARGET), h: TARGET, ..area },
+            ));
+        }
+    }
+
     /// A power button that fills `area`, in a group whose origin is at the height `top`.
     pub(super) fn power(&mut self, node: Node, is_up: bool, area: Box4, top: i32) -> [Shape; 2] {
         let diagram = self.diagram;
@@ -50,7 +74,8 @@ impl<'a> Canvas<'a> {
         self.target(TargetKind::Power { node, is_up }, area.down(top), label);
         let (cx, cy) = area.centre();
         let state = when(!is_up, Style::Off);
-        let r = area.w / 4;
+        let size = area.w.min(30);
+        let r = size / 4;
         let side = r * 2 / 3;
         // It kills a process, which is not a power cut, so only the button that starts one has the power symbol.
         let icon = if is_up {
@@ -62,12 +87,12 @@ impl<'a> Canvas<'a> {
             )
         };
         [
-            Shape::Circle { class: class([Style::Power, state]), cx, cy, r: area.w / 2 - 2 },
+            Shape::Circle { class: class([Style::Power, state]), cx, cy, r: size / 2 - 2 },
             Shape::path(class([Style::PowerIcon, state]), icon),
         ]
     }
 
-    pub(super) fn finish(mut self) -> (Picture, Vec<Target>) {
+    pub(super) fn finish(mut self) -> (Picture, Vec<Target>, Vec<(PictureTerm, Box4)>) {
         // Their order is that of the keyboard, which comes to the nodes' own buttons first.
         self.targets.sort_by_key(|it| {
             !matches!(
@@ -76,7 +101,11 @@ impl<'a> Canvas<'a> {
             )
         });
         let size = self.diagram.size;
-        (Picture { width: size.width, height: size.height, parts: self.parts }, self.targets)
+        (
+            Picture { width: size.width, height: size.height, parts: self.parts },
+            self.targets,
+            self.terms,
+        )
     }
 }
 
@@ -104,6 +133,16 @@ pub(super) fn cross((cx, cy): (i32, i32), r: i32, tone: Style) -> [Shape; 2] {
 /// The sign of a menu, centred on a point.
 pub(super) fn chevron((x, y): (i32, i32)) -> Shape {
     Shape::path(class([Style::Chevron]), trace("M# #l4 4l4 -4", &[x - 4, y - 2]))
+}
+
+/// The sign of a row's menu, centred on a point.
+pub(super) fn menu_dots((x, y): (i32, i32)) -> Shape {
+    Shape::path(class([Style::Menu]), trace("M# #h0m0 6h0m0 6h0", &[x, y - 6]))
+}
+
+/// The outline behind a label that a sentence names.
+pub(super) fn label_mark(label: Box4) -> Shape {
+    rect([Style::Asked, Style::Differs], Box4 { x: label.x - 4, w: label.w + 6, ..label }, 5)
 }
 
 /// The width of a crown and the space after it.

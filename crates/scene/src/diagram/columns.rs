@@ -41,7 +41,7 @@ pub(super) struct Column {
     pub(super) membership: Box4,
 }
 
-/// Where the number of a high watermark goes.
+/// Where the number of a replica's own high watermark goes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum HwLabel {
     /// Below its line.
@@ -90,10 +90,11 @@ pub(super) fn detailed_width(diagram: &Diagram<'_>) -> i32 {
 fn hw_width(diagram: &Diagram<'_>, name: Box4) -> i32 {
     /// What a broker's name needs.
     const NAME: i32 = 96;
-    let offset = diagram.scene.span.to.max(9);
+    let offset = diagram.aligned_scenes().fold(9, |end, scene| end.max(scene.span.to));
     let width = |text: &str| text_width(text, Style::Strong) + 8;
-    let has_checkpoint =
-        diagram.is_touch && diagram.scene.brokers.iter().any(|it| it.process.is_down());
+    let has_checkpoint = diagram.aligned.is_none()
+        && (diagram.is_touch || !diagram.is_interactive)
+        && diagram.scene.brokers.iter().any(|broker| broker.process.is_down());
     let checkpoint =
         has_checkpoint.then(|| width(&picture::checkpoint(diagram.locale.lang, offset)));
     checkpoint.filter(|it| it + NAME <= name.w).unwrap_or_else(|| width(&format!("HW {offset}?")))
@@ -109,6 +110,7 @@ impl Columns {
         } else {
             diagram.is_touch
                 || !diagram.is_compact
+                    && diagram.aligned.is_none()
                     && card.w < 380
                     && card.h >= header + if several { 40 } else { 26 }
         };
@@ -129,14 +131,20 @@ impl Columns {
         let mut label = Box4 { x: power.right() + 4, w: menu.x - power.right() - 6, ..head };
         let body = if is_stacked {
             Box4 { x: card.x + 4, y: header - 2, w: card.w - 8, h: card.h - header + 2 }
+        } else if diagram.aligned.is_some() && !several && !diagram.is_detailed {
+            let body = aligned_body(diagram, card);
+            label.w = body.x - 2 - label.x;
+            body
         } else {
             label.w = label_width(diagram, label, count);
             Box4 { x: label.right() + 2, w: menu.x - label.right() - 2, ..card }
         };
 
         let hw_width = hw_width(diagram, label);
-        let is_below =
-            !diagram.is_touch && !is_menu && body.h >= if diagram.is_interactive { 54 } else { 42 };
+        let is_below = diagram.shows_own_watermarks()
+            && (diagram.aligned.is_none() || several)
+            && !diagram.is_touch
+            && body.h >= if diagram.is_interactive { 54 } else { 42 };
         let mut partitions = Vec::new();
         for (partition, index) in diagram.scene.partitions.iter().zip(0..count) {
             let area = Box4 { x: body.x + body.w / count * index, w: body.w / count - 2, ..body };
@@ -146,16 +154,19 @@ impl Columns {
                 continue;
             }
             let free = area.h - if is_below { LINE } else { 0 };
-            let h = (free - if free < 26 { 4 } else { 8 }).min(44);
+            let h =
+                (free - if free < 26 { 4 } else { 8 }).min(if diagram.is_slim() { 34 } else { 44 });
             let indent = if several { CROWN + 2 } else { 2 };
             let y = area.y + (free - h) / 2;
             let mut log = Box4 { x: area.x + indent, y, w: area.w - indent - 2, h };
             let hw_label = if is_below {
                 HwLabel::Below
+            } else if !diagram.shows_own_watermarks() {
+                HwLabel::Hidden
             } else if is_stacked && !several {
                 label.w -= hw_width;
                 HwLabel::Fixed(Box4 { x: label.right(), w: hw_width, ..head })
-            } else if !diagram.is_compact && log.w - hw_width >= 110 {
+            } else if log.w - hw_width >= 110 {
                 log.w -= hw_width;
                 HwLabel::Fixed(Box4 { x: log.right() + 2, w: hw_width, ..area })
             } else {
@@ -183,6 +194,18 @@ impl Columns {
     }
 }
 
+/// The log's part of a card in one of two runs. It depends on the width alone, as the runs can have rows of different heights.
+fn aligned_body(diagram: &Diagram<'_>, card: Box4) -> Box4 {
+    let (before, after) = match (diagram.is_interactive, card.w) {
+        (false, ..330) => (90, 2),
+        (false, _) if !diagram.is_compact => (110, 2),
+        (false, _) => (154, 2),
+        (true, ..480) if diagram.is_compact => (154, 14),
+        (true, _) => (176, TARGET + 6),
+    };
+    Box4 { x: card.x + before, w: card.w - before - after, ..card }
+}
+
 /// How much of `room` the label takes when it is left of `count` logs.
 fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
     let last = diagram.scene.brokers.last().map_or(0, |broker| broker.id);
@@ -192,7 +215,7 @@ fn label_width(diagram: &Diagram<'_>, room: Box4, count: i32) -> i32 {
         w if w - name < (count * 52).max(130) => 32,
         ..380 if count > 1 => name + 2,
         _ if count > 1 => name + 20,
-        _ if diagram.is_compact && room.h < 2 * LINE => 140,
+        _ if diagram.is_compact && room.h < 2 * LINE => 144,
         ..340 => name + CROWN + 4,
         // There is room to say whom a follower fetches from.
         440.. if diagram.is_interactive && !diagram.is_compact => 164,

@@ -2,7 +2,7 @@
 
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::MirrorState;
-use highwater_phrase::{Lang, mirror, tiers};
+use highwater_phrase::{Lang, mirror, picture, tiers};
 
 use super::canvas::{Canvas, class, rect, when};
 use super::columns::Column;
@@ -10,7 +10,6 @@ use super::frame::HEADING;
 use super::text::{LINE, Line};
 use super::{Diagram, records};
 use crate::copies::{CopyRow, Holder};
-use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 use crate::model::Cell;
@@ -54,8 +53,10 @@ impl<'a> Diagram<'a> {
             .any(|it| it.offset == offset)
     }
 
+    /// The cells of each copy, in this run and in the one that it is aligned with.
     pub(super) fn copied_cells(&self, partition: u16) -> impl Iterator<Item = &'a [Cell]> {
-        self.copies().iter().map(move |it| it.cells(partition))
+        let others = self.aligned.into_iter().flat_map(|other| &other.copies);
+        self.copies().iter().chain(others).map(move |row| row.cells(partition))
     }
 }
 
@@ -112,7 +113,7 @@ impl CopyRow {
 pub(super) fn draw(canvas: &mut Canvas<'_>) {
     let (diagram, frame, columns) = (canvas.diagram, canvas.frame, canvas.columns);
     for ((row, area), key) in diagram.copies().iter().zip(&frame.copies).zip(key::COPIES..) {
-        let mut shapes = vec![rect([Style::Card, when(row.is_down, Style::Off)], frame.card, 7)];
+        let mut shapes = vec![rect([Style::Card, when(row.is_down, Style::Off)], frame.card, 4)];
         if let Some((wordings, tone)) = row.heading(diagram.locale.lang) {
             let line = Line::fit(&wordings, Style::Strong, area.w - 8)
                 .map(|it| it.tone(tone).at(area.x + 4, area.y - HEADING / 2));
@@ -153,12 +154,7 @@ fn log(diagram: &Diagram<'_>, row: &CopyRow, column: &Column) -> Vec<Shape> {
         .folds
         .iter()
         .filter(|(fold, _)| cells.iter().any(|it| (fold.from..fold.to).contains(&it.offset)));
-    let dots = folds.map(|(_, x)| {
-        Shape::path(
-            class([Style::Fold]),
-            trace("M# #h0m4 0h0m4 0h0", &[x - 4, column.log.centre().1]),
-        )
-    });
+    let dots = folds.map(|(_, x)| records::dots((*x, column.log.centre().1)));
     let tiles = cells.iter().filter_map(|cell| {
         let area = column.cell(cell.offset)?;
         // Another cluster's epochs have nothing to do with this one's.
@@ -170,7 +166,7 @@ fn log(diagram: &Diagram<'_>, row: &CopyRow, column: &Column) -> Vec<Shape> {
             .then(|| records::replaced(own))
             .into_iter()
             .chain(records::tile(own, state, hue, false))
-            .chain(records::name(cell, own, state));
+            .chain(records::name(&cell.name, own, state));
         Some(Shape::group(
             cell.offset,
             class([Style::Record, when(diagram.marked == Some(&*cell.name), Style::Changed)]),
@@ -178,7 +174,16 @@ fn log(diagram: &Diagram<'_>, row: &CopyRow, column: &Column) -> Vec<Shape> {
             shapes.collect(),
         ))
     });
-    dots.chain(tiles).collect()
+    dots.chain(tiles).chain(covered_note(diagram, row, column)).collect()
+}
+
+/// Names the first missing record whose offset another one has taken.
+fn covered_note(diagram: &Diagram<'_>, row: &CopyRow, column: &Column) -> Option<Shape> {
+    let (_, cell) = row.covered.iter().find(|(partition, _)| *partition == column.partition)?;
+    let x = column.window.after(row.cells(column.partition).last()?.offset + 1) + 6;
+    let wordings = [picture::missing(diagram.locale.lang, &cell.name), format!("{} ✗", cell.name)];
+    let line = Line::first(&wordings, Style::Strong, column.log.right() - x)?;
+    Some(line.tone(Style::Bad).at(x, column.log.centre().1))
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {

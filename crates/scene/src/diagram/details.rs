@@ -2,12 +2,12 @@
 
 use highwater_phrase::{Label, caption};
 
-use super::Diagram;
 use super::canvas::{Canvas, class, rect, when};
 use super::columns::{Column, EPOCH_CACHE};
-use super::records::{hw_names, twin};
+use super::records::twin;
 use super::target::{TARGET, TargetKind};
 use super::text::{LINE, Line, text_width};
+use super::{Diagram, watermark};
 use crate::describe;
 use crate::draw::trace::trace;
 use crate::draw::{Shape, Style, hue};
@@ -137,7 +137,10 @@ fn offsets(canvas: &mut Canvas<'_>, lane: &LaneView, column: &Column, top: i32) 
     let (diagram, broker, partition) = (canvas.diagram, lane.broker, lane.partition);
     let (area, window, y) = (column.log, &column.window, column.log.bottom());
     let width = |text: &str| text_width(text, Style::Strong) + 8;
-    let (mut names, leo) = (hw_names(lane, diagram.locale.lang), format!("LEO {}", lane.leo));
+    let (mut names, leo) = (
+        vec![watermark::own_name(lane, diagram.locale.lang), format!("HW {}", lane.hw)],
+        format!("LEO {}", lane.leo),
+    );
     let fitting = names.iter().position(|name| width(name) + width(&leo) <= area.w);
     let hw = names.swap_remove(fitting.unwrap_or(names.len() - 1));
     let (hw_width, leo_width) = (width(&hw), width(&leo));

@@ -3,6 +3,7 @@
 use highwater_engine::Node;
 
 use super::canvas::{class, rect};
+use super::columns::Column;
 use super::text::Line;
 use super::{Diagram, Drawing};
 use crate::draw::{Shape, Style, hue};
@@ -26,6 +27,15 @@ impl Route {
         let between = |from: i32, to: i32| from + (to - from) * permille.clamp(0, 1_000) / 1_000;
         (between(self.from.0, self.to.0), between(self.from.1, self.to.1))
     }
+}
+
+/// What a message in transit looks like.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PacketLook {
+    /// Records, in the colour of this leader epoch.
+    Records(u32),
+    Response(News),
 }
 
 impl Drawing {
@@ -62,7 +72,68 @@ impl Drawing {
         Some(Route { from: facing(from, to), to: facing(to, from) })
     }
 
+    /// The same for a record, which leaves and reaches the producer at its place in the lane.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn route_of(
+        &self,
+        record: Option<u32>,
+        (from, to): (Node, Node),
+        partition: u16,
+        offset: Option<u32>,
+    ) -> Option<Route> {
+        let route = self.route(from, to, partition, offset)?;
+        let Some((_, place)) = self.writes.iter().find(|(id, _)| Some(*id) == record) else {
+            return Some(route);
+        };
+        let at_broker = |(x, y)| (if offset.is_some() { x } else { place.centre().0 }, y);
+        Some(match (from, to) {
+            (Node::Producer, _) => Route { from: place.centre(), to: at_broker(route.to) },
+            (_, Node::Producer) => Route { from: at_broker(route.from), to: place.centre() },
+            _ => route,
+        })
+    }
+
+    /// A message with its text, after so many thousandths of its route.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn message(
+        &self,
+        key: u32,
+        text: &str,
+        look: PacketLook,
+        route: Route,
+        permille: i32,
+    ) -> Option<Shape> {
+        let (shapes, route) = self.pill(text, look, route, self.columns.partitions.first()?)?;
+        Some(Shape::group(key, class([Style::Diagram]), route.at(permille), shapes))
+    }
+
+    /// The shapes of a message around the origin, and the part of its route on which they stay inside the picture.
+    fn pill(
+        &self,
+        text: &str,
+        look: PacketLook,
+        route: Route,
+        column: &Column,
+    ) -> Option<(Vec<Shape>, Route)> {
+        let (width, h) = (self.picture.width, column.log.h.clamp(18, 24));
+        let (fill, tone, radius) = match look {
+            PacketLook::Records(epoch) => (hue(epoch, column.first_epoch), Style::Committed, 4),
+            PacketLook::Response(News::Good) => (Style::Healthy, Style::Healthy, h / 2),
+            PacketLook::Response(News::Bad) => (Style::Bad, Style::Bad, h / 2),
+            PacketLook::Response(News::Plain) => (Style::Off, Style::None, h / 2),
+        };
+        let line = Line::fit(&[text], Style::Strong, width / 2)?;
+        let w = line.width() + 12;
+        let inside = |(x, y): (i32, i32)| (x.min(width - w / 2 - 2).max(w / 2 + 2), y);
+        let outline = rect([Style::Packet, fill], Box4::around((0, 0), w, h), radius);
+        let route = Route { from: inside(route.from), to: inside(route.to) };
+        Some((vec![outline, line.tone(tone).centred((0, 0))], route))
+    }
+
     /// A dot for records of a leader epoch, or a ring for an acknowledgement.
+    #[deprecated(note = "`Diagram::flights` draws messages with their names")]
     #[must_use]
     pub fn packet(&self, key: u32, at: (i32, i32), epoch: Option<u32>) -> Shape {
         let first = self.columns.partitions.first().map_or(0, |column| column.first_epoch);
@@ -86,29 +157,39 @@ impl Diagram<'_> {
 
     fn flight(&self, drawing: &Drawing, travel: &Travel, key: u32) -> Option<Flight> {
         let column = drawing.columns.partition(travel.partition)?;
-        let last = column.window.offsets().last();
-        let (text, offset, fill, tone) = match &travel.freight {
+        let last = self.scene.log_end(travel.partition).saturating_sub(1);
+        let (text, offset, look) = match &travel.freight {
             Freight::Records(span, epoch) => {
-                let names = self.record_names(travel.partition, *span);
-                let offset = Some(span.to.saturating_sub(1));
-                (names, offset, self.hue(*epoch, column.first_epoch), Style::Committed)
+                let epoch = if self.subject.omitted.epoch { column.first_epoch } else { *epoch };
+                (
+                    self.record_names(travel.partition, *span),
+                    span.to.saturating_sub(1),
+                    PacketLook::Records(epoch),
+                )
             }
-            Freight::HighWatermark(at) => (format!("HW {at}"), Some(*at), Style::Off, Style::None),
-            Freight::Word(text, News::Good) => (text.clone(), last, Style::Healthy, Style::Healthy),
-            Freight::Word(text, News::Bad) => (text.clone(), last, Style::Bad, Style::Bad),
-            Freight::Word(text, News::Plain) => (text.clone(), last, Style::Off, Style::None),
+            Freight::HighWatermark(at) => {
+                (format!("HW {at}"), *at, PacketLook::Response(News::Plain))
+            }
+            Freight::Word(text, news) => (text.clone(), last, PacketLook::Response(*news)),
         };
-        let route = drawing.route(travel.from, travel.to, travel.partition, offset)?;
-        let line = Line::fit(&[text], Style::Strong, self.size.width / 2)?;
-        let w = line.width() + 20;
-        let inside = |x: i32| x.min(self.size.width - w / 2 - 2).max(w / 2 + 2);
-        let (start, end) = (inside(route.from.0), inside(route.to.0));
-        let pill = rect([Style::Packet, fill], Box4::around((0, 0), w, 24), 12);
-        let shapes = vec![pill, line.tone(tone).centred((0, 0))];
+        // The text of a write and of its response begins with the record's name.
+        let mut writes =
+            self.applications.into_iter().flat_map(|snapshot| &snapshot.writes.records);
+        let write = writes.find(|write| text.split(' ').next() == Some(&*write.name));
+        let offset = write
+            .filter(|_| travel.to == Node::Producer)
+            .map_or(Some(offset), |write| write.offset);
+        let route = drawing.route_of(
+            write.map(|write| write.id),
+            (travel.from, travel.to),
+            travel.partition,
+            offset,
+        )?;
+        let (shapes, Route { from, to }) = drawing.pill(&text, look, route, column)?;
         // The inner group is animated, so that the outer one keeps the starting point.
         let moving = Shape::group(0, class([Style::Fly]), (0, 0), shapes);
-        let shape = Shape::group(key, class([Style::Diagram]), (start, route.from.1), vec![moving]);
-        Some(Flight { shape, by: (end - start, route.to.1 - route.from.1) })
+        let shape = Shape::group(key, class([Style::Diagram]), from, vec![moving]);
+        Some(Flight { shape, by: (to.0 - from.0, to.1 - from.1) })
     }
 
     /// The name of the first record and how many follow, or just their number.

@@ -52,6 +52,7 @@ fn entries(generation: Generation, lang: Lang) -> Vec<(Vec<Shape>, String)> {
         (vec![outline(SIGN, MessageShape::Refusal, Style::None)], picture::error_response(lang)),
         (vec![outline(SIGN, MessageShape::Metadata, Style::None)], label(Label::ControlMessage)),
     ];
+    entries.extend(super::producer::legend(SIGN, lang));
     if generation.has_epoch_cache() {
         let sign = rect([Style::Epoch, hue(0, 0)], Box4 { h: 3, ..bar }, 1);
         entries.push((vec![sign], label(Label::EpochRowLegend)));

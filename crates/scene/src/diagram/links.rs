@@ -9,6 +9,7 @@ use highwater_protocol::BrokerId;
 use super::Diagram;
 use super::canvas::{Canvas, class, cross, when};
 use super::frame::Frame;
+use super::peers::Peers;
 use super::racks::single_cuts;
 use super::target::{TARGET, TargetKind};
 use crate::draw::trace::trace;
@@ -46,11 +47,13 @@ impl Tracks {
         for (hub, ends) in broker_links(diagram).into_iter().take(most as usize) {
             all.push(hub, ends, Side::Right);
         }
+        let is_controller_right = Peers::of(diagram).consumers.contains(&Node::Controller);
         for (hub, ends) in peer_links(diagram, is_narrow) {
             let side = match (hub, is_narrow) {
                 (Node::Consumer, false) if diagram.is_detailed => Side::Left,
                 (Node::Consumer | Node::Member(_), false)
                 | (Node::Controller | Node::Voter(_), true) => Side::Right,
+                (Node::Controller, _) if is_controller_right => Side::Right,
                 _ => Side::Left,
             };
             // Down to the leader and on to the consumer: one track is enough.
@@ -110,7 +113,8 @@ fn broker_links(diagram: &Diagram<'_>) -> Vec<(Node, Vec<Node>)> {
     links.retain(|link| matches!(link, (Node::Broker(_), Node::Broker(_))));
     let first = scene.partitions.first();
     let leader = first.and_then(|partition| partition.leader).map(broker);
-    if let (true, Some(partition), Some(leader)) = (diagram.is_interactive, first, leader) {
+    let has_whole_links = diagram.is_interactive && !diagram.is_slim();
+    if let (true, Some(partition), Some(leader)) = (has_whole_links, first, leader) {
         let replicas = partition.replicas.iter().map(|id| broker(*id));
         let is_whole = |node: &Node| !scene.cuts.contains(&(leader.min(*node), leader.max(*node)));
         links.extend(
@@ -124,7 +128,7 @@ fn broker_links(diagram: &Diagram<'_>) -> Vec<(Node, Vec<Node>)> {
         hubs.push((hub, neighbours(&links, hub)));
         links.retain(|(a, b)| *a != hub && *b != hub);
     }
-    if hubs.is_empty() && (diagram.is_interactive || diagram.subject.broker_links) {
+    if hubs.is_empty() && (has_whole_links || diagram.subject.broker_links) {
         // An empty track keeps the cards from moving when a link appears.
         hubs.push((broker(0), Vec::new()));
     }
@@ -143,10 +147,10 @@ fn peer_links(diagram: &Diagram<'_>, is_narrow: bool) -> Vec<(Node, Vec<Node>)> 
         (Node::Consumer, subject.consumer),
         (
             Node::Controller,
-            subject.controller && has_one_controller && diagram.is_interactive && !is_narrow,
+            subject.controller && has_one_controller && has_buttons(diagram) && !is_narrow,
         ),
     ] {
-        if is_linked {
+        if is_linked && (!diagram.is_slim() || subject.client_links) {
             hubs.push(hub);
             let leaders = scene.partitions.iter().filter_map(|partition| {
                 let asked =
@@ -223,6 +227,8 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             // On the track that both clients share, each has its sign at its own end.
             let is_client = matches!(track.hub, Node::Producer | Node::Consumer);
             let y = if frame.is_narrow && is_client && track.ends.len() == 1 { hub_y } else { y };
+            // The button of the last row stays inside the picture.
+            let y = y.min(diagram.size.height - TARGET / 2);
             if is_cut {
                 signs.extend(cross(
                     (x, y),
@@ -234,15 +240,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             }
             let (a, b) = (track.hub.min(end), track.hub.max(end));
             let label = || diagram.locale.link_button(a, b, is_cut);
-            // In a detailed diagram an outer track can reach the producer, whose own button comes first.
-            let button = Box4::around((x, y), TARGET, TARGET);
-            let covers = |it: Box4| {
-                it.x < button.right()
-                    && button.x < it.right()
-                    && it.y < button.bottom()
-                    && button.y < it.bottom()
-            };
-            if has_buttons(diagram) && !frame.node(Node::Producer).is_some_and(covers) {
+            if has_buttons(diagram) {
                 canvas.target(TargetKind::Link { a, b, is_cut }, Box4::around((x, y), 0, 0), label);
             }
         }

@@ -1,13 +1,10 @@
-//! The producer, consumers and controllers, each a box with a name and a status.
+//! Consumers and controllers, each a box with a name and a status.
 
 use highwater_engine::Node;
+use highwater_phrase::Label;
 use highwater_phrase::application::ApplicationLabel;
 use highwater_phrase::picture::{self, Term};
-use highwater_phrase::result::sent;
-use highwater_phrase::status::retrying;
-use highwater_phrase::{Label, Lang, caption};
 use highwater_protocol::ErrorCode;
-use highwater_protocol::produce::Acks;
 
 use super::canvas::{Canvas, chevron, rect, when};
 use super::peers::Peers;
@@ -17,7 +14,6 @@ use super::{Diagram, headings};
 use crate::application::FetchError;
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
-use crate::model::{BatchState, BatchView};
 
 /// What a node's box says.
 #[derive(Default)]
@@ -41,12 +37,11 @@ impl Status {
 
     fn of(diagram: &Diagram<'_>, node: Node) -> Status {
         match node {
-            Node::Producer => producer(diagram),
             Node::Consumer => consumer(diagram).with_fetch_error(diagram, node),
             Node::Controller => controller(diagram),
             Node::Voter(id) => voter(diagram, id.0),
             Node::Member(id) => member(diagram, id).with_fetch_error(diagram, node),
-            Node::Broker(_) => Status::default(),
+            Node::Broker(_) | Node::Producer => Status::default(),
         }
     }
 
@@ -82,89 +77,6 @@ impl Status {
             }
         }
         lines
-    }
-}
-
-fn producer(diagram: &Diagram<'_>) -> Status {
-    let is_up = diagram.applications.and_then(|it| it.producer_is_up);
-    let writes = if diagram.is_detailed { recent_writes(diagram) } else { last_write(diagram) };
-    let mut status = Status { is_up, ..writes };
-    // A loss stays in the first line.
-    let line = usize::from(diagram.scene.producer.lost > 0).min(status.lines.len());
-    if is_up == Some(false) {
-        status
-            .lines
-            .insert(line, (vec![Term::Down.text(diagram.locale.lang)], diagram.outage_tone()));
-    } else if let Some(error) = diagram.producer_error() {
-        let retry = error.retry.map(|limit| (retrying(limit, diagram.locale.lang), Style::None));
-        let name =
-            error.name.map_or_else(|| picture::no_connection(diagram.locale.lang), str::to_owned);
-        status
-            .lines
-            .splice(line..line, [(vec![name], diagram.outage_tone())].into_iter().chain(retry));
-        status.error_line = Some(line);
-    }
-    status
-}
-
-fn last_write(diagram: &Diagram<'_>) -> Status {
-    let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
-    let lost = producer.batches.iter().find(|batch| batch.state == BatchState::Lost);
-    let Some(batch) = lost.or(producer.batches.first()) else { return Status::default() };
-    let (word, sign, tone) = result(batch, lang);
-    let name = &batch.name;
-    let wordings = vec![
-        format!("{name} {word} {sign}"),
-        format!("{name} {word}"),
-        format!("{name} {sign}"),
-        word,
-    ];
-    let mut status = Status::new(wordings, tone);
-    // Later writes never hide a loss.
-    if producer.lost > 0 && lost.is_none() {
-        status.lines.insert(0, (vec![Term::RecordsLost.text(lang)], Style::Bad));
-    }
-    status
-}
-
-/// The last writes with their `acks`, newest first.
-fn recent_writes(diagram: &Diagram<'_>) -> Status {
-    let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
-    let line = |batch: &BatchView| {
-        let (word, sign, tone) = result(batch, lang);
-        let acks = caption::acks(batch.acks);
-        let name = match batch.count {
-            1 => batch.name.to_string(),
-            count => format!("{} ×{count}", batch.name),
-        };
-        let wordings = vec![
-            format!("{name} · {acks} · {word}"),
-            format!("{name} {acks} {word}"),
-            format!("{name} {word}"),
-            format!("{name} {sign}"),
-        ];
-        (wordings, tone)
-    };
-    if producer.batches.is_empty() {
-        return Status::new(vec![Label::NothingSent.text(lang).to_owned()], Style::None);
-    }
-    let mut lines: Vec<_> = producer.batches.iter().map(line).collect();
-    // Later writes never hide a loss.
-    if producer.lost > 0 && producer.batches.first().is_none_or(|it| it.state != BatchState::Lost) {
-        lines.insert(0, (vec![Term::RecordsLost.text(lang)], Style::Bad));
-    }
-    Status { lines, ..Status::default() }
-}
-
-/// The result of a write as a word and as a sign, with its tone.
-fn result(batch: &BatchView, lang: Lang) -> (String, &'static str, Style) {
-    match batch.state {
-        BatchState::Acked if batch.acks == Acks::None => (sent(lang), "→", Style::None),
-        BatchState::Pending => (Label::Pending.text(lang).to_owned(), "…", Style::None),
-        BatchState::Acked => (Label::Acked.text(lang).to_owned(), "✓", Style::Healthy),
-        BatchState::Refused(_) => (Term::Rejected.text(lang), "✗", Style::Bad),
-        BatchState::Unknown(_) => (Label::Unknown.text(lang).to_owned(), "?", Style::Bad),
-        BatchState::Lost => (Label::LostTag.text(lang).to_owned(), "✗", Style::Bad),
     }
 }
 
@@ -260,8 +172,8 @@ fn member(diagram: &Diagram<'_>, id: u8) -> Status {
 }
 
 pub(super) fn describe(diagram: &Diagram<'_>) -> impl Iterator<Item = String> {
-    let Peers { producer, controllers, consumers } = Peers::of(diagram);
-    [controllers, consumers, producer].into_iter().flatten().map(|node| {
+    let Peers { controllers, consumers } = Peers::of(diagram);
+    [controllers, consumers].into_iter().flatten().map(|node| {
         let mut parts = vec![diagram.locale.heading(node)];
         let lines = Status::of(diagram, node).lines.into_iter();
         parts.extend(lines.filter_map(|(wordings, _)| wordings.into_iter().next()));
@@ -278,8 +190,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
     }
     for &(node, area) in &frame.nodes {
         let key = match node {
-            Node::Broker(_) => continue,
-            Node::Producer => key::PRODUCER,
+            Node::Broker(_) | Node::Producer => continue,
             Node::Consumer => key::CONSUMER,
             Node::Controller => key::CONTROLLERS,
             Node::Voter(id) => key::VOTER + u32::from(id.0),
@@ -298,8 +209,7 @@ pub(super) fn draw(canvas: &mut Canvas<'_>) {
             x = button.right() + inset;
         }
         let rest = Box4 { x, w: area.right() - x - 2, ..area };
-        let has_menu = diagram.is_interactive
-            && matches!(node, Node::Producer | Node::Consumer | Node::Member(_));
+        let has_menu = diagram.is_interactive && matches!(node, Node::Consumer | Node::Member(_));
         if has_menu {
             let label = || picture::client_menu(diagram.locale.lang, diagram.locale.heading(node));
             let left = if diagram.is_touch { x } else { x - 3 };

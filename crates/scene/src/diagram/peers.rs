@@ -9,10 +9,10 @@ use super::{Diagram, columns};
 /// The width of the clients of a detailed diagram.
 const DETAILED_NODE_WIDTH: i32 = 160;
 
-/// The nodes other than brokers.
+/// The nodes other than brokers and the producer.
 pub(super) struct Peers {
-    pub(super) producer: Vec<Node>,
     pub(super) controllers: Vec<Node>,
+    /// A single controller follows a single consumer here, so that no row moves when the controller appears.
     pub(super) consumers: Vec<Node>,
 }
 
@@ -21,20 +21,16 @@ impl Peers {
         let subject = &diagram.subject;
         let voters = diagram.scene.controllers.iter();
         let mut controllers: Vec<_> = voters.map(|voter| Node::Voter(BrokerId(voter.id))).collect();
+        let mut consumers = Vec::from_iter(subject.consumer.then_some(Node::Consumer));
+        consumers.extend(subject.members.iter().map(|id| Node::Member(*id)));
         if subject.controller && controllers.is_empty() {
-            controllers.push(Node::Controller);
+            if consumers == [Node::Consumer] && !diagram.is_detailed {
+                consumers.push(Node::Controller);
+            } else {
+                controllers.push(Node::Controller);
+            }
         }
-        let members = subject.members.iter().map(|id| Node::Member(*id));
-        Peers {
-            producer: subject.producer.then_some(Node::Producer).into_iter().collect(),
-            controllers,
-            consumers: subject
-                .consumer
-                .then_some(Node::Consumer)
-                .into_iter()
-                .chain(members)
-                .collect(),
-        }
+        Peers { controllers, consumers }
     }
 
     /// The consumers left and right of the brokers. All nodes whose requests are drawn are on the left.
@@ -53,12 +49,13 @@ impl Peers {
         let (left, right) = if diagram.is_detailed {
             (DETAILED_NODE_WIDTH, width(self.split_consumers(diagram).1))
         } else {
-            (width(&self.producer).max(width(&self.controllers)), width(&self.consumers))
+            (width(&self.controllers), width(&self.consumers))
         };
         let needed = match diagram.size.height {
             _ if diagram.is_detailed => {
                 2 * REQUESTS_WIDTH + columns::detailed_width(diagram).max(470)
             }
+            _ if diagram.is_interactive && left.min(right) == 0 => 592,
             _ if diagram.is_interactive => 480,
             // A low picture has no height to spare for nodes above and below.
             ..220 => 270,

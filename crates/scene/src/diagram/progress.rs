@@ -25,6 +25,11 @@ impl Diagram<'_> {
         self.applications?.sizes.get(&broker)
     }
 
+    /// Whether a bar takes the place of a replica's records.
+    pub(super) fn has_bar(&self, lane: &LaneView) -> bool {
+        self.bar(lane).is_some()
+    }
+
     fn bar(&self, lane: &LaneView) -> Option<Bar> {
         let (sizes, lang) = (self.sizes(lane.broker)?, self.locale.lang);
         if let Some((ms, percent)) = sizes.log_recovery {

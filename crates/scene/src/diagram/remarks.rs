@@ -4,11 +4,12 @@ use highwater_engine::Node;
 use highwater_phrase::{Label, capacity, hosts, picture, result};
 use highwater_protocol::BrokerId;
 
-use super::canvas::when;
+use super::canvas::{Canvas, when};
 use super::columns::Column;
 use super::text::{Line, prefixes};
-use super::{Diagram, links, racks};
+use super::{Diagram, links, membership, racks};
 use crate::draw::{Shape, Style};
+use crate::layout::Box4;
 use crate::model::{Fate, LaneView, MembershipView, PartitionView, RoleView};
 
 /// A replica that lacks so many records is labelled with their number.
@@ -24,6 +25,10 @@ pub enum Remark {
     DirOffline,
     /// It is down, and the controller has not replaced it.
     StillLeader,
+    /// It is the leader and is down, and the controller has not fenced it.
+    DownUnnoticed,
+    /// Its log differs from the leader's from this offset on.
+    Diverges(u32),
     Behind(u32),
     BytesBehind(u64),
     EmptyLog,
@@ -40,14 +45,9 @@ impl Diagram<'_> {
     #[doc(hidden)]
     #[must_use]
     pub fn remarks(&self, partition: &PartitionView, lane: &LaneView) -> Vec<Remark> {
-        let replicas = || {
-            self.scene
-                .brokers
-                .iter()
-                .flat_map(|it| &it.lanes)
-                .filter(|it| it.partition == lane.partition)
-        };
-        let is_left_empty = self.is_interactive && lane.leo == 0 && replicas().any(|it| it.leo > 0);
+        let is_left_empty = self.is_interactive
+            && lane.leo == 0
+            && self.scene.replicas(partition.id).any(|other| other.leo > 0);
         let omitted = self.subject.omitted;
         match lane.role {
             _ if self.is_interactive && !partition.replicas.contains(&lane.broker) => {
@@ -58,14 +58,20 @@ impl Diagram<'_> {
             }
             RoleView::Offline => return vec![Remark::DirOffline],
             RoleView::Down if partition.leader == Some(lane.broker) && !omitted.leader => {
-                return vec![Remark::StillLeader];
+                let is_fenced =
+                    self.scene.broker(lane.broker).is_some_and(|broker| broker.fenced.is_some());
+                return vec![if is_fenced { Remark::StillLeader } else { Remark::DownUnnoticed }];
             }
             _ => {}
         }
-        let leader = replicas().find(|it| Some(it.broker) == partition.leader);
+        let leader = self.scene.leader(partition.id);
+        let divergence = self
+            .applications
+            .and_then(|snapshot| snapshot.divergences.get(&(lane.broker, lane.partition)));
         let has_new_disk =
             self.applications.is_some_and(|it| it.replaced_disks.contains(BrokerId(lane.broker)));
         let mut remarks = match leader.map_or(0, |leader| leader.leo.saturating_sub(lane.leo)) {
+            _ if let Some(offset) = divergence => vec![Remark::Diverges(*offset)],
             FAR_BEHIND..
                 if let Some(&bytes @ 1..) =
                     self.sizes(lane.broker).and_then(|it| it.backlogs.get(&lane.partition)) =>
@@ -113,6 +119,10 @@ impl Remark {
             Remark::StillLeader => {
                 (hosts::still_listed_as_leader(lang), Some(hosts::still_leader(lang)))
             }
+            Remark::DownUnnoticed => (picture::leader_down(lang), Some(picture::not_noticed(lang))),
+            Remark::Diverges(offset) => {
+                (picture::diverges_at(lang, offset), Some(picture::diverged(lang)))
+            }
             Remark::BytesBehind(bytes) => (capacity::behind(lang, capacity::size(*bytes)), None),
             Remark::Behind(count) => (picture::behind(lang, *count), None),
             Remark::EmptyLog => (result::empty_log(lang), None),
@@ -127,14 +137,23 @@ impl Remark {
     }
 }
 
+/// The labels of a replica, in a card at the height `top`.
 pub(super) fn draw(
-    diagram: &Diagram<'_>,
+    canvas: &mut Canvas<'_>,
     partition: &PartitionView,
     lane: &LaneView,
     column: &Column,
-) -> Option<Shape> {
+    top: i32,
+) -> Vec<Shape> {
+    let diagram = canvas.diagram;
     let last = lane.cells.iter().rfind(|cell| column.cell(cell.offset).is_some());
-    let x = column.window.after(last.map_or(0, |cell| cell.offset + 1).max(lane.leo)) + 10;
+    // Lost records beyond the log end can be folded, and have their dots too.
+    let last_lost = lane.cells.iter().rfind(|cell| cell.fate == Fate::Lost);
+    let end =
+        last.into_iter().chain(last_lost).fold(lane.leo, |end, cell| end.max(cell.offset + 1));
+    let x = column.window.after(end) + 6;
+    let mut free = Box4 { x, w: column.log.right() - x, ..column.log };
+    let elr = membership::elr_label(canvas, partition, lane, &mut free, top);
     let is_lost = last.is_some_and(|cell| cell.fate == Fate::Lost);
     let wordings = if is_lost {
         vec![diagram.lost_text(), Label::LostRecord.text(diagram.locale.lang).to_owned()]
@@ -143,9 +162,7 @@ pub(super) fn draw(
             diagram.remarks(partition, lane).iter().map(|it| it.wordings(diagram)).unzip();
         prefixes(&texts).into_iter().chain(short.into_iter().flatten()).collect()
     };
-    let line = Line::first(&wordings, Style::Note, column.log.right() - x)?;
-    Some(
-        line.tone(when(is_lost || lane.role == RoleView::Offline, Style::Bad))
-            .at(x, column.log.centre().1),
-    )
+    let tone = when(is_lost || lane.role == RoleView::Offline, Style::Bad);
+    let line = Line::first(&wordings, Style::Note, free.w);
+    line.map(|line| line.tone(tone).at(x, free.centre().1)).into_iter().chain(elr).collect()
 }

@@ -87,11 +87,11 @@ fn waiting_at(diagram: &Diagram<'_>, frame: &Frame, leader: &BrokerView) -> Vec<
 
 fn line(frame: &Frame, from: Node, to: Node) -> Option<RequestLine> {
     let (sender, receiver) = (frame.node(from)?, frame.node(to)?);
-    let is_broker = |node| matches!(node, Node::Broker(_));
-    if !(frame.is_narrow || (is_broker(from) && is_broker(to))) {
+    let has_row = |node| matches!(node, Node::Broker(_) | Node::Producer);
+    if !(frame.is_narrow || (has_row(from) && has_row(to))) {
         let area = frame.requests_left;
         let end =
-            |node, own: Box4| (if is_broker(node) { area.right() } else { area.x }, own.centre().1);
+            |node, own: Box4| (if has_row(node) { area.right() } else { area.x }, own.centre().1);
         let route = Route { from: end(from, sender), to: end(to, receiver) };
         return Some(RequestLine { points: vec![route.from, route.to], route, area });
     }
@@ -102,7 +102,7 @@ fn line(frame: &Frame, from: Node, to: Node) -> Option<RequestLine> {
     // A line meets a card above or below its link, on the side of the other end.
     let y = |own: Box4, other: Box4| own.centre().1 + (other.y - own.y).signum() * own.h / 3;
     let route = Route { from: (x, y(sender, receiver)), to: (x, y(receiver, sender)) };
-    let at_card = |node, (_, y)| is_broker(node).then_some((frame.card.right(), y));
+    let at_card = |node, (_, y)| has_row(node).then_some((frame.card.right(), y));
     let points =
         [at_card(from, route.from), Some(route.from), Some(route.to), at_card(to, route.to)];
     Some(RequestLine { points: points.into_iter().flatten().collect(), route, area })

@@ -19,9 +19,9 @@ pub struct Subject {
     pub consumer: bool,
     /// The single controller. The controllers of a quorum are always drawn.
     pub controller: bool,
-    /// The ELR, even while it is empty.
+    /// Whether to leave room for the label of the ELR's members.
     pub elr: bool,
-    /// Whether flushing matters: the legend then stays when room is short.
+    /// Whether flushing matters: unflushed records are then marked in every diagram.
     pub flush: bool,
     /// The members of the consumer group, running or not.
     pub members: BTreeSet<u8>,
@@ -30,6 +30,8 @@ pub struct Subject {
     pub omitted: Omitted,
     /// Whether to leave room for a cut link between brokers.
     pub(super) broker_links: bool,
+    /// Whether to leave room for a cut link of a client.
+    pub(super) client_links: bool,
     /// Node ids, racks and process roles.
     pub(crate) deployment: Deployment,
     /// Whether the run uses a feature that no release of Kafka has.
@@ -41,7 +43,7 @@ pub struct Subject {
 pub struct Omitted {
     /// Crowns, roles and the word replica.
     pub leader: bool,
-    /// The ISR's region, size and members.
+    /// The ISR's band, size and members.
     pub isr: bool,
     /// High watermarks. Every record is then drawn as a committed one is.
     pub high_watermark: bool,
@@ -110,6 +112,7 @@ impl Subject {
     }
 
     fn add_link(&mut self, a: Node, b: Node) {
+        self.client_links |= matches!(a.max(b), Node::Producer | Node::Consumer);
         match a.max(b) {
             Node::Broker(_) => self.broker_links = true,
             Node::Controller | Node::Voter(_) => self.controller = true,

@@ -12,6 +12,17 @@ pub(super) const TARGET: i32 = 24;
 /// The same for a finger.
 pub(super) const TOUCH_TARGET: i32 = 40;
 
+/// A label that names one of Kafka's terms.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PictureTerm {
+    Isr,
+    Elr,
+    HighWatermark,
+    /// The producer's status.
+    Ack,
+}
+
 /// Something that can be pressed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Target {

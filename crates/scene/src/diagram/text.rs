@@ -3,6 +3,7 @@
 use super::canvas::class;
 use crate::draw::measure::width;
 use crate::draw::{Anchor, Shape, Style};
+use crate::layout::Box4;
 
 /// The distance between two lines of labels.
 pub(super) const LINE: i32 = 16;
@@ -51,6 +52,11 @@ impl Line {
 
     pub(super) fn width(&self) -> i32 {
         text_width(&self.text, self.font)
+    }
+
+    /// The area that the text takes when it is drawn [`at`](Line::at) a point.
+    pub(super) fn area(&self, x: i32, y: i32) -> Box4 {
+        Box4 { x, y: y - LINE / 2, w: self.width(), h: LINE }
     }
 
     pub(super) fn tone(self, tone: Style) -> Line {

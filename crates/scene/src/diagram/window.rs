@@ -3,6 +3,8 @@
 //! When a log does not fit, the window keeps the leader's log end, lost records and the end of every
 //! other replica, and folds the offsets between them.
 
+mod importance;
+
 use std::collections::BTreeSet;
 
 use super::Diagram;
@@ -10,16 +12,16 @@ use super::text::text_width;
 use crate::build::TAIL;
 use crate::draw::Style;
 use crate::layout::Box4;
-use crate::model::{Fate, LaneView, PartitionView, Span, WorkView};
+use crate::model::{Fate, LaneView, PartitionView, Span};
+use importance::{by_importance, copied_ends};
 
 /// The space between two records.
 const GAP: i32 = 6;
+const GAP_SLIM: i32 = 4;
 /// The width of folded offsets.
 const FOLD: i32 = 14;
 /// The same in a detailed diagram, which shows their epochs.
 const FOLD_DETAILED: i32 = 36;
-/// A lost record stays in a moving window until the log has grown by so many records.
-const LOSS_KEPT: u32 = 100;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Window {
@@ -31,14 +33,14 @@ pub(super) struct Window {
     pub(super) pitch: i32,
     /// The width of a fold.
     pub(super) fold: i32,
+    gap: i32,
     end: i32,
 }
 
 impl Window {
     pub(super) fn new(diagram: &Diagram<'_>, partition: &PartitionView, log: Box4) -> Window {
-        let lanes = diagram.scene.brokers.iter().flat_map(|broker| &broker.lanes);
         let lanes: Vec<&LaneView> =
-            lanes.map(AsRef::as_ref).filter(|lane| lane.partition == partition.id).collect();
+            diagram.aligned_scenes().flat_map(|scene| scene.replicas(partition.id)).collect();
         let lost = lanes
             .iter()
             .flat_map(|lane| &lane.cells)
@@ -50,7 +52,9 @@ impl Window {
             .chain(copied_ends(diagram, partition).map(|it| it + 1))
             .max()
             .unwrap_or(0);
-        let least = least_pitch(diagram, &lanes, log);
+        let gap = if diagram.is_slim() { GAP_SLIM } else { GAP };
+        let least = least_cell_width(diagram, &lanes, log) + gap;
+        let log = Box4 { w: log.w - free_width(diagram, log, least), ..log };
         let fold = if diagram.is_detailed { FOLD_DETAILED } else { FOLD };
         let fits = |offsets: &BTreeSet<u32>| {
             offsets.len() <= TAIL as usize
@@ -63,14 +67,14 @@ impl Window {
             fixed.into_iter().flat_map(|span| [0, span.from].map(|from| from..span.to.max(end)));
         let fixed =
             spans.filter(|span| span.len() <= TAIL as usize).map(BTreeSet::from_iter).find(fits);
-        let widest = if fixed.is_some() { least.max(72) } else { least };
+        let widest = if fixed.is_some() { least.max(56) } else { least };
         let offsets = fixed.or_else(|| of_whole_run(diagram).find(fits)).unwrap_or_else(|| {
             let wanted = match diagram.scene.pan.filter(|_| diagram.is_detailed) {
                 Some(from) => from_chosen(
                     from.min(diagram.scene.span.to.saturating_sub(1)),
                     diagram.scene.span,
                 ),
-                None => by_importance(diagram, partition, &lanes),
+                None => by_importance(diagram, partition, &lanes, (log.w / least).max(0) as u32),
             };
             let mut offsets = BTreeSet::new();
             for offset in wanted {
@@ -93,6 +97,7 @@ impl Window {
             folds: folded.iter().map(|span| (*span, x(span.from) + fold / 2)).collect(),
             pitch,
             fold,
+            gap,
             end: x(u32::MAX),
         }
     }
@@ -102,17 +107,23 @@ impl Window {
     }
 
     pub(super) fn cell_width(&self) -> i32 {
-        self.pitch - GAP
+        self.pitch - self.gap
     }
 
     pub(super) fn cell_x(&self, offset: u32) -> Option<i32> {
-        self.slots.iter().find(|slot| slot.0 == offset).map(|(_, x)| x + GAP / 2)
+        self.slots.iter().find(|slot| slot.0 == offset).map(|(_, x)| x + self.gap / 2)
     }
 
-    /// Where the records before an offset end. Of a fold, only its part that is wider than dots counts.
+    /// The left edges of the cells, and of further ones after the last offset as far as `right`.
+    pub(super) fn cell_edges(&self, right: i32) -> impl Iterator<Item = i32> {
+        let further = (self.end..=right - self.pitch).step_by(self.pitch as usize);
+        self.slots.iter().map(|(_, x)| *x).chain(further).map(|x| x + self.gap / 2)
+    }
+
+    /// Where the records before an offset end. If that is within a fold, they end after its sign.
     pub(super) fn after(&self, offset: u32) -> i32 {
         let is_folded = self.folds.iter().any(|(fold, _)| fold.from < offset && offset < fold.to);
-        self.edge(offset) + if is_folded { (self.fold - FOLD) / 2 } else { 0 }
+        self.edge(offset) + if is_folded { self.fold / 2 - 2 } else { 0 }
     }
 
     /// The boundary between an offset and the one before it.
@@ -120,7 +131,7 @@ impl Window {
         match self.folds.iter().find(|(fold, _)| (fold.from..fold.to).contains(&offset)) {
             Some((fold, x)) if fold.from == offset => x - self.fold / 2,
             Some((_, x)) => *x,
-            None => self.cell_x(offset).map_or(self.end, |x| x - GAP / 2),
+            None => self.cell_x(offset).map_or(self.end, |x| x - self.gap / 2),
         }
     }
 }
@@ -145,17 +156,39 @@ fn from_chosen(first: u32, all: Span) -> Vec<u32> {
     (first..all.to.min(first + TAIL)).chain(before).collect()
 }
 
-/// The narrowest slot in which the records' names can be read.
-fn least_pitch(diagram: &Diagram<'_>, lanes: &[&LaneView], log: Box4) -> i32 {
+/// The width that stays free after the last offset, for the records that wait and for remarks.
+fn free_width(diagram: &Diagram<'_>, log: Box4, pitch: i32) -> i32 {
+    let subject = &diagram.subject;
+    // A figure keeps its columns if it is narrow, or if they hold its whole run.
+    let can_spare =
+        diagram.offsets.is_none_or(|span| log.w >= 300 && span.len() as i32 > log.w / pitch);
+    if diagram.has_several_partitions() {
+        0
+    } else if subject.producer && can_spare && !diagram.is_detailed {
+        if log.w < 300 { pitch } else { (log.w / 4).min(3 * pitch) }
+    } else if subject.elr {
+        super::membership::ELR_WIDTH
+    } else {
+        0
+    }
+}
+
+/// The narrowest cell in which the records' names can be read.
+fn least_cell_width(diagram: &Diagram<'_>, lanes: &[&LaneView], log: Box4) -> i32 {
     let cells = lanes.iter().flat_map(|lane| &lane.cells);
-    let name = cells.map(|cell| text_width(&cell.name, Style::Strong)).max().unwrap_or(0);
+    // A label can lose its `#`, so that the columns stay when labels get a second letter.
+    let name = cells
+        .map(|cell| text_width(cell.name.trim_start_matches('#'), Style::Strong))
+        .max()
+        .unwrap_or(0);
     let least = match log.w {
+        _ if diagram.is_slim() && diagram.is_interactive => 27,
         ..180 if !diagram.is_interactive => 18,
         _ if diagram.is_touch && !diagram.has_several_partitions() => diagram.target_size(),
         ..300 => 30,
         _ => 40,
     };
-    (name + 4).clamp(least, 76) + GAP
+    (name + if diagram.is_slim() { 2 } else { 4 }).clamp(least, 76)
 }
 
 /// The offsets below `end` that are left out.
@@ -164,88 +197,4 @@ fn folds(offsets: &BTreeSet<u32>, end: u32) -> Vec<Span> {
     let spans =
         starts.zip(offsets.iter().copied().chain([end])).map(|(from, to)| Span { from, to });
     spans.filter(|span| !span.is_empty()).collect()
-}
-
-/// The offsets worth drawing, most important first.
-fn by_importance(
-    diagram: &Diagram<'_>,
-    partition: &PartitionView,
-    lanes: &[&LaneView],
-) -> Vec<u32> {
-    let longest = lanes.iter().map(|lane| lane.leo).max().unwrap_or(0);
-    let leader = lanes.iter().find(|lane| Some(lane.broker) == partition.leader);
-    let end = leader.map_or(longest, |lane| lane.leo);
-    let last = end.saturating_sub(1);
-    let is_following = diagram.offsets.is_none();
-    let cells = || {
-        lanes
-            .iter()
-            .flat_map(|lane| &lane.cells)
-            .chain(diagram.copied_cells(partition.id).flatten())
-    };
-    let lost = cells().filter(|cell| cell.scar || cell.fate == Fate::Lost).map(|cell| cell.offset);
-    let lost: BTreeSet<u32> = lost.filter(|at| !is_following || at + LOSS_KEPT >= end).collect();
-
-    let marked = cells().filter(|cell| diagram.marked == Some(&*cell.name));
-    let mut wanted: Vec<u32> = marked.map(|cell| cell.offset).chain([last]).collect();
-    wanted.extend(lost.first());
-    if !diagram.copies().is_empty() {
-        wanted.extend(skipped_and_repeated(diagram, partition, 1));
-    }
-    wanted.extend(copied_ends(diagram, partition));
-    if !diagram.copies().is_empty() {
-        wanted.extend(
-            leader.into_iter().filter(|it| it.start > 0).flat_map(|it| [it.start - 1, it.start]),
-        );
-        wanted.extend(skipped_and_repeated(diagram, partition, 3));
-    }
-    if diagram.is_detailed {
-        wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
-    }
-    // Only these show that records have vanished from every log, so they must not give way to older ones.
-    wanted.extend(lost.range(longest..).take(3));
-    // A picture that is held at a record shows losses and the ends of the other logs, rather than the latest writes.
-    if diagram.marked.is_some() {
-        wanted.extend(lost.iter().take(3));
-    } else if is_following {
-        wanted.extend([last.saturating_sub(1), last.saturating_sub(2)]);
-    }
-    wanted.extend(lanes.iter().filter_map(|lane| lane.leo.checked_sub(1)));
-    wanted.extend(lost.iter().take(3));
-    if !is_following {
-        wanted.extend(partition.guide.map(|guide| guide.offset));
-        let group = diagram.groups().flat_map(|(_, group)| &group.lanes);
-        wanted.extend(group.filter(|lane| lane.partition == partition.id).map(|lane| lane.effect));
-        wanted.extend(lanes.iter().map(|lane| lane.hw.saturating_sub(1)));
-        let neighbours: Vec<u32> = wanted.iter().map(|offset| offset + 1).collect();
-        wanted.extend(neighbours);
-    }
-    wanted.extend((1..TAIL).flat_map(|by| [last + by, last.saturating_sub(by)]));
-    let known: BTreeSet<u32> = cells().map(|cell| cell.offset).collect();
-    wanted.retain(|offset| *offset == last || known.contains(offset));
-    // A short log leaves room for the offsets to come.
-    let reach = diagram.offsets.map_or(u32::MAX, |span| span.to);
-    wanted.extend(longest..reach.min(longest + TAIL));
-    wanted
-}
-
-/// The last offset of each copy outside the ISR.
-fn copied_ends(diagram: &Diagram<'_>, partition: &PartitionView) -> impl Iterator<Item = u32> {
-    diagram.copied_cells(partition.id).filter_map(|cells| Some(cells.last()?.offset))
-}
-
-/// The last records that a group has skipped, and the last that it has processed twice.
-fn skipped_and_repeated(
-    diagram: &Diagram<'_>,
-    partition: &PartitionView,
-    count: usize,
-) -> impl Iterator<Item = u32> {
-    [WorkView::Never, WorkView::Done(2)].into_iter().flat_map(move |state| {
-        let lanes = diagram
-            .groups()
-            .flat_map(|(_, group)| &group.lanes)
-            .filter(|it| it.partition == partition.id);
-        let work = lanes.flat_map(|it| &it.work).filter(|it| it.state == state);
-        BTreeSet::from_iter(work.map(|it| it.offset)).into_iter().rev().take(count)
-    })
 }

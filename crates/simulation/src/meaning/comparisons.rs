@@ -19,7 +19,7 @@ use super::evidence::Evidence;
 use super::measures::{Measured, is_harm};
 use super::results::{self, TOLERANCE_MS, has_steady_traffic};
 use super::state::records;
-use super::{Report, claims_nothing, histories};
+use super::{Report, causes, claims_nothing, histories, moments};
 
 pub(super) fn check(report: &mut Report, before: &Evidence<'_>, now: &Evidence<'_>) {
     let (old, new) = (Measured::of(before), Measured::of(now));
@@ -46,6 +46,8 @@ pub(super) fn check(report: &mut Report, before: &Evidence<'_>, now: &Evidence<'
     );
     histories::check_names(report, state, &table);
     let Some(result) = RunResult::of_change(before.run, now.run, change) else { return };
+    causes::check(report, Some(before), now, &result);
+    moments::check(report, Some(before.run), now.run, &result);
     for (evidence, side) in
         [now, before].into_iter().zip([&result.now].into_iter().chain(result.before()))
     {

@@ -8,12 +8,14 @@ use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Fact, Node, PartitionId, Stop};
 use highwater_phrase::{Lang, record_label};
 use highwater_protocol::follower::FollowPhase;
+use highwater_protocol::isr::BrokerStanding;
+use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, Offset, RecordId};
-use highwater_scene::diagram::{Diagram, PictureSize, Remark, Subject};
+use highwater_scene::diagram::{Diagram, PictureSize, Remark, Subject, Watermark};
 use highwater_scene::model::{
     BatchState, BatchView, Cell, Fate, LaneView, MembershipView, ProcessView, RoleView,
 };
-use highwater_scene::{FetchError, SceneSnapshot};
+use highwater_scene::{FetchError, SceneSnapshot, WriteState, WriteView};
 
 use super::Report;
 use super::evidence::Evidence;
@@ -52,6 +54,9 @@ pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>, state: State<'
         let holds = Some(min) == state.minimum(id, state.min_insync_replicas(id).into())
             && stalled == silent;
         report.check(state, &("The ISR's heading", min, stalled), holds);
+        if let Some(line) = diagram.watermark(id.0) {
+            report.check(state, &line, picture.watermark(id, line));
+        }
         for lane in lanes() {
             let broker = BrokerId(lane.broker);
             report.check(
@@ -69,6 +74,9 @@ pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>, state: State<'
     }
     for batch in &scene.producer.batches {
         report.check(state, batch, picture.write(batch));
+    }
+    for write in &scene.writes.records {
+        report.check(state, write, picture.record_of_producer(write));
     }
     for (node, error) in &scene.fetch_errors {
         let holds = state.data_partitions().any(|id| match (error, state.leader(id)) {
@@ -193,6 +201,15 @@ impl Picture<'_> {
             Remark::EmptyLeader => known.leader? == broker && end(broker) == 0,
             Remark::DirOffline => state.hosts().is_offline(broker, id),
             Remark::StillLeader => known.leader? == broker && !state.has_process(broker),
+            Remark::DownUnnoticed => {
+                known.leader? == broker
+                    && !state.has_process(broker)
+                    && state.standing(broker) != BrokerStanding::Fenced
+            }
+            Remark::Diverges(offset) => {
+                let entry = |broker| state.log(broker, id)?.entry(Offset(offset));
+                entry(broker)? != entry(known.leader?)?
+            }
             Remark::Behind(count) => end(broker) + count == end(known.leader?),
             Remark::BytesBehind(bytes) => super::sizes::is_behind(state, broker, id, bytes)?,
             Remark::NewDisk => end(broker) == 0 && self.has_new_disk(broker),
@@ -204,6 +221,47 @@ impl Picture<'_> {
                 nodes.iter().all(|it| state.is_cut(*it, Node::Broker(broker)))
             }
         })
+    }
+
+    fn watermark(&self, id: PartitionId, line: Watermark) -> Option<bool> {
+        let (state, known) = (self.state, self.state.registration(id)?);
+        Some(match line {
+            Watermark::Readable(offset) => {
+                let leader = known.leader?;
+                state.leads(leader, id)
+                    && !state.is_frozen(leader)
+                    && state.log(leader, id)?.high_watermark().0 == offset
+            }
+            Watermark::Committed(end) => {
+                known.replicas.iter().filter_map(|broker| state.log(*broker, id)).any(|log| {
+                    (log.high_watermark().max(log.start()).0..end).all(|offset| {
+                        log.entry(Offset(offset))
+                            .is_some_and(|entry| self.evidence.committed.contains(&entry.record))
+                    })
+                })
+            }
+        })
+    }
+
+    fn record_of_producer(&self, write: &WriteView) -> Option<bool> {
+        let (state, record) = (self.state, RecordId(write.id));
+        let Some((id, _)) = state.ledger().batch_of(record) else {
+            let place = write.id - state.ledger().record_count();
+            return Some(write.state == WriteState::Buffered && place < state.traffic().buffered());
+        };
+        let batch = state.0.ledger().batch(id);
+        let has_state = match (write.state, batch.outcome) {
+            (WriteState::Retrying | WriteState::Rejected, ProduceOutcome::Pending) => self
+                .evidence
+                .has(|fact| matches!(fact, Fact::WillRetry { batch, .. } if *batch == id)),
+            (WriteState::Acked, ProduceOutcome::Acked(_)) => batch.acks != Acks::None,
+            (WriteState::Sent, ProduceOutcome::Acked(_)) => batch.acks == Acks::None,
+            (WriteState::Waiting, ProduceOutcome::Pending)
+            | (WriteState::Failed, ProduceOutcome::Refused(_))
+            | (WriteState::Unknown, ProduceOutcome::Unknown(_)) => true,
+            _ => false,
+        };
+        Some(has_state && (!write.is_lost || self.lost.contains(&record)))
     }
 
     fn write(&self, view: &BatchView) -> Option<bool> {

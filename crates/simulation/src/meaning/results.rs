@@ -19,7 +19,7 @@ use highwater_protocol::produce::Acks;
 
 use super::evidence::Evidence;
 use super::state::State;
-use super::{Report, claims_nothing};
+use super::{Report, causes, claims_nothing, moments};
 
 /// A write that was sent less than so long ago is in flight, and need not be counted as waiting.
 const IN_FLIGHT_MS: Millis = 1_000;
@@ -172,6 +172,8 @@ pub(super) fn check_counts(report: &mut Report, evidence: &Evidence<'_>, moment:
 pub(super) fn check(report: &mut Report, evidence: &Evidence<'_>) {
     if let Some(result) = RunResult::of(evidence.run) {
         check_side(report, evidence, &result.now);
+        causes::check(report, None, evidence, &result);
+        moments::check(report, None, evidence.run, &result);
     }
 }
 

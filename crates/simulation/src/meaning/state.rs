@@ -6,6 +6,7 @@ use highwater_engine::ledger::Batch;
 use highwater_engine::network::Message;
 use highwater_engine::transactions::TransactionPart;
 use highwater_engine::{Cluster, Node, PartitionId};
+use highwater_phrase::record_label;
 use highwater_protocol::isr::BrokerStanding;
 use highwater_protocol::log::ReplicaLog;
 use highwater_protocol::{BrokerId, BrokerSet, RecordId};
@@ -85,6 +86,18 @@ impl<'a> State<'a> {
 
     pub(super) fn batch_of(self, record: RecordId) -> Option<&'a Batch> {
         self.0.ledger().batch_of(record).map(|(id, _)| self.0.ledger().batch(id))
+    }
+
+    /// The record that sentences and pictures give this name.
+    pub(super) fn record_named(self, name: &str) -> Option<RecordId> {
+        (0..self.ledger().record_count())
+            .map(RecordId)
+            .find(|record| record_label(&self.ledger().record_name(*record)) == name)
+    }
+
+    /// The brokers that have a record.
+    pub(super) fn copies(self, record: RecordId) -> BrokerSet {
+        self.brokers().iter().map(|broker| broker.id).filter(|id| self.holds(*id, record)).collect()
     }
 
     pub(super) fn holds(self, broker: BrokerId, record: RecordId) -> bool {

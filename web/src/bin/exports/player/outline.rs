@@ -3,7 +3,8 @@
 use highwater_answers::assessment::ResultLine;
 use highwater_answers::comparison::Comparison;
 use highwater_figure::in_sentences;
-use highwater_phrase::{assessment, figure};
+use highwater_phrase::playground::Text;
+use highwater_phrase::{Label, Lang, assessment, figure};
 use highwater_playground::label::Severity;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::sweep::RF_MAX;
@@ -26,14 +27,16 @@ pub(super) struct Outline<'a> {
     result: Option<ResultScene>,
 }
 
-/// A slider or a switch, with its name and value as in a link.
+/// A slider or a row of buttons, with its name and value as in a link.
 #[derive(Serialize)]
 struct ControlValue {
     name: &'static str,
     value: String,
     label: &'static str,
-    /// Its values from left to right. A control with two is a switch.
+    /// Its values from left to right.
     positions: Vec<String>,
+    /// The text of a button for each value. A number has none, and gets a slider.
+    buttons: Option<Vec<String>>,
 }
 
 #[derive(Serialize)]
@@ -57,6 +60,9 @@ struct Scene {
 struct ResultScene {
     scene: usize,
     lines: [TonedLine; 2],
+    /// The label of the button that shows the cause.
+    why: &'static str,
+    cause: String,
     example: Option<ExampleLink>,
 }
 
@@ -90,11 +96,13 @@ impl Outline<'_> {
             controls: values
                 .iter()
                 .filter(|(it, _)| controls.contains(it))
-                .map(ControlValue::of)
+                .map(|value| ControlValue::of(value, *lang))
                 .collect(),
             result: figure.comparison().map(|it| ResultScene {
                 scene: it.result_scene,
                 lines: it.result.lines(*lang).map(TonedLine::of),
+                why: Label::AskWhy.text(*lang),
+                cause: it.result.cause_sentence(&player.locale()),
                 example: it.result.comparison().and_then(Comparison::example).map(|example| {
                     ExampleLink {
                         label: assessment::see_example(*lang),
@@ -107,7 +115,7 @@ impl Outline<'_> {
 }
 
 impl ControlValue {
-    fn of((setting, value): (Setting, u32)) -> ControlValue {
+    fn of((setting, value): (Setting, u32), lang: Lang) -> ControlValue {
         let row = setting.row();
         let positions: Vec<u32> = match row.kind {
             Kind::Boolean => vec![0, 1],
@@ -115,11 +123,21 @@ impl ControlValue {
             Kind::Words(words) => (0..words.len() as u32).rev().collect(),
             _ => (1..=value.max(RF_MAX.into())).collect(),
         };
+        let positions =
+            Vec::from_iter(positions.into_iter().map(|position| row.write_in_link(position)));
+        let buttons = match row.kind {
+            Kind::Boolean => {
+                Some([Text::Off, Text::On].map(|text| text.text(lang).to_owned()).into())
+            }
+            Kind::Words(_) => Some(positions.clone()),
+            _ => None,
+        };
         ControlValue {
             name: setting.key(),
             label: row.control.unwrap_or(row.name),
             value: row.write_in_link(value),
-            positions: positions.into_iter().map(|it| row.write_in_link(it)).collect(),
+            positions,
+            buttons,
         }
     }
 }

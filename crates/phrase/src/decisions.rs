@@ -1,0 +1,62 @@
+//! The decisions that explain a result, and their sequence diagrams.
+
+use crate::compose::messages;
+
+messages! {
+    changed(before, first, now, second) = DecisionChanged;
+    shared(decision) = DecisionShared;
+    unknown() = DecisionUnknown;
+    of_run(settings, decision) = DecisionOfRun;
+    writes() = DecisionWrites;
+    no_ack_requested(writes) = DecisionNoAckRequested;
+    acked_before_copy(writes) = DecisionAckedBeforeCopy;
+    acked_after_copies(writes, count) = DecisionAckedAfterCopies;
+    acked_alone(writes) = DecisionAckedAlone;
+    sent_again(writes) = DecisionSentAgain;
+    never_acked(writes) = DecisionNeverAcked;
+    waited_for(nodes) = DecisionWaitedFor;
+    accepted(writes, size, min) = DecisionAccepted;
+    accepted_below(writes) = DecisionAcceptedBelow;
+    rejected(writes, size, min) = DecisionRejected;
+    held(size, min) = DecisionHeld;
+    elected(node) = DecisionElected;
+    elected_stale(node) = DecisionElectedStale;
+    elected_without(node, writes) = DecisionElectedWithout;
+    no_replica() = DecisionNoReplica;
+    not_eligible(nodes) = DecisionNotEligible;
+    unnoticed(node) = DecisionUnnoticed;
+    former_leader(node) = DecisionFormerLeader;
+    disks_lost(writes, nodes) = DecisionDisksLost;
+    unflushed(writes, nodes) = DecisionUnflushed;
+    also_on(writes, nodes) = DecisionAlsoOn;
+    then_sent_again(decision) = DecisionThenSentAgain;
+    then_power_cut(decision) = DecisionThenPowerCut;
+    then_disk_lost(decision) = DecisionThenDiskLost;
+    then_missing(decision) = DecisionThenMissing;
+    stored_once() = DecisionStoredOnce;
+    stored(count) = DecisionStored;
+    none_rejected() = DecisionNoneRejected;
+    minimum_unused() = DecisionMinimumUnused;
+    no_unclean_election() = DecisionNoUncleanElection;
+    again(record) = DecisionAgain;
+    fetched(record) = DecisionFetched;
+    ack() = DecisionAck;
+    rejection() = DecisionRejection;
+    crashes() = DecisionCrashes;
+    shuts_down() = DecisionShutsDown;
+    loses_power() = DecisionLosesPower;
+    loses_disk() = DecisionLosesDisk;
+    restarts() = DecisionRestarts;
+    is_cut_off() = DecisionIsCutOff;
+    wins() = DecisionWins;
+    wins_without(record) = DecisionWinsWithout;
+    offline() = DecisionOffline;
+    no_ack_yet() = DecisionNoAckYet;
+    gives_up(record) = DecisionGivesUp;
+    truncates(record) = DecisionTruncates;
+    loses_unflushed(record) = DecisionLosesUnflushed;
+    is_lost(record) = DecisionIsLost;
+    later(time) = DecisionLater;
+    chain() = DecisionChain;
+    back() = DecisionBack;
+}

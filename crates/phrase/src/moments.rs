@@ -1,0 +1,62 @@
+//! The moments of a failure, and the steps that lead through the settings.
+
+use crate::compose::messages;
+
+messages! {
+    tagline() = MomentTagline;
+    list() = MomentList;
+    step(number, count) = MomentStep;
+    learn() = MomentLearn;
+    crash_in_write() = MomentCrashInWrite;
+    title_append() = MomentTitleAppend;
+    title_fetch() = MomentTitleFetch;
+    title_commit() = MomentTitleCommit;
+    title_healthy() = MomentTitleHealthy;
+    title_write(record) = MomentTitleWrite;
+    title_copies() = MomentTitleCopies;
+    title_crash() = MomentTitleCrash;
+    title_shutdown() = MomentTitleShutdown;
+    title_power_cut() = MomentTitlePowerCut;
+    title_disk() = MomentTitleDisk;
+    title_fault() = MomentTitleFault;
+    title_operation() = MomentTitleOperation;
+    title_election() = MomentTitleElection;
+    title_isr() = MomentTitleIsr;
+    title_result() = MomentTitleResult;
+    same() = MomentSame;
+    appends(record, node) = MomentAppends;
+    fetches(record) = MomentFetches;
+    commits(record) = MomentCommits;
+    awaits_copies(record) = MomentAwaitsCopies;
+    acks_at_once(record) = MomentAcksAtOnce;
+    sends_without_ack(record) = MomentSendsWithoutAck;
+    accepts(record, size, min) = MomentAccepts;
+    accepts_below(record) = MomentAcceptsBelow;
+    rejects(record, size, min) = MomentRejects;
+    still_held(record) = MomentStillHeld;
+    sends_again(record) = MomentSendsAgain;
+    is_on(record, nodes) = MomentIsOn;
+    is_only_on(record, nodes) = MomentIsOnlyOn;
+    only_on_stopped(record) = MomentOnlyOnStopped;
+    no_copy(record) = MomentNoCopy;
+    unflushed(record) = MomentUnflushed;
+    missing(record) = MomentMissing;
+    crashes(nodes) = MomentCrashes;
+    crash(nodes) = MomentCrash;
+    shuts_down(nodes) = MomentShutsDown;
+    shut_down(nodes) = MomentShutDown;
+    loses_power(nodes) = MomentLosesPower;
+    lose_power(nodes) = MomentLosePower;
+    loses_disk(nodes) = MomentLosesDisk;
+    lose_disks(nodes) = MomentLoseDisks;
+    cut_off(node, nodes) = MomentCutOff;
+    takes_over(node) = MomentTakesOver;
+    returns(node) = MomentReturns;
+    takes_over_unclean(node) = MomentTakesOverUnclean;
+    leader_down(node) = MomentLeaderDown;
+    no_replica() = MomentNoReplica;
+    not_eligible(nodes) = MomentNotEligible;
+    no_leader() = MomentNoLeader;
+    in_sync() = MomentInSync;
+    below_minimum() = MomentBelowMinimum;
+}

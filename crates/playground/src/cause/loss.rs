@@ -1,0 +1,115 @@
+//! The decision by which a record was lost, and the one by which another run kept it.
+
+use std::collections::BTreeSet;
+
+use highwater_answers::assessment::OUTAGE_MS;
+use highwater_engine::Fact;
+use highwater_protocol::BrokerSet;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Timeline;
+
+use super::{Decision, DecisionKind, outage};
+use crate::milestones::is_lost_disk;
+use crate::write::{Write, is_append, is_power_loss, is_rejection, label, records};
+
+pub(super) fn of_run(run: &Timeline) -> Option<Decision> {
+    let write = Write::named(run, &lost_names(run).next()?)?;
+    early_ack(&write).or_else(|| after_ack(&write))
+}
+
+/// The decisions of the run that loses less, and of the run that loses more.
+pub(super) fn of_change(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {
+    let shared = BTreeSet::from_iter(lost_names(better));
+    let name = lost_names(worse).find(|name| !shared.contains(name))?;
+    let (kept, lost) = (Write::named(better, &name)?, Write::named(worse, &name)?);
+    by_minimum(&kept, &lost)
+        .or_else(|| by_ack(&kept, &lost))
+        .or_else(|| by_copies_or_election(&kept, &lost))
+}
+
+fn lost_names(run: &Timeline) -> impl Iterator<Item = String> {
+    let end = run.last();
+    records(end).filter(|(id, index)| end.is_lost(*id, *index)).map(|record| label(end, record))
+}
+
+fn by_minimum(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
+    let append = lost.events(is_append).next_back()?;
+    let refusal = match kept.events(is_rejection).next() {
+        Some(rejection) => {
+            Some(Decision::of_minimum(kept, rejection)?.followed_by(Decision::of_retry(kept)))
+        }
+        // The record can wait behind an earlier one, which the leader rejects or does not commit.
+        None if kept.batch.acks == Acks::All => outage::below_minimum(
+            kept.run,
+            kept.batch.partition,
+            &(append.at..append.at + OUTAGE_MS),
+        ),
+        None => None,
+    };
+    Some([refusal?, Decision::of_minimum(lost, append)?.followed_by(after_ack(lost))])
+}
+
+fn by_ack(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
+    let early = early_ack(lost).filter(|_| lost.batch.acks < kept.batch.acks)?;
+    Some([Decision::of_retry(kept).or_else(|| Decision::of_ack(kept))?, early])
+}
+
+fn by_copies_or_election(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
+    let loss = after_ack(lost)?;
+    let time = lost.run.time_at(loss.position);
+    let position = kept.run.position_at(time);
+    let state = kept.run.state_at(position);
+    let holders = kept.holders(&state);
+    if holders.is_empty() {
+        return None;
+    }
+    let other = match loss.kind {
+        DecisionKind::ElectedWithout(_) => {
+            let leadership = Decision::of_leadership(kept.run, loss.partition, time)?;
+            Decision::about(kept, leadership.position, leadership.kind)
+        }
+        kind => {
+            let further =
+                Some(holders.minus(kind.brokers())).filter(|brokers| !brokers.is_empty())?;
+            Decision::about(kept, position, DecisionKind::AlsoOn(further))
+        }
+    };
+    Some([other, loss])
+}
+
+/// The ack of a lost record, if `acks=all` would not have given one.
+fn early_ack(write: &Write<'_>) -> Option<Decision> {
+    let is_early = write.batch.acks != Acks::All && write.batch.committed_at.is_none();
+    is_early.then(|| Decision::of_ack(write)).flatten()
+}
+
+/// How an acknowledged record was lost: with all of its copies, or by an election while one was left.
+fn after_ack(write: &Write<'_>) -> Option<Decision> {
+    let run = write.run;
+    let verdict = write.batch.lost_in.and_then(|event| run.position_of(event)).unwrap_or(run.len());
+    let state = run.state_at(verdict);
+    if !write.holders(&state).is_empty() {
+        let election = Decision::of_leadership(run, write.batch.partition, state.now())?;
+        let (DecisionKind::Elected(leader) | DecisionKind::ElectedStale(leader)) = election.kind
+        else {
+            return None;
+        };
+        let holders = write.holders(&run.state_at(election.position));
+        return (!holders.is_empty() && !holders.contains(leader)).then(|| {
+            Decision::about(write, election.position, DecisionKind::ElectedWithout(leader))
+        });
+    }
+    let removals = Vec::from_iter(write.removals());
+    let brokers: BrokerSet = removals.iter().map(|(broker, _)| *broker).collect();
+    let position = run.position_of(removals.last()?.1.id)?;
+    let kind = if removals.iter().all(|(_, event)| is_power_loss(&event.fact)) {
+        DecisionKind::Unflushed(brokers)
+    } else if removals.iter().all(|(_, event)| {
+        matches!(event.fact, Fact::CopyDeleted { .. }) && is_lost_disk(event, run)
+    }) {
+        DecisionKind::DisksLost(brokers)
+    } else {
+        return None;
+    };
+    Some(Decision::about(write, position, kind))
+}

@@ -1,0 +1,223 @@
+//! A failure as a few moments: where the setting decides something, the fault, what the cluster does, and the result.
+
+mod choice;
+mod fault;
+mod observer;
+mod statement;
+
+use std::rc::Rc;
+
+use highwater_engine::PartitionId;
+use highwater_phrase::{Lang, Locale, moments as words};
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Timeline;
+
+use crate::playback::Playback;
+use crate::result::RunResult;
+use crate::runs::Which;
+use crate::steps::is_first_run;
+use crate::write::Write;
+pub use fault::BrokerFault;
+use observer::Observer;
+pub use statement::{Marks, Statement};
+
+/// The page time for reading an English word, in ms: 230 words a minute.
+const WORD_MS: u64 = 260;
+/// The page time for reading a Korean character other than a space: 480 characters a minute.
+const CHARACTER_MS: u64 = 125;
+
+/// The moments of a result. The last one shows the result itself.
+#[derive(Clone, Debug)]
+pub struct Moments {
+    pub partition: PartitionId,
+    /// The record that the moments follow.
+    pub record: Option<Rc<str>>,
+    pub list: Vec<Moment>,
+}
+
+/// A time at which playback holds.
+#[derive(Clone, Debug)]
+pub struct Moment {
+    pub kind: MomentKind,
+    pub at: Millis,
+    pub before: Option<RunMoment>,
+    pub now: RunMoment,
+}
+
+/// One run at a moment.
+#[derive(Clone, Debug)]
+pub struct RunMoment {
+    pub position: usize,
+    pub statements: Vec<Statement>,
+    /// The record that the statements can name, once it exists.
+    pub record: Option<Rc<str>>,
+    /// The offset around which the picture is drawn.
+    pub offset: Option<u32>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MomentKind {
+    /// The three parts of the healthy write with which the page opens.
+    Append,
+    Fetch,
+    Commit,
+    /// The cluster before anything has failed.
+    Healthy,
+    Write,
+    /// Where an older record is before the fault.
+    Copies,
+    /// `None` for a fault that stops no broker.
+    Fault(Option<BrokerFault>),
+    Operation,
+    Election,
+    IsrShrink,
+    Result,
+}
+
+impl Moments {
+    /// The moments of one run or two. In the run that the page opens on, they begin with a healthy write.
+    /// A script without traffic has its own captions, and gets only the result.
+    #[must_use]
+    pub fn new(before: Option<&Timeline>, now: &Timeline, result: &RunResult) -> Moments {
+        let has_introduction = before.is_none() && is_first_run(now);
+        let runs = Vec::from_iter(before.into_iter().chain([now]));
+        let partition = result
+            .cause
+            .decisions()
+            .next()
+            .map_or(result.scope().partition, |decision| decision.partition);
+        let record = choice::record(now, result, partition);
+        let observer = |run| Observer {
+            run,
+            partition,
+            cause: &result.cause,
+            write: record.as_ref().and_then(|name| Write::named(run, name)),
+        };
+        let observers = Vec::from_iter(runs.iter().copied().map(observer));
+        let (before, now) = (before.map(|_| &observers[0]), &observers[runs.len() - 1]);
+
+        let mut list =
+            if has_introduction { now.introduction().unwrap_or_default() } else { Vec::new() };
+        for (kind, period) in choice::periods(&observers, result) {
+            let observe = |observer: &Observer<'_>| observer.at(kind, &period);
+            if !(has_introduction && matches!(kind, MomentKind::Write | MomentKind::Healthy)) {
+                list.push(Moment {
+                    kind,
+                    at: *period.end(),
+                    before: before.map(observe),
+                    now: observe(now),
+                });
+            }
+        }
+        // The result names a record only if it is about that record's loss.
+        let names_record =
+            observers.iter().filter_map(|observer| observer.write.as_ref()).any(Write::is_lost);
+        list.push(Moment {
+            kind: MomentKind::Result,
+            at: now.run.time_at(result.now.position),
+            before: before
+                .zip(result.before())
+                .map(|(observer, side)| observer.at_result(Which::Before, side, names_record)),
+            now: now.at_result(Which::Now, &result.now, names_record),
+        });
+        Moments { partition, record, list }
+    }
+
+    #[must_use]
+    pub fn has_introduction(&self) -> bool {
+        self.list[0].kind == MomentKind::Append
+    }
+
+    /// The index of the moment at a position of the present run.
+    #[must_use]
+    pub fn index_at(&self, position: usize) -> Option<usize> {
+        self.list.iter().position(|moment| moment.now.position == position)
+    }
+
+    /// The index of the moment at which playback holds, or to which it is on its way.
+    #[must_use]
+    pub fn index_ahead(&self, position: usize, clock: Playback) -> Option<usize> {
+        self.list.iter().position(|moment| {
+            (position, clock.micros()) <= (moment.now.position, moment.at * 1_000)
+        })
+    }
+}
+
+impl Moment {
+    #[must_use]
+    pub fn of(&self, which: Which) -> Option<&RunMoment> {
+        match which {
+            Which::Before => self.before.as_ref(),
+            Which::Now => Some(&self.now),
+        }
+    }
+
+    #[must_use]
+    pub fn title(&self, lang: Lang) -> String {
+        match self.kind {
+            MomentKind::Append => words::title_append(lang),
+            MomentKind::Fetch => words::title_fetch(lang),
+            MomentKind::Commit => words::title_commit(lang),
+            MomentKind::Copies => words::title_copies(lang),
+            MomentKind::Healthy => words::title_healthy(lang),
+            MomentKind::Write => {
+                words::title_write(lang, self.now.record.as_deref().unwrap_or_default())
+            }
+            MomentKind::Fault(Some(BrokerFault::Crash)) => words::title_crash(lang),
+            MomentKind::Fault(Some(BrokerFault::Shutdown)) => words::title_shutdown(lang),
+            MomentKind::Fault(Some(BrokerFault::PowerCut)) => words::title_power_cut(lang),
+            MomentKind::Fault(Some(BrokerFault::DiskLoss)) => words::title_disk(lang),
+            MomentKind::Fault(None) => words::title_fault(lang),
+            MomentKind::Operation => words::title_operation(lang),
+            MomentKind::Election => words::title_election(lang),
+            MomentKind::IsrShrink => words::title_isr(lang),
+            MomentKind::Result => words::title_result(lang),
+        }
+    }
+
+    /// The sentences of the runs before and now. Where they agree, the second only says so.
+    #[must_use]
+    pub fn sentences(&self, before: Option<&Timeline>, now: &Timeline, lang: Lang) -> [String; 2] {
+        let before =
+            self.before.as_ref().zip(before).map(|(moment, run)| moment.sentence(run, lang));
+        let now = self.now.sentence(now, lang);
+        let agree = !now.is_empty() && before.as_ref() == Some(&now);
+        [before.unwrap_or_default(), if agree { words::same(lang) } else { now }]
+    }
+
+    /// Whether the record travels just before this moment, which is then approached in slow motion.
+    pub(crate) fn shows_messages(&self) -> bool {
+        matches!(
+            self.kind,
+            MomentKind::Append | MomentKind::Fetch | MomentKind::Commit | MomentKind::Write
+        ) || self
+            .before
+            .iter()
+            .chain([&self.now])
+            .any(|run| run.statements.contains(&Statement::SendsAgain))
+    }
+}
+
+impl RunMoment {
+    #[must_use]
+    pub fn sentence(&self, run: &Timeline, lang: Lang) -> String {
+        let locale = Locale::of(lang, run.last());
+        let texts = self
+            .statements
+            .iter()
+            .map(|statement| statement.text(self.record.as_deref(), run, &locale));
+        Vec::from_iter(texts).join(" ")
+    }
+
+    /// What the picture has to mark besides the record.
+    #[must_use]
+    pub fn marks(&self) -> Marks {
+        Marks::of(&self.statements)
+    }
+}
+
+/// The page time for reading a text, in ms.
+pub(crate) fn reading_time(text: &str, lang: Lang) -> u64 {
+    let time = |word: &str| lang.pick(word.chars().count() as u64 * CHARACTER_MS, WORD_MS);
+    text.split_whitespace().map(time).sum()
+}

@@ -1,0 +1,185 @@
+//! Chooses the record that the moments follow, and their times.
+
+use std::ops::RangeInclusive;
+use std::rc::Rc;
+
+use highwater_engine::{Category, Event, Fact, PartitionId};
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Timeline;
+
+use super::fault::is_intervention;
+use super::{BrokerFault, MomentKind, Observer};
+use crate::cause::{DecisionKind, Topic};
+use crate::playback::hop;
+use crate::result::RunResult;
+use crate::runs::Which;
+use crate::write::{Write, is_ack, is_append, is_rejection};
+
+/// The events of a moment lie in its period, and the picture shows the end of that.
+pub(super) type Period = RangeInclusive<Millis>;
+type Candidate = (MomentKind, Period);
+
+/// How many moments precede the result.
+const LEAST: usize = 2;
+const MOST: usize = 4;
+/// Faults within this time of the first belong to one moment.
+const SAME_FAULT_MS: Millis = 400;
+/// After so many network hops, a new leader has had the fetches that restore its high watermark.
+const SETTLE_HOPS: Millis = 4;
+/// A retry within this time of an election belongs to its moment.
+const RETRY_MS: Millis = 3_000;
+
+/// The record of the cause, or else the first that is sent after the fault. A failover has none.
+pub(super) fn record(
+    now: &Timeline,
+    result: &RunResult,
+    partition: PartitionId,
+) -> Option<Rc<str>> {
+    let named = result.cause.decisions().filter(|decision| decision.record.is_some());
+    // A rejected record stays in the picture of both runs, while the accepted ones move on.
+    match named.min_by_key(|decision| !matches!(decision.kind, DecisionKind::Rejected(_))) {
+        Some(decision) => decision.record.clone(),
+        None if result.now.assessment.outcome.has_failed_over() => None,
+        None => Write::first(now, partition, result.scope().from, |fact| {
+            matches!(fact, Fact::ProduceSent { .. })
+        })
+        .map(|(write, _)| write.name),
+    }
+}
+
+/// The moments before the result, in the order of time.
+pub(super) fn periods(observers: &[Observer<'_>], result: &RunResult) -> Vec<Candidate> {
+    let (Some(start), Some(Observer { run: now, .. })) = (result.start, observers.last()) else {
+        return Vec::new();
+    };
+    let end = now.time_at(result.now.position);
+    let mut faults = faults(observers, &(start.max(1)..=end));
+    let healthy = result.scope().from.saturating_sub(1);
+    let (write, reaction) = (
+        write(observers, result, healthy),
+        reaction(
+            observers,
+            &faults,
+            &(start
+                ..=decisive_election(observers, result)
+                    .map_or(end, |time| end.min(time + RETRY_MS))),
+        ),
+    );
+    let by_importance = faults.pop().into_iter().chain(write).chain(reaction).chain(faults);
+
+    let mut chosen: Vec<Candidate> = Vec::new();
+    for (kind, period) in by_importance.chain([(MomentKind::Healthy, healthy..=healthy)]) {
+        // A link names a moment by its position.
+        let position = now.position_at(*period.end());
+        let is_free = position < result.now.position
+            && chosen.iter().all(|(_, other)| now.position_at(*other.end()) != position);
+        if is_free && chosen.len() < if kind == MomentKind::Healthy { LEAST } else { MOST } {
+            chosen.push((kind, period));
+        }
+    }
+    chosen.sort_by_key(|(_, period)| *period.end());
+    chosen
+}
+
+fn faults(observers: &[Observer<'_>], whole: &Period) -> Vec<Candidate> {
+    let mut events = Vec::from_iter(observers.iter().flat_map(|observer| {
+        let events = observer.events(whole).filter(|event| is_intervention(event, observer.run));
+        events.map(|event| (event, BrokerFault::of(event, observer.run).map(|(fault, _)| fault)))
+    }));
+    events.sort_by_key(|(event, _)| event.at);
+    // The broker's row shows a delay, which matters little beside a broker that stops.
+    if events.iter().any(|(_, fault)| fault.is_some()) {
+        events.retain(|(event, _)| !matches!(event.fact, Fact::Slowed { .. }));
+    }
+    let mut groups: Vec<Candidate> = Vec::new();
+    for (event, fault) in events {
+        match groups.last_mut() {
+            Some((kind, period)) if event.at <= period.start() + SAME_FAULT_MS => {
+                *period = *period.start()..=event.at;
+                if let MomentKind::Fault(worst) = kind {
+                    *worst = fault.max(*worst);
+                }
+            }
+            _ if event.fact.category() == Category::Operation => {
+                groups.push((MomentKind::Operation, event.at..=event.at))
+            }
+            _ => groups.push((MomentKind::Fault(fault), event.at..=event.at)),
+        }
+    }
+    for (_, period) in groups
+        .iter_mut()
+        .filter(|(kind, _)| *kind == MomentKind::Fault(Some(BrokerFault::Shutdown)))
+    {
+        *period = *period.start()..=period.end() + SETTLE_HOPS * hop(observers[0].run);
+    }
+    groups
+}
+
+/// The moment at which the record gets its first response. An older record is shown just before the first fault.
+fn write(observers: &[Observer<'_>], result: &RunResult, healthy: Millis) -> Option<Candidate> {
+    let rejection = decided_at(observers, result, |kind| matches!(kind, DecisionKind::Rejected(_)));
+    let arrivals = observers.iter().filter_map(|observer| {
+        let write = observer.write.as_ref()?;
+        let arrival = write.events(|fact| is_append(fact) || is_rejection(fact)).next();
+        Some(arrival.or_else(|| write.events(is_ack).next())?.at)
+    });
+    let arrival = rejection.or(arrivals.min())?;
+    if arrival < result.start? {
+        return Some((MomentKind::Copies, healthy..=healthy));
+    }
+    // The leader's own ack takes one hop. That of the whole ISR takes two more.
+    let hop = hop(observers[0].run);
+    let end = arrival + if observers[0].is_about(Topic::Ack) { hop } else { 3 * hop };
+    Some((MomentKind::Write, arrival.saturating_sub(hop)..=end))
+}
+
+/// The time of the election by which a record is lost. A later one only ends the outage of the other run.
+fn decisive_election(observers: &[Observer<'_>], result: &RunResult) -> Option<Millis> {
+    decided_at(observers, result, |kind| matches!(kind, DecisionKind::ElectedWithout(_)))
+}
+
+/// The earliest time at which a run makes the cause's decision, if that is of a kind.
+fn decided_at(
+    observers: &[Observer<'_>],
+    result: &RunResult,
+    is_meant: fn(DecisionKind) -> bool,
+) -> Option<Millis> {
+    let runs = observers.iter().rev().zip([Which::Now, Which::Before]);
+    let times = runs.filter_map(|(observer, which)| {
+        let decision = result.cause.decision(which).filter(|decision| is_meant(decision.kind))?;
+        Some(observer.run.time_at(decision.position))
+    });
+    times.min()
+}
+
+/// The last election, or else the last loss of a leader, or else the last shrink of an ISR.
+fn reaction(observers: &[Observer<'_>], faults: &[Candidate], whole: &Period) -> Option<Candidate> {
+    let is_part_of_fault = |event: &Event| {
+        faults.iter().any(|(_, period)| period.end().abs_diff(event.at) <= SAME_FAULT_MS)
+    };
+    let events = observers
+        .iter()
+        .flat_map(|observer| observer.events(whole))
+        .filter(|event| !is_part_of_fault(event));
+    let ranked = events.filter_map(|event| match &event.fact {
+        Fact::LeaderElected { .. } => Some((2, event.at, MomentKind::Election)),
+        Fact::WentOffline { .. } => Some((1, event.at, MomentKind::Election)),
+        Fact::IsrChanged { from, to, .. } if to.len() < from.len() => {
+            Some((0, event.at, MomentKind::IsrShrink))
+        }
+        _ => None,
+    });
+    let (_, at, kind) = ranked.max_by_key(|(rank, at, _)| (*rank, *at))?;
+    let appends = observers
+        .iter()
+        .filter_map(|observer| observer.write.as_ref())
+        .flat_map(|write| write.events(is_append));
+    let retry = appends
+        .map(|append| append.at)
+        .filter(|append| (at..(at + RETRY_MS).min(*whole.end())).contains(append))
+        .max();
+    // Each run can elect its leader at another time.
+    let since =
+        faults.iter().map(|(_, period)| *period.end()).rfind(|fault| *fault < at).unwrap_or(at);
+    Some((kind, since..=retry.unwrap_or(at + SETTLE_HOPS * hop(observers[0].run))))
+}

@@ -1,0 +1,54 @@
+//! The events that count as the fault of a moment.
+
+use highwater_engine::command::Stop;
+use highwater_engine::{Category, Event, EventId, Fact};
+use highwater_protocol::BrokerId;
+use highwater_scenario::Timeline;
+
+use crate::milestones::is_lost_disk;
+
+/// How a broker fails, from the mildest to the worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum BrokerFault {
+    Shutdown,
+    Crash,
+    PowerCut,
+    DiskLoss,
+}
+
+impl BrokerFault {
+    pub(crate) fn of(event: &Event, run: &Timeline) -> Option<(BrokerFault, BrokerId)> {
+        match event.fact {
+            Fact::CopyDeleted { broker, .. } if is_lost_disk(event, run) => {
+                Some((BrokerFault::DiskLoss, broker))
+            }
+            // A script writes a dead disk as a crash and a new disk.
+            Fact::Stopped { broker, .. } if loses_disk_at_once(event, broker, run) => None,
+            Fact::Stopped { broker, how: Stop::Clean } => Some((BrokerFault::Shutdown, broker)),
+            Fact::Stopped { broker, how: Stop::Crash } => Some((BrokerFault::Crash, broker)),
+            Fact::Stopped { broker, how: Stop::PowerCut } => Some((BrokerFault::PowerCut, broker)),
+            _ => None,
+        }
+    }
+}
+
+fn loses_disk_at_once(stop: &Event, stopped: BrokerId, run: &Timeline) -> bool {
+    let later = (stop.id.0..).map_while(|id| run.event(EventId(id)));
+    later
+        .take_while(|event| event.at == stop.at)
+        .any(|event| matches!(event.fact, Fact::CopyDeleted { broker, .. } if broker == stopped))
+}
+
+/// Whether an event is a fault or an operation. Repairs and the start of a controlled shutdown are neither.
+pub(super) fn is_intervention(event: &Event, run: &Timeline) -> bool {
+    match event.fact {
+        Fact::ShutdownStarted { .. }
+        | Fact::Started { .. }
+        | Fact::LinkHealed { .. }
+        | Fact::Slowed { extra: 0, .. }
+        | Fact::Flushed { .. }
+        | Fact::LogRecoveryStarted { .. } => false,
+        Fact::CopyDeleted { .. } => is_lost_disk(event, run),
+        ref fact => matches!(fact.category(), Category::Fault | Category::Operation),
+    }
+}

@@ -1,0 +1,164 @@
+//! What a moment says about one run, and what its picture marks for that.
+
+use highwater_answers::narration;
+use highwater_engine::EventId;
+use highwater_phrase::{Locale, moments as words};
+use highwater_protocol::{BrokerId, BrokerSet};
+use highwater_scenario::Timeline;
+
+use super::BrokerFault;
+use crate::cause::{Decision, DecisionKind, IsrSize, capitalized};
+
+/// A short sentence. "The record" is that of its [`RunMoment`](super::RunMoment).
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Statement {
+    Appends(BrokerId),
+    Fetches(BrokerSet),
+    /// The high watermark has passed the record, and the producer has its ack.
+    Commits,
+    /// The leader has the record, and the ack waits for its followers.
+    AwaitsCopies,
+    AcksAtOnce,
+    SendsWithoutAck,
+    Accepts(IsrSize),
+    Rejects(IsrSize),
+    /// The producer has no final response yet.
+    StillHeld,
+    SendsAgain,
+    /// Exactly these brokers have the record.
+    IsOn(BrokerSet),
+    /// The same, and none of them is running.
+    OnlyOnStopped(BrokerSet),
+    NoCopy,
+    /// A power cut has taken the last copy.
+    Unflushed,
+    /// The leader lacks the record, which the producer counts as written.
+    MissingFromLeader,
+    Fails(BrokerFault, BrokerSet),
+    CutOff {
+        broker: BrokerId,
+        from: BrokerSet,
+    },
+    /// Any other fault or operation, in the words of its event.
+    Event(EventId),
+    TakesOver {
+        leader: BrokerId,
+        is_unclean: bool,
+        has_restarted: bool,
+    },
+    LeaderDown(BrokerId),
+    /// There is no leader, and none of the running replicas is in the ISR or the ELR.
+    NotEligible {
+        running: BrokerSet,
+    },
+    NoLeader,
+    InSync(IsrSize),
+    /// The run's part of the cause.
+    Decided(Decision),
+}
+
+/// The parts of a picture that some statements name.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Marks {
+    pub brokers: BrokerSet,
+    pub isr: bool,
+    pub high_watermark: bool,
+}
+
+impl Marks {
+    pub(super) fn of(statements: &[Statement]) -> Marks {
+        Marks {
+            brokers: statements.iter().flat_map(|statement| statement.brokers().iter()).collect(),
+            isr: statements.iter().any(|statement| {
+                matches!(
+                    statement,
+                    Statement::Fetches(_)
+                        | Statement::Accepts(_)
+                        | Statement::Rejects(_)
+                        | Statement::InSync(_)
+                )
+            }),
+            high_watermark: statements.iter().any(|statement| {
+                matches!(
+                    statement,
+                    Statement::Commits
+                        | Statement::Decided(Decision {
+                            kind: DecisionKind::HighWatermarkHeld(_),
+                            ..
+                        })
+                )
+            }),
+        }
+    }
+}
+
+impl Statement {
+    fn brokers(&self) -> BrokerSet {
+        match *self {
+            Self::Appends(broker)
+            | Self::LeaderDown(broker)
+            | Self::TakesOver { leader: broker, .. }
+            | Self::CutOff { broker, .. } => BrokerSet::of(broker),
+            Self::Fetches(brokers)
+            | Self::Fails(_, brokers)
+            | Self::NotEligible { running: brokers } => brokers,
+            Self::Decided(ref decision) => decision.kind.brokers(),
+            _ => BrokerSet::default(),
+        }
+    }
+
+    pub(super) fn text(&self, name: Option<&str>, run: &Timeline, locale: &Locale) -> String {
+        let (lang, record) = (locale.lang, name.unwrap_or_default());
+        let brokers = locale.broker_names(self.brokers());
+        match *self {
+            Self::Appends(_) => words::appends(lang, record, brokers),
+            Self::Fetches(_) => words::fetches(lang, record),
+            Self::Commits => words::commits(lang, record),
+            Self::AwaitsCopies => words::awaits_copies(lang, record),
+            Self::AcksAtOnce => words::acks_at_once(lang, record),
+            Self::SendsWithoutAck => words::sends_without_ack(lang, record),
+            Self::Accepts(isr) if isr.is_below_minimum() => words::accepts_below(lang, record),
+            Self::Accepts(isr) => words::accepts(lang, record, isr.size, isr.minimum),
+            Self::Rejects(isr) => words::rejects(lang, record, isr.size, isr.minimum),
+            Self::StillHeld => words::still_held(lang, record),
+            Self::SendsAgain => words::sends_again(lang, record),
+            Self::IsOn(holders) if holders.len() == 1 => {
+                words::is_only_on(lang, record, locale.broker_names(holders))
+            }
+            Self::IsOn(holders) => words::is_on(lang, record, locale.broker_names(holders)),
+            Self::OnlyOnStopped(_) => words::only_on_stopped(lang, record),
+            Self::NoCopy => words::no_copy(lang, record),
+            Self::Unflushed => words::unflushed(lang, record),
+            Self::MissingFromLeader => words::missing(lang, record),
+            Self::Fails(fault, failed) => capitalized(&match (fault, failed.len()) {
+                (BrokerFault::Crash, 1) => words::crashes(lang, brokers),
+                (BrokerFault::Crash, _) => words::crash(lang, brokers),
+                (BrokerFault::Shutdown, 1) => words::shuts_down(lang, brokers),
+                (BrokerFault::Shutdown, _) => words::shut_down(lang, brokers),
+                (BrokerFault::PowerCut, 1) => words::loses_power(lang, brokers),
+                (BrokerFault::PowerCut, _) => words::lose_power(lang, brokers),
+                (BrokerFault::DiskLoss, 1) => words::loses_disk(lang, brokers),
+                (BrokerFault::DiskLoss, _) => words::lose_disks(lang, brokers),
+            }),
+            Self::CutOff { from, .. } => {
+                capitalized(&words::cut_off(lang, brokers, locale.broker_names(from)))
+            }
+            Self::Event(id) => run
+                .event(id)
+                .map(|event| narration::sentence(run, event, lang).what)
+                .unwrap_or_default(),
+            Self::TakesOver { is_unclean: true, .. } => words::takes_over_unclean(lang, brokers),
+            Self::TakesOver { has_restarted: true, .. } => {
+                capitalized(&words::returns(lang, brokers))
+            }
+            Self::TakesOver { .. } => capitalized(&words::takes_over(lang, brokers)),
+            Self::LeaderDown(_) => words::leader_down(lang, brokers),
+            Self::NotEligible { running } if running.is_empty() => words::no_replica(lang),
+            Self::NotEligible { .. } => words::not_eligible(lang, brokers),
+            Self::NoLeader => words::no_leader(lang),
+            Self::InSync(isr) if isr.is_below_minimum() => words::below_minimum(lang),
+            Self::InSync(_) => words::in_sync(lang),
+            Self::Decided(ref decision) => decision.sentence(name, locale),
+        }
+    }
+}

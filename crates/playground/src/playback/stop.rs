@@ -1,0 +1,78 @@
+//! How playback gets to a moment, and how long it holds there. A moment's sentences are shown during both.
+
+use highwater_phrase::capacity::LONG_MS;
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Timeline;
+
+use super::pace::{HOP_MS, Segment};
+use super::{Playback, hop};
+use crate::moments::Moment;
+
+/// A write and its ack from the whole ISR take so many network hops.
+const SLOW_HOPS: u64 = 4;
+/// The most page time for a wait between two moments, in ms.
+const WAIT_MS: u64 = 900;
+/// The same for a copy that takes hours, whose progress has to be read.
+const LONG_WAIT_MS: u64 = 6_000;
+/// The least page time for looking at a moment's picture.
+const LOOK_MS: u64 = 2_000;
+
+/// A moment as playback needs it.
+#[derive(Clone, Copy, Debug)]
+pub struct Stop {
+    pub(super) position: usize,
+    pub(super) at: Millis,
+    /// The page time for reading its sentences, in ms.
+    pub(super) reading: u64,
+    /// The time of the moment before.
+    from: Millis,
+    /// The time at which slow motion begins.
+    slow_from: Millis,
+}
+
+impl Stop {
+    pub(crate) fn new(run: &Timeline, from: Millis, moment: &Moment, reading: u64) -> Stop {
+        let slow = if moment.shows_messages() { SLOW_HOPS * hop(run) } else { 0 };
+        let from = from.min(moment.at);
+        Stop {
+            position: moment.now.position,
+            at: moment.at,
+            reading: reading.max(LOOK_MS),
+            from,
+            slow_from: moment.at.saturating_sub(slow).max(from),
+        }
+    }
+
+    pub(super) fn after(stops: &[Stop], position: usize) -> Option<&Stop> {
+        stops.iter().find(|stop| stop.position > position)
+    }
+
+    /// Whether playback is in slow motion at a time, on its way to this moment.
+    #[must_use]
+    pub fn is_slow_at(&self, clock: Playback) -> bool {
+        (self.slow_from..self.at).contains(&clock.now())
+    }
+
+    /// The next part of the way: fast-forward, or else slow motion.
+    pub(super) fn segment(&self, run: &Timeline, position: usize, clock: Playback) -> Segment {
+        let wait = self.slow_from - self.from;
+        let fast_ms = if wait < LONG_MS { wait.min(WAIT_MS) } else { LONG_WAIT_MS };
+        if clock.now() < self.slow_from {
+            let end = run.position_at(self.slow_from).min(self.position - 1).max(position);
+            return Segment {
+                end,
+                until: self.slow_from,
+                rate: wait.max(1) * 1_000 / fast_ms.max(1),
+                pause: 0,
+            };
+        }
+        let slow_ms = (self.at - self.slow_from) * HOP_MS / hop(run);
+        let pause = self.reading.saturating_sub(fast_ms + slow_ms).max(LOOK_MS);
+        Segment {
+            end: self.position,
+            until: self.at,
+            rate: (hop(run) * 1_000 / HOP_MS).max(1),
+            pause,
+        }
+    }
+}

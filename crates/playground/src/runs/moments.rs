@@ -1,0 +1,81 @@
+//! The moments of the runs: their sentences, their pace, their scenes and the sequence diagrams of their record.
+
+use highwater_phrase::Lang;
+use highwater_protocol::lag::Millis;
+use highwater_scenario::Timeline;
+use highwater_scene::SceneSnapshot;
+use highwater_scene::sequence::Sequence;
+
+use super::{Runs, Which, scene};
+use crate::caption::recent_events;
+use crate::cause::sequence;
+use crate::moments::{Moment, MomentKind, Moments, reading_time};
+use crate::playback::Stop;
+use crate::write::Write;
+
+impl Runs {
+    /// The moments that lead to the result.
+    #[must_use]
+    pub fn moments(&self) -> Option<&Moments> {
+        let result = self.result()?;
+        Some(self.moments.get_or_init(|| Moments::new(self.drawn_before(), &self.now, result)))
+    }
+
+    fn drawn_before(&self) -> Option<&Timeline> {
+        self.result()?.before().and(self.before())
+    }
+
+    /// What a moment says about the runs before and now.
+    #[must_use]
+    pub fn sentences(&self, moment: &Moment, lang: Lang) -> [String; 2] {
+        moment.sentences(self.before(), &self.now, lang)
+    }
+
+    /// The moments as playback needs them. A script without traffic has none, and plays at the pace of its captions.
+    #[must_use]
+    pub fn stops(&self, lang: Lang) -> Vec<Stop> {
+        let Some((moments, mut from)) =
+            self.moments().zip(self.result().and_then(|result| result.start))
+        else {
+            return Vec::new();
+        };
+        let stop = |moment: &Moment| {
+            let reading = reading_time(&self.sentences(moment, lang).join(" "), lang);
+            Stop::new(&self.now, std::mem::replace(&mut from, moment.at), moment, reading)
+        };
+        moments.list.iter().map(stop).collect()
+    }
+
+    /// The scene of a run at a moment or on the way there, around the moment's record.
+    #[must_use]
+    pub fn moment_scene(
+        &self,
+        moment: &Moment,
+        which: Which,
+        position: usize,
+        time: Millis,
+    ) -> Option<SceneSnapshot> {
+        let is_at_result = moment.kind == MomentKind::Result && position == moment.now.position;
+        let (own, (run, position)) = (moment.of(which)?, self.shown(which, position, time));
+        let state = if is_at_result && which == Which::Before {
+            self.result()?.state_before(run, &self.now)?
+        } else {
+            run.state_at(position)
+        };
+        let scene = scene(run, position, &state, &recent_events(run, position), own.offset);
+        Some(match &own.record {
+            Some(name) => scene.with_write(&state, name),
+            None => scene,
+        })
+    }
+
+    /// The messages that show a run's part of the cause.
+    #[must_use]
+    pub fn sequence(&self, which: Which, lang: Lang) -> Option<Sequence> {
+        let (result, moments) = (self.result()?, self.moments()?);
+        let run = if which == Which::Before { self.drawn_before()? } else { &self.now };
+        let own = result.cause.decision(which).and_then(|decision| decision.record.as_ref());
+        let write = Write::named(run, own.or(moments.record.as_ref())?)?;
+        Some(sequence(&write, run.time_at(result.side(which)?.position), lang))
+    }
+}

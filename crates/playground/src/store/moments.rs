@@ -1,0 +1,145 @@
+//! The moment that is shown, going from one to another, and Why?.
+
+use highwater_engine::broker::Broker;
+use highwater_phrase::{Locale, result as words};
+use highwater_scenario::Direction;
+use highwater_scene::sequence::{Entry, Sequence};
+use highwater_wire::answers::why_event;
+
+use super::{Store, Which};
+use crate::moments::{Moment, Moments};
+use crate::playback::{Motion, Stop};
+
+impl Store {
+    #[must_use]
+    pub fn moments(&self) -> Option<&Moments> {
+        self.result().and(self.runs.moments())
+    }
+
+    /// The index of the moment whose sentences are shown. While the picture moves to a moment, it is that one.
+    #[must_use]
+    pub fn moment_index(&self) -> Option<usize> {
+        match self.motion {
+            Motion::Full => self.moment_ahead(),
+            Motion::Reduced => self.moments()?.index_at(self.position),
+        }
+    }
+
+    /// The index of the moment at which playback holds, or to which it is on its way.
+    pub(super) fn moment_ahead(&self) -> Option<usize> {
+        let moments = self.moments()?;
+        if self.is_playing && self.result()?.start.is_some_and(|start| start <= self.clock.now()) {
+            moments.index_ahead(self.position, self.clock)
+        } else {
+            moments.index_at(self.position)
+        }
+    }
+
+    #[must_use]
+    pub fn moment(&self) -> Option<&Moment> {
+        self.moments()?.list.get(self.moment_index()?)
+    }
+
+    /// What the moment says about the runs before and now.
+    #[must_use]
+    pub fn sentences(&self) -> Option<[String; 2]> {
+        Some(self.runs.sentences(self.moment()?, self.lang))
+    }
+
+    /// The moment for a screen reader: the result if playback holds there, and the sentence of each run.
+    #[must_use]
+    pub fn announcement(&self) -> Option<String> {
+        let [before, now] = self.sentences()?;
+        let result = self.result_lines().filter(|_| self.is_held()).into_iter().flatten();
+        let mut lines = Vec::from_iter(result.map(|line| format!("{} {}", line.lead, line.text)));
+        match self.before_run() {
+            Some(_) => lines.extend([
+                format!("{}: {before}", words::before(self.lang)),
+                format!("{}: {now}", words::now(self.lang)),
+            ]),
+            None => lines.push(now),
+        }
+        Some(lines.join("\n"))
+    }
+
+    /// Whether records and acks in transit are drawn. They would only flicker during a fast-forward.
+    #[must_use]
+    pub fn shows_packets(&self) -> bool {
+        self.motion == Motion::Full
+            && match self.moment_index() {
+                Some(index) => {
+                    self.is_playing
+                        && self.stops().get(index).is_some_and(|stop| stop.is_slow_at(self.clock))
+                }
+                None => self.countdown().is_none(),
+            }
+    }
+
+    pub(super) fn stops(&self) -> &[Stop] {
+        self.derived.stops[self.lang.pick(0, 1)].get_or_init(|| self.runs.stops(self.lang))
+    }
+
+    /// The position of the next or the previous moment. After the result there is none.
+    pub(super) fn adjacent_moment(&self, direction: Direction) -> Option<usize> {
+        self.result()
+            .filter(|result| result.start.is_some() && self.position <= result.now.position)?;
+        let mut positions = self.moments()?.list.iter().map(|moment| moment.now.position);
+        match direction {
+            Direction::Forward => positions.find(|position| *position > self.position),
+            Direction::Backward => positions.rfind(|position| *position < self.position),
+        }
+    }
+
+    /// Answers the sentence that is shown: a moment's with the cause, and an event's with the chain that led to it.
+    pub(super) fn ask_why(&mut self) {
+        if self.moment().is_some() {
+            self.show_cause();
+        } else if let Some(event) = self.now().event {
+            self.ask(why_event(event.0).into());
+        }
+    }
+
+    pub(super) fn show_cause(&mut self) {
+        self.go_to_result();
+        self.shows_cause = self.result().is_some();
+    }
+
+    /// The sentence with which Why? begins, while that takes the place of the pictures.
+    #[must_use]
+    pub fn shown_cause(&self) -> Option<String> {
+        let result = self.result().filter(|_| self.shows_cause && self.is_held())?;
+        Some(result.cause_sentence(&Locale::of(self.lang, self.runs.now.last())))
+    }
+
+    /// Asks for the events that led to the present run's loss, or else to its decision.
+    pub(super) fn ask_for_chain(&mut self) {
+        let Some(result) = self.result() else { return };
+        let decision = result
+            .cause
+            .decision(Which::Now)
+            .filter(|decision| decision.record.is_some() && decision.position <= self.position);
+        let event =
+            decision.and_then(|decision| self.runs.now.events_at(decision.position).first());
+        if result.now.record.as_ref().is_some_and(|record| record.is_lost) {
+            self.ask_why_lost();
+        } else if let Some(event) = event.map(|event| event.id).or(self.now().event) {
+            self.ask(why_event(event.0).into());
+        }
+    }
+
+    /// The cause and the messages of each run, as one diagram for Mermaid.
+    #[must_use]
+    pub fn cause_as_mermaid(&self) -> Option<String> {
+        let (result, locale) = (self.result()?, Locale::of(self.lang, self.runs.now.last()));
+        let settings = result.before().and(self.change()).map(|change| change.settings(self.lang));
+        let mut whole = Sequence::new(self.runs.now.last().brokers().iter().map(Broker::node));
+        whole.push(Entry::remark(result.cause_sentence(&locale)));
+        for which in result.before().map(|_| Which::Before).into_iter().chain([Which::Now]) {
+            whole.extend(
+                settings.as_ref().map(|settings| Entry::remark(settings[which as usize].clone())),
+            );
+            whole.extend(self.runs.sequence(which, self.lang)?.entries().iter().cloned());
+        }
+        Some(whole.mermaid(&locale))
+    }
+}

@@ -1,0 +1,144 @@
+//! One record's way through a run, for causes, moments and sequence diagrams.
+
+use std::rc::Rc;
+
+use highwater_engine::event::RemovedBy;
+use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
+use highwater_engine::{Cluster, Event, Fact, PartitionId};
+use highwater_phrase::record_label;
+use highwater_protocol::lag::Millis;
+use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset, RecordId};
+use highwater_scenario::Timeline;
+use highwater_scenario::outcome::is_data;
+
+/// A record of the producer, with the events of its batch.
+pub(crate) struct Write<'a> {
+    pub(crate) run: &'a Timeline,
+    /// The name is the same in every run of a script.
+    pub(crate) name: Rc<str>,
+    pub(crate) id: BatchId,
+    /// The batch at the end of the run.
+    pub(crate) batch: &'a Batch,
+    index: u32,
+    events: Vec<&'a Event>,
+}
+
+impl<'a> Write<'a> {
+    fn new(run: &'a Timeline, id: BatchId, index: u32) -> Write<'a> {
+        Write {
+            run,
+            name: label(run.last(), (id, index)).into(),
+            id,
+            batch: run.last().ledger().batch(id),
+            index,
+            events: run.events().filter(|event| event.fact.batch() == Some(id)).collect(),
+        }
+    }
+
+    pub(crate) fn named(run: &'a Timeline, name: &str) -> Option<Write<'a>> {
+        let (id, index) = records(run.last()).find(|record| label(run.last(), *record) == name)?;
+        Some(Write::new(run, id, index))
+    }
+
+    /// The first event of a kind that concerns a write to a partition, from a time on, with that write.
+    pub(crate) fn first(
+        run: &'a Timeline,
+        partition: PartitionId,
+        from: Millis,
+        is_meant: fn(&Fact) -> bool,
+    ) -> Option<(Write<'a>, &'a Event)> {
+        let ledger = run.last().ledger();
+        run.events().filter(|event| from <= event.at && is_meant(&event.fact)).find_map(|event| {
+            let id = event.fact.batch().filter(|id| !ledger.is_external(*id))?;
+            let batch = ledger.batch(id);
+            (batch.partition == partition && is_data(run.last(), batch))
+                .then(|| (Write::new(run, id, 0), event))
+        })
+    }
+
+    pub(crate) fn events(
+        &self,
+        is_meant: fn(&Fact) -> bool,
+    ) -> impl DoubleEndedIterator<Item = &'a Event> {
+        self.events.iter().copied().filter(move |event| is_meant(&event.fact))
+    }
+
+    /// What the producer knows in a state; `None` before the record exists.
+    pub(crate) fn outcome(&self, state: &Cluster) -> Option<ProduceOutcome> {
+        (u32::from(self.id.0) < state.ledger().batch_count())
+            .then(|| state.ledger().batch(self.id).outcome)
+    }
+
+    /// Whether the record is lost at the end of the run.
+    pub(crate) fn is_lost(&self) -> bool {
+        self.run.last().is_lost(self.id, self.index)
+    }
+
+    /// The offsets at which leaders append the record, in the order of time.
+    pub(crate) fn offsets(&self) -> impl Iterator<Item = Offset> {
+        self.batch.appends.iter().map(|append| append.first.plus(self.index))
+    }
+
+    /// The record's offset in a broker's log.
+    pub(crate) fn offset_on(&self, state: &Cluster, broker: BrokerId) -> Option<Offset> {
+        let log = &state.replica(broker, self.batch.partition)?.log;
+        let record = RecordId(self.batch.first.0 + self.index);
+        self.offsets().find(|offset| log.entry(*offset).is_some_and(|entry| entry.record == record))
+    }
+
+    /// The brokers that have the record, running or not.
+    pub(crate) fn holders(&self, state: &Cluster) -> BrokerSet {
+        let brokers = state.brokers().iter().map(|broker| broker.id);
+        brokers.filter(|broker| self.offset_on(state, *broker).is_some()).collect()
+    }
+
+    /// The events that take the record from a broker's log.
+    pub(crate) fn removals(&self) -> impl Iterator<Item = (BrokerId, &'a Event)> {
+        self.run.events().filter_map(|event| {
+            let broker = match event.fact {
+                Fact::CopyDeleted { broker, .. } => broker,
+                Fact::Removed { broker, from, to, .. }
+                    if self.offsets().any(|offset| (to..from).contains(&offset)) =>
+                {
+                    broker
+                }
+                _ => return None,
+            };
+            event.fact.partition().filter(|partition| *partition == self.batch.partition)?;
+            let before = self.run.state_at(self.run.position_of(event.id)?.checked_sub(1)?);
+            self.offset_on(&before, broker).map(|_| (broker, event))
+        })
+    }
+}
+
+/// The applications' records, each as its batch and its index in that.
+pub(crate) fn records(state: &Cluster) -> impl Iterator<Item = (BatchId, u32)> {
+    let batches = state.ledger().batches().filter(|(_, batch)| is_data(state, batch));
+    batches.flat_map(|(id, batch)| (0..batch.count).map(move |index| (id, index)))
+}
+
+pub(crate) fn label(state: &Cluster, (id, index): (BatchId, u32)) -> String {
+    let ledger = state.ledger();
+    record_label(&ledger.record_name(RecordId(ledger.batch(id).first.0 + index)))
+}
+
+pub(crate) fn is_append(fact: &Fact) -> bool {
+    matches!(fact, Fact::Appended { .. })
+}
+
+pub(crate) fn is_ack(fact: &Fact) -> bool {
+    matches!(fact, Fact::Acked { .. })
+}
+
+pub(crate) fn is_retry(fact: &Fact) -> bool {
+    matches!(fact, Fact::ProduceSent { attempt: 2.., .. })
+}
+
+/// Whether the producer learns that the ISR is below the minimum.
+pub(crate) fn is_rejection(fact: &Fact) -> bool {
+    matches!(fact, Fact::WillRetry { error, .. } | Fact::Refused { error, .. } if *error == ErrorCode::NotEnoughReplicas)
+}
+
+pub(crate) fn is_power_loss(fact: &Fact) -> bool {
+    matches!(fact, Fact::Removed { by: RemovedBy::PowerCut, .. })
+}

@@ -1,0 +1,140 @@
+//! What the producer's lane says in words.
+
+use highwater_phrase::picture::{self, Term};
+use highwater_phrase::status::retrying;
+use highwater_phrase::{Label, Lang, caption, result};
+
+use crate::diagram::Diagram;
+use crate::diagram::text::{Line, text_width};
+use crate::draw::Style;
+use crate::writes::{WriteState, WriteView, Writes};
+
+/// A text with its tone.
+pub(super) struct Status {
+    /// The longest comes first.
+    pub(super) wordings: Vec<String>,
+    tone: Style,
+}
+
+impl Status {
+    fn new(text: String, tone: Style) -> Status {
+        Status { wordings: vec![text], tone }
+    }
+
+    pub(super) fn line(&self, room: i32) -> Option<Line> {
+        Line::first(&self.wordings, Style::Note, room).map(|line| line.tone(self.tone))
+    }
+
+    pub(super) fn least_width(&self) -> i32 {
+        self.wordings.last().map_or(0, |text| text_width(text, Style::Note))
+    }
+}
+
+/// The tone of a state, given that of a failure.
+pub(super) fn tone(state: WriteState, failure: Style) -> Style {
+    match state {
+        WriteState::Acked => Style::Healthy,
+        WriteState::Sent => Style::None,
+        WriteState::Failed | WriteState::Unknown => failure,
+        WriteState::Buffered
+        | WriteState::Waiting
+        | WriteState::Retrying
+        | WriteState::Rejected => Style::Stalled,
+    }
+}
+
+/// Wordings of a state, the longest first.
+pub(super) fn state_words(state: WriteState, lang: Lang) -> Vec<String> {
+    match state {
+        WriteState::Buffered | WriteState::Waiting => vec![Label::Pending.text(lang).to_owned()],
+        WriteState::Retrying => vec![picture::retrying(lang)],
+        WriteState::Rejected => vec![picture::rejected_retrying(lang)],
+        WriteState::Acked => {
+            vec![format!("{} ✓", Label::Acked.text(lang)), Label::Acked.text(lang).to_owned()]
+        }
+        WriteState::Sent => vec![picture::sent_without_ack(lang)],
+        WriteState::Failed => vec![picture::failed(lang)],
+        WriteState::Unknown => vec![Label::Unknown.text(lang).to_owned()],
+    }
+}
+
+/// The record that the summary is about: the marked one, the oldest that waits, or the newest.
+pub(super) fn subject<'a>(diagram: &Diagram<'_>, writes: &'a Writes) -> Option<&'a WriteView> {
+    let is_drawn = |write: &&WriteView| {
+        diagram.scene.partitions.iter().any(|partition| partition.id == write.partition)
+    };
+    let records = || writes.records.iter().filter(is_drawn);
+    let marked = records().find(|write| diagram.marks(write));
+    marked
+        .or_else(|| records().find(|write| write.state.is_held()))
+        .or_else(|| records().next_back())
+}
+
+/// The text beside the producer's name.
+pub(super) fn summary(diagram: &Diagram<'_>, writes: &Writes) -> Option<Status> {
+    let lang = diagram.locale.lang;
+    if diagram.applications.is_some_and(|snapshot| snapshot.producer_is_up == Some(false)) {
+        return Some(Status::new(Term::Down.text(lang), diagram.outage_tone()));
+    }
+    let Some(write) = subject(diagram, writes) else {
+        return diagram
+            .is_detailed
+            .then(|| Status::new(Label::NothingSent.text(lang).to_owned(), Style::None));
+    };
+    let tone = tone(write.state, diagram.outage_tone());
+    let mut words = state_words(write.state, lang);
+    match write.state {
+        WriteState::Waiting | WriteState::Buffered if writes.held > 1 && !diagram.marks(write) => {
+            return Some(Status::new(picture::waiting_count(lang, writes.held), tone));
+        }
+        WriteState::Waiting if write.offset.is_some() => words.insert(0, picture::awaits_ack(lang)),
+        WriteState::Retrying if write.is_resent => words = vec![picture::resent(lang)],
+        WriteState::Acked if write.is_resent => {
+            let resent = picture::resent(lang);
+            words = vec![format!("{resent}, {}", words[0]), format!("{resent} ✓")];
+        }
+        _ => {}
+    }
+    let named = words.iter().map(|word| format!("{} {word}", write.name));
+    Some(Status { wordings: named.chain(words.last().cloned()).collect(), tone })
+}
+
+/// The number of the waiting records that have no place in the lane.
+pub(super) fn more_waiting(diagram: &Diagram<'_>, count: u32) -> Option<Status> {
+    (count > 0).then(|| {
+        let number = format!("+{count}");
+        Status {
+            wordings: vec![picture::waiting_count(diagram.locale.lang, &number), number],
+            tone: Style::Stalled,
+        }
+    })
+}
+
+/// What the lane adds where it has room, the most important first.
+pub(super) fn notes(diagram: &Diagram<'_>, writes: &Writes) -> Vec<Status> {
+    let (producer, lang) = (&diagram.scene.producer, diagram.locale.lang);
+    let mut notes = Vec::new();
+    if let Some(error) = diagram.producer_error() {
+        let name = error.name.map_or_else(|| picture::no_connection(lang), str::to_owned);
+        notes.push(Status::new(name, diagram.outage_tone()));
+        let limit = error.retry.filter(|_| !diagram.is_compact);
+        notes.extend(
+            limit.map(|limit| Status { wordings: retrying(limit, lang), tone: Style::None }),
+        );
+    }
+    // No log can show a record that was lost before it reached one.
+    if let Some(write) = writes.records.iter().find(|write| write.is_lost && write.offset.is_none())
+    {
+        let words = [&*result::sent_and_lost(lang), Label::LostTag.text(lang)]
+            .map(|word| format!("{} {word}", write.name));
+        notes.push(Status { wordings: words.into(), tone: Style::Bad });
+    } else if producer.lost > 0 {
+        notes.push(Status::new(picture::unaware_of_loss(lang), Style::Bad));
+    }
+    if diagram.is_detailed {
+        notes.extend(producer.batches.iter().map(|batch| {
+            Status::new(format!("· {} {}", batch.name, caption::acks(batch.acks)), Style::None)
+        }));
+    }
+    notes
+}

@@ -1,0 +1,138 @@
+//! The cause of a result: each decision was made in its run, and a changed one differs between the runs.
+
+use highwater_engine::command::Stop;
+use highwater_engine::event::ElectedFrom;
+use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::{Fact, PartitionId};
+use highwater_playground::cause::{Cause, Decision, DecisionKind, IsrSize};
+use highwater_playground::result::RunResult;
+use highwater_playground::runs::Which;
+use highwater_protocol::produce::Acks;
+use highwater_protocol::{BrokerId, BrokerSet, ErrorCode};
+
+use super::Report;
+use super::evidence::Evidence;
+use super::state::{State, set};
+
+pub(super) fn check(
+    report: &mut Report,
+    before: Option<&Evidence<'_>>,
+    now: &Evidence<'_>,
+    result: &RunResult,
+) {
+    let (end, cause) = (State(now.run.last()), &result.cause);
+    for (which, evidence) in [(Which::Before, before), (Which::Now, Some(now))] {
+        for decision in
+            std::iter::successors(cause.decision(which), |decision| decision.consequence.as_deref())
+        {
+            report.check(end, decision, evidence.and_then(|evidence| was_made(evidence, decision)));
+        }
+    }
+    let outcomes_differ =
+        result.comparison().is_some_and(|comparison| comparison.changes_outcome());
+    report.differing += usize::from(outcomes_differ);
+    match cause {
+        Cause::Changed([first, second]) => {
+            report.check(
+                end,
+                cause,
+                first.kind != second.kind && first.kind.topic() == second.kind.topic(),
+            );
+        }
+        Cause::Shared(_) => report.check(end, cause, !outcomes_differ),
+        Cause::Single(_) => report.check(end, cause, before.is_none()),
+        Cause::Unknown(_) => report.without_cause += usize::from(outcomes_differ),
+    }
+}
+
+fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
+    let (run, id) = (evidence.run, decision.partition);
+    let cluster = run.state_at(decision.position);
+    let (state, end) = (State(&cluster), State(run.last()));
+    let record = decision.record.as_ref().and_then(|name| end.record_named(name));
+    let batch_id = record.and_then(|record| end.ledger().batch_of(record)).map(|(batch, _)| batch);
+    let batch = record.and_then(|record| end.batch_of(record));
+    let is_acked = batch.is_some_and(|batch| matches!(batch.outcome, ProduceOutcome::Acked(_)));
+    let mut facts = run.events_at(decision.position).iter().map(|event| &event.fact);
+    let mut of_write = facts.clone().filter(|fact| batch_id.is_some() && fact.batch() == batch_id);
+    let mut elects = |broker| {
+        facts.any(|fact| matches!(*fact, Fact::LeaderElected { partition, leader, .. } if (partition, leader) == (id, broker)))
+    };
+    let was_eligible = |broker| {
+        let before = run.state_at(decision.position.checked_sub(1)?);
+        let partition = before.registration(id)?;
+        Some(partition.isr.contains(&broker) || partition.elr.contains(&broker))
+    };
+    let all_copies_failed = |brokers: BrokerSet, is_fault: &dyn Fn(&Fact, BrokerId) -> bool| {
+        let stored = evidence
+            .stored
+            .iter()
+            .filter(|(stored, _)| Some(*stored) == record)
+            .map(|(_, broker)| *broker);
+        Some(
+            BrokerSet::from_iter(stored) == brokers
+                && state.copies(record?).is_empty()
+                && brokers.iter().all(|broker| evidence.has(|fact| is_fault(fact, broker))),
+        )
+    };
+    Some(match decision.kind {
+        DecisionKind::NoAckRequested => batch?.acks == Acks::None && batch?.appends.len() <= 1,
+        DecisionKind::AckedBeforeCopy => is_acked && batch?.acks == Acks::Leader && state.copies(record?).len() == 1,
+        DecisionKind::AckedAfterCopies { copies } => is_acked && (batch?.acks == Acks::All || copies == 1) && state.isr(id).len() == copies && state.copies(record?).len() >= copies,
+        DecisionKind::SentAgain => is_acked && of_write.any(|fact| matches!(fact, Fact::ProduceSent { attempt: 2.., .. })),
+        DecisionKind::NeverAcked => batch.is_some() && !is_acked,
+        DecisionKind::WaitedFor(followers) => {
+            let isr = state.acting_leader(id)?.leadership()?.isr.committed();
+            followers.minus(isr).is_empty() && !state.accepts_writes(id, Acks::All)
+        }
+        DecisionKind::Accepted(isr) => has_isr(state, id, isr)? && (isr.size >= isr.minimum || batch?.acks != Acks::All) && of_write.any(|fact| matches!(fact, Fact::Appended { .. })),
+        DecisionKind::Rejected(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && of_write.any(is_rejection),
+        DecisionKind::HighWatermarkHeld(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && state.kafka().gates_high_watermark(),
+        DecisionKind::Elected(broker) => elects(broker) && was_eligible(broker)?,
+        DecisionKind::ElectedStale(broker) => elects(broker) && !was_eligible(broker)?,
+        DecisionKind::ElectedWithout(broker) => elects(broker) && !state.holds(broker, record?) && !state.copies(record?).is_empty(),
+        DecisionKind::NotEligible { running } => none_is_eligible(state, id, running)?,
+        DecisionKind::FailureUnnoticed(broker) => state.leader(id) == Some(broker) && !state.has_process(broker),
+        DecisionKind::WroteToFormerLeader(broker) => state.leads(broker, id) && state.leader(id)? != broker,
+        DecisionKind::DisksLost(brokers) => all_copies_failed(brokers, &|fact, broker| *fact == Fact::CopyDeleted { partition: id, broker })? && brokers.minus(state.replaced_disks()).is_empty(),
+        DecisionKind::Unflushed(brokers) => all_copies_failed(brokers, &|fact, broker| *fact == Fact::Stopped { broker, how: Stop::PowerCut })?,
+        DecisionKind::AlsoOn(brokers) => brokers.minus(state.copies(record?)).is_empty() && !evidence.lost(end).contains(&record?),
+        DecisionKind::Stored { replicas } => end.registration(id)?.replicas.len() == replicas,
+        DecisionKind::NoneRejected => !evidence.has(is_rejection),
+        DecisionKind::MinimumUnused => !evidence.has(is_rejection) && run.acks() != Acks::All,
+        DecisionKind::NoUncleanElection => !evidence.has(|fact| matches!(fact, Fact::LeaderElected { from, .. } if !matches!(from, ElectedFrom::Isr | ElectedFrom::Elr))),
+    })
+}
+
+pub(super) fn is_rejection(fact: &Fact) -> bool {
+    matches!(
+        fact,
+        Fact::WillRetry { error: ErrorCode::NotEnoughReplicas, .. }
+            | Fact::Refused { error: ErrorCode::NotEnoughReplicas, .. }
+    )
+}
+
+pub(super) fn has_isr(state: State<'_>, id: PartitionId, isr: IsrSize) -> Option<bool> {
+    Some(
+        (isr.size, isr.minimum)
+            == (state.isr(id).len(), state.minimum(id, state.min_insync_replicas(id).into())?),
+    )
+}
+
+/// Whether a partition has no leader, exactly these replicas are running, and all of them are outside the ISR and the ELR.
+pub(super) fn none_is_eligible(
+    state: State<'_>,
+    id: PartitionId,
+    running: BrokerSet,
+) -> Option<bool> {
+    let partition = state.registration(id)?;
+    let is_exact = partition
+        .replicas
+        .iter()
+        .all(|replica| state.has_process(*replica) == running.contains(*replica));
+    Some(
+        partition.leader.is_none()
+            && is_exact
+            && running.minus(state.isr(id)).minus(set(&partition.elr)) == running,
+    )
+}

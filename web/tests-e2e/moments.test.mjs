@@ -1,0 +1,96 @@
+// The steps, their moments, Why? and the terms, as a newcomer uses them.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { assertAccessible } from "./axe.mjs";
+import { useBrowser } from "./browser.mjs";
+import * as reader from "./reader.mjs";
+
+const { open } = useBrowser({ defaults: { path: "", lang: "en", width: 390, height: 664 } });
+
+const shows = (page, id, hasText) => page.getByTestId(id).filter({ hasText }).waitFor();
+const settings = (page) => page.locator(".dials :is(input, [aria-pressed=true])")
+  .evaluateAll((controls) => controls.map((control) => control.value || control.dataset.testid.split("-")[1]).join(" "));
+const STEPS = ["3 2 off 1", "1 1 off all", "2 2 off all", "3 1 off all", "3 3 off all", "3 3 off all", "3 2 on all"];
+
+for (const [way, options, press] of [
+  ["touch in Korean", { touch: true, lang: "ko", theme: "dark" }, (control) => control.tap()],
+  ["keyboard in English", {}, (control) => control.press("Enter")],
+]) {
+  test(`by ${way}, the steps and their moments lead to what to set, also after Back and a reload`, async (t) => {
+    const { page } = await open(t, { ...options, pool: null });
+    const isAt = (number) => shows(page, "step-number", new RegExp(`${number}( of |/)8`));
+    if (!options.touch) await reader.tabTo(page, "to-result");
+    await press(page.getByTestId("to-result"));
+    await reader.assertInView(page, ["tagline", "diagram", "result", "next", "play"], "the first screen");
+    await assertAccessible(page, "the first screen");
+    for (const [index, expected] of STEPS.entries()) {
+      const number = index + 1;
+      await press(page.getByTestId("next"));
+      await isAt(number);
+      if (!options.touch) assert.equal(await reader.focused(page), "next");
+      assert.equal(await settings(page), expected);
+      await shows(page, "live", await page.locator(".result p").first().innerText());
+      await assertAccessible(page, `step ${number}`);
+      const sentences = new Set();
+      const moments = await page.locator(".moments button").all();
+      for (const moment of moments) {
+        await press(moment);
+        await moment.and(page.locator("[aria-current]")).waitFor();
+        await reader.assertInView(page, ["before-diagram", "before-sentence", "diagram", "sentence", "play"], `step ${number}`);
+        sentences.add(await page.getByTestId("before-sentence").innerText());
+      }
+      assert.ok(moments.length >= 3 && sentences.size === moments.length, [...sentences].join("\n"));
+      await reader.assertInView(page, ["next"], `step ${number}`);
+      if (number !== 4) continue;
+      await press(page.getByTestId("next"));
+      await page.waitForURL(/step=5/);
+      await page.goBack();
+      await isAt(4);
+      await page.reload();
+      await isAt(4);
+    }
+    await press(page.getByTestId("next"));
+    await shows(page, "result", /replication.factor=3, min.insync.replicas=2, acks=all.*5.*5/);
+    await press(page.getByTestId("break-it"));
+    await reader.assertInView(page, ["diagram", "now", "crash-in-write", "play"], "the running cluster");
+  });
+}
+
+test("Why? has the cause, a sequence diagram for each run and the chain of events, and Share has the diagrams", async (t) => {
+  const { page } = await open(t, { width: 1366, height: 768 });
+  await page.getByTestId("acks-1").click();
+  await page.getByTestId("result-why").press("Enter");
+  await shows(page, "cause", /^With acks=all, the producer got no ack/);
+  await shows(page, "before-sequence", /crashes.*#E again.*ack ✓/);
+  await shows(page, "sequence", /ack ✓.*crashes.*#E is lost/);
+  await assertAccessible(page, "Why?");
+  await page.keyboard.press("Escape");
+  await page.locator("[data-testid=result-why]:focus").press("Enter");
+  await page.getByTestId("cause-chain").click();
+  await shows(page, "answer", "#E");
+  await page.getByTestId("share").click();
+  await page.getByText("GitHub").first().click();
+  await page.locator("summary", { hasText: "Mermaid" }).click();
+  assert.match(await page.locator("details[open] textarea").inputValue(), /P->>B1: #35;E again/);
+});
+
+test("a term shows the sentence of Learn's glossary without moving the picture, and the result links to its chapter", async (t) => {
+  const { page } = await open(t, { touch: true });
+  await page.getByTestId("acks-1").tap();
+  await reader.shown(page);
+  const place = await page.getByTestId("diagram").boundingBox();
+  const definitions = new Set();
+  for (const term of [...await page.locator(".dials .term").all(), ...["ISR", "HW", "ack"].map((name) => page.getByTestId(`term-${name}`))]) {
+    await term.tap();
+    definitions.add(await page.getByTestId("definition").evaluate((definition) => definition.firstChild.data));
+    assert.deepEqual(await page.getByTestId("diagram").boundingBox(), place);
+    await page.getByTestId("definition").getByRole("button").tap();
+  }
+  assert.equal(definitions.size, 7);
+  await page.getByTestId("learn").tap();
+  await page.locator(":target h2", { hasText: "What does an ack guarantee?" }).waitFor();
+  const glossary = await page.locator("dl.words").textContent();
+  assert.deepEqual([...definitions].filter((definition) => !glossary.includes(definition)), []);
+});
