@@ -53,12 +53,21 @@ pub struct Runs {
     before: Option<(Before, Timeline)>,
     change: Option<Rc<Change>>,
     result: Option<Rc<RunResult>>,
+    /// How far the runs were recorded when they were judged.
+    judged_until: Millis,
     /// The moments of the result. A figure does not need them.
     moments: OnceCell<Moments>,
     milestones: Vec<Milestone>,
     /// The position up to which the milestones are known.
     scanned: usize,
     captions: captions::Cache,
+}
+
+/// A result for undo. That of a live run depends on how far the run was recorded, which a replay does not know.
+pub(crate) struct SavedResult {
+    change: Option<Rc<Change>>,
+    result: Rc<RunResult>,
+    judged_until: Millis,
 }
 
 impl Runs {
@@ -68,6 +77,7 @@ impl Runs {
             before: None,
             change: None,
             result: None,
+            judged_until: 0,
             moments: OnceCell::new(),
             milestones: Vec::new(),
             scanned: 0,
@@ -113,8 +123,26 @@ impl Runs {
         if needs_result && self.result.is_none() {
             self.result = RunResult::of(&self.now).map(Rc::new);
         }
+        self.judged_until = self.now.last().now();
         (self.milestones, self.scanned, self.captions) = Default::default();
         self.find_milestones();
+    }
+
+    pub(crate) fn save_result(&self) -> Option<SavedResult> {
+        Some(SavedResult {
+            change: self.change.clone(),
+            result: self.result.clone()?,
+            judged_until: self.judged_until,
+        })
+    }
+
+    /// Restores a result that was saved from the same runs.
+    pub(crate) fn restore_result(&mut self, saved: SavedResult) {
+        if saved.judged_until != self.judged_until {
+            self.extend_until(saved.judged_until);
+            (self.change, self.result) = (saved.change, Some(saved.result));
+            (self.judged_until, self.moments) = (saved.judged_until, OnceCell::new());
+        }
     }
 
     fn play_before(&mut self, wanted: Option<Before>) {

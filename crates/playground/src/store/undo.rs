@@ -4,10 +4,12 @@ use highwater_scenario::BranchId;
 
 use super::{Choices, Store};
 use crate::playback::Playback;
+use crate::runs::SavedResult;
 
 /// What is needed to show a moment of a run again. The run itself is replayed.
 pub(super) struct Snapshot {
     choices: Choices,
+    result: Option<SavedResult>,
     position: usize,
     clock: Playback,
 }
@@ -50,7 +52,12 @@ impl Store {
     }
 
     pub(super) fn snapshot(&self) -> Snapshot {
-        Snapshot { choices: self.choices.clone(), position: self.position, clock: self.clock }
+        Snapshot {
+            choices: self.choices.clone(),
+            result: self.runs.save_result(),
+            position: self.position,
+            clock: self.clock,
+        }
     }
 
     pub(super) fn undo(&mut self) {
@@ -78,6 +85,9 @@ impl Store {
         self.forget_search();
         (self.notice, self.last_set, self.plays_finding) = (None, None, false);
         self.choose(snapshot.choices);
+        if let Some(result) = snapshot.result {
+            self.runs.restore_result(result);
+        }
         self.runs.now.extend_to(snapshot.position);
         self.go_to(snapshot.position);
         self.clock = snapshot.clock;
