@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use highwater_engine::broker::Broker;
-use highwater_engine::transactions::TransactionPart;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::RecordId;
 
@@ -21,9 +20,7 @@ pub(super) fn has_lost_log(cluster: &Cluster, home: &Broker, partition: &Partiti
 
 /// The empty replica, with the first of the lost records that this broker had appended as the leader.
 pub(super) fn lane(cluster: &Cluster, home: &Broker, partition: &PartitionView) -> LaneView {
-    let batches = cluster.ledger().batches().filter(|(_, batch)| {
-        batch.partition.0 == partition.id && !matches!(batch.part, TransactionPart::Marker(..))
-    });
+    let batches = cluster.ledger().batches().filter(|(_, it)| it.partition.0 == partition.id);
     let appended = batches.filter_map(|(id, batch)| {
         Some((id, batch, batch.acked_append.filter(|it| it.broker == home.id)?))
     });
