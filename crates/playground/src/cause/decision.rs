@@ -6,7 +6,7 @@ use highwater_engine::event::ElectedFrom;
 use highwater_engine::{Cluster, Event, Fact, PartitionId};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::leader::effective_min_isr;
-use highwater_protocol::produce::Acks;
+use highwater_protocol::produce::{Acks, admit};
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
@@ -160,7 +160,7 @@ impl IsrSize {
 
     #[must_use]
     pub fn is_below_minimum(self) -> bool {
-        self.size < self.minimum
+        admit(Acks::All, self.size, self.minimum).is_err()
     }
 }
 

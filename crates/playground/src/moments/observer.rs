@@ -143,7 +143,7 @@ impl<'a> Observer<'a> {
             Some(DecisionKind::Rejected(isr)) => return Some(Statement::Rejects(isr)),
             Some(DecisionKind::Accepted(isr))
                 if self.is_about(Topic::Minimum)
-                    && (write.batch.acks == Acks::All || isr.size < isr.minimum) =>
+                    && (write.batch.acks == Acks::All || isr.is_below_minimum()) =>
             {
                 return Some(Statement::Accepts(isr));
             }
