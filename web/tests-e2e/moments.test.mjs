@@ -52,7 +52,7 @@ for (const [way, options, press] of [
       await isAt(4);
     }
     await press(page.getByTestId("next"));
-    await shows(page, "result", /replication.factor=3, min.insync.replicas=2, acks=all.*5.*5/);
+    await shows(page, "result", /replication.factor=3, min.insync.replicas=2, acks=all.*5.*5.*(Step 5|5단계)/);
     await press(page.getByTestId("break-it"));
     await reader.assertInView(page, ["diagram", "now", "crash-in-write", "play"], "the running cluster");
   });
@@ -79,7 +79,8 @@ test("Why? has the cause, a sequence diagram for each run and the chain of event
 test("a term shows the sentence of Learn's glossary without moving the picture, and the result links to its chapter", async (t) => {
   const { page } = await open(t, { touch: true });
   await page.getByTestId("acks-1").tap();
-  await reader.shown(page);
+  await page.waitForFunction(() => scrollY > 0);
+  await reader.assertInView(page, ["result", "next"], "after a change");
   const place = await page.getByTestId("diagram").boundingBox();
   const definitions = new Set();
   for (const term of [...await page.locator(".dials .term").all(), ...["ISR", "HW", "ack"].map((name) => page.getByTestId(`term-${name}`))]) {
@@ -93,4 +94,16 @@ test("a term shows the sentence of Learn's glossary without moving the picture, 
   await page.locator(":target h2", { hasText: "What does an ack guarantee?" }).waitFor();
   const glossary = await page.locator("dl.words").textContent();
   assert.deepEqual([...definitions].filter((definition) => !glossary.includes(definition)), []);
+});
+
+test("on a phone, the operations leave the picture in view", async (t) => {
+  const { page } = await open(t, { touch: true });
+  await page.locator(".summary").tap();
+  await page.getByTestId("show-more").selectOption("operations");
+  await page.waitForFunction(() => {
+    const [picture, sheet] = ["[data-testid=diagram]", "#drawer"].map((selector) => document.querySelector(selector).getBoundingClientRect());
+    return picture.top > -1 && picture.bottom <= sheet.top && sheet.bottom <= innerHeight;
+  });
+  await page.getByTestId("operations-close").tap();
+  await page.getByTestId("operations").waitFor({ state: "detached" });
 });

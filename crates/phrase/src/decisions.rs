@@ -6,7 +6,7 @@ messages! {
     changed(before, first, now, second) = DecisionChanged;
     shared(decision) = DecisionShared;
     unknown() = DecisionUnknown;
-    of_run(settings, decision) = DecisionOfRun;
+    of_run(settings, outcome) = DecisionOfRun;
     writes() = DecisionWrites;
     no_ack_requested(writes) = DecisionNoAckRequested;
     acked_before_copy(writes) = DecisionAckedBeforeCopy;
@@ -20,6 +20,9 @@ messages! {
     rejected(writes, size, min) = DecisionRejected;
     held(size, min) = DecisionHeld;
     elected(node) = DecisionElected;
+    elected_from_elr(node) = DecisionElectedFromElr;
+    no_successor(node) = DecisionNoSuccessor;
+    unclean_ignored() = DecisionUncleanIgnored;
     elected_stale(node) = DecisionElectedStale;
     elected_without(node, writes) = DecisionElectedWithout;
     no_replica() = DecisionNoReplica;
@@ -33,11 +36,15 @@ messages! {
     then_power_cut(decision) = DecisionThenPowerCut;
     then_disk_lost(decision) = DecisionThenDiskLost;
     then_missing(decision) = DecisionThenMissing;
+    then_no_offset(decision) = DecisionThenNoOffset;
     stored_once() = DecisionStoredOnce;
     stored(count) = DecisionStored;
     none_rejected() = DecisionNoneRejected;
     minimum_unused() = DecisionMinimumUnused;
     no_unclean_election() = DecisionNoUncleanElection;
+    not_mirrored(writes) = DecisionNotMirrored;
+    no_synced_offset() = DecisionNoSyncedOffset;
+    synced_offset() = DecisionSyncedOffset;
     again(record) = DecisionAgain;
     fetched(record) = DecisionFetched;
     ack() = DecisionAck;

@@ -13,6 +13,8 @@ messages! {
     high_watermark() = GlossaryHighWatermark;
     minimum() = GlossaryMinimum;
     unclean() = GlossaryUnclean;
+    page_cache() = GlossaryPageCache;
+    truncation() = GlossaryTruncation;
     epoch() = GlossaryEpoch;
     elr() = GlossaryElr;
 }

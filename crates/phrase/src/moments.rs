@@ -6,6 +6,7 @@ messages! {
     tagline() = MomentTagline;
     list() = MomentList;
     step(number, count) = MomentStep;
+    step_loses(number) = MomentStepLoses;
     learn() = MomentLearn;
     crash_in_write() = MomentCrashInWrite;
     title_append() = MomentTitleAppend;
@@ -31,6 +32,7 @@ messages! {
     acks_at_once(record) = MomentAcksAtOnce;
     sends_without_ack(record) = MomentSendsWithoutAck;
     accepts(record, size, min) = MomentAccepts;
+    accepts_alone(record) = MomentAcceptsAlone;
     accepts_below(record) = MomentAcceptsBelow;
     rejects(record, size, min) = MomentRejects;
     still_held(record) = MomentStillHeld;
@@ -50,6 +52,9 @@ messages! {
     loses_disk(nodes) = MomentLosesDisk;
     lose_disks(nodes) = MomentLoseDisks;
     cut_off(node, nodes) = MomentCutOff;
+    isolated(node, nodes) = MomentIsolated;
+    takes_over_from_elr(node) = MomentTakesOverFromElr;
+    takes_over_last(node) = MomentTakesOverLast;
     takes_over(node) = MomentTakesOver;
     returns(node) = MomentReturns;
     takes_over_unclean(node) = MomentTakesOverUnclean;
@@ -57,6 +62,7 @@ messages! {
     no_replica() = MomentNoReplica;
     not_eligible(nodes) = MomentNotEligible;
     no_leader() = MomentNoLeader;
+    mirrors() = MomentMirrors;
     in_sync() = MomentInSync;
     below_minimum() = MomentBelowMinimum;
 }

@@ -203,6 +203,7 @@ messages! {
     #[doc(hidden)] last_in_sync() = DiagramLastInSync;
     #[doc(hidden)] no_connection() = DiagramNoConnection;
     #[doc(hidden)] readable(hw) = DiagramReadable;
+    #[doc(hidden)] watermark_behind(hw) = DiagramWatermarkBehind;
     #[doc(hidden)] committed_end(hw) = DiagramCommittedEnd;
     #[doc(hidden)] waiting_count(count) = DiagramWaitingCount;
     #[doc(hidden)] awaits_ack() = DiagramAwaitsAck;

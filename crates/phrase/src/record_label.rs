@@ -9,8 +9,8 @@ pub fn record_label(name: &str) -> String {
         let (first, place) = rest.split_once('+').unwrap_or((rest, "0"));
         let first: u32 = first.parse().ok()?;
         Some(match place {
-            "" => format!("#{}+", letters(first)),
-            place => format!("#{}", letters(first.checked_add(place.parse().ok()?)?)),
+            "" => letters(first) + "+",
+            place => letters(first.checked_add(place.parse().ok()?)?),
         })
     };
     lettered().unwrap_or_else(|| name.to_owned())
@@ -26,13 +26,12 @@ pub fn traffic_number(label: &str) -> Option<u32> {
     })
 }
 
-/// A to Z for 1 to 26, then AA.
+/// `#A` to `#Z` for 1 to 26, then `#AA`.
 fn letters(number: u32) -> String {
-    number.checked_sub(1).map_or(String::new(), |index| {
-        let mut text = letters(index / 26);
-        text.push(char::from(b'A' + (index % 26) as u8));
-        text
-    })
+    let Some(index) = number.checked_sub(1) else { return "#".to_owned() };
+    let mut text = letters(index / 26);
+    text.push(char::from(b'A' + (index % 26) as u8));
+    text
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! Why a run has its result, and which decision a setting has changed.
 
 mod decision;
+mod failover;
 mod loss;
 mod outage;
 mod sequence;
@@ -8,8 +9,8 @@ mod wording;
 
 use std::mem::discriminant;
 
-use highwater_answers::assessment::{Assessment, Measure, OUTAGE_MS, Setup};
-use highwater_answers::comparison::Comparison;
+use highwater_answers::assessment::{Assessment, Harm, Measure, OUTAGE_MS, Setup};
+use highwater_answers::comparison::{Comparison, Difference};
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, PartitionId};
@@ -60,11 +61,13 @@ impl Cause {
             }
             _ => None,
         };
-        let cause = if comparison.not_comparable.is_some() || !runs.into_iter().all(has_clients) {
+        let cause = if comparison.not_comparable.is_some() {
             None
         } else if comparison.changes_outcome() {
             changed(runs, comparison, scope)
-        } else if comparison.now.harms_records() {
+        } else if let Some(cause) = ignored_setting(runs, scope) {
+            Some(cause)
+        } else if comparison.now.harms_records() || !runs.into_iter().all(has_clients) {
             shared()
         } else {
             changed(runs, comparison, scope)
@@ -98,9 +101,10 @@ fn has_clients(run: &Timeline) -> bool {
 /// The decision behind a run's worst harm, or the one that has avoided harm.
 fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decision> {
     if !has_clients(run) {
-        return None;
+        let mut harms = assessment.harms(Harm::Records).chain(assessment.harms(Harm::Service));
+        return failover::of_run(run, harms.next()?);
     }
-    match Measure::by_importance().find(|measure| assessment.harm(*measure).is_some()) {
+    match worst_harm(assessment) {
         Some(Measure::Lost) => loss::of_run(run),
         _ if assessment.harms_records() => None,
         Some(Measure::AckTime) => Decision::of_ack(&first_write(run, scope)?),
@@ -112,19 +116,27 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
     }
 }
 
+pub(crate) fn worst_harm(assessment: &Assessment) -> Option<Measure> {
+    Measure::by_importance().find(|measure| assessment.harm(*measure).is_some())
+}
+
+/// Storage differs in any script, so it is the subject only if nothing else differs.
+pub(crate) fn main_difference(comparison: &Comparison) -> Option<&Difference> {
+    comparison.differences.iter().min_by_key(|difference| difference.measure == Measure::Storage)
+}
+
 /// The decisions behind the most important difference.
 fn changed(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -> Option<Cause> {
-    // Storage differs in any script, so it is the subject only if nothing else differs.
-    let difference = comparison
-        .differences
-        .iter()
-        .min_by_key(|difference| difference.measure == Measure::Storage)?;
+    let difference = main_difference(comparison)?;
     let [better, worse] = if difference.is_worse_now { runs } else { [runs[1], runs[0]] };
     let stored = |run: &Timeline| {
         let replicas = run.last().registration(scope.partition)?.replicas.len();
         Some(Decision::of_whole_run(run, scope.partition, DecisionKind::Stored { replicas }))
     };
     let mut decisions = match difference.measure {
+        measure if !runs.into_iter().all(has_clients) => {
+            [failover::of_run(better, measure)?, failover::of_run(worse, measure)?]
+        }
         Measure::Lost => loss::of_change(better, worse)?,
         Measure::Storage => [stored(better)?, stored(worse)?],
         Measure::AckTime => {
@@ -162,6 +174,14 @@ fn unused_setting(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -
     };
     let kind = unused(runs[0]).filter(|kind| unused(runs[1]) == Some(*kind))?;
     Some(Cause::Shared(runs.map(|run| Decision::of_whole_run(run, scope.partition, kind))))
+}
+
+fn ignored_setting(runs: [&Timeline; 2], scope: Scope) -> Option<Cause> {
+    let [before, now] = runs.map(|run| run.last().unclean_election(scope.partition));
+    let is_ignored = runs.iter().all(|run| !run.last().kafka().supports_unclean_setting());
+    let decision =
+        |run| Decision::of_whole_run(run, scope.partition, DecisionKind::UncleanSettingIgnored);
+    (before != now && is_ignored).then(|| Cause::Shared(runs.map(decision)))
 }
 
 fn unused_minimum(run: &Timeline) -> Option<DecisionKind> {

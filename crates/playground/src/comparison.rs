@@ -63,18 +63,20 @@ impl FailureScenario {
     /// These settings without those that the scenario has anyway, so that equal runs have equal settings.
     #[must_use]
     pub fn settings(&self, settings: &Settings) -> Settings {
-        settings.without_defaults(&self.scenario).with_shortest_kafka(&self.scenario).with_acks(
-            settings.acks().filter(|it| {
-                *it != Acks::All
-                    || settings.client().or(self.scenario.deployment().client).is_some()
-            }),
-        )
+        let mut fewest = settings.without_defaults(&self.scenario);
+        // `without_defaults` has shortened any other choice of a version.
+        if fewest.generation().is_some() {
+            fewest = fewest.with_shortest_kafka(&self.scenario);
+        }
+        fewest.with_acks(settings.acks().filter(|it| {
+            *it != Acks::All || settings.client().or(self.scenario.deployment().client).is_some()
+        }))
     }
 
     /// Whether two settings give the same run.
     #[must_use]
     pub fn plays_alike(&self, a: &Settings, b: &Settings) -> bool {
-        self.settings(&self.with_acks(*a)) == self.settings(&self.with_acks(*b))
+        a == b || self.settings(&self.with_acks(*a)) == self.settings(&self.with_acks(*b))
     }
 
     /// These settings with the `acks` that their client has by default, unless they name one.
@@ -167,7 +169,8 @@ impl<'a> FailureResults<'a> {
         result: impl Fn(&FailureScenario, &Settings) -> Option<Assessment>,
     ) -> Option<FailureResults<'a>> {
         let mut rows = scenarios.iter().map(|failure| {
-            let (cell, reference) = (result(failure, &settings)?, result(failure, &reference)?);
+            let cell = result(failure, &settings)?;
+            let reference = if reference == settings { cell } else { result(failure, &reference)? };
             Some(Row { failure, cell, reference })
         });
         let healthy = rows.next()??;

@@ -16,10 +16,12 @@ pub enum Term {
     UncleanElection,
     Epoch,
     Elr,
+    PageCache,
+    Truncation,
 }
 
 /// How sentences write each term, in either language.
-const SPELLINGS: [(Term, &[&str]); 11] = [
+const SPELLINGS: [(Term, &[&str]); 13] = [
     (Term::Acks, &["acks"]),
     (Term::Ack, &["acknowledges", "acknowledged", "ack"]),
     (Term::Replica, &["replicas", "replica", "레플리카"]),
@@ -31,6 +33,8 @@ const SPELLINGS: [(Term, &[&str]); 11] = [
     (Term::UncleanElection, &["unclean election", "언클린 선출"]),
     (Term::Epoch, &["epoch", "에포크"]),
     (Term::Elr, &["elr"]),
+    (Term::PageCache, &["memory", "page cache", "메모리", "페이지 캐시"]),
+    (Term::Truncation, &["truncate", "truncates", "잘라 냅니다"]),
 ];
 
 impl Term {
@@ -48,6 +52,8 @@ impl Term {
             Term::UncleanElection => words::unclean(lang),
             Term::Epoch => words::epoch(lang),
             Term::Elr => words::elr(lang),
+            Term::PageCache => words::page_cache(lang),
+            Term::Truncation => words::truncation(lang),
         }
     }
 }

@@ -90,7 +90,7 @@ impl Moments {
         let observer = |run| Observer {
             run,
             partition,
-            cause: &result.cause,
+            result,
             write: record.as_ref().and_then(|name| Write::named(run, name)),
         };
         let observers = Vec::from_iter(runs.iter().copied().map(observer));

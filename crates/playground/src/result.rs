@@ -11,7 +11,7 @@ mod writes;
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::{Assessment, Details, RecordsResult, ResultLine};
+use highwater_answers::assessment::{Assessment, Details, Measure, RecordsResult, ResultLine};
 use highwater_answers::changed::Change;
 use highwater_answers::comparison::{Comparison, Length};
 use highwater_engine::{Category, Cluster, Fact, PartitionId};
@@ -19,7 +19,7 @@ use highwater_phrase::{Lang, Locale, result as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::{FrameCause, Timeline};
 
-use crate::cause::{Cause, Scope};
+use crate::cause::{Cause, Scope, main_difference, worst_harm};
 pub use copies::CopiesResult;
 pub use headings::{availability, write_state};
 pub use record::MarkedRecord;
@@ -189,7 +189,25 @@ impl RunResult {
     #[must_use]
     pub fn cause_sentence(&self, locale: &Locale) -> String {
         let settings = self.before.as_ref().map(|(_, change)| change.settings(locale.lang));
-        self.cause.sentence(&settings.unwrap_or_default(), locale)
+        let outcomes = [self.before(), Some(&self.now)]
+            .map(|side| Some(side?.assessment.describe(self.main_measure(side?)?, locale.lang)));
+        self.cause.sentence(&settings.unwrap_or_default(), outcomes, locale)
+    }
+
+    /// The measure that says what happened in a run: the one in which the outcomes differ, or else its worst harm.
+    /// Runs that can't be compared have none, since they did not meet the same faults.
+    pub(crate) fn main_measure(&self, side: &Side) -> Option<Measure> {
+        if self.comparison().is_some_and(|comparison| comparison.not_comparable.is_some()) {
+            return None;
+        }
+        let difference = self
+            .comparison()
+            .filter(|comparison| comparison.changes_outcome())
+            .and_then(main_difference);
+        difference
+            .map(|difference| difference.measure)
+            .or_else(|| worst_harm(&side.assessment))
+            .or(Some(Measure::Lost))
     }
 
     pub(crate) fn scope(&self) -> Scope {

@@ -10,6 +10,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset, RecordId};
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
+use highwater_scene::find_record;
 
 /// A record of the producer, with the events of its batch.
 pub(crate) struct Write<'a> {
@@ -36,7 +37,7 @@ impl<'a> Write<'a> {
     }
 
     pub(crate) fn named(run: &'a Timeline, name: &str) -> Option<Write<'a>> {
-        let (id, index) = records(run.last()).find(|record| label(run.last(), *record) == name)?;
+        let (id, index) = run.last().ledger().batch_of(find_record(run.last(), name)?)?;
         Some(Write::new(run, id, index))
     }
 

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use highwater_phrase::Lang::En;
+use highwater_phrase::Locale;
 use highwater_playground::label::Severity;
 use highwater_playground::result::RunResult;
 use highwater_scenario::Settings;
@@ -46,4 +47,20 @@ fn the_group_skips_records_whether_partitions_or_the_mirror_came_first() {
         let result = RunResult::of(&play(&lost_source(&changes), "rf=3")).unwrap();
         assert!(result.now.group_line(En).unwrap().text.starts_with("skips"), "{changes:?}");
     }
+}
+
+#[test]
+fn a_failover_is_explained_by_what_had_been_mirrored() {
+    let scenario = lost_source(&[MIRROR]);
+    let [slow, unsynced, synced] =
+        ["link.delay.ms=750", "link.delay.ms=0", "link.delay.ms=0&sync.group.offsets.enabled=true"]
+            .map(|settings| play(&scenario, settings));
+    let cause =
+        |result: Option<RunResult>| result.unwrap().cause_sentence(&Locale::of(En, slow.last()));
+    let causes =
+        [RunResult::of(&slow), compare(&unsynced, &synced), compare(&slow, &unsynced)].map(cause);
+    expect_test::expect![[r#"
+        #N counted as written before MirrorMaker had copied it, and the target had no offset for the group.
+        With offset sync off, the target had no offset for the group, so auto.offset.reset chose where it resumed; with offset sync on, the group resumed at the last offset that MirrorMaker had synced.
+        No single decision explains this result. With mirror delay 750 ms: the target lacks 1 record that the source acknowledged. #N counted as written before MirrorMaker had copied it, and the target had no offset for the group. With mirror delay 0 ms: the group skips 3 of the records. The target had no offset for the group, so auto.offset.reset chose where it resumed."#]].assert_eq(&causes.join("\n"));
 }

@@ -1,26 +1,29 @@
 //! A result has a cause, and its moments can be read, reached and seen.
 
 use std::fmt::Write;
+use std::rc::Rc;
 
-use expect_test::expect_file;
+use expect_test::{expect, expect_file};
 use highwater_phrase::Lang::{self, En, Ko};
 use highwater_playground::actions::Action;
 use highwater_playground::cause::Cause;
 use highwater_playground::glossary::Term;
-use highwater_playground::intent::Intent;
+use highwater_playground::intent::{Intent, Partitions};
 use highwater_playground::moments::MomentKind;
 use highwater_playground::playback::Motion;
+use highwater_playground::runs::Runs;
 use highwater_playground::steps::Step;
 use highwater_playground::store::{Beginning, Offer, Options, Store, Which};
-use highwater_protocol::BrokerId;
-use highwater_scenario::Direction;
+use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Link;
+use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::Setting;
+use highwater_scenario::{Direction, Settings};
 use highwater_scene::draw::{Shape, Style};
 
-use crate::result::STEPS;
+use crate::result::{STEPS, play};
 
 const TICK_MS: u32 = 20;
 
@@ -66,12 +69,15 @@ fn texts(shapes: &[Shape], is_marked: bool) -> Vec<(String, bool)> {
     shapes.iter().flat_map(of_shape).collect()
 }
 
-/// What the moment's sentence names, and the picture of that run lacks.
-fn missing_from_picture(store: &Store, which: Which) -> Vec<String> {
+fn drawn_texts(store: &Store, which: Which) -> Vec<(String, bool)> {
     let scenes = store.scenes();
     let drawing = store.run_diagram(&scenes, which, store.picture_height(which)).draw();
-    let drawn =
-        Vec::from_iter(drawing.picture.parts.iter().flat_map(|part| texts(&part.shapes, false)));
+    drawing.picture.parts.iter().flat_map(|part| texts(&part.shapes, false)).collect()
+}
+
+/// What the moment's sentence names, and the picture of that run lacks.
+fn missing_from_picture(store: &Store, which: Which) -> Vec<String> {
+    let drawn = drawn_texts(store, which);
     let moment = store.moment().unwrap().of(which).unwrap();
     let sentence = moment.sentence(store.shown(which).0, En);
     let records = sentence.split([' ', '.', ',', ':']).filter_map(|word| word.strip_prefix('#'));
@@ -268,4 +274,79 @@ fn the_first_failure_loses_a_record_with_acks_1_on_any_release_and_cluster() {
             assert!(store.derived().assessment.outcome.lost > 0, "{release} {change:?}");
         }
     }
+}
+
+#[test]
+fn a_pause_keeps_the_sentences_and_back_ends_at_the_first_moment() {
+    let mut store = offered(En).nth(1).unwrap();
+    store.apply(Intent::Tick(TICK_MS));
+    let sentences = store.sentences().unwrap();
+    for intent in [Intent::TogglePlay, Intent::Step(Direction::Backward, None)] {
+        store.apply(intent);
+        assert!(!store.is_playing());
+        assert_eq!(store.sentences().as_ref(), Some(&sentences));
+    }
+}
+
+#[test]
+fn a_difference_without_a_cause_says_what_happened_in_each_run() {
+    let text = include_str!("../../../scenarios/effect-and-commit.hw");
+    let scenario = Rc::new(Scenario::parse(text).unwrap());
+    let runs = Runs::new(play(&scenario, "commit=before"), Settings::read("commit=after").ok());
+    let result = runs.result().unwrap();
+    assert!(matches!(result.cause, Cause::Unknown(_)));
+    let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), En);
+    expect!["A group leaves 0 of the records unprocessed. | A group leaves 1 of the records unprocessed."].assert_eq(&sentences.join(" | "));
+}
+
+#[test]
+fn below_another_partition_a_sentence_names_its_own() {
+    let mut store = open("crash-before-copy?kafka=4.4", En);
+    store.apply(Intent::ChangeCluster(ClusterChange::Partitions(3)));
+    store.apply(Intent::ToResult);
+    let [_, own] = store.sentences().unwrap();
+    store.apply(Intent::OpenPartitions(Partitions::One(PartitionId(1))));
+    assert_eq!(store.sentences().unwrap()[1], format!("orders-0: {own}"));
+}
+
+#[test]
+fn the_moments_of_a_rolling_restart_show_each_broker() {
+    let store = open("rolling-restart?kafka=4.4", En);
+    let moments = store.moments().unwrap().list.iter();
+    let stops = moments.filter(|moment| matches!(moment.kind, MomentKind::Fault(_)));
+    assert_eq!(
+        BrokerSet::from_iter(stops.flat_map(|moment| moment.now.marks().brokers.iter())).len(),
+        3
+    );
+}
+
+#[test]
+fn no_line_calls_the_committed_records_of_a_power_cut_uncommitted() {
+    let mut store = open("two-copies-lose-power?kafka=4.4&min=3&before=kafka=4.4", En);
+    store.apply(Intent::Seek(positions(&store)[2]));
+    assert_eq!(store.moment().unwrap().title(En), "Power cut");
+    let scenes = store.scenes();
+    let has_line = [Which::Before, Which::Now]
+        .map(|which| store.run_diagram(&scenes, which, 300).watermark(0).is_some());
+    assert_eq!(has_line, [false, true]);
+}
+
+#[test]
+fn a_cause_names_the_rule_of_the_release() {
+    let links = [
+        "stale-broker-returns?kafka=3.6&unclean=on&before=kafka=3.6",
+        "one-copy-loses-power?kafka=2.8&before=kafka=4.4",
+    ];
+    expect![[r#"
+        In both runs, unclean election had no effect, since KRaft before 3.9 ignores it.
+        With Kafka 4.4 KRaft, broker 2 had left the ISR but was still eligible (ELR), so it could take over; with Kafka 2.8 ZooKeeper, broker 0 was down, and no running replica was eligible to replace it."#]].assert_eq(&links.map(|link| cause(&mut open(link, En))).join("\n"));
+}
+
+#[test]
+fn a_high_watermark_before_committed_records_is_labelled_as_the_new_leaders() {
+    let mut store = open("first-broker-maintenance?kafka=4.4&min=3&before=kafka=4.4", En);
+    store.apply(Intent::ToResult);
+    let is_labelled =
+        |which| drawn_texts(&store, which).iter().any(|(text, _)| text.starts_with("new leader:"));
+    assert_eq!([Which::Before, Which::Now].map(is_labelled), [false, true]);
 }

@@ -7,6 +7,7 @@ mod frames;
 mod waiting;
 
 use std::cell::RefCell;
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use frames::{CHUNK, Frames};
@@ -24,6 +25,8 @@ use crate::outcome::holds_offsets;
 
 /// The most keyframes, fewer where they are large; above, every second one goes.
 const KEYFRAMES_MAX: usize = 128;
+/// The most recent states that are kept. A result and its moments need about as many.
+const RECENT_MAX: usize = 16;
 
 /// What is kept of a run.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -50,8 +53,8 @@ pub(crate) struct Recording {
     step_cost: u32,
     /// How many records were appended to logs, at least.
     appended: u32,
-    /// The state that was asked for last: the next one is likely to be a little later.
-    recent: RefCell<Option<(usize, Clusters)>>,
+    /// The states that were asked for, the latest first. The next one is likely to be among them, or a little later.
+    recent: RefCell<VecDeque<(usize, Clusters)>>,
     scratch: Events,
     /// Of the source.
     pub(crate) availability: AvailabilityLog,
@@ -84,7 +87,7 @@ impl Recording {
             head: start,
             work: 0,
             appended,
-            recent: RefCell::new(None),
+            recent: RefCell::default(),
             scratch: Events::default(),
         }
     }
@@ -150,29 +153,27 @@ impl Recording {
     /// The state at a position; the end of the recording for one beyond it.
     pub(crate) fn state_at(&self, position: usize) -> Clusters {
         let position = position.min(self.len);
-        if let Some((at, state)) = &*self.recent.borrow()
-            && *at == position
-        {
-            return state.clone();
-        }
-        let state = if position == self.len {
-            self.head.clone()
-        } else {
-            self.replayed(position, self.recent.take())
+        let mut recent = self.recent.borrow_mut();
+        let known = recent.iter().position(|(at, _)| *at == position);
+        let state = match known.and_then(|index| recent.remove(index)) {
+            Some((_, state)) => state,
+            None if position == self.len => self.head.clone(),
+            None => self.replayed(position, &mut recent),
         };
-        *self.recent.borrow_mut() = Some((position, state.clone()));
+        recent.push_front((position, state.clone()));
+        recent
+            .truncate((budget::states_max(self.source(), self.appended) / 8).clamp(1, RECENT_MAX));
         state
     }
 
     /// The state at a position before the end, from the nearest known one that is not later.
-    fn replayed(&self, position: usize, recent: Option<(usize, Clusters)>) -> Clusters {
-        let after = self.keyframes.partition_point(|(at, _)| *at <= position);
-        let keyframe = after.checked_sub(1).map(|place| self.keyframes[place].clone());
-        let recent = recent.filter(|(at, _)| *at <= position);
-        // During playback the recent state is stepped in place, which is cheaper than copying a keyframe.
-        let keyframe =
-            keyframe.filter(|_| recent.as_ref().is_none_or(|(at, _)| position - at > CHUNK));
-        let known = keyframe.into_iter().chain(recent).max_by_key(|(at, _)| *at);
+    fn replayed(&self, position: usize, recent: &mut VecDeque<(usize, Clusters)>) -> Clusters {
+        // During playback the latest state is stepped in place, which is cheaper than copying one.
+        let latest = recent.pop_front_if(|(at, _)| (*at..=*at + CHUNK).contains(&position));
+        let known = latest.or_else(|| {
+            let earlier = self.keyframes.iter().chain(&*recent).filter(|(at, _)| *at <= position);
+            earlier.max_by_key(|(at, _)| *at).cloned()
+        });
         let Some((mut at, mut state)) = known else {
             return self.head.clone();
         };
@@ -211,7 +212,7 @@ impl Recording {
             head,
             work: 0,
             appended: self.appended,
-            recent: RefCell::new(None),
+            recent: RefCell::default(),
             scratch: Events::default(),
         };
         while fork.len < position

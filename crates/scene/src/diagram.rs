@@ -104,6 +104,7 @@ pub struct Drawing {
     pub targets: Vec<Target>,
     frame: Frame,
     columns: Columns,
+    colours_epochs: bool,
     requests: Vec<requests::Request>,
     lang: Lang,
     terms: Vec<(PictureTerm, Box4)>,
@@ -301,6 +302,7 @@ impl<'a> Diagram<'a> {
         let (picture, targets, terms) = canvas.finish();
         let requests = requests::in_flight(self, &frame);
         Drawing {
+            colours_epochs: self.colours_epochs(),
             picture,
             targets,
             frame,
@@ -386,7 +388,12 @@ impl<'a> Diagram<'a> {
 
     /// The colour of a leader epoch.
     fn hue(&self, epoch: u32, first: u32) -> Style {
-        hue(if self.subject.omitted.epoch { first } else { epoch }, first)
+        hue(if self.colours_epochs() { epoch } else { first }, first)
+    }
+
+    /// A compact diagram has no key to the colours, so only a script's captions could explain them.
+    fn colours_epochs(&self) -> bool {
+        !(self.subject.omitted.epoch || self.is_compact && self.subject.has_traffic)
     }
 
     /// What a lost record is called. With `acks=0` it was never acknowledged.

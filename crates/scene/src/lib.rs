@@ -29,6 +29,8 @@ mod writes;
 #[doc(hidden)]
 pub use application::FetchError;
 pub use application::SceneSnapshot;
+#[doc(hidden)]
+pub use build::find_record;
 pub use build::{View, course};
 pub use mark::Mark;
 pub use model::Scene;

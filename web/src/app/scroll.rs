@@ -1,8 +1,9 @@
 //! On a small screen, brings what a press changes into view.
 
 use gloo::timers::callback::Timeout;
+use highwater_scenario::settings::Setting;
 
-use crate::intent::{Intent, Menu};
+use crate::intent::{Intent, Menu, Panel};
 use crate::page;
 use crate::store::Store;
 
@@ -13,18 +14,30 @@ pub(super) fn follow(intent: &Intent, store: &Store) {
     }
     // Two runs need the room of the site's header.
     let to_settings = || page::scroll_to_top(".dials");
+    let to_picture = || page::scroll_to_top(".stage-frame");
+    let has_operations = store.is_calm() && store.panel == Some(Panel::Operations);
     let scroll: fn() = match intent {
+        // In the simple view, the operations cover the lower half of the screen.
+        Intent::Operate(_) | Intent::Show(Some(Panel::Operations)) if store.is_calm() => to_picture,
+        Intent::Act(_) if has_operations => || page::scroll_to(".say"),
         _ if intent.starts_playback() => || page::scroll_to(".stage-frame"),
         // The menu covers the lower half of the screen.
-        Intent::OpenMenu(Menu::Cluster) => || page::scroll_to_top(".stage-frame"),
+        Intent::OpenMenu(Menu::Cluster) => to_picture,
         Intent::CloseMenu if store.menu == Some(Menu::Cluster) => to_settings,
         // These move the controls and choose another failure.
         Intent::TakeStep(_) | Intent::ClearerFailure(_) => to_settings,
+        // The cost is the last line on the screen.
+        Intent::SliderReleased | Intent::Set(Setting::Acks | Setting::UncleanElection, _)
+            if store.is_calm() && store.is_narrow() =>
+        {
+            || page::scroll_to_top(".stacked .dials")
+        }
         Intent::AskNoMore if store.is_calm() && store.is_held() => to_settings,
         Intent::ToResult if store.shown_cause().is_some() => to_settings,
         Intent::ShowCause => || page::scroll_to_top(".cause"),
         Intent::Operate(_) => || page::scroll_to(".operations"),
         Intent::Show(None) if !store.has_drawer() => || page::scroll_to("#drawer"),
+        Intent::Show(_) if has_operations => || page::scroll_to("#drawer"),
         _ => return,
     };
     // Once it is drawn.

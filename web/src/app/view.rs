@@ -77,6 +77,7 @@ impl App {
         let class = classes!(
             "page",
             has_result.then_some("has-result"),
+            store.stage().has_two.then_some("two-runs"),
             store.stage().is_stacked().then_some("stacked"),
             store.is_fitted().then_some("fitted"),
             store.is_calm().then_some("calm"),

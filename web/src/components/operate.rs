@@ -58,6 +58,7 @@ pub(crate) fn Operate(ui: &Ui) -> Html {
             <div class="row">
                 <Select id="operated" label={Label::Partition.text(lang)} {options} value={partition.0.to_string()} {onchange} />
                 <span class="hint">{ operations.release_note() }</span>
+                if store.is_calm() { { ui.button("operations-close", Label::Close.text(lang), Intent::CloseDrawer) } }
             </div>
             <h2>{ words::operate_describe(lang) }</h2>
             { shell(describe, lang) }

@@ -21,7 +21,7 @@ pub(crate) fn elements(shapes: &[Shape], ids: &NodeIds) -> Html {
 fn element(shape: &Shape, key: u32, ids: &NodeIds) -> Html {
     match shape {
         Shape::Rect { class, x, y, w, h, r } => html! {
-            <rect {key} class={class_text(*class)} x={x.to_string()} y={y.to_string()}
+            <rect {key} class={class_text(*class)} x={unless_zero(*x)} y={unless_zero(*y)}
                 width={w.to_string()} height={h.to_string()} rx={r.to_string()} />
         },
         Shape::Circle { class, cx, cy, r } => html! {
@@ -41,6 +41,11 @@ fn element(shape: &Shape, key: u32, ids: &NodeIds) -> Html {
             </g>
         },
     }
+}
+
+/// A coordinate, unless it is the default.
+fn unless_zero(value: i32) -> Option<String> {
+    (value != 0).then(|| value.to_string())
 }
 
 /// A class attribute.

@@ -43,8 +43,9 @@ pub enum DecisionKind {
     Accepted(IsrSize),
     Rejected(IsrSize),
     HighWatermarkHeld(IsrSize),
-    /// A member of the ISR or the ELR was elected.
+    /// A member of the ISR was elected.
     Elected(BrokerId),
+    ElectedFromElr(BrokerId),
     /// Another replica was elected.
     ElectedStale(BrokerId),
     /// The elected broker lacked the record, which another broker still had.
@@ -55,6 +56,8 @@ pub enum DecisionKind {
     },
     /// The leader was down, and the controller had not replaced it yet.
     FailureUnnoticed(BrokerId),
+    /// The same, and no running replica could have been elected.
+    NoSuccessor(BrokerId),
     /// The producer still used a leader that had been replaced.
     WroteToFormerLeader(BrokerId),
     /// Only these brokers had the record, and they lost their disks.
@@ -71,6 +74,14 @@ pub enum DecisionKind {
     /// No write used `acks=all`.
     MinimumUnused,
     NoUncleanElection,
+    /// The release does not act on `unclean.leader.election.enable`.
+    UncleanSettingIgnored,
+    /// The producer counted the record as written, and the clients failed over before the target had it.
+    NotMirrored,
+    /// The group found no offset in the target, and used `auto.offset.reset`.
+    NoSyncedOffset,
+    /// The group resumed at the offset that MirrorMaker had committed for it.
+    SyncedOffset,
 }
 
 /// What a decision is about.
@@ -84,6 +95,8 @@ pub enum Topic {
     Election,
     /// Where copies existed.
     Copies,
+    /// What MirrorMaker had copied before a failover.
+    Mirror,
 }
 
 impl DecisionKind {
@@ -102,12 +115,16 @@ impl DecisionKind {
             | Self::NoneRejected
             | Self::MinimumUnused => Topic::Minimum,
             Self::Elected(_)
+            | Self::ElectedFromElr(_)
+            | Self::NoSuccessor(_)
+            | Self::UncleanSettingIgnored
             | Self::ElectedStale(_)
             | Self::ElectedWithout(_)
             | Self::NotEligible { .. }
             | Self::FailureUnnoticed(_)
             | Self::WroteToFormerLeader(_)
             | Self::NoUncleanElection => Topic::Election,
+            Self::NotMirrored | Self::NoSyncedOffset | Self::SyncedOffset => Topic::Mirror,
             Self::DisksLost(_) | Self::Unflushed(_) | Self::AlsoOn(_) | Self::Stored { .. } => {
                 Topic::Copies
             }
@@ -119,6 +136,8 @@ impl DecisionKind {
     pub fn brokers(self) -> BrokerSet {
         match self {
             Self::Elected(broker)
+            | Self::ElectedFromElr(broker)
+            | Self::NoSuccessor(broker)
             | Self::ElectedStale(broker)
             | Self::ElectedWithout(broker)
             | Self::FailureUnnoticed(broker)
@@ -266,7 +285,8 @@ impl Decision {
         run.events().rev().filter(|event| event.at <= time).find_map(|event| match event.fact {
             Fact::LeaderElected { partition: id, leader, from, .. } if id == partition => {
                 let kind = match from {
-                    ElectedFrom::Isr | ElectedFrom::Elr => DecisionKind::Elected(leader),
+                    ElectedFrom::Isr => DecisionKind::Elected(leader),
+                    ElectedFrom::Elr => DecisionKind::ElectedFromElr(leader),
                     ElectedFrom::LastKnownLeader | ElectedFrom::AnyReplica => {
                         DecisionKind::ElectedStale(leader)
                     }
@@ -281,11 +301,6 @@ impl Decision {
 /// Why a partition has no running leader. `None` if it has one, or if a candidate is running.
 pub(crate) fn leaderless(state: &Cluster, id: PartitionId) -> Option<DecisionKind> {
     let partition = state.registration(id)?;
-    if let Some(leader) = partition.leader {
-        let has_controller = state.voters().is_empty() || state.active_controller().is_some();
-        return (has_controller && !is_running(state, leader))
-            .then_some(DecisionKind::FailureUnnoticed(leader));
-    }
     let running: BrokerSet =
         partition.replicas.iter().copied().filter(|replica| is_running(state, *replica)).collect();
     let is_candidate = |replica| {
@@ -293,7 +308,14 @@ pub(crate) fn leaderless(state: &Cluster, id: PartitionId) -> Option<DecisionKin
             || partition.isr.contains(&replica)
             || partition.elr.contains(&replica)
     };
-    (!running.iter().any(is_candidate)).then_some(DecisionKind::NotEligible { running })
+    let has_controller = state.voters().is_empty() || state.active_controller().is_some();
+    match (partition.leader, running.iter().any(is_candidate)) {
+        (Some(leader), _) if is_running(state, leader) || !has_controller => None,
+        (Some(leader), true) => Some(DecisionKind::FailureUnnoticed(leader)),
+        (Some(leader), false) => Some(DecisionKind::NoSuccessor(leader)),
+        (None, true) => None,
+        (None, false) => Some(DecisionKind::NotEligible { running }),
+    }
 }
 
 fn is_running(state: &Cluster, id: BrokerId) -> bool {

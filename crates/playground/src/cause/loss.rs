@@ -90,7 +90,9 @@ fn after_ack(write: &Write<'_>) -> Option<Decision> {
     let state = run.state_at(verdict);
     if !write.holders(&state).is_empty() {
         let election = Decision::of_leadership(run, write.batch.partition, state.now())?;
-        let (DecisionKind::Elected(leader) | DecisionKind::ElectedStale(leader)) = election.kind
+        let (DecisionKind::Elected(leader)
+        | DecisionKind::ElectedFromElr(leader)
+        | DecisionKind::ElectedStale(leader)) = election.kind
         else {
             return None;
         };

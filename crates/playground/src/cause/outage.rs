@@ -63,7 +63,8 @@ fn during(
             Decision::of_minimum(&write, append)?
         }
         Topic::Election => Decision::of_leadership(better, partition, middle(period))?,
-        Topic::Ack | Topic::Copies => Decision::of_ack(&accepted()?.0)?,
+        Topic::Ack => Decision::of_ack(&accepted()?.0)?,
+        Topic::Copies | Topic::Mirror => return None,
     };
     Some([other, obstacle])
 }

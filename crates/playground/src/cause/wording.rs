@@ -2,7 +2,7 @@
 
 use highwater_phrase::{Locale, decisions as words};
 
-use super::{Cause, Decision, DecisionKind};
+use super::{Cause, Decision, DecisionKind, Topic};
 
 impl DecisionKind {
     fn clause(self, record: Option<&str>, locale: &Locale) -> String {
@@ -22,6 +22,9 @@ impl DecisionKind {
             Self::Rejected(isr) => words::rejected(lang, writes, isr.size, isr.minimum),
             Self::HighWatermarkHeld(isr) => words::held(lang, isr.size, isr.minimum),
             Self::Elected(_) => words::elected(lang, brokers),
+            Self::ElectedFromElr(_) => words::elected_from_elr(lang, brokers),
+            Self::NoSuccessor(_) => words::no_successor(lang, brokers),
+            Self::UncleanSettingIgnored => words::unclean_ignored(lang),
             Self::ElectedStale(_) => words::elected_stale(lang, brokers),
             Self::ElectedWithout(_) => words::elected_without(lang, brokers, writes),
             Self::NotEligible { running } if running.is_empty() => words::no_replica(lang),
@@ -36,6 +39,9 @@ impl DecisionKind {
             Self::NoneRejected => words::none_rejected(lang),
             Self::MinimumUnused => words::minimum_unused(lang),
             Self::NoUncleanElection => words::no_unclean_election(lang),
+            Self::NotMirrored => words::not_mirrored(lang, writes),
+            Self::NoSyncedOffset => words::no_synced_offset(lang),
+            Self::SyncedOffset => words::synced_offset(lang),
         }
     }
 }
@@ -49,6 +55,7 @@ impl Decision {
             Some(DecisionKind::Unflushed(_)) => words::then_power_cut(lang, decision),
             Some(DecisionKind::DisksLost(_)) => words::then_disk_lost(lang, decision),
             Some(DecisionKind::ElectedWithout(_)) => words::then_missing(lang, decision),
+            Some(DecisionKind::NoSyncedOffset) => words::then_no_offset(lang, decision),
             _ => decision,
         }
     }
@@ -59,30 +66,50 @@ impl Decision {
 }
 
 impl Cause {
-    /// The cause in words, given the settings that differ, before and now.
-    pub(crate) fn sentence(&self, settings: &[String; 2], locale: &Locale) -> String {
+    /// The cause in words, given the settings that differ and the outcomes, before and now.
+    pub(crate) fn sentence(
+        &self,
+        settings: &[String; 2],
+        outcomes: [Option<String>; 2],
+        locale: &Locale,
+    ) -> String {
         let lang = locale.lang;
         match self {
             Cause::Single(decision) => decision.sentence(decision.record.as_deref(), locale),
             Cause::Changed(decisions) | Cause::Shared(decisions) => {
-                match decisions
-                    .each_ref()
-                    .map(|decision| decision.clause(decision.record.as_deref(), locale))
-                {
+                // In an outage any write is an example, and two names would look like the difference.
+                let is_example = |decision: &Decision| {
+                    decisions[0].record != decisions[1].record
+                        && decision.kind.topic() == Topic::Minimum
+                        && decision.consequence.is_none()
+                };
+                let clause = |decision: &Decision| {
+                    decision.clause(
+                        decision.record.as_deref().filter(|_| !is_example(decision)),
+                        locale,
+                    )
+                };
+                match decisions.each_ref().map(clause) {
                     [before, now] if before == now => words::shared(lang, now),
                     [before, now] => words::changed(lang, &settings[0], before, &settings[1], now),
                 }
             }
             Cause::Unknown(decisions) => {
-                let known = decisions.iter().zip(settings).filter_map(|(decision, settings)| {
-                    let decision = decision.as_ref()?;
-                    Some(words::of_run(
-                        lang,
-                        settings,
-                        decision.clause(decision.record.as_deref(), locale),
-                    ))
-                });
-                Vec::from_iter([words::unknown(lang)].into_iter().chain(known)).join(" ")
+                let mut sentences = vec![words::unknown(lang)];
+                for ((decision, settings), outcome) in decisions.iter().zip(settings).zip(outcomes)
+                {
+                    let decision = decision
+                        .as_ref()
+                        .map(|decision| decision.clause(decision.record.as_deref(), locale));
+                    let mut clauses = outcome.into_iter().chain(decision);
+                    if !settings.is_empty() {
+                        sentences.extend(
+                            clauses.next().map(|first| words::of_run(lang, settings, first)),
+                        );
+                    }
+                    sentences.extend(clauses.map(|clause| capitalized(&clause) + "."));
+                }
+                sentences.join(" ")
             }
         }
     }

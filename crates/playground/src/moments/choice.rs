@@ -38,8 +38,8 @@ pub(super) fn record(
     let named = result.cause.decisions().filter(|decision| decision.record.is_some());
     // A rejected record stays in the picture of both runs, while the accepted ones move on.
     match named.min_by_key(|decision| !matches!(decision.kind, DecisionKind::Rejected(_))) {
+        _ if result.now.assessment.outcome.has_failed_over() => None,
         Some(decision) => decision.record.clone(),
-        None if result.now.assessment.outcome.has_failed_over() => None,
         None => Write::first(now, partition, result.scope().from, |fact| {
             matches!(fact, Fact::ProduceSent { .. })
         })

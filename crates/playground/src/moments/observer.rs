@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
 use highwater_phrase::tell;
@@ -16,7 +15,7 @@ use super::fault::is_intervention;
 use super::{BrokerFault, Moment, MomentKind, RunMoment, Statement};
 use crate::cause::{Cause, Decision, DecisionKind, IsrSize, Topic, leaderless};
 use crate::playback::{OPENING_MS, hop};
-use crate::result::Side;
+use crate::result::{RunResult, Side};
 use crate::runs::Which;
 use crate::write::{Write, is_ack, is_append, is_power_loss, is_rejection, is_retry};
 
@@ -24,7 +23,7 @@ use crate::write::{Write, is_ack, is_append, is_power_loss, is_rejection, is_ret
 pub(super) struct Observer<'a> {
     pub(super) run: &'a Timeline,
     pub(super) partition: PartitionId,
-    pub(super) cause: &'a Cause,
+    pub(super) result: &'a RunResult,
     pub(super) write: Option<Write<'a>>,
 }
 
@@ -40,7 +39,7 @@ impl<'a> Observer<'a> {
     }
 
     pub(super) fn is_about(&self, topic: Topic) -> bool {
-        self.cause.decisions().any(|decision| decision.kind.topic() == topic)
+        self.result.cause.decisions().any(|decision| decision.kind.topic() == topic)
     }
 
     pub(super) fn at(&self, kind: MomentKind, period: &Period) -> RunMoment {
@@ -74,6 +73,9 @@ impl<'a> Observer<'a> {
                     (other, _) => vec![other],
                 }
             }
+            MomentKind::Healthy if self.result.now.assessment.outcome.has_failed_over() => {
+                vec![Statement::MirrorsAsynchronously]
+            }
             _ => Vec::new(),
         };
         if statements.is_empty() {
@@ -91,8 +93,19 @@ impl<'a> Observer<'a> {
     }
 
     pub(super) fn at_result(&self, which: Which, side: &Side, names_record: bool) -> RunMoment {
-        let decision = self.cause.decision(which);
-        let statements = Vec::from_iter(decision.cloned().map(Statement::Decided));
+        let result = self.result;
+        // Below two different outcomes, the runs' own decisions would read as the cause of the difference.
+        let is_unexplained = matches!(result.cause, Cause::Unknown(_))
+            && result.comparison().is_some_and(|comparison| comparison.changes_outcome());
+        let decision = result.cause.decision(which).filter(|_| !is_unexplained);
+        // The lines of a single run's result say what happened already.
+        let outcome = || {
+            Some(Statement::Outcome(
+                Box::new(side.assessment),
+                result.before().and(result.main_measure(side))?,
+            ))
+        };
+        let statements = Vec::from_iter(decision.cloned().map(Statement::Decided).or_else(outcome));
         match decision.and_then(|decision| decision.record.as_ref()).filter(|_| names_record) {
             Some(name) => {
                 run_moment(side.position, statements, Write::named(self.run, name).as_ref())
@@ -167,10 +180,12 @@ impl<'a> Observer<'a> {
     fn faults(&self, period: &Period) -> Vec<Statement> {
         let events =
             Vec::from_iter(self.events(period).filter(|event| is_intervention(event, self.run)));
-        if let Some(event) = events.iter().rfind(|event| {
+        let of_site = events.iter().filter(|event| {
             matches!(event.fact, Fact::ClusterStopped { .. } | Fact::FailedOver { .. })
-        }) {
-            return vec![Statement::Event(event.id)];
+        });
+        let of_site = Vec::from_iter(of_site.copied().map(of_event));
+        if !of_site.is_empty() {
+            return of_site;
         }
         let mut failed: BTreeMap<BrokerFault, BrokerSet> = BTreeMap::new();
         for (fault, broker) in events.iter().filter_map(|event| BrokerFault::of(event, self.run)) {
@@ -179,7 +194,7 @@ impl<'a> Observer<'a> {
         }
         if failed.is_empty() {
             return Vec::from_iter(
-                isolation(&events).or_else(|| Some(Statement::Event(tell::headline(&events)?.id))),
+                isolation(&events).or_else(|| tell::headline(&events).map(of_event)),
             );
         }
         failed.into_iter().map(|(fault, brokers)| Statement::Fails(fault, brokers)).collect()
@@ -196,7 +211,7 @@ impl<'a> Observer<'a> {
             Fact::LeaderElected { leader, from, .. } if partition.leader == Some(leader) => {
                 Some(Statement::TakesOver {
                     leader,
-                    is_unclean: from == ElectedFrom::AnyReplica,
+                    from,
                     has_restarted: self
                         .events(period)
                         .any(|event| event.fact == Fact::Started { broker: leader }),
@@ -216,6 +231,17 @@ impl<'a> Observer<'a> {
 fn run_moment(position: usize, statements: Vec<Statement>, write: Option<&Write<'_>>) -> RunMoment {
     let offset = write.and_then(|write| write.offsets().next()).map(|offset| offset.0);
     RunMoment { position, statements, record: write.map(|write| Rc::clone(&write.name)), offset }
+}
+
+fn of_event(event: &Event) -> Statement {
+    let broker = match event.fact {
+        Fact::Slowed { broker, .. }
+        | Fact::DiskFilled { broker, .. }
+        | Fact::HostChanged { broker, .. }
+        | Fact::LogDirOffline { broker, .. } => Some(broker),
+        _ => None,
+    };
+    Statement::Event(event.id, broker)
 }
 
 fn is_missing(write: &Write<'_>, state: &Cluster, leader: BrokerId) -> bool {
@@ -258,5 +284,11 @@ fn isolation(events: &[&Event]) -> Option<Statement> {
         _ => None,
     }));
     let broker = *links.first()?.iter().find(|end| links.iter().all(|link| link.contains(end)))?;
-    Some(Statement::CutOff { broker, from: BrokerSet::from_iter(links.concat()).without(broker) })
+    let ends = [Node::Broker(broker), Node::Controller];
+    let includes_controller = events.iter().any(|event| matches!(&event.fact, Fact::LinkCut { a, b } if ends.contains(a) && ends.contains(b)));
+    Some(Statement::CutOff {
+        broker,
+        includes_controller,
+        from: BrokerSet::from_iter(links.concat()).without(broker),
+    })
 }

@@ -1,7 +1,9 @@
 //! What a moment says about one run, and what its picture marks for that.
 
+use highwater_answers::assessment::{Assessment, Measure};
 use highwater_answers::narration;
 use highwater_engine::EventId;
+use highwater_engine::event::ElectedFrom;
 use highwater_phrase::{Locale, moments as words};
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
@@ -38,12 +40,13 @@ pub enum Statement {
     CutOff {
         broker: BrokerId,
         from: BrokerSet,
+        includes_controller: bool,
     },
-    /// Any other fault or operation, in the words of its event.
-    Event(EventId),
+    /// Any other fault or operation, in the words of its event, with the broker that it hits.
+    Event(EventId, Option<BrokerId>),
     TakesOver {
         leader: BrokerId,
-        is_unclean: bool,
+        from: ElectedFrom,
         has_restarted: bool,
     },
     LeaderDown(BrokerId),
@@ -53,8 +56,11 @@ pub enum Statement {
     },
     NoLeader,
     InSync(IsrSize),
+    MirrorsAsynchronously,
     /// The run's part of the cause.
     Decided(Decision),
+    /// What happened in a run for which no cause is claimed.
+    Outcome(Box<Assessment>, Measure),
 }
 
 /// The parts of a picture that some statements name.
@@ -97,6 +103,7 @@ impl Statement {
         match *self {
             Self::Appends(broker)
             | Self::LeaderDown(broker)
+            | Self::Event(_, Some(broker))
             | Self::TakesOver { leader: broker, .. }
             | Self::CutOff { broker, .. } => BrokerSet::of(broker),
             Self::Fetches(brokers)
@@ -118,6 +125,7 @@ impl Statement {
             Self::AcksAtOnce => words::acks_at_once(lang, record),
             Self::SendsWithoutAck => words::sends_without_ack(lang, record),
             Self::Accepts(isr) if isr.is_below_minimum() => words::accepts_below(lang, record),
+            Self::Accepts(IsrSize { size: 1, .. }) => words::accepts_alone(lang, record),
             Self::Accepts(isr) => words::accepts(lang, record, isr.size, isr.minimum),
             Self::Rejects(isr) => words::rejects(lang, record, isr.size, isr.minimum),
             Self::StillHeld => words::still_held(lang, record),
@@ -140,14 +148,25 @@ impl Statement {
                 (BrokerFault::DiskLoss, 1) => words::loses_disk(lang, brokers),
                 (BrokerFault::DiskLoss, _) => words::lose_disks(lang, brokers),
             }),
+            Self::CutOff { from, includes_controller: true, .. } => {
+                capitalized(&words::isolated(lang, brokers, locale.broker_names(from)))
+            }
             Self::CutOff { from, .. } => {
                 capitalized(&words::cut_off(lang, brokers, locale.broker_names(from)))
             }
-            Self::Event(id) => run
+            Self::Event(id, _) => run
                 .event(id)
                 .map(|event| narration::sentence(run, event, lang).what)
                 .unwrap_or_default(),
-            Self::TakesOver { is_unclean: true, .. } => words::takes_over_unclean(lang, brokers),
+            Self::TakesOver { from: ElectedFrom::Elr, .. } => {
+                capitalized(&words::takes_over_from_elr(lang, brokers))
+            }
+            Self::TakesOver { from: ElectedFrom::LastKnownLeader, .. } => {
+                words::takes_over_last(lang, brokers)
+            }
+            Self::TakesOver { from: ElectedFrom::AnyReplica, .. } => {
+                words::takes_over_unclean(lang, brokers)
+            }
             Self::TakesOver { has_restarted: true, .. } => {
                 capitalized(&words::returns(lang, brokers))
             }
@@ -159,6 +178,10 @@ impl Statement {
             Self::InSync(isr) if isr.is_below_minimum() => words::below_minimum(lang),
             Self::InSync(_) => words::in_sync(lang),
             Self::Decided(ref decision) => decision.sentence(name, locale),
+            Self::Outcome(ref assessment, measure) => {
+                capitalized(&assessment.describe(measure, lang)) + "."
+            }
+            Self::MirrorsAsynchronously => words::mirrors(lang),
         }
     }
 }

@@ -1,5 +1,7 @@
 //! The records and responses that are in transit.
 
+use std::cmp::Reverse;
+
 use highwater_engine::network::{InFlight, Message};
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
 use highwater_phrase::picture::{self, Term};
@@ -96,7 +98,10 @@ pub fn packet_shapes(
             packet.progress,
         )
     };
-    packets(run, position, micros).iter().filter_map(shape).collect()
+    // Where packets overlap, the oldest record is on top, since a retry is about that one.
+    let mut packets = packets(run, position, micros);
+    packets.sort_by_key(|packet| Reverse(packet.records));
+    packets.iter().filter_map(shape).collect()
 }
 
 impl Packet {

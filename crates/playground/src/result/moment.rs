@@ -13,9 +13,9 @@ use highwater_scenario::availability::{OutageCause, merged};
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::{RunOutcome, Timeline};
 
-use super::Side;
 use super::failover;
 use super::record::{MarkedRecord, first_lost};
+use super::{LEAD_MS, Side};
 
 /// Long enough for the records that have waited to be replicated.
 const SETTLE_MS: Millis = 400;
@@ -58,7 +58,8 @@ pub(super) fn decisive<const N: usize>(
         } else if let Some(time) = of_rebuild(runs[N - 1]) {
             time
         } else {
-            let time = of_outage(runs[N - 1]).unwrap_or(start + FAILOVER_MS);
+            let time = of_outage(runs[N - 1])
+                .unwrap_or_else(|| before_last_stop(runs[N - 1]).max(start) + FAILOVER_MS);
             let acks_differ = comparison.differs_in(Measure::AckTime);
             next_ack(&runs, time).filter(|_| acks_differ).unwrap_or(time)
         }
@@ -114,6 +115,12 @@ fn of_outage(run: &Timeline) -> Option<Millis> {
     } else {
         before_repair(outage)
     })
+}
+
+/// Shortly before the last broker stops, or 0 if none does.
+fn before_last_stop(run: &Timeline) -> Millis {
+    let stop = run.events().rfind(|event| matches!(event.fact, Fact::Stopped { .. }));
+    stop.map_or(0, |stop| stop.at.saturating_sub(LEAD_MS))
 }
 
 /// When the faster run acknowledges the next record.

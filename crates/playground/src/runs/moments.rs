@@ -75,7 +75,7 @@ impl Runs {
         let (result, moments) = (self.result()?, self.moments()?);
         let run = if which == Which::Before { self.drawn_before()? } else { &self.now };
         let own = result.cause.decision(which).and_then(|decision| decision.record.as_ref());
-        let write = Write::named(run, own.or(moments.record.as_ref())?)?;
+        let write = Write::named(run, own.unwrap_or(moments.record.as_ref()?))?;
         Some(sequence(&write, run.time_at(result.side(which)?.position), lang))
     }
 }

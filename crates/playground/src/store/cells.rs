@@ -59,20 +59,28 @@ impl Store {
         if self.cells.has_failed || self.options.embed {
             return Vec::new();
         }
-        let mut needed = match self.panel {
-            None => self.failure_runs(&[self.dial_settings(), self.reference()]),
-            Some(Panel::Grid) => self.grid_runs(),
-            Some(_) => Vec::new(),
-        };
-        if let Some(before) = self.dial_settings_before() {
-            needed.extend(self.failure_runs(&[self.dial_settings(), before]));
+        let (now, before) = (self.dial_settings(), self.dial_settings_before());
+        let needs_now =
+            self.panel.is_none() || before.is_some() || self.wants_advice || self.is_calm();
+        let mut sides = Vec::from_iter(needs_now.then_some(now));
+        sides.extend(self.panel.is_none().then(|| self.reference()));
+        sides.extend(before.filter(|before| !sides.contains(before)));
+        let grid = if self.panel == Some(Panel::Grid) { self.grid_runs() } else { Vec::new() };
+        let of_steps = self
+            .steps_outside_table()
+            .filter(|_| self.wants_advice)
+            .map(|(_, failure)| (&*failure.text, failure.settings(&now)));
+        let mut needed = Vec::new();
+        for run @ (text, settings) in
+            grid.into_iter().chain(self.failure_runs(&sides)).chain(of_steps)
+        {
+            if self.cells.cell(text, &settings).is_none() && !needed.contains(&run) {
+                needed.push(run);
+            }
+            if needed.len() == BATCH {
+                break;
+            }
         }
-        if self.wants_advice || self.is_calm() {
-            needed.extend(self.failure_runs(&[self.dial_settings()]));
-        }
-        needed.dedup();
-        needed.retain(|(text, settings)| self.cells.cell(text, settings).is_none());
-        needed.truncate(BATCH);
         let request = |runs: &[(&str, Settings)]| Request {
             text: runs[0].0.to_owned(),
             settings: runs.iter().map(|(_, settings)| settings.write()).collect(),

@@ -48,9 +48,14 @@ impl Store {
     }
 
     /// The runs of a comparison of these settings.
-    pub(super) fn failure_runs(&self, settings: &[Settings]) -> Vec<(&str, Settings)> {
+    pub(super) fn failure_runs(
+        &self,
+        settings: &[Settings],
+    ) -> impl Iterator<Item = (&str, Settings)> {
         let failures = self.compared_failures().iter();
-        failures.flat_map(|it| settings.iter().map(|side| (&*it.text, it.settings(side)))).collect()
+        failures.flat_map(move |failure| {
+            settings.iter().map(move |side| (&*failure.text, failure.settings(side)))
+        })
     }
 
     /// A failure in which the last change of a setting makes more of a difference than in this run.

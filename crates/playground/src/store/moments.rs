@@ -40,10 +40,16 @@ impl Store {
         self.moments()?.list.get(self.moment_index()?)
     }
 
-    /// What the moment says about the runs before and now.
+    /// What the moment says about the runs before and now. Below another partition's picture, it names its own.
     #[must_use]
     pub fn sentences(&self) -> Option<[String; 2]> {
-        Some(self.runs.sentences(self.moment()?, self.lang))
+        let (sentences, id) =
+            (self.runs.sentences(self.moment()?, self.lang), self.moments()?.partition);
+        let is_other = self.has_placement() && self.opened_partition() != Some(id);
+        Some(sentences.map(|sentence| match is_other && !sentence.is_empty() {
+            true => format!("{}: {sentence}", self.runs.now.last().config().partition_name(id)),
+            false => sentence,
+        }))
     }
 
     /// The moment for a screen reader: the result if playback holds there, and the sentence of each run.
@@ -79,14 +85,16 @@ impl Store {
         self.derived.stops[self.lang.pick(0, 1)].get_or_init(|| self.runs.stops(self.lang))
     }
 
-    /// The position of the next or the previous moment. After the result there is none.
+    /// The position of the next or the previous moment. Going back ends at the first; after the result there is none.
     pub(super) fn adjacent_moment(&self, direction: Direction) -> Option<usize> {
         self.result()
             .filter(|result| result.start.is_some() && self.position <= result.now.position)?;
         let mut positions = self.moments()?.list.iter().map(|moment| moment.now.position);
         match direction {
             Direction::Forward => positions.find(|position| *position > self.position),
-            Direction::Backward => positions.rfind(|position| *position < self.position),
+            Direction::Backward => positions
+                .rfind(|position| *position < self.position)
+                .or(self.moment().map(|moment| moment.now.position)),
         }
     }
 

@@ -1,7 +1,7 @@
 //! Playing a failure up to its result, and what that result offers next.
 
 use highwater_answers::assessment::ResultLine;
-use highwater_phrase::result as words;
+use highwater_phrase::{moments, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
@@ -53,7 +53,7 @@ impl Store {
         if !self.wants_advice {
             return Some(result.lines(lang));
         }
-        let survival = self.comparison(self.dial_settings()).map(|it| it.survival_and_losses(lang));
+        let survival = self.survival();
         let latest = KafkaVersion::latest();
         let upgrade = (self.kafka().generation() != latest.generation())
             .then(|| words::upgrade(lang, latest.label()));
@@ -69,6 +69,28 @@ impl Store {
                 text: survival.unwrap_or_default(),
             },
         ])
+    }
+
+    /// Where the present settings lose records, in the table and in the steps, once every run is known.
+    fn survival(&self) -> Option<String> {
+        let settings = self.dial_settings();
+        let mut sentences = vec![self.comparison(settings)?.survival_and_losses(self.lang)];
+        for (step, failure) in self.steps_outside_table() {
+            if self.failure_cell(failure, &settings)?.harms_records() {
+                sentences.push(moments::step_loses(self.lang, step.number()));
+            }
+        }
+        Some(sentences.join(" "))
+    }
+
+    pub(super) fn steps_outside_table(&self) -> impl Iterator<Item = (Step, &FailureScenario)> {
+        let is_outside = |step: &Step| {
+            self.compared_failures().iter().all(|failure| failure.name != step.failure())
+        };
+        Step::ALL
+            .into_iter()
+            .filter(is_outside)
+            .filter_map(|step| Some((step, self.failure_named(step.failure())?)))
     }
 
     /// What the result says about restoring the copies.
@@ -161,6 +183,7 @@ impl Store {
                 DecisionKind::ElectedStale(_)
                     | DecisionKind::ElectedWithout(_)
                     | DecisionKind::NoUncleanElection
+                    | DecisionKind::UncleanSettingIgnored
             )
         });
         Some(match kinds().next().map(DecisionKind::topic).filter(|_| !self.wants_advice) {
@@ -171,6 +194,7 @@ impl Store {
             Some(Topic::Election) if is_unclean => "unclean",
             Some(Topic::Election) => "replicas",
             Some(Topic::Copies) => "disk",
+            Some(Topic::Mirror) => "site",
         })
     }
 

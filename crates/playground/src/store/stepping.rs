@@ -94,7 +94,11 @@ impl Store {
     fn toggle_play(&mut self) {
         self.notice = None;
         if self.is_playing {
-            self.is_playing = false;
+            // The sentences that are being read stay, with the picture that they describe.
+            match self.moment() {
+                Some(moment) => self.go_to(moment.now.position),
+                None => self.is_playing = false,
+            }
             return;
         }
         if self.is_held() {

@@ -30,6 +30,7 @@ use crate::model::{BrokerView, ControllerView, PartitionView, ProcessView, Scene
 pub(crate) use clients::has_produced;
 pub use focus::course;
 pub(crate) use tail::TAIL;
+pub use writes::find_record;
 
 /// What is looked at besides the cluster.
 #[derive(Clone, Copy, Debug, Default)]

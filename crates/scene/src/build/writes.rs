@@ -39,7 +39,7 @@ impl SceneSnapshot {
     #[must_use]
     pub fn with_write(mut self, cluster: &Cluster, label: &str) -> SceneSnapshot {
         let records = &mut self.writes.records;
-        if let Some(write) = find(cluster, label).and_then(|id| view(cluster, id))
+        if let Some(write) = find_record(cluster, label).and_then(|id| view(cluster, id))
             && let Err(index) = records.binary_search_by_key(&write.id, |listed| listed.id)
         {
             records.insert(index, write);
@@ -49,7 +49,8 @@ impl SceneSnapshot {
 }
 
 /// The record with a label. A batch of traffic is named after its first record; any other record after its batch.
-fn find(cluster: &Cluster, label: &str) -> Option<RecordId> {
+#[must_use]
+pub fn find_record(cluster: &Cluster, label: &str) -> Option<RecordId> {
     let ledger = cluster.ledger();
     let in_batch = |name: &str| {
         records(ledger.batch(ledger.by_name(name)?)).find(|id| *record_name(cluster, *id) == *label)
@@ -77,7 +78,7 @@ fn in_logs(cluster: &Cluster, scene: &Scene) -> Vec<RecordId> {
             let offset = Offset(cell.offset);
             match replica {
                 Some(replica) => ids.extend(replica.log.entry(offset).map(|entry| entry.record)),
-                None => ids.extend(find(cluster, &cell.name)),
+                None => ids.extend(find_record(cluster, &cell.name)),
             }
             if cell.scar || cell.fate != Fate::Here {
                 let removed = cluster.ledger().missed_at((broker, partition), offset);

@@ -60,9 +60,11 @@ impl<'a> Canvas<'a> {
                 PictureTerm::HighWatermark => 0,
                 PictureTerm::Ack | PictureTerm::Elr => (TARGET - area.h) / 2,
             };
+            // A wider target for any other label would cover the records beside it.
+            let widest = if term == PictureTerm::HighWatermark { i32::MAX } else { 5 * TARGET };
             self.terms.push((
                 term,
-                Box4 { y: area.y - above, w: area.w.clamp(TARGET, 5 * TARGET), h: TARGET, ..area },
+                Box4 { y: area.y - above, w: area.w.clamp(TARGET, widest), h: TARGET, ..area },
             ));
         }
     }

@@ -119,6 +119,7 @@ impl Drawing {
     ) -> Option<(Vec<Shape>, Route)> {
         let (width, h) = (self.picture.width, column.log.h.clamp(18, 24));
         let (fill, tone, radius) = match look {
+            PacketLook::Records(_) if !self.colours_epochs => (Style::E0, Style::Committed, 4),
             PacketLook::Records(epoch) => (hue(epoch, column.first_epoch), Style::Committed, 4),
             PacketLook::Response(News::Good) => (Style::Healthy, Style::Healthy, h / 2),
             PacketLook::Response(News::Bad) => (Style::Bad, Style::Bad, h / 2),
@@ -159,14 +160,11 @@ impl Diagram<'_> {
         let column = drawing.columns.partition(travel.partition)?;
         let last = self.scene.log_end(travel.partition).saturating_sub(1);
         let (text, offset, look) = match &travel.freight {
-            Freight::Records(span, epoch) => {
-                let epoch = if self.subject.omitted.epoch { column.first_epoch } else { *epoch };
-                (
-                    self.record_names(travel.partition, *span),
-                    span.to.saturating_sub(1),
-                    PacketLook::Records(epoch),
-                )
-            }
+            Freight::Records(span, epoch) => (
+                self.record_names(travel.partition, *span),
+                span.to.saturating_sub(1),
+                PacketLook::Records(*epoch),
+            ),
             Freight::HighWatermark(at) => {
                 (format!("HW {at}"), *at, PacketLook::Response(News::Plain))
             }

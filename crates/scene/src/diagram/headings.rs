@@ -3,6 +3,7 @@
 use highwater_phrase::picture;
 use highwater_phrase::{Label, caption};
 use highwater_protocol::leader::effective_min_isr;
+use highwater_protocol::produce::{Acks, admit};
 
 use super::canvas::{Canvas, chevron, class, label_mark};
 use super::target::{PictureTerm, TargetKind};
@@ -25,7 +26,7 @@ pub(super) fn stalled(diagram: &Diagram<'_>, partition: &PartitionView) -> usize
 
 /// The style of a partition's ISR or ELR.
 pub(super) fn tone(diagram: &Diagram<'_>, partition: &PartitionView, set: MembershipView) -> Style {
-    let is_short = partition.isr.len() < minimum(diagram, partition);
+    let is_short = admit(Acks::All, partition.isr.len(), minimum(diagram, partition)).is_err();
     match set {
         MembershipView::Isr if is_short || partition.leader.is_none() => diagram.outage_tone(),
         MembershipView::Isr if stalled(diagram, partition) > 0 => Style::Stalled,
@@ -43,10 +44,14 @@ fn isr_heading(diagram: &Diagram<'_>, partition: &PartitionView) -> Vec<String> 
         let is_offline = partition.leader.is_none() && !omitted.leader;
         return Vec::from_iter(is_offline.then(|| Label::NoLeaderToFollow.text(lang).to_owned()));
     }
-    let plain = match omitted.min_isr {
+    let mut plain = match omitted.min_isr {
         true => vec![picture::isr_size(lang, size), format!("ISR {size}"), size.to_string()],
         false => picture::isr(lang, size, min).into(),
     };
+    // The slider shows the configured minimum, which the replication factor limits.
+    if diagram.is_compact && !omitted.min_isr && min < partition.min_isr.into() {
+        plain[..2].iter_mut().for_each(|text| text.push_str(" (= RF)"));
+    }
     let epoch = || leader_epoch(diagram, partition);
     let note = if partition.leader.is_none() && diagram.is_detailed {
         format!("{} · {}", Label::NoLeaderToFollow.text(diagram.locale.lang), epoch())

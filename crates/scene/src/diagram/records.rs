@@ -150,7 +150,7 @@ fn record(canvas: &mut Canvas<'_>, lane: &LaneView, cell: &Cell, area: Box4, top
     let hue = diagram.hue(cell.epoch, lane.first_epoch);
     let mut shapes = tile(own, state, hue, is_unflushed);
     let weave = pattern(cell.epoch, lane.first_epoch);
-    if is_here && weave != Style::None && !omitted.epoch {
+    if is_here && weave != Style::None && diagram.colours_epochs() {
         shapes.push(rect([Style::Weave, weave], own, 4));
     }
     if cell.fate == Fate::Lost && cell.offset >= lane.leo {

@@ -36,6 +36,7 @@ pub struct Subject {
     pub(crate) deployment: Deployment,
     /// Whether the run uses a feature that no release of Kafka has.
     pub(super) is_unreleased: bool,
+    pub(super) has_traffic: bool,
 }
 
 /// The parts of a diagram that are left out although the run has them.
@@ -69,6 +70,7 @@ impl Subject {
     /// Adds what another run, or a continuation of this one, is about.
     pub fn add_run<'a>(&mut self, last: &Cluster, events: impl Iterator<Item = &'a Event>) {
         self.producer |= last.has_traffic() || crate::build::has_produced(last);
+        self.has_traffic |= last.has_traffic();
         self.deployment.clone_from(last.deployment());
         self.consumer |= last.consumer().is_some();
         let running = last.members().iter().filter(|member| member.is_up);

@@ -13,7 +13,7 @@ use super::text::{LINE, Line};
 use crate::draw::{Shape, Style, key};
 use crate::layout::Box4;
 use crate::mark::Mark;
-use crate::model::{LaneView, ProcessView, RoleView};
+use crate::model::{Fate, LaneView, ProcessView, RoleView};
 
 /// Keys beside those of the records, which are their offsets.
 const HW_LINE: u32 = u32::MAX;
@@ -36,12 +36,11 @@ impl Diagram<'_> {
     pub fn watermark(&self, partition: u16) -> Option<Watermark> {
         let leader = self.scene.leader(partition).filter(|lane| lane.role == RoleView::Leader);
         let Some(leader) = leader else {
-            return self
-                .applications?
-                .committed_ends
-                .get(&partition)
-                .copied()
-                .map(Watermark::Committed);
+            let end = *self.applications?.committed_ends.get(&partition)?;
+            // A line before the records that a log has lost would say that they were never committed.
+            let mut cells = self.scene.replicas(partition).flat_map(|lane| &lane.cells);
+            let has_lost_end = cells.any(|cell| cell.fate == Fate::Lost && cell.offset >= end);
+            return (!has_lost_end).then_some(Watermark::Committed(end));
         };
         let is_held_back = self.scene.broker(leader.broker)?.process == ProcessView::Frozen
             || self.applications.is_some_and(|snapshot| snapshot.blocking_lso.is_some())
@@ -84,17 +83,24 @@ fn of_partition(canvas: &mut Canvas<'_>, column: &Column) -> Option<Shape> {
     let (Watermark::Readable(offset) | Watermark::Committed(offset)) = watermark;
     // A compact diagram has no offsets that a number could refer to.
     let name = if diagram.is_compact { "HW".to_owned() } else { format!("HW {offset}") };
+    let leader =
+        diagram.scene.leader(column.partition).filter(|lane| lane.role == RoleView::Leader);
+    // A new leader begins with the high watermark that it had as a follower.
+    let is_behind = leader
+        .is_some_and(|lane| lane.cells.iter().any(|cell| cell.committed && cell.offset >= offset));
     let (sentence, state) = match watermark {
+        Watermark::Readable(_) if is_behind => {
+            (picture::watermark_behind(lang, &name), Style::None)
+        }
         Watermark::Readable(_) => (picture::readable(lang, &name), Style::None),
         Watermark::Committed(_) => (picture::committed_end(lang, &name), Style::Off),
     };
-    let x = column.window.edge(offset);
+    let is_log_end = offset == diagram.scene.log_end(column.partition);
+    let x = if is_log_end { column.window.after(offset) } else { column.window.edge(offset) };
     let line = pieces(canvas, column, offset)
         .into_iter()
         .map(|(top, bottom)| Shape::line(class([Style::Watermark, state]), (0, top), (0, bottom)));
     let mut shapes = vec![Shape::group(HW_LINE, class([Style::Slide]), (x, 0), line.collect())];
-    let leader =
-        diagram.scene.leader(column.partition).filter(|lane| lane.role == RoleView::Leader);
     if let Some(row) = frame.watermark {
         let across = if diagram.has_several_partitions() { column.area } else { row };
         let place =

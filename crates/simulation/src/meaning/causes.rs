@@ -3,12 +3,14 @@
 use highwater_engine::command::Stop;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
+use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, PartitionId};
 use highwater_playground::cause::{Cause, Decision, DecisionKind, IsrSize};
 use highwater_playground::result::RunResult;
 use highwater_playground::runs::Which;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode};
+use highwater_scenario::Timeline;
 
 use super::Report;
 use super::evidence::Evidence;
@@ -89,6 +91,12 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::Rejected(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && of_write.any(is_rejection),
         DecisionKind::HighWatermarkHeld(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && state.kafka().gates_high_watermark(),
         DecisionKind::Elected(broker) => elects(broker) && was_eligible(broker)?,
+        DecisionKind::ElectedFromElr(broker) => elects(broker) && run.state_at(decision.position.checked_sub(1)?).registration(id)?.elr.contains(&broker),
+        DecisionKind::NoSuccessor(broker) => {
+            let mut eligible = state.isr(id).iter().chain(set(&state.registration(id)?.elr).iter());
+            state.leader(id) == Some(broker) && !eligible.any(|replica| state.has_process(replica))
+        }
+        DecisionKind::UncleanSettingIgnored => !end.kafka().supports_unclean_setting(),
         DecisionKind::ElectedStale(broker) => elects(broker) && !was_eligible(broker)?,
         DecisionKind::ElectedWithout(broker) => elects(broker) && !state.holds(broker, record?) && !state.copies(record?).is_empty(),
         DecisionKind::NotEligible { running } => none_is_eligible(state, id, running)?,
@@ -98,10 +106,37 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::Unflushed(brokers) => all_copies_failed(brokers, &|fact, broker| *fact == Fact::Stopped { broker, how: Stop::PowerCut })?,
         DecisionKind::AlsoOn(brokers) => brokers.minus(state.copies(record?)).is_empty() && !evidence.lost(end).contains(&record?),
         DecisionKind::Stored { replicas } => end.registration(id)?.replicas.len() == replicas,
+        DecisionKind::NotMirrored => was_not_mirrored(run, decision.record.as_ref()?)?,
+        DecisionKind::NoSyncedOffset => !resumes_at_committed_offset(run, id)?,
+        DecisionKind::SyncedOffset => resumes_at_committed_offset(run, id)?,
         DecisionKind::NoneRejected => !evidence.has(is_rejection),
         DecisionKind::MinimumUnused => !evidence.has(is_rejection) && run.acks() != Acks::All,
         DecisionKind::NoUncleanElection => !evidence.has(|fact| matches!(fact, Fact::LeaderElected { from, .. } if !matches!(from, ElectedFrom::Isr | ElectedFrom::Elr))),
     })
+}
+
+/// Whether the source has an acknowledged record that no log of the target has.
+fn was_not_mirrored(run: &Timeline, name: &str) -> Option<bool> {
+    let pair = run.pair().filter(|pair| pair.has_failed_over())?;
+    let record = State(pair.source).record_named(name)?;
+    let batch = State(pair.source).batch_of(record)?;
+    let mut copies = pair.log(Site::Target, batch.partition);
+    Some(
+        matches!(batch.outcome, ProduceOutcome::Acked(_))
+            && !copies.any(|(_, copy)| pair.origin(copy) == Some(record)),
+    )
+}
+
+/// Whether the group's first position in a partition of the target is its committed offset there.
+fn resumes_at_committed_offset(run: &Timeline, id: PartitionId) -> Option<bool> {
+    let target = run.showing(Site::Target);
+    let (event, from) = target.events().find_map(|event| match event.fact {
+        Fact::ReadsOn { partition, from, .. } if partition == id => Some((event, from)),
+        _ => None,
+    })?;
+    let state = target.state_at(target.position_of(event.id)?);
+    let committed = state.groups().next()?.progress(id)?.committed;
+    Some(committed == Some(from))
 }
 
 pub(super) fn is_rejection(fact: &Fact) -> bool {

@@ -8,7 +8,7 @@ use highwater_engine::ledger::{BatchId, ProduceOutcome};
 use highwater_engine::transactions::{EndedBy, TransactionPart};
 use highwater_engine::{Event, Fact};
 use highwater_protocol::lag::Millis;
-use highwater_protocol::log::Entry;
+use highwater_protocol::log::{Entry, ReplicaLog};
 use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 use highwater_scenario::Timeline;
 
@@ -28,25 +28,26 @@ pub(super) struct Evidence<'a> {
     pub(super) missed: BTreeSet<RecordId>,
     /// The records that a broker had deleted on purpose when it lost part of its log, with their offsets.
     deleted: BTreeSet<(RecordId, Offset)>,
-    /// The records that a broker has truncated or lost, and has not fetched again.
-    removed: BTreeSet<(RecordId, BrokerId)>,
+    /// Each record with each place where a broker has stored it, unless the broker has truncated or lost it since.
+    kept: BTreeSet<(RecordId, BrokerId, Offset)>,
     /// When each batch was first sent.
     pub(super) sent: BTreeMap<BatchId, Millis>,
 }
 
 impl<'a> Evidence<'a> {
     pub(super) fn at_start(run: &'a Timeline) -> Evidence<'a> {
-        let (mut stored, mut committed) = (BTreeSet::new(), BTreeSet::new());
+        let (events, stored, committed, fetched, missed, deleted, kept, sent) = Default::default();
+        let mut evidence =
+            Evidence { run, events, stored, committed, fetched, missed, deleted, kept, sent };
         for broker in run.state_at(0).brokers() {
-            for log in broker.replicas.values().map(|it| &it.log) {
-                stored.extend(log.entries().iter().map(|it| (it.record, broker.id)));
-                committed.extend(
-                    log.range(log.start(), log.high_watermark()).iter().map(|it| it.record),
+            for log in broker.replicas.values().map(|replica| &replica.log) {
+                evidence.note_stored(broker.id, Some(log), log.start(), log.end());
+                evidence.committed.extend(
+                    log.range(log.start(), log.high_watermark()).iter().map(|entry| entry.record),
                 );
             }
         }
-        let (events, fetched, missed, deleted, removed, sent) = Default::default();
-        Evidence { run, events, stored, committed, fetched, missed, deleted, removed, sent }
+        evidence
     }
 
     pub(super) fn at_end(run: &'a Timeline) -> Evidence<'a> {
@@ -79,11 +80,10 @@ impl<'a> Evidence<'a> {
                 Fact::ProduceSent { batch, .. } => _ = self.sent.entry(batch).or_insert(event.at),
                 Fact::Appended { broker, partition, first: from, end: to, .. }
                 | Fact::Replicated { broker, partition, from, to } => {
-                    self.note_stored(broker, range(broker, partition, from, to));
+                    self.note_stored(broker, state.log(broker, partition), from, to);
                 }
                 Fact::RemoteSegmentsSkipped { broker, partition, to, .. } => {
-                    let start = state.log(broker, partition).map_or(to, |it| it.start());
-                    self.note_stored(broker, range(broker, partition, start, to));
+                    self.note_stored(broker, state.log(broker, partition), Offset(0), to);
                 }
                 Fact::HighWatermarkMoved {
                     broker,
@@ -179,10 +179,16 @@ impl<'a> Evidence<'a> {
         }
     }
 
-    fn note_stored(&mut self, broker: BrokerId, records: impl Iterator<Item = RecordId>) {
-        for record in records {
+    fn note_stored(
+        &mut self,
+        broker: BrokerId,
+        log: Option<&ReplicaLog>,
+        from: Offset,
+        to: Offset,
+    ) {
+        for (record, offset) in log.into_iter().flat_map(|log| places(log, from, to)) {
             self.stored.insert((record, broker));
-            self.removed.remove(&(record, broker));
+            self.kept.insert((record, broker, offset));
         }
     }
 
@@ -192,10 +198,10 @@ impl<'a> Evidence<'a> {
             self.run.state_at(self.run.position_of(event.id).map_or(0, |position| position - 1));
         let deleted = self.deleted_in(State(&before), id);
         self.deleted.extend(deleted);
-        let removed = before.replica(broker, id).into_iter().flat_map(|replica| {
-            replica.log.range(from.max(replica.log.start()), replica.log.end())
-        });
-        self.removed.extend(removed.map(|entry| (entry.record, broker)));
+        let log = before.replica(broker, id).map(|replica| &replica.log);
+        for (record, offset) in log.into_iter().flat_map(|log| places(log, from, log.end())) {
+            self.kept.remove(&(record, broker, offset));
+        }
     }
 
     /// The records of a partition that any broker has deleted on purpose, with their offsets.
@@ -222,8 +228,7 @@ impl<'a> Evidence<'a> {
             state.log(broker, id).is_some_and(|log| match log.range(offset, offset.next()) {
                 [held] => log.has_gap(offset) && held.epoch == entry.epoch,
                 _ => offset < log.retention_start() && self.committed.contains(&entry.record),
-            }) && self.stored.contains(&(entry.record, broker))
-                && !self.removed.contains(&(entry.record, broker))
+            }) && self.kept.contains(&(entry.record, broker, offset))
         };
         self.deleted.contains(&(entry.record, offset))
             || state.brokers().iter().any(|broker| has_deleted(broker.id))
@@ -309,4 +314,10 @@ fn polls(events: &[Event], id: PartitionId, offset: Offset) -> bool {
         Fact::Polled { partition, from, to, .. } => partition == id && (from..to).contains(&offset),
         _ => false,
     })
+}
+
+/// The records of a log between two offsets, each with its offset.
+fn places(log: &ReplicaLog, from: Offset, to: Offset) -> impl Iterator<Item = (RecordId, Offset)> {
+    let from = from.max(log.start());
+    log.range(from, to).iter().map(|entry| entry.record).zip((from.0..).map(Offset))
 }

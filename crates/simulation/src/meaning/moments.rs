@@ -1,7 +1,6 @@
 //! What the moments of a result say is true in the state that their picture shows.
 
 use highwater_engine::command::Stop;
-use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Fact, Node, PartitionId};
 use highwater_playground::moments::{BrokerFault, Moments, RunMoment, Statement};
@@ -89,22 +88,24 @@ fn holds(
                 BrokerFault::DiskLoss => state.replaced_disks().contains(broker),
             }
         }),
-        Statement::CutOff { broker, from } => from.iter().all(|other| {
-            let ends = [broker, other].map(Node::Broker);
+        Statement::CutOff { broker, from, includes_controller } => from.iter().map(Node::Broker).chain(includes_controller.then_some(Node::Controller)).all(|other| {
+            let ends = [Node::Broker(broker), other];
             past().any(|fact| matches!(fact, Fact::LinkCut { a, b } if ends.contains(a) && ends.contains(b)))
         }),
-        Statement::Event(event) => run.position_of(event)? <= moment.position,
-        Statement::TakesOver { leader, is_unclean, has_restarted } => {
+        Statement::Event(event, _) => run.position_of(event)? <= moment.position,
+        Statement::TakesOver { leader, from: claimed, has_restarted } => {
             let from = past().find_map(|fact| match *fact {
                 Fact::LeaderElected { partition, from, .. } if partition == id => Some(from),
                 _ => None,
             });
-            state.leader(id) == Some(leader) && is_unclean == (from? == ElectedFrom::AnyReplica) && (!has_restarted || past().any(|fact| *fact == Fact::Started { broker: leader }))
+            state.leader(id) == Some(leader) && claimed == from? && (!has_restarted || past().any(|fact| *fact == Fact::Started { broker: leader }))
         }
         Statement::LeaderDown(leader) => state.leader(id) == Some(leader) && !state.has_process(leader),
         Statement::NotEligible { running } => none_is_eligible(state, id, running)?,
         Statement::NoLeader => state.leader(id).is_none(),
-Statement::InSync(isr) => has_isr(state, id, isr)?,
+        Statement::MirrorsAsynchronously => run.pair().is_some(),
+        Statement::Outcome(ref assessment, _) => assessment.outcome == run.outcome().for_clients(),
+        Statement::InSync(isr) => has_isr(state, id, isr)?,
         Statement::Decided(_) => claims_nothing("the cause has this decision, and is checked at its own position"),
     })
 }

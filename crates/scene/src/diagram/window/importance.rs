@@ -75,6 +75,13 @@ pub(super) fn by_importance(
         let neighbours: Vec<u32> = wanted.iter().map(|offset| offset + 1).collect();
         wanted.extend(neighbours);
     }
+    // Two runs seldom end at the same offset, and a column that only one fills would look like a further loss.
+    let compares_one_record =
+        is_following && diagram.aligned.is_some() && diagram.copies().is_empty();
+    if let Some(anchor) = anchor.filter(|_| compares_one_record) {
+        wanted
+            .retain(|offset| *offset < anchor || marked.contains(offset) || lost.contains(offset));
+    }
     match anchor {
         Some(anchor) => wanted.extend(anchor..anchor + TAIL),
         None => wanted.extend((1..TAIL).flat_map(|by| [last + by, last.saturating_sub(by)])),

@@ -1,0 +1,50 @@
+//! Why the target lacks records after a failover, and why the consumer group resumes where it does.
+
+use highwater_answers::assessment::Measure;
+use highwater_engine::Fact;
+use highwater_engine::mirror::Site;
+use highwater_engine::pair::MirrorFate;
+use highwater_phrase::record_label;
+use highwater_scenario::Timeline;
+
+use super::{Decision, DecisionKind};
+
+/// The decision behind a measure of a run that has failed over.
+pub(super) fn of_run(run: &Timeline, measure: Measure) -> Option<Decision> {
+    run.pair().filter(|pair| pair.has_failed_over())?;
+    match measure {
+        Measure::Lost => Some(not_mirrored(run)?.followed_by(group_offset(run))),
+        Measure::Unprocessed | Measure::Reprocessed => group_offset(run),
+        _ => None,
+    }
+}
+
+fn not_mirrored(run: &Timeline) -> Option<Decision> {
+    let pair = run.pair()?;
+    let first = pair.records().into_iter().find(|record| record.fate.is_missing())?;
+    matches!(first.fate, MirrorFate::Stranded | MirrorFate::Buffered).then(|| Decision {
+        record: Some(record_label(&pair.source.ledger().record_name(first.record)).into()),
+        ..Decision::of_whole_run(run, first.partition, DecisionKind::NotMirrored)
+    })
+}
+
+/// Where the group got its first position in the target.
+fn group_offset(run: &Timeline) -> Option<Decision> {
+    let target = run.showing(Site::Target);
+    let (partition, offset) = target.events().find_map(|event| match event.fact {
+        Fact::ReadsOn { partition, from, .. } => Some((partition, from)),
+        _ => None,
+    })?;
+    let mut facts = target.events().map(|event| &event.fact);
+    let last_sync = facts.rfind(|fact| {
+        matches!(fact, Fact::GroupOffsetSynced { .. }) && fact.partition() == Some(partition)
+    });
+    let kind = match last_sync {
+        None => DecisionKind::NoSyncedOffset,
+        Some(sync) if *sync == (Fact::GroupOffsetSynced { partition, offset }) => {
+            DecisionKind::SyncedOffset
+        }
+        Some(_) => return None,
+    };
+    Some(Decision::of_whole_run(run, partition, kind))
+}
