@@ -93,8 +93,10 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::Elected(broker) => elects(broker) && was_eligible(broker)?,
         DecisionKind::ElectedFromElr(broker) => elects(broker) && run.state_at(decision.position.checked_sub(1)?).registration(id)?.elr.contains(&broker),
         DecisionKind::NoSuccessor(broker) => {
-            let mut eligible = state.isr(id).iter().chain(set(&state.registration(id)?.elr).iter());
-            state.leader(id) == Some(broker) && !eligible.any(|replica| state.has_process(replica))
+            // The ELR can still list brokers whose replicas were removed: see `one-left-crash`.
+            let partition = state.registration(id)?;
+            let mut running = partition.replicas.iter().filter(|replica| state.has_process(**replica));
+            partition.leader == Some(broker) && !running.any(|replica| partition.isr.contains(replica) || partition.elr.contains(replica))
         }
         DecisionKind::UncleanSettingIgnored => !end.kafka().supports_unclean_setting(),
         DecisionKind::ElectedStale(broker) => elects(broker) && !was_eligible(broker)?,
