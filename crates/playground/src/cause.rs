@@ -65,7 +65,9 @@ impl Cause {
             None
         } else if comparison.changes_outcome() {
             changed(runs, comparison, scope)
-        } else if let Some(cause) = ignored_setting(runs, scope) {
+        } else if comparison.differences.is_empty()
+            && let Some(cause) = ignored_setting(runs, scope)
+        {
             Some(cause)
         } else if comparison.now.harms_records() || !runs.into_iter().all(has_clients) {
             shared()
@@ -101,8 +103,7 @@ fn has_clients(run: &Timeline) -> bool {
 /// The decision behind a run's worst harm, or the one that has avoided harm.
 fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decision> {
     if !has_clients(run) {
-        let mut harms = assessment.harms(Harm::Records).chain(assessment.harms(Harm::Service));
-        return failover::of_run(run, harms.next()?);
+        return failover::of_run(run, worst_harm(assessment)?);
     }
     match worst_harm(assessment) {
         Some(Measure::Lost) => loss::of_run(run),
@@ -116,8 +117,9 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
     }
 }
 
+/// Any harm to records comes before an outage.
 pub(crate) fn worst_harm(assessment: &Assessment) -> Option<Measure> {
-    Measure::by_importance().find(|measure| assessment.harm(*measure).is_some())
+    assessment.harms(Harm::Records).chain(assessment.harms(Harm::Service)).next()
 }
 
 /// Storage differs in any script, so it is the subject only if nothing else differs.
@@ -176,6 +178,7 @@ fn unused_setting(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -
     Some(Cause::Shared(runs.map(|run| Decision::of_whole_run(run, scope.partition, kind))))
 }
 
+/// The cause of equal runs that differ in unclean election, on a release that ignores that setting.
 fn ignored_setting(runs: [&Timeline; 2], scope: Scope) -> Option<Cause> {
     let [before, now] = runs.map(|run| run.last().unclean_election(scope.partition));
     let is_ignored = runs.iter().all(|run| !run.last().kafka().supports_unclean_setting());

@@ -350,3 +350,10 @@ fn a_high_watermark_before_committed_records_is_labelled_as_the_new_leaders() {
         |which| drawn_texts(&store, which).iter().any(|(text, _)| text.starts_with("new leader:"));
     assert_eq!([Which::Before, Which::Now].map(is_labelled), [false, true]);
 }
+
+#[test]
+fn an_ignored_setting_does_not_explain_the_gain_of_another() {
+    let link = "first-broker-maintenance?kafka=3.6&unclean=on&acks=1&before=kafka=3.6";
+    let cause = cause(&mut open(link, En));
+    assert!(cause.contains("before any follower had a copy"), "{cause}");
+}

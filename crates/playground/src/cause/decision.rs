@@ -298,7 +298,7 @@ impl Decision {
     }
 }
 
-/// Why a partition has no running leader. `None` if it has one, or if a candidate is running.
+/// Why a partition has no running leader. `None` if it has one, or if only the controller holds up an election.
 pub(crate) fn leaderless(state: &Cluster, id: PartitionId) -> Option<DecisionKind> {
     let partition = state.registration(id)?;
     let running: BrokerSet =

@@ -69,7 +69,7 @@ impl Runs {
         })
     }
 
-    /// The messages that show a run's part of the cause.
+    /// The messages that show a run's part of the cause. There are none unless the moments follow a record.
     #[must_use]
     pub fn sequence(&self, which: Which, lang: Lang) -> Option<Sequence> {
         let (result, moments) = (self.result()?, self.moments()?);

@@ -90,7 +90,7 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::Accepted(isr) => has_isr(state, id, isr)? && (isr.size >= isr.minimum || batch?.acks != Acks::All) && of_write.any(|fact| matches!(fact, Fact::Appended { .. })),
         DecisionKind::Rejected(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && of_write.any(is_rejection),
         DecisionKind::HighWatermarkHeld(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum && state.kafka().gates_high_watermark(),
-        DecisionKind::Elected(broker) => elects(broker) && was_eligible(broker)?,
+        DecisionKind::Elected(broker) => elects(broker) && run.state_at(decision.position.checked_sub(1)?).registration(id)?.isr.contains(&broker),
         DecisionKind::ElectedFromElr(broker) => elects(broker) && run.state_at(decision.position.checked_sub(1)?).registration(id)?.elr.contains(&broker),
         DecisionKind::NoSuccessor(broker) => {
             // The ELR can still list brokers whose replicas were removed: see `one-left-crash`.
