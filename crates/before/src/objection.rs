@@ -98,6 +98,8 @@ fn plan(lang: Lang, error: &PlanError) -> String {
         PlanWanted::Partitions => text::plan_partitions(lang),
         PlanWanted::Proposed => text::plan_proposed(lang),
         PlanWanted::SmallerInput => return too_large(lang),
+        PlanWanted::Version => highwater_phrase::copies::plan_version(lang),
+        PlanWanted::LogDirs => highwater_phrase::copies::plan_log_dirs(lang),
         PlanWanted::Topic => text::plan_topic(lang),
         PlanWanted::Partition => text::plan_partition(lang),
         PlanWanted::Replicas => text::plan_replicas(lang),

@@ -4,7 +4,7 @@ mod duplicates;
 mod error;
 mod extract;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -31,20 +31,25 @@ pub struct PlannedMove {
     pub replicas: Vec<u32>,
 }
 
+/// The brokers with a named log directory, by topic and partition.
+pub(crate) type PlannedDirectories = BTreeMap<(String, u32), Vec<(u32, String)>>;
+
 /// The top level of the file. Values stay slices of the input until they are validated, so that an error can point at one.
 #[derive(Deserialize)]
 struct Plan<'a> {
     #[serde(borrow)]
     partitions: Option<&'a RawValue>,
+    version: Option<&'a RawValue>,
 }
 
-/// An element of `partitions`. Other keys, such as `log_dirs`, are ignored.
+/// An element of `partitions`. Kafka's tool ignores other keys.
 #[derive(Deserialize)]
 struct Entry<'a> {
     #[serde(borrow)]
     topic: Option<&'a RawValue>,
     partition: Option<&'a RawValue>,
     replicas: Option<&'a RawValue>,
+    log_dirs: Option<&'a RawValue>,
 }
 
 /// Reads a plan, or the proposed one from the output of `--generate`.
@@ -52,6 +57,12 @@ struct Entry<'a> {
 /// # Errors
 /// A [`PlanError`] with the position of invalid JSON, a duplicate key or an invalid value.
 pub fn read_plan(text: &str) -> Result<Vec<PlannedMove>, PlanError> {
+    read_with_directories(text).map(|(moves, _)| moves)
+}
+
+pub(crate) fn read_with_directories(
+    text: &str,
+) -> Result<(Vec<PlannedMove>, PlannedDirectories), PlanError> {
     let whole = |wanted| PlanError { place: Place::at("", 0), wanted };
     if text.len() > highwater_input::MAX_BYTES {
         return Err(whole(PlanWanted::SmallerInput));
@@ -67,24 +78,28 @@ pub fn read_plan(text: &str) -> Result<Vec<PlannedMove>, PlanError> {
     })
 }
 
-fn parse(text: &str) -> Result<Vec<PlannedMove>, PlanError> {
+/// Source: `ReassignPartitionsCommand.parsePartitionReassignmentData`.
+fn parse(text: &str) -> Result<(Vec<PlannedMove>, PlannedDirectories), PlanError> {
     let source = Source(text);
     let root = source.root()?;
-    let Plan { partitions } = source.object(root, PlanWanted::Partitions)?;
+    let Plan { partitions, version } = source.object(root, PlanWanted::Partitions)?;
+    if let Some(version) = version.filter(|version| version.get() != "1") {
+        return Err(source.error(version, PlanWanted::Version));
+    }
     let entries: Vec<&RawValue> = source.field(root, partitions, PlanWanted::Partitions)?;
     if entries.is_empty() {
         return Err(source.error(partitions.unwrap_or(root), PlanWanted::Partitions));
     }
     let mut seen = BTreeSet::new();
-    let mut moves = Vec::new();
+    let (mut moves, mut directories) = (Vec::new(), PlannedDirectories::new());
     for entry in entries {
-        let planned = source.planned_move(entry)?;
+        let planned = source.planned_move(entry, &mut directories)?;
         if let Some(name) = seen.replace(format!("{}-{}", planned.topic, planned.partition)) {
             return Err(source.error(entry, PlanWanted::Once(name)));
         }
         moves.push(planned);
     }
-    Ok(moves)
+    Ok((moves, directories))
 }
 
 /// The text of a plan. Every raw value passed to its methods is a slice of it.
@@ -103,9 +118,13 @@ impl<'a> Source<'a> {
         }
     }
 
-    fn planned_move(&self, raw: &'a RawValue) -> Result<PlannedMove, PlanError> {
+    fn planned_move(
+        &self,
+        raw: &'a RawValue,
+        directories: &mut PlannedDirectories,
+    ) -> Result<PlannedMove, PlanError> {
         let entry: Entry<'_> = self.object(raw, PlanWanted::Topic)?;
-        let topic = self.field(raw, entry.topic, PlanWanted::Topic)?;
+        let topic: String = self.field(raw, entry.topic, PlanWanted::Topic)?;
         let partition = self.field(raw, entry.partition, PlanWanted::Partition)?;
         let replicas: Vec<u32> = self.field(raw, entry.replicas, PlanWanted::Replicas)?;
         let invalid = |wanted| Err(self.error(entry.replicas.unwrap_or(raw), wanted));
@@ -114,6 +133,15 @@ impl<'a> Source<'a> {
         }
         if BTreeSet::from_iter(&replicas).len() < replicas.len() {
             return invalid(PlanWanted::ReplicasOnce);
+        }
+        if let Some(list) = entry.log_dirs {
+            let paths: Vec<String> = self.field(raw, Some(list), PlanWanted::LogDirs)?;
+            if paths.len() != replicas.len() {
+                return Err(self.error(list, PlanWanted::LogDirs));
+            }
+            for named in replicas.iter().copied().zip(paths).filter(|(_, path)| path != "any") {
+                directories.entry((topic.clone(), partition)).or_default().push(named);
+            }
         }
         Ok(PlannedMove { topic, partition, replicas })
     }

@@ -162,13 +162,39 @@ pub struct Broker {
 /// A value for each topic and partition number.
 pub type ByPartition<T> = BTreeMap<String, BTreeMap<u32, T>>;
 
-/// A log directory that is online. Kafka gives the size of its volume from 3.3 on.
+/// A log directory. Kafka gives the size of its volume from 3.3 on.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LogDir {
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub path: Option<String>,
+    /// Why the directory is offline. Kafka then lists none of its logs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub error: Option<String>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_cordoned: bool,
     pub total_bytes: Option<u64>,
     pub usable_bytes: Option<u64>,
+    #[serde(default)]
     pub sizes: ByPartition<u64>,
+    /// The logs that are being copied from another directory of the broker.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub future_sizes: ByPartition<u64>,
+}
+
+impl LogDir {
+    /// The topic, partition and size of each log, and whether it is a future log.
+    pub(crate) fn logs(&self) -> impl Iterator<Item = (&str, u32, u64, bool)> {
+        [(&self.sizes, false), (&self.future_sizes, true)].into_iter().flat_map(
+            |(topics, is_future)| {
+                topics.iter().flat_map(move |(topic, sizes)| {
+                    sizes
+                        .iter()
+                        .map(move |(number, size)| (topic.as_str(), *number, *size, is_future))
+                })
+            },
+        )
+    }
 }
 
 /// The partitions that a broker leads.

@@ -40,6 +40,8 @@ pub mod budget;
 pub mod capacity;
 pub mod caption;
 pub mod cause;
+#[doc(hidden)]
+pub mod checks;
 pub mod cli;
 pub mod cluster;
 pub mod compare;

@@ -19,37 +19,54 @@ const WINDOW_SECONDS: u128 = WINDOW as u128 / 1_000;
 const FASTEST: (u128, u128) = (90, 90);
 const SLOWEST: (u128, u128) = (110, 130);
 
-/// A partition whose replicas are throttled. It need not get a new one.
+/// A partition that gets new replicas, or whose replication counts against the same throttles.
 #[derive(Clone, Debug)]
 pub struct Move {
-    pub size: Bytes,
     pub write_rate: Bytes,
     pub leader: u32,
-    /// The followers that fetch from it already.
+    pub is_leader_throttled: bool,
+    /// The followers that fetch from the leader already.
     pub followers: usize,
-    /// The brokers that start with an empty log.
-    pub new_replicas: Vec<u32>,
-    /// Its leader and the number of followers once it is complete, unless that leader is a new replica, which is not throttled.
+    pub new_replicas: Vec<NewReplica>,
+    /// The leader and the number of followers once the move is complete, unless that leader is a new replica, which is not throttled.
     pub afterwards: Option<(u32, usize)>,
+    /// The brokers that copy their log to another of their directories, each with its backlog.
+    pub between_directories: Vec<(u32, Bytes)>,
 }
 
-/// What each broker may use, in bytes per second.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Limits {
-    /// `leader.replication.throttled.rate`
-    pub leader: Option<Bytes>,
-    /// `follower.replication.throttled.rate`
-    pub follower: Option<Bytes>,
-    /// What its network and disks have left for the new replicas.
-    pub bandwidth: Option<Bytes>,
+#[derive(Clone, Copy, Debug)]
+pub struct NewReplica {
+    pub broker: u32,
+    /// The bytes that the replica still lacks.
+    pub backlog: Bytes,
+    pub is_throttled: bool,
+}
+
+/// The three replication quotas of a broker. Source: `QuotaFactory`.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Throttle {
+    Leader,
+    Follower,
+    /// The quota for copies between the broker's log directories.
+    Directory,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Limit {
-    LeaderThrottle,
-    FollowerThrottle,
+    Throttle(Throttle),
     Sending,
     Receiving,
+}
+
+const LEADER: Limit = Limit::Throttle(Throttle::Leader);
+const FOLLOWER: Limit = Limit::Throttle(Throttle::Follower);
+
+/// What one limit allows a broker, in bytes per second.
+#[derive(Clone, Copy, Debug)]
+pub struct Capacity {
+    pub rate: Bytes,
+    /// What the writes to other partitions take of the rate.
+    pub used: Bytes,
 }
 
 /// When the last new replica is in the ISR, in seconds.
@@ -104,53 +121,45 @@ fn demands(moves: &[Move]) -> BTreeMap<(u32, Limit), Demand> {
     let mut add = |key, backlog, during, afterwards| {
         all.entry(key).or_default().add(backlog, during, afterwards)
     };
-    for Move { size, write_rate, leader, followers, new_replicas, afterwards } in moves {
-        let (added, sent_to) = (new_replicas.len(), |count: usize| write_rate * count as Bytes);
-        let remaining = match *afterwards {
-            Some((next, count)) if next == *leader => count,
-            Some((next, count)) => {
-                add((next, Limit::LeaderThrottle), 0, 0, sent_to(count));
-                0
+    for moved in moves {
+        let Move { write_rate, leader, followers, afterwards, .. } = *moved;
+        let (added, sent_to) =
+            (moved.new_replicas.len(), |count: usize| write_rate * count as Bytes);
+        let backlog = moved.new_replicas.iter().map(|replica| replica.backlog).sum();
+        let remaining =
+            afterwards.filter(|(next, _)| *next == leader).map_or(0, |(_, count)| count);
+        if moved.is_leader_throttled {
+            add((leader, LEADER), backlog, sent_to(followers + added), sent_to(remaining));
+            if let Some((next, count)) = afterwards.filter(|(next, _)| *next != leader) {
+                add((next, LEADER), 0, 0, sent_to(count));
             }
-            None => 0,
-        };
-        let backlog = size * added as Bytes;
+        }
         add(
-            (*leader, Limit::LeaderThrottle),
-            backlog,
-            sent_to(followers + added),
-            sent_to(remaining),
-        );
-        add(
-            (*leader, Limit::Sending),
+            (leader, Limit::Sending),
             backlog,
             sent_to(added),
-            sent_to(remaining.saturating_sub(*followers)),
+            sent_to(remaining.saturating_sub(followers)),
         );
-        for broker in new_replicas {
-            // One that becomes the leader stops fetching.
-            add(
-                (*broker, Limit::FollowerThrottle),
-                *size,
-                *write_rate,
-                sent_to(afterwards.is_some().into()),
-            );
-            add((*broker, Limit::Receiving), *size, *write_rate, *write_rate);
+        for &NewReplica { broker, backlog, is_throttled } in &moved.new_replicas {
+            if is_throttled {
+                // A replica that becomes the leader stops fetching.
+                add((broker, FOLLOWER), backlog, write_rate, sent_to(afterwards.is_some().into()));
+            }
+            add((broker, Limit::Receiving), backlog, write_rate, write_rate);
+        }
+        for &(broker, backlog) in &moved.between_directories {
+            add((broker, Limit::Throttle(Throttle::Directory)), backlog, write_rate, 0);
+            add((broker, Limit::Receiving), backlog, write_rate, 0);
         }
     }
     all.retain(|_, demand| demand.backlog > 0);
     all
 }
 
-impl Limits {
-    fn rate(&self, limit: Limit) -> Option<Bytes> {
-        match limit {
-            Limit::LeaderThrottle => self.leader,
-            Limit::FollowerThrottle => {
-                self.follower.map(|it| it * Bytes::from(FOLLOWER_PERCENT) / 100)
-            }
-            Limit::Sending | Limit::Receiving => self.bandwidth,
-        }
+impl Limit {
+    /// How much of the limit's rate a broker reaches.
+    fn percent(self) -> Bytes {
+        if self == FOLLOWER { FOLLOWER_PERCENT.into() } else { 100 }
     }
 }
 
@@ -166,22 +175,22 @@ fn seconds(
 
 /// How long these moves take if they start together. The slowest limit of any broker decides.
 #[must_use]
-pub fn estimate(moves: &[Move], limits: Limits) -> CatchUp {
+pub fn estimate(moves: &[Move], capacity: &dyn Fn(u32, Limit) -> Option<Capacity>) -> CatchUp {
     let demands = demands(moves);
     let limited = || {
-        demands
-            .iter()
-            .filter_map(|(&(broker, limit), it)| Some((broker, limit, limits.rate(limit)?, it)))
+        demands.iter().filter_map(|(&(broker, limit), &(mut demand))| {
+            let Capacity { rate, used } = capacity(broker, limit)?;
+            demand.add(0, used, used);
+            Some((broker, limit, rate * limit.percent() / 100, demand))
+        })
     };
     // A leader's quota starts with an empty window, which it can use at once if no other limit is in the way.
-    let may_end_in_burst =
-        limited().filter(|it| it.1 != Limit::LeaderThrottle).all(|(.., rate, it)| {
-            seconds(it.backlog, rate, it.least_writes(), FASTEST)
-                .is_some_and(|it| it < WINDOW_SECONDS)
-        });
+    let may_end_in_burst = limited().filter(|it| it.1 != LEADER).all(|(.., rate, it)| {
+        seconds(it.backlog, rate, it.least_writes(), FASTEST).is_some_and(|it| it < WINDOW_SECONDS)
+    });
     let (mut least, mut most, mut doubtful) = (0, 0, None);
     for (broker, limit, rate, demand) in limited() {
-        let burst = if limit == Limit::LeaderThrottle { rate * WINDOW_SECONDS } else { FETCH_MAX };
+        let burst = if limit == LEADER { rate * WINDOW_SECONDS } else { FETCH_MAX };
         let (rest, writes) = (demand.backlog.saturating_sub(burst), demand.least_writes());
         if writes >= rate && demand.of_last.is_some() && (rest > 0 || !may_end_in_burst) {
             return CatchUp::Never(Bottleneck { broker, limit, writes: demand.peak });
@@ -197,12 +206,11 @@ pub fn estimate(moves: &[Move], limits: Limits) -> CatchUp {
     })
 }
 
-/// The `--throttle` of which the writes take at most half on any broker.
+/// The `--throttle` of which the writes take at most half on any broker. `used` gives the writes to other partitions.
 #[must_use]
-pub fn sufficient_throttle(moves: &[Move]) -> Bytes {
-    let needed = demands(moves).into_iter().map(|((_, limit), demand)| match limit {
-        Limit::LeaderThrottle => demand.peak,
-        Limit::FollowerThrottle => demand.peak * 100 / Bytes::from(FOLLOWER_PERCENT),
+pub fn sufficient_throttle(moves: &[Move], used: &dyn Fn(u32, Throttle) -> Bytes) -> Bytes {
+    let needed = demands(moves).into_iter().map(|((broker, limit), demand)| match limit {
+        Limit::Throttle(throttle) => (demand.peak + used(broker, throttle)) * 100 / limit.percent(),
         Limit::Sending | Limit::Receiving => 0,
     });
     2 * needed.max().unwrap_or(0)
@@ -216,18 +224,25 @@ mod tests {
 
     fn growing(size: Bytes, write_rate: Bytes, followers: usize) -> Move {
         Move {
-            size,
             write_rate,
             leader: 1,
+            is_leader_throttled: true,
+            between_directories: Vec::new(),
             followers,
-            new_replicas: vec![9],
+            new_replicas: vec![NewReplica { broker: 9, backlog: size, is_throttled: true }],
             afterwards: Some((1, followers + 1)),
         }
     }
 
-    fn throttled(leader: Bytes, follower: Bytes) -> Limits {
-        let [leader, follower] = [leader, follower].map(|it| (it > 0).then_some(it * MB));
-        Limits { leader, follower, bandwidth: None }
+    fn throttled(leader: Bytes, follower: Bytes) -> impl Fn(u32, Limit) -> Option<Capacity> {
+        move |_, limit| {
+            let rate = match limit {
+                LEADER => leader,
+                FOLLOWER => follower,
+                _ => 0,
+            };
+            (rate > 0).then_some(Capacity { rate: rate * MB, used: 0 })
+        }
     }
 
     #[test]
@@ -249,7 +264,7 @@ mod tests {
             match (
                 estimate(
                     &[growing(size * MB, writes * 1_000, followers)],
-                    throttled(leader, follower),
+                    &throttled(leader, follower),
                 ),
                 measured,
             ) {
@@ -270,14 +285,14 @@ mod tests {
         let busy =
             Move { new_replicas: Vec::new(), afterwards: Some((1, 2)), ..growing(0, 6 * MB, 2) };
         let moves = [growing(1_000 * MB, 0, 2), busy];
-        let bottleneck = Bottleneck { broker: 1, limit: Limit::LeaderThrottle, writes: 12 * MB };
-        assert_eq!(estimate(&moves, throttled(10, 10)), CatchUp::Never(bottleneck));
-        assert_eq!(sufficient_throttle(&moves), 24 * MB);
+        let bottleneck = Bottleneck { broker: 1, limit: LEADER, writes: 12 * MB };
+        assert_eq!(estimate(&moves, &throttled(10, 10)), CatchUp::Never(bottleneck));
+        assert_eq!(sufficient_throttle(&moves, &|_, _| 0), 24 * MB);
     }
 
     #[test]
     fn a_move_that_needs_another_to_complete_first_is_doubtful() {
         let one = Move { afterwards: Some((1, 2)), ..growing(1_000 * MB, 2 * MB, 2) };
-        assert!(matches!(estimate(&[one.clone(), one], throttled(11, 11)), CatchUp::AtLeast(..)));
+        assert!(matches!(estimate(&[one.clone(), one], &throttled(11, 11)), CatchUp::AtLeast(..)));
     }
 }

@@ -71,7 +71,7 @@ requests! {
     SaslHandshake = 17, 1..=1, SaslHandshakeRequestData, SaslHandshakeResponseData;
     ApiVersions = 18, 0..=3, ApiVersionsRequestData, ApiVersionsResponseData;
     DescribeConfigs = 32, 1..=4, DescribeConfigsRequestData, DescribeConfigsResponseData;
-    DescribeLogDirs = 35, 1..=4, DescribeLogDirsRequestData, DescribeLogDirsResponseData;
+    DescribeLogDirs = 35, 1..=5, DescribeLogDirsRequestData, DescribeLogDirsResponseData;
     SaslAuthenticate = 36, 0..=2, SaslAuthenticateRequestData, SaslAuthenticateResponseData;
     ListPartitionReassignments = 46, 0..=0, ListPartitionReassignmentsRequestData, ListPartitionReassignmentsResponseData;
     DescribeQuorum = 55, 0..=2, DescribeQuorumRequestData, DescribeQuorumResponseData;

@@ -6,6 +6,7 @@ use super::groups::Group;
 use super::model::{Coverage, Model};
 use super::placement::Placer;
 use super::simulator::{Query, Simulator, Targets};
+use super::space::Volumes;
 use super::{Question, Risk};
 use crate::remedies::{Advice, Mishap, Remedy, Setup};
 use crate::shape::Setting;
@@ -47,11 +48,18 @@ impl<'a> Adviser<'a> {
         model: &'a Model,
         simulator: &'a mut Simulator,
         groups: &[Group],
+        volumes: &Volumes,
     ) -> Adviser<'a> {
         let about_racks = groups.iter().filter(|group| group.claim.question == Question::Racks);
         let exposed =
             about_racks.flat_map(|group| &group.partitions).map(|(topic, _)| *topic).collect();
-        Adviser { model, simulator, placer: Placer::new(model), remedies: HashMap::new(), exposed }
+        Adviser {
+            model,
+            simulator,
+            placer: Placer::new(model, volumes),
+            remedies: HashMap::new(),
+            exposed,
+        }
     }
 
     pub(super) fn advise(&mut self, index: usize) -> Vec<TopicAdvice> {
@@ -131,7 +139,11 @@ impl<'a> Adviser<'a> {
             return Readiness::Reassigning;
         }
         for partition in &topic.partitions {
-            match self.placer.place(&partition.replicas, count) {
+            match self.placer.place(
+                &partition.replicas,
+                count,
+                self.model.size(index, partition).unwrap_or(0),
+            ) {
                 Some(target) => targets
                     .extend((target != partition.replicas).then_some((partition.number, target))),
                 None if self.model.brokers.len() >= count

@@ -64,13 +64,8 @@ impl Change {
         }
         let named: BTreeSet<u32> =
             targets.values().flat_map(Targets::values).flatten().copied().collect();
-        let is_down = |id: &u32| {
-            model
-                .brokers
-                .get(id)
-                .map_or(model.paste.lists_running_brokers, |node| !node.is_running())
-        };
-        let (down, mut absent): (Vec<u32>, Vec<u32>) = named.into_iter().partition(is_down);
+        let (down, mut absent): (Vec<u32>, Vec<u32>) =
+            named.into_iter().partition(|id| !model.may_run(*id));
         absent.retain(|id| {
             model.brokers.get(id).is_none_or(|node| !node.is_seen && node.replicas == 0)
         });

@@ -56,6 +56,12 @@ impl Group {
         })
     }
 
+    /// Whether the finding counts against restarting its brokers. A state that can't be simulated does.
+    pub(super) fn is_about_restart(&self) -> bool {
+        let Claim { question, effect, .. } = self.claim;
+        question == Question::Restart || question == Question::Now && effect == Effect::Unknown
+    }
+
     pub(super) fn risk(&self) -> Risk {
         let risk = self.claim.effect.risk();
         if self.claim.is_certain { risk } else { risk.min(Risk::Unknown) }

@@ -12,6 +12,7 @@
 
 mod advice;
 mod change;
+mod checks;
 mod cluster_minimum;
 mod copies;
 mod effects;
@@ -26,13 +27,17 @@ mod partitions;
 mod placement;
 mod playground;
 mod possibilities;
+mod proposals;
 mod quorum;
 mod report;
 mod script;
 mod simulator;
+mod space;
 mod verdicts;
 mod versions;
 mod wording;
+
+use std::collections::BTreeMap;
 
 use highwater_kafka_text::paste::{self, Paste};
 use highwater_protocol::Generation;
@@ -44,14 +49,18 @@ pub use report::*;
 pub use wording::absence_text;
 
 use crate::event_kind::EventKind;
-use crate::{Objection, PlannedChange, read_plan};
+use crate::plan::{PlannedDirectories, read_with_directories};
+use crate::{Objection, PlannedChange};
 use advice::{Adviser, TopicAdvice};
 use change::Change;
-use copies::Copies;
+use checks::{Asked, CheckedCopies};
+use copies::{Copies, Task};
 use groups::{Collector, Group};
 use model::Model;
+use proposals::Proposal;
 use quorum::Quorum;
 use simulator::{Instance, Query, Simulator, Targets};
+use space::{Space, Volumes};
 
 /// The results of all simulations, in no language yet.
 pub struct Analysis {
@@ -60,10 +69,17 @@ pub struct Analysis {
     quorum: Quorum,
     instances: Vec<Instance>,
     change: Option<Change>,
-    copies: Option<Copies>,
-    restart: Option<u32>,
+    asked: Asked,
+    /// The copies of the plan or the replacement, together with the running ones.
+    copied: CheckedCopies,
+    volumes: Volumes,
+    /// The disk space without the plan or the replacement.
+    current_spaces: Vec<Space>,
+    /// What a throttled broker has to fetch after a restart.
+    restarts: BTreeMap<u32, Copies>,
     groups: Vec<Group>,
     advice: Vec<TopicAdvice>,
+    proposals: Vec<Proposal>,
 }
 
 /// Reads a paste and simulates every single event on it.
@@ -92,10 +108,13 @@ impl Analysis {
         if [options.min_isr, options.set_min_isr].contains(&Some(0)) {
             return Err(Error::Option("min.insync.replicas=0".to_owned()));
         }
+        let mut directories = PlannedDirectories::new();
         let change = match (&options.plan, options.set_min_isr, options.restart) {
             (None, None, _) => None,
             (Some(plan), None, None) => {
-                Some(PlannedChange::Reassign(read_plan(plan).map_err(Objection::Plan)?))
+                let moves;
+                (moves, directories) = read_with_directories(plan).map_err(Objection::Plan)?;
+                Some(PlannedChange::Reassign(moves))
             }
             (None, Some(value), None) => Some(PlannedChange::MinInsyncReplicas(value)),
             _ => return Err(Error::Option("plan / setMinIsr / restart".to_owned())),
@@ -112,7 +131,7 @@ impl Analysis {
         let mut model = Model::new(paste, broker_settings, options, &versions)?;
         model.set_racks(&options.racks)?;
         model.take_down(&options.down);
-        model.load = load::Load::new(&model, options)?;
+        model.load = load::Load::new(&model, options, directories)?;
         let voters = model.voters(options.controllers.as_deref());
         let restarted = options.restart.filter(|id| !voters.contains(id));
         if let Some(id) = options
@@ -210,28 +229,41 @@ impl Analysis {
             (a.claim.question, a.priority()).cmp(&(b.claim.question, b.priority()))
         });
 
-        let mut adviser = Adviser::new(&model, &mut simulator, &groups);
+        let volumes = Volumes::new(&model);
+        let mut adviser = Adviser::new(&model, &mut simulator, &groups, &volumes);
         let mut advice = Vec::new();
         for topic in 0..model.topics.len() {
             advice.extend(adviser.advise(topic));
             advance((70, 100), topic, model.topics.len());
         }
-        let planned = change.as_ref().map(|it| {
-            Copies::of_plan(&model, it.targets.iter().map(|(topic, targets)| (*topic, targets)))
-        });
-        let copies = planned
-            .filter(|it| it.replicas() > 0)
-            .or_else(|| Some(Copies::of_replacement(&model, options.replace?)));
+        let no_plan = BTreeMap::new();
+        let running = Copies::new(&model, Task::Running, &no_plan);
+        let current_spaces = volumes.spaces(&model, &running, &[]);
+        let proposals = proposals::combine(&model, &volumes, &mut advice, running.arrivals.clone());
+        let (asked, copies) = match (&change, options.replace) {
+            (Some(change), _) if change.targets.is_empty() => (Asked::Change, running),
+            (Some(change), _) => (Asked::Change, Copies::new(&model, Task::Plan, &change.targets)),
+            (None, Some(id)) => {
+                (Asked::Replace(id), Copies::new(&model, Task::Replace(id), &no_plan))
+            }
+            (None, None) => (options.restart.map_or(Asked::State, Asked::Restart), running),
+        };
+        let copied = CheckedCopies { spaces: volumes.spaces(&model, &copies, &[]), copies };
+        let restarts = Copies::of_restarts(&model);
         Ok(Analysis {
             model,
-            copies,
             simulator,
             quorum,
             instances,
             change,
-            restart: options.restart,
+            asked,
+            copied,
+            volumes,
+            current_spaces,
+            restarts,
             groups,
             advice,
+            proposals,
         })
     }
 }

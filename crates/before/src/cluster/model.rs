@@ -1,6 +1,10 @@
 //! The cluster that a paste and the options describe: its topics, and the state and rack of each broker.
 
+pub(super) mod contradictions;
+mod disks;
+pub(super) mod facts;
 mod racks;
+pub(super) mod throttles;
 mod undescribed;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -33,6 +37,11 @@ pub(super) struct Model {
     /// The partitions that are named but not described, each with the brokers that are known to have its log.
     undescribed: BTreeMap<(String, u32), BTreeSet<u32>>,
     pub(super) brokers: BTreeMap<u32, Node>,
+    /// Whether a broker that the input does not mention is known not to run.
+    pub(super) lists_all_brokers: bool,
+    pub(super) disks: BTreeMap<u32, disks::Disks>,
+    pub(super) throttles: throttles::Throttles,
+    pub(super) contradictions: Vec<contradictions::Contradiction>,
     pub(super) observers: BTreeSet<u32>,
     /// The brokers with a setting, as `name=value`, that may apply instead of what is shown for some topic.
     pub(super) differing: BTreeMap<String, BTreeSet<u32>>,
@@ -51,6 +60,7 @@ pub(super) struct Topic {
     pub(super) coverage: Coverage,
     pub(super) has_observers: bool,
     pub(super) overrides_min_isr: bool,
+    lists_configs: bool,
     replication_factor: Option<u32>,
 }
 
@@ -117,12 +127,6 @@ fn may_list_brokers(paste: &Paste, running: &[u32]) -> Option<Doubt> {
     Some(Doubt::MayListBrokers(*line, lacking.collect()))
 }
 
-fn not_in_log_dirs(paste: &Paste, running: &[u32]) -> Option<Doubt> {
-    let listed = &paste.log_dirs_brokers;
-    let lacking = Vec::from_iter(running.iter().copied().filter(|id| !listed.contains(id)));
-    (!listed.is_empty() && !lacking.is_empty()).then_some(Doubt::NotInLogDirs(lacking))
-}
-
 impl Model {
     pub(super) fn new(
         mut paste: Paste,
@@ -144,6 +148,10 @@ impl Model {
             undescribed: BTreeMap::new(),
             load: Load::default(),
             brokers: BTreeMap::new(),
+            lists_all_brokers: false,
+            disks: BTreeMap::new(),
+            throttles: Default::default(),
+            contradictions: Vec::new(),
             observers: BTreeSet::new(),
             differing: BTreeMap::new(),
             assumes_agreement: false,
@@ -195,7 +203,7 @@ impl Model {
         }
         let running = model.ids(Node::is_running);
         model.paste.doubts.extend(may_list_brokers(&model.paste, &running));
-        model.paste.doubts.extend(not_in_log_dirs(&model.paste, &running));
+
         let [min_isr, unclean] =
             [MIN_ISR, UNCLEAN].map(|name| Inherited::new(name, &model.paste, &running));
         let unclean = match model.has_separate_controllers {
@@ -218,6 +226,7 @@ impl Model {
             model.topics.push(topic);
         }
         model.find_undescribed();
+        model.read_inventory();
         Ok(model)
     }
 
@@ -323,6 +332,7 @@ impl Model {
             settings,
             coverage,
             overrides_min_isr: pasted.overrides.contains(MIN_ISR),
+            lists_configs: pasted.lists_configs,
             has_observers: !pasted.observers.is_empty(),
             replication_factor,
         })
@@ -339,7 +349,10 @@ impl Model {
 
     /// Whether the ISRs may be out of date. Without a quorum none of them changes.
     pub(super) fn may_be_stale(&self) -> bool {
-        self.paste.quorum_error.is_some() || !self.paste.doubts.iter().all(Doubt::is_gap)
+        self.paste.quorum_error.is_some()
+            || !self.paste.doubts.iter().all(Doubt::is_gap)
+            || !self.contradictions.is_empty()
+            || self.failed_directories().next().is_some()
     }
 
     /// The first line that shows an error or an omission.
@@ -371,6 +384,20 @@ impl Model {
         let has_broker = |ids: &BTreeSet<u32>| ids.iter().any(|id| self.brokers.contains_key(id));
         let fewest = paste.static_voters.iter().min_by_key(|ids| (!has_broker(ids), ids.len()));
         fewest.filter(|_| !paste.has_current_voters).unwrap_or(&paste.voters).clone()
+    }
+
+    /// Whether a broker runs, or the input can't show that it is down. A broker that is only in the typed racks is unknown.
+    pub(super) fn may_run(&self, id: u32) -> bool {
+        let is_known = |node: &&Node| node.is_seen || node.replicas > 0 || !node.is_running();
+        self.brokers.get(&id).filter(is_known).map_or(!self.lists_all_brokers, Node::is_running)
+    }
+
+    /// The partitions whose state was read, each after the index of its topic.
+    pub(super) fn partitions(&self) -> impl Iterator<Item = (usize, &DescribedPartition)> {
+        let topics = self.topics.iter().enumerate().filter(|(_, topic)| topic.has_state());
+        topics.flat_map(|(index, topic)| {
+            topic.partitions.iter().map(move |partition| (index, partition))
+        })
     }
 
     pub(super) fn rack(&self, id: u32) -> Option<&Rc<str>> {

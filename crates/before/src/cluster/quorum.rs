@@ -81,7 +81,7 @@ impl Quorum {
             && !self.survives(&Vec::from_iter(self.down.iter().copied().chain([id])))
         {
             Risk::StopsWrites
-        } else if is_observed && !self.may_need(model, id) && model.is_reliable() {
+        } else if is_observed && !self.may_need(model, id) {
             Risk::Safe
         } else {
             Risk::Unknown

@@ -13,6 +13,10 @@ pub struct Report {
     pub headline: String,
     /// Whether the check passes in every possibility: of the restart or change if one was given, otherwise of the current state.
     pub passes: bool,
+    /// What was checked. `passes` is true unless one of these has failed.
+    #[doc(hidden)]
+    #[serde(default)]
+    pub checks: Vec<Check>,
     /// The generations that were evaluated.
     pub generations: Vec<String>,
     /// What the input doesn't say although it matters.
@@ -139,6 +143,10 @@ pub struct Broker {
     pub loss: Risk,
     /// Its restart and fault findings, as indices into [`Report::findings`].
     pub findings: Vec<usize>,
+    /// Its log directories, if the input lists them.
+    #[doc(hidden)]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub disk: Option<DiskUse>,
 }
 
 /// A rack, and what its loss would do.
@@ -304,7 +312,7 @@ pub struct PlanFile {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CopyEstimate {
-    /// The sum of the known sizes.
+    /// The bytes that are known to be left to copy.
     pub bytes: u64,
     /// The throttle that the times assume, in bytes per second.
     pub throttle: Option<u64>,
@@ -314,4 +322,56 @@ pub struct CopyEstimate {
     pub max_seconds: Option<u64>,
     pub finishes: Option<bool>,
     pub fits: Option<bool>,
+}
+
+/// One check of an answer.
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Check {
+    pub name: CheckName,
+    pub status: CheckStatus,
+    /// The name for people.
+    pub title: String,
+    /// What the status rests on, or what is missing. The most important entry comes first.
+    pub evidence: Vec<String>,
+    /// The command whose output would supply what is missing.
+    pub command: Option<String>,
+}
+
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CheckName {
+    Input,
+    Replicas,
+    Quorum,
+    DiskSpace,
+    CopyTime,
+    Throttles,
+    Logs,
+}
+
+/// From best to worst.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum CheckStatus {
+    Passed,
+    NotChecked,
+    Failed,
+}
+
+#[doc(hidden)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct DiskUse {
+    pub log_bytes: u64,
+    /// How full the fullest volume is.
+    pub used_percent: Option<u8>,
+    /// Whether a volume is nearly full, or fills soon.
+    pub is_at_risk: bool,
+    pub offline_directories: usize,
 }

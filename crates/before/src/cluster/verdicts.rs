@@ -1,4 +1,4 @@
-//! What the findings mean for each broker and rack, for a rolling restart and for the exit code.
+//! What the findings mean for each broker and rack, and for a rolling restart.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,9 +8,13 @@ use highwater_protocol::BrokerSet;
 use highwater_protocol::sorting::SharedSort;
 
 use super::advice::Readiness;
+use super::copies::{Task, reported};
 use super::groups::Group;
-use super::model::Coverage;
-use super::{Analysis, Broker, BrokerState, Effect, Question, Rack, Risk, RollingRestart, Unknown};
+use super::space::{Space, Volume};
+use super::{
+    Analysis, Broker, BrokerState, CheckStatus, DiskUse, Question, Rack, Risk, RollingRestart,
+    Unknown,
+};
 use crate::event_kind::EventKind;
 
 impl Analysis {
@@ -18,15 +22,39 @@ impl Analysis {
         self.groups.iter().filter(move |group| group.claim.question == question)
     }
 
-    /// The risk of an event without findings: a missing partition can be on any broker.
+    /// The risk of an event without findings: a missing partition can be on any broker, and a full disk is a second fault.
     fn least_risk(&self) -> Risk {
-        if self.model.is_reliable() { Risk::Safe } else { Risk::Unknown }
+        let has_room = !self.current_spaces.iter().any(Space::is_at_risk);
+        if self.model.is_reliable() && has_room { Risk::Safe } else { Risk::Unknown }
+    }
+
+    /// Whether a throttle can keep a broker out of the ISRs after it has been down.
+    fn stays_behind(&self, id: u32) -> bool {
+        self.restarts.get(&id).is_some_and(|copies| copies.copy_time() == CheckStatus::Failed)
+    }
+
+    fn disk_use(&self, id: u32) -> Option<DiskUse> {
+        let directories = &self.model.disks.get(&id)?.directories;
+        let fullest = self.volumes.of(id).iter().filter_map(Volume::used_permille).max();
+        Some(DiskUse {
+            log_bytes: reported(directories.iter().map(|directory| directory.log_bytes).sum()),
+            used_percent: fullest.map(|permille| (permille / 10) as u8),
+            is_at_risk: self
+                .current_spaces
+                .iter()
+                .any(|space| space.volume.broker == id && space.is_at_risk()),
+            offline_directories: directories
+                .iter()
+                .filter(|directory| directory.failure.is_some())
+                .count(),
+        })
     }
 
     pub(super) fn brokers(&self) -> Vec<Broker> {
         let least = self.least_risk();
         let mut brokers = BTreeMap::new();
         for (&id, node) in &self.model.brokers {
+            let least = if self.stays_behind(id) { Risk::Unknown } else { least };
             let rack = node.rack.as_deref().map(str::to_owned);
             brokers.insert(
                 id,
@@ -39,6 +67,7 @@ impl Analysis {
                     restart: least,
                     loss: least,
                     findings: Vec::new(),
+                    disk: self.disk_use(id),
                 },
             );
         }
@@ -49,12 +78,10 @@ impl Analysis {
                 .and_modify(|it| (it.restart, it.loss) = (Risk::Unknown, Risk::Unknown));
         }
         for (index, group) in self.groups.iter().enumerate() {
-            let is_restart = match group.claim.question {
-                Question::Restart => true,
-                Question::Now if group.claim.effect == Effect::Unknown => true,
-                Question::Faults => false,
-                _ => continue,
-            };
+            let is_restart = group.is_about_restart();
+            if !is_restart && group.claim.question != Question::Faults {
+                continue;
+            }
             for id in &group.brokers {
                 let Some(broker) = brokers.get_mut(id) else { continue };
                 broker.findings.push(index);
@@ -103,10 +130,11 @@ impl Analysis {
             });
             unsafe_ids.extend(slots.iter().map(|slot| instance.ids[usize::from(slot.0)]));
         }
-        let is_reliable = self.model.is_reliable();
+        let is_reliable = self.least_risk() == Risk::Safe;
         let is_safe = |id: &u32| {
             is_reliable
                 && !unsafe_ids.contains(id)
+                && !self.stays_behind(*id)
                 && self.quorum.survives(&[*id])
                 && !self.quorum.may_need(&self.model, *id)
         };
@@ -121,27 +149,6 @@ impl Analysis {
         RollingRestart { wait_for: wait_for.into_iter().collect(), order, blocked }
     }
 
-    /// Whether partitions are missing or unavailable, or a single fault can do lasting harm.
-    pub(crate) fn is_endangered(&self) -> bool {
-        let includes_restarts = self.simulator.faults.contains(&EventKind::Restart);
-        let fails = |group: &Group| match group.claim.question {
-            Question::Now => group.risk() > Risk::Safe,
-            Question::Restart if group.kinds == [EventKind::Restart] && !includes_restarts => false,
-            Question::Restart | Question::Faults => group.claim.effect >= Effect::Unknown,
-            _ => false,
-        };
-        self.model.has_gap()
-            || self.model.may_be_stale()
-            || self.lacks_partitions(0..self.model.topics.len())
-            || self.groups.iter().any(fails)
-    }
-
-    fn lacks_partitions(&self, mut topics: impl Iterator<Item = usize>) -> bool {
-        topics.any(|topic| {
-            !matches!(self.model.topics[topic].coverage, Coverage::Whole | Coverage::Manifest)
-        })
-    }
-
     /// Whether the change can stop writes or lose records, by itself or with one fault, where that could not happen without it.
     #[must_use]
     pub fn adds_harm(&self) -> bool {
@@ -152,32 +159,9 @@ impl Analysis {
     }
 
     pub(super) fn is_copy_at_risk(&self) -> bool {
-        self.copies.as_ref().is_some_and(|it| it.is_at_risk(&self.model, &Default::default()))
-    }
-
-    pub(super) fn passes(&self, brokers: &[Broker]) -> bool {
-        let replaced = self.copies.as_ref().and_then(|it| it.replaced);
-        if self.is_copy_at_risk()
-            || brokers.iter().any(|it| Some(it.id) == replaced && it.restart != Risk::Safe)
-        {
-            return false;
-        }
-        match (self.restart, &self.change) {
-            (Some(id), _) => {
-                let broker = brokers.iter().find(|broker| broker.id == id);
-                broker.map_or_else(|| self.quorum.restart_risk(&self.model, id), |it| it.restart)
-                    == Risk::Safe
-            }
-            (_, Some(change)) => {
-                self.groups(Question::Change).next().is_none()
-                    && change.down.is_empty()
-                    && !self.model.has_gap()
-                    && !self.model.may_be_stale()
-                    && !self
-                        .lacks_partitions(change.instances.iter().map(|instance| instance.topic))
-            }
-            _ => !self.is_endangered(),
-        }
+        let copies = &self.copied.copies;
+        copies.task != Task::Running
+            && (!copies.arrivals.is_empty() && self.copied.fails() || copies.loses_last_copy())
     }
 
     /// The fewest broker failures that can lose a record without ELR and with it, if both are possible and that differs.

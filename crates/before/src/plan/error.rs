@@ -69,6 +69,12 @@ pub enum PlanWanted {
     Proposed,
     /// An input within the size limit.
     SmallerInput,
+    /// 1 as `version`.
+    #[doc(hidden)]
+    Version,
+    /// One entry of `log_dirs` for each replica.
+    #[doc(hidden)]
+    LogDirs,
 }
 
 impl PlanError {

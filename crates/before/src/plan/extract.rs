@@ -19,7 +19,9 @@ pub(super) fn plan_text(text: &str) -> Option<String> {
     for line in text[start..].split_inclusive('\n') {
         let content = unquote(line);
         let is_json = content.trim_start().starts_with(['"', '}', ']']) || content.contains("\":");
-        let content = if is_noise(content) && !is_json { "" } else { content };
+        let is_command =
+            content.contains("kafka-reassign-partitions") || content.trim_start().starts_with("--");
+        let content = if (is_noise(content) || is_command) && !is_json { "" } else { content };
         plan.extend(blanked(&line[..line.len() - content.len()]));
         // A file without a final line break has the next prompt on its last line.
         match content.rfind('}').map(|end| content.split_at(end + 1)) {

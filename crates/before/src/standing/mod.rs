@@ -58,6 +58,6 @@ impl Diagnosis {
     /// Whether a single event can do lasting harm, or a partition is unavailable, missing or could not be played.
     #[must_use]
     pub fn is_endangered(&self) -> bool {
-        self.analysis.is_endangered()
+        !self.analysis.passes()
     }
 }

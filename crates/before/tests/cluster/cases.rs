@@ -31,7 +31,8 @@ fn noisy_pastes_get_the_clean_answer() {
     for name in names.split(' ') {
         let report = report(&case(&format!("{name}.txt")), json!({}));
         assert_eq!(
-            report.headline, "Restarting broker 2 or 3 stops writes to parcels-1.",
+            report.headline.split(" Not checked: ").next(),
+            Some("Restarting broker 2 or 3 stops writes to parcels-1."),
             "{name}"
         );
         assert_eq!((report.input.partitions, report.passes), (2, true), "{name}");

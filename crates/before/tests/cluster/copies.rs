@@ -11,10 +11,12 @@ fn snapshots() -> [String; 2] {
 const TOPIC: &str = "Topic: t PartitionCount: 1 ReplicationFactor: 2 Configs: min.insync.replicas=1,unclean.leader.election.enable=false
 Topic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2\n";
 
-/// The topic with 500 GB on these brokers.
+/// The topic with 500 GB on these brokers, and the empty broker 3.
 fn sized(brokers: &[u32]) -> String {
     let dirs = json!([{"error": null, "partitions": [{"partition": "t-0", "size": 500_000_000_000_u64, "isFuture": false}]}]);
-    let brokers = Vec::from_iter(brokers.iter().map(|id| json!({"broker": id, "logDirs": dirs})));
+    let mut brokers =
+        Vec::from_iter(brokers.iter().map(|id| json!({"broker": id, "logDirs": dirs})));
+    brokers.push(json!({"broker": 3, "logDirs": [{"error": null, "partitions": []}]}));
     format!("{TOPIC}{}\n", json!({"version": 1, "brokers": brokers}))
 }
 
@@ -88,11 +90,11 @@ fn a_second_snapshot_that_gives_no_rates_is_refused() {
 fn a_recommended_plan_has_a_throttle_that_finishes_or_no_commands() {
     let [_, later] = snapshots();
     let advice = |options| report(&later, options).recommendations.remove(0);
-    let raised = advice(json!({"writeRates": "300MB/s"}));
+    let raised = advice(json!({"writeRates": "3MB/s", "bandwidth": "1GB/s"}));
     let copy = raised.copy.unwrap();
     assert!(copy.throttle > Some(200_000_000) && copy.finishes == Some(true), "{copy:?}");
     assert!(raised.commands[0].contains(&format!("--throttle {} ", copy.throttle.unwrap())));
-    let stalled = advice(json!({"writeRates": "300MB/s", "throttle": "50MB/s"}));
+    let stalled = advice(json!({"writeRates": "300MB/s"}));
     assert!(
         stalled.commands.is_empty()
             && stalled.plan.is_none()
@@ -105,14 +107,14 @@ fn a_recommended_plan_has_a_throttle_that_finishes_or_no_commands() {
 fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
     for (options, passes, expected) in [
         (
-            json!({}),
+            json!({"throttle": "50MB/s"}),
             true,
             "500 GB|163 min to 236 min without any writes|receives 25 MB/s|free space is unknown",
         ),
         (
             json!({"writeRates": "t=30MB/s", "throttle": "50MB/s"}),
             false,
-            "never finishes|send 60 MB/s|Use 120 MB/s|!adds no risk",
+            "never finishes|send 60 MB/s|With a throttle of 120 MB/s, the copy takes|!adds no risk",
         ),
         (json!({"writeRates": "24MB/s", "throttle": "50MB/s"}), false, "may never finish"),
         (
@@ -121,7 +123,7 @@ fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
             "never finishes|bandwidth is 20 MB/s",
         ),
         (json!({"freeSpace": "400GB"}), false, "does not fit: broker 3 needs 500 GB"),
-        (json!({"freeSpace": "600GB"}), true, "It fits"),
+        (json!({"freeSpace": "600GB"}), true, "The copy fits"),
         (json!({"freeSpace": "600GB", "writeRates": "10MB/s"}), false, "may fill a disk"),
     ] {
         assert_eq!(
@@ -132,12 +134,12 @@ fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
         assert_answer(&sized(&[1, 2]), with_plan(options), Some(passes), expected);
     }
     let stalled = json!({"freeSpace": "9TB", "writeRates": "30MB/s", "throttle": "50MB/s"});
-    assert_answer(&sized(&[1, 2]), with_plan(stalled), Some(false), "!It fits");
+    assert_answer(&sized(&[1, 2]), with_plan(stalled), Some(false), "!The copy fits");
     assert_answer(
         TOPIC,
         with_plan(json!({})),
         Some(true),
-        "add the output of kafka-log-dirs.sh|!To copy",
+        "Add the output of kafka-log-dirs.sh|!To copy",
     );
 }
 
@@ -149,13 +151,13 @@ fn a_replaced_broker_needs_another_copy() {
         &text,
         options(),
         Some(true),
-        "Replacing broker 1|has 100 MB/s to spare, it takes 74 min to 109 min",
+        "Broker 1 can be replaced|has 100 MB/s to spare|takes 74 min to 109 min",
     );
     assert_answer(
         &text.replace("Isr: 1,2", "Isr: 1"),
         options(),
         Some(false),
-        "Keep the disks of broker 1|!it takes",
+        "Keep the disks of broker 1|!GB takes",
     );
     assert_answer(
         &text.replace("replicas=1", "replicas=2"),
@@ -174,7 +176,7 @@ fn the_tools_output_gives_no_all_clear_if_it_shows_a_fault() {
         &real.replacen("null", "\"KafkaStorageException\"", 1),
         restart(),
         Some(false),
-        "reports a fault",
+        "of broker 1 is offline",
     );
     assert_answer(&sized(&[1]), restart(), Some(false), "lacks broker 2");
     assert_answer(&real[..real.len() - 50], restart(), None, "valid JSON");

@@ -333,7 +333,7 @@ fn a_list_without_its_command_that_lacks_a_broker_prevents_an_all_clear() {
     let doubtful = report("Connecting to localhost:2181\n[1, 2]");
     assert!(!doubtful.passes);
     let expected = "Line 2 may be ZooKeeper's list of running brokers, and lacks broker 3.";
-    assert!(doubtful.headline.starts_with(expected), "{}", doubtful.headline);
+    assert!(doubtful.headline.contains(expected), "{}", doubtful.headline);
     for list in ["[1, 2, 3]", "[3,2,1,7]", "[7]", "[]"] {
         assert!(report(list).passes, "{list}");
     }

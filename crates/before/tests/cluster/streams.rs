@@ -37,7 +37,7 @@ fn a_snapshot_at_the_end_dates_the_lines_before_it() {
     let snapshot = file("healthy.json").replace("\"takenAt\"", &(gap + "\"takenAt\""));
     let text = [shrink("10:00:00"), routine(), shrink("10:30:00"), snapshot].concat();
     let said = headline(&[Input::streamed("all.txt", &text.replace('\n', "\r\n").into_bytes())]);
-    assert!(said.starts_with("all.txt: Line 1002 reports a fault"), "{said}");
+    assert!(said.contains("all.txt: Line 1002 reports a fault"), "{said}");
 }
 
 /// A file that is emptied once so many bytes have been read.

@@ -175,9 +175,7 @@ fn a_command_that_stops_a_broker_outdates_the_description_above_it() {
 #[test]
 fn the_isr_of_a_partition_that_is_not_described_counts_too() {
     let report = restart(&file("healthy.txt"), &file("smaller-isr.log").replace("orders", "other"));
-    assert!(
-        !report.passes && report.headline.starts_with("server.log: Line 1 shows an ISR without")
-    );
+    assert!(!report.passes && report.headline.contains("server.log: Line 1 shows an ISR without"));
 }
 
 #[test]
@@ -186,7 +184,7 @@ fn a_fault_is_not_missed_in_a_large_log() {
     let shrink = "[2026-12-28 10:30:01,000] INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.\n";
     let (healthy, log) = (file("healthy.txt"), format!("{routine}{shrink}"));
     assert!(restart(&healthy, &routine).passes);
-    assert!(restart(&healthy, &log).headline.starts_with("server.log: Line 32001 reports a fault"));
+    assert!(restart(&healthy, &log).headline.contains("server.log: Line 32001 reports a fault"));
     assert_answer(&log, json!({}), None, "shrinks the ISR from 1,2,3 to 1,2|32,000 of 32,001");
     assert_answer(
         &(healthy + &log),

@@ -50,7 +50,7 @@ fn inputs(name: &str, number: u32) -> [String; 3] {
 #[test]
 fn no_check_passes_beside_an_undescribed_partition() {
     for (name, number) in [("audit", 0), ("orders", 1)] {
-        let expected = format!("names partitions of {name}|!adds no risk|!It fits|!ACL");
+        let expected = format!("names partitions of {name}|!adds no risk|!The copy fits|!ACL");
         for text in inputs(name, number) {
             for options in checks() {
                 assert_answer(&text, options, Some(false), &expected);

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_input::is_log;
 
+use super::inventory::BrokerFact;
 use super::reader::{Context, Reader};
 use super::{MIN_ISR, Parsed, Paste, ROLES, UNCLEAN, VOTERS, error};
 use crate::described::Wanted;
@@ -96,7 +97,7 @@ impl Reader {
             return Ok(true);
         }
         if matches!(self.context, Context::None)
-            && mentions_setting(text)
+            && (mentions_setting(text) || text.contains(".replication.throttled."))
             && let Some(owner) = self.owner_in_command()?
         {
             self.paste.sources.insert("kafka-configs.sh");
@@ -149,7 +150,10 @@ impl Reader {
                 self.paste.topics[index].lists_configs = true;
                 Owner::Topic { index, lists_all }
             }
-            ("broker", Ok(id)) => Owner::Broker { id, lists_all },
+            ("broker", Ok(id)) => {
+                self.add_broker(id, BrokerFact::SettingsListed);
+                Owner::Broker { id, lists_all }
+            }
             ("broker", _) if matches!(name, "in the cluster" | "<default>" | "") => Owner::Cluster,
             ("broker", _) => return Err(error(self.line, name, Wanted::Number("broker"))),
             _ => Owner::Other,
@@ -196,6 +200,7 @@ impl Reader {
                 if let Some(source) = source.filter(|_| is_relevant) {
                     topic.note_source(&name, source);
                 }
+                paste.inventory.add_throttled(&topic.described.name, self.line, &name, &value);
                 topic.described.settings.push((name, value));
             }
             (Owner::Cluster, MIN_ISR | UNCLEAN) => paste.add_default(None, name, value),
@@ -204,8 +209,12 @@ impl Reader {
                 paste.add_default(id, name, value);
             }
             (Owner::Broker { id, .. }, "broker.rack") => self.set_rack(id, &value),
-            (Owner::Broker { id, .. }, _) => paste.add_broker_setting(id, &name, &value),
-            _ => {}
+            (Owner::Broker { id, .. }, _) => {
+                paste.inventory.add_rate(Some(id), self.line, &name, &value);
+                paste.add_broker_setting(id, &name, &value);
+            }
+            (Owner::Cluster, _) => paste.inventory.add_rate(None, self.line, &name, &value),
+            (Owner::Other, _) => {}
         }
     }
 

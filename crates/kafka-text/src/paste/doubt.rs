@@ -31,10 +31,6 @@ pub enum Doubt {
     UnknownVoters,
     /// These brokers could not be reached, and nothing shows that they were still running.
     NotReached(Vec<u32>),
-    /// The output of `kafka-log-dirs.sh` lacks these brokers, which seem to run.
-    NotInLogDirs(Vec<u32>),
-    /// This partition's replica on this broker is offline, but still in the ISR.
-    OfflineInIsr(String, u32),
     /// On this line of a log, a node exits because it contradicts the quorum. Its restart can truncate committed metadata.
     QuorumConflict(usize),
     /// This line of a log reports a fault, which may be newer than the partitions.

@@ -44,9 +44,8 @@ impl Reader {
     pub(super) fn metadata(&mut self, metadata: Metadata) -> Parsed<()> {
         self.end_record()?;
         self.paste.sources.insert("kcat");
-        for Node { id } in metadata.brokers {
-            self.paste.brokers.entry(id).or_default().is_running = Some(true);
-            self.paste.lists_running_brokers = true;
+        if !metadata.brokers.is_empty() {
+            self.add_running_brokers(metadata.brokers.iter().map(|node| node.id).collect());
         }
         let ids = |nodes: Vec<Node>| nodes.into_iter().map(|node| node.id).collect();
         for Topic { topic, partitions } in metadata.topics {
@@ -105,7 +104,8 @@ impl Reader {
             match words[start..] {
                 ["Metadata", "for", ..] => self.context = Context::None,
                 [count, "brokers:", ..] if let Ok(count) = count.parse() => {
-                    self.brokers_to_come = count
+                    self.brokers_to_come = count;
+                    self.kcat_brokers.clear();
                 }
                 [count, "topics:", ..] if let Ok(count) = count.parse() => {
                     self.paste.topic_count = self.paste.topic_count.max(count);
@@ -114,8 +114,11 @@ impl Reader {
                     if address.contains(':')
                         && let Ok(id) = id.parse() =>
                 {
-                    self.paste.brokers.entry(id).or_default().is_running = Some(true);
-                    self.paste.lists_running_brokers |= self.brokers_to_come == 1;
+                    self.add_status(id, true);
+                    self.kcat_brokers.push(id);
+                    if self.brokers_to_come == 1 {
+                        self.add_running_brokers(self.kcat_brokers.iter().copied().collect());
+                    }
                     self.brokers_to_come = self.brokers_to_come.saturating_sub(1);
                 }
                 ["topic", name, "with", count, "partitions:", ..]

@@ -7,24 +7,29 @@
 
 #[doc(hidden)]
 pub mod blocks;
+mod brokers;
 mod configs;
 mod doubt;
 mod features;
 mod fields;
 mod gaps;
 mod harmless;
+#[doc(hidden)]
+pub mod inventory;
 mod json;
 mod kcat;
 mod nodes;
 mod other_lines;
 mod quorum;
+mod rates;
 mod reader;
 mod replaced_voters;
 mod routine;
-#[doc(hidden)]
-pub mod sizes;
+mod sizes;
 mod snapshot;
 mod strimzi;
+#[doc(hidden)]
+pub mod throttles;
 mod topics;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -152,12 +157,9 @@ pub struct Paste {
     /// The running brokers that a snapshot could not connect to.
     #[doc(hidden)]
     pub unreached: Vec<u32>,
-    /// The sizes and write rates of partitions.
+    /// The facts about brokers and partitions, each with its line. `brokers` and `unreachable` are derived from them.
     #[doc(hidden)]
-    pub sizes: sizes::Sizes,
-    /// The brokers in the output of `kafka-log-dirs.sh`, which leaves out those that are down.
-    #[doc(hidden)]
-    pub log_dirs_brokers: BTreeSet<u32>,
+    pub inventory: inventory::Inventory,
     /// The topic and number of each partition in a consumer group's table or an offset checkpoint.
     #[doc(hidden)]
     pub partitions_in_files: BTreeSet<(String, u32)>,

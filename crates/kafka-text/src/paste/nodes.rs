@@ -1,5 +1,8 @@
 //! Reads racks and running brokers (`ClusterTool`, `BrokerApiVersionsCommand`, ZooKeeper's shell).
 
+use std::collections::BTreeSet;
+
+use super::inventory::{BrokerFact, ClusterFact};
 use super::reader::{Context, Reader};
 use super::{Parsed, error, gaps, harmless, routine};
 use crate::described::Wanted;
@@ -31,9 +34,23 @@ impl Reader {
         Ok(true)
     }
 
+    pub(super) fn add_broker(&mut self, id: u32, fact: BrokerFact) {
+        self.paste.inventory.add_broker(id, self.line, fact);
+    }
+
+    pub(super) fn add_status(&mut self, id: u32, is_running: bool) {
+        self.add_broker(id, if is_running { BrokerFact::Running } else { BrokerFact::Fenced });
+    }
+
+    /// Adds a list that has every running broker.
+    pub(super) fn add_running_brokers(&mut self, ids: BTreeSet<u32>) {
+        ids.iter().for_each(|id| self.add_broker(*id, BrokerFact::Running));
+        self.paste.inventory.add_cluster(self.line, ClusterFact::RunningBrokers(ids));
+    }
+
     pub(super) fn set_rack(&mut self, id: u32, rack: &str) {
         if !matches!(rack, "" | "null") {
-            self.paste.brokers.entry(id).or_default().rack = Some(rack.to_owned());
+            self.add_broker(id, BrokerFact::Rack(rack.to_owned()));
         }
     }
 
@@ -43,7 +60,7 @@ impl Reader {
             [id, _, _, rack @ .., state @ ("fenced" | "unfenced"), "broker"]
                 if let Ok(id) = id.parse() =>
             {
-                self.paste.brokers.entry(id).or_default().is_running = Some(*state == "unfenced");
+                self.add_status(id, *state == "unfenced");
                 self.set_rack(id, &rack.join(" "));
             }
             [.., "controller"] if matches!(self.context, Context::Endpoints) => {}
@@ -62,10 +79,9 @@ impl Reader {
             let (rack, fenced) = rack.split_once(" isFenced: ").unwrap_or((rack, "false"));
             self.set_rack(id, rack);
             if result.contains("ERROR") {
-                self.paste.unreachable.insert(id);
+                self.add_broker(id, BrokerFact::Unreachable);
             } else {
-                self.paste.unreachable.remove(&id);
-                self.paste.brokers.entry(id).or_default().is_running = Some(fenced == "false");
+                self.add_status(id, fenced == "false");
             }
             self.context = Context::ApiVersions;
             return true;
@@ -77,7 +93,7 @@ impl Reader {
                     && !harmless::may_be_logged(text))
     }
 
-    /// `[1, 2, 3]`, which replaces what earlier lines say about running brokers. Without its command it is only noted.
+    /// Reads `[1, 2, 3]`. Without its command, the list is only noted.
     fn registered_brokers(&mut self, text: &str) -> bool {
         let Some(Ok(ids)) = text.starts_with('[').then(|| serde_json::from_str(text)) else {
             return false;
@@ -86,13 +102,7 @@ impl Reader {
             self.paste.unexplained_lists.push((self.line, ids));
             return false;
         }
-        for broker in self.paste.brokers.values_mut() {
-            broker.is_running = Some(false);
-        }
-        for id in ids {
-            self.paste.brokers.entry(id).or_default().is_running = Some(true);
-        }
-        self.paste.lists_running_brokers = true;
+        self.add_running_brokers(ids);
         self.command.clear();
         true
     }
@@ -110,7 +120,9 @@ impl Reader {
         };
         if let Some(id) = id.and_then(|id| id.parse::<u32>().ok()) {
             // A node logs this about its peers, and itself, whenever they start.
-            self.paste.unreachable.extend((!routine::is_from_server(text)).then_some(id));
+            if !routine::is_from_server(text) {
+                self.add_broker(id, BrokerFact::Unreachable);
+            }
             // It may be a controller, or another node that nothing else in the input mentions.
             self.other_lines.add_fault(self.line);
         }

@@ -6,6 +6,7 @@ use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
 
 use super::configs::{self, Owner};
 use super::gaps::is_stack_frame;
+use super::inventory::PartitionFact;
 use super::nodes::lists_brokers;
 use super::other_lines::OtherLines;
 use super::quorum::{QuorumOutput, Table};
@@ -15,7 +16,7 @@ use super::{
     Doubt, MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
     excerpt,
 };
-use super::{gaps, harmless, sizes, snapshot};
+use super::{gaps, harmless, rates, sizes, snapshot};
 use crate::described::{DescribedPartition, DescribedTopic, Wanted};
 
 /// A longer line is not split into words. kcat's output for the most partitions fits, also if its lines are joined.
@@ -43,11 +44,12 @@ pub(super) struct Reader {
     pub(super) record: Record,
     /// How many of the brokers that kcat announced have not been listed yet.
     pub(super) brokers_to_come: u32,
+    /// The brokers that kcat has listed so far.
+    pub(super) kcat_brokers: Vec<u32>,
     /// The line up to which the text is known not to be JSON.
     pub(super) invalid_json_until: usize,
     topic_indices: BTreeMap<String, usize>,
-    /// For each topic, by partition number, with the line on which it first appears.
-    partition_indices: Vec<BTreeMap<u32, (usize, usize)>>,
+    first_partition_line: Option<usize>,
     partition_count: usize,
     /// The latest command.
     pub(super) command: String,
@@ -59,7 +61,7 @@ pub(super) struct Reader {
     pub(super) other_lines: OtherLines,
     /// The time of the latest snapshot, which describes the cluster.
     pub(super) latest_snapshot: Option<String>,
-    pub(super) samples: Vec<sizes::Samples>,
+    pub(super) samples: Vec<rates::Samples>,
 }
 
 impl Reader {
@@ -99,6 +101,7 @@ impl Reader {
         reader.end_strimzi();
         reader.paste.doubts.extend(reader.stop_after_description().map(Doubt::StopCommand));
         let paste = &mut reader.paste;
+        paste.summarize_brokers();
         paste.log_messages = std::mem::take(&mut reader.other_lines.messages);
         paste.doubts.extend(std::mem::take(&mut reader.other_lines).doubts(&paste.topics));
         paste.has_current_voters = !paste.voters.is_empty();
@@ -110,8 +113,7 @@ impl Reader {
 
     /// The first command that may have stopped a broker after some partition was described.
     fn stop_after_description(&self) -> Option<usize> {
-        let partitions = self.partition_indices.iter().flat_map(BTreeMap::values);
-        let first = partitions.map(|(_, line)| *line).min()?;
+        let first = self.first_partition_line?;
         self.stop_commands.iter().copied().find(|line| *line > first)
     }
 
@@ -142,6 +144,9 @@ impl Reader {
                 self.command.clear();
             }
             self.command.extend([text, " "]);
+            if !self.command_continues {
+                self.paste.inventory.add_command(self.line, &self.command);
+            }
             self.quorum.is_awaited = self.command.contains("kafka-metadata-quorum");
             self.context = Context::None;
             let is_cut = gaps::is_failed_job(text)
@@ -265,7 +270,7 @@ impl Reader {
             return Err(error(line, name, Wanted::SmallerInput));
         }
         self.topic_indices.insert(name.to_owned(), index);
-        self.partition_indices.push(BTreeMap::new());
+
         self.paste.topics.push(PastedTopic {
             described: DescribedTopic {
                 name: name.to_owned(),
@@ -285,19 +290,16 @@ impl Reader {
         Ok(index)
     }
 
-    /// Notes the first replica that is reported as offline while it is in the ISR of a partition with a leader.
-    pub(super) fn check_offline(
+    pub(super) fn add_offline(
         &mut self,
         topic: usize,
-        partition: &DescribedPartition,
+        partition: u32,
+        line: usize,
         offline: &[u32],
     ) {
-        if let Some(id) = offline.iter().find(|id| partition.isr.contains(id))
-            && partition.leader.is_some()
-            && !self.paste.doubts.iter().any(|it| matches!(it, Doubt::OfflineInIsr(..)))
-        {
-            let name = format!("{}-{}", self.paste.topics[topic].described.name, partition.number);
-            self.paste.doubts.insert(Doubt::OfflineInIsr(name, *id));
+        for id in offline {
+            let record = self.paste.inventory.topic(&self.paste.topics[topic].described.name);
+            record.add(partition, line, PartitionFact::Offline(*id));
         }
     }
 
@@ -313,9 +315,12 @@ impl Reader {
             return Err(error(line, "", Wanted::SmallerInput));
         }
         let DescribedTopic { name, partitions, .. } = &mut self.paste.topics[topic].described;
+        let record = self.paste.inventory.topic(name);
         let (index, earlier_line) =
-            *self.partition_indices[topic].entry(new.number).or_insert((partitions.len(), line));
+            record.description(new.number).unwrap_or((partitions.len(), line));
         let Some(known) = partitions.get_mut(index) else {
+            record.add(new.number, line, PartitionFact::Replicas { index });
+            self.first_partition_line.get_or_insert(line);
             partitions.push(new);
             self.partition_count += 1;
             return Ok(());

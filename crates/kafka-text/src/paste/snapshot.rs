@@ -6,15 +6,17 @@ use highwater_protocol::quorum::FETCH_TIMEOUT;
 use highwater_protocol::version::{MetadataMode, Release};
 use serde::Deserialize;
 
+use super::inventory::{BrokerFact, Directory, Log, PartitionFact};
 use super::quorum::Lag;
+use super::rates::Samples;
 use super::reader::Reader;
 use super::replaced_voters::{Member, Members};
-use super::sizes::Samples;
+use super::throttles::REPLICAS;
 use super::{Doubt, Features, MIN_ISR, Parsed, UNCLEAN, error, excerpt};
 use crate::described::{DescribedPartition, Wanted};
 use crate::snapshot::{
-    Absence, Broker, ELR_FEATURE, FORMAT, Fact, Freshness, Mode, Quorum, QuorumMember, Setting,
-    Settings, Snapshot, Source, VERSION,
+    Absence, Broker, ELR_FEATURE, FORMAT, Fact, Freshness, LogDir, Mode, Quorum, QuorumMember,
+    Setting, Settings, Snapshot, Source, VERSION,
 };
 
 /// Whether a text has a snapshot's first field.
@@ -55,6 +57,7 @@ impl Reader {
             return Err(error(self.line, &snapshot.taken_at, Wanted::OneSnapshot));
         }
         self.paste.sources.insert("highwater snapshot");
+        self.paste.inventory.times.insert(self.line, excerpt(&snapshot.taken_at));
         self.snapshot_version(&snapshot)?;
         self.snapshot_brokers(&snapshot)?;
         self.snapshot_topics(&snapshot)?;
@@ -90,16 +93,27 @@ impl Reader {
 
     fn snapshot_brokers(&mut self, snapshot: &Snapshot) -> Parsed<()> {
         let brokers = self.required(&snapshot.brokers, "brokers")?;
-        self.paste.lists_running_brokers = true;
+        self.add_running_brokers(brokers.iter().map(|broker| broker.id).collect());
         let fenced = snapshot.fenced_brokers.get().into_iter().flatten();
         let all = fenced.map(|it| (it.id, &it.rack, false));
         for (id, rack, is_running) in all.chain(brokers.iter().map(|it| (it.id, &it.rack, true))) {
-            self.paste.brokers.entry(id).or_default().is_running = Some(is_running);
+            self.add_status(id, is_running);
             self.set_rack(id, &excerpt(rack.as_deref().unwrap_or_default()));
         }
+        // A snapshot whose topics lack these settings did not request the brokers' rates either.
+        let mut topics = snapshot.topics.get().into_iter().flatten();
+        let has_throttles = topics
+            .any(|topic| topic.settings.get().is_ok_and(|all| all.contains_key(REPLICAS[0].0)));
         for broker in brokers {
+            if has_throttles && broker.settings.get().is_ok() {
+                self.add_broker(broker.id, BrokerFact::SettingsListed);
+            }
+            for (name, setting) in broker.settings.get().into_iter().flatten() {
+                self.paste.inventory.add_rate(Some(broker.id), self.line, name, &setting.value);
+            }
+
             if let Some(Ok(dirs)) = broker.log_dirs.as_ref().map(Fact::get) {
-                self.paste.sizes.log_dirs.entry(broker.id).or_default().extend_from_slice(dirs);
+                self.snapshot_directories(broker.id, dirs);
             }
             for (name, Setting { value, source }) in relevant(&broker.settings) {
                 if name == MIN_ISR && *source == Source::DynamicBrokerConfig {
@@ -130,9 +144,26 @@ impl Reader {
                 .extend((!unconfirmed.is_empty()).then_some(Doubt::NotReached(unconfirmed)));
         }
         silent.retain(|id| !unreachable.contains(id));
-        self.paste.unreachable.extend(unreachable);
+        unreachable.into_iter().for_each(|id| self.add_broker(id, BrokerFact::Unreachable));
         self.paste.doubts.extend((!silent.is_empty()).then_some(Doubt::NotFetching(silent)));
         Ok(())
+    }
+
+    fn snapshot_directories(&mut self, broker: u32, log_dirs: &[LogDir]) {
+        for (directory, log_dir) in (0..).zip(log_dirs) {
+            for (topic, number, size, is_future) in log_dir.logs() {
+                let log = Log { broker, directory, size, is_future, is_behind: false };
+                self.paste.inventory.topic(topic).add(number, self.line, PartitionFact::Log(log));
+            }
+        }
+        let directories = log_dirs.iter().map(|log_dir| Directory {
+            path: log_dir.path.clone(),
+            error: log_dir.error.as_deref().map(excerpt),
+            total_bytes: log_dir.total_bytes,
+            usable_bytes: log_dir.usable_bytes,
+            is_cordoned: log_dir.is_cordoned,
+        });
+        self.add_broker(broker, BrokerFact::Directories(directories.collect()));
     }
 
     /// Returns the brokers that don't fetch from the quorum's leader.
@@ -190,6 +221,9 @@ impl Reader {
                 pasted.described.settings.push((name.clone(), excerpt(value)));
                 pasted.note_source(name, *source);
             }
+            for (name, setting) in topic.settings.get().into_iter().flatten() {
+                self.paste.inventory.add_throttled(&topic.name, self.line, name, &setting.value);
+            }
             for partition in &topic.partitions {
                 let key = (&topic.name, partition.partition);
                 let (eligible, moving) = (elr.as_ref().map(|all| all.get(&key)), moves.get(&key));
@@ -206,7 +240,7 @@ impl Reader {
                         .and_then(|it| it.last_known_elr.first())
                         .map(|id| (*id).into()),
                 };
-                self.check_offline(index, &described, &partition.offline);
+                self.add_offline(index, described.number, self.line, &partition.offline);
                 self.partition(index, described, self.line).map_err(|mut cause| {
                     cause.found = excerpt(&format!(
                         "{}-{}: {}",

@@ -4,6 +4,7 @@
 //! whether it broke at a space or inside a word.
 
 use super::fields::{FIELDS, Field, field_names};
+use super::inventory::BrokerFact;
 use super::reader::{Context, Reader};
 use super::{Hint, Parsed, configs, error};
 use crate::described::{DescribedPartition, Wanted};
@@ -173,7 +174,16 @@ impl Reader {
             topic.partition_count = topic.partition_count.max(fields.count(Field::PartitionCount)?);
             topic.replication_factor = fields.count(Field::ReplicationFactor)?;
             if let Some(list) = fields.get(Field::Configs) {
-                topic.described.configs.get_or_insert_default().extend(configs::list(list));
+                let settings = configs::list(list);
+                for (name, value) in &settings {
+                    self.paste.inventory.add_throttled(
+                        &topic.described.name,
+                        fields.line,
+                        name,
+                        value,
+                    );
+                }
+                topic.described.configs.get_or_insert_default().extend(settings);
                 topic.lists_configs = true;
                 let command = &self.command;
                 topic.lists_inherited |=
@@ -192,7 +202,7 @@ impl Reader {
         for id in fields.brokers(Field::Observers)? {
             topic.observers.insert((partition.number, id));
             if !offline.contains(&id) {
-                self.paste.brokers.entry(id).or_default().is_running.get_or_insert(true);
+                self.paste.inventory.add_broker(id, fields.line, BrokerFact::Running);
             }
         }
         if fields.get(Field::Leader) == Some("-1") {
@@ -201,7 +211,7 @@ impl Reader {
         if fields.get(Field::Elr) == Some("N/A") {
             self.paste.hints.insert(Hint::ElrUnsupported);
         }
-        self.check_offline(index, &partition, &offline);
+        self.add_offline(index, partition.number, fields.line, &offline);
         self.partition(index, partition, fields.line)?;
         fields.require(Field::Isr).map(drop)
     }

@@ -28,6 +28,7 @@ catalogues!(
     "assessment/",
     "before/",
     "budget/",
+    "checks/",
     "cli/",
     "cluster/",
     "copies/",
@@ -56,7 +57,14 @@ catalogues!(
 
 /// The English files that only My cluster and the command line use. `cargo xtask tidy` keeps other pages from using them.
 pub(crate) fn cluster_files() -> impl Iterator<Item = &'static str> {
-    const NAMES: [&str; 4] = ["before/en.txt", "files/en.txt", "logs/en.txt", "snapshot/en.txt"];
+    const NAMES: [&str; 6] = [
+        "before/en.txt",
+        "checks/en.txt",
+        "copies/en.txt",
+        "files/en.txt",
+        "logs/en.txt",
+        "snapshot/en.txt",
+    ];
     FILES.iter().filter(|(name, _)| NAMES.contains(name)).map(|(_, text)| *text)
 }
 

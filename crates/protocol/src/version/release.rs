@@ -68,6 +68,9 @@ impl Release {
     /// `kafka-metadata-quorum.sh` and `kafka-features.sh describe` exist from 3.3 on, and need KRaft (KIP-836, KIP-778).
     #[doc(hidden)]
     pub const FIRST_WITH_KRAFT_TOOLS: Release = Release(3, 3);
+    /// `DescribeLogDirs` gives the size and the free space of a volume (KIP-827).
+    #[doc(hidden)]
+    pub const FIRST_WITH_FREE_SPACE: Release = Release(3, 3);
     /// `kafka-configs.sh` takes `--bootstrap-controller` from 3.7 on (KIP-919).
     #[doc(hidden)]
     pub const FIRST_WITH_CONFIGS_BY_CONTROLLER: Release = Release(3, 7);

@@ -1,7 +1,7 @@
 //! Situations that were measured on Kafka 4.4.0.
 
 use highwater_engine::Fact;
-use highwater_protocol::catch_up::{CatchUp, Limits, Move, estimate};
+use highwater_protocol::catch_up::{Capacity, CatchUp, Limit, Move, NewReplica, estimate};
 
 use super::{MB, assert_near, bytes, play, play_text, script_end};
 
@@ -47,15 +47,18 @@ fn copies_end_within_the_ranges_that_my_cluster_estimates() {
         ));
         let (mb, followers) = (u128::from(MB), usize::from(replicas) - 1);
         let copy = Move {
-            size: 100_000 * mb,
             write_rate: u128::from(writes) * mb,
             leader: 0,
             followers,
-            new_replicas: vec![2],
+            is_leader_throttled: true,
+            new_replicas: vec![NewReplica { broker: 2, backlog: 100_000 * mb, is_throttled: true }],
+            between_directories: Vec::new(),
             afterwards: Some((0, followers + 1)),
         };
-        let limits = Limits { leader: Some(50 * mb), follower: Some(50 * mb), bandwidth: None };
-        let CatchUp::Within { least, most } = estimate(&[copy], limits) else {
+        let limits = |_, limit| {
+            matches!(limit, Limit::Throttle(_)).then_some(Capacity { rate: 50 * mb, used: 0 })
+        };
+        let CatchUp::Within { least, most } = estimate(&[copy], &limits) else {
             panic!("no range for {writes} MB/s")
         };
         let seconds = u128::from(run.time_at(script_end(&run))) / 1_000;

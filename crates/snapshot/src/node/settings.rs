@@ -1,5 +1,6 @@
 //! The settings of topics and brokers. Only named ones are requested, so no secret is ever received.
 
+use highwater_kafka_text::paste::throttles::{RATES, REPLICAS};
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_kafka_text::snapshot::{Absence, Fact, Setting, Settings, Source};
 use kacrab_protocol::KafkaString;
@@ -14,6 +15,8 @@ use crate::requests::{DescribeConfigs, Request};
 const TOPIC: i8 = 2;
 const BROKER: i8 = 4;
 const AUTHORIZER: &str = "authorizer.class.name";
+const BROKER_KEYS: [&str; 6] = [MIN_ISR, UNCLEAN, AUTHORIZER, RATES[0].0, RATES[1].0, RATES[2].0];
+const TOPIC_KEYS: [&str; 4] = [MIN_ISR, UNCLEAN, REPLICAS[0].0, REPLICAS[1].0];
 const TOPICS_PER_REQUEST: usize = 1_000;
 
 pub(crate) struct BrokerConfig {
@@ -25,7 +28,7 @@ pub(crate) struct BrokerConfig {
 impl Node<'_> {
     /// Its own settings, if it is this broker. Another one rejects the request.
     pub(crate) fn config_of(&mut self, id: u32) -> Answer<BrokerConfig> {
-        let results = self.describe(BROKER, [id.to_string()], &[MIN_ISR, UNCLEAN, AUTHORIZER])?;
+        let results = self.describe(BROKER, [id.to_string()], &BROKER_KEYS)?;
         let result = results.first().ok_or_else(|| self.damaged::<DescribeConfigs>("no result"))?;
         if result.error_code == ErrorCode::InvalidRequest.code() {
             return Err(Failure::Absent(Absence::Unreachable));
@@ -48,7 +51,7 @@ impl Node<'_> {
                 None => optional(self.describe(
                     TOPIC,
                     names.iter().map(|it| (*it).clone()),
-                    &[MIN_ISR, UNCLEAN],
+                    &TOPIC_KEYS,
                 ))?,
             };
             failure = results.as_ref().err().copied();
@@ -86,10 +89,9 @@ impl Node<'_> {
 /// A proxy may return more than was requested.
 fn settings(result: &DescribeConfigsResult) -> Answer<Settings> {
     check(result.error_code)?;
-    let wanted = result
-        .configs
-        .iter()
-        .filter(|it| [MIN_ISR, UNCLEAN, AUTHORIZER].contains(&it.name.as_str()));
+    let wanted = result.configs.iter().filter(|config| {
+        BROKER_KEYS.iter().chain(&TOPIC_KEYS).any(|key| *key == config.name.as_str())
+    });
     let settings = wanted.filter_map(|config| {
         let source = match config.config_source {
             1 => Source::DynamicTopicConfig,
@@ -99,10 +101,12 @@ fn settings(result: &DescribeConfigsResult) -> Answer<Settings> {
             5 => Source::DefaultConfig,
             _ => Source::Unknown,
         };
-        Some((
-            config.name.to_string(),
-            Setting { value: config.value.as_ref()?.to_string(), source },
-        ))
+        // A broker that takes a throttle's rate for a secret lists the setting without its value (`ConfigHelper`).
+        let is_withheld = source != Source::DefaultConfig
+            && RATES.iter().any(|(name, _)| *name == config.name.as_str());
+        let value =
+            config.value.as_ref().map(KafkaString::as_str).or(is_withheld.then_some("null"))?;
+        Some((config.name.to_string(), Setting { value: value.to_owned(), source }))
     });
     Ok(settings.collect())
 }

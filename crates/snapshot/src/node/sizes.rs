@@ -3,8 +3,8 @@
 use std::time::UNIX_EPOCH;
 
 use highwater_kafka_text::snapshot::{Absence, ByPartition, LogDir, Offsets};
-use kacrab_protocol::generated::DescribeLogDirsResponseData;
 use kacrab_protocol::generated::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
+use kacrab_protocol::generated::{DescribeLogDirsResponseData, ErrorCode};
 
 use super::{Answer, Failure, Node, View, check, optional};
 use crate::requests::{DescribeLogDirs, ListLocalOffsets, ListOffsets};
@@ -34,22 +34,29 @@ impl Node<'_> {
 
     /// Topics that the user may not describe are left out.
     pub(crate) fn log_dirs(&mut self, view: &View) -> Answer<Vec<LogDir>> {
-        let online =
-            self.describe_log_dirs()?.results.into_iter().filter(|it| check(it.error_code).is_ok());
-        let dirs = online.map(|dir| {
-            let topics = dir.topics.iter().filter(|it| view.topics.contains_key(it.name.as_str()));
-            let sizes = topics.map(|topic| {
-                let current = topic.partitions.iter().filter(|it| !it.is_future_key);
-                (
-                    topic.name.to_string(),
-                    current.filter_map(|it| known(it.partition_index, it.partition_size)).collect(),
-                )
-            });
+        let dirs = self.describe_log_dirs()?.results.into_iter().map(|dir| {
+            let (mut sizes, mut future_sizes) = (ByPartition::new(), ByPartition::new());
+            for topic in
+                dir.topics.iter().filter(|topic| view.topics.contains_key(topic.name.as_str()))
+            {
+                for log in &topic.partitions {
+                    let logs = if log.is_future_key { &mut future_sizes } else { &mut sizes };
+                    logs.entry(topic.name.to_string())
+                        .or_default()
+                        .extend(known(log.partition_index, log.partition_size));
+                }
+            }
             let total_bytes = dir.total_bytes.try_into().ok().filter(|it| *it > 0);
             LogDir {
                 total_bytes,
                 usable_bytes: total_bytes.and(dir.usable_bytes.try_into().ok()),
-                sizes: sizes.collect(),
+                sizes,
+                future_sizes,
+                path: Some(dir.log_dir.to_string()),
+                error: check(dir.error_code)
+                    .is_err()
+                    .then(|| format!("{:?}", ErrorCode::from(dir.error_code))),
+                is_cordoned: dir.is_cordoned,
             }
         });
         Ok(dirs.collect())

@@ -4,7 +4,7 @@ use super::TidyFinding;
 use super::code::is_word;
 
 /// The modules of `highwater_phrase` whose files `cluster_files` in `highwater_words` lists.
-const MODULES: [&str; 4] = ["before", "files", "logs", "snapshot"];
+const MODULES: [&str; 6] = ["before", "checks", "copies", "files", "logs", "snapshot"];
 
 /// The code that has the whole catalog.
 const USERS: [&str; 6] = [

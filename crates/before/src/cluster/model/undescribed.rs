@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use highwater_kafka_text::paste::Doubt;
 
+use super::facts::PartitionFacts;
 use super::{Coverage, Model};
 
 /// The KRaft metadata log is in a log directory, but `kafka-topics.sh` never describes it.
@@ -12,8 +13,14 @@ const METADATA_TOPIC: &str = "__cluster_metadata";
 impl Model {
     pub(super) fn find_undescribed(&mut self) {
         let topics = BTreeMap::from_iter(self.topics.iter().map(|topic| (&topic.name, topic)));
-        let logs =
-            self.paste.sizes.logs().map(|(broker, name, number)| (Some(broker), name, number));
+        let logs = self.paste.inventory.topics.iter().flat_map(|(name, record)| {
+            record.partitions.iter().flat_map(move |(number, entries)| {
+                let facts = PartitionFacts::new(entries);
+                let undescribed =
+                    facts.logs.into_iter().filter(move |_| facts.described_on.is_none());
+                undescribed.map(move |(_, log)| (Some(log.broker), name, *number))
+            })
+        });
         let offsets =
             self.paste.partitions_in_files.iter().map(|(name, number)| (None, name, *number));
         for (broker, name, number) in logs.chain(offsets) {

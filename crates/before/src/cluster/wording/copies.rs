@@ -1,108 +1,65 @@
-//! The size, the time and the disk space of a copy.
+//! The size and the time of a copy, and the throttles that limit it.
 
-use highwater_input::units::format_size;
+use highwater_kafka_text::paste::inventory::Rate;
 use highwater_phrase::{Lang, before, copies as text, grouped};
-use highwater_protocol::catch_up::{Bottleneck, Bytes, CatchUp, Limit};
+use highwater_protocol::catch_up::{Bottleneck, CatchUp, Limit, Throttle};
 
-use super::SERVER;
-use super::lists::{about, first_few};
-use crate::cluster::copies::{Copies, Fit, Received, Space, reported};
-use crate::cluster::{Analysis, CopyEstimate, Question, Section};
-
-fn size(bytes: Bytes) -> String {
-    format_size(reported(bytes))
-}
-
-fn rate(bytes: Bytes) -> String {
-    size(bytes) + "/s"
-}
-
-/// In the largest unit that leaves about two digits. The ends of a range are rounded outwards.
-fn time(seconds: u128, rounds_up: bool, lang: Lang) -> String {
-    let count =
-        |unit| grouped(reported(if rounds_up { seconds.div_ceil(unit) } else { seconds / unit }));
-    match seconds {
-        ..300 => text::seconds(lang, count(1)),
-        300..18_000 => text::minutes(lang, count(60)),
-        18_000..432_000 => text::hours(lang, count(3_600)),
-        _ => text::days(lang, count(86_400)),
-    }
-}
+use super::lists::{about, first_few, ranges};
+use super::units::{rate, size, time};
+use crate::cluster::checks::{CheckedCopies, MAX_COPY_SECONDS};
+use crate::cluster::copies::{Copies, Task, reported};
+use crate::cluster::space::Fit;
+use crate::cluster::{Analysis, CheckStatus, CopyEstimate};
 
 impl Analysis {
-    pub(super) fn copy_section(&self, lang: Lang) -> Option<Section> {
-        let copies = self.copies.as_ref()?;
-        let title = copies.replaced.map_or(text::title(lang), |id| text::title_replace(lang, id));
-        let mut section = Section::new(Question::Copy, title);
-        section.notes = self.copy_sentences(copies, &Received::new(), lang);
-        if !copies.without_size.is_empty() {
-            section
-                .actions
-                .push(text::add_sizes(lang, format!("kafka-log-dirs.sh {SERVER} --describe")));
-        } else if copies.lacks_write_rates && copies.has_sizes() {
-            section.actions.push(text::add_write_rates(lang));
-        }
-        Some(section)
-    }
-
-    /// What the headline says about the copy: its risks.
-    pub(super) fn copy_warnings(&self, lang: Lang) -> Vec<String> {
-        let none = Received::new();
-        let Some(copies) = self.copies.as_ref().filter(|it| it.is_at_risk(&self.model, &none))
-        else {
-            return Vec::new();
+    /// Why the disks of the replaced broker must be kept, or why a plan has nothing to copy from.
+    pub(super) fn missing_sources(&self, copies: &Copies, lang: Lang) -> Vec<String> {
+        let partitions = (!copies.without_source.is_empty())
+            .then(|| self.partition_list(&copies.without_source, lang));
+        let Some(id) = copies.replaced() else {
+            return Vec::from_iter(partitions.map(|list| text::no_source(lang, list)));
         };
-        let space = copies.space(&self.model, &none).filter(|it| it.fit >= Fit::Tight);
-        [
-            self.without_source(copies, lang),
-            only_logs(copies, lang),
-            stall(copies, lang),
-            space.map(|it| fit(&it, lang)),
-        ]
-        .into_iter()
-        .flatten()
-        .collect()
+        let only_logs = (!copies.only_logs.is_empty())
+            .then(|| text::only_log(lang, id, first_few(lang, &copies.only_logs, 3)));
+        partitions
+            .map(|list| text::last_copy(lang, id, list))
+            .into_iter()
+            .chain(only_logs)
+            .collect()
     }
 
-    fn without_source(&self, copies: &Copies, lang: Lang) -> Option<String> {
-        let list = (!copies.without_source.is_empty())
-            .then(|| self.partition_list(&copies.without_source, lang))?;
-        Some(match copies.replaced {
-            Some(id) => text::last_copy(lang, id, list),
-            None => text::no_source(lang, list),
-        })
-    }
-
-    pub(super) fn copy_sentences(
-        &self,
-        copies: &Copies,
-        reserved: &Received,
-        lang: Lang,
-    ) -> Vec<String> {
-        let mut sentences = Vec::from_iter(self.without_source(copies, lang));
-        sentences.extend(only_logs(copies, lang));
-        sentences.extend(about(
-            lang,
-            &Vec::from_iter(copies.down.iter().copied()),
-            text::waits_for,
-        ));
-        if copies.has_sizes() {
-            let (bytes, count) =
-                (size(copies.received(0).values().sum()), grouped(copies.replicas() as u64));
+    pub(super) fn copy_evidence(&self, copies: &Copies, lang: Lang) -> Vec<String> {
+        let down = Vec::from_iter(copies.down.iter().copied());
+        let mut sentences = Vec::from_iter(about(lang, &down, text::waits_for));
+        sentences.extend(stall(copies, lang));
+        if copies.has_sizes {
+            sentences.extend(duration(copies, lang).filter(|_| down.is_empty()));
+            let (bytes, count) = (size(copies.bytes()), grouped(copies.arrivals.len() as u64));
             sentences.push(if copies.is_whole() {
                 text::amount(lang, bytes, count)
             } else {
                 text::least_amount(lang, bytes, count)
             });
-            if !copies.without_size.is_empty() {
-                sentences.push(text::without_size(
-                    lang,
-                    self.partition_list(&copies.without_size, lang),
-                ));
-            }
-            sentences.extend(self.copy_time(copies, lang));
-            sentences.extend(copies.space(&self.model, reserved).map(|it| fit(&it, lang)));
-        } else if copies.replicas() == 0 && sentences.is_empty() {
+            sentences.extend((copies.copied > 0).then(|| text::copied(lang, size(copies.copied))));
+            sentences.extend(self.set_throttle(copies, lang));
+            sentences.push(limits(copies, lang));
+            sentences.extend(suggestion(copies, lang));
+            sentences.extend(
+                copies
+                    .lacks_write_rates
+                    .then(|| text::stalls_at(lang, rate(copies.stalling_write_rate()))),
+            );
+        }
+        if !copies.without_size.is_empty() {
+            sentences
+                .push(text::without_size(lang, self.partition_list(&copies.without_size, lang)));
+            sentences.extend(self.set_throttle(copies, lang).filter(|_| !copies.has_sizes));
+        }
+        if !copies.without_source.is_empty() {
+            sentences
+                .push(text::no_source(lang, self.partition_list(&copies.without_source, lang)));
+        }
+        if sentences.is_empty() {
             sentences.push(if copies.is_partial {
                 before::nothing_in_part(lang)
             } else {
@@ -112,56 +69,69 @@ impl Analysis {
         sentences
     }
 
-    fn copy_time(&self, copies: &Copies, lang: Lang) -> Vec<String> {
-        let CatchUp::Within { least, most } = copies.catch_up() else {
-            return Vec::from_iter(stall(copies, lang));
+    /// Names a throttle that is set in the cluster, or one whose rate is unknown.
+    pub(super) fn set_throttle(&self, copies: &Copies, lang: Lang) -> Option<String> {
+        Some(match copies.limits.unknown().or(copies.limits.lowest())? {
+            (Rate::BytesPerSecond(bytes), line) => {
+                text::throttle_is_set(lang, rate(bytes.into()), self.place(line?, lang))
+            }
+            (Rate::Unknown, Some(line)) => text::unknown_throttle(lang, self.place(line, lang)),
+            (Rate::Unknown, None) => text::unknown_argument(lang),
+        })
+    }
+
+    /// What the throttles that are set do to a restarted broker.
+    pub(super) fn throttle_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
+        let worst = Vec::from_iter(
+            self.throttled_restarts().filter(|(_, copies)| copies.copy_time() == status),
+        );
+        let Some((_, copies)) = worst.first() else {
+            return vec![if status == CheckStatus::Passed {
+                text::no_throttle(lang)
+            } else {
+                text::throttles_not_shown(lang)
+            }];
         };
-        let limits = match (copies.limits.leader.map(rate), copies.limits.bandwidth.map(rate)) {
-            (Some(throttle), Some(bandwidth)) => text::both_limits(lang, throttle, bandwidth),
-            (Some(throttle), None) => text::throttled(lang, throttle),
-            (None, bandwidth) => text::unthrottled(lang, bandwidth.unwrap_or_default()),
+        let ids = first_few(lang, &ranges(&Vec::from_iter(worst.iter().map(|(id, _)| **id))), 8);
+        let result = match status {
+            CheckStatus::Passed => text::rejoins_slowly(lang, ids),
+            CheckStatus::NotChecked => text::may_not_rejoin(lang, ids),
+            CheckStatus::Failed => text::does_not_rejoin(lang, ids),
         };
-        let (least, most) = (time(least, false, lang), time(most, true, lang));
-        let mut sentences = vec![if !copies.is_whole() {
-            text::at_least(lang, limits, least)
-        } else if copies.lacks_write_rates && copies.write_rate() == 0 {
-            text::without_writes(lang, limits, least, most)
-        } else if copies.lacks_write_rates {
-            text::at_least(lang, limits, least)
-        } else {
-            text::within(lang, limits, least, most, rate(copies.write_rate()))
-        }];
-        if copies.lacks_write_rates {
-            sentences.push(text::stalls_at(lang, rate(copies.stalling_write_rate())));
-        } else if copies.limits.leader.is_none() {
-            sentences.push(text::if_throttled(lang, rate(copies.sufficient_throttle())));
-        }
+        let mut sentences =
+            vec![format!("{} {result}", self.set_throttle(copies, lang).unwrap_or_default())];
+        sentences.extend(bottleneck(copies, lang));
+        let topics = self
+            .model
+            .topics
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| self.model.may_be_throttled(*index));
+        sentences.push(text::remove_throttle(
+            lang,
+            first_few(lang, &Vec::from_iter(topics.map(|(_, topic)| &topic.name)), 3),
+        ));
+        sentences.extend(copies.lacks_write_rates.then(|| text::add_write_rates(lang)));
         sentences
     }
 
     /// What a recommended plan says about its copy.
-    pub(super) fn plan_copy_text(
-        &self,
-        copies: &Copies,
-        reserved: &Received,
-        lang: Lang,
-    ) -> String {
-        if copies.has_sizes() {
-            self.copy_sentences(copies, reserved, lang).join(" ")
-        } else {
-            match copies.stalling_write_rate() {
-                writes @ ..1_000_000 => text::stalls_at(lang, rate(writes)),
-                writes => before::throttle_stalls(lang, reported(writes) / 1_000_000),
-            }
+    pub(super) fn plan_copy_text(&self, plan: &CheckedCopies, lang: Lang) -> String {
+        if plan.copies.has_sizes || plan.fails() {
+            return [self.copy_evidence(&plan.copies, lang), self.space_evidence(plan, lang)]
+                .concat()
+                .join(" ");
+        }
+        match plan.copies.stalling_write_rate() {
+            writes @ ..1_000_000 => text::stalls_at(lang, rate(writes)),
+            writes => before::throttle_stalls(lang, reported(writes) / 1_000_000),
         }
     }
+}
 
-    pub(super) fn copy_estimate(
-        &self,
-        copies: &Copies,
-        reserved: &Received,
-    ) -> Option<CopyEstimate> {
-        let finishes = copies.finishes();
+impl CheckedCopies {
+    pub(super) fn estimate(&self) -> Option<CopyEstimate> {
+        let (copies, finishes) = (&self.copies, self.copies.finishes());
         let (least, most) = match copies.catch_up() {
             CatchUp::Within { least, most } => {
                 (Some(least), Some(most).filter(|_| finishes == Some(true)))
@@ -169,53 +139,75 @@ impl Analysis {
             CatchUp::AtLeast(least, _) => (Some(least), None),
             CatchUp::Never(_) => (None, None),
         };
-        copies.has_sizes().then(|| CopyEstimate {
-            bytes: reported(copies.received(0).values().sum()),
-            throttle: copies.limits.leader.map(reported),
+        let is_too_large = self.spaces.iter().any(|space| space.fit == Fit::No);
+        copies.has_sizes.then(|| CopyEstimate {
+            bytes: reported(copies.bytes()),
+            throttle: copies.limits.throttle().map(|rate| reported(rate.into())),
             sufficient_throttle: (copies.is_whole() && !copies.lacks_write_rates)
                 .then(|| reported(copies.sufficient_throttle())),
             min_seconds: least.map(reported),
             max_seconds: most.map(reported),
             finishes,
-            fits: copies.space(&self.model, reserved).and_then(|it| match it.fit {
-                Fit::Yes => Some(true),
-                Fit::No => Some(false),
-                Fit::Tight | Fit::Unknown => None,
-            }),
+            fits: (is_too_large || self.disk_space() == CheckStatus::Passed)
+                .then_some(!is_too_large),
         })
     }
 }
 
-fn only_logs(copies: &Copies, lang: Lang) -> Option<String> {
-    let broker = copies.replaced.filter(|_| !copies.only_logs.is_empty())?;
-    Some(text::only_log(lang, broker, first_few(lang, &copies.only_logs, 3)))
+pub(super) fn duration(copies: &Copies, lang: Lang) -> Option<String> {
+    let CatchUp::Within { least, most } = copies.catch_up() else { return None };
+    let (bytes, is_too_long) = (size(copies.bytes()), least > MAX_COPY_SECONDS);
+    let (least, most) = (time(least, false, lang), time(most, true, lang));
+    let is_known = copies.is_whole() && copies.limits.unknown().is_none() && !is_too_long;
+    copies.has_sizes.then(|| match copies.lacks_write_rates {
+        false if is_known => text::within(lang, bytes, least, most),
+        true if is_known && copies.write_rate() == 0 => {
+            text::without_writes(lang, bytes, least, most)
+        }
+        _ => text::at_least(lang, bytes, least),
+    })
+}
+
+fn limits(copies: &Copies, lang: Lang) -> String {
+    let bandwidth = rate(copies.limits.bandwidth.unwrap_or(0));
+    let limits = match copies.limits.throttle() {
+        Some(throttle) => text::throttled(lang, rate(throttle.into()), bandwidth),
+        None => text::unthrottled(lang, bandwidth),
+    };
+    match copies.write_rate() {
+        0 => limits,
+        writes => format!("{limits} {}", text::writes(lang, rate(writes))),
+    }
+}
+
+/// A throttle for a copy that has none, or one that is too low.
+fn suggestion(copies: &Copies, lang: Lang) -> Option<String> {
+    let is_wanted = copies.copy_time() == CheckStatus::Failed
+        || copies.limits.lowest().is_none() && copies.task != Task::Running;
+    if !is_wanted || !copies.is_whole() || copies.lacks_write_rates {
+        return None;
+    }
+    let (throttle, CatchUp::Within { least, most }) = copies.suggestion() else { return None };
+    Some(text::if_throttled(lang, rate(throttle), time(least, false, lang), time(most, true, lang)))
 }
 
 fn stall(copies: &Copies, lang: Lang) -> Option<String> {
-    let (verdict, Bottleneck { broker, limit, writes }) = match copies.catch_up() {
-        CatchUp::Within { .. } => return None,
-        CatchUp::AtLeast(_, bottleneck) => (text::may_not_finish(lang), bottleneck),
-        CatchUp::Never(bottleneck) => (text::never_finishes(lang), bottleneck),
-    };
-    let [throttle, bandwidth] =
-        [copies.limits.leader, copies.limits.bandwidth].map(|it| rate(it.unwrap_or(0)));
-    let (writes, sufficient) = (rate(writes), rate(copies.sufficient_throttle()));
-    let cause = match limit {
-        Limit::LeaderThrottle => text::leader_throttle(lang, broker, writes, throttle, sufficient),
-        Limit::FollowerThrottle => {
-            text::follower_throttle(lang, broker, writes, throttle, sufficient)
-        }
-        Limit::Sending | Limit::Receiving => text::bandwidth(lang, broker, writes, bandwidth),
-    };
-    Some(format!("{verdict} {cause}"))
+    let is_certain = matches!(copies.catch_up(), CatchUp::Never(_));
+    let verdict = if is_certain { text::never_finishes(lang) } else { text::may_not_finish(lang) };
+    Some(format!("{verdict} {}", bottleneck(copies, lang)?))
 }
 
-fn fit(space: &Space, lang: Lang) -> String {
-    let (broker, needed, free) = (space.broker, size(space.needed), size(space.free));
-    match space.fit {
-        Fit::Yes => text::fits(lang, broker, needed, free),
-        Fit::Unknown => text::unknown_space(lang, broker, needed),
-        Fit::Tight => text::may_not_fit(lang, broker, needed, free),
-        Fit::No => text::does_not_fit(lang, broker, needed, free),
-    }
+fn bottleneck(copies: &Copies, lang: Lang) -> Option<String> {
+    let (CatchUp::AtLeast(_, Bottleneck { broker, limit, writes })
+    | CatchUp::Never(Bottleneck { broker, limit, writes })) = copies.catch_up()
+    else {
+        return None;
+    };
+    let sentence = match limit {
+        Limit::Throttle(Throttle::Leader) => text::leader_throttle,
+        Limit::Throttle(Throttle::Follower) => text::follower_throttle,
+        Limit::Throttle(Throttle::Directory) => text::directory_throttle,
+        Limit::Sending | Limit::Receiving => text::bandwidth,
+    };
+    Some(sentence(lang, broker, rate(writes), rate(copies.limits.capacity(broker, limit)?.rate)))
 }

@@ -1,10 +1,10 @@
 //! A report as a document, for a terminal or the page.
 
 use highwater_answers::{Answer, Block, Item, Line, Piece, Severity, plain};
-use highwater_phrase::{Lang, before as text, cluster as page_text};
+use highwater_phrase::{Lang, before as text, checks, cluster as page_text};
 
 use crate::cluster::playground::Topic;
-use crate::cluster::{Analysis, Question, Recommendation, Report, Risk, Section};
+use crate::cluster::{Analysis, Check, Question, Recommendation, Report, Risk, Section};
 use crate::medium::{Button, Medium, Page};
 
 /// How many findings or recommendations of a section are shown at first.
@@ -37,7 +37,13 @@ impl Analysis {
 impl Writer<'_> {
     fn blocks(&self) -> Vec<Block> {
         let (report, lang) = (self.report, self.lang);
-        let mut blocks: Vec<Block> = report.sections.iter().map(|it| self.section(it)).collect();
+        // The checks have everything that the section about the copy says.
+        let sections = report.sections.iter().filter(|section| section.question != Question::Copy);
+        let (asked, others): (Vec<_>, Vec<_>) =
+            sections.partition(|section| section.question == Question::Change);
+        let mut blocks =
+            Vec::from_iter(matches!(self.medium, Medium::Terminal { .. }).then(|| self.checks()));
+        blocks.extend(asked.into_iter().chain(others).map(|section| self.section(section)));
         if !report.unknowns.is_empty() {
             let (name, title) = ("Unknowns".to_owned(), text::title_unknowns(lang));
             blocks.push(Block::Section { name, title, blocks: self.unknowns() });
@@ -48,6 +54,28 @@ impl Writer<'_> {
         let assumptions = format!("{} {}", text::assumptions(lang), report.assumptions.join(" "));
         blocks.push(Block::Note(assumptions.into()));
         blocks
+    }
+
+    fn checks(&self) -> Block {
+        let line = |check: &Check| {
+            let command =
+                check.command.iter().map(|command| checks::add_output(self.lang, command));
+            let sentences = Vec::from_iter(check.evidence.iter().cloned().chain(command));
+            Block::Text(
+                format!(
+                    "[{}] {}: {}",
+                    check.status.label(self.lang),
+                    check.title,
+                    sentences.join(" ")
+                )
+                .into(),
+            )
+        };
+        Block::Section {
+            name: "Checks".to_owned(),
+            title: checks::title(self.lang),
+            blocks: self.report.checks.iter().map(line).collect(),
+        }
     }
 
     fn section(&self, section: &Section) -> Block {

@@ -2,7 +2,7 @@
 
 use highwater_kafka_text::paste::Doubt;
 use highwater_kafka_text::snapshot::Absence;
-use highwater_phrase::{Lang, before as text, copies, grouped, snapshot};
+use highwater_phrase::{Lang, before as text, grouped, snapshot};
 
 use super::lists::{first_few, ranges};
 use crate::cluster::Analysis;
@@ -20,8 +20,8 @@ pub fn absence_text(why: Absence, lang: Lang) -> String {
 }
 
 impl Analysis {
-    pub(super) fn doubts(&self, lang: Lang) -> impl Iterator<Item = String> {
-        self.model.paste.doubts.iter().map(move |doubt| match doubt {
+    pub(super) fn doubt_text(&self, doubt: &Doubt, lang: Lang) -> String {
+        match doubt {
             Doubt::HiddenPartitions(count) => text::hidden_partitions(lang, grouped(*count as u64)),
             Doubt::MayHideTopics(request, why) => {
                 text::may_hide_topics(lang, request, absence_text(*why, lang))
@@ -29,9 +29,6 @@ impl Analysis {
             Doubt::MissingListener(count) => text::missing_listener(lang, grouped(*count as u64)),
             Doubt::Undescribed(topics) => text::undescribed(lang, first_few(lang, topics, 3)),
             Doubt::UnknownVoters => text::unknown_voters(lang),
-            Doubt::NotInLogDirs(ids) => {
-                copies::not_in_log_dirs(lang, first_few(lang, &ranges(ids), 8))
-            }
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
             Doubt::QuorumConflict(line) => {
                 self.at_line(*line, |line| text::quorum_conflict(lang, line))
@@ -52,7 +49,6 @@ impl Analysis {
             Doubt::MayListBrokers(line, ids) => self.at_line(*line, |line| {
                 text::may_list_brokers(lang, line, first_few(lang, &ranges(ids), 8))
             }),
-            Doubt::OfflineInIsr(partition, id) => text::offline_in_isr(lang, partition, id),
             Doubt::Behind => text::metadata_behind(lang),
             Doubt::Differs => text::metadata_differs(lang),
             Doubt::Unconfirmed => text::metadata_unconfirmed(lang),
@@ -62,6 +58,6 @@ impl Analysis {
             Doubt::NoReassignments(why) => {
                 text::reassignments_not_read(lang, absence_text(*why, lang))
             }
-        })
+        }
     }
 }

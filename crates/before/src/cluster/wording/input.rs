@@ -110,7 +110,7 @@ impl Analysis {
         Some(sentences.join(" "))
     }
 
-    fn missing(&self, lang: Lang) -> Vec<String> {
+    pub(super) fn missing(&self, lang: Lang) -> Vec<String> {
         let topics = self.model.topics.iter().filter_map(|topic| {
             let (name, replicas) = (&topic.name, topic.partitions[0].replicas.len());
             Some(match topic.coverage {

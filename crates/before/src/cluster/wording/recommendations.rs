@@ -3,22 +3,14 @@
 use highwater_kafka_text::commands::alter_cluster;
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, before as text};
-use highwater_protocol::sorting::SharedSort;
 
 use super::lists::first_few;
 use crate::cluster::advice::{Readiness, TopicAdvice};
-use crate::cluster::copies::{Copies, Received, reported};
 use crate::cluster::elr_minimum::MinimumAtRisk;
+use crate::cluster::proposals::{Proposal, Reason};
 use crate::cluster::{Analysis, Effect, PlanFile, Recommendation, Risk};
-use crate::remedies::{Advice, Mishap, Remedy};
+use crate::remedies::{Mishap, Remedy};
 use crate::shape::Setting;
-
-/// The plans that have been recommended so far.
-#[derive(Default)]
-struct Plans {
-    count: usize,
-    reserved: Received,
-}
 
 impl Recommendation {
     pub(super) fn for_cluster(sentences: &[String], commands: Vec<String>) -> Recommendation {
@@ -42,21 +34,9 @@ pub(super) fn minimum_with_elr(minimum: &MinimumAtRisk, lang: Lang) -> String {
 
 impl Analysis {
     pub(super) fn recommendations(&self, lang: Lang) -> Vec<Recommendation> {
-        let mut groups: Vec<(String, Vec<&TopicAdvice>)> = Vec::new();
-        for one in &self.advice {
-            let sentences = self.advice_text(one, lang);
-            match groups.iter_mut().find(|(known, _)| *known == sentences) {
-                Some((_, members)) => members.push(one),
-                None => groups.push((sentences, vec![one])),
-            }
-        }
-        groups.sort_shared_by_key(|(_, members)| {
-            (members[0].readiness == Readiness::AfterPlan, members[0].advice.replicas)
-        });
-        let mut plans = Plans::default();
-        let for_topics = groups
-            .iter()
-            .map(|(sentences, members)| self.recommendation(sentences, members, &mut plans, lang));
+        let mut plans = 0;
+        let for_topics =
+            self.proposals.iter().map(|proposal| self.recommendation(proposal, &mut plans, lang));
         self.voter_repairs(lang)
             .chain(self.cluster_minimum(lang))
             .chain(for_topics)
@@ -98,16 +78,12 @@ impl Analysis {
             || !self.model.paste.replaced_voters.is_empty()
     }
 
-    fn recommendation(
-        &self,
-        sentences: &str,
-        members: &[&TopicAdvice],
-        plans: &mut Plans,
-        lang: Lang,
-    ) -> Recommendation {
+    /// `plans` counts the plan files.
+    fn recommendation(&self, proposal: &Proposal, plans: &mut usize, lang: Lang) -> Recommendation {
+        let members = Vec::from_iter(proposal.members.iter().map(|index| &self.advice[*index]));
         let topics: Vec<String> =
             members.iter().map(|one| self.model.topics[one.topic].name.clone()).collect();
-        let TopicAdvice { advice, readiness, targets, .. } = members[0];
+        let TopicAdvice { advice, readiness, .. } = members[0];
         let setting = match (readiness, advice.remedy) {
             (Readiness::After(setting), _) => Some(*setting),
             (Readiness::Ready, Remedy::Minimum(value)) => Some(Setting::min_isr(value)),
@@ -123,13 +99,12 @@ impl Analysis {
         let alter = |topic: &String| Some(tools.alter(topic, setting.as_ref()?));
         let mut commands: Vec<String> = topics.iter().filter_map(alter).collect();
         let (mut plan, mut copy) = (None, None);
-        let mut text = format!("{}: {sentences}", first_few(lang, &topics, 3));
-        if matches!(readiness, Readiness::Ready | Readiness::After(_)) && !targets.is_empty() {
-            let copies =
-                Copies::of_plan(&self.model, members.iter().map(|it| (it.topic, &it.targets)));
-            let about_copy = self.plan_copy_text(&copies, &plans.reserved, lang);
-            copy = self.copy_estimate(&copies, &plans.reserved);
-            if copies.is_at_risk(&self.model, &plans.reserved) {
+        let mut text =
+            format!("{}: {}", first_few(lang, &topics, 3), Self::advice_text(proposal, lang));
+        if let Some(checked) = &proposal.plan {
+            let about_copy = self.plan_copy_text(checked, lang);
+            copy = checked.estimate();
+            if checked.fails() {
                 return Recommendation {
                     text: format!("{text} {about_copy}"),
                     topics,
@@ -138,16 +113,13 @@ impl Analysis {
                     copy,
                 };
             }
-            for (broker, bytes) in copies.received(0) {
-                *plans.reserved.entry(broker).or_default() += bytes;
-            }
-            plans.count += 1;
-            let name = format!("plan-{}.json", plans.count);
+            *plans += 1;
+            let name = format!("plan-{plans}.json");
             let is_busy = self.groups.iter().any(|group| group.claim.effect == Effect::Reassigning);
-            let throttle = copies.limits.leader.expect("a plan is throttled");
-            commands.extend(tools.reassign(&name, reported(throttle), is_busy));
+            let throttle = self.model.load.recommended_throttle();
+            commands.extend(tools.reassign(&name, throttle, is_busy));
             text = format!("{text} {} {about_copy}", text::verify(lang));
-            plan = Some(PlanFile { name, json: self.plan_json(members) });
+            plan = Some(PlanFile { name, json: self.plan_json(&members) });
         }
         Recommendation { text, topics, commands, plan, copy }
     }
@@ -166,25 +138,23 @@ impl Analysis {
         format!("{{\"version\":1,\"partitions\":[\n{}\n]}}\n", entries.join(",\n"))
     }
 
-    fn advice_text(&self, one: &TopicAdvice, lang: Lang) -> String {
-        let Advice { remedy, mishap, replicas, .. } = one.advice;
-        let min_isr = &self.model.topics[one.topic].settings.min_isr;
+    fn advice_text(&Proposal { remedy, reason, readiness, .. }: &Proposal, lang: Lang) -> String {
         let action = match remedy {
             Remedy::Replicas(count) => text::set_replicas(lang, count),
             Remedy::Minimum(count) => text::set_min_isr(lang, count),
             Remedy::CleanElections => text::disable_unclean(lang),
             Remedy::SpreadOverRacks => text::spread(lang),
         };
-        let reason = match (remedy, mishap) {
-            (Remedy::Replicas(_), _) if replicas == 1 => text::risk_one_replica(lang),
-            (Remedy::Replicas(_), _) => text::risk_two_replicas(lang),
-            (_, Mishap::OneDown) => text::risk_restart(lang),
-            (_, Mishap::LastCopy) if min_isr.len() > 1 => text::risk_default_min_isr(lang),
-            (_, Mishap::LastCopy) => text::risk_last_replica(lang),
-            (_, Mishap::StaleLeader) => text::risk_stale_leader(lang),
-            (_, Mishap::RackDown) => text::risk_rack(lang),
+        let reason = match reason {
+            Reason::OneReplica => text::risk_one_replica(lang),
+            Reason::TwoReplicas => text::risk_two_replicas(lang),
+            Reason::UnknownMinimum => text::risk_default_min_isr(lang),
+            Reason::Mishap(Mishap::OneDown) => text::risk_restart(lang),
+            Reason::Mishap(Mishap::LastCopy) => text::risk_last_replica(lang),
+            Reason::Mishap(Mishap::StaleLeader) => text::risk_stale_leader(lang),
+            Reason::Mishap(Mishap::RackDown) => text::risk_rack(lang),
         };
-        let next = match one.readiness {
+        let next = match readiness {
             Readiness::Ready => return format!("{action}. {reason}"),
 
             Readiness::After(Setting { min_isr, disables_unclean }) => {

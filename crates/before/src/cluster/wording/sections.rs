@@ -3,12 +3,13 @@
 use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::Doubt;
-use highwater_phrase::{Lang, before as text};
+use highwater_phrase::{Lang, before as text, checks, copies};
 
 use super::SERVER;
 use super::lists::{about, ranges};
 use crate::cluster::{
-    Analysis, Broker, BrokerState, Effect, Question, Rack, Risk, RollingRestart, Section,
+    Analysis, Broker, BrokerState, Check, CheckName, Effect, Question, Rack, Risk, RollingRestart,
+    Section,
 };
 use crate::{Precaution, words};
 
@@ -24,6 +25,7 @@ impl Section {
 impl Analysis {
     pub(super) fn sections(
         &self,
+        checks: &[Check],
         brokers: &[Broker],
         racks: &[Rack],
         rolling: &RollingRestart,
@@ -60,9 +62,23 @@ impl Analysis {
         all.into_iter()
             .chain(self.change_section(lang))
             .filter(has_content)
-            .chain(self.copy_section(lang))
+            .chain(self.copy_section(checks, lang))
             .chain([advice])
             .collect()
+    }
+
+    /// The released section repeats the evidence of two checks.
+    fn copy_section(&self, checks: &[Check], lang: Lang) -> Option<Section> {
+        let named = |name| checks.iter().find(|check| check.name == name);
+        let (time, space) = named(CheckName::CopyTime).zip(named(CheckName::DiskSpace))?;
+        let title = self
+            .copied
+            .copies
+            .replaced()
+            .map_or(copies::title(lang), |id| copies::title_replace(lang, id));
+        let (notes, actions) =
+            ([&time.evidence[..], &space.evidence].concat(), Vec::from_iter(time.command.clone()));
+        Some(Section { question: Question::Copy, title, notes, actions })
     }
 
     /// The all-clear for a question without findings.
@@ -91,6 +107,9 @@ impl Analysis {
                 .map(|line| self.at_line(line, |line| text::quorum_failed(lang, line))),
             self.if_none(Question::Now, text::all_in_sync(lang), lang),
         ];
+        section.notes.extend(self.offline_directories(lang));
+        let fullest = self.current_spaces.first().filter(|space| space.is_at_risk());
+        section.notes.extend(fullest.map(|space| self.space_text(space, lang)));
         section.notes.extend(one_line(states));
         let with =
             |effect| self.groups(Question::Now).filter(move |group| group.claim.effect == effect);
@@ -134,9 +153,15 @@ impl Analysis {
     fn racks_section(&self, racks: &[Rack], lang: Lang) -> Section {
         let mut section = Section::new(Question::Racks, text::title_racks(lang));
         if racks.is_empty() {
-            section
-                .notes
-                .push(text::no_racks(lang, format!("kafka-broker-api-versions.sh {SERVER}")));
+            let shows_racks =
+                ["highwater snapshot", "kafka-broker-api-versions.sh", "kafka-cluster.sh"]
+                    .iter()
+                    .any(|source| self.model.paste.sources.contains(source));
+            section.notes.push(if shows_racks {
+                checks::no_racks(lang)
+            } else {
+                text::no_racks(lang, format!("kafka-broker-api-versions.sh {SERVER}"))
+            });
             return section;
         }
         let with = |risk, sentence: fn(Lang, String) -> String| {
@@ -165,7 +190,7 @@ impl Analysis {
         let change = self.change.as_ref()?;
         let mut section = Section::new(Question::Change, text::title_change(lang));
         section.notes.extend(self.plan_warnings(lang));
-        if !self.is_copy_at_risk() {
+        if self.passes() {
             section.notes.extend(self.if_none(
                 Question::Change,
                 text::change_adds_nothing(lang),

@@ -10,6 +10,9 @@ use highwater_protocol::version::Release;
 use super::releases::is_one_release;
 use crate::cluster::Analysis;
 
+/// The oldest release that `highwater snapshot` reads.
+const FIRST_WITH_SNAPSHOT: Release = Release(2, 1);
+
 pub(super) struct Tools {
     release: Release,
     /// Whether `kafka-features.sh` and `kafka-metadata-quorum.sh` can answer.
@@ -60,6 +63,21 @@ impl Tools {
         } else {
             format!("grep -E '^(node.id|{UNCLEAN})' config/kraft/controller.properties")
         }
+    }
+
+    pub(super) fn describe_brokers(&self) -> String {
+        format!("{} --describe --entity-type brokers", configs_tool(self.release))
+    }
+
+    pub(super) fn snapshot_with_free_space(&self) -> Option<String> {
+        (self.release >= Release::FIRST_WITH_FREE_SPACE)
+            .then(|| format!("highwater snapshot {BOOTSTRAP_SERVER} > cluster.json"))
+    }
+
+    pub(super) fn two_snapshots(&self) -> Option<String> {
+        let snapshot = format!("highwater snapshot {BOOTSTRAP_SERVER}");
+        (self.release >= FIRST_WITH_SNAPSHOT)
+            .then(|| format!("{snapshot} > earlier.json; sleep 600; {snapshot} > later.json"))
     }
 
     pub(super) fn alter(&self, topic: &str, setting: &str) -> String {

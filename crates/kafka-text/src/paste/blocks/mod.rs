@@ -22,6 +22,7 @@ use error::Parsed;
 pub use error::{Expected, FileError, Problem};
 pub use input::Input;
 use lines::Line;
+pub(super) use lines::arguments;
 pub use lines::{excerpt, is_name};
 use log::{Summary, Use};
 

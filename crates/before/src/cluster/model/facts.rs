@@ -1,0 +1,106 @@
+//! Passes each kind of fact in the inventory to the part of the model that uses it.
+//!
+//! The matches have no wildcard, so a new kind of fact does not compile until it has a use or a reason.
+
+use highwater_kafka_text::paste::inventory::{BrokerFact, ClusterFact, Entry, Log, PartitionFact};
+
+use super::Model;
+use super::contradictions::Sightings;
+
+/// What all sources say about one partition. Each value follows its line.
+#[derive(Default)]
+pub(in crate::cluster) struct PartitionFacts {
+    pub(super) described_on: Option<usize>,
+    pub(super) offline: Vec<(usize, u32)>,
+    pub(super) logs: Vec<(usize, Log)>,
+    pub(in crate::cluster) write_rate: Option<u64>,
+}
+
+impl PartitionFacts {
+    pub(super) fn new(entries: &[Entry<PartitionFact>]) -> PartitionFacts {
+        let mut facts = PartitionFacts::default();
+        for &Entry { line, ref fact } in entries {
+            match *fact {
+                PartitionFact::Replicas { .. } => facts.described_on = Some(line),
+                PartitionFact::Offline(broker) => facts.offline.push((line, broker)),
+                PartitionFact::Log(log) => facts.logs.push((line, log)),
+                PartitionFact::WriteRate(rate) => facts.write_rate = Some(rate),
+            }
+        }
+        facts
+    }
+
+    /// A broker's current or future log, from each source that lists it.
+    pub(in crate::cluster) fn logs_on(
+        &self,
+        broker: u32,
+        is_future: bool,
+    ) -> impl Iterator<Item = (usize, Log)> {
+        self.logs
+            .iter()
+            .copied()
+            .filter(move |(_, log)| log.broker == broker && log.is_future == is_future)
+    }
+
+    /// The largest size that a source gives a broker's log.
+    pub(in crate::cluster) fn size_on(&self, broker: u32) -> Option<u64> {
+        self.logs_on(broker, false).map(|(_, log)| log.size).max()
+    }
+
+    pub(in crate::cluster) fn has_future_log(&self) -> bool {
+        self.logs.iter().any(|(_, log)| log.is_future)
+    }
+}
+
+impl Model {
+    pub(in crate::cluster) fn facts(&self, topic: usize, partition: u32) -> PartitionFacts {
+        let record = self.paste.inventory.topics.get(&self.topics[topic].name);
+        PartitionFacts::new(
+            record.and_then(|record| record.partitions.get(&partition)).map_or(&[], Vec::as_slice),
+        )
+    }
+
+    pub(super) fn read_inventory(&mut self) {
+        let (inventory, mut sightings) = (&self.paste.inventory, Sightings::default());
+        for &Entry { line, ref fact } in &inventory.cluster {
+            match *fact {
+                ClusterFact::RunningBrokers(ref ids) => sightings.complete_lists.push((line, ids)),
+                ClusterFact::AnsweringBrokers(ref ids) => {
+                    sightings.answered.extend(ids);
+                    sightings.answered_on = Some(line);
+                }
+                ClusterFact::DefaultThrottle(throttle, rate) => {
+                    self.throttles.add_rate(None, throttle, (rate, line))
+                }
+                ClusterFact::PlannedThrottle(throttle, rate) => {
+                    self.throttles.in_commands.push((throttle, rate))
+                }
+            }
+        }
+        for (&id, entries) in &inventory.brokers {
+            for &Entry { line, ref fact } in entries {
+                match *fact {
+                    BrokerFact::Running => _ = sightings.running.entry(id).or_insert(line),
+                    BrokerFact::Fenced => _ = sightings.fenced.entry(id).or_insert(line),
+                    // The tool's own network can be the cause, so this contradicts no source. `set_states` counts the broker as down.
+                    BrokerFact::Unreachable => {}
+                    BrokerFact::Rack(ref name) => sightings.racks.push((id, line, name)),
+                    BrokerFact::Directories(ref listed) => {
+                        self.disks.entry(id).or_default().add_listing(line, listed)
+                    }
+                    BrokerFact::Growth(ref rates) => {
+                        self.disks.entry(id).or_default().add_growth(line, rates)
+                    }
+                    BrokerFact::SettingsListed => _ = self.throttles.known_brokers.insert(id),
+                    BrokerFact::Throttle(throttle, rate) => {
+                        self.throttles.add_rate(Some(id), throttle, (rate, line))
+                    }
+                }
+            }
+        }
+        self.lists_all_brokers =
+            self.paste.lists_running_brokers || sightings.answered_on.is_some();
+        self.contradictions = self.find_contradictions(sightings);
+        self.count_logs();
+    }
+}
