@@ -7,9 +7,11 @@ mod buttons;
 mod fields;
 mod form;
 mod guide;
+mod mark;
 pub mod messages;
 mod page;
 mod picture;
+mod verdict;
 
 use highwater_phrase::Lang;
 

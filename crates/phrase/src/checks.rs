@@ -44,7 +44,7 @@ messages! {
     logs_are_quiet() = ChecksLogsAreQuiet;
     no_logs() = ChecksNoLogs;
     no_racks() = ChecksNoRacks;
-    details() = ChecksDetails;
+    details(findings, changes) = ChecksDetails;
     disk_used(percent) = ChecksDiskUsed;
     log_size(size) = ChecksLogSize;
     offline_directories(count) = ChecksOfflineDirectories;

@@ -70,4 +70,6 @@ messages! {
     offline_directory(path, broker, error, place) = CopiesOfflineDirectory;
     plan_version() = CopiesPlanVersion;
     plan_log_dirs() = CopiesPlanLogDirs;
+    rates_hint() = CopiesRatesHint;
+    example(value) = CopiesExample;
 }

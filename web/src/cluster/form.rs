@@ -108,7 +108,7 @@ impl FormProps {
         &self,
         id: &'static str,
         label: String,
-        placeholder: &'static str,
+        placeholder: &str,
         value: &str,
         set: Setter,
     ) -> Html {
@@ -118,7 +118,7 @@ impl FormProps {
         html! {
             <label class="field">
                 { label }
-                <input {id} {placeholder} value={value.to_owned()} {oninput} aria-invalid={self.invalid(id)}
+                <input {id} placeholder={placeholder.to_owned()} value={value.to_owned()} {oninput} aria-invalid={self.invalid(id)}
                     spellcheck="false" autocapitalize="off" autocomplete="off" />
             </label>
         }
@@ -203,6 +203,13 @@ impl FormProps {
                 } else if fields.change == Change::Replace {
                     { self.input("brokers", copies::broker_field(lang), "", &fields.replaced, |fields, value| fields.replaced = value) }
                 }
+                <div class="pair">
+                    { self.input("write-rate", copies::write_rate_field(lang), &copies::example(lang, "orders=5MB/s"), &fields.write_rates, |fields, value| fields.write_rates = value) }
+                    { self.input("throttle", copies::throttle_field(lang), &copies::example(lang, "50MB/s"), &fields.throttle, |fields, value| fields.throttle = value) }
+                    { self.input("bandwidth", copies::bandwidth_field(lang), "100MB/s", &fields.bandwidth, |fields, value| fields.bandwidth = value) }
+                    { self.input("free-space", copies::free_space_field(lang), &copies::example(lang, "500GB"), &fields.free_space, |fields, value| fields.free_space = value) }
+                </div>
+                <p class="hint">{ copies::rates_hint(lang) }</p>
             </fieldset>
         }
     }
@@ -241,10 +248,6 @@ impl FormProps {
                 if !fields.separate_controllers {
                     { self.input("controllers", text::controllers(lang), "1,2,3", &fields.controllers, |fields, value| fields.controllers = value) }
                 }
-                { self.input("write-rate", copies::write_rate_field(lang), "orders=5MB/s", &fields.write_rates, |fields, value| fields.write_rates = value) }
-                { self.input("throttle", copies::throttle_field(lang), "50MB/s", &fields.throttle, |fields, value| fields.throttle = value) }
-                { self.input("bandwidth", copies::bandwidth_field(lang), "100MB/s", &fields.bandwidth, |fields, value| fields.bandwidth = value) }
-                { self.input("free-space", copies::free_space_field(lang), "500GB", &fields.free_space, |fields, value| fields.free_space = value) }
                 if fields.change == Change::None {
                     <fieldset><legend>{ text::faults(lang) }</legend>{ for EventKind::FAULTS.map(|kind| self.fault(kind)) }</fieldset>
                 }

@@ -12,11 +12,7 @@ pub(super) struct GuideProps {
 
 #[component]
 pub(super) fn Guide(&GuideProps { lang }: &GuideProps) -> Html {
-    let command = |text: &str| {
-        let code = Block::Code { text: text.to_owned(), copy: Some(text::copy(lang)) };
-        let answer = Answer { blocks: vec![code], ..Answer::default() };
-        Html::from_html_unchecked(html::render(&answer, &NodeIds::default()).into())
-    };
+    let command = |text: &str| command(text, lang);
     html! {
         <section class="guide">
             <h2>{ text::guide_topics(lang) }</h2>
@@ -34,4 +30,11 @@ pub(super) fn Guide(&GuideProps { lang }: &GuideProps) -> Html {
             </ul>
         </section>
     }
+}
+
+/// A command with a button that copies it.
+pub(super) fn command(text: &str, lang: Lang) -> Html {
+    let code = Block::Code { text: text.to_owned(), copy: Some(text::copy(lang)) };
+    let answer = Answer { blocks: vec![code], ..Answer::default() };
+    Html::from_html_unchecked(html::render(&answer, &NodeIds::default()).into())
 }

@@ -7,7 +7,7 @@ use gloo::timers::callback::Timeout;
 use highwater_before::cluster::{Progress, Report};
 use highwater_before::medium::Button;
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, cluster as text};
+use highwater_phrase::{Lang, checks, cluster as text};
 use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -17,7 +17,7 @@ use super::form::Form;
 use super::guide::Guide;
 use super::messages::{Documents, InputError, Request, Response};
 use super::picture::Picture;
-use super::{attachments, buttons};
+use super::{attachments, buttons, verdict};
 use crate::components::SiteHeader;
 use crate::worker::Worker;
 use crate::{fetch, page, prefs};
@@ -87,6 +87,8 @@ pub(super) struct Page {
     explanation: Option<AttrValue>,
     download: Option<ObjectUrl>,
     moves_to_result: bool,
+    /// Where the picture was when a broker was pressed. The text above the picture can change its height.
+    picture_top: Option<f64>,
     send: Callback<Message>,
 }
 
@@ -110,6 +112,7 @@ impl Component for Page {
             explanation: None,
             download: None,
             moves_to_result: false,
+            picture_top: None,
             send: context.link().callback(|message| message),
         };
         if page.fields.is_empty() && !wants_example {
@@ -152,6 +155,7 @@ impl Component for Page {
             Message::Cancel => self.end(Status::Cancelled),
             Message::SetDown(down) => {
                 self.down = down;
+                self.picture_top = picture_top();
                 self.check();
             }
             Message::Press(button) => self.press(button),
@@ -210,6 +214,12 @@ impl Component for Page {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         page::entitle(&format!("{} — Highwater", text::title(self.lang)), self.lang.tag());
+        if !self.is_busy()
+            && let Some(before) = self.picture_top.take()
+            && let Some(now) = picture_top()
+        {
+            gloo::utils::window().scroll_by_with_x_and_y(0.0, now - before);
+        }
         if !self.moves_to_result {
             return;
         }
@@ -221,6 +231,10 @@ impl Component for Page {
             result.scroll_into_view();
         }
     }
+}
+
+fn picture_top() -> Option<f64> {
+    Some(page::element("cluster-picture")?.get_bounding_client_rect().top())
 }
 
 impl Page {
@@ -350,12 +364,17 @@ impl Page {
         html! {
             <div id="answer" aria-busy={self.is_busy().to_string()}>
                 if let Some(report) = &self.report {
-                    <p class={if report.input.missing.is_empty() { "hint" } else { "notice" }} data-testid="read">{ report.input.lines.join(" ") }</p>
-                    if !report.brokers.is_empty() {
-                        <Picture {lang} {report} down={self.down.clone()} set_down={self.send.reform(Message::SetDown)} />
-                    }
-                    <h2 class="headline" aria-live="polite">{ &report.headline }</h2>
-                    <div>{ for document(&self.sections) }</div>
+                    <div class="overview">
+                        { verdict::view(report, lang) }
+                        if !report.brokers.is_empty() {
+                            <Picture {lang} {report} down={self.down.clone()} set_down={self.send.reform(Message::SetDown)} />
+                        }
+                    </div>
+                    <p class="hint" data-testid="read">{ report.input.lines.join(" ") }</p>
+                    <details id="findings">
+                        <summary>{ checks::details(lang, report.findings.len(), report.recommendations.len()) }</summary>
+                        <div>{ for document(&self.sections) }</div>
+                    </details>
                 }
                 if let Some(explanation) = document(&self.explanation) {
                     <div class="explain" data-testid="explanation">{ explanation }</div>

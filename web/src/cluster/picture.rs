@@ -3,60 +3,15 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use highwater_before::cluster::{Broker, BrokerState, Question, Rack, Report, Risk};
-use highwater_phrase::{Lang, cluster as text, grouped};
+use highwater_before::cluster::{Broker, BrokerState, DiskUse, Question, Rack, Report};
+use highwater_input::units::format_size;
+use highwater_phrase::{Lang, checks, cluster as text, grouped};
 use yew::prelude::*;
+
+use super::mark::Mark;
 
 /// With more brokers, each is a small tile, and a legend explains the colours.
 const MAX_CARDS: usize = 12;
-
-/// A colour, with a symbol and a name that say the same.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Mark {
-    Risk(Risk),
-    Down,
-    TakenDown,
-}
-
-impl Mark {
-    fn class(self) -> &'static str {
-        match self {
-            Mark::Risk(Risk::Safe) => "safe",
-            Mark::Risk(Risk::Unknown) => "unknown",
-            Mark::Risk(Risk::StopsWrites) => "stops-writes",
-            Mark::Risk(Risk::LosesData) => "loses-data",
-            Mark::Down => "down",
-            Mark::TakenDown => "taken-down",
-        }
-    }
-
-    fn name(self, lang: Lang) -> String {
-        match self {
-            Mark::Risk(Risk::Safe) => text::risk_safe(lang),
-            Mark::Risk(Risk::Unknown) => text::risk_unknown(lang),
-            Mark::Risk(Risk::StopsWrites) => text::risk_outage(lang),
-            Mark::Risk(Risk::LosesData) => text::risk_loss(lang),
-            Mark::Down => text::down(lang),
-            Mark::TakenDown => text::taken_down(lang),
-        }
-    }
-
-    fn symbol(self) -> Html {
-        let d = match self {
-            Mark::Risk(Risk::Safe) => "M3 8.5l3.5 3.5L13 4.5",
-            Mark::Risk(Risk::Unknown) => "M5 5.5a3 3 0 1 1 4.5 2.6Q8 9 8 10M8 13.5v.1",
-            Mark::Risk(Risk::StopsWrites) => "M5.5 3.5v9m5-9v9",
-            Mark::Risk(Risk::LosesData) => "M4 4l8 8m0-8l-8 8",
-            Mark::Down => "M8 3v10M4 9l4 4l4-4",
-            Mark::TakenDown => "M8 2v6M4.5 5a5 5 0 1 0 7 0",
-        };
-        html! { <svg class="symbol" viewBox="0 0 16 16" aria-hidden="true"><path {d} /></svg> }
-    }
-
-    fn badge(self, lang: Lang) -> Html {
-        html! { <span class={classes!("badge", self.class())}>{ self.symbol() }{ self.name(lang) }</span> }
-    }
-}
 
 #[derive(Properties, PartialEq)]
 pub(super) struct PictureProps {
@@ -85,7 +40,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
     let marks: BTreeSet<Mark> =
         report.brokers.iter().map(|broker| props.mark(broker, *by_restart)).collect();
     html! {
-        <section class={classes!("picture", is_compact.then_some("compact"))} aria-label={text::picture(lang)}>
+        <section id="cluster-picture" class={classes!("picture", is_compact.then_some("compact"))} aria-label={text::picture(lang)}>
             <div class="toolbar">
                 <div class="segments">{ switch(false, text::if_fails(lang)) }{ switch(true, text::if_restarted(lang)) }</div>
                 <span class="hint">{ text::press_hint(lang) }</span>
@@ -166,18 +121,40 @@ impl PictureProps {
             _ => text::replicas(lang, grouped(broker.replicas as u64)),
         };
         let label = format!("{}: {}. {load}", text::broker(lang, broker.id), mark.name(lang));
+        let disk = broker.disk.as_ref().map(|disk| disk_text(disk, lang));
+        let label = disk.iter().fold(label, |label, disk| format!("{label}. {disk}"));
+        let has_alert = broker
+            .disk
+            .as_ref()
+            .is_some_and(|disk| disk.is_at_risk || disk.offline_directories > 0);
         let findings =
             broker.findings.iter().take(3).map(|index| &self.report.findings[*index].text);
         let title = findings.fold(label.clone(), |title, finding| format!("{title}\n{finding}"));
         html! {
-            <button type="button" class={classes!("broker", mark.class())} data-broker={broker.id.to_string()} aria-label={is_compact.then_some(label)} {title}
+            <button type="button" class={classes!("broker", mark.class(), has_alert.then_some("disk-alert"))} data-broker={broker.id.to_string()} aria-label={is_compact.then_some(label)} {title}
                 aria-pressed={pressed.to_string()} disabled={mark == Mark::Down} {onclick}>
                 <b>{ mark.symbol() }{ if is_compact { broker.id.to_string() } else { text::broker(lang, broker.id) } }</b>
                 if !is_compact {
                     <span>{ mark.name(lang) }</span>
                     <small>{ load }</small>
+                    if let Some(disk) = disk {
+                        <small class="disk">{ disk }</small>
+                    }
+                }
+                if let Some(percent) = broker.disk.as_ref().and_then(|disk| disk.used_percent) {
+                    <svg class="disk" aria-hidden="true"><rect width={format!("{percent}%")} height="100%" /></svg>
                 }
             </button>
         }
+    }
+}
+
+fn disk_text(disk: &DiskUse, lang: Lang) -> String {
+    match disk.used_percent {
+        _ if disk.offline_directories > 0 => {
+            checks::offline_directories(lang, disk.offline_directories)
+        }
+        Some(percent) => checks::disk_used(lang, percent),
+        None => checks::log_size(lang, format_size(disk.log_bytes)),
     }
 }

@@ -171,7 +171,7 @@ fn a_replaced_broker_needs_another_copy() {
 fn the_tools_output_gives_no_all_clear_if_it_shows_a_fault() {
     let restart = || json!({"restart": 1, "unclean": false});
     let real = read("under-load/topics.txt") + &read("under-load/log-dirs.txt");
-    assert_answer(&real, restart(), Some(true), "(replicas: 8)|!Skipped");
+    assert_answer(&real, restart(), Some(true), "Copying |!Skipped");
     assert_answer(
         &real.replacen("null", "\"KafkaStorageException\"", 1),
         restart(),

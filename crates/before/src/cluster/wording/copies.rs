@@ -33,13 +33,13 @@ impl Analysis {
         let mut sentences = Vec::from_iter(about(lang, &down, text::waits_for));
         sentences.extend(stall(copies, lang));
         if copies.has_sizes {
-            sentences.extend(duration(copies, lang).filter(|_| down.is_empty()));
             let (bytes, count) = (size(copies.bytes()), grouped(copies.arrivals.len() as u64));
-            sentences.push(if copies.is_whole() {
-                text::amount(lang, bytes, count)
-            } else {
-                text::least_amount(lang, bytes, count)
-            });
+            let amount = if copies.is_whole() { text::amount } else { text::least_amount };
+            sentences.push(
+                duration(copies, lang)
+                    .filter(|_| down.is_empty())
+                    .unwrap_or_else(|| amount(lang, bytes, count)),
+            );
             sentences.extend((copies.copied > 0).then(|| text::copied(lang, size(copies.copied))));
             sentences.extend(self.set_throttle(copies, lang));
             sentences.push(limits(copies, lang));
@@ -118,9 +118,14 @@ impl Analysis {
     /// What a recommended plan says about its copy.
     pub(super) fn plan_copy_text(&self, plan: &CheckedCopies, lang: Lang) -> String {
         if plan.copies.has_sizes || plan.fails() {
-            return [self.copy_evidence(&plan.copies, lang), self.space_evidence(plan, lang)]
-                .concat()
-                .join(" ");
+            let (time, space) =
+                (self.copy_evidence(&plan.copies, lang), self.space_evidence(plan, lang));
+            return if plan.disk_space() == CheckStatus::Failed {
+                space
+            } else {
+                [time, space].concat()
+            }
+            .join(" ");
         }
         match plan.copies.stalling_write_rate() {
             writes @ ..1_000_000 => text::stalls_at(lang, rate(writes)),

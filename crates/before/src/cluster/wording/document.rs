@@ -61,21 +61,15 @@ impl Writer<'_> {
             let command =
                 check.command.iter().map(|command| checks::add_output(self.lang, command));
             let sentences = Vec::from_iter(check.evidence.iter().cloned().chain(command));
-            Block::Text(
-                format!(
-                    "[{}] {}: {}",
-                    check.status.label(self.lang),
-                    check.title,
-                    sentences.join(" ")
-                )
-                .into(),
-            )
+            let line = format!(
+                "[{}] {}: {}",
+                check.status.label(self.lang),
+                check.title,
+                sentences.join(" ")
+            );
+            Item { line: line.into(), ..Item::default() }
         };
-        Block::Section {
-            name: "Checks".to_owned(),
-            title: checks::title(self.lang),
-            blocks: self.report.checks.iter().map(line).collect(),
-        }
+        Block::Items(self.report.checks.iter().map(line).collect())
     }
 
     fn section(&self, section: &Section) -> Block {

@@ -55,7 +55,7 @@ impl Analysis {
                         .filter(|sentence| !sentences.iter().any(|said| said.contains(sentence))),
                 );
                 sentences.extend(new);
-                unknowns = if worst.is_some() {
+                unknowns = if worst.is_some() || !passes {
                     self.unknowns_of(self.groups.iter())
                 } else {
                     self.unknowns()

@@ -71,13 +71,13 @@ impl Tools {
 
     pub(super) fn snapshot_with_free_space(&self) -> Option<String> {
         (self.release >= Release::FIRST_WITH_FREE_SPACE)
-            .then(|| format!("highwater snapshot {BOOTSTRAP_SERVER} > cluster.json"))
+            .then(|| format!("highwater snapshot {BOOTSTRAP_SERVER} -o cluster.json"))
     }
 
     pub(super) fn two_snapshots(&self) -> Option<String> {
         let snapshot = format!("highwater snapshot {BOOTSTRAP_SERVER}");
         (self.release >= FIRST_WITH_SNAPSHOT)
-            .then(|| format!("{snapshot} > earlier.json; sleep 600; {snapshot} > later.json"))
+            .then(|| format!("{snapshot} -o earlier.json; sleep 600; {snapshot} -o later.json"))
     }
 
     pub(super) fn alter(&self, topic: &str, setting: &str) -> String {
