@@ -24,13 +24,11 @@ messages! {
     replace_unknown(broker) = ChecksReplaceUnknown;
     do_not_change() = ChecksDoNotChange;
     change_unknown() = ChecksChangeUnknown;
-    reassigning() = ChecksReassigning;
     input_agrees(count) = ChecksInputAgrees;
     not_running(broker) = ChecksNotRunning;
     not_in_log_dirs(broker) = ChecksNotInLogDirs;
     two_racks(broker) = ChecksTwoRacks;
     missing_log(broker, partitions) = ChecksMissingLog;
-    empty_log(broker, partitions) = ChecksEmptyLog;
     lagging_log(broker, partitions) = ChecksLaggingLog;
     replicas_unknown() = ChecksReplicasUnknown;
     partitions_hold() = ChecksPartitionsHold;
@@ -48,4 +46,6 @@ messages! {
     disk_used(percent) = ChecksDiskUsed;
     log_size(size) = ChecksLogSize;
     offline_directories(count) = ChecksOfflineDirectories;
+    catching_up() = ChecksCatchingUp;
+    small_log(broker, partitions) = ChecksSmallLog;
 }

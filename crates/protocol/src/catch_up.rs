@@ -89,6 +89,25 @@ pub struct Bottleneck {
     pub writes: Bytes,
 }
 
+impl CatchUp {
+    /// The estimate for a copy that goes in one of two ways.
+    #[must_use]
+    pub fn or(self, other: CatchUp) -> CatchUp {
+        use CatchUp::{AtLeast, Never, Within};
+        match (self, other) {
+            (Within { least, most }, Within { least: other_least, most: other_most }) => {
+                Within { least: least.min(other_least), most: most.max(other_most) }
+            }
+            (Never(_), Never(_)) => self,
+            (Never(cause), Within { least, .. } | AtLeast(least, _)) => AtLeast(least, cause),
+            (AtLeast(own, cause), Within { least, .. } | AtLeast(least, _)) => {
+                AtLeast(own.min(least), cause)
+            }
+            (Within { .. } | AtLeast(..), _) => other.or(self),
+        }
+    }
+}
+
 /// What has to pass one limit of one broker.
 #[derive(Clone, Copy, Default)]
 struct Demand {

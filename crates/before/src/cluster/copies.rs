@@ -12,6 +12,7 @@ use highwater_protocol::throttle::stalling_write_rate;
 use super::model::Model;
 use super::simulator::Targets;
 pub(super) use limits::Limits;
+use replicas::is_catching_up;
 
 const MB: Bytes = 1_000_000;
 
@@ -20,7 +21,7 @@ pub(super) enum Task {
     #[default]
     Plan,
     Recommendation,
-    /// The reassignments that are in progress.
+    /// The reassignments that are in progress, and the replicas that are catching up.
     Running,
     Replace(u32),
     Restart(u32),
@@ -40,6 +41,8 @@ pub(super) struct Transfer {
 pub(super) struct Copies {
     pub(super) task: Task,
     moves: Vec<Move>,
+    /// The same moves after `auto.leader.rebalance.enable` has elected the first replica of each target.
+    rebalanced_moves: Vec<Move>,
     pub(super) arrivals: Vec<Transfer>,
     pub(super) departures: Vec<Transfer>,
     /// The bytes that the new replicas have already.
@@ -76,16 +79,17 @@ impl Copies {
             let DescribedPartition { number, replicas, adding, removing, .. } = partition;
             let is_moving = || {
                 !adding.is_empty()
+                    || replicas.iter().any(|id| is_catching_up(model, partition, *id))
                     || !model.disks.is_empty() && model.facts(topic, *number).has_future_log()
             };
             if let Some(target) = plan.get(&topic).and_then(|targets| targets.get(number)) {
-                copies.add(model, topic, partition, target);
+                copies.add(model, topic, partition, target, true);
             } else if replaced.is_some_and(|broker| replicas.contains(&broker)) {
-                copies.add(model, topic, partition, replicas);
+                copies.add(model, topic, partition, replicas, true);
             } else if task != Task::Recommendation && is_moving() {
                 let target =
                     Vec::from_iter(replicas.iter().copied().filter(|id| !removing.contains(id)));
-                copies.add(model, topic, partition, &target);
+                copies.add(model, topic, partition, &target, !adding.is_empty());
             }
         }
         copies
@@ -109,6 +113,7 @@ impl Copies {
                     topic,
                     partition,
                     &partition.replicas,
+                    false,
                 );
             }
         }
@@ -138,7 +143,7 @@ impl Copies {
 
     /// An unknown size or write rate counts as zero, and a throttle with an unknown rate as absent.
     pub(super) fn catch_up(&self) -> CatchUp {
-        estimate(&self.moves, &|broker, limit| self.limits.capacity(broker, limit))
+        self.catch_up_at(None)
     }
 
     pub(super) fn finishes(&self) -> Option<bool> {
@@ -157,29 +162,27 @@ impl Copies {
         }
     }
 
-    fn throttled_moves(&self) -> Vec<Move> {
-        let mut moves = self.moves.clone();
-        for moved in &mut moves {
-            moved.is_leader_throttled = true;
-            moved.new_replicas.iter_mut().for_each(|replica| replica.is_throttled = true);
-        }
-        moves
+    /// With a `rate`, every move has that throttle.
+    fn catch_up_at(&self, rate: Option<Bytes>) -> CatchUp {
+        let capacity = |broker, limit| self.limits.capacity_at(rate, broker, limit);
+        let [current, rebalanced] = [&self.moves, &self.rebalanced_moves].map(|moves| match rate {
+            Some(_) => estimate(&throttled(moves), &capacity),
+            None => estimate(moves, &capacity),
+        });
+        current.or(rebalanced)
     }
 
     pub(super) fn sufficient_throttle(&self) -> Bytes {
         let used = |broker, throttle: Throttle| self.limits.used(broker, throttle);
-        sufficient_throttle(&self.throttled_moves(), &used).next_multiple_of(MB).max(MB)
+        let [current, rebalanced] = [&self.moves, &self.rebalanced_moves]
+            .map(|moves| sufficient_throttle(&throttled(moves), &used));
+        current.max(rebalanced).next_multiple_of(MB).max(MB)
     }
 
     /// A sufficient throttle of at least half the bandwidth, and the copy's time with that throttle.
     pub(super) fn suggestion(&self) -> (Bytes, CatchUp) {
         let rate = self.sufficient_throttle().max(self.limits.bandwidth.unwrap_or(0) / 2);
-        (
-            rate,
-            estimate(&self.throttled_moves(), &|broker, limit| {
-                self.limits.capacity_at(Some(rate), broker, limit)
-            }),
-        )
+        (rate, self.catch_up_at(Some(rate)))
     }
 
     /// The writes to one broker's share of the partitions at which the copy can stall.
@@ -196,6 +199,15 @@ impl Copies {
             .map(|rate| rate / Bytes::from(most(|moved| moved.new_replicas.len())));
         throttled.into_iter().chain(spare).min().unwrap_or(0)
     }
+}
+
+fn throttled(moves: &[Move]) -> Vec<Move> {
+    let mut moves = moves.to_vec();
+    for moved in &mut moves {
+        moved.is_leader_throttled = true;
+        moved.new_replicas.iter_mut().for_each(|replica| replica.is_throttled = true);
+    }
+    moves
 }
 
 /// A number that JSON and JavaScript can hold.

@@ -66,7 +66,8 @@ fn a_hundred_brokers_fit_one_screen() {
     let analysis = analysis(&text, json!({})).unwrap();
     for lang in Lang::ALL {
         let summary = analysis.report(lang).to_text(lang, false);
-        assert!(summary.lines().count() <= 30 && summary.contains("0–99"), "{summary}");
+        // The six checks and a blank line come before the details.
+        assert!(summary.lines().count() <= 7 + 25 && summary.contains("0–99"), "{summary}");
     }
 }
 

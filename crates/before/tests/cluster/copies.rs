@@ -157,7 +157,7 @@ fn a_replaced_broker_needs_another_copy() {
         &text.replace("Isr: 1,2", "Isr: 1"),
         options(),
         Some(false),
-        "Keep the disks of broker 1|!GB takes",
+        "Keep the disks of broker 1|!Copy time: Copying",
     );
     assert_answer(
         &text.replace("replicas=1", "replicas=2"),

@@ -104,10 +104,15 @@ impl Limits {
         partition: (usize, u32),
         broker: u32,
         throttle: Throttle,
+        is_listed: bool,
     ) -> bool {
         let set =
-            || model.throttle(partition, broker, throttle).map(|(rate, line)| (rate, Some(line)));
-        let applied = self.chosen(throttle).map(|rate| (rate, None)).or_else(set);
+            model.throttle(partition, broker, throttle).map(|(rate, line)| (rate, Some(line)));
+        let applied = self
+            .chosen(throttle)
+            .filter(|_| is_listed || set.is_some())
+            .map(|rate| (rate, None))
+            .or(set);
         self.applied.extend(applied.map(|applied| ((broker, throttle), applied)));
         applied.is_some()
     }

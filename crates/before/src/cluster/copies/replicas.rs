@@ -10,13 +10,26 @@ use crate::cluster::model::Model;
 /// How long a restarted broker is assumed to be down.
 const RESTART_SECONDS: Bytes = 300;
 
+/// Whether a replica outside the ISR is on a running broker whose log directories are listed and online.
+pub(super) fn is_catching_up(model: &Model, partition: &DescribedPartition, broker: u32) -> bool {
+    if partition.leader.is_none() || partition.isr.contains(&broker) {
+        return false;
+    }
+    let directories = model.directories(broker);
+    model.may_run(broker)
+        && !directories.is_empty()
+        && directories.iter().all(|directory| directory.failure.is_none())
+}
+
 impl Copies {
+    /// `is_listed` says whether a throttle that is chosen for the copy covers the partition.
     pub(super) fn add(
         &mut self,
         model: &Model,
         topic: usize,
         partition: &DescribedPartition,
         target: &[u32],
+        is_listed: bool,
     ) {
         let DescribedPartition { number, replicas, isr, adding, .. } = partition;
         let (key, task, facts) = ((topic, *number), self.task, model.facts(topic, *number));
@@ -26,6 +39,7 @@ impl Copies {
                 task == Task::Replace(id)
                     || !replicas.contains(&id)
                     || adding.contains(&id) && !isr.contains(&id)
+                    || is_catching_up(model, partition, id)
             }
         };
         let has_log = |id: &&u32| model.may_run(**id) && !is_new(**id);
@@ -62,13 +76,14 @@ impl Copies {
                 self.down.extend(
                     (task != Task::Replace(broker) && !model.may_run(broker)).then_some(broker),
                 );
-                let is_throttled = self.limits.apply(model, key, broker, Throttle::Follower);
+                let is_throttled =
+                    self.limits.apply(model, key, broker, Throttle::Follower, is_listed);
                 new_replicas.push(NewReplica { broker, backlog, is_throttled });
             } else if named.map_or(future.is_some(), |index| {
                 index.is_none() || index != current.map(|(index, _)| index)
             }) {
                 between_directories.push((broker, self.arrive(whole, future)));
-                self.limits.apply(model, key, broker, Throttle::Directory);
+                self.limits.apply(model, key, broker, Throttle::Directory, is_listed);
                 self.depart(broker, current, write_rate);
             }
         }
@@ -79,16 +94,27 @@ impl Copies {
             self.has_sizes |= size.is_some();
             self.without_size.extend(size.is_none().then_some(key));
         }
-        let next_leader = clean_leader(Some(leader), target, |id| target.contains(id));
-        self.moves.push(Move {
-            write_rate,
-            leader,
-            is_leader_throttled: self.limits.apply(model, key, leader, Throttle::Leader),
-            followers: replicas.iter().filter(has_log).count() - 1,
-            afterwards: next_leader.as_ref().filter(has_log).map(|id| (*id, target.len() - 1)),
-            new_replicas,
-            between_directories,
-        });
+        let preferred = target.first().filter(has_log).filter(|id| isr.contains(id));
+        for (moves, leader) in
+            [(&mut self.moves, leader), (&mut self.rebalanced_moves, *preferred.unwrap_or(&leader))]
+        {
+            let next_leader = clean_leader(Some(leader), target, |id| target.contains(id));
+            moves.push(Move {
+                write_rate,
+                leader,
+                is_leader_throttled: self.limits.apply(
+                    model,
+                    key,
+                    leader,
+                    Throttle::Leader,
+                    is_listed,
+                ),
+                followers: replicas.iter().filter(has_log).count() - 1,
+                afterwards: next_leader.as_ref().filter(has_log).map(|id| (*id, target.len() - 1)),
+                new_replicas: new_replicas.clone(),
+                between_directories: between_directories.clone(),
+            });
+        }
     }
 
     /// Returns the bytes that are left to copy. `partial` is the directory and size of what has been copied already.

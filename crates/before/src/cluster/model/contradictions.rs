@@ -7,10 +7,14 @@ use highwater_kafka_text::DescribedPartition;
 use super::Model;
 use super::facts::PartitionFacts;
 
-/// A log below this size can have been written after its replicas were listed.
-const LARGE_LOG: u64 = 10_000_000;
-/// Retention and compaction run on each replica separately, so only a log that is this many times smaller counts as empty.
-const EMPTY_RATIO: u64 = 10_000;
+/// Whether a log is too small to be in sync with the largest one.
+///
+/// Each replica rolls, deletes and compacts its own segments. Replicas can therefore differ by a few segments of 1 GiB,
+/// or by a factor of two at the default `min.cleanable.dirty.ratio`, or by the writes between two brokers' answers.
+fn is_too_small(size: u64, largest: u64) -> bool {
+    let lacking = largest.saturating_sub(size);
+    size == 0 && lacking > 10 << 20 || size < largest / 4 && lacking > 3 << 30
+}
 
 pub(in crate::cluster) struct Contradiction {
     pub(in crate::cluster) broker: u32,
@@ -28,7 +32,7 @@ pub(in crate::cluster) enum Kind {
     TwoRacks,
     OfflineReplica,
     MissingLog,
-    EmptyLog,
+    SmallLog,
     LaggingLog,
 }
 
@@ -117,11 +121,9 @@ impl Model {
             return Some((Kind::MissingLog, line));
         }
         let largest = partition.isr.iter().filter_map(|id| facts.size_on(*id)).max()?;
-        logs().find_map(|(line, log)| {
-            match largest >= LARGE_LOG && log.size < largest / EMPTY_RATIO {
-                true => Some((Kind::EmptyLog, line)),
-                false => log.is_behind.then_some((Kind::LaggingLog, line)),
-            }
+        logs().find_map(|(line, log)| match is_too_small(log.size, largest) {
+            true => Some((Kind::SmallLog, line)),
+            false => log.is_behind.then_some((Kind::LaggingLog, line)),
         })
     }
 }

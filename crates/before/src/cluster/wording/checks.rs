@@ -151,7 +151,7 @@ impl Analysis {
                 before::offline_in_isr(lang, list, broker).trim_end_matches('.').to_owned()
             }
             Kind::MissingLog => text::missing_log(lang, broker, list),
-            Kind::EmptyLog => text::empty_log(lang, broker, list),
+            Kind::SmallLog => text::small_log(lang, broker, list),
             Kind::LaggingLog => text::lagging_log(lang, broker, list),
         };
         if first == second {

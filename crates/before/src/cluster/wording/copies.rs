@@ -120,12 +120,8 @@ impl Analysis {
         if plan.copies.has_sizes || plan.fails() {
             let (time, space) =
                 (self.copy_evidence(&plan.copies, lang), self.space_evidence(plan, lang));
-            return if plan.disk_space() == CheckStatus::Failed {
-                space
-            } else {
-                [time, space].concat()
-            }
-            .join(" ");
+            let lacks_only_space = plan.fails() && plan.copies.copy_time() != CheckStatus::Failed;
+            return if lacks_only_space { space } else { [time, space].concat() }.join(" ");
         }
         match plan.copies.stalling_write_rate() {
             writes @ ..1_000_000 => text::stalls_at(lang, rate(writes)),

@@ -125,7 +125,7 @@ impl Analysis {
     fn remarks(&self, checks: &[Check], lang: Lang) -> Vec<String> {
         let (copied, mut sentences) = (&self.copied.copies, Vec::new());
         if checks.iter().any(|check| check.name == CheckName::CopyTime) {
-            sentences.extend((copied.task == Task::Running).then(|| checks::reassigning(lang)));
+            sentences.extend((copied.task == Task::Running).then(|| checks::catching_up(lang)));
             sentences.extend(copies::duration(copied, lang));
             sentences.extend(self.set_throttle(copied, lang));
         } else if self.throttled_restarts().next().is_some() {
