@@ -239,6 +239,7 @@ impl Traffic {
             directories
                 .get(usize::from(*dir))
                 .is_some_and(|known| known.failure.is_none() && !known.is_cordoned)
+                && model.disks[&volume.broker].is_counted(usize::from(*dir))
         };
         let mut open = Vec::from_iter((0..Dir::MAX).filter(is_open));
         open.sort_shared_by_key(|dir| !volume.has(Some(usize::from(*dir))));

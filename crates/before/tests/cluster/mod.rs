@@ -5,6 +5,7 @@ mod all_clears;
 mod any_paste;
 mod any_plan;
 mod cases;
+mod checks;
 mod copies;
 mod elr_minimum;
 mod finalized;

@@ -333,3 +333,24 @@ fn an_observer_has_a_directory_id_and_a_static_voter_has_none() {
     assert_eq!(quorum["observers"][0]["directoryId"].as_str().map(str::len), Some(22), "{quorum}");
     assert!(quorum["voters"][0].get("directoryId").is_none(), "{quorum}");
 }
+
+#[test]
+fn a_nearly_full_disk_a_failed_directory_and_a_forgotten_throttle_are_named() {
+    let cluster = unchanged("4.4-disks-and-throttle");
+    let (code, text, _) =
+        highwater(&["before", "--bootstrap-server", &cluster.address(1), "--restart", "2"]);
+    for expected in [
+        "disk1-broker3) is 97.0% full",
+        "disk2-broker4 of broker 4 is offline",
+        "throttle of 100 kB/s is set",
+    ] {
+        assert!(code == 1 && text.contains(expected), "{expected}\n{text}");
+    }
+    let requests = cluster.requests.lock().unwrap();
+    for name in ["follower.replication.throttled.rate", "leader.replication.throttled.replicas"] {
+        assert!(
+            requests.iter().any(|request| String::from_utf8_lossy(&request.body).contains(name)),
+            "{name}"
+        );
+    }
+}

@@ -163,6 +163,8 @@ impl Copies {
         }) {
             self.invalid_directory.get_or_insert_with(|| (broker, path.clone()));
         }
-        Some(index)
+        let counted = index.filter(|index| model.disks[&broker].is_counted(*index));
+        self.has_unchecked_directory |= counted != index;
+        Some(counted)
     }
 }

@@ -33,25 +33,20 @@ pub(in crate::cluster) struct LogDirectory {
 }
 
 impl Disks {
-    /// A directory without a path is matched by its position, since Kafka lists directories in the order of `log.dirs`.
+    /// Sources list directories in different orders, so a directory without a path is matched only if it is the only one.
     pub(super) fn add_listing(&mut self, line: usize, listed: &[Directory]) {
         let mut indices = Vec::new();
-        for (position, directory) in listed.iter().enumerate() {
+        for directory in listed {
             let Directory { path, error, total_bytes, usable_bytes, is_cordoned } =
                 directory.clone();
-            let is_same = |(index, known): (usize, &LogDirectory)| match known
-                .path
-                .as_ref()
-                .zip(path.as_ref())
-            {
+            let is_same = |known: &LogDirectory| match known.path.as_ref().zip(path.as_ref()) {
                 Some((known, path)) => known == path,
-                None => index == position,
+                None => listed.len() == 1 && self.directories.len() == 1,
             };
-            let index =
-                self.directories.iter().enumerate().position(is_same).unwrap_or_else(|| {
-                    self.directories.push(LogDirectory::default());
-                    self.directories.len() - 1
-                });
+            let index = self.directories.iter().position(is_same).unwrap_or_else(|| {
+                self.directories.push(LogDirectory::default());
+                self.directories.len() - 1
+            });
             let known = &mut self.directories[index];
             known.path = known.path.take().or(path);
             known.failure = known.failure.take().or(error.map(|error| (line, error)));
@@ -107,8 +102,18 @@ impl Disks {
         indices.iter().map(|index| self.directories[*index].log_bytes).sum()
     }
 
+    /// If some directories have a size, the others are offline or are the same ones from another source.
+    pub(in crate::cluster) fn is_counted(&self, index: usize) -> bool {
+        self.directories[index].volume.is_some()
+            || self.directories.iter().all(|directory| directory.volume.is_none())
+    }
+
     fn index_of(&self, (line, log): (usize, Log)) -> Option<usize> {
-        self.listings.get(&line)?.get(log.directory as usize).copied()
+        self.listings
+            .get(&line)?
+            .get(log.directory as usize)
+            .copied()
+            .filter(|index| self.is_counted(*index))
     }
 }
 
@@ -118,15 +123,15 @@ impl Model {
             self.paste.inventory.topics.values().flat_map(|topic| topic.partitions.values())
         {
             let facts = PartitionFacts::new(entries);
-            for &(line, log) in &facts.logs {
-                let counted =
-                    facts.logs_on(log.broker, log.is_future).max_by_key(|(_, log)| log.size);
-                if let Some(disks) =
-                    self.disks.get_mut(&log.broker).filter(|_| counted == Some((line, log)))
-                    && let Some(index) = disks.index_of((line, log))
+            for &(line, Log { broker, is_future, .. }) in &facts.logs {
+                let is_first_source =
+                    facts.logs_on(broker, is_future).all(|(other, _)| line <= other);
+                if let Some((index, size)) =
+                    self.log_on(&facts, broker, is_future).filter(|_| is_first_source)
+                    && let Some(disks) = self.disks.get_mut(&broker)
                 {
                     disks.directories[index].logs += 1;
-                    disks.directories[index].log_bytes += Bytes::from(log.size);
+                    disks.directories[index].log_bytes += size;
                 }
             }
         }
@@ -143,8 +148,11 @@ impl Model {
         broker: u32,
         is_future: bool,
     ) -> Option<(usize, Bytes)> {
-        let (line, log) = facts.logs_on(broker, is_future).min_by_key(|(_, log)| log.size)?;
-        Some((self.disks.get(&broker)?.index_of((line, log))?, log.size.into()))
+        let disks = self.disks.get(&broker)?;
+        let logs = facts
+            .logs_on(broker, is_future)
+            .filter_map(|(line, log)| Some((disks.index_of((line, log))?, log.size.into())));
+        logs.min_by_key(|(_, size)| *size)
     }
 
     /// The broker and the index of each offline directory, with the line and the error.

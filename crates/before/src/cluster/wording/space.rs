@@ -119,7 +119,7 @@ impl Analysis {
         self.model.directories(broker)[index]
             .path
             .as_deref()
-            .map_or_else(|| format!("log.dirs #{}", index + 1), excerpt)
+            .map_or_else(|| format!("#{}", index + 1), excerpt)
     }
 
     pub(super) fn offline_directories(&self, lang: Lang) -> impl Iterator<Item = String> {
