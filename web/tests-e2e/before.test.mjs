@@ -22,6 +22,7 @@ const file = (name, text) => ({ name, mimeType: "text/plain", buffer: Buffer.fro
 const headline = (page, hasText) => page.locator("#answer[aria-busy=false] .headline", { hasText }).waitFor();
 const status = (page, hasText) => page.getByRole("status").filter({ hasText }).waitFor();
 const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+const unfold = (page) => page.locator("#findings > summary").click();
 const marked = (page, mark) => page.locator(`.broker.${mark}`).evaluateAll((all) => all.map((one) => Number(one.dataset.broker)));
 
 async function before(t, { text, ...options } = {}) {
@@ -44,6 +45,7 @@ test("a paste becomes a picture, and a finding opens in the playground with the 
   assert.deepEqual([await marked(page, "taken-down"), await marked(page, "stops-writes")], [[1002], [1001, 1003]]);
   assert.equal((await broker.boundingBox()).y, y);
 
+  await unfold(page);
   const finding = page.locator("[data-question=Restart] li").first();
   await finding.getByText("Affected partitions").click();
   assert.equal(await finding.locator("pre").textContent(), "invoices: 0–9\n");
@@ -82,6 +84,7 @@ test("a recommended plan can be downloaded and checked, and faults can be exclud
   await page.getByText("Defaults, controllers and faults").click();
   for (const kind of ["process crash", "power loss", "disk loss"]) await page.getByRole("checkbox", { name: kind }).uncheck();
   await headline(page, /^Restarting broker/);
+  await unfold(page);
   await page.getByText("Commands", { exact: true }).click();
   const [download] = await Promise.all([page.waitForEvent("download"), page.getByText("Download plan-1.json").click()]);
   const plan = readFileSync(await download.path(), "utf8");
@@ -117,6 +120,7 @@ test("a change that stops writes says so, and no broker of an incomplete paste l
 
 test("settings alone get an answer, and a line that was not read is named", async (t) => {
   const page = await before(t, { text: "All configs for topic orders are:\n  min.insync.replicas=1 sensitive=false synonyms={}\nand so on" });
+  await unfold(page);
   await page.getByText("orders: set min.insync.replicas to 2").waitFor();
   assert.match(await page.getByTestId("read").innerText(), /Skipped: line 3 "and so on"\. Missing: the partitions of orders/);
 });
@@ -199,6 +203,7 @@ test("a large paste shows its progress, can be cancelled, and draws 100 brokers"
   await press(page, "Check");
   await page.getByText("partitions 5,000, brokers 100").waitFor();
   assert.deepEqual([await page.locator(".broker").count(), await marked(page, "down")], [100, [1002]]);
+  await unfold(page);
   await page.locator("[data-question=Restart]").getByText(/Show \d+ more/).click();
   await page.locator("[data-question=Restart] li").nth(3).getByRole("link").waitFor();
   await assertAccessible(page, "100 brokers");
@@ -232,6 +237,7 @@ test("a snapshot opens, and its topic gets the table of failures with the cluste
   const page = await before(t);
   await page.locator("input[type=file]").setInputFiles(fixture("cases/snapshot-v1.json"));
   await page.getByTestId("read").filter({ hasText: "partitions 16, brokers 4 (highwater snapshot)" }).waitFor();
+  await unfold(page);
   const section = page.locator("[data-question=Playground]");
   assert.match(await section.textContent(), /The playground runs Kafka 4\.4/);
   const [playground] = await Promise.all([page.context().waitForEvent("page"), section.getByRole("link", { name: "pair" }).click()]);
@@ -256,10 +262,27 @@ test("two snapshots say how long a replaced broker takes, and that a low throttl
   await page.locator("input[type=file]").setInputFiles(["earlier", "later"].map((name) => fixture(`under-load/${name}.json`)));
   await page.getByLabel("Replace a broker").check();
   await page.locator("#brokers").fill("3");
-  await page.locator("[data-question=Copy]", { hasText: "while these partitions receive" }).waitFor();
-  await page.locator("#question summary").click();
+  await page.locator("[data-check=CopyTime]", { hasText: "These partitions receive" }).waitFor();
   await page.locator("#throttle").fill("100");
   await page.locator("#throttle[aria-invalid]").waitFor();
   await page.locator("#throttle").fill("100kB/s");
   await headline(page, "the copy never finishes");
 });
+
+for (const [lang, width, height] of [["en", 390, 664], ["ko", 390, 664], ["en", 1366, 768]]) {
+  test(`the headline and the checks fit the first screen, and a pressed broker stays in place (${lang}, ${width} px)`, async (t) => {
+    const page = await before(t, { lang, width, height });
+    await page.locator("input[type=file]").setInputFiles(["full-earlier", "full"].map((name) => fixture(`checks/${name}.json`)));
+    await headline(page, "133");
+    const [top, checks] = [await page.locator(".headline").boundingBox(), await page.locator(".checks").boundingBox()];
+    assert.ok(top.y >= 0 && checks.y + checks.height <= height, JSON.stringify([top, checks]));
+    assert.equal(await page.locator("[data-question=Now]").isVisible(), false);
+    assert.equal(await page.locator(".broker.disk-alert", { hasText: "99%" }).count(), 3);
+    const broker = page.locator("[data-broker='1']");
+    await broker.scrollIntoViewIfNeeded();
+    const { y } = await broker.boundingBox();
+    await broker.click();
+    await headline(page, "orders-0");
+    assert.ok(Math.abs((await broker.boundingBox()).y - y) < 2);
+  });
+}

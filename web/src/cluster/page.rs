@@ -216,9 +216,9 @@ impl Component for Page {
         page::entitle(&format!("{} — Highwater", text::title(self.lang)), self.lang.tag());
         if !self.is_busy()
             && let Some(before) = self.picture_top.take()
-            && let Some(now) = picture_top()
+            && let Some((now, window)) = picture_top().zip(web_sys::window())
         {
-            gloo::utils::window().scroll_by_with_x_and_y(0.0, now - before);
+            window.scroll_by_with_x_and_y(0.0, now - before);
         }
         if !self.moves_to_result {
             return;
