@@ -6,6 +6,8 @@ mod encoding;
 mod markup;
 mod noise;
 #[doc(hidden)]
+pub mod prefix;
+#[doc(hidden)]
 pub mod stream;
 #[doc(hidden)]
 pub mod units;
@@ -14,7 +16,8 @@ use std::borrow::Cow;
 
 pub use encoding::{DecodeError, decode, decode_lossy};
 pub use markup::{has_only_colours, strip_markup};
-pub use noise::{is_fence, is_log, is_noise, is_prompt, unquote};
+pub use noise::{is_fence, is_log, is_noise, is_prompt};
+pub use prefix::unquote;
 
 /// The largest paste or plan.
 pub const MAX_BYTES: usize = 128 << 20;

@@ -2,6 +2,8 @@
 
 use std::borrow::Cow;
 
+use crate::prefix::from_docker_json;
+
 /// Each of these stands for white space, or for nothing.
 const BLANKS: [&str; 12] = [
     "^M$",
@@ -22,6 +24,7 @@ const BLANKS: [&str; 12] = [
 const ESCAPES: [&str; 7] = ["^[", "ESC", "\\033", "\\u001b", "←", "␛", "\u{fffd}"];
 
 /// A line without visible control characters and colour codes, HTML spacing, and Markdown's bold.
+/// A line of Docker's JSON log files loses its JSON.
 #[must_use]
 pub fn strip_markup(line: &str) -> Cow<'_, str> {
     if crate::all_bytes(line, |byte| {
@@ -29,17 +32,18 @@ pub fn strip_markup(line: &str) -> Cow<'_, str> {
     }) {
         return line.into();
     }
-    let mut line = strip_visible_colours(line);
+    let mut line = from_docker_json(line).map_or_else(|| strip_visible_colours(line), Cow::from);
     for blank in BLANKS {
         if line.contains(blank) {
-            line = line.replace(blank, " ");
+            line = line.replace(blank, " ").into();
         }
     }
     // Other asterisks are a redacted name.
-    if line.matches("**").count().is_multiple_of(2) && !line.contains("***") {
-        line = line.replace("**", "");
+    if line.contains("**") && line.matches("**").count().is_multiple_of(2) && !line.contains("***")
+    {
+        line = line.replace("**", "").into();
     }
-    line.into()
+    line
 }
 
 /// Whether every escape sequence of a line is one that `grep --color` and the like write.
@@ -53,14 +57,14 @@ fn after_code(text: &str) -> Option<&str> {
     text.trim_start_matches(|c: char| c.is_ascii_digit() || c == ';').strip_prefix(['m', 'K'])
 }
 
-fn strip_visible_colours(line: &str) -> String {
+fn strip_visible_colours(line: &str) -> Cow<'_, str> {
     // Without a number, `[main]` would pass for a code.
     if !line
         .split('[')
         .skip(1)
         .any(|part| part.starts_with(|c: char| c.is_ascii_digit()) && after_code(part).is_some())
     {
-        return line.to_owned();
+        return line.into();
     }
     let mut parts = line.split('[');
     let mut kept = parts.next().unwrap_or_default().to_owned();
@@ -74,5 +78,5 @@ fn strip_visible_colours(line: &str) -> String {
             None => kept.extend(["[", part]),
         }
     }
-    kept
+    kept.into()
 }

@@ -11,6 +11,7 @@ mod elr_minimum;
 mod finalized;
 mod formats;
 mod log_ages;
+mod log_prefixes;
 mod logs;
 mod metadata_logs;
 mod pastes;

@@ -61,6 +61,8 @@ pub(super) fn is_noise(line: &str) -> bool {
             | ["Connecting", "to", _]
             | ["Connection", "to", _, "closed."]
             | ["==>", _, "<=="]
+// stern begins to follow a container.
+| ["+", _, "›", _] | ["+", _, _, "›", _]
     );
     // The first of a prompt's two lines, in Git Bash and Starship.
     let is_directory = match words[..] {

@@ -1,6 +1,6 @@
 //! What the readers share.
 
-use highwater_input::unquote;
+use highwater_input::prefix::{self, Prefixed};
 
 use super::error::{Expected, FileError, Problem};
 
@@ -12,6 +12,10 @@ pub(crate) struct Line<'a> {
     pub(crate) raw: &'a str,
     /// Trimmed and unquoted.
     pub(crate) text: &'a str,
+    /// The service, pod, host or file that a prefix names.
+    pub(crate) source: &'a str,
+    /// The time that a container runtime has put before the text.
+    pub(crate) container_time: Option<&'a str>,
 }
 
 impl Line<'_> {
@@ -21,7 +25,10 @@ impl Line<'_> {
 
     pub(crate) fn new(number: usize, raw: &str) -> Option<Line<'_>> {
         let raw = raw.trim_start_matches('>');
-        (!raw.trim().is_empty()).then(|| Line { number, raw, text: unquote(raw).trim() })
+        (!raw.trim().is_empty()).then(|| {
+            let Prefixed { source, time, text } = prefix::split(raw);
+            Line { number, raw, text: text.trim(), source, container_time: time }
+        })
     }
 
     pub(crate) fn indent(&self) -> usize {

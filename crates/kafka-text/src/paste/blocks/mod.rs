@@ -89,7 +89,7 @@ fn read_with<'a>(
     summaries: &[Summary],
     context: log::Context,
 ) -> Vec<Block<'a>> {
-    let mut reader = Reader { log: log::Log::new(context), ..Reader::default() };
+    let mut reader = Reader { log: log::Log::new(context, summaries), ..Reader::default() };
     let mut texts: Vec<Cow<'a, str>> = Vec::new();
     for (input, summary) in inputs.iter().zip(summaries) {
         match reader.read(input, summary) {

@@ -163,9 +163,12 @@ pub(super) fn has_path(text: &str) -> bool {
 
 /// Whether a text has a line with the version 0 or the epoch 0. A table's row about node 0 is neither.
 pub(super) fn has_first_line(text: &str) -> bool {
-    let lines = (1..).zip(text.lines()).map(|(number, raw)| Line { number, raw, text: raw.trim() });
-    lines
-        .filter(|line| line.text.split_whitespace().next() == Some("0"))
+    (1..)
+        .zip(text.lines())
+        .filter(|(_, raw)| {
+            raw.trim_start().starts_with('0') && raw.split_whitespace().next() == Some("0")
+        })
+        .filter_map(|(number, raw)| Line::new(number, raw))
         .any(|line| number(&line).is_some() || entry(&line).is_some())
 }
 

@@ -1,7 +1,7 @@
 //! Finds the messages about replication in the logs of brokers, controllers and clients.
 
-mod age;
 mod clients;
+mod delays;
 mod messages;
 mod metadata;
 mod patterns;
@@ -10,15 +10,17 @@ mod servers;
 mod summary;
 mod timeline;
 mod timestamp;
+mod zones;
 
 use std::collections::BTreeSet;
 
 use crate::paste::other_lines::OtherLines;
 use crate::paste::{Doubt, topics};
-pub use age::Zone;
 pub use messages::{Message, StrayCause};
 pub(super) use reader::{Reader, Use};
 pub(super) use summary::{Context, Summary};
+use zones::ServerStarts;
+pub use zones::Zone;
 
 /// The logs of all inputs.
 #[derive(Default)]
@@ -31,6 +33,7 @@ pub struct Log {
     pub unrecognized: usize,
     pub(super) ages: Ages,
     pub(super) context: Context,
+    starts: ServerStarts,
     /// What the lines that the reader of topics doesn't get say against an all-clear.
     other_lines: OtherLines,
 }
@@ -49,6 +52,8 @@ pub struct Entry {
     pub message: Message,
     /// As `2025-03-04 09:12:40.118`, or without the date.
     pub time: Option<String>,
+    /// In seconds since 1970, if the line or its prefix has a time zone.
+    utc: Option<i64>,
     /// The broker that wrote it.
     pub broker: Option<u32>,
     /// As `orders-0`.
@@ -60,8 +65,9 @@ pub struct Entry {
 }
 
 impl Log {
-    pub(super) fn new(context: Context) -> Log {
-        Log { context, ..Log::default() }
+    pub(super) fn new(context: Context, inputs: &[Summary]) -> Log {
+        let starts = ServerStarts::of(inputs.iter().map(|input| &input.clocks));
+        Log { context, starts, ..Log::default() }
     }
 
     /// Orders the entries, and returns what the reader of topics has to know.

@@ -93,6 +93,15 @@ pub(super) fn may_be_message(text: &str) -> bool {
     candidates(text).next().is_some()
 }
 
+/// The node that a line's context names, as in `[Broker id=1]` or `[Partition orders-0 broker=1]`.
+pub(super) fn writer(text: &str) -> Option<u32> {
+    const KEYS: [&str; 4] = [" id", " nodeId", " broker", " replicaId"];
+    text.match_indices('=').take(2).find_map(|(at, _)| {
+        KEYS.iter().find(|key| text[..at].ends_with(**key))?;
+        text[at + 1..].split([']', ',', ' ']).next()?.parse().ok()
+    })
+}
+
 impl Entry {
     pub(crate) fn parse(line: usize, text: &str) -> Option<Entry> {
         let text = &text[..text.floor_char_boundary(MAX_LENGTH)];
@@ -109,8 +118,16 @@ impl Entry {
             message = Message::NotEnoughReplicasAfterAppend;
         }
         Some(
-            Entry { message, partition, line, time: None, broker: None, is_outdated: false }
-                .with_context(text),
+            Entry {
+                message,
+                partition,
+                line,
+                time: None,
+                utc: None,
+                broker: None,
+                is_outdated: false,
+            }
+            .with_context(text),
         )
     }
 

@@ -2,8 +2,9 @@
 
 use highwater_input::{is_fence, is_log, is_prompt};
 
-use super::age::{Delays, Zone};
+use super::delays::Delays;
 use super::timestamp::Timestamp;
+use super::zones::{Clocks, Zone};
 use super::{Entry, Log, Message, Summary, is_tool_output};
 use crate::paste::blocks::lines::Line;
 use crate::paste::{configs, gaps, harmless, has_topic_data, routine};
@@ -35,7 +36,7 @@ pub(crate) struct Reader<'a> {
     lines_before: usize,
     has_log: bool,
     has_tool_output: bool,
-    zone: Zone,
+    clocks: &'a Clocks,
     delays: Delays,
     event: Option<Event>,
     /// The latest line with a log level, if an exception can follow it. That has its time and partition.
@@ -46,12 +47,12 @@ pub(crate) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(crate) fn new(log: &'a mut Log, input: &Summary, lines_before: usize) -> Reader<'a> {
+    pub(crate) fn new(log: &'a mut Log, input: &'a Summary, lines_before: usize) -> Reader<'a> {
         Reader {
             lines_before,
             has_log: log.context.has_log(input),
             has_tool_output: log.context.snapshot.is_none() && input.has_tool_output,
-            zone: log.context.zone_of(input),
+            clocks: &input.clocks,
             delays: Delays::new(),
             event: None,
             above: String::new(),
@@ -70,7 +71,12 @@ impl<'a> Reader<'a> {
     pub(crate) fn read(&mut self, line: &Line<'_>) -> Use {
         let (text, number) = (line.text, self.lines_before + line.number);
         self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
-        if !self.has_log || is_tool_output(text) || is_fence(text) || harmless::is_typed(text) {
+        if !self.has_log
+            || text.is_empty()
+            || is_tool_output(text)
+            || is_fence(text)
+            || harmless::is_typed(text)
+        {
             return Use::Other;
         }
         let time = Timestamp::of_line(text);
@@ -91,14 +97,20 @@ impl<'a> Reader<'a> {
         let message = entry.as_ref().map(|it| &it.message);
         let has_level = is_log(text);
         let may_have_exception = (has_level || time.is_some()) && may_have_exception(text, message);
-        self.event = match time {
-            Some(time) => Some(Event {
+        let continued = adjacent.filter(|event| time.is_none() && self.continues(*event, text));
+        let time = Timestamp::of_container(line).or(time);
+        let is_outdated = time.map(|time| self.is_outdated(time, line, message));
+        self.event = match continued {
+            Some(event) => Some(Event {
+                is_outdated: event.is_outdated && is_outdated != Some(false),
+                ..event
+            }),
+            None => is_outdated.map(|is_outdated| Event {
                 last_line: number,
-                is_outdated: self.is_outdated(time, text, message),
+                is_outdated,
                 may_be_from_tool: self.has_tool_output && !routine::is_from_server(text),
                 may_have_exception,
             }),
-            None => adjacent.filter(|event| self.continues(*event, text)),
         };
         let is_unknown = entry.is_none() && !has_level && self.event.is_none();
         if is_unknown && (is_prompt(text) || self.concerns_topics(text, false)) {
@@ -115,7 +127,14 @@ impl<'a> Reader<'a> {
         self.log.lines += 1;
         self.log.unrecognized += usize::from(entry.is_none());
         self.log.ages.outdated += usize::from(is_outdated);
-        self.log.entries.extend(entry.map(|entry| Entry { is_outdated, ..entry }));
+        if let Some(mut entry) = entry {
+            entry.time = entry.time.or_else(|| Timestamp::text_in(line.container_time?));
+            self.log.entries.push(Entry {
+                is_outdated,
+                utc: time.and_then(Timestamp::utc),
+                ..entry
+            });
+        }
         used
     }
 
@@ -127,19 +146,20 @@ impl<'a> Reader<'a> {
             || event.may_have_exception && class.contains(['.', ':']) && gaps::is_exception(class)
     }
 
-    fn is_outdated(&mut self, time: Timestamp, text: &str, message: Option<&Message>) -> bool {
-        let Some((taken_at, _)) = self.log.context.snapshot else { return false };
+    fn is_outdated(&mut self, time: Timestamp, line: &Line<'_>, message: Option<&Message>) -> bool {
+        let Some(taken_at) = self.log.context.snapshot else { return false };
+        let (text, zone) = (line.text, self.clocks.zone(line, &self.log.starts, taken_at));
         let delay = self.delays.of(text, message);
         let times = Vec::from_iter(Timestamp::of_joined_lines(text).chain([time]));
         let is_outdated_in =
             |zone: Zone| times.iter().all(|it| zone.latest(*it) + delay < taken_at);
         if time.offset.is_none()
             && !is_outdated_in(Zone::Unknown)
-            && (self.zone == Zone::Unknown || is_outdated_in(self.zone))
+            && (zone == Zone::Unknown || is_outdated_in(zone))
         {
-            self.log.ages.zones.insert(self.zone);
+            self.log.ages.zones.insert(zone);
         }
-        is_outdated_in(self.zone)
+        is_outdated_in(zone)
     }
 
     /// Notes what a line that may be current says against an all-clear, or leaves that to the reader of topics.

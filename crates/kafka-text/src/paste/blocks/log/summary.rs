@@ -1,12 +1,13 @@
 //! The first of two passes over the inputs. A line's age depends on a snapshot and a time zone, which can come after it.
 
-use highwater_input::{clean, is_log, strip_markup, unquote};
+use highwater_input::{clean, is_log, strip_markup};
 
-use super::age::{Clock, Times, Zone};
 use super::patterns::may_be_message;
 use super::timestamp::Timestamp;
+use super::zones::Clocks;
 use super::{Entry, is_tool_output};
 use crate::paste::blocks::error::Parsed;
+use crate::paste::blocks::lines::Line;
 use crate::paste::blocks::{Input, MAX_BYTES};
 use crate::paste::{Paste, has_topic_data, routine, snapshot};
 use crate::snapshot::FORMAT;
@@ -23,7 +24,8 @@ pub(crate) struct Summary {
     may_have_message: bool,
     has_message: bool,
     is_server_log: bool,
-    times: Times,
+    lines: usize,
+    pub(super) clocks: Clocks,
     /// Of its latest snapshot.
     taken_at: Option<i64>,
 }
@@ -50,9 +52,14 @@ impl Summary {
         // Searching a whole chunk is much faster than searching each of its lines.
         let (may_have_topics, may_be_server) =
             (has_topic_data(chunk), routine::is_from_server(chunk));
-        for line in chunk.lines().filter(|line| line.len() >= "isrs".len()) {
-            let line = strip_markup(line);
-            let line = unquote(&line).trim();
+        for raw in chunk.lines() {
+            self.lines += 1;
+            if raw.len() < "isrs".len() {
+                continue;
+            }
+            let raw = strip_markup(raw);
+            let Some(prefixed) = Line::new(self.lines, &raw) else { continue };
+            let line = prefixed.text;
             if is_tool_output(line) {
                 self.has_tool_output = true;
                 continue;
@@ -64,14 +71,15 @@ impl Summary {
             if line.len() < "00:00:00".len() {
                 continue;
             }
-            self.has_log_format = self.has_log_format || has_level_or_time(line);
+            self.has_log_format =
+                self.has_log_format || prefixed.container_time.is_some() || has_level_or_time(line);
             let is_from_server = may_be_server && routine::is_from_server(line);
             self.is_server_log |= is_from_server;
             if !self.has_message && may_be_message(line) {
                 self.may_have_message = true;
                 self.has_message = Entry::parse(0, line).is_some();
             }
-            self.times.read(line, is_from_server);
+            self.clocks.read(&prefixed, is_from_server);
         }
     }
 }
@@ -83,15 +91,13 @@ pub(crate) struct Context {
     is_expected: bool,
     /// Whether some input has a known message, and none describes topics.
     pub(super) is_alone: bool,
-    /// The time of a snapshot, and the time zone of the brokers' logs.
-    pub(super) snapshot: Option<(i64, Zone)>,
+    /// The time of a snapshot.
+    pub(super) snapshot: Option<i64>,
 }
 
 impl Context {
     pub(crate) fn of(inputs: &[Summary]) -> Context {
         let has_message = inputs.iter().any(|it| it.has_message);
-        let servers = inputs.iter().filter(|it| it.is_server_log);
-        let clock = servers.map(|it| it.times.clock()).fold(Clock::default(), Clock::merge);
         let taken_at = inputs.iter().filter_map(|it| it.taken_at).max();
         Context {
             is_expected: has_message
@@ -99,14 +105,14 @@ impl Context {
                 || inputs.iter().any(|it| it.bytes > MAX_BYTES || it.is_server_log),
             is_alone: has_message
                 && !inputs.iter().any(|it| it.has_tool_output || it.has_topic_data),
-            snapshot: taken_at.map(|taken_at| (taken_at, clock.zone(taken_at))),
+            snapshot: taken_at,
         }
     }
 
     /// What holds if the inputs turn out to have these topics.
     pub(crate) fn beside(self, paste: &Paste) -> Context {
         let taken_at = paste.taken_at.as_deref().and_then(utc);
-        let snapshot = self.snapshot.filter(|(assumed, _)| taken_at == Some(*assumed));
+        let snapshot = self.snapshot.filter(|assumed| taken_at == Some(*assumed));
         Context { is_alone: false, snapshot, ..self }
     }
 
@@ -114,20 +120,10 @@ impl Context {
     pub(crate) fn has_log(self, input: &Summary) -> bool {
         self.is_expected && (input.has_log_format || input.may_have_message)
     }
-
-    /// A broker writes several files, of which only one shows the time zone.
-    pub(super) fn zone_of(self, input: &Summary) -> Zone {
-        let Some((taken_at, of_servers)) = self.snapshot else { return Zone::Unknown };
-        match input.times.clock().zone(taken_at) {
-            Zone::AssumedUtc | Zone::Unknown if input.is_server_log => of_servers,
-            own => own,
-        }
-    }
 }
 
 fn utc(text: &str) -> Option<i64> {
-    let time = Timestamp::of_line(text)?;
-    Some(time.seconds - time.offset?)
+    Timestamp::of_line(text)?.utc()
 }
 
 fn has_level_or_time(line: &str) -> bool {

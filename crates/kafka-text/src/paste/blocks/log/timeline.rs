@@ -24,10 +24,12 @@ fn sort(entries: &mut Vec<Entry>) {
     if entries.iter().filter_map(|entry| entry.time.as_ref()).any(|time| time.len() < WITH_DATE) {
         return;
     }
-    let mut time = None;
+    let has_zones = entries.iter().all(|entry| entry.time.is_none() || entry.utc.is_some());
+    let (mut utc, mut time) = (None, None);
     let mut timed = Vec::from_iter(entries.drain(..).map(|entry| {
         time = entry.time.clone().or(time.take());
-        (time.clone(), entry)
+        utc = entry.utc.filter(|_| has_zones).or(utc);
+        ((utc, time.clone()), entry)
     }));
     timed.sort_by(|a, b| a.0.cmp(&b.0));
     entries.extend(timed.into_iter().map(|(_, entry)| entry));

@@ -5,6 +5,8 @@ use std::ops::Range;
 use highwater_input::is_log;
 use time::{Date, Month};
 
+use crate::paste::blocks::lines::Line;
+
 pub(super) const MINUTE: i64 = 60;
 pub(super) const HOUR: i64 = 60 * MINUTE;
 
@@ -46,6 +48,16 @@ impl Timestamp {
             date.ok()?.with_hms(hour?, minute?, second?).ok()?.assume_utc().unix_timestamp();
         let rest = line[range.end..].trim_start_matches(|c: char| c.is_ascii_digit());
         Some(Timestamp { seconds, offset: offset(rest) })
+    }
+
+    /// The time in a line's prefix, if that has a zone.
+    pub(super) fn of_container(line: &Line<'_>) -> Option<Timestamp> {
+        Timestamp::of_line(line.container_time?).filter(|time| time.offset.is_some())
+    }
+
+    /// The seconds since 1970 in UTC, if the time has a zone.
+    pub(super) fn utc(self) -> Option<i64> {
+        Some(self.seconds - self.offset?)
     }
 
     /// The times of the lines that follow a missing line break.
