@@ -139,17 +139,21 @@ pub fn of(cluster: &Cluster, command: &Command) -> Option<String> {
         Command::AddBroker(id, _) => Some(membership::add(cluster, *id)),
         Command::RetireBroker(id) => membership::retire(cluster, *id),
         Command::Elect(id, election) => elect(release, name(id)?, *election),
-        Command::Reassign(id, replicas)
-            if cluster.partitions().any(|id| cluster.is_reassigning(id)) =>
-        {
-            reassign(id, replicas, "--execute --additional").filter(|_| has_new_reassign_tool)
-        }
-        Command::Reassign(id, replicas) => reassign(id, replicas, "--execute"),
+        Command::Reassign(id, replicas) => reassign(id, replicas, execute(cluster)?),
         Command::CancelReassignment(id) if has_new_reassign_tool => {
             reassign(id, &cluster.registration(*id)?.replicas, "--cancel")
         }
         _ => None,
     }
+}
+
+/// The options that start a reassignment. `None` if one is in progress, and the release's tool can't add another.
+fn execute(cluster: &Cluster) -> Option<&'static str> {
+    if !cluster.partitions().any(|id| cluster.is_reassigning(id)) {
+        return Some("--execute");
+    }
+    (release_of(cluster.kafka()) >= Release::FIRST_WITH_REASSIGN_BY_BROKER)
+        .then_some("--execute --additional")
 }
 
 /// The option by which a release's tool finds the cluster, given the first release in which it asks a broker.

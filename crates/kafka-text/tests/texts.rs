@@ -349,3 +349,22 @@ fn a_partition_names_its_topic_by_id() {
     assert_eq!(file, Some(format!("version: 0\ntopic_id: {id}\n")));
     assert_eq!(partition_metadata(&cluster(Generation::Kip279), P0), None);
 }
+
+#[test]
+fn retiring_a_broker_adds_to_a_reassignment_in_progress() {
+    let retire = |cluster: &Cluster| {
+        highwater_kafka_text::commands::of(cluster, &Command::RetireBroker(BrokerId(1))).unwrap()
+    };
+    let added = [4, 5].map(|id| Command::AddBroker(BrokerId(id), None));
+    let mut cluster = after(cluster(Generation::ALL[Generation::ALL.len() - 1]), &added);
+    assert!(retire(&cluster).contains("--execute\n"));
+    let mut out: Vec<Event> = Vec::new();
+    cluster
+        .submit(&Command::Reassign(P0, [1, 2, 4].map(BrokerId).into_iter().collect()), &mut out)
+        .unwrap();
+    while !cluster.is_reassigning(P0) {
+        assert!(!cluster.is_quiet());
+        cluster.step(&mut out);
+    }
+    assert!(retire(&cluster).contains("--execute --additional\n"));
+}

@@ -4,7 +4,7 @@ use highwater_engine::Cluster;
 use highwater_protocol::BrokerId;
 use serde_json::json;
 
-use super::{BOOTSTRAP_SERVER, reassign_tool, release_of, shell_quote};
+use super::{BOOTSTRAP_SERVER, execute, reassign_tool, release_of, shell_quote};
 
 pub(super) fn add(cluster: &Cluster, id: BrokerId) -> String {
     let (id, start) = (cluster.node_ids().get(id), "kafka-server-start.sh server.properties");
@@ -29,7 +29,7 @@ pub(super) fn retire(cluster: &Cluster, id: BrokerId) -> Option<String> {
         let tool = reassign_tool(release_of(cluster.kafka()), "plan.json");
         lines.extend([
             format!("echo {} > plan.json", shell_quote(&plan)),
-            format!("{tool} --execute"),
+            format!("{tool} {}", execute(cluster)?),
             format!("{tool} --verify"),
         ]);
     }
