@@ -187,3 +187,28 @@ fn the_command_says_whose_setting_a_filtered_line_is() {
         assert!(paste::read(&filtered(entity)).is_err(), "{entity}");
     }
 }
+
+#[test]
+fn a_created_topic_belongs_to_the_cluster_that_its_command_addresses() {
+    let server = |name| {
+        format!(
+            "  {name}:\n    image: apache/kafka:4.0.0\n    environment:\n      KAFKA_NODE_ID: 1\n      \
+            KAFKA_PROCESS_ROLES: broker,controller\n      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@{name}:9093\n"
+        )
+    };
+    let create = |host, topic| {
+        format!("kafka-topics.sh --bootstrap-server {host}:9092 --create --topic {topic};")
+    };
+    let file = format!(
+        "services:\n{}{}  init:\n    image: apache/kafka:4.0.0\n    command: {} {}\n",
+        server("kafka"),
+        server("dr-kafka"),
+        create("dr-kafka", "backups"),
+        create("kafka", "tickets")
+    );
+    let (said, _) = super::answer(&[&file], json!({}));
+    for (node, topic) in [("kafka", "tickets"), ("dr-kafka", "backups")] {
+        let cluster = said.split("docker-compose").find(|part| part.contains(&format!(" {node} ")));
+        assert!(cluster.unwrap().contains(&format!("Topic {topic}:")), "{said}");
+    }
+}

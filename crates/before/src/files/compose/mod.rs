@@ -65,13 +65,8 @@ pub(crate) fn sections(
         let mut section = Section::new(kind, source.into(), &RELATED, lang);
         section.assumptions.extend(file.was_flat.then(|| text::was_flat(lang)));
         let cluster = Cluster::read(servers, file, &mut section, lang)?;
-        let is_client = |other: &&&Service| {
-            clusters.len() == 1
-                || servers.iter().any(|it| other.command.text.contains(&format!("{}:", it.name)))
-        };
-        let creators: Vec<_> =
-            servers.iter().chain(others.iter().filter(is_client)).copied().collect();
-        let topic = Topic::read(&cluster, &creators, &mut section, lang)?;
+        let created = topic::first_created(servers, &clusters, services);
+        let topic = Topic::read(&cluster, created, &mut section, lang)?;
         broker_settings.extend(settings_for_check(&cluster));
         describe(&cluster, &mut section, lang);
         check(&cluster, &topic, &mut section, lang)?;

@@ -2,31 +2,82 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_kafka_text::paste::blocks::compose::{RF, Service, Value};
+use highwater_kafka_text::paste::blocks::compose::{CreatedTopic, RF, Service, Value};
 use highwater_kafka_text::paste::blocks::{excerpt, is_name};
 use highwater_kafka_text::paste::{MIN_ISR, UNCLEAN};
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 
-use super::cluster::{Cluster, MAX_BROKERS, Node};
+use super::cluster::{Cluster, MAX_BROKERS, Node, ZOOKEEPER};
 use super::values::{expected, number};
 use crate::files::view::{Parsed, Section};
 use crate::own_cluster::OwnTopic as Topic;
 
+/// The first topic that a service creates on these servers, which are one of the file's clusters.
+pub(super) fn first_created<'a>(
+    servers: &[&'a Service],
+    clusters: &[Vec<&Service>],
+    services: &'a [Service],
+) -> Option<CreatedTopic<'a>> {
+    let is_member = |service: &Service| servers.iter().any(|server| server.name == service.name);
+    let is_created_here = |creator: &Service, topic: &CreatedTopic<'_>| {
+        let is_addressed =
+            |server: &&Service| topic.addresses.iter().any(|address| is_at(server, address));
+        let is_local = topic
+            .addresses
+            .iter()
+            .all(|address| ["localhost", "127.0.0.1"].contains(&host(address)));
+        if clusters.len() == 1 {
+            true
+        } else if creator.is_server() && is_local {
+            is_member(creator)
+        } else if clusters.iter().flatten().any(is_addressed) {
+            servers.iter().any(is_addressed)
+        } else {
+            // The address is in a variable, which the script may set.
+            is_member(creator)
+                || servers
+                    .iter()
+                    .any(|server| creator.command.text.contains(&format!("={}:", server.name)))
+        }
+    };
+    let mut creators =
+        servers.iter().copied().chain(services.iter().filter(|service| !is_member(service)));
+    creators.find_map(|creator| {
+        creator.created_topics().into_iter().find(|topic| {
+            is_name(topic.name) && !topic.name.starts_with('_') && is_created_here(creator, topic)
+        })
+    })
+}
+
+/// Whether an address leads to a server, or to its ZooKeeper.
+fn is_at(server: &Service, address: &str) -> bool {
+    let mut known = server.list("advertised.listeners").chain(server.list(ZOOKEEPER));
+    server.hosts.iter().any(|name| !name.is_empty() && name == host(address))
+        || known.any(|known| without_protocol(known) == without_protocol(address))
+}
+
+fn without_protocol(address: &str) -> &str {
+    address.split_once("://").map_or(address, |(_, rest)| rest)
+}
+
+fn host(address: &str) -> &str {
+    without_protocol(address).split(':').next().unwrap_or_default()
+}
+
 impl Topic {
     pub(super) fn read(
         cluster: &Cluster<'_>,
-        creators: &[&Service],
+        created: Option<CreatedTopic<'_>>,
         section: &mut Section,
         lang: Lang,
     ) -> Parsed<Topic> {
-        let mut created = creators.iter().flat_map(|service| service.created_topics());
-        let created = created.find(|(name, _)| is_name(name) && !name.starts_with('_'));
         section.assumptions.push(match &created {
-            Some((name, _)) => text::created_topic(lang, name),
+            Some(topic) => text::created_topic(lang, topic.name),
             None => text::default_topic(lang),
         });
-        let (name, own) = created.unwrap_or(("orders", BTreeMap::new()));
+        let (name, own) =
+            created.map_or(("orders", BTreeMap::new()), |topic| (topic.name, topic.settings));
         let has_controllers = cluster.nodes.iter().any(|node| node.is_controller);
 
         let mut unset = Vec::new();

@@ -61,8 +61,14 @@ pub struct Service {
     pub external: Vec<String>,
 }
 
-/// A topic's name and its own settings, under the names of the broker's defaults.
-pub type CreatedTopic<'a> = (&'a str, BTreeMap<&'a str, Value>);
+/// A topic that a service creates.
+pub struct CreatedTopic<'a> {
+    pub name: &'a str,
+    /// The topic's own settings, under the names of the broker's defaults.
+    pub settings: BTreeMap<&'a str, Value>,
+    /// The addresses after `--bootstrap-server` or `--zookeeper`.
+    pub addresses: Vec<&'a str>,
+}
 
 impl Service {
     /// A server with exactly these settings.
@@ -183,12 +189,23 @@ impl Service {
                 .filter(|rf| *rf != "-1")
                 .map(|rf| (RF, rf));
             let settings = configs.chain(rf).map(|(name, text)| (name, self.command.part(text)));
-            Some((arguments(command, "--topic").next()?, settings.collect()))
+            let addresses = ["--bootstrap-server", "--zookeeper"]
+                .into_iter()
+                .find_map(|flag| arguments(command, flag).next());
+            Some(CreatedTopic {
+                name: arguments(command, "--topic").next()?,
+                settings: settings.collect(),
+                addresses: addresses.into_iter().flat_map(|list| list.split(',')).collect(),
+            })
         });
         let reads_list = matches!(self.image.vendor, Vendor::Wurstmeister | Vendor::Other);
         let listed = self.list("create.topics").filter(|_| reads_list).filter_map(|topic| {
             let mut parts = topic.split([':', ' ', '\n', ';']);
-            Some((parts.next()?, [(RF, self.get("create.topics")?.part(parts.nth(1)?))].into()))
+            Some(CreatedTopic {
+                name: parts.next()?,
+                settings: [(RF, self.get("create.topics")?.part(parts.nth(1)?))].into(),
+                addresses: Vec::new(),
+            })
         });
         commands.chain(listed).collect()
     }
