@@ -14,6 +14,9 @@ messages! {
     unrecognized(count, lines) = LogsUnrecognized;
     no_all_clear() = LogsNoAllClear;
     only_routine() = LogsOnlyRoutine;
+    quiet() = LogsQuiet;
+    only_unrecognized(count) = LogsOnlyUnrecognized;
+    first_unrecognized(quote) = LogsFirstUnrecognized;
 
     // Events
     isr_shrank(from, to) = LogsIsrShrank;
@@ -88,6 +91,8 @@ messages! {
     heartbeat_timed_out() = LogsHeartbeatTimedOut;
     about_heartbeat_timed_out() = LogsAboutHeartbeatTimedOut;
     fatal_error() = LogsFatalError;
+    fatal_cause(quote) = LogsFatalCause;
+    started_after(seconds) = LogsStartedAfter;
     about_fatal_error() = LogsAboutFatalError;
     missing_listener() = LogsMissingListener;
     about_missing_listener() = LogsAboutMissingListener;

@@ -42,7 +42,7 @@ fn logs_are_merged_by_time_and_repetitions_are_counted() {
     let (said, _) = answer(&[&producer, broker], json!({}));
     let timeline = "- 2026-01-01 10:00:10.000 [broker 1] The leader shrinks the ISR from 1,2 to 1.\n\
         - 10:00:11.000 The ISR is below min.insync.replicas, so writes with acks=all fail. (2 times, until 10:00:13.000)\n";
-    assert!(said.contains(timeline) && said.contains("not recognized: 1 of 4"), "{said}");
+    assert!(said.contains(timeline) && said.contains("not recognized: 0 of 4"), "{said}");
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn the_settings_that_a_broker_logs_are_no_second_cluster() {
     );
     let (said, _) = answer(&[start, &read("cases/broker-log.txt")], json!({}));
     assert!(
-        said.starts_with("Log messages about") && said.contains("recognized: 4 of 6"),
+        said.starts_with("Log messages about") && said.contains("recognized: 0 of 6"),
         "{said}"
     );
 }
@@ -76,7 +76,7 @@ fn a_log_never_gives_an_all_clear() {
         "[2026-01-01 10:00:10,000] INFO Registered signal handlers\n",
         json!({}),
         None,
-        "no known log message",
+        "can't show that no record was lost",
     );
     let beside_topics = topic("orders", 2, &["1,2,3/1,2,3"]) + &read("cases/broker-log.txt");
     assert_answer(
@@ -209,4 +209,62 @@ fn a_truncation_is_compared_with_its_brokers_high_watermark() {
         );
     }
     assert_eq!(answer(&[&read("logs/healthy.txt"), &log], json!({"restart": 1})).1, Some(false));
+}
+
+/// The messages were recorded on Kafka 4.4.0, and put into the default layout.
+#[test]
+fn each_step_of_a_start_prevents_an_all_clear() {
+    let log = read("logs/4.4/start-steps.log");
+    assert_eq!(log.lines().count(), 34);
+    for line in log.lines() {
+        for description in ["logs/healthy.json", "logs/healthy.txt"] {
+            assert_answer(
+                &(read(description) + line),
+                json!({"restart": 1}),
+                Some(false),
+                "a broker started",
+            );
+        }
+    }
+}
+
+#[test]
+fn routine_lines_pass_in_strimzis_layout_and_faults_do_not() {
+    let in_layout = |line: &str| {
+        let (message, logger) = line.split_once(" INFO ")?.1.rsplit_once(" (")?;
+        let class = logger.trim_end_matches(')').rsplit('.').next()?;
+        Some(format!(
+            "2026-12-28 10:26:00 INFO  [kafka-1-metadata-loader-event-handler] {class}:66 - {message}\n"
+        ))
+    };
+    let passes = |log: &str| answer(&[&read("logs/healthy.json"), log], json!({"restart": 1})).1;
+    assert_eq!(
+        passes(&String::from_iter(read("logs/routine.log").lines().filter_map(in_layout))),
+        Some(true)
+    );
+    for line in read("logs/shutdown.log").lines().filter_map(in_layout) {
+        assert_eq!(passes(&line), Some(false), "{line}");
+    }
+    for name in ["logs/strimzi.log", "logs/rollback.log"] {
+        assert_eq!(passes(&read(name)), Some(true), "{name}");
+    }
+}
+
+#[test]
+fn a_fatal_error_has_its_exception_and_the_next_start() {
+    let log = read("logs/fatal.log");
+    let headline = |log: &str| answer(&[log], json!({})).0.lines().nth(1).unwrap().to_owned();
+    let expected = "line 2 \"java.lang.RuntimeException: No readable meta.properties files found.\". The node starts 28 s later.";
+    assert!(headline(&log).ends_with(expected), "{}", headline(&log));
+    let again = log.clone() + "[2026-12-28 10:21:00,100] ERROR Encountered fatal fault: x\n";
+    assert!(headline(&again).ends_with("line 5 \"ERROR Encountered fatal fault: x\"."));
+    let other_node = log.replace("[2026-12-28 10:20:28", "kafka-2 | [2026-12-28 10:20:28");
+    assert!(!headline(&other_node).contains("later"));
+}
+
+#[test]
+fn a_quiet_log_is_answered_but_a_failed_tool_is_not() {
+    assert_answer(&read("logs/rollback.log"), json!({}), None, "has no warning|0 of 1|can't show");
+    let tool = "[2026-12-28 10:21:00,100] ERROR Oops (org.apache.kafka.tools.TopicCommand)\n";
+    assert_answer(tool, json!({}), None, "the input has no topic");
 }

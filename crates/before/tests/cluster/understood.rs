@@ -185,7 +185,7 @@ fn a_fault_is_not_missed_in_a_large_log() {
     let (healthy, log) = (file("healthy.txt"), format!("{routine}{shrink}"));
     assert!(restart(&healthy, &routine).passes);
     assert!(restart(&healthy, &log).headline.contains("server.log: Line 32001 reports a fault"));
-    assert_answer(&log, json!({}), None, "shrinks the ISR from 1,2,3 to 1,2|32,000 of 32,001");
+    assert_answer(&log, json!({}), None, "shrinks the ISR from 1,2,3 to 1,2|: 0 of 32,001");
     assert_answer(
         &(healthy + &log),
         json!({"restart": 1}),
@@ -244,7 +244,12 @@ fn a_brokers_exception_is_not_a_failed_tool() {
         org.apache.kafka.common.errors.InvalidRequestException: Unexpected broker id, expected 1 or empty string, but received 2\n";
     assert_answer(&(file("healthy.txt") + log), json!({"restart": 1}), Some(true), "harmless");
     let other = "[2026-12-28 10:30:00,000] ERROR Oops (kafka.server.KafkaApis)\njava.lang.IllegalStateException: x\n";
-    assert_answer(other, json!({}), None, "no known log message|!the format of");
+    assert_answer(
+        other,
+        json!({}),
+        None,
+        "did not recognize 1 of|line 1 \"ERROR Oops|!the format of",
+    );
     assert_answer(
         &(file("healthy.txt") + other),
         json!({"restart": 1}),

@@ -28,7 +28,10 @@ pub(super) struct OtherLines {
 impl OtherLines {
     pub(super) fn read(&mut self, line: usize, text: &str) {
         self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
-        if !self.is_listing_settings {
+        // The heading of a broker's settings is a step of its start.
+        if !self.is_listing_settings
+            || text.ends_with("Config values:") && Entry::parse(line, text).is_some()
+        {
             let entry = Entry::parse(line, text);
             self.messages.extend(entry.is_some().then_some(line));
             self.add(line, text, entry.as_ref());
@@ -76,7 +79,7 @@ impl OtherLines {
             return false;
         }
         match message {
-            Message::BrokerStarting => self.note(Doubt::LoggedStart(line)),
+            Message::BrokerStarting | Message::Started => self.note(Doubt::LoggedStart(line)),
             // A broker looks for stray logs when it starts.
             Message::StrayLog { .. } => self.note(Doubt::LoggedStart(line)),
             Message::CoordinatorChanged => self.note(Doubt::LoggedLeaderChange(line)),

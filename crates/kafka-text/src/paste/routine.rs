@@ -76,6 +76,12 @@ const ROUTINE_PHRASES: &[&str] = &[
     "has left group",
     "transitioned to Dead",
     " expired offsets",
+    "has been removed after session timeout expiration",
+    "fenced from the group because",
+    "will not trigger rebalance",
+    "is dead, skipping rebalance stage",
+    // A producer has left a transaction open.
+    "Completed rollback of ongoing transaction",
     // Partitions move between fetchers.
     "Removed fetcher for partitions",
     "Added fetcher to broker",
@@ -111,6 +117,10 @@ const STATE_COMPONENTS: &[&str] = &[
     "kafka.raft.KafkaRaftClient",
     "name=heartbeat]",
     "state.change.logger",
+    // Strimzi's layout has only the last part of a logger's name.
+    "] KafkaRaftClient:",
+    "] logger:",
+    "[quorum-controller-",
 ];
 
 /// Of their lines, only these are routine: new topics, settings and periodic tasks.
@@ -142,19 +152,28 @@ const KAFKA_CONTEXTS: &[&str] = &[
     "[ProducerStateManager partition=",
     "[SnapshotEmitter id=",
     "[SnapshotGenerator id=",
+    "[TransactionCoordinator id=",
     "[UnifiedLog partition=",
+];
+
+/// The same for the threads that do a broker's routine work.
+const KAFKA_THREADS: &[&str] = &[
+    "[data-plane-kafka-",
+    "[group-coordinator-",
+    "[group-metadata-manager-",
+    "[kafka-log-cleaner-thread-",
+    "[kafka-scheduler-",
+    "-metadata-loader-event-handler]",
+    "-raft-io-thread]",
 ];
 
 /// Whether Kafka logged a line below WARN, and nothing in it suggests a fault.
 pub(super) fn is_routine(line: &str) -> bool {
-    let level = || line.split_whitespace().take(5).find(|word| is_log(word));
-    let is_info = level().is_some_and(|word| {
-        matches!(word.trim_matches(['[', ']', ':']), "INFO" | "DEBUG" | "TRACE")
-    });
     let has = |phrases: &[&str]| phrases.iter().any(|phrase| line.contains(phrase));
     let is_kafka = has_kafka_logger(line)
         || has_default_layout(line) && !ends_with_logger(line)
-        || has(KAFKA_CONTEXTS)
+        || is_from_server(line)
+        || has(KAFKA_THREADS)
         || line.ends_with("Config values:");
     let is_neutral =
         || !suggests_fault(line) && (!has(STATE_COMPONENTS) || has(ROUTINE_STATE_PHRASES));
@@ -163,10 +182,20 @@ pub(super) fn is_routine(line: &str) -> bool {
         line.contains("[ReplicaFetcherThread-")
             && has(&["Shutting down", "Stopped", "Shutdown completed"])
     };
-    is_info
+    is_below_warning(line)
         && is_kafka
-        && !has_warning(line)
         && (is_neutral() || has(ROUTINE_PHRASES) || is_idle_fetcher())
+}
+
+/// Whether a line's level is INFO, DEBUG or TRACE.
+pub(super) fn is_below_warning(line: &str) -> bool {
+    let level = level(line).map(|word| word.trim_matches(['[', ']', ':']));
+    matches!(level, Some("INFO" | "DEBUG" | "TRACE")) && !has_warning(line)
+}
+
+/// The word that gives a line's level.
+pub(super) fn level(line: &str) -> Option<&str> {
+    line.split_whitespace().take(5).find(|word| is_log(word))
 }
 
 /// Whether a broker or a controller logged a line, rather than a tool or a client.

@@ -110,6 +110,7 @@ impl Subject {
             Message::Routine
             | Message::BrokerLeaving
             | Message::BrokerStarting
+            | Message::Started
             | Message::CoordinatorChanged
             | Message::LogCreated
             | Message::BecameFollower { .. }
@@ -275,6 +276,7 @@ pub(super) fn event(message: &Message, lang: Lang) -> String {
         Message::Routine
         | Message::BrokerLeaving
         | Message::BrokerStarting
+        | Message::Started
         | Message::CoordinatorChanged
         | Message::LogCreated
         | Message::BecameFollower { .. }

@@ -5,6 +5,7 @@ mod meaning;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_kafka_text::paste::blocks::Quote;
 use highwater_kafka_text::paste::blocks::log::{Entry, Log, Message};
 use highwater_phrase::{Lang, grouped, logs as text};
 use highwater_protocol::sorting::SharedSort;
@@ -40,14 +41,38 @@ pub(crate) fn sections(log: &Log, lang: Lang) -> Vec<Section> {
         .collect();
     if sections.is_empty() {
         sections.push(Section {
-            headline: text::only_routine(lang),
+            headline: match log.unrecognized {
+                0 if log.entries.is_empty() => text::quiet(lang),
+                0 => text::only_routine(lang),
+                count => text::only_unrecognized(lang, grouped(count as u64)),
+            },
             ..Section::new(Kind::Log, text::source_all(lang), &[], lang)
         });
     }
     let [lines, unrecognized] = [log.lines, log.unrecognized].map(|count| grouped(count as u64));
     sections[0].assumptions.push(text::unrecognized(lang, unrecognized, lines));
+    if let Some((input, quote)) = &log.first_unrecognized {
+        sections[0].note(text::first_unrecognized(lang, quoted(input, quote, lang)));
+    }
     sections[0].background.push(text::no_all_clear(lang));
     sections
+}
+
+fn quoted(input: &str, Quote { line, text }: &Quote, lang: Lang) -> String {
+    format!("{input} {}", highwater_phrase::before::skipped_line(lang, line, text))
+        .trim_start()
+        .to_owned()
+}
+
+/// What happened, with the cause of a fatal error and the start that followed it.
+fn describe(entry: &Entry, lang: Lang) -> String {
+    let mut sentences = vec![event(&entry.message, lang)];
+    if let Some(exit) = &entry.exit {
+        sentences.push(text::fatal_cause(lang, quoted(&exit.input, &exit.cause, lang)));
+        sentences
+            .extend(exit.started_after.map(|seconds| text::started_after(lang, grouped(seconds))));
+    }
+    sentences.join(" ")
 }
 
 /// The most serious entry; of several, the first that has the most details.
@@ -55,7 +80,11 @@ fn worst<'a>(entries: &[&'a Entry]) -> Option<(Subject, &'a Entry)> {
     let has_details =
         |entry: &Entry| matches!(entry.message, Message::NotEnoughReplicas { min: Some(_), .. });
     let all = entries.iter().rev().filter_map(|entry| Some((Subject::of(&entry.message)?, *entry)));
-    all.max_by_key(|(subject, entry)| (*subject, !entry.is_outdated, has_details(entry)))
+    let is_over =
+        |entry: &Entry| entry.exit.as_ref().is_some_and(|exit| exit.started_after.is_some());
+    all.max_by_key(|(subject, entry)| {
+        (*subject, !entry.is_outdated, !is_over(entry), has_details(entry))
+    })
 }
 
 /// Each kind of message is explained where it first appears. `current` has those that no snapshot outdates.
@@ -77,7 +106,7 @@ fn section(
         section.relate(scenario, lang);
     }
     if let Some((_, entry)) = worst(entries) {
-        let sentence = event(&entry.message, lang);
+        let sentence = describe(entry, lang);
         section.headline = partition.map_or(sentence.clone(), |name| format!("{name}: {sentence}"));
         if entry.is_outdated {
             section.headline = text::before_snapshot(lang, &section.headline);
@@ -93,14 +122,21 @@ fn section(
     section
 }
 
+/// The cause of a fatal error, and whether a start followed it.
+fn outcome(entry: &Entry) -> Option<(&str, bool)> {
+    entry.exit.as_ref().map(|exit| (&*exit.cause.text, exit.started_after.is_some()))
+}
+
 /// A message that is repeated before anything else changes has one line. Retries alternate between a few messages.
 fn timeline(entries: &[&Entry], lang: Lang) -> Vec<String> {
     let mut runs: Vec<(&Entry, &Entry, u64)> = Vec::new();
     for &entry in entries {
         let is_error =
             |entry: &Entry| Subject::of(&entry.message).is_some_and(Subject::is_repeated);
-        let is_same =
-            |first: &Entry| (&first.message, first.broker) == (&entry.message, entry.broker);
+        let is_same = |first: &Entry| {
+            (&first.message, first.broker) == (&entry.message, entry.broker)
+                && outcome(first) == outcome(entry)
+        };
         let errors = runs.iter().rev().take(8).take_while(|(first, ..)| is_error(first)).count();
         let start = runs.len().saturating_sub(if is_error(entry) { errors } else { 1 });
         match runs[start..].iter_mut().find(|(first, ..)| is_same(first)) {
@@ -119,7 +155,7 @@ fn timeline(entries: &[&Entry], lang: Lang) -> Vec<String> {
         };
         let broker = first.broker.map(|id| text::on_broker(lang, id));
         let mut parts: Vec<String> =
-            time(first).into_iter().chain(broker).chain([event(&first.message, lang)]).collect();
+            time(first).into_iter().chain(broker).chain([describe(first, lang)]).collect();
         parts.extend((count > 1).then(|| match time(last) {
             Some(until) => text::repeated_until(lang, grouped(count), until),
             None => text::repeated(lang, grouped(count)),

@@ -10,6 +10,7 @@ mod input;
 mod lines;
 pub mod log;
 mod properties;
+mod quote;
 
 use std::borrow::Cow;
 
@@ -25,6 +26,7 @@ use lines::Line;
 pub(super) use lines::arguments;
 pub use lines::{excerpt, is_name};
 use log::{Summary, Use};
+pub use quote::Quote;
 
 /// The largest total size of the inputs that contain such files, other than logs.
 pub const MAX_BYTES: usize = 4 << 20;
@@ -115,7 +117,7 @@ fn read_with<'a>(
         }
     }
     let (other_lines, log_ages) = (log.finish(), log.ages.clone());
-    blocks.extend((!log.entries.is_empty()).then_some(Block::Log(log)));
+    blocks.extend(log.is_explained().then_some(Block::Log(log)));
     let mut paste = reader::Reader::read(&texts.join("\n"), other_lines).and_then(|mut read| {
         read.paste.log_ages = log_ages;
         let empty = inputs
@@ -206,7 +208,7 @@ impl<'a> Reader<'a> {
 
     /// The readers of other files need all lines at once, so those are refused here.
     fn stream_log(&mut self, input: &Input<'a>, summary: &Summary) -> Parsed<String> {
-        let mut log = log::Reader::new(&mut self.log, summary, self.lines);
+        let mut log = log::Reader::new(&mut self.log, input.name, summary, self.lines);
         let (mut remainder, mut number) = (String::new(), 0);
         input.for_each_chunk(&mut |chunk| {
             for raw in chunk.lines().flat_map(|it| it.split('\r')) {
@@ -239,7 +241,7 @@ impl<'a> Reader<'a> {
         let mut compose = compose::Finder::default();
         let mut properties = properties::Finder::default();
 
-        let mut log = log::Reader::new(&mut self.log, summary, self.lines);
+        let mut log = log::Reader::new(&mut self.log, input, summary, self.lines);
         let mut checkpoints = checkpoint::Reader::new(input, has_topic_data(&cleaned));
         let mut groups = group::Reader::default();
         let mut remainder = vec![""; cleaned.split('\n').count()];

@@ -44,12 +44,14 @@ impl Delays {
                 | Message::BrokerLeaving
                 | Message::IsrUpdateRejected,
             ) => self.session,
-            None | Some(Message::CoordinatorChanged | Message::LogCreated)
+            None
+            | Some(Message::CoordinatorChanged | Message::LogCreated | Message::BrokerStarting)
                 if has(&["ERROR", "FATAL"]) =>
             {
                 self.session
             }
-            None | Some(Message::BrokerStarting | Message::CoordinatorChanged) => 0,
+            None
+            | Some(Message::BrokerStarting | Message::Started | Message::CoordinatorChanged) => 0,
             Some(_) => Delays::PROPAGATION,
         }
     }

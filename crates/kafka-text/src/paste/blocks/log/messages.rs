@@ -44,6 +44,8 @@ pub enum Message {
     BrokerLeaving,
     /// A step of a broker's start. A broker that was killed logs nothing else about that.
     BrokerStarting,
+    /// The last step of a start.
+    Started,
     /// A coordinator loads or unloads a partition in a leader epoch after the first.
     CoordinatorChanged,
     LogCreated,

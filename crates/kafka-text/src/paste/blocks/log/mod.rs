@@ -2,11 +2,13 @@
 
 mod clients;
 mod delays;
+mod exits;
 mod messages;
 mod metadata;
 mod patterns;
 mod reader;
 mod servers;
+mod starts;
 mod summary;
 mod timeline;
 mod timestamp;
@@ -14,8 +16,10 @@ mod zones;
 
 use std::collections::BTreeSet;
 
+use super::Quote;
 use crate::paste::other_lines::OtherLines;
 use crate::paste::{Doubt, topics};
+pub use exits::Exit;
 pub use messages::{Message, StrayCause};
 pub(super) use reader::{Reader, Use};
 pub(super) use summary::{Context, Summary};
@@ -29,8 +33,10 @@ pub struct Log {
     pub entries: Vec<Entry>,
     /// The number of lines that are not blank, without stack frames.
     pub lines: usize,
-    /// How many of them have no known message.
+    /// How many of them are warnings, errors or lines without a level, and have no known message.
     pub unrecognized: usize,
+    /// The first of those, after the name of its input. The number counts within that input.
+    pub first_unrecognized: Option<(String, Quote)>,
     pub(super) ages: Ages,
     pub(super) context: Context,
     starts: ServerStarts,
@@ -60,6 +66,8 @@ pub struct Entry {
     pub partition: Option<String>,
     /// Whether a snapshot shows the cluster after this event.
     pub is_outdated: bool,
+    /// The details of a fatal error.
+    pub exit: Option<Box<Exit>>,
     /// Counted through all inputs.
     line: usize,
 }
@@ -68,6 +76,11 @@ impl Log {
     pub(super) fn new(context: Context, inputs: &[Summary]) -> Log {
         let starts = ServerStarts::of(inputs.iter().map(|input| &input.clocks));
         Log { context, starts, ..Log::default() }
+    }
+
+    /// Whether the logs get an answer of their own. Beside topics they need a known message for that.
+    pub(super) fn is_explained(&self) -> bool {
+        !self.entries.is_empty() || self.context.is_alone && self.lines > 0
     }
 
     /// Orders the entries, and returns what the reader of topics has to know.

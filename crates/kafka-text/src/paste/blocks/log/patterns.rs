@@ -7,7 +7,8 @@ use aho_corasick::nfa::contiguous::NFA;
 use regex_lite::{Captures, Regex};
 
 use super::timestamp::Timestamp;
-use super::{Entry, Message, clients, metadata, servers};
+use super::{Entry, Message, clients, metadata, servers, starts};
+use crate::paste::routine::has_warning;
 
 /// Words of the line, a pattern that must match too, and the message. The first row that matches counts.
 /// `{P}` is a partition, `{L}` a list of brokers, and `{S}` the prefix of a broker's own messages.
@@ -60,6 +61,10 @@ static PATTERNS: LazyLock<Patterns> = LazyLock::new(|| {
         .flat_map(|(all, reading)| all.iter().map(|words| (*words, "", *reading)));
     let rows =
         metadata::ROWS.iter().chain(servers::ROWS).chain(clients::ROWS).copied().chain(errors);
+    // A line that also reports a fault counts as that fault.
+    let steps =
+        starts::STEPS.iter().map(|words| -> Row { (words, "", |_| Message::BrokerStarting) });
+    let rows = rows.chain(starts::ROWS.iter().copied()).chain(steps);
     let rows = Vec::from_iter(rows.map(|row| (row, OnceLock::new())));
     let words = NFA::new(rows.iter().map(|((words, ..), _)| words)).expect("the words are few");
     Patterns { words, rows }
@@ -113,6 +118,10 @@ impl Entry {
             let groups = Groups(regex.get_or_init(|| compile(pattern)).captures(text)?);
             Some((reading(&groups), groups.partition()))
         })?;
+        // A warning or an error about a step of the start says more than that a broker starts.
+        if message == Message::BrokerStarting && has_warning(text) {
+            return None;
+        }
         // Both exceptions have the same text.
         if text.contains("NotEnoughReplicasAfterAppendException") {
             message = Message::NotEnoughReplicasAfterAppend;
@@ -124,6 +133,7 @@ impl Entry {
                 line,
                 time: None,
                 utc: None,
+                exit: None,
                 broker: None,
                 is_outdated: false,
             }

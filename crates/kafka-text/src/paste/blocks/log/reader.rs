@@ -3,9 +3,11 @@
 use highwater_input::{is_fence, is_log, is_prompt};
 
 use super::delays::Delays;
+use super::exits::Exits;
 use super::timestamp::Timestamp;
 use super::zones::{Clocks, Zone};
 use super::{Entry, Log, Message, Summary, is_tool_output};
+use crate::paste::blocks::Quote;
 use crate::paste::blocks::lines::Line;
 use crate::paste::{configs, gaps, harmless, has_topic_data, routine};
 
@@ -24,6 +26,9 @@ pub(crate) enum Use {
 /// A line with a time. Its exception or list of settings follows on lines without one.
 #[derive(Clone, Copy)]
 struct Event {
+    /// Counted within the input.
+    first_line: usize,
+    /// Counted through all inputs.
     last_line: usize,
     is_outdated: bool,
     may_be_from_tool: bool,
@@ -32,12 +37,14 @@ struct Event {
 
 pub(crate) struct Reader<'a> {
     log: &'a mut Log,
+    name: &'a str,
     /// The number of lines in the inputs before this one.
     lines_before: usize,
     has_log: bool,
     has_tool_output: bool,
     clocks: &'a Clocks,
     delays: Delays,
+    exits: Exits,
     event: Option<Event>,
     /// The latest line with a log level, if an exception can follow it. That has its time and partition.
     above: String,
@@ -47,13 +54,20 @@ pub(crate) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(crate) fn new(log: &'a mut Log, input: &'a Summary, lines_before: usize) -> Reader<'a> {
+    pub(crate) fn new(
+        log: &'a mut Log,
+        name: &'a str,
+        input: &'a Summary,
+        lines_before: usize,
+    ) -> Reader<'a> {
         Reader {
             lines_before,
             has_log: log.context.has_log(input),
             has_tool_output: log.context.snapshot.is_none() && input.has_tool_output,
             clocks: &input.clocks,
             delays: Delays::new(),
+            exits: Exits::default(),
+            name,
             event: None,
             above: String::new(),
             is_listing_settings: false,
@@ -71,12 +85,11 @@ impl<'a> Reader<'a> {
     pub(crate) fn read(&mut self, line: &Line<'_>) -> Use {
         let (text, number) = (line.text, self.lines_before + line.number);
         self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
-        if !self.has_log
-            || text.is_empty()
-            || is_tool_output(text)
-            || is_fence(text)
-            || harmless::is_typed(text)
-        {
+        if !self.has_log || text.is_empty() || is_tool_output(text) || is_fence(text) {
+            return Use::Other;
+        }
+        if harmless::is_typed(text) {
+            self.exits.end_log();
             return Use::Other;
         }
         let time = Timestamp::of_line(text);
@@ -106,6 +119,7 @@ impl<'a> Reader<'a> {
                 ..event
             }),
             None => is_outdated.map(|is_outdated| Event {
+                first_line: line.number,
                 last_line: number,
                 is_outdated,
                 may_be_from_tool: self.has_tool_output && !routine::is_from_server(text),
@@ -125,7 +139,18 @@ impl<'a> Reader<'a> {
         let is_outdated = self.event.is_some_and(|it| it.is_outdated);
         let used = if is_outdated { Use::Log } else { self.check(number, text, entry.as_ref()) };
         self.log.lines += 1;
-        self.log.unrecognized += usize::from(entry.is_none());
+        match continued {
+            Some(event) if is_exception(text) => {
+                self.exits.read_exception(&mut self.log.entries, line, event.first_line)
+            }
+            None if entry.is_none()
+                && !routine::is_below_warning(text)
+                && !harmless::is_noise(text) =>
+            {
+                self.count_unrecognized(line)
+            }
+            _ => {}
+        }
         self.log.ages.outdated += usize::from(is_outdated);
         if let Some(mut entry) = entry {
             entry.time = entry.time.or_else(|| Timestamp::text_in(line.container_time?));
@@ -134,16 +159,22 @@ impl<'a> Reader<'a> {
                 utc: time.and_then(Timestamp::utc),
                 ..entry
             });
+            self.exits.read_entry(&mut self.log.entries, self.name, line, time);
         }
         used
     }
 
+    fn count_unrecognized(&mut self, line: &Line<'_>) {
+        self.log.unrecognized += 1;
+        self.log
+            .first_unrecognized
+            .get_or_insert_with(|| (self.name.to_owned(), Quote::new(line.number, line.text)));
+    }
+
     fn continues(&self, event: Event, text: &str) -> bool {
-        let class = text.trim_start_matches("Caused by: ").trim_start_matches("Suppressed: ");
-        let class = class.split(' ').next().unwrap_or_default();
         self.is_listing_settings
             || harmless::is_logger_name(text)
-            || event.may_have_exception && class.contains(['.', ':']) && gaps::is_exception(class)
+            || event.may_have_exception && is_exception(text)
     }
 
     fn is_outdated(&mut self, time: Timestamp, line: &Line<'_>, message: Option<&Message>) -> bool {
@@ -200,6 +231,12 @@ impl<'a> Reader<'a> {
                 || text.contains(" sensitive=")
         }
     }
+}
+
+fn is_exception(text: &str) -> bool {
+    let class = text.trim_start_matches("Caused by: ").trim_start_matches("Suppressed: ");
+    let class = class.split(' ').next().unwrap_or_default();
+    class.contains(['.', ':']) && gaps::is_exception(class)
 }
 
 /// An exception below any other line was pasted there, and its time is unknown.

@@ -92,14 +92,6 @@ pub(super) const ROWS: &[Row] = &[
     ("to SHUTTING_DOWN", r"{S} Transition from \w+ to SHUTTING_DOWN", |_| Message::BrokerLeaving),
     ("to SHUTDOWN", r"{S} Transition from \w+ to SHUTDOWN", |_| Message::BrokerLeaving),
     ("Terminating process due to signal", "", |_| Message::BrokerLeaving),
-    ("Transition from SHUTDOWN to STARTING", "", |_| Message::BrokerStarting),
-    ("Transition from STARTING to STARTED", "", |_| Message::BrokerStarting),
-    ("Kafka Server started", "", |_| Message::BrokerStarting),
-    ("] started", r"{S} started", |_| Message::BrokerStarting),
-    ("], started", r"{S} started", |_| Message::BrokerStarting),
-    ("starting (kafka.server.KafkaServer)", "", |_| Message::BrokerStarting),
-    ("at path /brokers/ids/", r"Registered broker \d", |_| Message::BrokerStarting),
-    ("Recovering unflushed segment", "", |_| Message::BrokerStarting),
     // `LogManager`
     ("Created log for partition", r"partition {P}", |_| Message::LogCreated),
     // `GroupCoordinator`, `GroupMetadataManager`, `TransactionCoordinator` and `CoordinatorRuntime`

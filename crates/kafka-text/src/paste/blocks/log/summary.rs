@@ -24,6 +24,8 @@ pub(crate) struct Summary {
     may_have_message: bool,
     has_message: bool,
     is_server_log: bool,
+    /// Whether some line is not one of Kafka's routine lines.
+    has_other_lines: bool,
     lines: usize,
     pub(super) clocks: Clocks,
     /// Of its latest snapshot.
@@ -46,6 +48,11 @@ impl Summary {
         })?;
         summary.taken_at = snapshot::taken_at(&snapshots).and_then(utc);
         Ok(summary)
+    }
+
+    /// Whether the input is a log in its own right, unlike the errors of a tool that failed.
+    fn is_log(&self) -> bool {
+        self.has_message || self.has_log_format && (self.is_server_log || !self.has_other_lines)
     }
 
     fn read(&mut self, chunk: &str) {
@@ -75,6 +82,7 @@ impl Summary {
                 self.has_log_format || prefixed.container_time.is_some() || has_level_or_time(line);
             let is_from_server = may_be_server && routine::is_from_server(line);
             self.is_server_log |= is_from_server;
+            self.has_other_lines = self.has_other_lines || !routine::is_routine(line);
             if !self.has_message && may_be_message(line) {
                 self.may_have_message = true;
                 self.has_message = Entry::parse(0, line).is_some();
@@ -89,7 +97,7 @@ impl Summary {
 pub(crate) struct Context {
     /// Whether logs are read. A tool's few log lines without a known message are left to the reader of topics.
     is_expected: bool,
-    /// Whether some input has a known message, and none describes topics.
+    /// Whether some input is a log, and none describes topics.
     pub(super) is_alone: bool,
     /// The time of a snapshot.
     pub(super) snapshot: Option<i64>,
@@ -97,14 +105,13 @@ pub(crate) struct Context {
 
 impl Context {
     pub(crate) fn of(inputs: &[Summary]) -> Context {
-        let has_message = inputs.iter().any(|it| it.has_message);
+        let has_log = inputs.iter().any(Summary::is_log);
         let taken_at = inputs.iter().filter_map(|it| it.taken_at).max();
         Context {
-            is_expected: has_message
+            is_expected: has_log
                 || taken_at.is_some()
                 || inputs.iter().any(|it| it.bytes > MAX_BYTES || it.is_server_log),
-            is_alone: has_message
-                && !inputs.iter().any(|it| it.has_tool_output || it.has_topic_data),
+            is_alone: has_log && !inputs.iter().any(|it| it.has_tool_output || it.has_topic_data),
             snapshot: taken_at,
         }
     }
