@@ -9,6 +9,8 @@ use std::time::{Duration, Instant};
 use std::{env, fs, io, thread};
 
 use fastrand::Rng;
+use highwater_kafka_text::snapshot::Snapshot;
+use serde_json::{Value, json};
 
 const LOGS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../before/tests/logs");
 
@@ -80,6 +82,40 @@ fn log(bytes: usize) -> io::Result<String> {
     Ok(text)
 }
 
+/// A snapshot of three healthy brokers with sizes and offsets, at a minute of one hour.
+fn snapshot(partitions: usize, minute: u64) -> io::Result<String> {
+    let mut snapshot: Value =
+        serde_json::from_str(&fs::read_to_string(format!("{LOGS}/healthy.json"))?)?;
+    snapshot["takenAt"] = json!(format!("2026-12-28T10:{minute:02}:00Z"));
+    let names =
+        Vec::from_iter((0..partitions / PARTITIONS_PER_TOPIC).map(|topic| format!("t{topic}")));
+    let states = Value::from_iter((0..PARTITIONS_PER_TOPIC).map(|number| {
+        let ids = [0, 1, 2].map(|position| (number + position) % 3 + 1);
+        json!({"partition": number, "leader": ids[0], "replicas": ids, "isr": ids, "offline": []})
+    }));
+    let settings = snapshot["topics"]["value"][0]["settings"].take();
+    snapshot["topics"]["value"] = names
+        .iter()
+        .map(|name| json!({"name": name, "settings": settings, "partitions": states}))
+        .collect();
+    let by_partition = |first: usize, step: usize, value: u64| {
+        let numbers = (first..PARTITIONS_PER_TOPIC).step_by(step);
+        let values = Value::from_iter(numbers.map(|number| (number.to_string(), value)));
+        Value::from_iter(names.iter().map(|name| (name, values.clone())))
+    };
+    for index in 0..3 {
+        let broker = &mut snapshot["brokers"]["value"][index];
+        let dir = json!({"totalBytes": 1_u64 << 44, "usableBytes": 1_u64 << 43, "sizes": by_partition(0, 1, 10_000_000)});
+        let [earliest, latest] =
+            [minute, 100_000 + minute].map(|offset| by_partition(index, 3, offset));
+        let offsets = json!({"timestamp": minute * 60_000, "earliest": earliest, "latest": latest});
+        broker["logDirs"] =
+            json!({"request": "DescribeLogDirs", "node": index + 1, "value": [dir]});
+        broker["offsets"] = json!({"request": "ListOffsets", "node": index + 1, "value": offsets});
+    }
+    Ok(serde_json::from_value::<Snapshot>(snapshot)?.to_json())
+}
+
 fn save(name: &str, text: &str) -> io::Result<PathBuf> {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     fs::write(&path, text).map(|()| path)
@@ -111,6 +147,13 @@ impl Case {
         Case { label, command, exit_code: 0, times: Vec::new(), peak: None }
     }
 
+    /// The same command line for another binary.
+    fn with_binary(&self, binary: &str) -> Case {
+        let mut command = Command::new(binary);
+        command.args(self.command.get_args()).stdout(Stdio::null()).stderr(Stdio::null());
+        Case { command, times: Vec::new(), peak: None, ..*self }
+    }
+
     fn run(&mut self) -> io::Result<()> {
         let (start, mut child) = (Instant::now(), self.command.spawn()?);
         while child.try_wait()?.is_none() {
@@ -121,6 +164,12 @@ impl Case {
         self.times.sort();
         assert_eq!(child.wait()?.code(), Some(self.exit_code), "{}", self.label);
         Ok(())
+    }
+
+    fn figures(&self) -> String {
+        let memory =
+            self.peak.map(|kilobytes| format!("{} MiB", kilobytes / 1024)).unwrap_or_default();
+        format!("{:>8} ms {memory:>9}", self.median().as_millis())
     }
 
     fn median(&self) -> Duration {
@@ -146,40 +195,50 @@ fn main() -> io::Result<()> {
     let letters = save("letters.txt", &"a\n".repeat(60 << 20))?;
 
     let log = save("server.log", &log(120 << 20)?)?;
-    let with_log = |label, binary: &str| {
-        let mut case = Case::new(label, binary, &log);
-        case.command.args(["--describe", &format!("{LOGS}/healthy.json")]);
+    let earlier = save("earlier.json", &snapshot(200_000, 20)?)?;
+    let later = save("later.json", &snapshot(200_000, 25)?)?;
+    let current = env!("CARGO_BIN_EXE_highwater");
+    let with_two = |label, first: &Path, second: &Path| {
+        let mut case = Case::new(label, current, first);
+        case.command.arg("--describe").arg(second);
         case
     };
-    let current = env!("CARGO_BIN_EXE_highwater");
     let mut json = Case::new("200,000 partitions, --json", current, &large);
     json.command.arg("--json");
-    let mut cases = vec![
+    let cases = [
         Case::new("20,000 partitions", current, &small),
         Case::new("200,000 partitions", current, &large),
         json,
         Case::new("31 replicas", current, &wide),
         Case::new("31 replicas, ISR of one", current, &last_copy),
         Case::new("31 replicas, offline", current, &offline),
-        with_log("120 MiB of log", current),
+        with_two("120 MiB of log", &log, &Path::new(LOGS).join("healthy.json")),
+        with_two("two snapshots of 200,000", &earlier, &later),
         Case { exit_code: 2, ..Case::new("120 MiB of short lines", current, &letters) },
     ];
     let old = env::args().skip(1).find(|argument| !argument.starts_with("--"));
-    cases.extend(old.as_ref().map(|old| with_log("120 MiB of log, old", old)));
-    cases.extend(old.as_ref().map(|old| Case::new("20,000 partitions, old", old, &small)));
+    let mut pairs = cases.map(|case| (old.as_ref().map(|old| case.with_binary(old)), case));
     // The cases alternate, so that a slow period of the machine affects them all.
     for _ in 0..5 {
-        cases.iter_mut().try_for_each(Case::run)?;
+        for (old, case) in &mut pairs {
+            old.iter_mut().chain([case]).try_for_each(Case::run)?;
+        }
     }
-    for case in &cases {
-        let memory =
-            case.peak.map(|kilobytes| format!("{} MiB", kilobytes / 1024)).unwrap_or_default();
-        println!("{:<28} {:>8} ms {memory:>9}", case.label, case.median().as_millis());
+    for (old, case) in &pairs {
+        print!("{:<28} {}", case.label, case.figures());
+        if let Some(old) = old {
+            let time = case.median().div_duration_f64(old.median());
+            print!("   old: {}   {time:.2} of its time", old.figures());
+            if let Some((peak, old_peak)) = case.peak.zip(old.peak) {
+                print!(", {:.2} of its memory", peak as f64 / old_peak as f64);
+            }
+        }
+        println!();
     }
-    let ratio = |case: &Case| case.median().div_duration_f64(cases[0].median());
-    println!("ten times the partitions take {:.1} times as long", ratio(&cases[1]));
-    if let Some(old) = old.and(cases.last()) {
-        println!("{:.1} times as fast as the old binary", ratio(old));
-    }
+    let [(_, small), (_, large), ..] = &pairs;
+    println!(
+        "ten times the partitions take {:.1} times as long",
+        large.median().div_duration_f64(small.median())
+    );
     Ok(())
 }
