@@ -24,6 +24,12 @@ pub struct AnalysisError {
     pub error: cluster::Error,
 }
 
+impl AnalysisError {
+    fn new(mut error: cluster::Error, texts: &[impl AsRef<str>]) -> AnalysisError {
+        AnalysisError { input: error.locate_in(texts), error }
+    }
+}
+
 /// Explains the files in the inputs, and analyzes the topics with the settings that those files give.
 ///
 /// # Errors
@@ -42,16 +48,18 @@ pub fn check(
     let has_properties = blocks
         .iter()
         .any(|it| matches!(it, Block::Cluster { file, .. } if file.format == Format::Properties));
-    let analysis = paste
-        .map(|mut paste| {
+    let analysis = match *paste {
+        Ok(mut paste) => {
+            drop(texts);
             paste.sources.extend(has_properties.then_some("server.properties"));
             paste.partitions_in_files.extend(blocks.iter().flat_map(partitions_in));
-            paste
-        })
-        .map_err(|error| Objection::Description(error).into())
-        .and_then(|paste| Analysis::of_paste(paste, &broker_settings, options, progress))
-        .map(Box::new)
-        .map_err(|mut error| AnalysisError { input: error.locate_in(&texts), error });
+            // The analysis objects only to the description as a whole, which begins in the first input.
+            Analysis::of_paste(paste, &broker_settings, options, progress)
+                .map(Box::new)
+                .map_err(|error| AnalysisError::new(error, &[""]))
+        }
+        Err(error) => Err(AnalysisError::new(Objection::Description(error).into(), &texts)),
+    };
     Ok(Checked::Topics { analysis, explanation })
 }
 

@@ -60,7 +60,8 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
         Wanted::Syntax(format) => text::expect_syntax(lang, format),
         Wanted::SmallerInput => return too_large(lang),
         Wanted::FewerSkippedLines => {
-            return text::too_many_skipped(lang, error.line, grouped(MAX_SKIPPED as u64));
+            let cause = text::too_many_skipped(lang, grouped(MAX_SKIPPED as u64));
+            return highwater_phrase::files::at_line(lang, error.line, cause);
         }
         Wanted::SameState { earlier_line, is_in_earlier_input } => {
             let sentence =
@@ -80,6 +81,8 @@ fn description(lang: Lang, error: &DescriptionError) -> String {
         Wanted::SnapshotVersion => {
             return text::snapshot_version(lang, &error.found, snapshot::VERSION);
         }
+        Wanted::TopicsOfSizes => return text::only_sizes(lang),
+        Wanted::TopicsOfPlan => return text::misplaced_plan(lang, error.line),
         Wanted::OneSnapshot => return text::second_snapshot(lang, error.line),
         Wanted::VisibleTopics => return text::no_visible_topics(lang),
     };

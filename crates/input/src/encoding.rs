@@ -1,5 +1,6 @@
 //! Decodes a file the way editors and shells save it.
 
+use std::borrow::Cow;
 use std::fmt;
 
 /// A file is neither UTF-8 nor UTF-16.
@@ -14,7 +15,7 @@ pub struct DecodeError {
 
 impl DecodeError {
     fn after(valid: &str) -> DecodeError {
-        let valid = normalize(valid);
+        let valid = normalize(valid.into());
         let column = valid.chars().rev().take_while(|c| *c != '\n').count() + 1;
         DecodeError { line: valid.split('\n').count(), column }
     }
@@ -36,24 +37,30 @@ impl std::error::Error for DecodeError {}
 pub fn decode(bytes: &[u8]) -> Result<String, DecodeError> {
     match utf16_unit(bytes) {
         Some(unit) => utf16(bytes, unit),
-        None => str::from_utf8(bytes).map(normalize).map_err(|error| {
-            DecodeError::after(&String::from_utf8_lossy(&bytes[..error.valid_up_to()]))
-        }),
+        None => {
+            str::from_utf8(bytes).map(|text| normalize(text.into()).into_owned()).map_err(|error| {
+                DecodeError::after(&String::from_utf8_lossy(&bytes[..error.valid_up_to()]))
+            })
+        }
     }
 }
 
 /// Like [`decode`], with U+FFFD for invalid bytes. Kafka's output is ASCII, but a prompt beside it can be in any code page.
 #[must_use]
 pub fn decode_lossy(bytes: &[u8]) -> String {
-    decode_lossy_as(bytes, utf16_unit(bytes))
+    decode_lossy_as(bytes, utf16_unit(bytes)).into_owned()
 }
 
 /// Without a way to read a UTF-16 code unit, the bytes are UTF-8.
-pub(crate) fn decode_lossy_as(bytes: &[u8], unit: Option<fn([u8; 2]) -> u16>) -> String {
-    let Some(unit) = unit else { return normalize(&String::from_utf8_lossy(bytes)) };
+pub(crate) fn decode_lossy_as(bytes: &[u8], unit: Option<fn([u8; 2]) -> u16>) -> Cow<'_, str> {
+    let Some(unit) = unit else {
+        return normalize(
+            str::from_utf8(bytes).map_or_else(|_| String::from_utf8_lossy(bytes), Cow::from),
+        );
+    };
     let units: Vec<u16> =
         bytes.chunks(2).map(|pair| pair.try_into().map_or(0xfffd, unit)).collect();
-    normalize(&String::from_utf16_lossy(&units))
+    normalize(String::from_utf16_lossy(&units).into())
 }
 
 /// These texts begin with an ASCII character, so a zero byte identifies UTF-16 without a mark.
@@ -71,14 +78,16 @@ fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, DecodeError> 
     for decoded in char::decode_utf16(pairs.iter().copied().map(unit)) {
         text.push(decoded.map_err(|_| DecodeError::after(&text))?);
     }
-    if rest.is_empty() { Ok(normalize(&text)) } else { Err(DecodeError::after(&text)) }
+    if rest.is_empty() {
+        Ok(normalize(text.into()).into_owned())
+    } else {
+        Err(DecodeError::after(&text))
+    }
 }
 
-pub(crate) fn normalize(text: &str) -> String {
-    let text = text.trim_start_matches('\u{feff}');
-    if text.contains('\r') {
-        text.replace("\r\n", "\n").replace('\r', "\n")
-    } else {
-        text.to_owned()
+pub(crate) fn normalize(text: Cow<'_, str>) -> Cow<'_, str> {
+    if !text.starts_with('\u{feff}') && !text.contains('\r') {
+        return text;
     }
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n").into()
 }

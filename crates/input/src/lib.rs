@@ -11,6 +11,8 @@ pub mod prefix;
 pub mod stream;
 #[doc(hidden)]
 pub mod units;
+#[doc(hidden)]
+pub mod wrapped;
 
 use std::borrow::Cow;
 
@@ -25,19 +27,26 @@ pub const MAX_BYTES: usize = 128 << 20;
 /// The text with `\n` line endings and plain spaces, and without colour codes and invisible characters.
 #[must_use]
 pub fn clean(text: &str) -> String {
+    cleaned(text).into_owned()
+}
+
+/// Like [`clean`], without copying a text that is clean already.
+#[doc(hidden)]
+#[must_use]
+pub fn cleaned(text: &str) -> Cow<'_, str> {
     let is_plain = |text: &str| all_bytes(text, |byte| matches!(byte, b' '..=b'~' | b'\t' | b'\n'));
     if is_plain(text) {
-        return text.to_owned();
+        return text.into();
     }
     let mut cleaned = String::with_capacity(text.len());
-    for line in encoding::normalize(text).split_inclusive('\n') {
+    for line in encoding::normalize(text.into()).split_inclusive('\n') {
         if is_plain(line) {
             cleaned.push_str(line);
         } else {
             cleaned.extend(strip_colours(line).chars().filter_map(plain));
         }
     }
-    cleaned
+    cleaned.into()
 }
 
 /// A line without terminal escape sequences.

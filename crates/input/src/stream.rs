@@ -6,7 +6,7 @@ use std::{fmt, io};
 use crate::encoding::{decode_lossy_as, utf16_unit};
 
 /// How much is read at once. It is even, so that no UTF-16 code unit is split.
-const BLOCK_BYTES: usize = 256 << 10;
+pub const BLOCK_BYTES: usize = 256 << 10;
 
 /// Bytes that can be read several times.
 pub trait Source: fmt::Debug + Sync + RefUnwindSafe {
@@ -34,8 +34,11 @@ impl Source for Vec<u8> {
 /// Passes the text to `visit` in chunks of whole lines, decoded as by [`decode_lossy`](crate::decode_lossy).
 ///
 /// # Errors
-/// The source can't be read.
-pub fn for_each_chunk(source: &dyn Source, visit: &mut dyn FnMut(&str)) -> io::Result<()> {
+/// The source can't be read, or `visit` fails. Nothing more is read then.
+pub fn for_each_chunk<E: From<io::Error>>(
+    source: &dyn Source,
+    visit: &mut dyn FnMut(&str) -> Result<(), E>,
+) -> Result<(), E> {
     let (mut pending, mut unit) = (Vec::new(), None);
     for offset in (0..source.size()).step_by(BLOCK_BYTES) {
         let start = pending.len();
@@ -53,11 +56,10 @@ pub fn for_each_chunk(source: &dyn Source, visit: &mut dyn FnMut(&str)) -> io::R
             }
         };
         if let Some(end) = lines_end {
-            visit(&decode_lossy_as(pending.drain(..start + end).as_slice(), unit));
+            visit(&decode_lossy_as(pending.drain(..start + end).as_slice(), unit))?;
         }
     }
-    visit(&decode_lossy_as(&pending, unit));
-    Ok(())
+    visit(&decode_lossy_as(&pending, unit))
 }
 
 /// The whole text.
@@ -66,7 +68,10 @@ pub fn for_each_chunk(source: &dyn Source, visit: &mut dyn FnMut(&str)) -> io::R
 /// The source can't be read.
 pub fn read_to_string(source: &dyn Source) -> io::Result<String> {
     let mut text = String::with_capacity(source.size());
-    for_each_chunk(source, &mut |chunk| text.push_str(chunk))?;
+    for_each_chunk(source, &mut |chunk| {
+        text.push_str(chunk);
+        io::Result::Ok(())
+    })?;
     Ok(text)
 }
 
@@ -86,7 +91,11 @@ mod tests {
                 [text.clone().into_bytes(), utf16(u16::to_le_bytes), utf16(u16::to_be_bytes)]
             {
                 let mut chunks = Vec::new();
-                for_each_chunk(&bytes, &mut |chunk| chunks.push(chunk.to_owned())).unwrap();
+                for_each_chunk(&bytes, &mut |chunk| {
+                    chunks.push(chunk.to_owned());
+                    io::Result::Ok(())
+                })
+                .unwrap();
                 assert!(chunks.concat() == text.replace('\r', ""), "{shift}");
                 assert_eq!(chunks.pop().unwrap(), "last");
                 assert!(chunks.iter().all(|chunk| chunk.ends_with('\n')), "{shift}");

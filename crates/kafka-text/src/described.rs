@@ -108,6 +108,12 @@ pub enum Wanted {
     /// A snapshot with a topic.
     #[doc(hidden)]
     VisibleTopics,
+    /// Topics beside the sizes of their logs.
+    #[doc(hidden)]
+    TopicsOfSizes,
+    /// Topics instead of a reassignment plan.
+    #[doc(hidden)]
+    TopicsOfPlan,
 }
 
 impl fmt::Display for Wanted {
@@ -116,7 +122,7 @@ impl fmt::Display for Wanted {
             Wanted::DescribedLine => {
                 "a line of `kafka-topics.sh --describe`, which begins with `Topic:`"
             }
-            Wanted::Topics => {
+            Wanted::Topics | Wanted::TopicsOfSizes | Wanted::TopicsOfPlan => {
                 "what `kafka-topics.sh --describe` or `kafka-configs.sh --describe` prints of a topic"
             }
             Wanted::Setting => "a setting such as `min.insync.replicas=2`",

@@ -303,7 +303,7 @@ messages! {
     #[doc(hidden)]
     two_states_across(line, partition, earlier) = BeforeTwoStatesAcross;
     #[doc(hidden)]
-    too_many_skipped(line, max) = BeforeTooManySkipped;
+    too_many_skipped(max) = BeforeTooManySkipped;
     #[doc(hidden)]
     unknown_format(line, found) = BeforeUnknownFormat;
     #[doc(hidden)]
@@ -349,15 +349,18 @@ messages! {
     #[doc(hidden)]
     unknown_voters() = BeforeUnknownVoters;
     #[doc(hidden)]
-    logged_fault(line) = BeforeLoggedFault;
-    logged_start(line) = BeforeLoggedStart;
-    logged_leader_change(line) = BeforeLoggedLeaderChange;
+    logged_fault(line, text) = BeforeLoggedFault;
+    logged_start(line, text) = BeforeLoggedStart;
+    logged_leader_change(line, text) = BeforeLoggedLeaderChange;
     zone_of_start(zone) = BeforeZoneOfStart;
     empty_input(name) = BeforeEmptyInput;
     #[doc(hidden)]
-    logged_isr(line) = BeforeLoggedIsr;
+    logged_isr(line, text) = BeforeLoggedIsr;
     #[doc(hidden)]
-    stop_command(line) = BeforeStopCommand;
+    stop_command(line, text) = BeforeStopCommand;
+    stop_not_shown(line, text) = BeforeStopNotShown;
+    misplaced_plan(line) = BeforeMisplacedPlan;
+    only_sizes() = BeforeOnlySizes;
     #[doc(hidden)]
     not_understood(line, text) = BeforeNotUnderstood;
     #[doc(hidden)]
@@ -378,7 +381,7 @@ messages! {
 
     // The voters and their disks
     #[doc(hidden)]
-    quorum_conflict(line) = BeforeQuorumConflict;
+    quorum_conflict(line, text) = BeforeQuorumConflict;
     #[doc(hidden)]
     single_controller() = BeforeSingleController;
     #[doc(hidden)]

@@ -1,9 +1,10 @@
 //! Puts the readers' errors into words.
 
+use highwater_kafka_text::paste::MAX_SKIPPED;
 use highwater_kafka_text::paste::blocks::checkpoint::{MAX_EPOCHS, MAX_FILES};
 use highwater_kafka_text::paste::blocks::compose::MAX_SERVICES;
 use highwater_kafka_text::paste::blocks::{Expected, FileError, MAX_BYTES, Problem};
-use highwater_phrase::{Lang, files as text, grouped};
+use highwater_phrase::{Lang, before, files as text, grouped};
 
 use super::view::Error;
 
@@ -21,6 +22,7 @@ pub(crate) fn describe(error: &FileError, lang: Lang) -> Error {
         Problem::TooManyServices => text::too_many_services(lang, MAX_SERVICES),
         Problem::InvalidVariable => text::bad_variable(lang),
         Problem::TooLarge => text::too_large(lang, MAX_BYTES >> 20),
+        Problem::TooManySkipped => before::too_many_skipped(lang, grouped(MAX_SKIPPED as u64)),
         Problem::Compressed => text::compressed(lang),
         Problem::Truncated => text::truncated(lang),
         Problem::Unreadable(cause) => cause.clone(),

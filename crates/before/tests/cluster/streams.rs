@@ -89,3 +89,14 @@ fn a_file_that_can_not_be_streamed_is_refused_with_its_cause() {
         assert!(said.contains(expected), "{said}");
     }
 }
+
+#[test]
+fn a_flood_of_short_lines_is_refused_before_its_end_is_read() {
+    let bytes = (shrink("10:30:00") + &"abc\n".repeat(MAX_BYTES)).into_bytes();
+    let flood = Rotated { bytes, after: 2 * MAX_BYTES, read: 0.into() };
+    let said = headline(&[Input::streamed("a.txt", &flood)]);
+    assert!(
+        said.starts_with("a.txt: line 1") && said.contains("more than 1,000,000 lines"),
+        "{said}"
+    );
+}

@@ -168,7 +168,7 @@ fn a_command_that_stops_a_broker_outdates_the_description_above_it() {
             "may have stopped",
         );
         assert_answer(&format!("{healthy}{command}"), options(), Some(false), "may have stopped");
-        assert_answer(&format!("{command}{healthy}"), options(), Some(true), "can be restarted");
+        assert_answer(&format!("{command}{healthy}"), options(), Some(false), "No start follows");
     }
 }
 
@@ -256,4 +256,23 @@ fn a_brokers_exception_is_not_a_failed_tool() {
         Some(false),
         "not understood|!incomplete",
     );
+}
+
+#[test]
+fn each_doubt_about_a_line_quotes_the_line() {
+    for message in [
+        "INFO [Partition orders-0 broker=1] Shrinking ISR from 1,2,3 to 1,2.",
+        "WARN [ReplicaFetcher replicaId=3] Partition orders-0 marked as failed",
+        "INFO Kafka Server started",
+        "INFO [Partition orders-0 broker=1] ISR updated to 1,2",
+        "INFO Scheduling loading of metadata from __consumer_offsets-5 with epoch 2",
+    ] {
+        let said =
+            restart(&file("healthy.json"), &format!("\n[2026-12-28 10:30:00,000] {message}"))
+                .headline;
+        assert!(
+            said.contains("server.log: Line 2 ") && said.contains(&format!("\"{message}\"")),
+            "{said}"
+        );
+    }
 }

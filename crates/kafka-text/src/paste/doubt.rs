@@ -1,5 +1,6 @@
 //! What keeps an input from supporting an all-clear, although its partitions look whole.
 
+use super::blocks::Quote;
 use crate::snapshot::Absence;
 
 /// One reason. Those from a log are in the order of their severity.
@@ -32,17 +33,21 @@ pub enum Doubt {
     /// These brokers could not be reached, and nothing shows that they were still running.
     NotReached(Vec<u32>),
     /// On this line of a log, a node exits because it contradicts the quorum. Its restart can truncate committed metadata.
-    QuorumConflict(usize),
+    QuorumConflict(Quote),
     /// This line of a log reports a fault, which may be newer than the partitions.
-    LoggedFault(usize),
+    LoggedFault(Quote),
     /// This line of a log reports that a broker started, which may be newer than the partitions.
-    LoggedStart(usize),
+    LoggedStart(Quote),
     /// This line of a log has an ISR without a broker that is described as in sync.
-    LoggedIsr(usize),
+    LoggedIsr(Quote),
     /// This line of a log follows a change of leader, which may be newer than the partitions.
-    LoggedLeaderChange(usize),
+    LoggedLeaderChange(Quote),
     /// The command on this line may have stopped a broker after the partitions were described.
-    StopCommand(usize),
+    StopCommand(Quote),
+    /// The command on this line stopped a broker before the partitions were described, and they don't show that yet.
+    StopNotShown(Quote),
+    /// A reassignment plan begins on this line. Only a plan that is passed as such is checked.
+    Plan(usize),
     /// Lines that were not read, and are not known to be harmless.
     NotUnderstood {
         /// The first of them.

@@ -23,6 +23,8 @@ const NOISE_STARTS: &[&str] = &[
     "Warning: --zookeeper is deprecated",
     "Use --bootstrap-server instead",
     "Created topic ",
+    "Current partition replica assignment",
+    "Proposed partition reassignment configuration",
     "Completed updating ",
     "Warning: Permanently added",
     "Last login: ",
@@ -104,19 +106,6 @@ pub(super) fn is_typed(line: &str) -> bool {
         None => line.starts_with('#') && suggests_fault(line),
     };
     !is_message && !is_log(before) && !has_warning(rest)
-}
-
-/// Whether some program of a command may stop a broker. The arguments of `grep` are only searched for.
-pub(super) fn may_stop_broker(command: &str) -> bool {
-    const WORDS: &[&str] = &[
-        "delete", "down", "drain", "halt", "kill", "killall", "pause", "pkill", "poweroff",
-        "reboot", "restart", "rm", "scale", "shutdown", "stop",
-    ];
-    let is_stop = |word: &str| WORDS.contains(&word) || word.contains("kafka-server-stop");
-    command.split(['|', ';', '&']).any(|program| {
-        let words = program.split([' ', '\t', '"', '\'']);
-        words.take_while(|word| !word.ends_with("grep")).any(is_stop)
-    })
 }
 
 /// Whether a line may come from some logger, although it resembles a command or a setting.

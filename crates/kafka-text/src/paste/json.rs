@@ -1,11 +1,24 @@
 //! Finds JSON in a paste, and passes it to the reader of its format.
 
+use highwater_input::wrapped::{Joined, join_json};
 use serde::de::IgnoredAny;
 
-use super::kcat::wrapped_metadata;
 use super::reader::Reader;
-use super::{Parsed, error, snapshot};
+use super::{Doubt, Parsed, SkipReason, count_line_breaks, error, snapshot};
 use crate::described::{DescriptionError, Wanted};
+
+/// Whether a text has one of the first keys of a format that is read.
+pub(super) fn has_known_key(text: &str) -> bool {
+    const KEYS: [&str; 4] =
+        ["\"originating_broker\"", "\"brokers\"", "\"topics\"", "\"apiVersion\""];
+    KEYS.iter().any(|key| text.contains(key)) || snapshot::is_in(text)
+}
+
+fn is_plan(json: &str) -> bool {
+    ["\"partitions\"", "\"topic\"", "\"replicas\""].iter().all(|key| json.contains(key))
+        && !json.contains("\"isr")
+        && !json.contains("\"leader\"")
+}
 
 impl Reader {
     /// Reads the JSON object that begins on this line, and returns its length.
@@ -13,21 +26,31 @@ impl Reader {
         if !line.trim_start().starts_with('{') || self.line < self.invalid_json_until {
             return Ok(None);
         }
-        let first = self.line;
         let mut values = serde_json::Deserializer::from_str(rest).into_iter::<IgnoredAny>();
-        if let Some(Err(cause)) = values.next() {
-            self.invalid_json_until = first + cause.line();
-            let marks = ["\"originating_broker\"", "\"brokers\"", "\"topics\"", "\"apiVersion\""];
-            let mut read = rest.lines().take(cause.line());
-            let is_data = read
-                .any(|line| marks.iter().any(|mark| line.contains(mark)) || snapshot::is_in(line));
-            if is_data && let Some((metadata, length)) = wrapped_metadata(rest) {
-                self.invalid_json_until = first;
-                return self.metadata(metadata).map(|()| Some(length));
+        let (is_read, end) = if let Some(Ok(_)) = values.next() {
+            (self.object(&rest[..values.byte_offset()])?, values.byte_offset())
+        } else {
+            match join_json(rest) {
+                Ok(Joined { json, end }) => (self.object(&json)?, end),
+                Err((lines, cause))
+                    if has_known_key(&String::from_iter(rest.lines().take(lines))) =>
+                {
+                    return Err(syntax_error(self.line + lines - 1, &cause));
+                }
+                Err((lines, _)) => {
+                    self.invalid_json_until = self.line + lines;
+                    return Ok(None);
+                }
             }
-            return if is_data { Err(self.invalid_json(&cause)) } else { Ok(None) };
+        };
+        if !is_read {
+            self.invalid_json_until = self.line + count_line_breaks(&rest[..end]) + 1;
         }
-        let json = &rest[..values.byte_offset()];
+        Ok(is_read.then_some(end))
+    }
+
+    /// Returns whether a valid object has a known format.
+    fn object(&mut self, json: &str) -> Parsed<bool> {
         if snapshot::is_in(json) {
             self.snapshot(json)?;
         } else if json.contains("\"apiVersion\"") {
@@ -36,19 +59,30 @@ impl Reader {
             self.log_dirs(json)?;
         } else if json.contains("\"isrs\"") || json.contains("\"originating_broker\"") {
             self.metadata(serde_json::from_str(json).map_err(|cause| self.invalid_json(&cause))?)?;
+        } else if is_plan(json) {
+            self.end_record()?;
+            self.skip(json, SkipReason::Unrecognized);
+            // `--generate` prints the current assignment, and then the plan.
+            self.paste.doubts.retain(|doubt| !matches!(doubt, Doubt::Plan(_)));
+            self.paste.doubts.insert(Doubt::Plan(self.line));
         } else {
-            self.invalid_json_until = first + json.lines().count();
-            return Ok(None);
+            return Ok(false);
         }
-        Ok(Some(json.len()))
+        Ok(true)
     }
 
     /// An error in the JSON that begins on the current line.
     pub(super) fn invalid_json(&self, cause: &serde_json::Error) -> DescriptionError {
-        error(
-            self.line + cause.line().saturating_sub(1),
-            &cause.to_string(),
-            Wanted::Syntax("JSON"),
-        )
+        syntax_error(self.line + cause.line().saturating_sub(1), cause)
     }
+}
+
+/// The parser's own position counts from the start of the object, so it is left out.
+fn syntax_error(line: usize, cause: &serde_json::Error) -> DescriptionError {
+    let message = cause.to_string();
+    error(
+        line,
+        message.rsplit_once(" at line ").map_or(&message, |(what, _)| what),
+        Wanted::Syntax("JSON"),
+    )
 }

@@ -162,16 +162,6 @@ impl Reader {
     }
 }
 
-/// The output of `-J` that a terminal has broken into lines, and its length with the line breaks.
-pub(super) fn wrapped_metadata(rest: &str) -> Option<(Metadata, usize)> {
-    let joined = rest.split("\n{\"originating_broker\"").next()?.replace('\n', "");
-    let mut values = serde_json::Deserializer::from_str(&joined).into_iter();
-    let metadata = values.next()?.ok()?;
-    let bytes = rest.bytes().enumerate();
-    let (last, _) = bytes.filter(|(_, byte)| *byte != b'\n').nth(values.byte_offset() - 1)?;
-    Some((metadata, last + 1))
-}
-
 /// `partition 0, leader 1, replicas: 1,2, isrs: 1`, which a comma and an error may follow.
 fn partition(words: &[&str]) -> Option<DescribedPartition> {
     let [_, number, _, leader, "replicas:", replicas, "isrs:", rest @ ..] = words else {

@@ -27,6 +27,8 @@ mod replaced_voters;
 mod routine;
 mod sizes;
 mod snapshot;
+mod snapshot_time;
+mod stops;
 mod strimzi;
 #[doc(hidden)]
 pub mod throttles;
@@ -286,12 +288,20 @@ pub enum OtherFile {
 /// # Errors
 /// A data line is damaged, the text has no topic, or it is too large.
 pub fn read(text: &str) -> Result<Paste, DescriptionError> {
-    with_topics(reader::Reader::read(text, Default::default())?.paste)
+    with_topics(reader::Reader::read(&[text.into()], Default::default())?.paste)
 }
 
 fn with_topics(paste: Paste) -> Parsed<Paste> {
     if !paste.topics.is_empty() {
         return Ok(paste);
+    }
+    if let Some(Doubt::Plan(line)) =
+        paste.doubts.iter().find(|doubt| matches!(doubt, Doubt::Plan(_)))
+    {
+        return Err(error(*line, "", Wanted::TopicsOfPlan));
+    }
+    if paste.sources.contains("kafka-log-dirs.sh") {
+        return Err(error(1, "", Wanted::TopicsOfSizes));
     }
     Err(match paste.skipped.iter().find(|skipped| skipped.reason != SkipReason::Noise) {
         Some(skipped) => error(skipped.line, &skipped.text, Wanted::DescribedLine),
@@ -302,7 +312,7 @@ fn with_topics(paste: Paste) -> Parsed<Paste> {
 /// What a text is, if it has none of the topics that [`read`] looks for.
 #[must_use]
 pub fn other_file(text: &str) -> Option<OtherFile> {
-    if has_topic_data(&highwater_input::clean(text)) {
+    if has_topic_data(&highwater_input::cleaned(text)) {
         return None;
     }
     blocks::read(&[Input::new("", text)]).iter().find_map(|block| match block {
@@ -323,6 +333,10 @@ fn has_topic_data(text: &str) -> bool {
         || strimzi::has_topic_data(text)
         || configs::has_topic_data(text)
         || snapshot::is_in(text)
+}
+
+fn count_line_breaks(text: &str) -> usize {
+    memchr::memchr_iter(b'\n', text.as_bytes()).count()
 }
 
 type Parsed<T> = Result<T, DescriptionError>;

@@ -124,7 +124,7 @@ impl Reader {
                 self.add_broker(id, BrokerFact::Unreachable);
             }
             // It may be a controller, or another node that nothing else in the input mentions.
-            self.other_lines.add_fault(self.line);
+            self.other_lines.add_fault(self.line, text);
         }
         id.is_some()
     }

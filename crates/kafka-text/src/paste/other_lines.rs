@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_input::is_log;
-
+use super::blocks::Quote;
 use super::blocks::log::{Entry, Message};
 use super::{Doubt, PastedTopic, excerpt, harmless, routine};
 
@@ -15,7 +14,7 @@ pub(super) struct OtherLines {
     /// The partitions whose creation was logged.
     created: BTreeSet<Option<String>>,
     /// For each partition, each ISR that a log has, with its first line.
-    isrs: BTreeMap<String, BTreeMap<String, usize>>,
+    isrs: BTreeMap<String, BTreeMap<String, Quote>>,
     /// The number and the beginning of the first line that was not understood.
     first_unknown: Option<(usize, String)>,
     unknown_count: usize,
@@ -47,8 +46,7 @@ impl OtherLines {
 
     pub(super) fn add_unknown(&mut self, line: usize, text: &str) {
         // The time would fill half of the excerpt.
-        let level = text.split_whitespace().take(5).find(|word| is_log(word));
-        let start = level.and_then(|word| text.find(word)).unwrap_or(0);
+        let start = routine::level(text).and_then(|word| text.find(word)).unwrap_or(0);
         let unknown = (line, excerpt(&text[start..]));
         if text.contains(char::is_whitespace) {
             self.count_unknown(unknown);
@@ -62,8 +60,8 @@ impl OtherLines {
         self.unknown_count += 1;
     }
 
-    pub(super) fn add_fault(&mut self, line: usize) {
-        self.note(Doubt::LoggedFault(line));
+    pub(super) fn add_fault(&mut self, line: usize, text: &str) {
+        self.note(Doubt::LoggedFault(Quote::new(line, text)));
     }
 
     pub(super) fn note(&mut self, doubt: Doubt) {
@@ -79,16 +77,20 @@ impl OtherLines {
             return false;
         }
         match message {
-            Message::BrokerStarting | Message::Started => self.note(Doubt::LoggedStart(line)),
+            Message::BrokerStarting | Message::Started => {
+                self.note(Doubt::LoggedStart(Quote::new(line, text)))
+            }
             // A broker looks for stray logs when it starts.
-            Message::StrayLog { .. } => self.note(Doubt::LoggedStart(line)),
-            Message::CoordinatorChanged => self.note(Doubt::LoggedLeaderChange(line)),
+            Message::StrayLog { .. } => self.note(Doubt::LoggedStart(Quote::new(line, text))),
+            Message::CoordinatorChanged => {
+                self.note(Doubt::LoggedLeaderChange(Quote::new(line, text)))
+            }
             Message::LogCreated => _ = self.created.insert(partition.clone()),
             // A follower does this whenever it starts to fetch from a leader.
             Message::Truncating { .. } if !self.created.contains(partition) => {
-                self.note(Doubt::LoggedLeaderChange(line))
+                self.note(Doubt::LoggedLeaderChange(Quote::new(line, text)))
             }
-            _ if message.is_fault() => self.add_fault(line),
+            _ if message.is_fault() => self.add_fault(line, text),
             _ => {}
         }
         if let Some(isr) = message.isr() {
@@ -96,7 +98,7 @@ impl OtherLines {
                 .entry(partition.clone().unwrap_or_default())
                 .or_default()
                 .entry(isr.to_owned())
-                .or_insert(line);
+                .or_insert_with(|| Quote::new(line, text));
         }
         // After a missing line break, a warning follows the message.
         message.is_fault() || !(text.contains("] INFO ") && routine::has_warning(text))
@@ -124,14 +126,14 @@ impl OtherLines {
     }
 
     /// The first line whose ISR lacks a member of the described one. A partition that is not described may be on any broker.
-    fn smaller_isr(&mut self, topics: &[PastedTopic]) -> Option<usize> {
+    fn smaller_isr(&mut self, topics: &[PastedTopic]) -> Option<Quote> {
         if self.isrs.is_empty() {
             return None;
         }
-        let lacking = |isrs: &BTreeMap<String, usize>, ids: &[u32]| {
+        let lacking = |isrs: &BTreeMap<String, Quote>, ids: &[u32]| {
             let is_whole =
                 |isr: &str| ids.iter().all(|id| isr.split(',').any(|it| it.parse() == Ok(*id)));
-            isrs.iter().filter(|(isr, _)| !is_whole(isr)).map(|(_, line)| *line).min()
+            isrs.iter().filter(|(isr, _)| !is_whole(isr)).map(|(_, line)| line).min().cloned()
         };
         let (mut lines, mut in_sync) = (Vec::new(), BTreeSet::new());
         for topic in topics.iter().map(|topic| &topic.described) {

@@ -1,5 +1,6 @@
 //! Passes each line to the reader of its format, and collects the topics.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use highwater_input::{is_log, is_noise, is_prompt, strip_markup, unquote};
@@ -10,13 +11,15 @@ use super::inventory::PartitionFact;
 use super::nodes::lists_brokers;
 use super::other_lines::OtherLines;
 use super::quorum::{QuorumOutput, Table};
+use super::snapshot_time::SnapshotTime;
+use super::stops::Stops;
 use super::strimzi::Resources;
 use super::topics::{self, Record};
 use super::{
-    Doubt, MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine, error,
-    excerpt,
+    MAX_PARTITIONS, MAX_SKIPPED, Parsed, Paste, PastedTopic, SkipReason, SkippedLine,
+    count_line_breaks, error, excerpt,
 };
-use super::{gaps, harmless, rates, sizes, snapshot};
+use super::{gaps, harmless, rates, sizes};
 use crate::described::{DescribedPartition, DescribedTopic, Wanted};
 
 /// A longer line is not split into words. kcat's output for the most partitions fits, also if its lines are joined.
@@ -49,13 +52,13 @@ pub(super) struct Reader {
     /// The line up to which the text is known not to be JSON.
     pub(super) invalid_json_until: usize,
     topic_indices: BTreeMap<String, usize>,
-    first_partition_line: Option<usize>,
     partition_count: usize,
     /// The latest command.
     pub(super) command: String,
     command_continues: bool,
-    /// The lines of the commands that may stop a broker.
-    stop_commands: Vec<usize>,
+    stops: Stops,
+    /// The first line of the current input.
+    first_line: usize,
     pub(super) quorum: QuorumOutput,
     pub(super) strimzi: Resources,
     pub(super) other_lines: OtherLines,
@@ -65,43 +68,27 @@ pub(super) struct Reader {
 }
 
 impl Reader {
-    pub(super) fn read(text: &str, other_lines: OtherLines) -> Parsed<Reader> {
-        if text.len() > highwater_input::MAX_BYTES {
+    /// Line numbers run through all texts, as if a line break joined them.
+    pub(super) fn read(texts: &[Cow<'_, str>], other_lines: OtherLines) -> Parsed<Reader> {
+        if texts.iter().map(|text| text.len()).sum::<usize>() > highwater_input::MAX_BYTES {
             return Err(error(1, "", Wanted::SmallerInput));
         }
-        let text = &highwater_input::clean(text);
-        let latest_snapshot = snapshot::taken_at(text).map(str::to_owned);
-        let mut reader = Reader { line: 1, latest_snapshot, other_lines, ..Reader::default() };
-        let mut rest = text.as_str();
-        while !rest.is_empty() {
-            let line = rest.split_inclusive('\n').next().unwrap_or(rest);
-            let length = if line.trim_ascii().is_empty() {
-                line.len()
-            } else if let Some(length) = reader.json(line, rest)? {
-                length
-            } else if let Some(length) = reader.yaml(line, rest)? {
-                length
-            } else if let Some(length) = reader.wrapped_kcat_partition(rest)? {
-                length
-            } else {
-                for part in configs::split_at_headings(unquote(&strip_markup(line))) {
-                    reader.read_line(part.trim())?;
-                }
-                line.len()
-            };
-            if reader.paste.skipped.len() > MAX_SKIPPED {
-                return Err(error(reader.line, line, Wanted::FewerSkippedLines));
-            }
-            reader.line += rest[..length].matches('\n').count();
-            rest = &rest[length..];
+        let texts = Vec::from_iter(texts.iter().map(|text| highwater_input::cleaned(text)));
+        let mut time = SnapshotTime::default();
+        texts.iter().for_each(|text| time.read(text));
+        let mut reader =
+            Reader { line: 1, latest_snapshot: time.latest, other_lines, ..Reader::default() };
+        for text in texts {
+            reader.read_input(&text)?;
+            reader.end_input()?;
         }
-        reader.end_record()?;
         reader.end_snapshots()?;
         reader.end_quorum();
         reader.end_strimzi();
-        reader.paste.doubts.extend(reader.stop_after_description().map(Doubt::StopCommand));
         let paste = &mut reader.paste;
         paste.summarize_brokers();
+        let stop = std::mem::take(&mut reader.stops).doubt(paste);
+        paste.doubts.extend(stop);
         paste.log_messages = std::mem::take(&mut reader.other_lines.messages);
         paste.doubts.extend(std::mem::take(&mut reader.other_lines).doubts(&paste.topics));
         paste.has_current_voters = !paste.voters.is_empty();
@@ -111,10 +98,46 @@ impl Reader {
         Ok(reader)
     }
 
-    /// The first command that may have stopped a broker after some partition was described.
-    fn stop_after_description(&self) -> Option<usize> {
-        let first = self.first_partition_line?;
-        self.stop_commands.iter().copied().find(|line| *line > first)
+    fn read_input(&mut self, mut rest: &str) -> Parsed<()> {
+        while !rest.is_empty() {
+            let line = rest.split_inclusive('\n').next().unwrap_or(rest);
+            let length = if line.trim_ascii().is_empty() {
+                line.len()
+            } else if let Some(length) = self.json(line, rest)? {
+                length
+            } else if let Some(length) = self.yaml(line, rest)? {
+                length
+            } else if let Some(length) = self.wrapped_kcat_partition(rest)? {
+                length
+            } else {
+                for part in configs::split_at_headings(unquote(&strip_markup(line))) {
+                    self.read_line(part.trim())?;
+                }
+                line.len()
+            };
+            if self.paste.skipped.len() > MAX_SKIPPED {
+                return Err(error(self.line, line, Wanted::FewerSkippedLines));
+            }
+            self.line += count_line_breaks(&rest[..length]);
+            rest = &rest[length..];
+        }
+        Ok(())
+    }
+
+    /// No record, heading, command or list continues in the next input.
+    fn end_input(&mut self) -> Parsed<()> {
+        self.end_record()?;
+        self.context = Context::None;
+        self.command.clear();
+        self.command_continues = false;
+        self.quorum.is_awaited = false;
+        self.brokers_to_come = 0;
+        self.kcat_brokers.clear();
+        self.other_lines.is_listing_settings = false;
+        self.stops.end_input();
+        self.line += 1;
+        self.first_line = self.line;
+        Ok(())
     }
 
     fn read_line(&mut self, text: &str) -> Parsed<()> {
@@ -135,8 +158,8 @@ impl Reader {
             return self.end_record();
         }
         let is_command = continues || is_command(text);
-        if (is_command || harmless::is_typed(text)) && harmless::may_stop_broker(text) {
-            self.stop_commands.push(self.line);
+        if is_command || harmless::is_typed(text) {
+            self.stops.read(self.line, text);
         }
         if is_command {
             self.command_continues = text.ends_with('\\') || text.ends_with(" ^");
@@ -185,7 +208,7 @@ impl Reader {
         if self.continues_trace(text) {
             // An exception is a fault even below a routine line.
             if is_failure && !self.quorum.is_awaited {
-                self.other_lines.add_fault(self.line);
+                self.other_lines.add_fault(self.line, text);
             }
             self.skip(text, SkipReason::Noise);
         } else if is_failure && self.quorum_failure(text) {
@@ -193,7 +216,10 @@ impl Reader {
         } else if is_failure || gaps::is_omission(text) || !is_noise && gaps::is_table_heading(text)
         {
             self.skip(text, SkipReason::Gap);
-        } else if is_connection_error || is_stack_frame(text) && self.above().is_some() {
+        } else if is_connection_error
+            || self.stops.is_echo(self.line, text)
+            || is_stack_frame(text) && self.above().is_some()
+        {
             self.skip(text, SkipReason::Noise);
         } else if is_noise && !is_logged_output(text) {
             self.skip_other(text, SkipReason::Noise);
@@ -230,7 +256,10 @@ impl Reader {
 
     /// The previous line, if it was skipped.
     fn above(&self) -> Option<&SkippedLine> {
-        self.paste.skipped.last().filter(|last| last.line + 1 == self.line)
+        self.paste
+            .skipped
+            .last()
+            .filter(|last| last.line + 1 == self.line && last.line >= self.first_line)
     }
 
     /// Notes a gap at the end of a line with data.
@@ -311,6 +340,7 @@ impl Reader {
         line: usize,
     ) -> Parsed<()> {
         validate(&new, line)?;
+        self.stops.note_partition();
         if self.partition_count > MAX_PARTITIONS {
             return Err(error(line, "", Wanted::SmallerInput));
         }
@@ -320,7 +350,6 @@ impl Reader {
             record.description(new.number).unwrap_or((partitions.len(), line));
         let Some(known) = partitions.get_mut(index) else {
             record.add(new.number, line, PartitionFact::Replicas { index });
-            self.first_partition_line.get_or_insert(line);
             partitions.push(new);
             self.partition_count += 1;
             return Ok(());

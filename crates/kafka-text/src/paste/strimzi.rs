@@ -90,8 +90,8 @@ impl Reader {
                 for (name, value) in settings(&spec["kafka"]["config"]) {
                     self.paste.add_default(None, name, value);
                 }
-                if !is_ready(resource) {
-                    self.other_lines.add_fault(self.line);
+                if let Some(condition) = failed_condition(resource) {
+                    self.other_lines.add_fault(self.line, condition);
                 }
                 self.strimzi.add_kafka(resource, self.line)?;
             }
@@ -108,14 +108,15 @@ impl Reader {
 }
 
 /// A manifest without a status says nothing to the contrary.
-fn is_ready(resource: &Yaml) -> bool {
+fn failed_condition(resource: &Yaml) -> Option<&'static str> {
     let mut conditions = resource["status"]["conditions"].as_vec().into_iter().flatten();
-    conditions.all(|condition| {
+    conditions.find_map(|condition| {
         let holds = scalar(&condition["status"]).is_some_and(|it| it.eq_ignore_ascii_case("true"));
-        !matches!(
-            (condition["type"].as_str(), holds),
-            (Some("NotReady"), true) | (Some("Ready"), false)
-        )
+        match (condition["type"].as_str(), holds) {
+            (Some("NotReady"), true) => Some("type: NotReady, status: True"),
+            (Some("Ready"), false) => Some("type: Ready, status: False"),
+            _ => None,
+        }
     })
 }
 

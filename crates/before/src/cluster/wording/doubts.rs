@@ -1,6 +1,7 @@
 //! Why an input supports no all-clear.
 
 use highwater_kafka_text::paste::Doubt;
+use highwater_kafka_text::paste::blocks::Quote;
 use highwater_kafka_text::snapshot::Absence;
 use highwater_phrase::{Lang, before as text, grouped, snapshot};
 
@@ -21,6 +22,9 @@ pub fn absence_text(why: Absence, lang: Lang) -> String {
 
 impl Analysis {
     pub(super) fn doubt_text(&self, doubt: &Doubt, lang: Lang) -> String {
+        let quoting = |quote: &Quote, sentence: fn(Lang, usize, String) -> String| {
+            self.at_line(quote.line, |line| sentence(lang, line, quote.text.clone()))
+        };
         match doubt {
             Doubt::HiddenPartitions(count) => text::hidden_partitions(lang, grouped(*count as u64)),
             Doubt::MayHideTopics(request, why) => {
@@ -30,16 +34,14 @@ impl Analysis {
             Doubt::Undescribed(topics) => text::undescribed(lang, first_few(lang, topics, 3)),
             Doubt::UnknownVoters => text::unknown_voters(lang),
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
-            Doubt::QuorumConflict(line) => {
-                self.at_line(*line, |line| text::quorum_conflict(lang, line))
-            }
-            Doubt::LoggedFault(line) => self.at_line(*line, |line| text::logged_fault(lang, line)),
-            Doubt::LoggedStart(line) => self.at_line(*line, |line| text::logged_start(lang, line)),
-            Doubt::LoggedLeaderChange(line) => {
-                self.at_line(*line, |line| text::logged_leader_change(lang, line))
-            }
-            Doubt::LoggedIsr(line) => self.at_line(*line, |line| text::logged_isr(lang, line)),
-            Doubt::StopCommand(line) => self.at_line(*line, |line| text::stop_command(lang, line)),
+            Doubt::QuorumConflict(quote) => quoting(quote, text::quorum_conflict),
+            Doubt::LoggedFault(quote) => quoting(quote, text::logged_fault),
+            Doubt::LoggedStart(quote) => quoting(quote, text::logged_start),
+            Doubt::LoggedLeaderChange(quote) => quoting(quote, text::logged_leader_change),
+            Doubt::LoggedIsr(quote) => quoting(quote, text::logged_isr),
+            Doubt::StopCommand(quote) => quoting(quote, text::stop_command),
+            Doubt::StopNotShown(quote) => quoting(quote, text::stop_not_shown),
+            Doubt::Plan(line) => self.at_line(*line, |line| text::misplaced_plan(lang, line)),
             Doubt::NotUnderstood { line, text, count } => {
                 self.at_line(*line, |line| match count - 1 {
                     0 => text::not_understood(lang, line, text),

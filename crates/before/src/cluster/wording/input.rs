@@ -60,9 +60,14 @@ impl Analysis {
         lines.extend(paste.empty_inputs.iter().map(|name| text::empty_input(lang, name)));
         let may_matter = zones.contains(&Zone::Unknown) && !paste.doubts.is_empty();
         lines.extend(may_matter.then(|| text::unknown_zone(lang)));
-        let unused = paste.skipped.iter().filter(|it| {
-            !paste.log_messages.contains(&it.line)
-                && !paste.doubts.contains(&Doubt::LoggedFault(it.line))
+        let is_fault = |line| {
+            paste
+                .doubts
+                .iter()
+                .any(|doubt| matches!(doubt, Doubt::LoggedFault(quote) if quote.line == line))
+        };
+        let unused = paste.skipped.iter().filter(|skipped| {
+            !paste.log_messages.contains(&skipped.line) && !is_fault(skipped.line)
         });
         let (noise, other): (Vec<_>, Vec<_>) =
             unused.partition(|line| line.reason == SkipReason::Noise);

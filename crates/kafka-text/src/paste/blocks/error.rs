@@ -31,6 +31,8 @@ pub enum Problem {
     /// An environment variable is neither `NAME: value` nor `- NAME=value`.
     InvalidVariable,
     TooLarge,
+    /// Too many lines are in no known format.
+    TooManySkipped,
     Compressed,
     /// The file became shorter while it was read, as when a log is rotated.
     Truncated,
@@ -76,6 +78,7 @@ impl Problem {
             | Problem::TooManyServices
             | Problem::InvalidVariable => Some(OtherFile::Compose),
             Problem::TooLarge
+            | Problem::TooManySkipped
             | Problem::Compressed
             | Problem::Truncated
             | Problem::Unreadable(_) => None,

@@ -52,9 +52,16 @@ impl<'a> Input<'a> {
     }
 
     /// Each chunk consists of whole lines.
-    pub(super) fn for_each_chunk(&self, visit: &mut dyn FnMut(&str)) -> Parsed<()> {
+    pub(super) fn for_each_chunk(&self, visit: &mut dyn FnMut(&str) -> Parsed<()>) -> Parsed<()> {
         match self.content {
-            Content::Text(text) => visit(text),
+            Content::Text(mut rest) => {
+                while !rest.is_empty() {
+                    let start = rest.floor_char_boundary(stream::BLOCK_BYTES);
+                    let end = rest[start..].find('\n').map_or(rest.len(), |at| start + at + 1);
+                    visit(&rest[..end])?;
+                    rest = &rest[end..];
+                }
+            }
             Content::Stream(source) => stream::for_each_chunk(source, visit)?,
         }
         Ok(())

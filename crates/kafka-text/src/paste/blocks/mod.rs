@@ -5,6 +5,7 @@
 pub mod checkpoint;
 pub mod compose;
 mod error;
+mod flood;
 pub mod group;
 mod input;
 mod lines;
@@ -14,9 +15,9 @@ mod quote;
 
 use std::borrow::Cow;
 
-use highwater_input::{clean, is_noise, strip_markup};
+use highwater_input::{cleaned, is_noise, strip_markup};
 
-use super::{Paste, harmless, has_topic_data, reader, with_topics};
+use super::{Paste, count_line_breaks, harmless, has_topic_data, reader, with_topics};
 use crate::described::{DescriptionError, Wanted};
 use compose::Format;
 use error::Parsed;
@@ -96,7 +97,7 @@ fn read_with<'a>(
     for (input, summary) in inputs.iter().zip(summaries) {
         match reader.read(input, summary) {
             Ok(rest) => {
-                reader.lines += rest.split('\n').count();
+                reader.lines += count_line_breaks(&rest) + 1;
                 texts.push(rest);
             }
             Err(error) => {
@@ -108,17 +109,20 @@ fn read_with<'a>(
     let Reader { mut blocks, mut skipped, mut log, properties, .. } = reader;
     blocks.extend(properties.map(|(input, file)| Block::Cluster { input, file }));
     if blocks.is_empty() && log.lines == 0 {
-        texts.clear();
-        for input in inputs {
+        // Of a larger input without a log, no line has been taken out.
+        let all = inputs.iter().zip(summaries).zip(&mut texts);
+        for ((input, _), text) in
+            all.filter(|((_, summary), _)| summary.bytes <= MAX_BYTES || context.has_log(summary))
+        {
             match input.text() {
-                Ok(text) => texts.push(text),
+                Ok(whole) => *text = whole,
                 Err(error) => return vec![Block::Damaged { input: input.name, error }],
             }
         }
     }
     let (other_lines, log_ages) = (log.finish(), log.ages.clone());
     blocks.extend(log.is_explained().then_some(Block::Log(log)));
-    let mut paste = reader::Reader::read(&texts.join("\n"), other_lines).and_then(|mut read| {
+    let mut paste = reader::Reader::read(&texts, other_lines).and_then(|mut read| {
         read.paste.log_ages = log_ages;
         let empty = inputs
             .iter()
@@ -128,7 +132,7 @@ fn read_with<'a>(
         let mut lines = 0;
         for (input, text) in inputs.iter().zip(&texts) {
             read.paste.inputs.push((input.name.to_owned(), lines));
-            lines += text.split('\n').count();
+            lines += count_line_breaks(text) + 1;
         }
         let count = blocks.len();
         // Described partitions show the real brokers.
@@ -213,7 +217,7 @@ impl<'a> Reader<'a> {
         input.for_each_chunk(&mut |chunk| {
             for raw in chunk.lines().flat_map(|it| it.split('\r')) {
                 number += 1;
-                let cleaned = clean(raw);
+                let cleaned = cleaned(raw);
                 if Line::new(number, &strip_markup(&cleaned))
                     .is_some_and(|it| log.read(&it) != Use::Log)
                 {
@@ -221,6 +225,7 @@ impl<'a> Reader<'a> {
                 }
                 remainder.push('\n');
             }
+            Ok(())
         })?;
         // A broker logs its settings with spaces around the sign.
         let has_properties =
@@ -236,7 +241,7 @@ impl<'a> Reader<'a> {
         if text.len() > MAX_BYTES {
             return Err(Problem::TooLarge.at(0));
         }
-        let cleaned: String = clean(text).split_inclusive('\n').map(strip_markup).collect();
+        let cleaned: String = cleaned(text).split_inclusive('\n').map(strip_markup).collect();
         let lines = Line::all(&cleaned);
         let mut compose = compose::Finder::default();
         let mut properties = properties::Finder::default();

@@ -68,8 +68,8 @@ pub struct Entry {
     pub is_outdated: bool,
     /// The details of a fatal error.
     pub exit: Option<Box<Exit>>,
-    /// Counted through all inputs.
-    line: usize,
+    /// The line is counted through all inputs.
+    quote: Quote,
 }
 
 impl Log {
@@ -91,14 +91,22 @@ impl Log {
             matches!(it.message, Message::TruncatedCommitted { .. } | Message::FetcherFailed)
         };
         for entry in self.entries.iter().filter(is_fault).filter(|it| !it.is_outdated) {
-            self.other_lines.add_fault(entry.line);
+            self.other_lines.note(Doubt::LoggedFault(entry.quote.clone()));
         }
         // A later snapshot can't show whether the node still has metadata that the quorum lacks.
         for entry in self.entries.iter().filter(|entry| entry.message.is_quorum_conflict()) {
-            self.other_lines.note(Doubt::QuorumConflict(entry.line));
+            self.other_lines.note(Doubt::QuorumConflict(entry.quote.clone()));
         }
         std::mem::take(&mut self.other_lines)
     }
+}
+
+/// Whether some line of a text has a time, a logger of Kafka or the words of a known message.
+pub(super) fn may_have_log(text: &str) -> bool {
+    timestamp::Timestamp::text_in(text).is_some()
+        || text.contains("kafka.")
+        || text.contains("|rdkafka#")
+        || patterns::may_be_message(text)
 }
 
 /// kcat prints librdkafka's errors beside its topics and partitions.

@@ -8,6 +8,7 @@ use regex_lite::{Captures, Regex};
 
 use super::timestamp::Timestamp;
 use super::{Entry, Message, clients, metadata, servers, starts};
+use crate::paste::blocks::Quote;
 use crate::paste::routine::has_warning;
 
 /// Words of the line, a pattern that must match too, and the message. The first row that matches counts.
@@ -130,7 +131,7 @@ impl Entry {
             Entry {
                 message,
                 partition,
-                line,
+                quote: Quote::new(line, text),
                 time: None,
                 utc: None,
                 exit: None,

@@ -1,16 +1,17 @@
 //! The first of two passes over the inputs. A line's age depends on a snapshot and a time zone, which can come after it.
 
-use highwater_input::{clean, is_log, strip_markup};
+use highwater_input::{cleaned, is_log, strip_markup};
 
 use super::patterns::may_be_message;
 use super::timestamp::Timestamp;
 use super::zones::Clocks;
 use super::{Entry, is_tool_output};
 use crate::paste::blocks::error::Parsed;
+use crate::paste::blocks::flood::Flood;
 use crate::paste::blocks::lines::Line;
 use crate::paste::blocks::{Input, MAX_BYTES};
-use crate::paste::{Paste, has_topic_data, routine, snapshot};
-use crate::snapshot::FORMAT;
+use crate::paste::snapshot_time::SnapshotTime;
+use crate::paste::{Paste, has_topic_data, routine};
 
 /// What one input contains.
 #[derive(Default)]
@@ -36,17 +37,16 @@ impl Summary {
     pub(crate) fn of(input: &Input<'_>) -> Parsed<Summary> {
         input.refuse_compressed()?;
         let mut summary = Summary::default();
-        // A snapshot's first field and its time can be in different chunks.
-        let mut snapshots = String::new();
+        let (mut time, mut flood) = (SnapshotTime::default(), Flood::default());
         input.for_each_chunk(&mut |chunk| {
             summary.bytes += chunk.len();
-            let chunk = clean(chunk);
+            let chunk = cleaned(chunk);
+            flood.read(&chunk, summary.lines)?;
             summary.read(&chunk);
-            if !snapshots.is_empty() || chunk.contains(FORMAT) {
-                snapshots.extend(chunk.split_inclusive('\n').filter(|line| line.contains('"')));
-            }
+            time.read(&chunk);
+            Ok(())
         })?;
-        summary.taken_at = snapshot::taken_at(&snapshots).and_then(utc);
+        summary.taken_at = time.latest.as_deref().and_then(utc);
         Ok(summary)
     }
 
