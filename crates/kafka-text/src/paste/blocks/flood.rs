@@ -16,7 +16,8 @@ pub(super) struct Flood {
 }
 
 impl Flood {
-    pub(super) fn read(&mut self, chunk: &str, lines_before: usize) -> Parsed<()> {
+    /// Returns whether the chunk's lines are worth searching. They aren't if it only adds to a lot of other text.
+    pub(super) fn read(&mut self, chunk: &str, lines_before: usize) -> Parsed<bool> {
         // Of the formats without topics, only these can have so many lines.
         const LONG_OUTPUTS: [&str; 3] = [" sensitive=", "[usable: ", "apiVersion:"];
         self.has_known_json = self.has_known_json || json::has_known_key(chunk);
@@ -25,7 +26,7 @@ impl Flood {
             || may_have_log(chunk)
             || LONG_OUTPUTS.iter().any(|mark| chunk.contains(mark))
         {
-            return Ok(());
+            return Ok(true);
         }
         for (number, line) in (lines_before + 1..).zip(chunk.lines()) {
             self.lines += usize::from(!line.trim_ascii().is_empty());
@@ -38,7 +39,7 @@ impl Flood {
         self.bytes += chunk.len();
         match self.excess {
             Some(line) if self.bytes > MAX_BYTES => Err(Problem::TooManySkipped.at(line)),
-            _ => Ok(()),
+            _ => Ok(self.bytes <= MAX_BYTES),
         }
     }
 }

@@ -51,7 +51,7 @@ pub enum Block<'a> {
         file: compose::File,
     },
     /// The log lines of all inputs.
-    Log(log::Log),
+    Log(Box<log::Log>),
     Checkpoint(checkpoint::File),
     ConsumerGroup(group::Table),
     /// A line that was not recognized, in inputs without topics.
@@ -121,7 +121,7 @@ fn read_with<'a>(
         }
     }
     let (other_lines, log_ages) = (log.finish(), log.ages.clone());
-    blocks.extend(log.is_explained().then_some(Block::Log(log)));
+    blocks.extend(log.is_explained().then(|| Block::Log(Box::new(log))));
     let mut paste = reader::Reader::read(&texts, other_lines).and_then(|mut read| {
         read.paste.log_ages = log_ages;
         let empty = inputs

@@ -11,7 +11,7 @@ use crate::paste::blocks::flood::Flood;
 use crate::paste::blocks::lines::Line;
 use crate::paste::blocks::{Input, MAX_BYTES};
 use crate::paste::snapshot_time::SnapshotTime;
-use crate::paste::{Paste, has_topic_data, routine};
+use crate::paste::{Paste, count_line_breaks, has_topic_data, routine};
 
 /// What one input contains.
 #[derive(Default)]
@@ -41,8 +41,11 @@ impl Summary {
         input.for_each_chunk(&mut |chunk| {
             summary.bytes += chunk.len();
             let chunk = cleaned(chunk);
-            flood.read(&chunk, summary.lines)?;
-            summary.read(&chunk);
+            if flood.read(&chunk, summary.lines)? {
+                summary.read(&chunk);
+            } else {
+                summary.lines += count_line_breaks(&chunk);
+            }
             time.read(&chunk);
             Ok(())
         })?;
