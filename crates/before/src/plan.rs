@@ -68,13 +68,9 @@ pub(crate) fn read_with_directories(
         return Err(whole(PlanWanted::SmallerInput));
     }
     let text = extract::plan_text(text).ok_or_else(|| whole(PlanWanted::Proposed))?;
-    parse(&text).or_else(|error| {
-        // A terminal wraps the tool's one long line at a fixed width, also inside names and numbers.
-        let widths: Vec<usize> = text.trim().lines().map(str::len).collect();
-        let is_wrapped = widths
-            .split_last()
-            .is_some_and(|(_, full)| full.iter().all(|width| *width == full[0] && *width >= 40));
-        if is_wrapped { parse(&text.replace('\n', "")).map_err(|_| error) } else { Err(error) }
+    parse(&text).or_else(|error| match highwater_input::wrapped::join_json(text.trim()) {
+        Ok(joined) if joined.end == text.trim().len() => parse(&joined.json).map_err(|_| error),
+        _ => Err(error),
     })
 }
 

@@ -76,7 +76,7 @@ fn the_loss_of_a_real_cluster_is_foreseen_with_a_way_out() {
     let told = text(&highwater(&arguments));
     let verdict =
         "During this change, restarting broker 0 loses every acknowledged record of orders-1.";
-    assert!(told.contains(&format!("\n\n{verdict}")), "{told}");
+    assert!(told.contains(&format!("\n\nDo not make this change as planned. {verdict}")), "{told}");
     assert!(told.contains("Empty the ELR before the change: "), "{told}");
     // Without the change, a restart loses nothing, as on the cluster, and a crash leaves no leader.
     assert!(told.contains("- Restarting broker 0 stops writes to orders-1.\n"), "{told}");
@@ -133,7 +133,7 @@ fn without_elr_the_same_plan_only_stops_writes() {
             "--unclean=off",
         ];
         let told = text(&highwater(&arguments));
-        assert!(told.contains("\n\nThis change by itself stops writes to orders-1.\n"), "{told}");
+        assert!(told.contains("\n\nDo not make this change as planned. This change by itself stops writes to orders-1.\n"), "{told}");
         assert!(!told.contains("During this change"), "{told}");
     }
 }
@@ -175,8 +175,7 @@ fn a_minimum_that_is_lowered_in_an_outage_leaves_no_leader() {
     let described = format!("{header}\n{outage}\n");
     child.stdin.take().expect("a pipe").write_all(described.as_bytes()).expect("it reads");
     let report = json(&child.wait_with_output().expect("it ends"));
-    let verdict =
-        "This change by itself leaves orders-0 without a leader, even when every broker is back.";
+    let verdict = "Do not make this change as planned. This change by itself leaves orders-0 without a leader, even when every broker is back.";
     assert_eq!(report["verdict"], verdict);
     let nothing = &report["partitions"][0]["events"][0];
     assert_eq!(nothing["withoutChange"]["leaderless"], false, "{nothing:#}");
@@ -295,5 +294,7 @@ fn the_manual_shows_the_current_output() {
         "--kafka=3.9",
         "--racks=1=a,2=b,3=c",
     ]));
-    assert!(include_str!("../../../docs/before.md").contains(&told), "{told}");
+    let manual = include_str!("../../../docs/before.md");
+    let example = manual.split("```").find_map(|block| block.strip_prefix("text\n")).unwrap();
+    assert!(example.split("…\n").all(|part| told.contains(part)), "{told}");
 }

@@ -350,8 +350,8 @@ messages! {
     unknown_voters() = BeforeUnknownVoters;
     #[doc(hidden)]
     logged_fault(line, text) = BeforeLoggedFault;
-    logged_start(line, text) = BeforeLoggedStart;
-    logged_leader_change(line, text) = BeforeLoggedLeaderChange;
+    logged_start(line) = BeforeLoggedStart;
+    logged_leader_change(line) = BeforeLoggedLeaderChange;
     zone_of_start(zone) = BeforeZoneOfStart;
     empty_input(name) = BeforeEmptyInput;
     #[doc(hidden)]

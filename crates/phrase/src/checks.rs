@@ -48,4 +48,6 @@ messages! {
     offline_directories(count) = ChecksOfflineDirectories;
     catching_up() = ChecksCatchingUp;
     small_log(broker, partitions) = ChecksSmallLog;
+    quoted(sentences, text) = ChecksQuoted;
+    logs_not_understood() = ChecksLogsNotUnderstood;
 }

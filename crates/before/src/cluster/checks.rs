@@ -96,10 +96,7 @@ impl Analysis {
             (is_restart || self.asked == Asked::State)
                 .then(|| (CheckName::Throttles, self.check_throttles())),
         );
-        checks.push((
-            CheckName::Logs,
-            status(self.is_doubted(CheckName::Logs), self.model.paste.log_ages.outdated > 0),
-        ));
+        checks.push((CheckName::Logs, self.check_logs()));
         checks
     }
 
@@ -159,6 +156,16 @@ impl Analysis {
             && (paste.has_voter_lag || paste.voters.len() == 1)
             && !paste.has_unnamed_lagging_voter;
         status(fails, is_observed && self.replaced_voter().is_none())
+    }
+
+    fn check_logs(&self) -> CheckStatus {
+        let paste = &self.model.paste;
+        let has_unknown_line =
+            paste.doubts.iter().any(|doubt| matches!(doubt, Doubt::NotUnderstood { .. }));
+        status(
+            self.is_doubted(CheckName::Logs),
+            paste.has_server_log && !has_unknown_line && !self.model.is_cut_short(),
+        )
     }
 
     fn check_throttles(&self) -> CheckStatus {

@@ -14,8 +14,8 @@ use highwater_kafka_text::paste::{
     Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, SkipReason, SkippedLine, UNCLEAN,
 };
 use highwater_kafka_text::{DescribedPartition, DescriptionError, Wanted};
+use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
-use highwater_protocol::{BrokerSet, KafkaVersion};
 
 use super::elr_minimum::MinimumAtRisk;
 use super::inherited::Inherited;
@@ -406,30 +406,6 @@ impl Model {
 
     pub(super) fn ids(&self, predicate: impl Fn(&Node) -> bool) -> Vec<u32> {
         self.brokers.iter().filter(|(_, node)| predicate(node)).map(|(id, _)| *id).collect()
-    }
-
-    /// The brokers of each rack.
-    pub(super) fn racks(&self) -> BTreeMap<Rc<str>, Vec<u32>> {
-        let mut racks: BTreeMap<Rc<str>, Vec<u32>> = BTreeMap::new();
-        for (id, node) in &self.brokers {
-            if let Some(rack) = &node.rack {
-                racks.entry(rack.clone()).or_default().push(*id);
-            }
-        }
-        racks
-    }
-
-    /// The racks of these brokers, each with its members' positions in the list.
-    pub(super) fn racks_among(&self, ids: &[u32]) -> Vec<(&Rc<str>, BrokerSet)> {
-        let mut racks: Vec<(&Rc<str>, BrokerSet)> = Vec::new();
-        for (id, slot) in ids.iter().zip(crate::shape::slots(0..ids.len()).iter()) {
-            let Some(rack) = self.rack(*id) else { continue };
-            match racks.iter_mut().find(|(known, _)| *known == rack) {
-                Some((_, members)) => *members = members.with(slot),
-                None => racks.push((rack, BrokerSet::of(slot))),
-            }
-        }
-        racks
     }
 
     /// Marks the brokers of a layout that don't run.

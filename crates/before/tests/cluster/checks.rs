@@ -290,3 +290,15 @@ fn a_snapshot_without_racks_is_not_asked_for_them() {
         "No broker has a broker.rack|!api-versions",
     );
 }
+
+#[test]
+fn logs_pass_only_if_every_line_is_understood() {
+    let routine = "[2026-12-28 10:30:00,100] INFO [LocalLog partition=orders-1, dir=/a] Rolled new log segment at offset 9 in 2 ms. (kafka.log.LocalLog)\n";
+    assert_answer(&(files("topics.txt") + routine), restart(), Some(true), "[passed] Logs");
+    assert_answer(
+        &(files("topics.txt") + &routine.replace("INFO", "WARN")),
+        restart(),
+        Some(false),
+        "[not checked] Logs",
+    );
+}

@@ -77,7 +77,11 @@ fn the_file_has_no_host_names_and_opens() {
         highwater(&["snapshot", "--bootstrap-server", &cluster.address(1), "-o", &out]);
     assert!(code == 0 && text.contains("topics 2, partitions 8, brokers 4"), "{text}");
     let written = std::fs::read_to_string(&out).unwrap();
-    assert!(["127.0.0.1", "localhost", "/"].iter().all(|it| !written.contains(it)), "{written}");
+    assert!(["127.0.0.1", "localhost"].iter().all(|host| !written.contains(host)), "{written}");
+    assert!(
+        written.lines().all(|line| !line.contains('/') || line.contains("logDirs")),
+        "{written}"
+    );
     assert_eq!(highwater(&["before", "--describe", &out, "--restart", "4"]).0, 0);
     assert_eq!(
         highwater(&[

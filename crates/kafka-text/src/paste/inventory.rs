@@ -1,6 +1,6 @@
 //! The facts that the readers find, in one record for each broker, topic and partition.
 //!
-//! A fact never replaces another, so that sources can be compared. Match the kinds of fact without a wildcard.
+//! No source replaces the facts of another, so that sources can be compared. Match the kinds of fact without a wildcard.
 
 use std::collections::{BTreeMap, BTreeSet};
 

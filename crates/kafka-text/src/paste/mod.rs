@@ -165,6 +165,9 @@ pub struct Paste {
     /// The topic and number of each partition in a consumer group's table or an offset checkpoint.
     #[doc(hidden)]
     pub partitions_in_files: BTreeSet<(String, u32)>,
+    /// Whether the log of a broker or a controller was read.
+    #[doc(hidden)]
+    pub has_server_log: bool,
     /// How the logs compare with the snapshot.
     #[doc(hidden)]
     pub log_ages: blocks::log::Ages,

@@ -81,6 +81,11 @@ impl Reader {
             if result.contains("ERROR") {
                 self.add_broker(id, BrokerFact::Unreachable);
             } else {
+                // Within one input, an answer is known to be newer than the failure above it.
+                let entries = self.paste.inventory.brokers.entry(id).or_default();
+                entries.retain(|entry| {
+                    entry.fact != BrokerFact::Unreachable || entry.line < self.first_line
+                });
                 self.add_status(id, fenced == "false");
             }
             self.context = Context::ApiVersions;

@@ -58,7 +58,7 @@ pub(super) struct Reader {
     command_continues: bool,
     stops: Stops,
     /// The first line of the current input.
-    first_line: usize,
+    pub(super) first_line: usize,
     pub(super) quorum: QuorumOutput,
     pub(super) strimzi: Resources,
     pub(super) other_lines: OtherLines,

@@ -28,15 +28,6 @@ pub(super) fn is_in(text: &str) -> bool {
     text.match_indices(FORMAT).any(is_value)
 }
 
-/// The time of the latest of what looks like snapshots in a text.
-pub(super) fn taken_at(text: &str) -> Option<&str> {
-    let after_marks = text.split(FORMAT).skip(1).filter(|it| it.starts_with('"'));
-    after_marks
-        .filter_map(|it| it.split_once("\"takenAt\"")?.1.split('"').nth(1))
-        .max()
-        .filter(|_| is_in(text))
-}
-
 impl Reader {
     pub(super) fn snapshot(&mut self, json: &str) -> Parsed<()> {
         #[derive(Deserialize)]
@@ -44,11 +35,20 @@ impl Reader {
             version: u32,
         }
         self.end_record()?;
-        let Header { version } = serde_json::from_str(json).map_err(|it| self.invalid_json(&it))?;
+        let parsed = serde_json::from_str::<Snapshot>(json);
+        // Another version may have other fields.
+        let version = match &parsed {
+            Ok(snapshot) => snapshot.version,
+            Err(_) => {
+                serde_json::from_str::<Header>(json)
+                    .map_err(|cause| self.invalid_json(&cause))?
+                    .version
+            }
+        };
         if version != VERSION {
             return Err(error(self.line, &version.to_string(), Wanted::SnapshotVersion));
         }
-        let snapshot: Snapshot = serde_json::from_str(json).map_err(|it| self.invalid_json(&it))?;
+        let snapshot = parsed.map_err(|cause| self.invalid_json(&cause))?;
         self.samples.push(Samples::of(&snapshot, self.line));
         if self.latest_snapshot.as_ref().is_some_and(|latest| snapshot.taken_at < *latest) {
             return Ok(());

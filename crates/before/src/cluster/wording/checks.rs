@@ -49,6 +49,9 @@ impl Analysis {
                 text::logs(lang),
                 match status {
                     CheckStatus::Passed => vec![text::logs_are_quiet(lang)],
+                    CheckStatus::NotChecked if self.model.paste.has_server_log => {
+                        vec![text::logs_not_understood(lang)]
+                    }
                     CheckStatus::NotChecked => vec![text::no_logs(lang)],
                     CheckStatus::Failed => self.doubts_of(name, lang),
                 },
@@ -86,7 +89,8 @@ impl Analysis {
             CheckName::Throttles if !is_rate_known => Some(tools.describe_brokers()),
             CheckName::CopyTime if !copies.lacks_write_rates => None,
             CheckName::CopyTime | CheckName::Throttles => tools.two_snapshots(),
-            CheckName::Logs => Some("tail -n 1000 logs/server.log".to_owned()),
+            CheckName::Logs => (!self.model.paste.has_server_log)
+                .then(|| "tail -n 1000 logs/server.log".to_owned()),
         }
     }
 

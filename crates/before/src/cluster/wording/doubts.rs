@@ -3,7 +3,7 @@
 use highwater_kafka_text::paste::Doubt;
 use highwater_kafka_text::paste::blocks::Quote;
 use highwater_kafka_text::snapshot::Absence;
-use highwater_phrase::{Lang, before as text, grouped, snapshot};
+use highwater_phrase::{Lang, before as text, checks, grouped, snapshot};
 
 use super::lists::{first_few, ranges};
 use crate::cluster::Analysis;
@@ -36,8 +36,12 @@ impl Analysis {
             Doubt::NotReached(ids) => text::not_reached(lang, first_few(lang, &ranges(ids), 8)),
             Doubt::QuorumConflict(quote) => quoting(quote, text::quorum_conflict),
             Doubt::LoggedFault(quote) => quoting(quote, text::logged_fault),
-            Doubt::LoggedStart(quote) => quoting(quote, text::logged_start),
-            Doubt::LoggedLeaderChange(quote) => quoting(quote, text::logged_leader_change),
+            Doubt::LoggedStart(quote) => quoting(quote, |lang, line, words| {
+                checks::quoted(lang, text::logged_start(lang, line), words)
+            }),
+            Doubt::LoggedLeaderChange(quote) => quoting(quote, |lang, line, words| {
+                checks::quoted(lang, text::logged_leader_change(lang, line), words)
+            }),
             Doubt::LoggedIsr(quote) => quoting(quote, text::logged_isr),
             Doubt::StopCommand(quote) => quoting(quote, text::stop_command),
             Doubt::StopNotShown(quote) => quoting(quote, text::stop_not_shown),

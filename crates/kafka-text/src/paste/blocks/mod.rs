@@ -124,6 +124,8 @@ fn read_with<'a>(
     blocks.extend(log.is_explained().then(|| Block::Log(Box::new(log))));
     let mut paste = reader::Reader::read(&texts, other_lines).and_then(|mut read| {
         read.paste.log_ages = log_ages;
+        read.paste.has_server_log =
+            summaries.iter().any(|summary| summary.is_server_log && summary.has_log_format);
         let empty = inputs
             .iter()
             .zip(summaries)

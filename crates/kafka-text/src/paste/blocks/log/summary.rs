@@ -24,7 +24,7 @@ pub(crate) struct Summary {
     has_topic_data: bool,
     may_have_message: bool,
     has_message: bool,
-    is_server_log: bool,
+    pub(crate) is_server_log: bool,
     /// Whether some line is not one of Kafka's routine lines.
     has_other_lines: bool,
     lines: usize,
