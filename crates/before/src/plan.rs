@@ -4,6 +4,7 @@ mod duplicates;
 mod error;
 mod extract;
 
+use highwater_protocol::sorting::InsertAll;
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
@@ -127,7 +128,7 @@ impl<'a> Source<'a> {
         if replicas.is_empty() {
             return invalid(PlanWanted::Replicas);
         }
-        if BTreeSet::from_iter(&replicas).len() < replicas.len() {
+        if replicas.iter().insert_all::<BTreeSet<&u32>>().len() < replicas.len() {
             return invalid(PlanWanted::ReplicasOnce);
         }
         if let Some(list) = entry.log_dirs {

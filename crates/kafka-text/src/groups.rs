@@ -9,6 +9,7 @@ use highwater_engine::group_status::GroupStatus;
 use highwater_engine::{Cluster, PartitionId};
 use highwater_protocol::group::progress::Distance;
 use highwater_protocol::group::{GroupMember, GroupState};
+use highwater_protocol::sorting::SharedSort;
 
 /// The group's id. The model has none.
 pub const GROUP: &str = "orders-app";
@@ -44,7 +45,7 @@ fn describe_group(cluster: &Cluster, status: GroupStatus<'_>) -> String {
         _ => format!("\nWarning: Consumer group '{name}' is rebalancing.\n"),
     };
     let mut members: Vec<&GroupMember> = group.members.iter().collect();
-    members.sort_by_key(|member| std::cmp::Reverse(member.assigned.len()));
+    members.sort_shared_by_key(|member| std::cmp::Reverse(member.assigned.len()));
     let owned =
         members.iter().flat_map(|member| member.assigned.iter().map(|id| (*id, Some(*member))));
     let mut rows: Vec<(PartitionId, Option<&GroupMember>)> = owned.collect();

@@ -11,6 +11,7 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::quorum::{
     NO_OP_INTERVAL, OBSERVER_SESSION_TIMEOUT, VoterRole, is_majority,
 };
+use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{BrokerId, BrokerSet, KafkaVersion};
 
 use crate::topics::topic_id;
@@ -176,7 +177,7 @@ pub fn status(cluster: &Cluster) -> Option<String> {
     let list = |is_observer: bool| {
         let meant = |node: &&QuorumNode| (node.status == "Observer") == is_observer;
         let mut nodes: Vec<&QuorumNode> = quorum.nodes.iter().filter(meant).collect();
-        nodes.sort_by_key(|node| node.id);
+        nodes.sort_shared_by_key(|node| node.id);
         let name = |node: &QuorumNode| match (are_named, is_observer, node.id) {
             (false, _, id) => id.to_string(),
             (true, true, id) => {

@@ -64,6 +64,11 @@ impl<T> Fact<T> {
         Fact { request: request.to_owned(), node, absent, value: result.ok() }
     }
 
+    /// Takes the value out, so that its memory can be reused.
+    pub(crate) fn take(&mut self) -> Option<T> {
+        self.value.take()
+    }
+
     /// # Errors
     /// Why the value is unknown.
     pub fn get(&self) -> Result<&T, Absence> {

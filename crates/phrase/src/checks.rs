@@ -32,7 +32,7 @@ messages! {
     lagging_log(broker, partitions) = ChecksLaggingLog;
     replicas_unknown() = ChecksReplicasUnknown;
     partitions_hold() = ChecksPartitionsHold;
-    not_needed(node) = ChecksNotNeeded;
+    not_needed(broker) = ChecksNotNeeded;
     change_holds() = ChecksChangeHolds;
     voters_caught_up(count, total) = ChecksVotersCaughtUp;
     quorum_not_observed() = ChecksQuorumNotObserved;
@@ -42,7 +42,7 @@ messages! {
     logs_are_quiet() = ChecksLogsAreQuiet;
     no_logs() = ChecksNoLogs;
     no_racks() = ChecksNoRacks;
-    details(findings, changes) = ChecksDetails;
+    details(changes) = ChecksDetails;
     disk_used(percent) = ChecksDiskUsed;
     log_size(size) = ChecksLogSize;
     offline_directories(count) = ChecksOfflineDirectories;
@@ -50,4 +50,8 @@ messages! {
     small_log(broker, partitions) = ChecksSmallLog;
     quoted(sentences, text) = ChecksQuoted;
     logs_not_understood() = ChecksLogsNotUnderstood;
+    with_places(sentence, places) = ChecksWithPlaces;
+    has_no_replicas(node) = ChecksHasNoReplicas;
+    relieved(sentence) = ChecksRelieved;
+    time_under_load() = ChecksTimeUnderLoad;
 }

@@ -51,7 +51,7 @@ messages! {
     unknown_argument() = CopiesUnknownArgument;
     no_throttle() = CopiesNoThrottle;
     throttles_not_shown() = CopiesThrottlesNotShown;
-    rejoins_slowly(brokers) = CopiesRejoinsSlowly;
+    rejoins_slowly(brokers, writes) = CopiesRejoinsSlowly;
     may_not_rejoin(brokers) = CopiesMayNotRejoin;
     does_not_rejoin(brokers) = CopiesDoesNotRejoin;
     remove_throttle(topics) = CopiesRemoveThrottle;
@@ -72,4 +72,9 @@ messages! {
     plan_log_dirs() = CopiesPlanLogDirs;
     rates_hint() = CopiesRatesHint;
     example(value) = CopiesExample;
+    cordoned(brokers) = CopiesCordoned;
+    unnamed_directory(number) = CopiesUnnamedDirectory;
+    with_directories(broker, names) = CopiesWithDirectories;
+    partly_known(size, least) = CopiesPartlyKnown;
+    never_catch_up() = CopiesNeverCatchUp;
 }

@@ -10,9 +10,15 @@ pub trait SharedSort<T> {
         T: Ord;
 
     fn sort_shared_by_key<K: Ord>(&mut self, key: impl Fn(&T) -> K);
+
+    fn sort_shared_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
 }
 
 impl<T> SharedSort<T> for [T] {
+    fn sort_shared_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
+        sort_by(self, compare);
+    }
+
     fn sort_shared(&mut self)
     where
         T: Ord,

@@ -227,7 +227,10 @@ impl Component for Page {
         if let Status::Invalid(error) = &self.status {
             page::focus(&format!("#{}", error.field));
         }
-        if let Some(result) = page::element("result").filter(|_| page::is_small()) {
+        if let Some(result) = page::element("result").filter(|result| {
+            page::is_small()
+                || self.report.is_some() && result.get_bounding_client_rect().top() < 0.0
+        }) {
             result.scroll_into_view();
         }
     }
@@ -372,7 +375,7 @@ impl Page {
                     </div>
                     <p class="hint" data-testid="read">{ report.input.lines.join(" ") }</p>
                     <details id="findings">
-                        <summary>{ checks::details(lang, report.findings.len(), report.recommendations.len()) }</summary>
+                        <summary>{ checks::details(lang, report.recommendations.len()) }</summary>
                         <div>{ for document(&self.sections) }</div>
                     </details>
                 }

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use highwater_before::cluster::{Broker, BrokerState, DiskUse, Question, Rack, Report};
 use highwater_input::units::format_size;
 use highwater_phrase::{Lang, checks, cluster as text, grouped};
+use highwater_protocol::sorting::InsertAll;
 use yew::prelude::*;
 
 use super::mark::Mark;
@@ -38,7 +39,7 @@ pub(super) fn Picture(props: &PictureProps) -> Html {
         .chain([None])
         .filter_map(|rack| props.rack(rack, *by_restart));
     let marks: BTreeSet<Mark> =
-        report.brokers.iter().map(|broker| props.mark(broker, *by_restart)).collect();
+        report.brokers.iter().map(|broker| props.mark(broker, *by_restart)).insert_all();
     html! {
         <section id="cluster-picture" class={classes!("picture", is_compact.then_some("compact"))} aria-label={text::picture(lang)}>
             <div class="toolbar">

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use highwater_kafka_text::{DescriptionError, Wanted};
+use highwater_protocol::sorting::InsertAll;
 
 use super::Risk;
 use super::effects::Stage;
@@ -63,7 +64,7 @@ impl Change {
             ruled_out.insert(index, harmful.map(|(precaution, _)| precaution).collect());
         }
         let named: BTreeSet<u32> =
-            targets.values().flat_map(Targets::values).flatten().copied().collect();
+            targets.values().flat_map(Targets::values).flatten().copied().insert_all();
         let (down, mut absent): (Vec<u32>, Vec<u32>) =
             named.into_iter().partition(|id| !model.may_run(*id));
         absent.retain(|id| {
@@ -159,7 +160,7 @@ fn precautions(case: &Case) -> Vec<Precaution> {
         Forecast::Played(prospects, helpful) if prospects.iter().any(Prospect::is_added) => {
             let sufficient =
                 helpful.iter().filter(|help| !help.left.iter().any(Prospect::is_added));
-            Some(sufficient.map(|help| help.precaution).collect::<BTreeSet<_>>())
+            Some(sufficient.map(|help| help.precaution).insert_all::<BTreeSet<_>>())
         }
         _ => None,
     });

@@ -132,7 +132,8 @@ impl Analysis {
     fn check_replicas(&self) -> CheckStatus {
         let (model, copies) = (&self.model, &self.copied.copies);
         let fails = self.failing_groups(CheckName::Replicas).next().is_some()
-            || model.failed_directories().next().is_some()
+            || model.failed_directories().any(|(broker, ..)| copies.replaced() != Some(broker))
+            || !copies.cordoned.is_empty()
             || self.change.as_ref().is_some_and(|change| !change.down.is_empty())
             || copies.invalid_directory.is_some()
             || copies.loses_last_copy();

@@ -57,6 +57,8 @@ pub(super) struct Copies {
     pub(super) lacks_write_rates: bool,
     /// The brokers that are to receive replicas, and are down.
     pub(super) down: BTreeSet<u32>,
+    /// The cordoned brokers that the plan gives new replicas.
+    pub(super) cordoned: BTreeSet<u32>,
     /// The first broker and path in the plan that is no usable log directory.
     pub(super) invalid_directory: Option<(u32, String)>,
     /// Whether the plan names a log directory of a broker whose paths the input lacks.

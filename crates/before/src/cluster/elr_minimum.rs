@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::{MIN_ISR, Paste, PastedTopic};
 use highwater_protocol::control::configs::{DEFAULT_MIN_ISR, elr_safety_records};
+use highwater_protocol::sorting::InsertAll;
 
 use super::inherited::own_settings;
 
@@ -49,7 +50,7 @@ impl MinimumAtRisk {
             .filter(|topic| topic.from_broker.contains(MIN_ISR))
             .flat_map(shown_minimums);
         let values: BTreeSet<u32> =
-            with_own.clone().flat_map(|id| values_of(Some(*id))).chain(inherited).collect();
+            with_own.clone().flat_map(|id| values_of(Some(*id))).chain(inherited).insert_all();
         let value = *values.last()?;
 
         // Any voter can be the active controller, and a dynamic setting hides the value in its properties.
@@ -80,7 +81,7 @@ impl MinimumAtRisk {
 
     /// Gives the inheriting topics the minimum that they can have with ELR, whatever the brokers set.
     pub(super) fn lower(&self, topics: &mut [PastedTopic]) {
-        let names = BTreeSet::from_iter(&self.topics);
+        let names = self.topics.iter().insert_all::<BTreeSet<_>>();
         for topic in topics.iter_mut().filter(|topic| names.contains(&topic.described.name)) {
             topic.described.settings.retain(|(name, _)| name != MIN_ISR);
             topic.described.settings.push((MIN_ISR.to_owned(), self.with_elr.to_string()));

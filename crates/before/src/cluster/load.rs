@@ -89,7 +89,7 @@ impl Load {
     }
 }
 
-/// A rate is divided among its partitions by their sizes.
+/// A rate is divided among its partitions by their sizes. A higher rate from two snapshots takes its place.
 fn typed_rates(model: &Model, typed: &str) -> Result<BTreeMap<(usize, u32), Bytes>, Error> {
     let mut rates = BTreeMap::new();
     for part in typed.split(',').filter(|it| !it.trim().is_empty()) {
@@ -115,6 +115,10 @@ fn typed_rates(model: &Model, typed: &str) -> Result<BTreeMap<(usize, u32), Byte
             );
         }
     }
+    rates.retain(|_, (rate, shares)| {
+        let measured = shares.iter().map(|((topic, number), _)| model.write_rate(*topic, *number));
+        measured.sum::<Option<Bytes>>().is_none_or(|measured| measured <= Bytes::from(*rate))
+    });
     let divided = rates.into_values().flat_map(|(rate, shares)| {
         let total: Bytes = shares.iter().map(|(_, size)| size).sum();
         shares.into_iter().map(move |(key, size)| (key, (Bytes::from(rate) * size).div_ceil(total)))

@@ -41,6 +41,7 @@ use std::collections::BTreeMap;
 
 use highwater_kafka_text::paste::{self, Paste};
 use highwater_protocol::Generation;
+use highwater_protocol::sorting::SharedSort;
 
 pub use error::Error;
 pub use options::{Options, Progress};
@@ -225,7 +226,7 @@ impl Analysis {
         let quorum = Quorum::new(&model, options.controllers.as_deref(), &simulator.versions);
         let mut groups = collector.finish();
         groups.extend(quorum.findings(&model));
-        groups.sort_by(|a, b| {
+        groups.sort_shared_by(|a, b| {
             (a.claim.question, a.priority()).cmp(&(b.claim.question, b.priority()))
         });
 

@@ -16,9 +16,10 @@ use highwater_kafka_text::paste::{
 use highwater_kafka_text::{DescribedPartition, DescriptionError, Wanted};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
+use highwater_protocol::sorting::SharedSort;
 
 use super::elr_minimum::MinimumAtRisk;
-use super::inherited::Inherited;
+use super::inherited::{Inherited, own_settings};
 use super::load::Load;
 use super::possibilities::Settings;
 use super::versions::is_elr_preview;
@@ -40,6 +41,8 @@ pub(super) struct Model {
     /// Whether a broker that the input does not mention is known not to run.
     pub(super) lists_all_brokers: bool,
     pub(super) disks: BTreeMap<u32, disks::Disks>,
+    /// Each broker with an entry of its `cordoned.log.dirs`.
+    cordons: Vec<(u32, String)>,
     pub(super) throttles: throttles::Throttles,
     pub(super) contradictions: Vec<contradictions::Contradiction>,
     pub(super) observers: BTreeSet<u32>,
@@ -61,6 +64,7 @@ pub(super) struct Topic {
     pub(super) has_observers: bool,
     pub(super) overrides_min_isr: bool,
     lists_configs: bool,
+    is_compacted: bool,
     replication_factor: Option<u32>,
 }
 
@@ -150,6 +154,7 @@ impl Model {
             brokers: BTreeMap::new(),
             lists_all_brokers: false,
             disks: BTreeMap::new(),
+            cordons: Vec::new(),
             throttles: Default::default(),
             contradictions: Vec::new(),
             observers: BTreeSet::new(),
@@ -307,8 +312,11 @@ impl Model {
         let max_min_isr = replicas.max(self.brokers.len().clamp(1, 2)) as u8;
         let settings =
             Rc::new(Settings::of(&pasted, &self.paste, inherited, options, max_min_isr)?);
+        let is_compacted = pasted.described.name.starts_with("__")
+            || own_settings(&pasted)
+                .any(|(name, value)| name == "cleanup.policy" && value.contains("compact"));
         let mut partitions = pasted.described.partitions;
-        partitions.sort_by_key(|partition| partition.number);
+        partitions.sort_shared_by_key(|partition| partition.number);
         let coverage = match (partitions.last(), pasted.partition_count) {
             (None, _) if replication_factor.is_none() => Coverage::SettingsOnly,
             (None, _) if pasted.is_manifest => Coverage::Manifest,
@@ -333,6 +341,7 @@ impl Model {
             coverage,
             overrides_min_isr: pasted.overrides.contains(MIN_ISR),
             lists_configs: pasted.lists_configs,
+            is_compacted,
             has_observers: !pasted.observers.is_empty(),
             replication_factor,
         })
@@ -352,7 +361,6 @@ impl Model {
         self.paste.quorum_error.is_some()
             || !self.paste.doubts.iter().all(Doubt::is_gap)
             || !self.contradictions.is_empty()
-            || self.failed_directories().next().is_some()
     }
 
     /// The first line that shows an error or an omission.
@@ -362,7 +370,7 @@ impl Model {
 
     /// Whether the input can support an all-clear.
     pub(super) fn is_reliable(&self) -> bool {
-        self.is_whole() && !self.may_be_stale()
+        self.is_whole() && !self.may_be_stale() && self.failed_directories().next().is_none()
     }
 
     /// The brokers that a tool could not reach, although the metadata has them running.

@@ -35,9 +35,7 @@ impl<'a> Placer<'a> {
         for (&id, node) in
             model.brokers.iter().filter(|(_, node)| node.is_seen && node.is_running())
         {
-            let directories = model.directories(id);
-            if !directories.is_empty() && directories.iter().all(|directory| directory.is_cordoned)
-            {
+            if model.is_cordoned(id) {
                 continue;
             }
             let room =

@@ -152,7 +152,7 @@ impl Analysis {
         // A manifest names no brokers.
         let unnamed = (0..).filter(|id| !self.model.brokers.contains_key(id));
         ids.extend(unnamed.take(replicas.len().saturating_sub(ids.len())));
-        ids.sort_unstable();
+        ids.sort_shared();
         ids
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::{Paste, PastedTopic};
 use highwater_protocol::KafkaVersion;
+use highwater_protocol::sorting::{InsertAll, SharedSort};
 
 use super::inherited::Inherited;
 use super::{Options, Unknown};
@@ -107,7 +108,7 @@ impl Condition {
         let holding =
             groups.iter().filter(|group| self.versions.iter().any(|it| group.contains(it)));
         let mut versions = Vec::from_iter(holding.flatten().copied());
-        versions.sort_unstable();
+        versions.sort_shared();
         Condition { versions, ..self }
     }
 
@@ -150,7 +151,7 @@ fn narrowed<T: Ord>(
     all: &[Possibility],
     value: fn(&Possibility) -> T,
 ) -> Vec<T> {
-    let values: BTreeSet<T> = holding.iter().map(value).collect();
+    let values: BTreeSet<T> = holding.iter().map(value).insert_all();
     if all.iter().all(|one| values.contains(&value(one))) {
         Vec::new()
     } else {

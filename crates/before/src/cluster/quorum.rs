@@ -6,6 +6,7 @@ use std::rc::Rc;
 use highwater_kafka_text::paste::Hint;
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::quorum::is_majority;
+use highwater_protocol::sorting::InsertAll;
 
 use super::effects::Stage;
 use super::groups::{Claim, Group};
@@ -39,7 +40,7 @@ impl Quorum {
             .into_iter()
             .chain(paste.stale_voters.union(&paste.lagging_voters).copied())
             .chain(paste.unreachable.intersection(&voters).copied())
-            .collect();
+            .insert_all();
         let has_zookeeper = paste.hints.contains(&Hint::EarlyTool)
             || versions.iter().all(|kafka| kafka.uses_zookeeper());
         let is_in_doubt =

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use highwater_explorer::map::Fewest;
 use highwater_kafka_text::paste::{Doubt, Hint};
 use highwater_protocol::BrokerSet;
-use highwater_protocol::sorting::SharedSort;
+use highwater_protocol::sorting::{InsertAll, SharedSort};
 
 use super::advice::Readiness;
 use super::copies::{Task, reported};
@@ -169,7 +169,8 @@ impl Analysis {
         if self.groups(Question::Faults).next().is_some() {
             return None;
         }
-        let cases: BTreeSet<usize> = self.instances.iter().map(|instance| instance.case).collect();
+        let cases: BTreeSet<usize> =
+            self.instances.iter().map(|instance| instance.case).insert_all();
         let fewest = |has_elr: bool| {
             let shapes = cases.iter().flat_map(|case| self.simulator.cases[*case].shapes());
             let shapes = shapes
@@ -185,7 +186,7 @@ impl Analysis {
         groups: impl Iterator<Item = &'a Group>,
     ) -> BTreeSet<Unknown> {
         let mut unknowns: BTreeSet<Unknown> =
-            groups.flat_map(|group| &group.claim.condition.unknowns).copied().collect();
+            groups.flat_map(|group| &group.claim.condition.unknowns).copied().insert_all();
         let is_in_doubt = self.quorum.is_in_doubt
             || self.model.paste.doubts.contains(&Doubt::UnknownVoters)
             || self.model.paste.quorum_error.is_some();

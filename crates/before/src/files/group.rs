@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::blocks::group::{Owner, Row, Table};
 use highwater_phrase::{Lang, files as text, grouped};
-use highwater_protocol::sorting::SharedSort;
+use highwater_protocol::sorting::{InsertAll, SharedSort};
 
 use super::view::{Bar, Fill, Kind, Section, Segment, list, scale};
 
@@ -61,7 +61,7 @@ pub(crate) fn section(table: &Table, lang: Lang) -> Section {
     if rows.len() - unknown > 1 && max / 3 > total - max {
         section.note(text::skewed(lang, &rows[0].0, grouped(max), grouped(total)));
     }
-    let members: BTreeSet<_> = rows.iter().filter_map(|(_, row)| member(row)).collect();
+    let members: BTreeSet<_> = rows.iter().filter_map(|(_, row)| member(row)).insert_all();
     if table.idle > 0 {
         section.note(text::idle_members(lang, table.idle));
     } else if total > 0 && members.len() == rows.len() {

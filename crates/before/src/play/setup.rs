@@ -5,6 +5,7 @@ use highwater_engine::config::{ClusterConfig, Preload, Timings, TopicConfig};
 use highwater_engine::deployment::Deployment;
 use highwater_engine::{Cluster, Command, PartitionId, Stop};
 use highwater_protocol::control::{LeaderField, PartitionChange, UncleanElection};
+use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{BrokerId, BrokerList, BrokerSet, KafkaVersion, LeaderEpoch};
 
 use super::{FLUSHED, Play, Step, UNFLUSHED};
@@ -41,7 +42,7 @@ impl Shape {
         let Shape { layout, rules } = self;
         let original = layout.replicas.minus(layout.adding).union(layout.isr);
         let mut assignment = list(original.union(self.former_replicas()));
-        assignment.sort_by_key(|id| Some(*id) != layout.leader);
+        assignment.sort_shared_by_key(|id| Some(*id) != layout.leader);
         let in_sync = layout.complete().union(self.former_replicas()).len();
         let brokers = layout.first.map_or(0, |first| first.replicas + first.added);
         ClusterConfig {

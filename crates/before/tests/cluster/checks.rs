@@ -302,3 +302,66 @@ fn logs_pass_only_if_every_line_is_understood() {
         "[not checked] Logs",
     );
 }
+
+#[test]
+fn a_throttle_below_the_write_rate_fails_without_sizes() {
+    assert_checks(
+        &files("throttled.txt"),
+        json!({"replace": 3, "writeRates": "15MB/s"}),
+        &[CopyTime],
+        "never finishes",
+    );
+    let altered = "$ kafka-configs.sh --alter --broker 3 --add-config follower.replication.throttled.rate=1000\n\
+    $ kafka-configs.sh --alter --topic orders --add-config follower.replication.throttled.replicas=[0:3,1:3]\n";
+    assert_checks(
+        &(files("topics.txt") + altered),
+        json!({"replace": 3, "writeRates": "15MB/s"}),
+        &[CopyTime],
+        "1 kB/s",
+    );
+}
+
+#[test]
+fn a_typed_value_does_not_hide_a_worse_fact() {
+    assert_checks(
+        &files("throttled.txt sizes.txt"),
+        json!({"replace": 3, "writeRates": "15MB/s", "throttle": "80MB/s"}),
+        &[CopyTime],
+        "1 MB/s",
+    );
+    let pasted = format!(
+        "cat > move.json <<EOF\n{}EOF\nThe inter-broker throttle limit was set to 1000000 B/s\n",
+        files("move.json")
+    );
+    assert_checks(
+        &files("earlier.json healthy.json"),
+        json!({"plan": pasted, "writeRates": "1kB/s"}),
+        &[CopyTime],
+        "15 MB/s",
+    );
+}
+
+#[test]
+fn a_cordoned_broker_gets_no_replicas() {
+    let cordoned = files("topics.txt sizes.txt")
+        + "Dynamic configs for broker 4 are:\n  cordoned.log.dirs=/data/a,/data/b sensitive=false synonyms={}\n";
+    assert_checks(&cordoned, plan("move.json"), &[Replicas], "all cordoned");
+    assert_checks(
+        &cordoned.replace("/data/a,/data/b", "/data/a"),
+        plan("move.json"),
+        &[],
+        "adds no risk",
+    );
+}
+
+#[test]
+fn the_broker_with_the_failed_directory_can_be_replaced() {
+    let text = files("topics.txt sizes-failed-dir.txt");
+    assert_answer(
+        &text,
+        json!({"replace": 4}),
+        Some(true),
+        "Broker 4 can be replaced|!Log messages",
+    );
+    assert_checks(&text, json!({"replace": 3}), &[Replicas], "offline");
+}

@@ -139,7 +139,7 @@ fn a_plan_that_stalls_or_fills_a_disk_does_not_pass() {
         TOPIC,
         with_plan(json!({})),
         Some(true),
-        "Add the output of kafka-log-dirs.sh|!To copy",
+        "add the result: kafka-log-dirs.sh|!To copy",
     );
 }
 

@@ -19,7 +19,9 @@ impl Paste {
                     // A source of directories also adds `Running`.
                     BrokerFact::Directories(_) | BrokerFact::Growth(_) => {}
                     // ZooKeeper keeps the settings of a broker that is down.
-                    BrokerFact::SettingsListed | BrokerFact::Throttle(..) => {}
+                    BrokerFact::SettingsListed
+                    | BrokerFact::Cordoned(_)
+                    | BrokerFact::Throttle(..) => {}
                 }
             }
         }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use highwater_input::is_log;
+use highwater_protocol::sorting::InsertAll;
 
 use super::inventory::BrokerFact;
 use super::reader::{Context, Reader};
@@ -208,6 +209,9 @@ impl Reader {
                 let id = (!comes_from("DYNAMIC_DEFAULT_BROKER_CONFIG")).then_some(id);
                 paste.add_default(id, name, value);
             }
+            (Owner::Broker { id, .. }, "cordoned.log.dirs") => {
+                self.add_broker(id, BrokerFact::Cordoned(value))
+            }
             (Owner::Broker { id, .. }, "broker.rack") => self.set_rack(id, &value),
             (Owner::Broker { id, .. }, _) => {
                 paste.inventory.add_rate(Some(id), self.line, &name, &value);
@@ -252,8 +256,10 @@ impl Paste {
 
     /// Adds `1@host:9093,2@host:9093`, and returns whether that names any voter.
     fn add_static_voters(&mut self, value: &str) -> bool {
-        let id = |voter: &str| voter.split_once('@')?.0.trim_matches([' ', '"', '\'']).parse().ok();
-        let ids: BTreeSet<u32> = value.split(',').filter_map(id).collect();
+        let id = |voter: &str| {
+            voter.split_once('@')?.0.trim_matches([' ', '"', '\'']).parse::<u32>().ok()
+        };
+        let ids: BTreeSet<u32> = value.split(',').filter_map(id).insert_all();
         let has_any = !ids.is_empty();
         self.static_voters.extend(has_any.then_some(ids));
         has_any

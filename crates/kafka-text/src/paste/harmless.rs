@@ -23,6 +23,7 @@ const NOISE_STARTS: &[&str] = &[
     "Warning: --zookeeper is deprecated",
     "Use --bootstrap-server instead",
     "Created topic ",
+    "No partition reassignments found",
     "Current partition replica assignment",
     "Proposed partition reassignment configuration",
     "Completed updating ",

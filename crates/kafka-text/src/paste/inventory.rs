@@ -6,6 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 pub use highwater_protocol::catch_up::Throttle;
 
+/// The facts of a partition with a description, three logs and a write rate.
+const USUAL_FACTS: usize = 5;
+
 /// A fact and its line. `Paste::locate` gives the line's file, and [`Inventory::times`] the line's time.
 #[derive(Clone, Eq, Debug)]
 pub struct Entry<Fact> {
@@ -59,6 +62,8 @@ pub enum BrokerFact {
     Growth(Vec<u64>),
     /// The source lists every throttle rate that the broker has.
     SettingsListed,
+    /// The value of `cordoned.log.dirs`: paths, or `*`.
+    Cordoned(String),
     Throttle(Throttle, Rate),
 }
 
@@ -79,7 +84,7 @@ pub enum PartitionFact {
 pub struct Log {
     pub broker: u32,
     /// The index in the broker's directories on the same line.
-    pub directory: u32,
+    pub directory: u16,
     pub size: u64,
     /// Whether the log is being copied from another directory of the broker.
     pub is_future: bool,
@@ -131,7 +136,12 @@ impl Inventory {
 
 impl TopicRecord {
     pub(super) fn add(&mut self, partition: u32, line: usize, fact: PartitionFact) {
-        self.partitions.entry(partition).or_default().push(Entry { line, fact });
+        let entries = self.partitions.entry(partition).or_default();
+        // There can be 500,000 of these lists, so they grow by a quarter instead of doubling.
+        if entries.len() == entries.capacity() {
+            entries.reserve_exact(USUAL_FACTS.max(entries.len() / 4));
+        }
+        entries.push(Entry { line, fact });
     }
 
     /// The index and the line of a partition's first description.

@@ -1,5 +1,6 @@
 //! Decides whether the lines that are no tool's output allow an all-clear. Only those that are understood do.
 
+use highwater_protocol::sorting::InsertAll;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::blocks::Quote;
@@ -107,7 +108,8 @@ impl OtherLines {
     pub(super) fn doubts(mut self, topics: &[PastedTopic]) -> impl Iterator<Item = Doubt> + use<> {
         if !self.words.is_empty() {
             // The output of `--list` adds nothing if each of its topics is described.
-            let names: BTreeSet<&str> = topics.iter().map(|topic| &*topic.described.name).collect();
+            let names: BTreeSet<&str> =
+                topics.iter().map(|topic| &*topic.described.name).insert_all();
             for (line, word) in std::mem::take(&mut self.words) {
                 if !names.contains(&*word) {
                     self.count_unknown((line, word));

@@ -96,7 +96,7 @@ pub(super) struct Samples {
 }
 
 impl Samples {
-    pub(super) fn of(snapshot: &Snapshot, line: usize) -> Samples {
+    fn of(snapshot: &Snapshot, line: usize) -> Samples {
         let (cluster_id, taken_at) = (snapshot.cluster_id.clone(), snapshot.taken_at.clone());
         let mut samples = Samples { line, cluster_id, taken_at, ..Samples::default() };
         let mut adding = BTreeSet::new();
@@ -171,22 +171,46 @@ impl Samples {
     }
 }
 
+/// The snapshots that have been read. The samples are freed once they have given their rates.
+#[derive(Default)]
+pub(super) enum Snapshots {
+    #[default]
+    None,
+    One(Samples),
+    Two,
+}
+
 impl Reader {
-    /// Of two snapshots the later one has been read. The other must give write rates, or it would be ignored.
-    pub(super) fn end_snapshots(&mut self) -> Parsed<()> {
-        let samples = std::mem::take(&mut self.samples);
-        let Some(last) = samples.last() else { return Ok(()) };
-        let is_usable = match &samples[..] {
-            _ if self.paste.taken_at.is_none() => false,
-            [_] => true,
-            [first, _] if first.cluster_id == last.cluster_id => {
+    /// The later of two snapshots describes the cluster. The other must give write rates, or it would be ignored.
+    pub(super) fn add_samples(&mut self, snapshot: &Snapshot) -> Parsed<()> {
+        let last = Samples::of(snapshot, self.line);
+        let is_usable = match std::mem::replace(&mut self.snapshots, Snapshots::Two) {
+            Snapshots::None => {
+                self.snapshots = Snapshots::One(last);
+                true
+            }
+            Snapshots::One(first) if first.cluster_id == last.cluster_id => {
                 let (before, now) =
                     if first.taken_at < last.taken_at { (first, last) } else { (last, first) };
-                now.add_growth(before, &mut self.paste.inventory);
-                now.add_write_rates(before, &mut self.paste.inventory)
+                now.add_growth(&before, &mut self.paste.inventory);
+                now.add_write_rates(&before, &mut self.paste.inventory)
             }
-            _ => false,
+            Snapshots::One(_) | Snapshots::Two => false,
         };
-        if is_usable { Ok(()) } else { Err(error(last.line, &last.taken_at, Wanted::OneSnapshot)) }
+        if is_usable {
+            Ok(())
+        } else {
+            Err(error(self.line, &snapshot.taken_at, Wanted::OneSnapshot))
+        }
+    }
+
+    /// A later snapshot that could not be read must not let an earlier one pass unread.
+    pub(super) fn end_snapshots(&self) -> Parsed<()> {
+        let line = match &self.snapshots {
+            Snapshots::None => return Ok(()),
+            Snapshots::One(samples) => samples.line,
+            Snapshots::Two => self.line,
+        };
+        self.paste.taken_at.as_ref().map(drop).ok_or_else(|| error(line, "", Wanted::OneSnapshot))
     }
 }

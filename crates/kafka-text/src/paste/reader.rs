@@ -64,7 +64,7 @@ pub(super) struct Reader {
     pub(super) other_lines: OtherLines,
     /// The time of the latest snapshot, which describes the cluster.
     pub(super) latest_snapshot: Option<String>,
-    pub(super) samples: Vec<rates::Samples>,
+    pub(super) snapshots: rates::Snapshots,
 }
 
 impl Reader {

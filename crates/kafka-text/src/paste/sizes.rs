@@ -58,7 +58,7 @@ impl Reader {
             inventory.add_cluster(line, ClusterFact::AnsweringBrokers(ids));
         }
         for Broker { broker, log_dirs } in brokers {
-            for (directory, log_dir) in (0..).zip(&log_dirs) {
+            for (directory, log_dir) in (0..=u16::MAX).zip(&log_dirs) {
                 for &Replica { ref partition, size, offset_lag, is_future } in &log_dir.partitions {
                     let parts = partition
                         .rsplit_once('-')

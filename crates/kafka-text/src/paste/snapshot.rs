@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 
 use highwater_protocol::quorum::FETCH_TIMEOUT;
+use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::version::{MetadataMode, Release};
 use serde::Deserialize;
 
 use super::inventory::{BrokerFact, Directory, Log, PartitionFact};
 use super::quorum::Lag;
-use super::rates::Samples;
 use super::reader::Reader;
 use super::replaced_voters::{Member, Members};
 use super::throttles::REPLICAS;
@@ -48,8 +48,8 @@ impl Reader {
         if version != VERSION {
             return Err(error(self.line, &version.to_string(), Wanted::SnapshotVersion));
         }
-        let snapshot = parsed.map_err(|cause| self.invalid_json(&cause))?;
-        self.samples.push(Samples::of(&snapshot, self.line));
+        let mut snapshot = parsed.map_err(|cause| self.invalid_json(&cause))?;
+        self.add_samples(&snapshot)?;
         if self.latest_snapshot.as_ref().is_some_and(|latest| snapshot.taken_at < *latest) {
             return Ok(());
         }
@@ -60,7 +60,8 @@ impl Reader {
         self.paste.inventory.times.insert(self.line, excerpt(&snapshot.taken_at));
         self.snapshot_version(&snapshot)?;
         self.snapshot_brokers(&snapshot)?;
-        self.snapshot_topics(&snapshot)?;
+        drop(snapshot.brokers.take());
+        self.snapshot_topics(&mut snapshot)?;
         self.paste.doubts.extend(doubts(&snapshot));
         Ok(())
     }
@@ -150,7 +151,7 @@ impl Reader {
     }
 
     fn snapshot_directories(&mut self, broker: u32, log_dirs: &[LogDir]) {
-        for (directory, log_dir) in (0..).zip(log_dirs) {
+        for (directory, log_dir) in (0..=u16::MAX).zip(log_dirs) {
             for (topic, number, size, is_future) in log_dir.logs() {
                 let log = Log { broker, directory, size, is_future, is_behind: false };
                 self.paste.inventory.topic(topic).add(number, self.line, PartitionFact::Log(log));
@@ -207,15 +208,18 @@ impl Reader {
         ids.filter(|id| !members().any(|node| node.id == *id && fetches(node))).collect()
     }
 
-    fn snapshot_topics(&mut self, snapshot: &Snapshot) -> Parsed<()> {
+    fn snapshot_topics(&mut self, snapshot: &mut Snapshot) -> Parsed<()> {
         let elr: Option<BTreeMap<_, _>> = (snapshot.elr.get().ok())
-            .map(|all| all.iter().map(|it| ((&it.topic, it.partition), it)).collect());
+            .map(|all| all.iter().map(|it| ((&it.topic, it.partition), it)).insert_all());
         let moves = snapshot.reassignments.get().into_iter().flatten();
-        let moves: BTreeMap<_, _> = moves.map(|it| ((&it.topic, it.partition), it)).collect();
-        let topics = self.required(&snapshot.topics, "topics")?;
-        for topic in topics {
+        let moves: BTreeMap<_, _> = moves.map(|it| ((&it.topic, it.partition), it)).insert_all();
+        if self.required(&snapshot.topics, "topics")?.is_empty() {
+            return Err(error(self.line, "topics: []", Wanted::VisibleTopics));
+        }
+        for topic in snapshot.topics.take().into_iter().flatten() {
             let index = self.topic(&topic.name, self.line)?;
             let pasted = &mut self.paste.topics[index];
+            pasted.described.partitions.reserve_exact(topic.partitions.len());
             pasted.partition_count = topic.partitions.len().try_into().ok();
             for (name, Setting { value, source }) in relevant(&topic.settings) {
                 pasted.described.settings.push((name.clone(), excerpt(value)));
@@ -224,14 +228,14 @@ impl Reader {
             for (name, setting) in topic.settings.get().into_iter().flatten() {
                 self.paste.inventory.add_throttled(&topic.name, self.line, name, &setting.value);
             }
-            for partition in &topic.partitions {
+            for partition in topic.partitions {
                 let key = (&topic.name, partition.partition);
                 let (eligible, moving) = (elr.as_ref().map(|all| all.get(&key)), moves.get(&key));
                 let described = DescribedPartition {
                     number: partition.partition,
                     leader: partition.leader.try_into().ok(),
-                    replicas: partition.replicas.clone(),
-                    isr: partition.isr.clone(),
+                    replicas: partition.replicas,
+                    isr: partition.isr,
                     adding: moving.map(|it| it.adding.clone()).unwrap_or_default(),
                     removing: moving.map(|it| it.removing.clone()).unwrap_or_default(),
                     elr: eligible.map(|it| it.map(|it| it.elr.clone()).unwrap_or_default()),
@@ -250,11 +254,7 @@ impl Reader {
                 })?;
             }
         }
-        if topics.is_empty() {
-            Err(error(self.line, "topics: []", Wanted::VisibleTopics))
-        } else {
-            Ok(())
-        }
+        Ok(())
     }
 
     fn required<'a, T>(&self, fact: &'a Fact<T>, name: &str) -> Parsed<&'a T> {

@@ -1,5 +1,6 @@
 //! Finds the time of the latest snapshot without parsing or copying any. The ages of log lines depend on that time.
 
+use highwater_protocol::sorting::InsertAll;
 use std::collections::BTreeMap;
 
 use memchr::memmem;
@@ -39,7 +40,8 @@ impl SnapshotTime {
         }
         let times =
             find_wrapped(text, "\"takenAt\"").into_iter().map(|(at, rest)| (at, Some(rest)));
-        let found = BTreeMap::from_iter(starts.into_iter().map(|(at, _)| (at, None)).chain(times));
+        let found: BTreeMap<_, _> =
+            starts.into_iter().map(|(at, _)| (at, None)).chain(times).insert_all();
         for after_key in found.into_values() {
             if let Some(rest) = after_key.as_ref().filter(|_| self.is_awaited) {
                 self.latest = self.latest.take().max(rest.split('"').nth(1).map(str::to_owned));

@@ -20,7 +20,11 @@ pub const REPLICAS: [(&str, Throttle); 2] = [
     ("follower.replication.throttled.replicas", Throttle::Follower),
 ];
 
-const OPTIONS: [(&str, Throttle); 3] = [
+/// The options, and the words with which the tool confirms them.
+const OPTIONS: [(&str, Throttle); 6] = [
+    ("inter-broker throttle limit was set to", Throttle::Leader),
+    ("inter-broker throttle limit was set to", Throttle::Follower),
+    ("replica-alter-dir throttle limit was set to", Throttle::Directory),
     ("--throttle", Throttle::Leader),
     ("--throttle", Throttle::Follower),
     ("--replica-alter-log-dirs-throttle", Throttle::Directory),
@@ -72,6 +76,13 @@ impl Inventory {
     }
 
     pub(super) fn add_command(&mut self, line: usize, command: &str) {
+        let entity = ["--entity-name", "--topic", "--broker"]
+            .into_iter()
+            .find_map(|option| arguments(command, option).next());
+        for (name, value) in arguments(command, "--add-config").flat_map(super::configs::list) {
+            self.add_rate(entity.and_then(|id| id.parse().ok()), line, &name, &value);
+            self.add_throttled(entity.unwrap_or_default(), line, &name, &value);
+        }
         for (throttle, rate) in in_commands(command) {
             self.add_cluster(line, ClusterFact::PlannedThrottle(throttle, rate));
         }

@@ -16,8 +16,10 @@ type Applied = (Rate, Option<usize>);
 #[derive(Clone, Default)]
 pub(in crate::cluster) struct Limits {
     pub(in crate::cluster) bandwidth: Option<Bytes>,
-    /// The rates that are chosen for the copy, and replace those that are set.
+    /// The rates that are chosen for the copy.
     chosen: Vec<(Throttle, Rate)>,
+    /// Whether a lower rate that is set remains. Only a plan's command overwrites it.
+    keeps_lower_rates: bool,
     applied: BTreeMap<(u32, Throttle), Applied>,
     /// What the partitions outside the copy take of each throttle.
     used: BTreeMap<(u32, Throttle), Bytes>,
@@ -53,7 +55,11 @@ impl Limits {
             chosen.retain(|(throttle, _)| *throttle == Throttle::Directory);
             chosen.extend([(Throttle::Leader, rate), (Throttle::Follower, rate)]);
         }
-        let mut limits = Limits { chosen, ..Limits::default() };
+        let mut limits = Limits {
+            chosen,
+            keeps_lower_rates: matches!(task, Task::Replace(_)),
+            ..Limits::default()
+        };
         let throttle = limits.chosen(Throttle::Leader);
         limits.bandwidth = Some(load.bandwidth(throttle.and_then(known)));
         // `--throttle` replaces the lists of throttled replicas in the plan's topics (`modifyTopicThrottles`).
@@ -113,6 +119,7 @@ impl Limits {
             .filter(|_| is_listed || set.is_some())
             .map(|rate| (rate, None))
             .or(set);
+        let applied = applied.into_iter().chain(set.filter(|_| self.keeps_lower_rates)).min();
         self.applied.extend(applied.map(|applied| ((broker, throttle), applied)));
         applied.is_some()
     }

@@ -7,7 +7,7 @@ use highwater_protocol::control::clean_leader;
 use super::{Copies, Task, Transfer};
 use crate::cluster::model::Model;
 
-/// How long a restarted broker is assumed to be down.
+/// How long a restarted broker is assumed to be down. A log of unknown size is assumed to hold at least the writes of that time.
 const RESTART_SECONDS: Bytes = 300;
 
 /// Whether a replica outside the ISR is on a running broker whose log directories are listed and online.
@@ -73,6 +73,10 @@ impl Copies {
                     // A log on a broker that is no replica is left over, and may have none of today's records.
                     _ => self.arrive(whole, current.filter(|_| replicas.contains(&broker))),
                 };
+                let backlog = if size.is_some() { backlog } else { write_rate * RESTART_SECONDS };
+                self.cordoned.extend(
+                    (!replicas.contains(&broker) && model.is_cordoned(broker)).then_some(broker),
+                );
                 self.down.extend(
                     (task != Task::Replace(broker) && !model.may_run(broker)).then_some(broker),
                 );

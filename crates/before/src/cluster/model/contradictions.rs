@@ -4,16 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_kafka_text::DescribedPartition;
 
-use super::Model;
 use super::facts::PartitionFacts;
+use super::{Model, Topic};
 
 /// Whether a log is too small to be in sync with the largest one.
 ///
 /// Each replica rolls, deletes and compacts its own segments. Replicas can therefore differ by a few segments of 1 GiB,
 /// or by a factor of two at the default `min.cleanable.dirty.ratio`, or by the writes between two brokers' answers.
-fn is_too_small(size: u64, largest: u64) -> bool {
+/// A cleaner that is behind leaves any difference, so a log that is known to be compacted must be empty.
+fn is_too_small(size: u64, largest: u64, is_compacted: bool) -> bool {
     let lacking = largest.saturating_sub(size);
-    size == 0 && lacking > 10 << 20 || size < largest / 4 && lacking > 3 << 30
+    size == 0 && lacking > 10 << 20 || !is_compacted && size < largest / 4 && lacking > 3 << 30
 }
 
 pub(in crate::cluster) struct Contradiction {
@@ -68,7 +69,7 @@ impl Model {
                 for &broker in &partition.isr {
                     sightings.running.entry(broker).or_insert(described);
                     if let Some((kind, line)) =
-                        self.against_isr(broker, partition, facts, &listings)
+                        self.against_isr(broker, topic, partition, facts, &listings)
                     {
                         add(broker, kind, [described, line], Some((index, partition.number)));
                     }
@@ -101,6 +102,7 @@ impl Model {
     fn against_isr(
         &self,
         broker: u32,
+        topic: &Topic,
         partition: &DescribedPartition,
         facts: &PartitionFacts,
         listings: &BTreeSet<usize>,
@@ -121,7 +123,7 @@ impl Model {
             return Some((Kind::MissingLog, line));
         }
         let largest = partition.isr.iter().filter_map(|id| facts.size_on(*id)).max()?;
-        logs().find_map(|(line, log)| match is_too_small(log.size, largest) {
+        logs().find_map(|(line, log)| match is_too_small(log.size, largest, topic.is_compacted) {
             true => Some((Kind::SmallLog, line)),
             false => log.is_behind.then_some((Kind::LaggingLog, line)),
         })

@@ -111,7 +111,7 @@ impl Disks {
     fn index_of(&self, (line, log): (usize, Log)) -> Option<usize> {
         self.listings
             .get(&line)?
-            .get(log.directory as usize)
+            .get(usize::from(log.directory))
             .copied()
             .filter(|index| self.is_counted(*index))
     }
@@ -135,6 +135,23 @@ impl Model {
                 }
             }
         }
+    }
+
+    pub(super) fn mark_cordons(&mut self) {
+        for (broker, path) in &self.cordons {
+            for directory in
+                self.disks.get_mut(broker).into_iter().flat_map(|disks| &mut disks.directories)
+            {
+                directory.is_cordoned |= path == "*" || directory.path.as_ref() == Some(path);
+            }
+        }
+    }
+
+    /// Whether an operator has closed all of a broker's directories to new replicas.
+    pub(in crate::cluster) fn is_cordoned(&self, broker: u32) -> bool {
+        let directories = self.directories(broker);
+        !directories.is_empty() && directories.iter().all(|directory| directory.is_cordoned)
+            || self.cordons.iter().any(|(id, path)| *id == broker && path == "*")
     }
 
     pub(in crate::cluster) fn directories(&self, broker: u32) -> &[LogDirectory] {

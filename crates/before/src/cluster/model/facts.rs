@@ -77,6 +77,7 @@ impl Model {
                 }
             }
         }
+        let mut growth = Vec::new();
         for (&id, entries) in &inventory.brokers {
             for &Entry { line, ref fact } in entries {
                 match *fact {
@@ -88,8 +89,9 @@ impl Model {
                     BrokerFact::Directories(ref listed) => {
                         self.disks.entry(id).or_default().add_listing(line, listed)
                     }
-                    BrokerFact::Growth(ref rates) => {
-                        self.disks.entry(id).or_default().add_growth(line, rates)
+                    BrokerFact::Growth(ref rates) => growth.push((id, line, rates)),
+                    BrokerFact::Cordoned(ref paths) => {
+                        self.cordons.extend(paths.split(',').map(|path| (id, path.to_owned())))
                     }
                     BrokerFact::SettingsListed => _ = self.throttles.known_brokers.insert(id),
                     BrokerFact::Throttle(throttle, rate) => {
@@ -98,9 +100,13 @@ impl Model {
                 }
             }
         }
+        for (id, line, rates) in growth {
+            self.disks.entry(id).or_default().add_growth(line, rates);
+        }
         self.lists_all_brokers =
             self.paste.lists_running_brokers || sightings.answered_on.is_some();
         self.contradictions = self.find_contradictions(sightings);
         self.count_logs();
+        self.mark_cordons();
     }
 }

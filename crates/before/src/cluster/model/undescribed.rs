@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use highwater_kafka_text::paste::Doubt;
+use highwater_protocol::sorting::InsertAll;
 
 use super::facts::PartitionFacts;
 use super::{Coverage, Model};
@@ -12,7 +13,8 @@ const METADATA_TOPIC: &str = "__cluster_metadata";
 
 impl Model {
     pub(super) fn find_undescribed(&mut self) {
-        let topics = BTreeMap::from_iter(self.topics.iter().map(|topic| (&topic.name, topic)));
+        let topics: BTreeMap<_, _> =
+            self.topics.iter().map(|topic| (&topic.name, topic)).insert_all();
         let logs = self.paste.inventory.topics.iter().flat_map(|(name, record)| {
             record.partitions.iter().flat_map(move |(number, entries)| {
                 let facts = PartitionFacts::new(entries);

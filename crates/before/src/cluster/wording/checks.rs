@@ -1,6 +1,7 @@
 //! The evidence of each check, or the command that would supply it.
 
 use highwater_kafka_text::paste::blocks::excerpt;
+use highwater_kafka_text::paste::inventory::Rate;
 use highwater_phrase::{Lang, before, checks as text, copies, grouped};
 
 use super::SERVER;
@@ -69,6 +70,10 @@ impl Analysis {
         let lacks_sizes = !copies.without_size.is_empty() || copies.has_unchecked_directory;
         let lacks_space =
             self.copied.relevant_spaces().next().is_none_or(|space| space.fit == Fit::Unknown);
+        // A broker that has withheld a rate would do so again.
+        let is_withheld =
+            self.model.throttles.rates.values().any(|(rate, _)| *rate == Rate::Unknown);
+        let describe_brokers = (!is_withheld).then(|| tools.describe_brokers());
         let is_rate_known =
             self.throttled_restarts().map(|(_, copies)| copies.limits.unknown().is_none()).min()
                 == Some(true);
@@ -83,10 +88,10 @@ impl Analysis {
                 Some(format!("kafka-log-dirs.sh {SERVER} --describe"))
             }
             CheckName::DiskSpace => None,
-            CheckName::CopyTime if copies.limits.unknown().is_some() => {
-                Some(tools.describe_brokers())
+            CheckName::CopyTime if let Some((_, line)) = copies.limits.unknown() => {
+                line.and(describe_brokers)
             }
-            CheckName::Throttles if !is_rate_known => Some(tools.describe_brokers()),
+            CheckName::Throttles if !is_rate_known => describe_brokers,
             CheckName::CopyTime if !copies.lacks_write_rates => None,
             CheckName::CopyTime | CheckName::Throttles => tools.two_snapshots(),
             CheckName::Logs => (!self.model.paste.has_server_log)
@@ -158,16 +163,16 @@ impl Analysis {
             Kind::SmallLog => text::small_log(lang, broker, list),
             Kind::LaggingLog => text::lagging_log(lang, broker, list),
         };
-        if first == second {
-            format!("{sentence} ({first}).")
-        } else {
-            format!("{sentence} ({first}; {second}).")
-        }
+        text::with_places(
+            lang,
+            sentence,
+            if first == second { first } else { format!("{first}; {second}") },
+        )
     }
 
     fn replica_evidence(&self, status: CheckStatus, lang: Lang) -> Vec<String> {
         let copied = &self.copied.copies;
-        let mut evidence = shortened(&mut self.offline_directories(lang), lang);
+        let mut evidence = shortened(&mut self.offline_directories(copied.replaced(), lang), lang);
         evidence.extend(
             self.missing_sources(copied, lang).into_iter().filter(|_| copied.loses_last_copy()),
         );
@@ -182,11 +187,19 @@ impl Analysis {
             (CheckStatus::Failed, _) => None,
             (CheckStatus::NotChecked, _) => Some(text::replicas_unknown(lang)),
             (CheckStatus::Passed, Asked::State) => Some(text::partitions_hold(lang)),
+            (CheckStatus::Passed, _) if let Some(id) = self.restarted_controller() => {
+                Some(text::has_no_replicas(lang, id))
+            }
             (CheckStatus::Passed, Asked::Restart(id) | Asked::Replace(id)) => {
                 Some(text::not_needed(lang, id))
             }
             (CheckStatus::Passed, Asked::Change) => Some(text::change_holds(lang)),
         });
+        evidence.extend(about(
+            lang,
+            &Vec::from_iter(copied.cordoned.iter().copied()),
+            copies::cordoned,
+        ));
         evidence.extend(self.plan_warnings(lang));
         let is_tolerated = |effect: Effect| {
             status == CheckStatus::Passed

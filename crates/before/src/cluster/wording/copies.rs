@@ -5,7 +5,7 @@ use highwater_phrase::{Lang, before, copies as text, grouped};
 use highwater_protocol::catch_up::{Bottleneck, CatchUp, Limit, Throttle};
 
 use super::lists::{about, first_few, ranges};
-use super::units::{rate, size, time};
+use super::units::{range, rate, size};
 use crate::cluster::checks::{CheckedCopies, MAX_COPY_SECONDS};
 use crate::cluster::copies::{Copies, Task, reported};
 use crate::cluster::space::Fit;
@@ -94,7 +94,7 @@ impl Analysis {
         };
         let ids = first_few(lang, &ranges(&Vec::from_iter(worst.iter().map(|(id, _)| **id))), 8);
         let result = match status {
-            CheckStatus::Passed => text::rejoins_slowly(lang, ids),
+            CheckStatus::Passed => text::rejoins_slowly(lang, ids, rate(copies.write_rate())),
             CheckStatus::NotChecked => text::may_not_rejoin(lang, ids),
             CheckStatus::Failed => text::does_not_rejoin(lang, ids),
         };
@@ -158,9 +158,10 @@ impl CheckedCopies {
 pub(super) fn duration(copies: &Copies, lang: Lang) -> Option<String> {
     let CatchUp::Within { least, most } = copies.catch_up() else { return None };
     let (bytes, is_too_long) = (size(copies.bytes()), least > MAX_COPY_SECONDS);
-    let (least, most) = (time(least, false, lang), time(most, true, lang));
+    let [least, most] = range(least, most, lang);
     let is_known = copies.is_whole() && copies.limits.unknown().is_none() && !is_too_long;
     copies.has_sizes.then(|| match copies.lacks_write_rates {
+        _ if !copies.is_whole() => text::partly_known(lang, bytes, least),
         false if is_known => text::within(lang, bytes, least, most),
         true if is_known && copies.write_rate() == 0 => {
             text::without_writes(lang, bytes, least, most)
@@ -189,12 +190,14 @@ fn suggestion(copies: &Copies, lang: Lang) -> Option<String> {
         return None;
     }
     let (throttle, CatchUp::Within { least, most }) = copies.suggestion() else { return None };
-    Some(text::if_throttled(lang, rate(throttle), time(least, false, lang), time(most, true, lang)))
+    let [least, most] = range(least, most, lang);
+    Some(text::if_throttled(lang, rate(throttle), least, most))
 }
 
 fn stall(copies: &Copies, lang: Lang) -> Option<String> {
     let is_certain = matches!(copies.catch_up(), CatchUp::Never(_));
     let verdict = if is_certain { text::never_finishes(lang) } else { text::may_not_finish(lang) };
+    let verdict = if copies.task == Task::Running { text::never_catch_up(lang) } else { verdict };
     Some(format!("{verdict} {}", bottleneck(copies, lang)?))
 }
 

@@ -71,9 +71,15 @@ impl Analysis {
         }
         if passes {
             sentences.extend(self.remarks(checks, lang));
-            let unchecked = Vec::from_iter(
-                with(CheckStatus::NotChecked).map(|check| check.title.to_lowercase()),
-            );
+            let unchecked =
+                Vec::from_iter(with(CheckStatus::NotChecked).map(|check| match check.name {
+                    CheckName::CopyTime
+                        if self.copied.copies.has_sizes && self.copied.copies.lacks_write_rates =>
+                    {
+                        checks::time_under_load(lang)
+                    }
+                    _ => check.title.to_lowercase(),
+                }));
             sentences.extend(
                 (!unchecked.is_empty()).then(|| checks::unchecked(lang, unchecked.join(", "))),
             );
@@ -132,6 +138,9 @@ impl Analysis {
             let throttles = checks.iter().filter(|check| check.name == CheckName::Throttles);
             sentences.extend(throttles.filter_map(|check| check.evidence.first().cloned()));
         }
+        let relieved = self.current_spaces.first().filter(|space| space.is_at_risk());
+        sentences
+            .extend(relieved.map(|space| checks::relieved(lang, self.space_text(space, lang))));
         sentences.extend(self.first_to_fill(&self.copied, DAY, lang));
         sentences
     }

@@ -6,6 +6,7 @@ use highwater_kafka_text::paste::blocks::log::{Ages, Zone};
 use highwater_kafka_text::paste::{Doubt, Features, SkipReason};
 use highwater_kafka_text::snapshot::ELR_FEATURE;
 use highwater_phrase::{Lang, before as text, grouped};
+use highwater_protocol::sorting::InsertAll;
 
 use super::lists::{about, first_few, ranges};
 use crate::cluster::model::Coverage;
@@ -52,7 +53,7 @@ impl Analysis {
         lines
             .extend((*outdated > 0).then(|| text::outdated_lines(lang, grouped(*outdated as u64))));
         lines.extend(zones.contains(&Zone::AssumedUtc).then(|| text::assumed_utc(lang)));
-        let known = BTreeSet::from_iter(zones.iter().filter_map(known_zone));
+        let known: BTreeSet<_> = zones.iter().filter_map(known_zone).insert_all();
         lines.extend(
             (!known.is_empty())
                 .then(|| text::zone_of_start(lang, Vec::from_iter(known).join(", "))),

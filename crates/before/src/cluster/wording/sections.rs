@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use highwater_kafka_text::paste::Doubt;
 use highwater_phrase::{Lang, before as text, checks, copies};
+use highwater_protocol::sorting::InsertAll;
 
 use super::SERVER;
 use super::lists::{about, ranges};
@@ -107,14 +108,14 @@ impl Analysis {
                 .map(|line| self.at_line(line, |line| text::quorum_failed(lang, line))),
             self.if_none(Question::Now, text::all_in_sync(lang), lang),
         ];
-        section.notes.extend(self.offline_directories(lang));
+        section.notes.extend(self.offline_directories(None, lang));
         let fullest = self.current_spaces.first().filter(|space| space.is_at_risk());
         section.notes.extend(fullest.map(|space| self.space_text(space, lang)));
         section.notes.extend(one_line(states));
         let with =
             |effect| self.groups(Question::Now).filter(move |group| group.claim.effect == effect);
         let needed: BTreeSet<u32> =
-            with(Effect::Offline).flat_map(|group| &group.brokers).copied().collect();
+            with(Effect::Offline).flat_map(|group| &group.brokers).copied().insert_all();
         let (running, down): (Vec<u32>, Vec<u32>) =
             needed.into_iter().partition(|id| self.model.brokers[id].is_running());
         // A stopped broker may be the node with the last copy of the metadata.

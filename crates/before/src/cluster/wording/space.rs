@@ -2,6 +2,7 @@
 
 use highwater_kafka_text::paste::blocks::excerpt;
 use highwater_phrase::{Lang, copies as text};
+use highwater_protocol::sorting::SharedSort;
 
 use super::lists::{first_few, ranges};
 use super::units::{rate, size, time};
@@ -33,7 +34,7 @@ impl Analysis {
             .filter(|space| space.is_at_risk())
             .map(|space| space.volume.broker);
         let mut others = Vec::from_iter(at_risk.filter(|id| *id != worst.volume.broker));
-        others.sort_unstable();
+        others.sort_shared();
         others.dedup();
         sentences.extend(
             (!others.is_empty())
@@ -64,10 +65,10 @@ impl Analysis {
     }
 
     fn fills(&self, volume: &Volume, lang: Lang) -> String {
-        let left = time(volume.seconds_left().unwrap_or(0), false, lang);
+        let left = time(volume.seconds_left().unwrap_or(0), lang);
         text::fills(
             lang,
-            self.volume_name(volume),
+            self.volume_name(volume, lang),
             left,
             size(volume.free),
             rate(volume.growth.unwrap_or(0)),
@@ -76,7 +77,7 @@ impl Analysis {
 
     pub(super) fn space_text(&self, space: &Space, lang: Lang) -> String {
         let Space { fit, volume, needed, grown } = space;
-        let (name, free) = (self.volume_name(volume), size(volume.free));
+        let (name, free) = (self.volume_name(volume, lang), size(volume.free));
         let used =
             volume.used_permille().map(|permille| format!("{}.{}", permille / 10, permille % 10));
         let sentence = match (fit, needed.map(size), used) {
@@ -106,32 +107,39 @@ impl Analysis {
     }
 
     /// The broker's id, with the directories if the broker has other volumes too.
-    fn volume_name(&self, Volume { broker, directories, .. }: &Volume) -> String {
+    fn volume_name(&self, Volume { broker, directories, .. }: &Volume, lang: Lang) -> String {
         if !(1..self.model.directories(*broker).len()).contains(&directories.len()) {
             return broker.to_string();
         }
-        let names =
-            Vec::from_iter(directories.iter().map(|index| self.directory_name(*broker, *index)));
-        format!("{broker} ({})", names.join(", "))
+        let names = Vec::from_iter(
+            directories.iter().map(|index| self.directory_name(*broker, *index, lang)),
+        );
+        text::with_directories(lang, broker, names.join(", "))
     }
 
-    fn directory_name(&self, broker: u32, index: usize) -> String {
+    fn directory_name(&self, broker: u32, index: usize, lang: Lang) -> String {
         self.model.directories(broker)[index]
             .path
             .as_deref()
-            .map_or_else(|| format!("#{}", index + 1), excerpt)
+            .map_or_else(|| text::unnamed_directory(lang, index + 1), excerpt)
     }
 
-    pub(super) fn offline_directories(&self, lang: Lang) -> impl Iterator<Item = String> {
-        self.model.failed_directories().map(move |(broker, index, (line, error))| {
-            let error = error.trim_start_matches("org.apache.kafka.common.errors.");
-            text::offline_directory(
-                lang,
-                self.directory_name(broker, index),
-                broker,
-                error,
-                self.place(*line, lang),
-            )
-        })
+    pub(super) fn offline_directories(
+        &self,
+        except: Option<u32>,
+        lang: Lang,
+    ) -> impl Iterator<Item = String> {
+        self.model.failed_directories().filter(move |(broker, ..)| except != Some(*broker)).map(
+            move |(broker, index, (line, error))| {
+                let error = error.trim_start_matches("org.apache.kafka.common.errors.");
+                text::offline_directory(
+                    lang,
+                    self.directory_name(broker, index, lang),
+                    broker,
+                    error,
+                    self.place(*line, lang),
+                )
+            },
+        )
     }
 }

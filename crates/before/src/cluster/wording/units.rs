@@ -14,11 +14,20 @@ pub(super) fn rate(bytes: Bytes) -> String {
     size(bytes) + "/s"
 }
 
-/// In the largest unit that leaves about two digits. The ends of a range are rounded outwards.
-pub(super) fn time(seconds: u128, rounds_up: bool, lang: Lang) -> String {
+pub(super) fn time(seconds: u128, lang: Lang) -> String {
+    in_unit_of(seconds, seconds, false, lang)
+}
+
+/// The ends are rounded outwards, and have the same unit unless they are far apart.
+pub(super) fn range(least: u128, most: u128, lang: Lang) -> [String; 2] {
+    [time(least, lang), in_unit_of(if most / 3 < least { least } else { most }, most, true, lang)]
+}
+
+/// In the largest unit that leaves about two digits of `reference`.
+fn in_unit_of(reference: u128, seconds: u128, rounds_up: bool, lang: Lang) -> String {
     let count =
         |unit| grouped(reported(if rounds_up { seconds.div_ceil(unit) } else { seconds / unit }));
-    match seconds {
+    match reference {
         ..300 => text::seconds(lang, count(1)),
         300..18_000 => text::minutes(lang, count(60)),
         18_000..432_000 => text::hours(lang, count(3_600)),

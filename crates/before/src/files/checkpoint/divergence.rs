@@ -6,6 +6,7 @@ use highwater_protocol::epoch_cache::AssignRule;
 use highwater_protocol::follower::truncation_target;
 use highwater_protocol::leader::epoch_end;
 use highwater_protocol::log::{Entry, ReplicaLog};
+use highwater_protocol::sorting::SharedSort;
 use highwater_protocol::{LeaderEpoch, Offset, RecordId};
 
 pub(super) type Epochs = [(u32, u64)];
@@ -26,7 +27,7 @@ pub(super) struct Divergence {
 /// The start offsets of all files, in order.
 pub(super) fn boundaries<'a>(files: impl IntoIterator<Item = &'a Epochs>) -> Vec<u64> {
     let mut starts: Vec<u64> = files.into_iter().flatten().map(|(_, start)| *start).collect();
-    starts.sort_unstable();
+    starts.sort_shared();
     starts.dedup();
     starts
 }

@@ -8,13 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_kafka_text::paste::blocks::checkpoint::{File, Source};
 use highwater_phrase::{Lang, files as text};
+use highwater_protocol::sorting::InsertAll;
 
 use crate::files::view::Section;
 
 pub(crate) fn sections(files: &[&File], lang: Lang) -> Vec<Section> {
     let (epochs, offsets): (Vec<&File>, Vec<&File>) =
         files.iter().partition(|file| file.is_epochs());
-    let named: BTreeSet<_> = epochs.iter().filter_map(|file| file.source.partition()).collect();
+    let named: BTreeSet<_> = epochs.iter().filter_map(|file| file.source.partition()).insert_all();
     let only = named.first().copied().filter(|_| named.len() == 1);
     let mut groups = BTreeMap::<_, Vec<&File>>::new();
     for file in epochs {
@@ -40,7 +41,8 @@ fn labels<'a>(sources: impl Iterator<Item = &'a Source>, lang: Lang) -> Vec<Stri
     let all: Vec<_> = sources.map(Source::labels).collect();
     let column = |index: usize| all.iter().map(move |labels| labels[index]);
     let is_distinct = |index: &usize| {
-        column(*index).filter(|label| !label.is_empty()).collect::<BTreeSet<_>>().len() == all.len()
+        column(*index).filter(|label| !label.is_empty()).insert_all::<BTreeSet<_>>().len()
+            == all.len()
     };
     match (0..4).find(is_distinct) {
         Some(index) => column(index).map(str::to_owned).collect(),

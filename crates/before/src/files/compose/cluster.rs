@@ -7,7 +7,7 @@ use highwater_kafka_text::paste::blocks::compose::{File, Format, RF, Service, Ve
 use highwater_phrase::{Lang, files as text};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::node_ids::NodeIds;
-use highwater_protocol::sorting::SharedSort;
+use highwater_protocol::sorting::{InsertAll, SharedSort};
 use highwater_protocol::version::{MetadataMode, Release};
 
 use super::values::{expected, number};
@@ -57,7 +57,7 @@ pub(super) fn split(services: &[Service]) -> Vec<Vec<&Service>> {
             None if is_own(host) => &server.name,
             None => host,
         });
-        let mut peers: BTreeSet<_> = hosts.map(|host| (host, chroot)).collect();
+        let mut peers: BTreeSet<_> = hosts.map(|host| (host, chroot)).insert_all();
         if !peers.is_empty() {
             peers.insert((&server.name, chroot));
         }
@@ -110,7 +110,7 @@ impl<'a> Cluster<'a> {
         let services = &file.services;
         let any_has = |setting| servers.iter().any(|server| server.settings.contains_key(setting));
         let releases: BTreeSet<_> =
-            servers.iter().filter_map(|server| server.image.release).collect();
+            servers.iter().filter_map(|server| server.image.release).insert_all();
         let release = releases.first().copied();
         let has_zookeeper = services.iter().any(|it| it.reference.text.contains("zookeeper"));
         let uses_zookeeper = release.is_some_and(|it| !it.supports_kraft())

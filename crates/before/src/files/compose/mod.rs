@@ -13,7 +13,7 @@ use highwater_phrase::{Lang, files as text};
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
 use highwater_protocol::generation::Release;
 use highwater_protocol::leader::effective_min_isr;
-use highwater_protocol::sorting::SharedSort;
+use highwater_protocol::sorting::{InsertAll, SharedSort};
 
 use crate::files::view::{Error, Kind, NodeCard, Parsed, Section, list};
 use crate::own_cluster::OwnTopic as Topic;
@@ -140,7 +140,7 @@ fn check_start(cluster: &Cluster<'_>, section: &mut Section, lang: Lang) {
             && !service.settings.contains_key("process.roles")
     };
     let failing: BTreeSet<_> =
-        cluster.nodes.iter().map(|node| node.service).filter(fails).map(|it| &it.name).collect();
+        cluster.nodes.iter().map(|node| node.service).filter(fails).map(|it| &it.name).insert_all();
     if !failing.is_empty() {
         section.headline = text::does_not_start(lang, list(failing, lang));
         section.findings.clear();

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::version::{MetadataMode, Release};
 use yaml_rust2::Yaml;
 
@@ -65,7 +66,7 @@ impl Resources {
             name: excerpt(&scalar(&resource["metadata"]["name"]).unwrap_or_default()),
             line,
             release: scalar(&kafka["version"]).and_then(|version| Release::parse(&version)),
-            settings: settings.collect(),
+            settings: settings.insert_all(),
             default_replicas: count(config, RF, line)?.unwrap_or(1),
             default_partitions: count(config, "num.partitions", line)?.unwrap_or(1),
             replicas: node_count(kafka, line)?,
@@ -118,7 +119,8 @@ impl Resources {
                 });
             }
             // The operator gives each new node the lowest id that is free.
-            let taken: BTreeSet<u32> = pools.iter().flat_map(|pool| &pool.ids).copied().collect();
+            let taken: BTreeSet<u32> =
+                pools.iter().flat_map(|pool| &pool.ids).copied().insert_all();
             let mut free = (0..).filter(|id| !taken.contains(id));
             let mut services = Vec::new();
             for pool in &pools {
@@ -173,7 +175,8 @@ impl Reader {
         {
             self.paste.mode.get_or_insert(MetadataMode::KRaft);
         }
-        let mut voters: BTreeSet<u32> = controllers().flat_map(|pool| &pool.ids).copied().collect();
+        let mut voters: BTreeSet<u32> =
+            controllers().flat_map(|pool| &pool.ids).copied().insert_all();
         if voters.is_empty() && pools.len() == 1 && pools[0].has_role("broker") {
             let partitions = self.paste.topics.iter().flat_map(|topic| &topic.described.partitions);
             voters.extend(partitions.flat_map(|partition| &partition.replicas));

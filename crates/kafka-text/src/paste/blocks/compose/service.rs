@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::iter::successors;
 
+use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::version::Release;
 
 use super::image::{Image, Vendor};
@@ -194,7 +195,7 @@ impl Service {
                 .find_map(|flag| arguments(command, flag).next());
             Some(CreatedTopic {
                 name: arguments(command, "--topic").next()?,
-                settings: settings.collect(),
+                settings: settings.insert_all(),
                 addresses: addresses.into_iter().flat_map(|list| list.split(',')).collect(),
             })
         });

@@ -119,3 +119,8 @@ fn is_tool_output(line: &str) -> bool {
         || line.contains("isrs:")
         || line.contains("\"isrs\"")
 }
+
+/// A snapshot and `kafka-log-dirs.sh` name the error of an offline directory, as a log does.
+fn lists_directories(line: &str) -> bool {
+    line.contains("\"logDirs\"")
+}

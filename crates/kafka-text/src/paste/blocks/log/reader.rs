@@ -85,7 +85,12 @@ impl<'a> Reader<'a> {
     pub(crate) fn read(&mut self, line: &Line<'_>) -> Use {
         let (text, number) = (line.text, self.lines_before + line.number);
         self.is_listing_settings = harmless::lists_settings(text, self.is_listing_settings);
-        if !self.has_log || text.is_empty() || is_tool_output(text) || is_fence(text) {
+        if !self.has_log
+            || text.is_empty()
+            || is_tool_output(text)
+            || is_fence(text)
+            || super::lists_directories(text)
+        {
             return Use::Other;
         }
         if harmless::is_typed(text) {

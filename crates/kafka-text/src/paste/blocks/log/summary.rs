@@ -86,7 +86,7 @@ impl Summary {
             let is_from_server = may_be_server && routine::is_from_server(line);
             self.is_server_log |= is_from_server;
             self.has_other_lines = self.has_other_lines || !routine::is_routine(line);
-            if !self.has_message && may_be_message(line) {
+            if !self.has_message && !super::lists_directories(line) && may_be_message(line) {
                 self.may_have_message = true;
                 self.has_message = Entry::parse(0, line).is_some();
             }

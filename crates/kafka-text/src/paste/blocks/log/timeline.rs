@@ -1,5 +1,6 @@
 //! Puts the entries of all logs in order, and combines those that are about one event.
 
+use highwater_protocol::sorting::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Entry, Message, metadata};
@@ -31,7 +32,7 @@ fn sort(entries: &mut Vec<Entry>) {
         utc = entry.utc.filter(|_| has_zones).or(utc);
         ((utc, time.clone()), entry)
     }));
-    timed.sort_by(|a, b| a.0.cmp(&b.0));
+    timed.sort_shared_by(|a, b| a.0.cmp(&b.0));
     entries.extend(timed.into_iter().map(|(_, entry)| entry));
 }
 
