@@ -155,7 +155,14 @@ fn a_contradiction_names_both_places() {
     let with_size =
         |size: u64| files("topics.txt sizes.txt").replacen("100000000000", &size.to_string(), 1);
     assert_checks(&with_size(0), restart(), &[Input], "far smaller");
-    assert_checks(&with_size(40 * GB), restart(), &[], "can be restarted");
+    assert_checks(&with_size(40 * GB), restart(), &[Input], "far smaller");
+    assert_checks(
+        &with_size(40 * GB).replace("Configs: ", "Configs: cleanup.policy=compact,"),
+        restart(),
+        &[],
+        "can be restarted",
+    );
+    assert_checks(&with_size(50 * GB), restart(), &[], "can be restarted");
     let fenced = files("topics.txt sizes.txt")
         + "ID HOST PORT RACK STATE ENDPOINT_TYPE\n4 d 9092 null fenced broker\n";
     assert_checks(

@@ -55,7 +55,11 @@ impl Copies {
 
         let (write_rate, earlier_arrivals) = (write_rate.unwrap_or(0), self.arrivals.len());
         let (mut new_replicas, mut between_directories) = (Vec::new(), Vec::new());
-        for &broker in target {
+        // A replica that the plan removes goes on catching up until the move is complete.
+        let leaving = replicas
+            .iter()
+            .filter(|id| !target.contains(id) && is_new(**id) && model.may_run(**id));
+        for &broker in target.iter().chain(leaving) {
             let current =
                 model.log_on(&facts, broker, false).filter(|_| task != Task::Replace(broker));
             let future =

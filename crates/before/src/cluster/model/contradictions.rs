@@ -14,7 +14,7 @@ use super::{Model, Topic};
 /// A cleaner that is behind leaves any difference, so a log that is known to be compacted must be empty.
 fn is_too_small(size: u64, largest: u64, is_compacted: bool) -> bool {
     let lacking = largest.saturating_sub(size);
-    size == 0 && lacking > 10 << 20 || !is_compacted && size < largest / 4 && lacking > 3 << 30
+    size == 0 && lacking > 10 << 20 || !is_compacted && size < largest / 2 && lacking > 3 << 30
 }
 
 pub(in crate::cluster) struct Contradiction {
