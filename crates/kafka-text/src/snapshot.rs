@@ -254,7 +254,7 @@ pub struct Topic {
     #[serde(serialize_with = "one_line")]
     pub settings: Fact<Settings>,
     #[serde(serialize_with = "one_per_line")]
-    pub partitions: Vec<Partition>,
+    pub partitions: Box<[Partition]>,
 }
 
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]

@@ -65,7 +65,11 @@ pub fn take(addresses: &[Address], config: &ClientConfig) -> Result<Snapshot, Er
     let node = nodes.first();
     let settings = node.topic_settings(&Vec::from_iter(view.topics.keys()))?;
     let topics = view.topics.into_iter().zip(settings);
-    let topics = topics.map(|((name, partitions), settings)| Topic { name, settings, partitions });
+    let topics = topics.map(|((name, partitions), settings)| Topic {
+        name,
+        settings,
+        partitions: partitions.into(),
+    });
     let controller =
         (mode == Ok(Mode::ZooKeeper)).then_some(view.controller).ok_or(Absence::Unsupported);
     Ok(Snapshot {

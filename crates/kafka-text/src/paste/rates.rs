@@ -139,13 +139,14 @@ impl Samples {
     }
 
     /// Returns whether some partition has a write rate.
-    fn add_write_rates(&self, before: &Samples, inventory: &mut Inventory) -> bool {
+    fn add_write_rates(self, mut before: Samples, inventory: &mut Inventory) -> bool {
         let mut has_rate = false;
-        for (topic, samples) in &self.logs {
-            let record = inventory.topic(topic);
-            for (&number, now) in samples {
+        for (topic, samples) in self.logs {
+            let earlier = before.logs.remove(&topic).unwrap_or_default();
+            let record = inventory.topic(&topic);
+            for (number, now) in samples {
                 if let Some(rate) =
-                    lookup(&before.logs, topic, number).and_then(|earlier| now.rate_since(earlier))
+                    earlier.get(&number).copied().and_then(|earlier| now.rate_since(earlier))
                 {
                     record.add(number, self.line, PartitionFact::WriteRate(rate));
                     has_rate = true;
@@ -193,7 +194,7 @@ impl Reader {
                 let (before, now) =
                     if first.taken_at < last.taken_at { (first, last) } else { (last, first) };
                 now.add_growth(&before, &mut self.paste.inventory);
-                now.add_write_rates(&before, &mut self.paste.inventory)
+                now.add_write_rates(before, &mut self.paste.inventory)
             }
             Snapshots::One(_) | Snapshots::Two => false,
         };
