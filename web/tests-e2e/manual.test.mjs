@@ -78,6 +78,7 @@ test("a report that mentions the hazards links to them", async (t) => {
   const { page } = await open(t, { path: "before.html", lang: "ko" });
   await page.locator("textarea").first().fill("Topic: a\tPartitionCount: 1\tReplicationFactor: 1\tConfigs: min.insync.replicas=2\n\tTopic: a\tPartition: 0\tLeader: none\tReplicas: 1\tIsr: \tElr: 2,3\tLastKnownElr: 1");
   await page.locator("button.primary").click();
+  await page.locator("#findings > summary").click();
   const [manual] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name: "주의 사항" }).click()]);
   await manual.locator("h2:has(:target)", { hasText: "장애 중" }).waitFor();
 });

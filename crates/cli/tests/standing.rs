@@ -58,7 +58,7 @@ fn a_topic_that_is_well_set_endures_every_single_event() {
     let path = file("well.txt", &described);
     let told =
         text(&["before", "--describe", &path, "--fail-on-violation", "--elr=on", "--unclean=off"]);
-    let verdict = "No single event loses an acknowledged record or stops writes.\n";
+    let verdict = "No single event loses an acknowledged record or stops writes. Not checked: quorum, disk space, logs.\n";
     assert!(told.contains(verdict), "{told}");
     assert!(told.contains("Can be restarted now, one at a time: 0, 1, 2.\n"), "{told}");
     assert_eq!(report("well.txt", &described, &[])["partitions"][0]["dyingUntilRecordLost"], "1");

@@ -4,15 +4,14 @@ pub(super) mod contradictions;
 mod disks;
 pub(super) mod facts;
 mod racks;
+mod reliability;
 pub(super) mod throttles;
 mod undescribed;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use highwater_kafka_text::paste::{
-    Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, SkipReason, SkippedLine, UNCLEAN,
-};
+use highwater_kafka_text::paste::{Doubt, MAX_PARTITIONS, MIN_ISR, Paste, PastedTopic, UNCLEAN};
 use highwater_kafka_text::{DescribedPartition, DescriptionError, Wanted};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::configs::DEFAULT_MIN_ISR;
@@ -345,42 +344,6 @@ impl Model {
             has_observers: !pasted.observers.is_empty(),
             replication_factor,
         })
-    }
-
-    /// Whether topics may have been cut off.
-    pub(super) fn has_gap(&self) -> bool {
-        self.is_cut_short() || self.paste.doubts.iter().any(Doubt::is_gap)
-    }
-
-    pub(super) fn is_cut_short(&self) -> bool {
-        self.paste.topic_count > self.topics.len() || self.gap().is_some()
-    }
-
-    /// Whether the ISRs may be out of date. Without a quorum none of them changes.
-    pub(super) fn may_be_stale(&self) -> bool {
-        self.paste.quorum_error.is_some()
-            || !self.paste.doubts.iter().all(Doubt::is_gap)
-            || !self.contradictions.is_empty()
-    }
-
-    /// The first line that shows an error or an omission.
-    pub(super) fn gap(&self) -> Option<&SkippedLine> {
-        self.paste.skipped.iter().find(|line| line.reason == SkipReason::Gap)
-    }
-
-    /// Whether the input can support an all-clear.
-    pub(super) fn is_reliable(&self) -> bool {
-        self.is_whole() && !self.may_be_stale() && self.failed_directories().next().is_none()
-    }
-
-    /// The brokers that a tool could not reach, although the metadata has them running.
-    pub(super) fn unreachable(&self) -> Vec<u32> {
-        let is_seen = |id: &u32| self.brokers.get(id).is_some_and(|node| node.is_seen);
-        self.paste.unreachable.iter().copied().filter(is_seen).collect()
-    }
-
-    pub(super) fn is_whole(&self) -> bool {
-        !self.has_gap() && self.topics.iter().all(|topic| topic.coverage == Coverage::Whole)
     }
 
     /// The voters that were typed, or that the input gives. Of static lists that differ, the shortest with a broker in it counts.
