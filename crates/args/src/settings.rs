@@ -1,6 +1,7 @@
 //! The flags that override a scenario's settings. They come from the table of settings.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser, ValueParser};
 use clap::{Arg, ArgMatches, Args, Command, Error, FromArgMatches};
@@ -27,6 +28,11 @@ pub type FlagsWithoutVersion = Flags<{ !VERSION }>;
 
 /// The version is set by the `cluster` statement, but has a bit of its own.
 const VERSION: u8 = 1 << 7;
+
+/// The help texts. Nearly every subcommand has these flags, so the catalog is parsed once.
+static REFERENCE: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
+    serde_json::from_str(highwater_words::REFERENCE_EN).expect("a test reads the catalog")
+});
 
 const fn bit(scope: Scope) -> u8 {
     1 << scope as u8
@@ -61,11 +67,9 @@ impl<const SCOPES: u8> Flags<SCOPES> {
 
 impl<const SCOPES: u8> Args for Flags<SCOPES> {
     fn augment_args(command: Command) -> Command {
-        let reference: BTreeMap<String, String> =
-            serde_json::from_str(highwater_words::REFERENCE_EN).expect("a test reads the catalog");
         command.args(Self::all().into_iter().map(|(flag, setting)| {
             let row = setting.row();
-            let help = row.help_keys().iter().find_map(|key| reference.get(key)).cloned();
+            let help = row.help_keys().iter().find_map(|key| REFERENCE.get(key)).cloned();
             argument(flag, row).help(help.unwrap_or_default()).help_heading("Settings")
         }))
     }

@@ -76,6 +76,10 @@ enum Command {
     Completions { shell: Shell },
 }
 
+/// With the system's allocator, a sixth of the instructions of `before` allocate and free.
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args_os()
         .skip(1)
