@@ -7,9 +7,12 @@ import { availableParallelism } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 
+import { encode } from "fast-png";
+
 export const CARD = { width: 1200, height: 630 };
 
 const MARGIN = 8;
+const COLORS = 96;
 const SUFFIX = "-card.svg";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** Outside the folders that `trunk serve` watches. */
@@ -23,18 +26,26 @@ function cardSvg(picture: string): string {
 <rect width="100%" height="100%" fill="#f4f2ec"/>${picture.replace(/width="\d+" height="\d+"/, box)}</svg>`;
 }
 
+/** A card has flat colors and their antialiased edges, so a palette halves its size. */
+function withPalette(pixels: Uint8Array): Uint8Array {
+  // Node.js finds no named exports in this CommonJS package.
+  const { applyPalette, quantize } = createRequire(import.meta.url)("gifenc") as typeof import("gifenc");
+  const palette = quantize(pixels, COLORS);
+  return encode({ ...CARD, channels: 1, palette, data: applyPalette(pixels, palette) }, { zlib: { level: 6 } });
+}
+
 async function draw(svg: string, path: string): Promise<void> {
   // A native module, which a build without cards must not need.
   const { renderAsync } = await import("@resvg/resvg-js");
   const image = await renderAsync(svg, { font: { loadSystemFonts: false, fontFiles: FONTS, sansSerifFamily: "Pretendard" } });
   // An interrupted build must not leave half a file in the cache.
-  writeFileSync(`${path}.part`, image.asPng());
+  writeFileSync(`${path}.part`, withPalette(new Uint8Array(image.pixels)));
   renameSync(`${path}.part`, path);
 }
 
 /** Writes NAME.png for each NAME-card.svg of a site. Only cards whose content is not in the cache are drawn. */
 export async function writeCards(site: string, cache = CACHE): Promise<{ total: number; drawn: number }> {
-  const renderer = [...FONTS, createRequire(import.meta.url).resolve("@resvg/resvg-js/package.json")];
+  const renderer = [...FONTS, fileURLToPath(import.meta.url), createRequire(import.meta.url).resolve("@resvg/resvg-js/package.json")];
   const rendererHash = renderer.reduce((hash, path) => hash.update(readFileSync(path)), createHash("sha256"));
   const names = readdirSync(site, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(SUFFIX));
   const cards = names.map((name) => {

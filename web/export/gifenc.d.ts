@@ -16,4 +16,5 @@ declare module "gifenc" {
   };
   export function quantize(rgba: Uint8Array, maxColors: number): number[][];
   export function nearestColorIndex(palette: number[][], rgb: number[]): number;
+  export function applyPalette(rgba: Uint8Array, palette: number[][]): Uint8Array;
 }

@@ -88,3 +88,33 @@ test("cancelling stops a GIF at the next frame", async (t) => {
   });
   assert.deepEqual(result, ["AbortError", 1]);
 });
+
+test("an animation that reuses its parts looks the same as one that repeats them", async (t) => {
+  const page = await blankPage(t);
+  for (const path of ["en/two-crashes.svg", "ko/mirror-lag.svg"]) {
+    const { reused, repeated } = await page.evaluate(async (path) => {
+      const film = new DOMParser().parseFromString(await (await fetch(path)).text(), "image/svg+xml");
+      const layers = [...film.querySelectorAll(".layer")];
+      async function drawLayers() {
+        const pictures = [];
+        for (const shown of layers.filter((_, index) => index % 3 === 1)) {
+          for (const layer of layers) layer.setAttribute("style", `animation: none; opacity: 1; visibility: ${layer === shown ? "visible" : "hidden"}`);
+          const image = new Image();
+          image.src = `data:image/svg+xml,${encodeURIComponent(new XMLSerializer().serializeToString(film))}`;
+          await image.decode();
+          const canvas = Object.assign(document.createElement("canvas"), { width: image.width, height: image.height });
+          canvas.getContext("2d").drawImage(image, 0, 0);
+          pictures.push(canvas.toDataURL());
+        }
+        return pictures;
+      }
+      const reused = await drawLayers();
+      const references = film.querySelectorAll("use");
+      if (references.length < layers.length) throw new Error(`${path} reuses only ${references.length} parts`);
+      for (const reference of references) reference.replaceWith(film.querySelector(reference.getAttribute("href")).cloneNode(true));
+      return { reused, repeated: await drawLayers() };
+    }, path);
+    assert.ok(new Set(reused).size > 1, path);
+    assert.equal(reused.findIndex((picture, index) => picture !== repeated[index]), -1, path);
+  }
+});

@@ -8,6 +8,7 @@
 
 mod frames;
 mod layout;
+mod reuse;
 
 pub use frames::{Frame, TooManySteps};
 pub use layout::Layout;
@@ -151,7 +152,7 @@ impl FilmWriter<'_> {
         let last = layers.pop().unwrap_or_default();
         let mut out = StyleSheet::parse(&self.css()).apply(&format!("{head}{last}</svg>\n"));
         if let Some(last_layer) = out.find(r#"<g id="l"#) {
-            out.insert_str(last_layer, &layers.concat());
+            out.insert_str(last_layer, &reuse::reuse_parts(&layers.concat()));
         }
         out
     }

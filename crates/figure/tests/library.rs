@@ -267,7 +267,8 @@ fn a_film_has_every_scene_and_is_one_file() {
             let first = text.split(' ').next().unwrap_or_default();
             assert!(film.contains(&first.replace('&', "&amp;")), "{slug}");
         }
-        assert!(!film.contains("href") && !film.contains("url(http"), "{slug}");
+        assert_eq!(film.matches("href").count(), film.matches("<use href=\"#").count(), "{slug}");
+        assert!(!film.contains("url(http"), "{slug}");
         assert!(film.len() < 400_000, "{slug}: {}", film.len());
     });
 }
