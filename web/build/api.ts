@@ -1,4 +1,4 @@
-// Writes api/, from which and the playground's module web/package builds the npm package. No page loads it.
+// Writes api/, from which and the `analysis` module web/package builds the npm package. No page loads it.
 
 import { join } from "node:path";
 
@@ -13,7 +13,7 @@ export async function writeApi(): Promise<void> {
   const { alias, define } = moduleTexts();
   await build({
     alias,
-    entryPoints: [join(staging, "web.js")],
+    entryPoints: [join(staging, "analysis.js")],
     outfile: join(staging, "api/module.js"),
     bundle: true,
     format: "esm",

@@ -39,6 +39,7 @@ export async function bundle(buildId: string): Promise<void> {
   const define = {
     ...texts.define,
     FIGURE_MODULE: JSON.stringify("player"),
+    ANALYSIS_BYTES: String(read("analysis_bg.wasm").length),
     BUILD_ID: JSON.stringify(buildId),
     FIGURE_LABELS: JSON.stringify(byLanguage((lang) => Object.fromEntries(LABEL_KEYS.map((key) => [key, catalogs[lang][key]])))),
   };

@@ -6,6 +6,9 @@ declare const BUILD_ID: string;
 /** A hash of the catalogs, which is the query of their URLs. */
 declare const CATALOG_VERSION: string;
 
+/** The size of the `analysis` module before compression. */
+declare const ANALYSIS_BYTES: number;
+
 /** The WebAssembly module that plays the figures. */
 declare const FIGURE_MODULE: "player" | "editor";
 

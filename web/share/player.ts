@@ -11,9 +11,10 @@ export interface OpenFigure {
 }
 
 /** For a run the scene is the one nearest to its position, and the caller frees the player. */
-export function openFigure(subject: Subject, text: string): OpenFigure {
+export function openFigure(subject: Subject, text: string, loaded?: typeof Player): OpenFigure {
   if (subject.kind === "figure") return { player: subject.player, scene: subject.scene };
-  const player = subject.open(text);
+  if (!loaded) throw new Error("the player is not loaded");
+  const player = loaded.open(text, subject.settings, "", subject.lang);
   player.compare(subject.before);
   const distances = player.outline().scenes.map((_, scene) => Math.abs(Number(new URLSearchParams(player.query(scene)).get("at")) - subject.position));
   return { player, scene: distances.lastIndexOf(Math.min(...distances)) };

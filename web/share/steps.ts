@@ -1,5 +1,7 @@
 // The steps for one destination, each with its snippet or its files.
 
+import type { Player } from "wasm:player";
+
 import { element } from "../figure/dom.ts";
 import { copyField } from "./copy.ts";
 import { type Destination, type HostedForm, isHosted, type LocalForm, type Step } from "./destinations.ts";
@@ -23,6 +25,7 @@ export class Steps {
   hasControls = false;
   private readonly wantsBothSides = element("input", { type: "checkbox" });
   private readonly messages: Messages;
+  private loadedPlayer?: typeof Player;
   private figure?: OpenFigure;
   private bothSides?: OpenFigure;
   /** Aborted when the steps are replaced. */
@@ -55,9 +58,13 @@ export class Steps {
   }
 
   private step({ instruction, form, alternative }: Step, choices: Choices, target?: Target): HTMLElement {
-    const { messages } = this;
+    const { messages, subject, shown: { signal } } = this;
     const content = element("div", {}, element("progress", { "aria-label": messages.rendering }));
-    const fill = () => {
+    const fill = async () => {
+      if (subject.kind === "run" && !this.loadedPlayer && !isHosted(form)) {
+        this.loadedPlayer = await subject.loadPlayer(content, subject.lang);
+        if (signal.aborted) return;
+      }
       try {
         content.replaceChildren(...(isHosted(form) ? this.hosted(form, target) : this.local(form, choices, target)));
       } catch (error) {
@@ -66,11 +73,11 @@ export class Steps {
     };
     const children = [element("p", {}, ...withCode(messages[instruction])), content];
     if (!alternative) {
-      fill();
+      void fill();
       return element("section", {}, ...children);
     }
     const details = element("details", {}, element("summary", {}, FIGURE_LABELS[this.subject.lang][alternative]), ...children);
-    details.addEventListener("toggle", fill, { once: true });
+    details.addEventListener("toggle", () => void fill(), { once: true });
     return details;
   }
 
@@ -92,7 +99,7 @@ export class Steps {
     const { messages, page, subject: { text, title, kind }, shown: { signal } } = this;
     if (text === undefined) return [warning(messages.noText)];
     if (form === "fileFrame") return [copyField(snippets.frame(title, htmlName(text)), messages)];
-    const figure = (this.figure ??= openFigure(this.subject, text));
+    const figure = (this.figure ??= openFigure(this.subject, text, this.loadedPlayer));
     if (form === "html") return [saveButton({ ...choices, ...figure, text, page, site: target?.base })];
     const cause = this.subject.kind === "run" ? this.subject.sequence : undefined;
     if (form === "mermaid") return [copyField(snippets.fenced("mermaid", cause ?? figure.player.sequence()), messages)];

@@ -41,8 +41,8 @@ export interface SharedRun extends Common {
   fragment: string;
   /** The same without the position. */
   startFragment: string;
-  /** Opens a text as a figure, under the same settings. */
-  open: (text: string) => Player;
+  /** Downloads the figure's module unless the page has it, and shows the progress in `status`. */
+  loadPlayer: (status: HTMLElement, lang: Lang) => Promise<typeof Player>;
 }
 
 export type Subject = SharedFigure | SharedRun;

@@ -5,7 +5,7 @@
 
 const beside = (name) => new URL(name, document.baseURI).href;
 
-/** Opens a way to a service of the compiled `module`; `reply` gets every answer. Closing it stops whatever is under way. */
+/** Opens a way to a service of the compiled `module`, which may be a promise; `reply` gets every answer. Closing it stops whatever is under way. */
 export function open(name, module, reply) {
   const port = { send: null, close: null, here: false };
   let closed = false;
@@ -13,7 +13,7 @@ export function open(name, module, reply) {
 
   const here = () => {
     port.here = true;
-    const program = import(beside("services.js")).then(({ load }) => load(name, module));
+    const program = import(beside("services.js")).then(async ({ load }) => load(name, await module));
     port.send = async (message) => {
       try {
         const service = await program;
@@ -30,7 +30,7 @@ export function open(name, module, reply) {
 
   try {
     const worker = new Worker(beside("worker.js?" + name), { type: "module" });
-    worker.postMessage(module);
+    const started = Promise.resolve(module).then((compiled) => worker.postMessage(compiled));
     const waiting = [];
     worker.onmessage = ({ data }) => {
       waiting.shift();
@@ -44,7 +44,7 @@ export function open(name, module, reply) {
     };
     port.send = (message) => {
       waiting.push(message);
-      worker.postMessage(message);
+      started.then(() => worker.postMessage(message));
     };
     port.close = () => worker.terminate();
   } catch {

@@ -25,6 +25,13 @@ extern "C" {
     fn here(this: &Port) -> bool;
 }
 
+#[wasm_bindgen]
+extern "C" {
+    /// A promise of the compiled `analysis` module. It is defined by `web/workbench/analysis.ts`.
+    #[wasm_bindgen(js_name = highwaterAnalysisModule)]
+    pub(crate) fn analysis_module() -> JsValue;
+}
+
 /// A running worker. Dropping it cancels its work.
 pub(crate) struct Worker<Request> {
     port: Port,
@@ -33,16 +40,17 @@ pub(crate) struct Worker<Request> {
 }
 
 impl<Request: Serialize> Worker<Request> {
-    /// Starts a service of `web/worker/services.ts`, in another instance of this module.
+    /// Starts a service of `web/worker/services.ts`, in a new instance of its module.
     pub(crate) fn start<Response: DeserializeOwned + 'static>(
         service: &str,
+        module: JsValue,
         on_response: Callback<Result<Response, String>>,
     ) -> Self {
         let closure = Closure::<dyn Fn(JsValue)>::new(move |response| {
             on_response.emit(from_value(response).unwrap_or_else(|error| Err(error.to_string())));
         });
         Worker {
-            port: open(service, wasm_bindgen::module(), &closure),
+            port: open(service, module, &closure),
             _on_response: closure,
             _request: PhantomData,
         }

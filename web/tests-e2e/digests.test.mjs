@@ -12,7 +12,7 @@ const read = (path) => readFileSync(join(DIST, path));
 
 // Node would read a .js file outside a package as CommonJS.
 const engine = await import(`data:text/javascript;base64,${read("api/module.js").toString("base64")}`);
-engine.initSync({ module: read("web_bg.wasm") });
+engine.initSync({ module: read("analysis_bg.wasm") });
 const library = JSON.parse(read("api/texts.json")).scenarios;
 const texts = { ...library, ...Object.fromEntries(engine.playgroundScenarios()) };
 

@@ -111,7 +111,7 @@ test("a worker answers an invalid request with an error that names the cause", a
   ]) {
     const response = await page.evaluate(async ([service, request]) => {
       const worker = new Worker(`worker.js?${service}`, { type: "module" });
-      worker.postMessage(await WebAssembly.compileStreaming(fetch(service === "cluster" ? "cluster_bg.wasm" : "web_bg.wasm")));
+      worker.postMessage(await WebAssembly.compileStreaming(fetch(service === "cluster" ? "cluster_bg.wasm" : "analysis_bg.wasm")));
       worker.postMessage(request);
       return new Promise((resolve) => (worker.onmessage = ({ data }) => resolve(data)));
     }, [service, request]);
@@ -128,4 +128,30 @@ test("the precompressed files equal their originals", () => {
     assert.ok(gunzipSync(read(`${name}.gz`)).equals(read(name)), name);
     assert.ok(brotliDecompressSync(read(`${name}.br`)).equals(read(name)), name);
   }
+});
+
+test("answers and Share's pictures are downloaded on first use, and again after a failure", async (t) => {
+  let [requests, isOffline] = [0, true];
+  const prepare = (page) => page.context().route(/analysis_bg\.wasm/, (route) => {
+    requests += 1;
+    return isOffline ? route.abort() : route.continue();
+  });
+  const { page } = await open(t, { lang: "en", hash: "two-crashes", prepare, expectProblems: true });
+  await page.getByTestId("step").click();
+  const picture = await page.getByTestId("diagram").getAttribute("aria-label");
+  assert.equal(requests, 0);
+  await page.getByTestId("why").click();
+  await page.getByText("The download failed").waitFor();
+  await page.getByTestId("share").click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByRole("radio", { name: /GitHub/ }).check();
+  await dialog.getByText("The download failed").first().waitFor();
+
+  isOffline = false;
+  await dialog.getByRole("button", { name: "Try again" }).first().click();
+  await dialog.locator("img").first().waitFor();
+  await page.keyboard.press("Escape");
+  await page.getByTestId("answer").locator("h2").waitFor();
+  assert.equal(await page.getByText("The download failed").count(), 0);
+  assert.equal(await page.getByTestId("diagram").getAttribute("aria-label"), picture);
 });

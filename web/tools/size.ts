@@ -68,16 +68,16 @@ async function search(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "Learn, every figure", path: "learn.html", budget: 1100, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 965, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 965, use: useFigures },
-  { name: "playground with its table", path: "index.html?details=1", budget: 1580, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 1610, use: askAndSearch },
-  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 1600, use: sharePicture },
-  { name: "the editor and Share", path: "write.html", budget: 1140, use: share },
+  { name: "Learn, every figure", path: "learn.html", budget: 1080, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 950, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 950, use: useFigures },
+  { name: "playground with its table", path: "index.html?details=1", budget: 1270, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2430, use: askAndSearch, moduleCount: 2 },
+  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2415, use: sharePicture, moduleCount: 2 },
+  { name: "the editor and Share", path: "write.html", budget: 1145, use: share },
   // The sandboxed preview can't share the page's module.
   { name: "a note with a figure", path: "write.html", budget: 2360, use: previewNote, moduleCount: 2 },
-  { name: "before.html with a report", path: "before.html", budget: 1290, use: assessExample },
+  { name: "before.html with a report", path: "before.html", budget: 1275, use: assessExample },
   { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 220, use: search, moduleCount: 0 },
 ];
 

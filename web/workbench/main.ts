@@ -1,9 +1,10 @@
 // The entry point of workbench.js. It replaces trunk's inline loader, which a Content Security Policy would block.
 
-import init, { mount, Player } from "wasm:web";
+import init, { mount } from "wasm:web";
 
 import { openShare } from "../share/open.ts";
 import type { SharedRun } from "../share/subject.ts";
+import { highwaterAnalysisModule, loadPlayer } from "./analysis.ts";
 import { playFilm } from "./film.ts";
 
 /** Counts presses of the loading screen's "step" button, and repeats them on the real one when it appears. The focus follows. */
@@ -39,12 +40,11 @@ addEventListener("message", ({ source, data }: MessageEvent<{ type?: string; the
 });
 
 /** Called by `web/src/app/share.rs`. */
-function highwaterShareRun(run: Omit<SharedRun, "kind" | "open">): Promise<void> {
+function highwaterShareRun(run: Omit<SharedRun, "kind" | "loadPlayer">): Promise<void> {
   const dark = getComputedStyle(document.documentElement).colorScheme === "dark";
-  const open = (text: string) => Player.open(text, run.settings, "", run.lang);
-  return openShare({ kind: "run", open, ...run }, { base: new URL(".", import.meta.url).href, dark });
+  return openShare({ kind: "run", loadPlayer, ...run }, { base: new URL(".", import.meta.url).href, dark });
 }
-Object.assign(window, { highwaterShareRun });
+Object.assign(window, { highwaterAnalysisModule, highwaterShareRun });
 
 // boot.js reports a failure, and listens for the event.
 void init({ module_or_path: new URL(`web_bg.wasm?${BUILD_ID}`, import.meta.url) })

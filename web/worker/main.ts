@@ -1,5 +1,5 @@
 // The entry point of worker.js. The query names the service: `worker.js?explorer`.
-// The first message is the page's compiled module, so that nothing is downloaded or compiled again.
+// The first message is the service's module, compiled by the page, so that nothing is downloaded or compiled again.
 // Every request gets one response, a Rust `Result` in serde's representation. Reports of progress can precede it.
 
 import { load } from "./services.ts";

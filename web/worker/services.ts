@@ -1,7 +1,8 @@
 // The services that run in a worker, or on the page's thread where no worker can start.
 
+import initAnalysis, { AnswerService, installCatalog, SearchService } from "wasm:analysis";
 import initCluster, { ClusterService, installCatalog as installClusterCatalog } from "wasm:cluster";
-import initWeb, { AnswerService, installCatalog, playIncidents, SearchService, sweep } from "wasm:web";
+import initWeb, { playIncidents, sweep } from "wasm:web";
 
 import { fetchCatalog, fetchClusterCatalog } from "./assets.ts";
 
@@ -24,12 +25,13 @@ function withCatalog(service: AnswerService | ClusterService, install: typeof in
   };
 }
 
-/** On the page's thread, several services share one instance. */
-let instance: Promise<unknown> | undefined;
+/** On the page's thread, several services share one instance of each module. */
+const instances = new Map<unknown, Promise<unknown>>();
 
 export async function load(name: string, module: WebAssembly.Module): Promise<Service> {
-  instance ??= (name === "cluster" ? initCluster : initWeb)({ module_or_path: module });
-  await instance;
+  const init = name === "cluster" ? initCluster : ["answers", "explorer"].includes(name) ? initAnalysis : initWeb;
+  if (!instances.has(init)) instances.set(init, init({ module_or_path: module }));
+  await instances.get(init);
   switch (name) {
     case "answers":
       return withCatalog(new AnswerService(), installCatalog, fetchCatalog);

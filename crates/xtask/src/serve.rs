@@ -21,7 +21,7 @@ use crate::{page, progress};
 const PORTS: std::ops::Range<u16> = 8080..8100;
 
 /// The files of `web/src/bin`.
-const MODULES: [&str; 4] = ["web", "player", "editor", "cluster"];
+const MODULES: [&str; 5] = ["web", "analysis", "player", "editor", "cluster"];
 
 /// Sets up, then serves the site until it is stopped.
 pub(crate) fn run(places: &Places, options: &ServeOptions) -> Result<(), Failure> {

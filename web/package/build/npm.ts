@@ -45,7 +45,7 @@ function manifest(version: string): object {
 /** Provides the modules of src/modules.d.ts from what web/build/api.ts wrote. */
 function engine(dist: string): Plugin {
   const texts = JSON.parse(readFileSync(join(dist, "api/texts.json"), "utf8")) as object;
-  const wasm = gzipSync(readFileSync(join(dist, "web_bg.wasm"))).toString("base64");
+  const wasm = gzipSync(readFileSync(join(dist, "analysis_bg.wasm"))).toString("base64");
   const modules = {
     "wasm:api": { contents: readFileSync(join(dist, "api/module.js")), loader: "js" },
     "package:data": { contents: JSON.stringify({ ...texts, wasm }), loader: "json" },

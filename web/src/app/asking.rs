@@ -8,7 +8,7 @@ use highwater_wire::answers::{FromAnswers, Request};
 use yew::Callback;
 
 use crate::store::{Slot, Store, Wish};
-use crate::worker::Worker;
+use crate::worker::{Worker, analysis_module};
 
 /// An open way to the answers.
 pub(super) struct Asking {
@@ -31,7 +31,7 @@ enum UnderWay {
 impl Asking {
     /// Opens the way.
     pub(super) fn open(on: Callback<Result<FromAnswers, String>>) -> Asking {
-        let worker = Worker::start("answers", on);
+        let worker = Worker::start("answers", analysis_module(), on);
         Asking { worker, run: None, asked: Default::default(), under_way: UnderWay::Nothing }
     }
 

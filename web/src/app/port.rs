@@ -7,7 +7,7 @@ use highwater_wire::explorer::{FromExplorer, Search, ToExplorer};
 use js_sys::Date;
 use yew::Callback;
 
-use crate::worker::Worker;
+use crate::worker::{Worker, analysis_module};
 
 const SLICE_FIRST: u32 = 500;
 const SLICE_MAX: u32 = 1 << 17;
@@ -28,7 +28,7 @@ pub(super) struct Port {
 impl Port {
     /// Opens a way and starts a search.
     pub(super) fn start(search: Search, on: Callback<Result<FromExplorer, String>>) -> Port {
-        let worker = Worker::start("explorer", on);
+        let worker = Worker::start("explorer", analysis_module(), on);
         worker.send(&ToExplorer::Search(search));
         let began = now();
         Port { worker, search, slice: SLICE_FIRST, began, sent: began }

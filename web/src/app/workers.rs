@@ -44,7 +44,9 @@ impl<Request: Serialize> LazyWorker<Request> {
         if self.in_flight.is_none()
             && let Some(request) = next()
         {
-            self.worker.get_or_insert_with(|| Worker::start(service, on_response)).send(&request);
+            self.worker
+                .get_or_insert_with(|| Worker::start(service, wasm_bindgen::module(), on_response))
+                .send(&request);
             self.in_flight = Some(request);
         }
     }

@@ -1,13 +1,10 @@
-//! The playground. The page, its workers and its Share dialog all run this module, and so does the npm package.
+//! The playground. The page and the workers of its tables run this module.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
 /// What JavaScript calls.
 pub mod exports {
-    pub mod answers;
-    pub mod api;
-    pub mod catalog;
-    pub mod player;
+    pub mod runs;
 }
 
 /// As quick as the standard library's, and smaller.

@@ -218,6 +218,7 @@ impl Component for Page {
             && let Some(before) = self.picture_top.take()
             && let Some((now, window)) = picture_top().zip(web_sys::window())
         {
+            #[expect(clippy::float_arithmetic, reason = "the browser gives positions as floats")]
             window.scroll_by_with_x_and_y(0.0, now - before);
         }
         if !self.moves_to_result {
@@ -246,8 +247,9 @@ impl Page {
     }
 
     fn worker(&mut self) -> &Worker<Request> {
-        self.worker
-            .get_or_insert_with(|| Worker::start("cluster", self.send.reform(Message::Response)))
+        self.worker.get_or_insert_with(|| {
+            Worker::start("cluster", wasm_bindgen::module(), self.send.reform(Message::Response))
+        })
     }
 
     /// A check that is under way is stopped, so that its answer can't be taken for that of a newer input.

@@ -1,11 +1,10 @@
-//! The services of the playground's workers: answers about a run, the explorer's searches, and unwatched runs.
+//! The services that the playground loads on demand: answers about a run, and the explorer's searches.
 //!
 //! Requests and responses are the types of `highwater-wire`. An `Err` is thrown to `web/worker/services.ts`.
 
 use highwater_answers::session::Session;
 use highwater_explorer::session::KafkaSearch;
 use highwater_phrase::pack;
-use highwater_playground::{grid, stress};
 use highwater_wire::answers::Request;
 use highwater_wire::explorer::{FromExplorer, ToExplorer};
 use serde_wasm_bindgen::{from_value, to_value};
@@ -69,17 +68,4 @@ impl SearchService {
         }
         Ok(to_value(&self.0.as_ref().map(FromExplorer::of_search).ok_or("no search is running")?)?)
     }
-}
-
-/// Plays cells of the grid and of the table of failures.
-#[wasm_bindgen]
-pub fn sweep(requests: JsValue) -> Result<JsValue, JsValue> {
-    let requests: Vec<grid::Request> = from_value(requests)?;
-    Ok(to_value(&requests.iter().map(grid::Request::assess).collect::<Result<Vec<_>, _>>()?)?)
-}
-
-/// Plays incidents of the stress test.
-#[wasm_bindgen(js_name = playIncidents)]
-pub fn play_incidents(request: JsValue) -> Result<JsValue, JsValue> {
-    Ok(to_value(&from_value::<stress::Request>(request)?.run()?)?)
 }
