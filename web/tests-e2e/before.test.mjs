@@ -276,7 +276,8 @@ for (const [lang, width, height] of [["en", 390, 664], ["ko", 390, 664], ["en", 
     await headline(page, "133");
     const [top, checks] = [await page.locator(".headline").boundingBox(), await page.locator(".checks").boundingBox()];
     assert.ok(top.y >= 0 && checks.y + checks.height <= height, JSON.stringify([top, checks]));
-    assert.equal(await page.locator("[data-question=Now]").isVisible(), false);
+    const now = page.locator("[data-question=Now]");
+    assert.deepEqual([await now.count(), await now.isVisible()], [1, false]);
     assert.equal(await page.locator(".broker.disk-alert", { hasText: "99%" }).count(), 3);
     const broker = page.locator("[data-broker='1']");
     await broker.scrollIntoViewIfNeeded();

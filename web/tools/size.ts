@@ -74,7 +74,7 @@ const VISITS: Visit[] = [
   { name: "playground with its table", path: "index.html?details=1", budget: 1270, use: waitForTable },
   { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2430, use: askAndSearch, moduleCount: 2 },
   { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2415, use: sharePicture, moduleCount: 2 },
-  { name: "the editor and Share", path: "write.html", budget: 1145, use: share },
+  { name: "the editor and Share", path: "write.html", budget: 1141, use: share },
   // The sandboxed preview can't share the page's module.
   { name: "a note with a figure", path: "write.html", budget: 2360, use: previewNote, moduleCount: 2 },
   { name: "before.html with a report", path: "before.html", budget: 1275, use: assessExample },

@@ -51,7 +51,11 @@ fn an_all_clear_is_never_followed_by_harm() {
 #[test]
 fn a_healthy_cluster_with_room_passes() {
     let mut failures = Failures::default();
-    for case in seeds(3 * SEEDS).map(Case::generate).filter(|case| case.fault == Fault::Healthy) {
+    let cases = seeds(3 * SEEDS).map(Case::generate);
+    let healthy: Vec<_> = cases.filter(|case| case.fault == Fault::Healthy).collect();
+    let expected = seeds(3 * SEEDS).len() / Fault::ALL.len();
+    assert!(healthy.len() >= expected, "only {} clusters are healthy", healthy.len());
+    for case in healthy {
         let request = request(&case, &History::of(&case));
         let answer = request.ask();
         if !answer.passes {
