@@ -136,7 +136,7 @@ impl Assessment {
     }
 
     fn of_state(run: &Timeline, clusters: &Clusters, outcome: RunOutcome) -> Assessment {
-        let (outcome, setup) = (outcome.for_clients(), Setup::of(run));
+        let (outcome, setup) = (outcome.for_clients(), Setup::of(run, run.settings()));
         let (source, active) = (clusters.source(), clusters.active());
         let periods = Vec::from_iter(run.service(active.now()));
         // A script without traffic does not wait, so any period counts.

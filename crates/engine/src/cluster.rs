@@ -114,6 +114,8 @@ pub struct Cluster {
     pub(crate) group: Rare<GroupNode>,
     /// The brokers that are being retired.
     pub(crate) retiring: Rare<BrokerSet>,
+    /// See [`crate::pair::Clusters::omit_fetch_events`].
+    pub(crate) omits_fetch_events: Rare<bool>,
 }
 
 /// Those who take turns beside the controller.

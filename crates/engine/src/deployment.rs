@@ -30,7 +30,7 @@ use crate::capacity::Capacity;
 use crate::command::Node;
 use crate::config::ClusterConfig;
 use crate::mirror::MirrorConfig;
-use crate::table::Rare;
+use crate::table::{Rare, SmallMap};
 
 /// The most log directories of a broker.
 pub const LOG_DIRS_MAX: u8 = 4;
@@ -93,7 +93,7 @@ pub struct Deployment {
     #[doc(hidden)]
     pub mirror: Rare<Option<MirrorConfig>>,
     /// The brokers that were added during the run, with their racks.
-    pub(crate) added: Rare<BTreeMap<BrokerId, Option<RackId>>>,
+    pub(crate) added: Rare<SmallMap<BrokerId, Option<RackId>>>,
 }
 
 /// Broker settings. `None` is the default of the version.

@@ -1,10 +1,9 @@
 //! Which verdicts describe the same loss. Each lost batch has its own verdict, and one election can lose thousands.
 
-use std::collections::BTreeMap;
-
 use crate::cluster::Cluster;
 use crate::ids::{BatchId, EventId};
 use crate::ledger::ProduceOutcome;
+use crate::table::SmallMap;
 use crate::verdict::{Loss, LostBy, Verdict};
 
 impl Cluster {
@@ -17,7 +16,7 @@ impl Cluster {
         is_selected: &dyn Fn(EventId, &Verdict) -> bool,
     ) -> Vec<Vec<&(EventId, Verdict)>> {
         let mut groups: Vec<Vec<_>> = Vec::new();
-        let (mut latest_losses, mut simultaneous) = (BTreeMap::new(), BTreeMap::new());
+        let (mut latest_losses, mut simultaneous) = (SmallMap::new(), SmallMap::new());
         for entry @ (event, verdict) in self.verdicts() {
             let mut index = groups.len();
             if let Verdict::AckedRecordLost(loss) = verdict {
@@ -30,7 +29,7 @@ impl Cluster {
                 {
                     index = group;
                 }
-                index = *simultaneous.entry((kind, found_at)).or_insert(index);
+                index = *simultaneous.get_or_insert_with((found_at, kind), || index);
                 latest_losses.insert((kind, loss.partition), (index, loss));
             }
             if index == groups.len() {

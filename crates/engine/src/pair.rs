@@ -63,6 +63,14 @@ impl Clusters {
         &self.source
     }
 
+    /// From now on, the source only numbers the events of followers' fetches, which are nearly half of all events. No
+    /// outcome depends on them, but the digest of the events does.
+    pub fn omit_fetch_events(&mut self) {
+        if self.mirror.is_none() && !self.has_sizes() {
+            Rc::make_mut(&mut self.source).omits_fetch_events.0 = true;
+        }
+    }
+
     /// A cluster of the pair, or the only one.
     #[inline]
     #[must_use]

@@ -113,6 +113,7 @@ impl Cluster {
             buffers: Default::default(),
             group: Default::default(),
             retiring: Rare::default(),
+            omits_fetch_events: Rare::default(),
         };
         cluster.fill_logs();
         cluster.take_roles(&image);

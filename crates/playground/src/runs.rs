@@ -85,6 +85,11 @@ impl Runs {
         }
     }
 
+    /// Another present run beside the same run before. [`Runs::update`] has to follow.
+    pub(crate) fn with_present_run(&self, now: Timeline) -> Runs {
+        Runs { before: self.before.clone(), ..Runs::unjudged(now) }
+    }
+
     /// A run with its result, alone or beside the same script under other settings.
     #[must_use]
     pub fn new(now: Timeline, before: Option<Settings>) -> Runs {

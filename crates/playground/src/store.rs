@@ -26,6 +26,7 @@ mod startup;
 mod stepping;
 mod stress;
 mod undo;
+mod visited;
 
 use std::rc::Rc;
 
@@ -120,6 +121,7 @@ pub struct Store {
     choices: Choices,
     runs: Runs,
     derived: Derived,
+    visits: visited::Visits,
     /// Which setting was changed last.
     last_set: Option<Setting>,
     /// The gain and the cost before the last change, if two runs were shown then.
@@ -209,6 +211,7 @@ impl Store {
             choices: opened.choices.or_beside_usual(),
             runs: Runs::unjudged(opened.timeline),
             derived: Derived::default(),
+            visits: visited::Visits::default(),
             invalid_text: None,
             last_set: None,
             earlier_lines: None,

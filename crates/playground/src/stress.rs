@@ -9,10 +9,10 @@ use std::rc::Rc;
 
 use highwater_answers::assessment::Assessment;
 use highwater_protocol::lag::Millis;
-use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::{Scope, Setting};
 use highwater_scenario::sweep::Position;
+use highwater_scenario::{Settings, Timeline};
 use serde::{Deserialize, Serialize};
 
 pub use estimate::Estimate;
@@ -62,9 +62,14 @@ pub fn play(
 #[must_use]
 pub fn play_scenario(scenario: Scenario, positions: &[Position], base: &Settings) -> Vec<Trial> {
     let scenario = Rc::new(scenario);
-    let trial =
-        |position: &Position| match Assessment::play(&scenario, position.apply(&scenario, base)) {
-            Ok(cell) => Trial {
+    let mut run: Option<Timeline> = None;
+    let trial = |position: &Position| {
+        let settings = position.apply(&scenario, base);
+        if !run.as_ref().is_some_and(|previous| previous.is_same_with_unclean_election(&settings)) {
+            run = Timeline::run_to_end(Rc::clone(&scenario), settings).ok();
+        }
+        match run.as_ref().map(Assessment::of) {
+            Some(cell) => Trial {
                 lost: cell.outcome.lost,
                 lost_bytes: cell.outcome.bytes.map_or(0, |bytes| bytes.lost),
                 without_writes: cell.outcome.without_writes,
@@ -74,8 +79,9 @@ pub fn play_scenario(scenario: Scenario, positions: &[Position], base: &Settings
                 loses_metadata: cell.loses_metadata(),
                 depends_on_timing: cell.depends_on_timing(),
             },
-            Err(_) => Trial { is_undecided: true, ..Trial::default() },
-        };
+            None => Trial { is_undecided: true, ..Trial::default() },
+        }
+    };
     positions.iter().map(trial).collect()
 }
 

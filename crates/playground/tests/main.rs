@@ -18,4 +18,6 @@ mod result;
 mod status;
 mod stress;
 mod tradeoffs;
+mod unclean;
+mod visited;
 mod warnings;

@@ -10,6 +10,7 @@ mod tools;
 
 use std::fmt;
 use std::hash::{Hash, Hasher};
+use std::sync::LazyLock;
 
 #[doc(hidden)]
 pub use finalized::LevelError;
@@ -87,6 +88,21 @@ const GENERATIONS: [KafkaVersion; Generation::ALL.len()] = {
     all
 };
 
+/// The rules of each release, with ZooKeeper and with KRaft. Each use of a run's settings chooses a version, so these are
+/// computed once.
+static RELEASE_RULES: LazyLock<Vec<[[u8; RULE_BYTES]; 2]>> = LazyLock::new(|| {
+    let rules = |release, mode| {
+        let mut rules = [0; _];
+        for rule in Rule::ALL.iter().filter(|rule| rule.applies_to(release, mode)) {
+            let (byte, bit) = rule.position();
+            rules[byte] |= bit;
+        }
+        rules
+    };
+    let modes = [MetadataMode::ZooKeeper, MetadataMode::KRaft];
+    Release::ALL.iter().map(|release| modes.map(|mode| rules(*release, mode))).collect()
+});
+
 impl From<Generation> for KafkaVersion {
     #[inline]
     fn from(generation: Generation) -> KafkaVersion {
@@ -104,7 +120,7 @@ impl KafkaVersion {
         mode: Option<MetadataMode>,
         has_elr: Option<bool>,
     ) -> Result<KafkaVersion, VersionError> {
-        let index = Release::ALL.iter().position(|known| *known == release);
+        let index = Release::ALL.iter().rposition(|known| *known == release);
         let index = index.ok_or(VersionError::UnknownRelease(release))?;
         let mode = mode.unwrap_or(release.default_mode());
         if !release.supports(mode) {
@@ -115,15 +131,9 @@ impl KafkaVersion {
             return Err(VersionError::NoElr(release));
         }
         let generation = Generation::of_release(release.0, release.1)[usize::from(has_elr)];
-        let mut version = KafkaVersion {
-            rules: [0; _],
-            generation,
-            release: Some(index as u8),
-            levels_behind: 0,
-        };
-        for rule in Rule::ALL {
-            version = version.with_rule(*rule, rule.applies_to(release, mode));
-        }
+        let rules = RELEASE_RULES[index][mode as usize];
+        let version =
+            KafkaVersion { rules, generation, release: Some(index as u8), levels_behind: 0 };
         Ok(version.with_rule(Rule::EligibleLeaderReplicas, has_elr))
     }
 

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
+use highwater_answers::assessment::{Assessment, Setup};
 use highwater_engine::start::ConfigError;
 use highwater_scenario::RunOutcome;
-use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
+use highwater_scenario::{Settings, Timeline};
 use serde::Serialize;
 
 use crate::version::Version;
@@ -47,9 +47,13 @@ pub fn sweep_positions<'a>(
     base: &Settings,
 ) -> Result<SweepReport<'a>, ConfigError> {
     let mut positions = Vec::new();
+    let mut previous: Option<Timeline> = None;
     for at in Position::all() {
         let settings = at.apply(scenario, base);
-        let run = run_to_end(scenario, settings)?;
+        let run = match previous {
+            Some(run) if run.is_same_with_unclean_election(&settings) => run,
+            _ => run_to_end(scenario, settings)?,
+        };
         // A deviation is described by the state at its position, which needs the frames.
         let deviations = if run.deviations().next().is_some() {
             json::outcome::deviations(&crate::run(scenario, settings)?)
@@ -58,8 +62,10 @@ pub fn sweep_positions<'a>(
         };
         let script = json::script(run.script_end(), scenario);
         let outcome = run.outcome();
-        let assessment = Assessment::with_outcome(&run, outcome);
+        let mut assessment = Assessment::with_outcome(&run, outcome);
+        assessment.setup = Setup::of(&run, &settings);
         positions.push(SweepRow { at, script, outcome, assessment, deviations });
+        previous = Some(run);
     }
     Ok(SweepReport { scenario: scenario.slug(), version: base.kafka(scenario).into(), positions })
 }

@@ -16,7 +16,7 @@ use highwater_engine::cluster::StepKind;
 use highwater_engine::command::Command;
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::{Clusters, Events};
-use highwater_engine::{Cluster, Event, Fact, Refusal};
+use highwater_engine::{Cluster, Fact, Refusal};
 
 use crate::availability::AvailabilityLog;
 use crate::budget::{self, WORK_MAX};
@@ -62,12 +62,18 @@ pub(crate) struct Recording {
     client_availability: Option<AvailabilityLog>,
     /// The first position at which the controller had found no leader for a user's partition.
     offline_from: Option<usize>,
+    /// Whether the source had a partition without an electable replica, or a follower that was not allowed to truncate.
+    /// A fork inherits it from the whole run.
+    pub(crate) has_lacked_unclean_election: bool,
     /// The first position at which a crash of the producer had interrupted its traffic.
     interrupted_from: Option<usize>,
 }
 
 impl Recording {
-    pub(crate) fn new(start: Clusters, keep: Keep) -> Recording {
+    pub(crate) fn new(mut start: Clusters, keep: Keep) -> Recording {
+        if keep == Keep::Outcome {
+            start.omit_fetch_events();
+        }
         let appended =
             start.source().ledger().record_count() * start.source().brokers().len() as u32;
         let first = (keep == Keep::Frames).then(|| (0, start.clone()));
@@ -75,6 +81,7 @@ impl Recording {
         Recording {
             keep,
             offline_from: None,
+            has_lacked_unclean_election: false,
             interrupted_from: None,
             frames: Default::default(),
             client_availability: None,
@@ -195,6 +202,7 @@ impl Recording {
         let keyframes = self.keyframes.iter().filter(|(at, _)| *at <= len);
         let mut fork = Recording {
             keep: self.keep,
+            has_lacked_unclean_election: self.has_lacked_unclean_election,
             offline_from: self.offline_from.filter(|from| *from <= len),
             interrupted_from: self.interrupted_from.filter(|from| *from <= position),
             availability: self.availability.forked_at(head.source()),
@@ -251,7 +259,7 @@ impl Recording {
     fn push(&mut self, cause: FrameCause, kind: StepKind) {
         if kind == StepKind::Other {
             self.step_cost = budget::step_of(&self.head);
-            self.note_offline();
+            self.note_elections();
             if self.client_availability.is_none() && self.head.active_site() == Site::Target {
                 self.client_availability = Some(self.availability.clone());
             }
@@ -278,13 +286,18 @@ impl Recording {
         }
     }
 
-    fn note_offline(&mut self) {
-        let goes_offline = |event: &Event| match event.fact {
-            Fact::WentOffline { partition, .. } => !holds_offsets(self.source(), partition),
-            _ => false,
-        };
-        if self.offline_from.is_none() && self.scratch[0].iter().any(goes_offline) {
-            self.offline_from = Some(self.len + 1);
+    fn note_elections(&mut self) {
+        for event in &self.scratch[0] {
+            match event.fact {
+                Fact::WentOffline { partition, .. } => {
+                    self.has_lacked_unclean_election = true;
+                    if !holds_offsets(self.head.source(), partition) {
+                        self.offline_from.get_or_insert(self.len + 1);
+                    }
+                }
+                Fact::CutRefused { .. } => self.has_lacked_unclean_election = true,
+                _ => {}
+            }
         }
     }
 

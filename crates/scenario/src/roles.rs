@@ -107,7 +107,7 @@ pub enum Guard {
 }
 
 /// The names that a script has given to brokers so far.
-pub(crate) type Names = std::collections::BTreeMap<Rc<str>, BrokerList>;
+pub(crate) type Names = highwater_engine::table::SmallMap<Rc<str>, BrokerList>;
 
 impl Selector {
     /// The ids, if it is no more than a list of them.

@@ -10,6 +10,7 @@ mod live;
 mod mixed;
 mod pair;
 mod play;
+mod unclean;
 
 #[doc(hidden)]
 pub use faults::Faults;

@@ -52,7 +52,10 @@ fn a_run_has_the_same_summary_with_and_without_a_timeline() {
             let settings = Settings::read(settings).unwrap();
             let watched = Timeline::run(Rc::clone(&scenario), settings).unwrap();
             let unwatched = Timeline::run_to_end(Rc::clone(&scenario), settings).unwrap();
-            let summary = |run: &Timeline| (run.outcome(), run.faults(), run.script_end().clone());
+            let summary = |run: &Timeline| {
+                let numbers = (run.len(), run.last().event_count(), run.last().verdicts().to_vec());
+                (run.outcome(), run.faults(), run.script_end().clone(), numbers)
+            };
             assert_eq!(summary(&unwatched), summary(&watched), "{} {settings:?}", scenario.slug());
             let went_offline = watched.events().any(|event| {
                 matches!(event.fact, Fact::WentOffline { partition, .. } if !watched.last().config().is_internal(partition))

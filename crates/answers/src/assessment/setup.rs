@@ -48,9 +48,11 @@ impl Default for Setup {
 }
 
 impl Setup {
-    pub(super) fn of(run: &Timeline) -> Setup {
+    /// The setup of a run under `settings`, which are its own or give the same events.
+    #[must_use]
+    pub fn of(run: &Timeline, settings: &Settings) -> Setup {
         let (scenario, acks) = (run.model(), run.acks());
-        let settings = scenario.effective_settings(&run.settings().in_force(scenario));
+        let settings = scenario.effective_settings(&settings.in_force(scenario));
         let mut others = StableHasher::new(0);
         settings
             .with_replication_factor(None)

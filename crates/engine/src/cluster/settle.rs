@@ -109,6 +109,17 @@ impl Cluster {
         if about.is_none() && self.checks.is_due() {
             self.compare_logs(handling);
         }
+        if self.omits_fetch_events.0
+            && matches!(
+                fact,
+                Fact::FetchSent { .. } | Fact::FetchNoted { .. } | Fact::FetchAnswered { .. }
+            )
+        {
+            let id = EventId(self.events.0);
+            self.events.0 += 1;
+            handling.causes.note(id, about);
+            return id;
+        }
         let cause = handling.causes.of_fact(about);
         let id = self.emit(fact, cause, handling.out);
         handling.causes.note(id, about);

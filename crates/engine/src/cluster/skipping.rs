@@ -58,6 +58,7 @@ impl Cluster {
             events: _,
             effects: _,
             buffers: _,
+            omits_fetch_events: _,
         } = self;
         let Hosts {
             storage,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use highwater_answers::assessment::Assessment;
+use highwater_engine::table::SmallMap;
 use highwater_scenario::Settings;
 
 use super::Store;
@@ -16,7 +17,7 @@ const BATCH: usize = 8;
 /// The results that the worker has sent, by scenario text and settings.
 #[derive(Default)]
 pub struct Cells {
-    cells: BTreeMap<Rc<str>, BTreeMap<String, Assessment>>,
+    cells: SmallMap<Rc<str>, BTreeMap<String, Assessment>>,
     /// Whether the worker failed.
     pub has_failed: bool,
 }
@@ -33,7 +34,7 @@ impl Cells {
         let mut before = std::mem::take(&mut self.cells);
         for text in texts {
             let cells = before.remove(&text).unwrap_or_default();
-            self.cells.entry(text).or_insert(cells);
+            self.cells.get_or_insert_with(text, || cells);
         }
     }
 
@@ -45,7 +46,7 @@ impl Cells {
     ) {
         self.has_failed = response.is_err();
         for (request, results) in requests.into_iter().zip(response.unwrap_or_default()) {
-            if let Some(cells) = self.cells.get_mut(&*request.text) {
+            if let Some(cells) = self.cells.get_mut(&request.text.into()) {
                 cells.extend(request.settings.into_iter().zip(results));
             }
         }

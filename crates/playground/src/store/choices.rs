@@ -101,6 +101,16 @@ impl Choices {
         Some(run)
     }
 
+    /// Whether both give the same runs and results.
+    pub(super) fn has_same_runs(&self, other: &Choices) -> bool {
+        Rc::ptr_eq(&self.scenario, &other.scenario)
+            && self.run_settings() == other.run_settings()
+            && self.actions == other.actions
+            && (self.before, self.site, self.is_finding)
+                == (other.before, other.site, other.is_finding)
+            && self.cluster.as_ref().map(Rc::as_ptr) == other.cluster.as_ref().map(Rc::as_ptr)
+    }
+
     /// Selects the chosen branch of a timeline, and returns whether that is the chosen run.
     pub(super) fn select_in(&self, run: &mut Timeline) -> bool {
         let has_same_script =

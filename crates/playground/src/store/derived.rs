@@ -1,6 +1,7 @@
 //! Everything that follows from the user's choices.
 
 use std::cell::OnceCell;
+use std::mem;
 use std::rc::Rc;
 
 use highwater_answers::assessment::Assessment;
@@ -11,6 +12,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scene::diagram::Subject;
 
 use super::grid::EXAMPLE;
+use super::visited::Visit;
 use super::{Choices, Grid, Source, Store};
 use crate::comparison::FailureScenario;
 use crate::playback::{Playback, Stop};
@@ -29,7 +31,7 @@ pub struct Derived {
     /// The failure that is shown, if the user has not acted in it.
     pub failure: Option<&'static str>,
     /// Every failure. The healthy run and the failures of the table come first.
-    pub(super) failures: Vec<FailureScenario>,
+    pub(super) failures: Rc<[FailureScenario]>,
     /// The cluster that those failures are on.
     cluster: Option<Rc<Scenario>>,
     pub grid: Grid,
@@ -45,12 +47,12 @@ pub struct Derived {
 
 impl Derived {
     /// Judges the runs of these choices. The failures and the grid of `previous` are reused if they are the same.
-    fn new(choices: &Choices, runs: &mut Runs, previous: Derived) -> Derived {
+    fn new(choices: &Choices, runs: &mut Runs, previous: &Derived) -> Derived {
         let cluster = choices.cluster.clone();
         let is_same_cluster =
             cluster.as_ref().map(Rc::as_ptr) == previous.cluster.as_ref().map(Rc::as_ptr);
         let failures = if is_same_cluster && !previous.failures.is_empty() {
-            previous.failures
+            Rc::clone(&previous.failures)
         } else {
             Failure::all()
                 .map(|failure| FailureScenario::new(failure, cluster.as_deref()))
@@ -123,8 +125,33 @@ impl Store {
     pub(super) fn derive(&mut self) {
         self.choices.follow(self.runs.now());
         self.choices.site.take_if(|_| self.runs.now().pair().is_none());
-        self.derived =
-            Derived::new(&self.choices, &mut self.runs, std::mem::take(&mut self.derived));
+        self.derived = Derived::new(&self.choices, &mut self.runs, &self.derived);
+        self.show_derived();
+    }
+
+    /// The runs of choices with other settings: those of an earlier visit, or else new ones.
+    pub(super) fn visit(&mut self, choices: Choices) -> Option<Visit> {
+        if let Some(visit) = self.visits.take(&choices) {
+            return Some(Visit { choices, ..visit });
+        }
+        let mut runs = self.runs.with_present_run(choices.play()?);
+        let derived = Derived::new(&choices, &mut runs, &self.derived);
+        Some(Visit { choices, runs, derived })
+    }
+
+    /// Shows a visit, and keeps what it replaces.
+    pub(super) fn show_visit(&mut self, visit: Visit) {
+        self.visits.keep(Visit {
+            choices: mem::replace(&mut self.choices, visit.choices),
+            runs: mem::replace(&mut self.runs, visit.runs),
+            derived: mem::replace(&mut self.derived, visit.derived),
+        });
+        self.show_derived();
+    }
+
+    /// Brings the rest of the store up to date with new runs.
+    fn show_derived(&mut self) {
+        self.visits.retain_scenario_of(&self.choices);
         // With sizes, making two runs equally long adds a wait.
         self.choices.follow(self.runs.now());
         let texts = self.derived.failures.iter().map(|failure| &failure.text);

@@ -27,7 +27,7 @@ pub struct Grid {
 impl Grid {
     /// The grid of a history or an example. It keeps the scenario of this one if their texts are equal.
     pub(super) fn showing(
-        self,
+        &self,
         history: Option<Rc<str>>,
         example: Option<FailureScenario>,
     ) -> Grid {
@@ -37,7 +37,7 @@ impl Grid {
             .or(history)
             .unwrap_or_default();
         let scenario = if text == self.text {
-            self.scenario
+            self.scenario.clone()
         } else {
             Scenario::parse(&text).ok().map(Rc::new)
         };

@@ -87,6 +87,7 @@ impl Store {
             Intent::CloseMenu => self.menu = None,
             Intent::LookAt(offset) => self.pan = offset,
             Intent::Language(lang) => self.lang = lang,
+            Intent::Resize(width, height) if width == self.size.0 => self.size.1 = height,
             Intent::Resize(width, height) => {
                 self.size = (width, height);
                 self.update_least_height();

@@ -164,34 +164,32 @@ impl Store {
         };
         let time = self.clock.now();
         let is_live = self.runs.now.is_live();
-        let Some(timeline) = choices.play() else {
-            return;
-        };
-        if self.refuses(&timeline) {
-            return;
-        }
         // One drag of a slider is one change.
         let is_new_change = !is_slider(setting) || self.last_set != Some(setting);
+        // A slider keeps its cluster while it is dragged. So does the source's switch, where the target would be shown.
+        let is_switch = setting == Setting::UncleanElection
+            && self.derived.assessment.outcome.has_failed_over();
+        let keeps_site = self.runs.now.pair().is_some() && (is_slider(setting) || is_switch);
+        choices.site = keeps_site.then(|| self.runs.now.shown());
+        // While one slider is dragged, the run before the drag is what the reader compares with.
+        if is_new_change && !has_before {
+            choices.before = Some(Before::drawn(self.choices.settings));
+        }
+        let Some(visit) = self.visit(choices) else { return };
+        if self.refuses(visit.runs.now()) {
+            return;
+        }
         if is_new_change {
             self.undo_stack.push(snapshot);
             self.earlier_lines = self.gain_and_cost();
         }
         let place = StoryPlace::of(&self.runs.now, self.position);
         let was_playing = self.is_playing;
-        // A slider keeps its cluster while it is dragged. So does the source's switch, where the target would be shown.
-        let is_switch = setting == Setting::UncleanElection
-            && self.derived.assessment.outcome.has_failed_over();
-        choices.site = (is_slider(setting) || is_switch).then(|| self.runs.now.shown());
         self.guesses.forget();
-        // While one slider is dragged, the run before the drag is what the reader compares with.
-        if is_new_change && !has_before {
-            choices.before = Some(Before::drawn(self.choices.settings));
-        }
-        (self.choices, self.runs.now) = (choices, timeline);
         self.last_set = Some(setting);
         self.menu = None;
+        self.show_visit(visit);
         self.forget_search();
-        self.derive();
         if self.earlier_lines.is_some() && self.earlier_lines == self.gain_and_cost() {
             self.notice = Some(Notice::SameResult);
         }

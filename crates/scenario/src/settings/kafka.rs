@@ -36,18 +36,14 @@ impl ChoiceError {
     }
 }
 
+const VERSION_SETTINGS: [Setting; 5] =
+    [Setting::Generation, Setting::Kafka, Setting::Metadata, Setting::Elr, Setting::Finalized];
+
 impl Setting {
     /// Whether it is one of those that choose the version.
     #[must_use]
     pub fn is_of_version(self) -> bool {
-        matches!(
-            self,
-            Setting::Generation
-                | Setting::Kafka
-                | Setting::Metadata
-                | Setting::Elr
-                | Setting::Finalized
-        )
+        VERSION_SETTINGS.contains(&self)
     }
 }
 
@@ -72,11 +68,14 @@ impl Settings {
     /// The version that a scenario is played with. A mode, ELR or level that the release lacks is left out.
     #[must_use]
     pub fn kafka(&self, scenario: &Scenario) -> KafkaVersion {
-        let without_mode = self.with(Setting::Metadata, None);
-        let without_elr = without_mode.with(Setting::Elr, None);
-        let choices =
-            [*self, without_mode, without_elr, without_elr.with(Setting::Finalized, None)];
-        let chosen = choices.iter().find_map(|settings| settings.checked_kafka(scenario).ok());
+        let mut settings = *self;
+        for left_out in [Setting::Metadata, Setting::Elr, Setting::Finalized] {
+            match settings.checked_kafka(scenario) {
+                Ok(kafka) => return kafka,
+                Err(_) => settings = settings.with(left_out, None),
+            }
+        }
+        let chosen = settings.checked_kafka(scenario).ok();
         chosen.or(self.generation().map(KafkaVersion::from)).unwrap_or(scenario.kafka())
     }
 
@@ -87,7 +86,7 @@ impl Settings {
     /// What does not go together.
     pub fn checked_kafka(&self, scenario: &Scenario) -> Result<KafkaVersion, ChoiceError> {
         let own = scenario.kafka();
-        if self.of_version() == Settings::NONE {
+        if VERSION_SETTINGS.iter().all(|setting| self.get(*setting).is_none()) {
             return Ok(own);
         }
         let mut settings = *self;
@@ -204,13 +203,15 @@ impl Settings {
     /// Only the settings of the version.
     #[must_use]
     pub fn of_version(&self) -> Settings {
-        self.filter(|setting, _| setting.is_of_version())
+        VERSION_SETTINGS
+            .iter()
+            .fold(Settings::NONE, |kept, setting| kept.with(*setting, self.get(*setting)))
     }
 
     /// All but those.
     #[must_use]
     pub fn without_version(&self) -> Settings {
-        self.filter(|setting, _| !setting.is_of_version())
+        VERSION_SETTINGS.iter().fold(*self, |kept, setting| kept.with(*setting, None))
     }
 
     /// The same with the fewest settings that choose their version for a scenario: none for its own.

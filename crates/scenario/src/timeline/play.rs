@@ -26,7 +26,7 @@ impl Timeline {
         Timeline::play_fitted(scenario, settings, Keep::Frames)
     }
 
-    /// As [`Timeline::run`], but keeps only the last state and the outcome.
+    /// As [`Timeline::run`], but keeps only the last state and the outcome. Its digests differ.
     ///
     /// # Errors
     /// As [`Timeline::run`].

@@ -1,0 +1,74 @@
+//! A slider that returns to a position shows the runs that it had there.
+
+use std::rc::{Rc, Weak};
+
+use highwater_playground::intent::Intent;
+use highwater_playground::result::RunResult;
+use highwater_playground::store::Store;
+use highwater_scenario::budget::WORK_MAX;
+use highwater_scenario::link::{Link, OWN_TEXT};
+
+use crate::intents::{crash, open, pictures, result, set};
+
+const DISK_DIES: &str = "disk-dies?kafka=4.4";
+
+/// The shown result, for as long as the store keeps it.
+fn kept_result(store: &Store) -> Weak<RunResult> {
+    Rc::downgrade(store.runs().result().unwrap())
+}
+
+#[test]
+fn a_visited_position_is_not_replayed_and_shows_what_a_new_one_shows() {
+    for link in [DISK_DIES, "first-broker-maintenance?kafka=3.6", "two-crashes"] {
+        let mut store = open(link, [set("rf=2")]);
+        let first = kept_result(&store);
+        for intent in [set("rf=1"), set("rf=5"), set("rf=2"), Intent::ToResult] {
+            store.apply(intent);
+        }
+        assert!(first.ptr_eq(&kept_result(&store)), "{link}");
+        let direct = open(link, [set("rf=2"), Intent::ToResult]);
+        let shown = |store: &Store| (pictures(store), result(store), store.link());
+        assert_eq!(shown(&store), shown(&direct), "{link}");
+    }
+}
+
+#[test]
+fn a_position_is_replayed_after_an_action_or_beside_another_run() {
+    for change in [crash(1), Intent::CloseBefore, set("acks=1")] {
+        let mut store = open(DISK_DIES, [set("rf=2")]);
+        let first = kept_result(&store);
+        for intent in [set("rf=4"), Intent::ToResult, change, set("rf=2")] {
+            store.apply(intent);
+        }
+        assert!(!first.ptr_eq(&kept_result(&store)));
+    }
+}
+
+#[test]
+fn only_eight_positions_of_the_present_scenario_are_kept() {
+    let mut store = open(DISK_DIES, []);
+    let results = Vec::from_iter((1..=12).map(|seconds| {
+        store.apply(set(&format!("lag={}", seconds * 1000)));
+        kept_result(&store)
+    }));
+    let kept = || results[..11].iter().filter(|result| result.strong_count() > 0).count();
+    assert_eq!(kept(), 8);
+    store.apply(Intent::Failure("power-cut"));
+    assert_eq!(kept(), 0);
+}
+
+#[test]
+fn fewer_positions_are_kept_of_a_long_run() {
+    let text = "scenario long\ncluster brokers=5 kafka=4.4\ntopic orders rf=3\ntraffic 20/s\nwait 1s\nstop 0 crash\nwait 8min\n";
+    let link = Link { slug: OWN_TEXT.to_owned(), text: Some(text.into()), ..Link::default() };
+    let mut store = open(&link.write(), []);
+    let mut visits = Vec::from_iter(["rf=5", "rf=4", "rf=2", "rf=1"].map(|setting| {
+        store.apply(set(setting));
+        (kept_result(&store), store.timeline().work())
+    }));
+    visits.pop();
+    let work = |visits: &[(_, u32)]| visits.iter().map(|(_, work)| work).sum::<u32>();
+    assert!(work(&visits) > WORK_MAX / 2, "{visits:?}");
+    visits.retain(|(result, _)| result.strong_count() > 0);
+    assert!((1..=WORK_MAX / 2).contains(&work(&visits)), "{visits:?}");
+}
