@@ -8,6 +8,7 @@ mod observers;
 mod port;
 mod scroll;
 mod share;
+mod speech;
 mod view;
 mod workers;
 
@@ -18,18 +19,16 @@ use std::rc::Rc;
 
 use gloo::render::{AnimationFrame, request_animation_frame};
 use gloo::timers::callback::Timeout;
-use highwater_phrase::{caption, pack};
-use highwater_playground::caption::Kind;
+use highwater_phrase::pack;
 use highwater_scenario::link::Link;
 use highwater_wire::answers::FromAnswers;
 use highwater_wire::explorer::FromExplorer;
-use js_sys::Date;
 use js_sys::futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::intent::{Intent, Menu, Panel};
-use crate::store::{Beginning, SPEED_NORMAL, Slot, Store, wanted};
+use crate::store::{Beginning, Slot, Store, wanted};
 use crate::{fetch, keys, page};
 
 /// The whole page.
@@ -102,13 +101,14 @@ pub enum RootMessage {
     Runs(workers::RunsResponse),
     /// A screen reader can be told something again.
     Speak,
+    /// The texts of a new run are in the document, so its pictures can be fitted between them.
+    DrawPictures,
+    /// The settings have not changed for a moment.
+    RequestRuns,
 }
 
 /// Figures of a search are shown anew after so many ms.
 const SHOW_MS: u64 = 120;
-
-/// A screen reader is told something new at most this often.
-const LIVE_MS: u64 = 1_500;
 
 impl Component for App {
     type Message = RootMessage;
@@ -206,6 +206,9 @@ impl Component for App {
                 if intent.opens_another_run() {
                     self.wanted = None;
                 }
+                if matches!(intent, Intent::Set(..)) {
+                    self.workers.pause(ctx.link().callback(|()| RootMessage::RequestRuns));
+                }
                 scroll::follow(&intent, &self.store.borrow());
                 self.store.borrow_mut().apply(intent);
             }
@@ -220,7 +223,19 @@ impl Component for App {
                     self.store.borrow_mut().hear_answer(slot, run, response);
                 }
             }
-            RootMessage::Speak => {}
+            RootMessage::Speak => {
+                self.speak(ctx);
+                return true;
+            }
+            RootMessage::DrawPictures => {
+                self.fit_pictures();
+                return true;
+            }
+            RootMessage::RequestRuns => {
+                self.workers.resume();
+                self.request_runs(ctx);
+                return false;
+            }
             RootMessage::Reply(response) => {
                 if !self.hear(response) {
                     return false;
@@ -234,8 +249,7 @@ impl Component for App {
         self.go_on(ctx);
         if is_new {
             self.document.update(&self.store.borrow());
-            let on_response = ctx.link().callback(RootMessage::Runs);
-            self.workers.request(&mut self.store.borrow_mut(), &on_response);
+            self.request_runs(ctx);
         }
         self.show_address(is_input);
         true
@@ -245,11 +259,14 @@ impl Component for App {
         self.page()
     }
 
-    fn rendered(&mut self, _ctx: &Context<Self>, first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if first {
             self.watcher =
                 observers::Observers::new(&self.stage, &self.on, self.store.borrow().options.embed);
             effects::light_up();
+        }
+        if self.revisions.held_pictures.is_some() {
+            return ctx.link().send_message(RootMessage::DrawPictures);
         }
         self.note_asker();
         self.show_answers();
@@ -259,6 +276,10 @@ impl Component for App {
 }
 
 impl App {
+    fn request_runs(&mut self, ctx: &Context<App>) {
+        self.workers.request(&mut self.store.borrow_mut(), &ctx.link().callback(RootMessage::Runs));
+    }
+
     /// Opens the way to the explorer when a search is wanted, and closes it when it no longer is.
     fn keep_searching(&mut self, ctx: &Context<App>) {
         if !self.store.borrow().searching.is_working() {
@@ -374,35 +395,6 @@ impl App {
             self.frame = None;
             self.frame_at = 0;
         }
-    }
-
-    /// Tells a screen reader what happened, except during fast playback.
-    fn speak(&mut self, ctx: &Context<App>) {
-        self.later = None;
-        let now = Date::now() as u64;
-        let rest = LIVE_MS.saturating_sub(now.saturating_sub(self.live.1));
-        let fast = SPEED_NORMAL < self.store.borrow().speed;
-        if self.store.borrow().is_playing() && (fast || 0 < rest) {
-            return;
-        }
-        let news = || self.store.borrow().now();
-        let text = match self.store.borrow().position() {
-            _ if let Some(text) = self.store.borrow().announcement() => text,
-            0 => String::new(),
-            _ if news().kind == Kind::Status => news().sentence.what.clone(),
-            _ => caption::at_time(self.store.borrow().lang, news().at, &news().sentence.what),
-        };
-        if text == self.live.0 {
-            return;
-        }
-        if 0 < rest {
-            // A reader who steps quickly hears where that has led to.
-            let link = ctx.link().clone();
-            let speak = move || link.send_message(RootMessage::Speak);
-            self.later = Some(Timeout::new(rest as u32, speak));
-            return;
-        }
-        self.live = (text, now);
     }
 
     /// Brings the address up to date, except during playback. A frame adds nothing to the history of its page.

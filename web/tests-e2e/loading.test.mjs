@@ -142,6 +142,7 @@ test("answers and Share's pictures are downloaded on first use, and again after 
   assert.equal(requests, 0);
   await page.getByTestId("why").click();
   await page.getByText("The download failed").waitFor();
+  assert.ok(await page.getByText("Looking it up").isHidden());
   await page.getByTestId("share").click();
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("radio", { name: /GitHub/ }).check();

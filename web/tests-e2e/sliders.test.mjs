@@ -42,3 +42,41 @@ test("two-crashes plays to its outcome after unclean election is switched", asyn
   await (await control(page, "unclean-on")).click();
   await assertOutcome(page, "unclean.leader.election.enable=", LOST);
 });
+
+test("a move draws the picture once, although its result changes the room", async (t) => {
+  const { page } = await open(t, { hash: "crash-mid-write?kafka=4.4", lang: "en", width: 1366, height: 768, query: { details: "0" } });
+  await page.getByTestId("scrubber").fill("60");
+  const slider = page.getByTestId("rf");
+  const move = (value) => slider.evaluate(async (input, value) => {
+    const diagram = () => document.querySelector("[data-testid=diagram]");
+    const [before, batches] = [diagram().getAttribute("viewBox"), []];
+    const observer = new MutationObserver((changes) => batches.push(changes.map((change) => change.attributeName).sort()));
+    observer.observe(diagram(), { attributeFilter: ["viewBox", "aria-label"] });
+    input.value = value;
+    input.dispatchEvent(new Event("input", { bubbles: true }));
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    observer.disconnect();
+    return { isResized: diagram().getAttribute("viewBox") !== before, batches };
+  }, value);
+  await move(4);
+  assert.deepEqual(await move(1), { isResized: true, batches: [["aria-label", "viewBox"]] });
+});
+
+test("the worker gets no request until a drag pauses, and then none for the positions on the way", async (t) => {
+  const { page } = await open(t, { hash: "disk-dies?kafka=4.4", lang: "en", held: true });
+  await page.clock.resume();
+  await page.getByTestId("tradeoff").waitFor();
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2_000);
+  const requests = await page.evaluateHandle(() => {
+    const [sent, { postMessage }] = [[], Worker.prototype];
+    Worker.prototype.postMessage = function (message) {
+      sent.push(JSON.stringify(message));
+      postMessage.call(this, message);
+    };
+    return sent;
+  });
+  for (const value of ["4", "5"]) await page.getByTestId("rf").fill(value);
+  assert.deepEqual(await requests.jsonValue(), []);
+  await page.clock.runFor(100);
+  assert.deepEqual(new Set((await requests.jsonValue()).join().match(/rf=[45]/g)), new Set(["rf=5"]));
+});

@@ -1,6 +1,8 @@
-// Compares two built sites in one run: the time from a move of a slider to the layout of the new picture.
+// Compares two built sites in one run: the time from a move of a slider to the end of the frame that paints the new picture.
 //
-//   npm --prefix web run bench-slider -- OLD_DIST NEW_DIST
+//   npm --prefix web run bench-slider -- OLD_DIST NEW_DIST [PATTERN]
+//
+// PATTERN is a regular expression for the rows to measure.
 
 import { resolve } from "node:path";
 
@@ -19,9 +21,13 @@ const RUNS = [
   { name: "five replicas, five minutes", hash: ownText(HISTORY), values: ["4", "3", "2", "1"] },
   { name: "six partitions, two minutes", hash: ownText(LARGE), values: ["4", "5", "2", "1"] },
 ];
-const MOVES = 41;
+/** Each page moves to all values twice: a position is new in the first pass, and visited in the second. */
+const PAGES = 5;
+const PASSES = ["new", "visited"] as const;
 
 const move = (page: Page, value: string) => page.getByTestId("rf").evaluate(async (input: HTMLInputElement, value) => {
+  // A browser delivers the moves of a drag at the start of a frame.
+  await new Promise(requestAnimationFrame);
   const start = performance.now();
   await new Promise((finish) => {
     new MutationObserver((changes, observer) => {
@@ -30,32 +36,51 @@ const move = (page: Page, value: string) => page.getByTestId("rf").evaluate(asyn
     input.value = value;
     input.dispatchEvent(new Event("input", { bubbles: true }));
   });
-  document.body.getBoundingClientRect();
+  await new Promise((afterPaint) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = afterPaint;
+    port2.postMessage(null);
+  });
   return performance.now() - start;
 }, value);
 
-const dists = process.argv.slice(2);
-if (dists.length !== 2) throw new Error("usage: slider.ts OLD_DIST NEW_DIST");
-const hosts = await Promise.all(dists.map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
+async function open(host: Host, hash: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
+  await page.goto(`${host.url}index.html?lang=en#${hash}`);
+  // To 15 s: the timeline has four steps per second.
+  await page.getByTestId("scrubber").fill("60");
+  // Lets the worker finish the table of failures.
+  await page.waitForTimeout(500);
+  return page;
+}
+
+const median = (times: number[]) => times.sort((a, b) => a - b)[Math.floor(times.length / 2)];
+
+const [oldDist, newDist, pattern = ""] = process.argv.slice(2);
+if (!newDist) throw new Error("usage: slider.ts OLD_DIST NEW_DIST [PATTERN]");
+const hosts = await Promise.all([oldDist, newDist].map((dist) => Host.start(resolve(process.env.INIT_CWD ?? ".", dist))));
 const browser = await launch();
-console.log("| run | old | new | ratio |\n|---|--:|--:|--:|");
+console.log("| run | a new position | a visited position |\n|---|--:|--:|");
 for (const { name, hash, values } of RUNS) {
-  const sites = await Promise.all(hosts.map(async (host) => {
-    const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" });
-    await page.goto(`${host.url}index.html?lang=en#${hash}`);
-    // To 15 s: the timeline has four steps per second.
-    await page.getByTestId("scrubber").fill("60");
-    return { page, times: [] as number[] };
-  }));
-  for (let count = 0; count < MOVES; count += 1) {
-    for (const { page, times } of sites) {
-      times.push(await move(page, values[count % values.length]));
-      await page.waitForTimeout(100);
+  if (!new RegExp(pattern).test(name)) continue;
+  const sites = hosts.map((host) => ({ host, new: [] as number[], visited: [] as number[] }));
+  for (let count = 0; count < PAGES; count += 1) {
+    for (const site of sites) {
+      const page = await open(site.host, hash);
+      for (const pass of PASSES) {
+        for (const value of values) {
+          site[pass].push(await move(page, value));
+          await page.waitForTimeout(150);
+        }
+      }
+      await page.close();
     }
   }
-  const [old, now] = sites.map(({ times }) => times.sort((a, b) => a - b)[Math.floor(MOVES / 2)]);
-  console.log(`| ${name} | ${old.toFixed(1)} ms | ${now.toFixed(1)} ms | ${(now / old).toFixed(2)} |`);
-  for (const { page } of sites) await page.close();
+  const cells = PASSES.map((pass) => {
+    const [old, now] = sites.map((site) => median(site[pass]));
+    return `${old.toFixed(1)} → ${now.toFixed(1)} ms (${(now / old).toFixed(2)}×)`;
+  });
+  console.log(`| ${name} | ${cells.join(" | ")} |`);
 }
 await browser.close();
 for (const host of hosts) host.close();

@@ -11,6 +11,14 @@ use crate::intent::Intent;
 /// The width of the ruler in the picture's frame at the default font size.
 const RULER: i32 = 64;
 
+/// The room for the pictures; `None` while their frame is hidden.
+pub(super) fn room(frame: &Element) -> Option<(i32, i32)> {
+    // Larger text makes the room smaller, so nothing is scaled down to fit.
+    let ruler = frame.first_element_child().map_or(RULER, |ruler| ruler.client_width()).max(1);
+    let (width, height) = (frame.client_width(), frame.client_height());
+    (width > 0).then(|| (width * RULER / ruler, height * RULER / ruler))
+}
+
 pub(super) struct Observers {
     size: ResizeObserver,
     visibility: IntersectionObserver,
@@ -29,14 +37,8 @@ impl Observers {
         let on_size = Closure::<dyn Fn()>::new({
             let (on, frame, page) = (on.clone(), frame.clone(), page.clone());
             move || {
-                // Larger text makes the room smaller, so nothing is scaled down to fit.
-                let ruler =
-                    frame.first_element_child().map_or(RULER, |it| it.client_width()).max(1);
-                if frame.client_width() > 0 {
-                    on.emit(Intent::Resize(
-                        frame.client_width() * RULER / ruler,
-                        frame.client_height() * RULER / ruler,
-                    ));
+                if let Some((width, height)) = room(&frame) {
+                    on.emit(Intent::Resize(width, height));
                 }
                 if is_embedded {
                     post_height(page.scroll_height());

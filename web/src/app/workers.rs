@@ -1,5 +1,6 @@
 //! Keeps the workers that play unwatched runs supplied, each with one request in flight.
 
+use gloo::timers::callback::Timeout;
 use highwater_answers::assessment::Assessment;
 use highwater_playground::grid::{self};
 use highwater_playground::stress::{self, Trial};
@@ -14,6 +15,9 @@ use crate::worker::Worker;
 
 /// The most workers of the stress test.
 const STRESS_WORKERS_MAX: usize = 4;
+
+/// Requests wait this long after a change of the settings, so that they delay no picture during a drag.
+const PAUSE_MS: u32 = 50;
 
 /// A worker's response.
 pub enum RunsResponse {
@@ -55,6 +59,7 @@ impl<Request: Serialize> LazyWorker<Request> {
 pub(super) struct RunWorkers {
     cells: LazyWorker<Vec<grid::Request>>,
     stress: Vec<LazyWorker<stress::Request>>,
+    pause: Option<Timeout>,
 }
 
 impl RunWorkers {
@@ -62,12 +67,25 @@ impl RunWorkers {
         let count = page::processors().clamp(1, STRESS_WORKERS_MAX);
         RunWorkers {
             cells: LazyWorker::new(),
+            pause: None,
             stress: (0..count).map(|_| LazyWorker::new()).collect(),
         }
     }
 
+    /// Sends no request until [`RunWorkers::resume`], which `on_end` has to lead to.
+    pub(super) fn pause(&mut self, on_end: Callback<()>) {
+        self.pause = Some(Timeout::new(PAUSE_MS, move || on_end.emit(())));
+    }
+
+    pub(super) fn resume(&mut self) {
+        self.pause = None;
+    }
+
     /// Requests the runs that the page lacks.
     pub(super) fn request(&mut self, store: &mut Store, on_response: &Callback<RunsResponse>) {
+        if self.pause.is_some() {
+            return;
+        }
         let next = || Some(store.next_runs()).filter(|runs| !runs.is_empty());
         self.cells.supply("grid", next, on_response.reform(RunsResponse::Cells));
         if store.panel == Some(Panel::Stress) {
