@@ -164,6 +164,12 @@ impl Component for App {
             {
                 return false;
             }
+            RootMessage::Intent(resize @ Intent::Resize(width, _))
+                if before.is_stacked && width == self.store.borrow().size.0 =>
+            {
+                self.store.borrow_mut().apply(resize);
+                return false;
+            }
             RootMessage::Intent(Intent::Share) => {
                 self.store.borrow_mut().apply(Intent::Share);
                 share::open(&self.store.borrow(), &self.on);

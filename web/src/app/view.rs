@@ -39,13 +39,15 @@ pub(super) struct Progress {
     positions: [usize; 2],
     moment: Option<usize>,
     micros: u64,
+    /// Stacked pictures have their own heights, whatever the room.
+    pub(super) is_stacked: bool,
 }
 
 impl Revisions {
     /// Counts an update, and returns whether it was more than playback.
     pub(super) fn advance(&mut self, is_frame: bool, before: Progress, after: Progress) -> bool {
         let is_new = !is_frame || (before.run, before.playing) != (after.run, after.playing);
-        if before.run != after.run {
+        if before.run != after.run && !after.is_stacked {
             self.held_pictures.get_or_insert((self.position, before.micros));
         }
         self.run += u64::from(is_new);
@@ -64,6 +66,7 @@ impl App {
             playing: store.is_playing(),
             moment: store.moment_index(),
             micros: store.micros(),
+            is_stacked: store.stage().is_stacked(),
             positions: [Which::Before, Which::Now].map(|it| store.shown(it).1),
         }
     }
