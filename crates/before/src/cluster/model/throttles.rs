@@ -69,7 +69,7 @@ impl Model {
         throttle: Throttle,
     ) -> Option<SetRate> {
         let rate = self.throttles.rate(broker, throttle);
-        if throttle == Throttle::Directory || !self.knows_throttled_replicas(topic) {
+        if !throttle.needs_listed_replica() || !self.knows_throttled_replicas(topic) {
             return rate;
         }
         let mut lists = self.throttled_lists(topic).filter(|(_, kind, _)| *kind == throttle);
@@ -96,10 +96,8 @@ impl Model {
         partition: &DescribedPartition,
     ) -> impl Iterator<Item = ((u32, Throttle), Bytes)> {
         partition.isr.iter().filter_map(move |&broker| {
-            let (throttle, copies) = match partition.leader? == broker {
-                true => (Throttle::Leader, partition.isr.len() - 1),
-                false => (Throttle::Follower, 1),
-            };
+            let (throttle, copies) =
+                Throttle::used_in_sync(partition.leader? == broker, partition.isr.len());
             self.throttle((topic, partition.number), broker, throttle)?;
             Some(((broker, throttle), self.write_rate(topic, partition.number)? * copies as Bytes))
         })
