@@ -111,7 +111,12 @@ test("an animation that reuses its parts looks the same as one that repeats them
       const reused = await drawLayers();
       const references = film.querySelectorAll("use");
       if (references.length < layers.length) throw new Error(`${path} reuses only ${references.length} parts`);
-      for (const reference of references) reference.replaceWith(film.querySelector(reference.getAttribute("href")).cloneNode(true));
+      while (film.querySelector("use")) {
+        const reference = film.querySelector("use");
+        const group = film.querySelector(reference.getAttribute("href")).cloneNode(true);
+        for (const { name, value } of reference.attributes) group.setAttribute(name, value);
+        reference.replaceWith(group);
+      }
       return { reused, repeated: await drawLayers() };
     }, path);
     assert.ok(new Set(reused).size > 1, path);

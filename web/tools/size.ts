@@ -68,16 +68,16 @@ async function search(page: Page): Promise<void> {
 
 // In Korean, whose catalog is the larger one.
 const VISITS: Visit[] = [
-  { name: "Learn, every figure", path: "learn.html", budget: 1080, use: useFigures },
-  { name: "scenario page", path: "ko/two-crashes.html", budget: 950, use: useFigures },
-  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 950, use: useFigures },
-  { name: "playground with its table", path: "index.html?details=1", budget: 1270, use: waitForTable },
-  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2430, use: askAndSearch, moduleCount: 2 },
-  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2415, use: sharePicture, moduleCount: 2 },
-  { name: "the editor and Share", path: "write.html", budget: 1141, use: share },
+  { name: "Learn, every figure", path: "learn.html", budget: 1055, use: useFigures },
+  { name: "scenario page", path: "ko/two-crashes.html", budget: 940, use: useFigures },
+  { name: "figure on another site", path: EMBEDDING_PAGE, budget: 940, use: useFigures },
+  { name: "playground with its table", path: "index.html?details=1", budget: 1260, use: waitForTable },
+  { name: "a scenario, an answer and a search", path: "index.html?details=1#two-crashes", budget: 2415, use: askAndSearch, moduleCount: 2 },
+  { name: "the playground and a picture of it", path: "index.html?details=1", budget: 2400, use: sharePicture, moduleCount: 2 },
+  { name: "the editor and Share", path: "write.html", budget: 1140, use: share },
   // The sandboxed preview can't share the page's module.
   { name: "a note with a figure", path: "write.html", budget: 2360, use: previewNote, moduleCount: 2 },
-  { name: "before.html with a report", path: "before.html", budget: 1275, use: assessExample },
+  { name: "before.html with a report", path: "before.html", budget: 1265, use: assessExample },
   { name: "the manual and a search of the site", path: "docs/ko/index.html", budget: 220, use: search, moduleCount: 0 },
 ];
 
@@ -87,6 +87,7 @@ const [dist] = process.argv.slice(2);
 if (!dist) throw new Error("usage: size.ts DIST");
 const host = await Host.start(dist);
 const browser = await launch();
+const bytesByFile = new Map<string, number>();
 for (const { name, path, budget, use, moduleCount = 1 } of VISITS) {
   const page = await browser.newPage({ locale: "ko-KR", reducedMotion: "reduce" });
   await page.goto(host.url + path);
@@ -98,10 +99,12 @@ for (const { name, path, budget, use, moduleCount = 1 } of VISITS) {
   const total = responses.reduce((sum, { bytes }) => sum + bytes, 0);
   const modules = responses.filter((response) => /\.wasm$|engine\.js$/.test(response.path));
   if (modules.length !== moduleCount) throw new Error(`${name}: expected ${moduleCount} modules, got ${modules.map((it) => it.path).join(", ")}`);
+  for (const response of responses) bytesByFile.set(response.path, response.bytes);
   const isOver = total > budget * 1000;
   if (isOver) process.exitCode = 1;
   console.log(`${name}: ${kilobytes(total)} of ${budget} kB gzip${isOver ? ", OVER BUDGET" : ""}`);
   for (const response of responses) console.log(`${kilobytes(response.bytes).padStart(12)}  ${response.path}`);
 }
+console.log(`all of these, each file once: ${kilobytes([...bytesByFile.values()].reduce((sum, bytes) => sum + bytes, 0))} gzip`);
 await browser.close();
 host.close();

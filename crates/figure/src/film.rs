@@ -150,9 +150,11 @@ impl FilmWriter<'_> {
         let head = self.head(&clock.rules, self.height(take, 0..self.scene_count(take)));
         // A renderer without CSS shows only the last layer, so only that one needs attributes.
         let last = layers.pop().unwrap_or_default();
-        let mut out = StyleSheet::parse(&self.css()).apply(&format!("{head}{last}</svg>\n"));
+        let css = self.css();
+        let style = StyleSheet::parse(&css);
+        let mut out = style.apply(&format!("{head}{last}</svg>\n"));
         if let Some(last_layer) = out.find(r#"<g id="l"#) {
-            out.insert_str(last_layer, &reuse::reuse_parts(&layers.concat()));
+            out.insert_str(last_layer, &reuse::reuse_groups(&layers.concat(), &style));
         }
         out
     }

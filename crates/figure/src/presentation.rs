@@ -25,6 +25,8 @@ struct Rule<'a> {
     selector: Selector<'a>,
     /// The class that the selector ends with. Checking it first rejects most elements quickly.
     class: Option<&'a str>,
+    /// The selector without its last element.
+    context: &'a str,
     declarations: Vec<(&'a str, &'a str)>,
 }
 
@@ -62,6 +64,15 @@ impl<'a> StyleSheet<'a> {
         }
         rules.sort_shared_by_key(|rule| rule.selector.specificity());
         StyleSheet(rules)
+    }
+
+    /// The classes that style other elements than their own, such as `a` in `.a .b`.
+    pub(crate) fn context_classes(&self) -> Vec<&'a str> {
+        let mut classes =
+            Vec::from_iter(self.0.iter().flat_map(|rule| rule.context.split(['.', ' '])));
+        classes.sort_shared();
+        classes.dedup();
+        classes
     }
 
     /// Adds attributes to every element that a rule matches. An attribute that the element has already is kept.
@@ -127,6 +138,7 @@ impl<'a> Rule<'a> {
         Some(Rule {
             selector: Selector::parse(selector)?,
             class,
+            context: selector.rsplit_once(' ').map_or("", |(context, _)| context),
             declarations: declarations.to_vec(),
         })
     }

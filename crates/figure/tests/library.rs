@@ -268,6 +268,11 @@ fn a_film_has_every_scene_and_is_one_file() {
             assert!(film.contains(&first.replace('&', "&amp;")), "{slug}");
         }
         assert_eq!(film.matches("href").count(), film.matches("<use href=\"#").count(), "{slug}");
+        assert_eq!(
+            film.matches("class=\"fly\"").count(),
+            film.matches(") .fly{").count(),
+            "{slug}"
+        );
         assert!(!film.contains("url(http"), "{slug}");
         assert!(film.len() < 400_000, "{slug}: {}", film.len());
     });

@@ -11,6 +11,8 @@ use highwater_phrase::site::SiteText;
 use highwater_scenario::{Text, library};
 use serde_json::{Value, json};
 
+use crate::picture_style::without_unused_rules;
+
 /// The figure of each scenario, by its name.
 pub(crate) fn figures() -> Result<Vec<(&'static str, Figure)>, String> {
     let figure = |slug| {
@@ -27,25 +29,16 @@ pub(crate) fn write_pictures(
     lang: Lang,
 ) -> io::Result<()> {
     fs::create_dir_all(folder)?;
-    let still_style = compact_style();
     for (slug, figure) in figures {
         let film = Film { figure, lang, theme: Palette::Auto, style: STYLE };
-        fs::write(folder.join(format!("{slug}.svg")), film.playing())?;
-        let film = Film { style: &still_style, ..film };
-        for (suffix, scene) in [("1", 0), ("card", decisive_scene(figure))] {
-            fs::write(
-                folder.join(format!("{slug}-{suffix}.svg")),
-                film.still(scene).unwrap_or_default(),
-            )?;
-        }
+        let write = |suffix: &str, svg: String| {
+            fs::write(folder.join(format!("{slug}{suffix}.svg")), without_unused_rules(&svg))
+        };
+        write("", film.playing())?;
+        write("-1", film.still(0).unwrap_or_default())?;
+        write("-card", film.still(decisive_scene(figure)).unwrap_or_default())?;
     }
     Ok(())
-}
-
-/// The style sheet without indentation and comment lines. Each still has a copy, and Learn loads a still for each figure.
-fn compact_style() -> String {
-    let is_comment = |line: &str| line.starts_with("/*") && line.ends_with("*/");
-    Vec::from_iter(STYLE.lines().map(str::trim).filter(|line| !is_comment(line))).join(" ")
 }
 
 /// The scene that a card shows: the first loss, or else the answer to its question, the first scene that differs on the
