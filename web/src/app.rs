@@ -28,7 +28,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::intent::{Intent, Menu, Panel};
-use crate::store::{Beginning, Slot, Store, wanted};
+use crate::store::{Beginning, Slot, Store, is_slider, wanted};
 use crate::{fetch, keys, page};
 
 /// The whole page.
@@ -103,7 +103,7 @@ pub enum RootMessage {
     Speak,
     /// The texts of a new run are in the document, so its pictures can be fitted between them.
     DrawPictures,
-    /// The settings have not changed for a moment.
+    /// A dragged slider has not moved for a moment.
     RequestRuns,
 }
 
@@ -157,6 +157,11 @@ impl Component for App {
             }
             other => matches!(other, RootMessage::Key(_)),
         };
+        if matches!(told, RootMessage::Intent(Intent::Set(setting, _)) if is_slider(setting)) {
+            self.workers.pause(ctx.link().callback(|()| RootMessage::RequestRuns));
+        } else if is_input {
+            self.workers.resume();
+        }
         let is_frame = matches!(told, RootMessage::Frame(_));
         match told {
             RootMessage::Intent(Intent::Resize(width, height))
@@ -211,9 +216,6 @@ impl Component for App {
             RootMessage::Intent(intent) => {
                 if intent.opens_another_run() {
                     self.wanted = None;
-                }
-                if matches!(intent, Intent::Set(..)) {
-                    self.workers.pause(ctx.link().callback(|()| RootMessage::RequestRuns));
                 }
                 scroll::follow(&intent, &self.store.borrow());
                 self.store.borrow_mut().apply(intent);

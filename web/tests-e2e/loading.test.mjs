@@ -143,6 +143,10 @@ test("answers and Share's pictures are downloaded on first use, and again after 
   await page.getByTestId("why").click();
   await page.getByText("The download failed").waitFor();
   assert.ok(await page.getByText("Looking it up").isHidden());
+  await page.getByTestId("lang-ko").click();
+  await page.getByText("내려받지 못했습니다").waitFor();
+  await page.getByTestId("lang-en").click();
+  await page.getByText("The download failed").waitFor();
   await page.getByTestId("share").click();
   const dialog = page.getByRole("dialog");
   await dialog.getByRole("radio", { name: /GitHub/ }).check();

@@ -64,9 +64,7 @@ test("a move draws the picture once, although its result changes the room", asyn
 
 test("the worker gets no request until a drag pauses, and then none for the positions on the way", async (t) => {
   const { page } = await open(t, { hash: "disk-dies?kafka=4.4", lang: "en", held: true });
-  await page.clock.resume();
   await page.getByTestId("tradeoff").waitFor();
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2_000);
   const requests = await page.evaluateHandle(() => {
     const [sent, { postMessage }] = [[], Worker.prototype];
     Worker.prototype.postMessage = function (message) {
@@ -75,7 +73,9 @@ test("the worker gets no request until a drag pauses, and then none for the posi
     };
     return sent;
   });
-  for (const value of ["4", "5"]) await page.getByTestId("rf").fill(value);
+  for (const value of [4, 5]) {
+    await page.getByTestId("rf").evaluate((input, value) => Object.assign(input, { value }).dispatchEvent(new Event("input", { bubbles: true })), value);
+  }
   assert.deepEqual(await requests.jsonValue(), []);
   await page.clock.runFor(100);
   assert.deepEqual(new Set((await requests.jsonValue()).join().match(/rf=[45]/g)), new Set(["rf=5"]));

@@ -40,17 +40,17 @@ function retryAll(): void {
 }
 
 /** Shows the progress of `load` in `status`. After a failure, a button runs `load` again. */
-async function withProgress<Result>(status: HTMLElement, lang: Lang, load: () => Promise<Result>): Promise<Result> {
-  const labels: typeof en = { en, ko }[lang];
-  const bar = element("progress", { max: String(ANALYSIS_BYTES), value: "0", "aria-label": labels.downloading });
-  status.replaceChildren(labels.downloading, " ", bar);
+async function withProgress<Result>(status: HTMLElement, lang: () => Lang, load: () => Promise<Result>): Promise<Result> {
+  const labels = (): typeof en => ({ en, ko })[lang()];
+  const bar = element("progress", { max: String(ANALYSIS_BYTES), value: "0", "aria-label": labels().downloading });
+  status.replaceChildren(labels().downloading, " ", bar);
   bars.add(bar);
   try {
     const result = await load().finally(() => bars.delete(bar));
     retryAll();
     return result;
   } catch {
-    status.replaceChildren(labels.failed, " ", button(labels.retry, retryAll));
+    status.replaceChildren(labels().failed, " ", button(labels().retry, retryAll));
     await new Promise<void>((retry) => waiting.push(retry));
     return withProgress(status, lang, load);
   }
@@ -63,7 +63,11 @@ export function highwaterAnalysisModule(): Promise<WebAssembly.Module> {
   if (forWorkers) return forWorkers;
   const status = element("p", { class: "download", role: "status" });
   document.body.prepend(status);
-  const lang = document.documentElement.lang === "ko" ? "ko" : "en";
+  const lang = () => (document.documentElement.lang === "ko" ? "ko" : "en");
+  // Another attempt writes the status in the new language.
+  new MutationObserver((changes) => {
+    if (changes.some(({ oldValue }) => oldValue !== lang())) retryAll();
+  }).observe(document.documentElement, { attributeFilter: ["lang"], attributeOldValue: true });
   return (forWorkers = withProgress(status, lang, compiledModule).finally(() => status.remove()));
 }
 
@@ -71,7 +75,7 @@ let instance: Promise<unknown> | undefined;
 const catalogs = new Set<Lang>();
 
 export function loadPlayer(status: HTMLElement, lang: Lang): Promise<typeof Player> {
-  return withProgress(status, lang, async () => {
+  return withProgress(status, () => lang, async () => {
     const module = await compiledModule();
     await (instance ??= init({ module_or_path: module }));
     if (!catalogs.has(lang)) installCatalog(lang, await fetchCatalog(lang));

@@ -60,6 +60,7 @@ pub use opening::WRITE;
 pub use opening::wanted;
 pub use predicting::{Guesses, Standing};
 pub use result::Offer;
+pub use settings::is_slider;
 pub use stage::Scenes;
 pub use startup::{Beginning, Detail, LoadingScreen, Options};
 pub use stepping::{SPEED_NORMAL, SPEEDS};

@@ -16,7 +16,7 @@ use crate::worker::Worker;
 /// The most workers of the stress test.
 const STRESS_WORKERS_MAX: usize = 4;
 
-/// Requests wait this long after a change of the settings, so that they delay no picture during a drag.
+/// Requests wait this long after a move of a slider, or until it is released, so that they delay no picture.
 const PAUSE_MS: u32 = 50;
 
 /// A worker's response.

@@ -207,7 +207,9 @@ impl Store {
     }
 }
 
-fn is_slider(setting: Setting) -> bool {
+/// Whether the control of a setting can be dragged.
+#[must_use]
+pub fn is_slider(setting: Setting) -> bool {
     matches!(setting.row().reader_kind(), Kind::Number(..))
 }
 
