@@ -25,9 +25,13 @@ const report = (what: string, value: number, unit: string) => console.log(`| ${w
 /** Runs in the page: takes over its frame clock, and finds its module's memory. */
 function instrument(): void {
   window.pageTime = 0;
+  let latest = 0;
   window.requestAnimationFrame = (callback) => {
     window.nextFrame = callback;
-    return 1;
+    return (latest += 1);
+  };
+  window.cancelAnimationFrame = (frame) => {
+    if (frame === latest) window.nextFrame = undefined;
   };
   const instantiate = WebAssembly.instantiateStreaming;
   WebAssembly.instantiateStreaming = async (source, imports) => {
@@ -50,7 +54,7 @@ const playMinute = (page: Page) => page.evaluate(async () => {
   const costs = [];
   for (let frame = 0; frame < 3_600; frame += 1) {
     // Playback holds at a result.
-    if (document.querySelector("[data-testid=result]")) {
+    if (!window.nextFrame) {
       document.querySelector<HTMLElement>("[data-testid=play]")?.click();
       await new Promise((done) => setTimeout(done, 50));
     }
@@ -60,9 +64,8 @@ const playMinute = (page: Page) => page.evaluate(async () => {
     callback((window.pageTime += 1_000 / 60));
     // Yew renders in a microtask.
     await Promise.resolve();
-    while (!window.nextFrame && !document.querySelector("[data-testid=result]") && performance.now() - start < 1_000) {
-      await new Promise((done) => setTimeout(done));
-    }
+    // After a long render, it continues in a timer.
+    if (!window.nextFrame) await new Promise((done) => setTimeout(done));
     document.body.getBoundingClientRect();
     costs.push(performance.now() - start);
     if (frame % 120 === 0) await new Promise((done) => setTimeout(done));
@@ -131,19 +134,16 @@ for (const [name, text, rf, seconds] of [["five replicas", HISTORY, 5, 300], ["s
   await page.getByTestId("advice").waitFor();
   // The timeline has four steps per second.
   await page.getByTestId("scrubber").fill(String(seconds * 4 - 5));
-  const [sliders, grids]: number[][] = [[], []];
-  for (let move = 0; move < 21; move += 1) {
-    // Neither is the value before the drag, so there are always two runs.
-    const min = move % 2 === 0 ? "3" : "1";
-    sliders.push(await timeInput(page, "min-isr", min, `[data-testid=cell-${rf}-${min}][aria-current=true]`));
-    await page.getByTestId("advice").waitFor();
-  }
+  const grids = [];
+  // Shows two runs.
+  await page.getByTestId("min-isr").fill("3");
+  await page.locator(`[data-testid=cell-${rf}-3][aria-current=true]`).waitFor();
+  await page.getByTestId("advice").waitFor();
   // Another lag time makes every cell a new run.
   for (const stop of ["3", "4", "5", "7", "8"]) {
     grids.push(await timeInput(page, "lag", stop, "[data-testid=grid][aria-busy=false]"));
     await page.getByTestId("advice").waitFor();
   }
-  report(`${name}: slider to picture, median`, quantile(sliders, 0.5), "ms");
   report(`${name}: input to whole grid, median`, quantile(grids, 0.5), "ms");
   await page.getByTestId("scrubber").fill(String(seconds * 4 * 0.6));
   await page.getByTestId("play").dispatchEvent("click");
