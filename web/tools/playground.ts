@@ -73,13 +73,15 @@ const playMinute = (page: Page) => page.evaluate(async () => {
   return costs;
 });
 
-/** The time from an input to the first layout in which a selector matches. */
+/** The time from an input to the first layout in which a selector matches again. It still matches until the page has drawn the input. */
 const timeInput = (page: Page, id: string, value: string, done: string) => page.getByTestId(id).evaluate(
   async (input: HTMLInputElement, [value, done]) => {
     const start = performance.now();
     await new Promise((finish) => {
+      let hasBegun = false;
       new MutationObserver((_, observer) => {
-        if (document.querySelector(done)) finish(observer.disconnect());
+        if (!document.querySelector(done)) hasBegun = true;
+        else if (hasBegun) finish(observer.disconnect());
       }).observe(document.body, { attributes: true, childList: true, subtree: true });
       input.value = value;
       input.dispatchEvent(new Event("input", { bubbles: true }));
