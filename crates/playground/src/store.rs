@@ -1,6 +1,6 @@
 //! The state of the playground's page, and what each intent does to it.
 //!
-//! An intent changes the user's [`Choices`], and `Store::derive` computes the runs and everything else from them.
+//! An intent changes the user's [`Choices`], from which the runs and [`Derived`] are computed. Those of recent settings are kept.
 
 mod acting;
 mod asking;

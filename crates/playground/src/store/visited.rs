@@ -8,9 +8,10 @@ use highwater_scenario::budget::WORK_MAX;
 use super::{Choices, Derived};
 use crate::runs::Runs;
 
-/// Enough for every other position of a slider.
+/// With the present one, these cover a slider of nine positions.
 const VISITS_MAX: usize = 8;
-/// The most work of all kept runs together. The memory of a run grows with its work.
+/// The most work of the kept present runs together, since a run's memory grows with its work. The runs before are not
+/// counted: the visits of one drag share their frames.
 const TOTAL_WORK_MAX: u32 = WORK_MAX / 2;
 
 /// Choices, and everything that was computed from them.

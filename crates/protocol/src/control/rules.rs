@@ -130,5 +130,6 @@ pub struct PartitionContext {
     /// `ReplicationControlManager.LeaderAcceptor`.
     pub acceptable: BrokerSet,
     /// Whether an unclean election is allowed for the topic.
+    // A sweep relies on the list of rules that read this field, in `scenario/src/timeline/unclean.rs`.
     pub unclean: UncleanElection,
 }
