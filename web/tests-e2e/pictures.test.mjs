@@ -1,12 +1,14 @@
 // Picture files: their attributes against the browser's own CSS, and the PNG and GIF encoders of the page.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
 import { build } from "esbuild";
 
-import { useBrowser } from "./browser.mjs";
+import { DIST, useBrowser } from "./browser.mjs";
 
 const { open } = useBrowser();
 
@@ -47,6 +49,12 @@ test("every card looks the same without its style sheet", async (t) => {
   });
   assert.deepEqual([...new Set(differences)], []);
   assert.ok(compared > 1000, `${compared} shapes`);
+});
+
+test("a picture file has rules only for what it shows", () => {
+  const styleOf = (path) => readFileSync(join(DIST, path), "utf8").match(/<style>(.*?)<\/style>/s)[1];
+  assert.match(styleOf("en/two-crashes-card.svg"), /\.d-truncated\b/);
+  assert.doesNotMatch(styleOf("en/two-crashes-1.svg"), /\.d-truncated\b/);
 });
 
 test("a GIF keeps its timing and leaves no trails, and a PNG has twice the size", async (t) => {

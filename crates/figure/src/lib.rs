@@ -29,6 +29,8 @@ pub use controls::offered_values;
 pub use film::{Film, Frame, Palette, TooManySteps};
 #[doc(hidden)]
 pub use film::{FilmWriter, Layout};
+#[doc(hidden)]
+pub use presentation::without_unused_rules;
 pub use reason::{Judgement, Reason, Riddle};
 pub use take::{Shot, Take};
 #[doc(hidden)]

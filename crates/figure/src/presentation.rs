@@ -3,6 +3,7 @@
 //! librsvg, resvg and office programs support neither custom properties nor `color-mix()`, so both are evaluated
 //! here, for each element. At-rules and pseudo-classes are ignored: a file has no pointer and no media.
 
+mod unused;
 mod value;
 
 use std::fmt::Write;
@@ -13,6 +14,7 @@ use highwater_scene::svg;
 use roxmltree::{Document, Node};
 use simplecss::{AttributeOperator, Element, PseudoClass, Selector};
 
+pub use unused::without_unused_rules;
 use value::Variables;
 
 /// Prefixes of the properties that have no presentation attribute.
@@ -34,32 +36,18 @@ impl<'a> StyleSheet<'a> {
     /// Splits the rules itself, because simplecss drops custom properties and nested functions.
     pub(crate) fn parse(css: &'a str) -> Self {
         let mut rules = Vec::new();
-        let (mut selectors, mut declarations, mut depth) = ("", Vec::new(), 0);
-        for token in outside_comments(css).flat_map(|text| text.split_inclusive(['{', ';', '}'])) {
+        let (mut selectors, mut declarations) = ("", Vec::new());
+        for (_, token) in tokens(css).filter(|(depth, _)| *depth == 1) {
             if let Some(prelude) = token.strip_suffix('{') {
-                if depth == 0 {
-                    selectors = prelude.trim();
-                }
-                depth += 1;
-                continue;
-            }
-            if let (1, Some((name, value))) =
-                (depth, token.trim_end_matches([';', '}']).split_once(':'))
-            {
+                selectors = prelude.trim();
+                declarations.clear();
+            } else if let Some((name, value)) = token.trim_end_matches([';', '}']).split_once(':') {
                 declarations.push((name.trim(), value.trim()));
             }
-            if token.ends_with('}') {
-                depth -= 1;
-                if depth == 0 && !selectors.starts_with('@') {
-                    rules.extend(
-                        selectors
-                            .split(',')
-                            .filter_map(|text| Rule::new(text.trim(), &declarations)),
-                    );
-                }
-                if depth == 0 {
-                    declarations.clear();
-                }
+            if token.ends_with('}') && !selectors.starts_with('@') {
+                rules.extend(
+                    selectors.split(',').filter_map(|text| Rule::new(text.trim(), &declarations)),
+                );
             }
         }
         rules.sort_shared_by_key(|rule| rule.selector.specificity());
@@ -142,6 +130,16 @@ impl<'a> Rule<'a> {
             declarations: declarations.to_vec(),
         })
     }
+}
+
+/// Splits a style sheet after each brace and semicolon. A token has the depth of the block that it opens, closes or is in.
+fn tokens(css: &str) -> impl Iterator<Item = (i32, &str)> {
+    let mut open_blocks = 0;
+    outside_comments(css).flat_map(|text| text.split_inclusive(['{', ';', '}'])).map(move |token| {
+        let depth = open_blocks + i32::from(token.ends_with('{'));
+        open_blocks = depth - i32::from(token.ends_with('}'));
+        (depth, token)
+    })
 }
 
 fn outside_comments(css: &str) -> impl Iterator<Item = &str> {

@@ -12,7 +12,6 @@ mod listing;
 mod lost_site;
 mod myths;
 mod opening;
-mod picture_style;
 mod played;
 mod scenarios;
 mod search;

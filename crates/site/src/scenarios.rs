@@ -5,13 +5,11 @@ use std::path::Path;
 use std::rc::Rc;
 use std::{fs, io};
 
-use highwater_figure::{Figure, Film, Palette, STYLE};
+use highwater_figure::{Figure, Film, Palette, STYLE, without_unused_rules};
 use highwater_phrase::Lang;
 use highwater_phrase::site::SiteText;
 use highwater_scenario::{Text, library};
 use serde_json::{Value, json};
-
-use crate::picture_style::without_unused_rules;
 
 /// The figure of each scenario, by its name.
 pub(crate) fn figures() -> Result<Vec<(&'static str, Figure)>, String> {
