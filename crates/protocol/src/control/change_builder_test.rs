@@ -60,6 +60,8 @@ fn context(elr: ElrFeature, min_isr: usize, acceptable: BrokerSet) -> PartitionC
 struct Case {
     before: PartitionRegistration,
     after: PartitionRegistration,
+    /// What the same request would have led to if unclean election were enabled.
+    after_if_unclean: PartitionRegistration,
     election: ElectionType,
     /// What held while the change was computed, the change's own broker included.
     context: PartitionContext,
@@ -86,10 +88,12 @@ fn changes(
     check: &impl Fn(&Case),
 ) {
     let run = |context: PartitionContext, isr: BrokerList, unclean: BrokerSet| {
-        let builder = ChangeBuilder::new(before, context, election).isr(isr);
-        let change = builder.unclean_shutdown(unclean).build();
-        let after = change.map_or_else(|| before.clone(), |change| before.merge(&change));
-        check(&Case { before: before.clone(), after, election, context });
+        let [after, after_if_unclean] = [election, ElectionType::Unclean].map(|election| {
+            let builder = ChangeBuilder::new(before, context, election).isr(isr.clone());
+            let change = builder.unclean_shutdown(unclean).build();
+            change.map_or_else(|| before.clone(), |change| before.merge(&change))
+        });
+        check(&Case { before: before.clone(), after, after_if_unclean, election, context });
     };
     // An election, or the unfencing of a broker.
     run(context, before.isr.clone(), BrokerSet::EMPTY);
@@ -114,7 +118,7 @@ fn changes(
 
 impl Case {
     fn show(&self) -> String {
-        let Case { before, after, election, context } = self;
+        let Case { before, after, election, context, .. } = self;
         format!("{election:?} {context:?}\nbefore {before:?}\nafter  {after:?}")
     }
 }
@@ -146,6 +150,16 @@ fn a_new_leader_is_acceptable_and_an_unclean_one_is_allowed() {
         let is_remembered = case.before.last_known_elr.leader() == Some(leader);
         let is_allowed = case.election == ElectionType::Unclean;
         assert!(was_eligible || is_remembered || is_allowed, "unclean: {}", case.show());
+    });
+}
+
+/// A sweep relies on this when it reuses a run in which no partition went offline.
+#[test]
+fn unclean_election_matters_only_if_the_partition_would_be_offline() {
+    for_every_case(|case| {
+        if case.election == ElectionType::Online && case.after.leader.is_some() {
+            assert_eq!(case.after, case.after_if_unclean, "{}", case.show());
+        }
     });
 }
 
