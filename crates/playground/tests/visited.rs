@@ -7,6 +7,7 @@ use highwater_playground::result::RunResult;
 use highwater_playground::store::Store;
 use highwater_scenario::budget::WORK_MAX;
 use highwater_scenario::link::{Link, OWN_TEXT};
+use highwater_scenario::own_cluster::{ClusterChange, Load};
 
 use crate::intents::{crash, open, pictures, result, set};
 
@@ -19,14 +20,20 @@ fn kept_result(store: &Store) -> Weak<RunResult> {
 
 #[test]
 fn a_visited_position_is_not_replayed_and_shows_what_a_new_one_shows() {
-    for link in [DISK_DIES, "first-broker-maintenance?kafka=3.6", "two-crashes"] {
-        let mut store = open(link, [set("rf=2")]);
+    let load = Intent::ChangeCluster(ClusterChange::Load(Some(Load::MEDIUM)));
+    let with_load =
+        open("playground?kafka=4.4", [load, Intent::Failure("disk-dies")]).link().write();
+    let links = [DISK_DIES, "first-broker-maintenance?kafka=3.6", "two-crashes", &with_load];
+    for (link, [visited, other]) in
+        links.into_iter().flat_map(|link| [(link, ["rf=2", "rf=1"]), (link, ["rf=1", "rf=2"])])
+    {
+        let mut store = open(link, [set(visited)]);
         let first = kept_result(&store);
-        for intent in [set("rf=1"), set("rf=5"), set("rf=2"), Intent::ToResult] {
+        for intent in [set(other), set("rf=5"), set(visited), Intent::ToResult] {
             store.apply(intent);
         }
         assert!(first.ptr_eq(&kept_result(&store)), "{link}");
-        let direct = open(link, [set("rf=2"), Intent::ToResult]);
+        let direct = open(link, [set(visited), Intent::ToResult]);
         let shown = |store: &Store| (pictures(store), result(store), store.link());
         assert_eq!(shown(&store), shown(&direct), "{link}");
     }
@@ -71,4 +78,14 @@ fn fewer_positions_are_kept_of_a_long_run() {
     assert!(work(&visits) > WORK_MAX / 2, "{visits:?}");
     visits.retain(|(result, _)| result.strong_count() > 0);
     assert!((1..=WORK_MAX / 2).contains(&work(&visits)), "{visits:?}");
+}
+
+#[test]
+fn positions_beside_another_run_are_dropped() {
+    let mut store = open(DISK_DIES, [set("rf=2")]);
+    let first = kept_result(&store);
+    for intent in [set("rf=4"), Intent::CloseBefore, set("rf=5")] {
+        store.apply(intent);
+    }
+    assert_eq!(first.strong_count(), 0);
 }

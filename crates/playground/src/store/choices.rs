@@ -101,11 +101,10 @@ impl Choices {
         Some(run)
     }
 
-    /// Whether both give the same runs and results.
+    /// Whether both give the same runs and results, apart from their actions.
     pub(super) fn has_same_runs(&self, other: &Choices) -> bool {
         Rc::ptr_eq(&self.scenario, &other.scenario)
             && self.run_settings() == other.run_settings()
-            && self.actions == other.actions
             && (self.before, self.site, self.is_finding)
                 == (other.before, other.site, other.is_finding)
             && self.cluster.as_ref().map(Rc::as_ptr) == other.cluster.as_ref().map(Rc::as_ptr)

@@ -28,6 +28,8 @@ pub struct Derived {
     pub assessed_until: Millis,
     /// The run with the user's actions as a text, if it can be written as one.
     pub history: Option<Rc<str>>,
+    /// Whether the runs were judged without any action. Waits that make two runs equally long are recorded afterwards.
+    pub(super) is_script_only: bool,
     /// The failure that is shown, if the user has not acted in it.
     pub failure: Option<&'static str>,
     /// Every failure. The healthy run and the failures of the table come first.
@@ -79,6 +81,7 @@ impl Derived {
             assessed_until: run.last().now(),
             grid: previous.grid.showing(history.clone(), example),
             history,
+            is_script_only: choices.actions.is_empty(),
             failure,
             failures,
             cluster,
@@ -129,7 +132,7 @@ impl Store {
         self.show_derived();
     }
 
-    /// The runs of choices with other settings: those of an earlier visit, or else new ones.
+    /// The runs of choices with other settings and no actions: those of an earlier visit, or else new ones.
     pub(super) fn visit(&mut self, choices: Choices) -> Option<Visit> {
         if let Some(visit) = self.visits.take(&choices) {
             return Some(Visit { choices, ..visit });
@@ -151,7 +154,7 @@ impl Store {
 
     /// Brings the rest of the store up to date with new runs.
     fn show_derived(&mut self) {
-        self.visits.retain_scenario_of(&self.choices);
+        self.visits.retain_comparable_with(&self.choices);
         // With sizes, making two runs equally long adds a wait.
         self.choices.follow(self.runs.now());
         let texts = self.derived.failures.iter().map(|failure| &failure.text);

@@ -10,8 +10,8 @@ use crate::runs::Runs;
 
 /// With the present one, these cover a slider of nine positions.
 const VISITS_MAX: usize = 8;
-/// The most work of the kept present runs together, since a run's memory grows with its work. The runs before are not
-/// counted: the visits of one drag share their frames.
+/// The most work of the kept present runs together, since a run's memory grows with its work. The run before is not
+/// counted: it is the same for all visits.
 const TOTAL_WORK_MAX: u32 = WORK_MAX / 2;
 
 /// Choices, and everything that was computed from them.
@@ -21,7 +21,7 @@ pub(super) struct Visit {
     pub derived: Derived,
 }
 
-/// The latest visits come last. All are of one scenario.
+/// The latest visits come last. All have the same scenario and the same run before.
 #[derive(Default)]
 pub(super) struct Visits(VecDeque<Visit>);
 
@@ -34,7 +34,7 @@ impl Visits {
 
     /// Keeps a visit unless the user has acted in it, and drops the oldest ones beyond the limits.
     pub(super) fn keep(&mut self, visit: Visit) {
-        if visit.runs.now().branches().len() == 1 {
+        if visit.derived.is_script_only && visit.runs.now().branches().len() == 1 {
             self.take(&visit.choices);
             self.0.push_back(visit);
         }
@@ -43,8 +43,11 @@ impl Visits {
         }
     }
 
-    pub(super) fn retain_scenario_of(&mut self, choices: &Choices) {
-        self.0.retain(|visit| Rc::ptr_eq(&visit.choices.scenario, &choices.scenario));
+    pub(super) fn retain_comparable_with(&mut self, choices: &Choices) {
+        self.0.retain(|visit| {
+            Rc::ptr_eq(&visit.choices.scenario, &choices.scenario)
+                && visit.choices.before == choices.before
+        });
     }
 
     fn work(&self) -> u32 {
