@@ -71,6 +71,26 @@ fn offer(store: &mut Store) -> String {
 }
 
 #[test]
+fn a_lost_disk_with_one_replica_does_not_offer_itself() {
+    assert_eq!(offer(&mut open("disk-dies?kafka=4.4", [set("rf=1")])), "TwoReplicas");
+}
+
+/// The page does not redraw them when only their room's height changes.
+#[test]
+fn stacked_pictures_do_not_depend_on_the_height() {
+    let heights = |width| {
+        [300, 900].map(|height| {
+            let store = open("disk-dies?kafka=4.4", [set("rf=5"), Intent::Resize(width, height)]);
+            [Which::Before, Which::Now].map(|which| store.picture_height(which))
+        })
+    };
+    let [low, high] = heights(390);
+    assert_eq!(low, high);
+    let [low, high] = heights(1000);
+    assert_ne!(low, high);
+}
+
+#[test]
 fn there_is_one_picture_before_any_fault_and_an_action_applies_to_both_runs() {
     let mut store = open(HEALTHY, [set("rf=4")]);
     assert_eq!(pictures(&store).len(), 1);

@@ -130,8 +130,17 @@ impl Store {
         } else {
             // A link can have the settings of a step without its second run.
             let next = self.step_of_settings().map(Step::next);
-            Offer::Step(next.unwrap_or_else(|| Step::first(self.derived.failure, self.last_set)))
+            Offer::Step(next.unwrap_or_else(|| self.first_step()))
         }
+    }
+
+    fn first_step(&self) -> Step {
+        let step = Step::first(self.derived.failure, self.last_set);
+        // That step also lowers the minimum, but its button names only the failure and the replication factor.
+        let is_shown = step == Step::OneReplica
+            && self.derived.failure == Some(step.failure())
+            && self.dial_settings().replication_factor() == Some(1);
+        if is_shown { step.next() } else { step }
     }
 
     /// Whether the runs differ by more than the last change, which would get the blame for a difference in another failure.
