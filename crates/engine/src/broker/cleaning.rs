@@ -11,7 +11,7 @@ use highwater_protocol::compaction::{
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log::ReplicaLog;
 use highwater_protocol::retention::{
-    CHECK_INTERVAL, CleanupPolicy, FIRST_CHECK, Retention, Segment,
+    CHECK_INTERVAL, CleanupPolicy, FIRST_CHECK, Retention, Segment, UNLIMITED_TIME,
 };
 use highwater_protocol::{ErrorCode, Offset, PartitionId, RecordId};
 
@@ -23,7 +23,6 @@ use crate::host::Hosts;
 use crate::ids::BatchId;
 use crate::ledger::Ledger;
 use crate::stable;
-use crate::table::Rare;
 use crate::transactions::TransactionPart;
 use crate::turn::Turn;
 
@@ -33,7 +32,12 @@ impl Broker {
         let topics = &turn.config.topics;
         let cleans = topics.iter().any(|topic| topic.retention.0.policy.compacts());
         self.schedule_remote_log_task(turn);
-        if topics.iter().any(|topic| topic.retention != Rare::default())
+        // A check that can't delete anything would only interrupt the skipping of time.
+        let needs_check = |retention: Retention| {
+            let time = retention.time.filter(|time| *time != UNLIMITED_TIME);
+            Retention { time, ..retention } != Retention::default()
+        };
+        if topics.iter().any(|topic| needs_check(topic.retention.0))
             || turn.hosts.storage.0.has_old_records
             || turn.hosts.deployment.has_tiered_topics()
             || turn.hosts.deployment.capacity.0.topics.values().any(|it| it.retention.is_some())
