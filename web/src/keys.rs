@@ -19,7 +19,10 @@ pub(crate) fn intent(event: &KeyboardEvent, speed: usize, brokers: &[u8]) -> Opt
         return None;
     }
     let field = matches!(&*target.tag_name(), "INPUT" | "SELECT" | "TEXTAREA" | "SUMMARY");
-    if field {
+    // A slider takes no letters, and has the focus when its change is to be undone.
+    let undoes_slider = event.key().eq_ignore_ascii_case("z")
+        && target.get_attribute("type").as_deref() == Some("range");
+    if field && !undoes_slider {
         return None;
     }
     let broker = focused_broker(&target);

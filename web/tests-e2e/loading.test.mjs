@@ -160,3 +160,12 @@ test("answers and Share's pictures are downloaded on first use, and again after 
   assert.equal(await page.getByText("The download failed").count(), 0);
   assert.equal(await page.getByTestId("diagram").getAttribute("aria-label"), picture);
 });
+
+test("a search that could not be downloaded does not claim to be searching", async (t) => {
+  const prepare = (page) => page.context().route(/analysis_bg\.wasm/, (route) => route.abort());
+  const { page } = await open(t, { lang: "en", hash: "playground", width: 390, prepare, expectProblems: true });
+  await page.getByTestId("find-worst").click();
+  await page.getByText("The download failed").waitFor();
+  assert.match(await page.getByTestId("searching").textContent(), /Searching/);
+  assert.ok(await page.getByTestId("searching").isHidden());
+});

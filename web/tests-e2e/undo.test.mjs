@@ -29,7 +29,7 @@ test("undo and redo survive a slider move, and one drag is one step", async (t) 
     assert.equal(await picture(page), expected, button);
   }
   assert.ok(await page.getByTestId("redo").isDisabled());
-  await page.getByTestId("play").press("z");
+  await page.getByTestId("rf").press("z");
   assert.equal(await picture(page), crashed);
   await page.getByTestId("play").press("Shift+Z");
   assert.equal(await picture(page), wider);

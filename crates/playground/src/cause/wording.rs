@@ -68,7 +68,7 @@ impl Decision {
     }
 
     pub(crate) fn sentence(&self, record: Option<&str>, locale: &Locale) -> String {
-        capitalized(&self.clause(record, locale)) + "."
+        as_sentence(self.clause(record, locale), record)
     }
 }
 
@@ -105,21 +105,27 @@ impl Cause {
                 let mut sentences = vec![words::unknown(lang)];
                 for ((decision, settings), outcome) in decisions.iter().zip(settings).zip(outcomes)
                 {
-                    let decision = decision
-                        .as_ref()
-                        .map(|decision| decision.clause(decision.record.as_deref(), locale));
+                    let record = decision.as_ref().and_then(|decision| decision.record.as_deref());
+                    let decision =
+                        decision.as_ref().map(|decision| decision.clause(record, locale));
                     let mut clauses = outcome.into_iter().chain(decision);
                     if !settings.is_empty() {
                         sentences.extend(
                             clauses.next().map(|first| words::of_run(lang, settings, first)),
                         );
                     }
-                    sentences.extend(clauses.map(|clause| capitalized(&clause) + "."));
+                    sentences.extend(clauses.map(|clause| as_sentence(clause, record)));
                 }
                 sentences.join(" ")
             }
         }
     }
+}
+
+/// The name of a record keeps its case at the start of a sentence.
+fn as_sentence(clause: String, record: Option<&str>) -> String {
+    let starts_with_name = record.is_some_and(|name| clause.starts_with(name));
+    (if starts_with_name { clause } else { capitalized(&clause) }) + "."
 }
 
 pub(crate) fn capitalized(text: &str) -> String {
