@@ -12,7 +12,7 @@ use highwater_answers::changed::Change;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Cluster, Event};
 use highwater_protocol::lag::Millis;
-use highwater_scenario::{BranchId, Settings, Timeline};
+use highwater_scenario::{Settings, Timeline};
 use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::Subject;
 
@@ -108,12 +108,9 @@ impl Runs {
     ) {
         self.play_before(before);
         self.show(selected);
-        // A run with sizes records the wait that makes it as long as the other.
-        let has_only_waited = self.now.is_live() && self.now.selected() == BranchId(0);
-        let is_scripted = self.now.deeds().is_empty() || has_only_waited;
         (self.change, self.result, self.moments) = Default::default();
         if let Some((before, run)) = &mut self.before
-            && is_scripted
+            && self.now.follows_script()
             && before.settings != *self.now.settings()
         {
             if before.is_drawn {

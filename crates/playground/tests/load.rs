@@ -7,7 +7,7 @@ use highwater_engine::capacity::{Amount, FastForward};
 use highwater_engine::command::PairCommand;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, Stop};
-use highwater_phrase::Lang::En;
+use highwater_phrase::Lang::{En, Ko};
 use highwater_playground::charts::Sample;
 use highwater_playground::intent::Intent;
 use highwater_playground::store::{Notice, Store};
@@ -235,4 +235,57 @@ fn the_producer_of_a_load_has_bytes_waiting() {
     store.apply(Intent::SeekTime(7_000));
     let picture = &pictures(&store)[0];
     assert!(picture.contains(" MB waiting"), "{picture}");
+}
+
+#[test]
+fn a_link_keeps_the_comparison_although_one_run_waits_for_the_other() {
+    for (changes, setting) in
+        [(&[MEDIUM][..], "rf=2"), (&[MEDIUM], "min=3"), (&[MEDIUM, MIRROR], "rf=1")]
+    {
+        let mut store = shaped(changes);
+        store.apply(Intent::Failure("disk-dies"));
+        for intent in [set(setting), crash(1)] {
+            store.apply(intent);
+            store.apply(Intent::ToResult);
+            let shown = |store: &Store| (pictures(store), result(store), store.link());
+            assert_eq!(pictures(&store).len(), 2);
+            assert_eq!(shown(&open(&store.link().write(), [])), shown(&store), "{setting}");
+        }
+    }
+}
+
+#[test]
+fn a_record_keeps_its_name_at_the_start_of_a_sentence() {
+    let mut store = shaped(&[MEDIUM, ClusterChange::Consumers(3)]);
+    store.apply(Intent::Failure("disk-dies"));
+    store.apply(set("rf=1"));
+    store.apply(Intent::ToResult);
+    for sentence in store.runs().sentences(store.moment().unwrap(), Ko) {
+        assert!(sentence.starts_with("old0"), "{sentence}");
+    }
+}
+
+#[test]
+fn a_lost_disk_without_a_replica_is_no_gain() {
+    let text = "scenario disk\ncluster brokers=3 kafka=4.4 network.speed=100MB/s\ntopic orders rf=3\n\
+                preload orders-0 name=old size=500GB records=10 epoch=0\ntraffic 5MB/s\nwait 1s\n\
+                stop 2 crash\nreplace-disk 2\nwait 30s\nstart 2\nwait 15s\n";
+    let link = Link { slug: OWN_TEXT.to_owned(), text: Some(text.into()), ..Link::default() };
+    let store = open(&link.write(), [set("rf=2")]);
+    assert_eq!(store.timeline().deeds().len(), 1, "the run waits for the other one's rebuild");
+    assert!(
+        store.runs().change().unwrap().comparison.not_comparable.is_some(),
+        "{}",
+        result(&store)
+    );
+}
+
+#[test]
+fn unlimited_retention_does_not_interrupt_the_skips_of_a_rebuild() {
+    let mut store = shaped(&[MEDIUM]);
+    store.apply(Intent::Failure("disk-dies"));
+    let text = store.text().replace(" retention.ms=-1", "");
+    assert_ne!(text, store.text());
+    let link = Link { text: Some(text.into()), at: 0, ..store.link() };
+    assert_eq!(store.timeline().len(), open(&link.write(), []).timeline().len());
 }

@@ -239,12 +239,6 @@ impl Link {
                 self.settings = self.settings.with(setting, None);
             }
         }
-        // What was done is known by its position in one run, so two runs have it in their text.
-        let is_unfit =
-            |it: &mut Settings| !self.deeds.is_empty() || it.checked_kafka(&scenario).is_err();
-        if let Some(before) = self.before.take_if(is_unfit) {
-            self.notes.push(Note::left_out(&format!("before={}", before.write())));
-        }
         let wanted = self.settings.pairs();
         self.settings = self.settings.in_force(&scenario);
         for ((key, wanted), (_, held)) in wanted.iter().zip(self.settings.pairs()) {
@@ -254,6 +248,15 @@ impl Link {
         }
         let (timeline, note) = self.replay_as_written(scenario)?;
         self.settings = self.settings.over(timeline.settings());
+        // An action has a position in only one run, so two runs have their actions in their text.
+        let is_unfit = |before: &mut Settings| {
+            !timeline.follows_script()
+                || note.is_some()
+                || before.checked_kafka(timeline.model()).is_err()
+        };
+        if let Some(before) = self.before.take_if(is_unfit) {
+            self.notes.push(Note::left_out(&format!("before={}", before.write())));
+        }
         self.notes.extend(note);
         let end = timeline.len();
         if end < self.at {

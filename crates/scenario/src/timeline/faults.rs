@@ -137,6 +137,6 @@ impl Timeline {
                 _ => None,
             })
             .peekable();
-        self.deeds.is_empty() && hit.peek().is_some() && hit.all(|matters| !matters)
+        self.follows_script() && hit.peek().is_some() && hit.all(|matters| !matters)
     }
 }

@@ -5,6 +5,7 @@ use std::ops::Range;
 use highwater_protocol::lag::Millis;
 
 use super::Timeline;
+use crate::BranchId;
 use crate::availability::{Availability, Service, merged};
 
 /// The most that a run with sizes is extended step by step.
@@ -15,6 +16,13 @@ impl Timeline {
     #[must_use]
     pub fn is_live(&self) -> bool {
         self.recording().is_live()
+    }
+
+    /// Whether the user has not acted. A live run may have waited, as it does to become as long as another run.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn follows_script(&self) -> bool {
+        self.deeds.is_empty() || self.is_live() && self.selected == BranchId(0)
     }
 
     /// Records a live run up to a position, within its work budget. Returns whether that position exists.
