@@ -1,9 +1,10 @@
 // The server of `cargo xtask serve`: progress, then the preview, then trunk, for which a file server stands in.
 
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as delay } from "node:timers/promises";
@@ -51,4 +52,21 @@ test("one address shows the progress, the preview and the site, and closes with 
 
   parent.kill();
   assert.deepEqual(await once(server, "exit"), [0, null]);
+});
+
+test("the preview has a working playground without the site generator", async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "highwater-preview-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  // The release's modules stand in for those that the command compiles.
+  cpSync(join(process.env.HIGHWATER_CLI, "../../wasm-bindgen/release"), folder, { recursive: true });
+  const options = { cwd: new URL("..", import.meta.url), env: { ...process.env, TRUNK_STAGING_DIR: folder } };
+  execFileSync("cargo", ["run", "--quiet", "--package=highwater-words", "--", join(folder, "words")], options);
+  execFileSync(process.execPath, ["node_modules/.bin/tsx", "build/preview.ts"], options);
+  const headers = { "highwater-preview": "1" };
+  const prepare = (page) => page.context().route("**/preview/**", (route) => {
+    const [, name] = new URL(route.request().url()).pathname.split("/preview/");
+    return route.fulfill({ path: join(folder, name), headers });
+  });
+  const { page } = await open(t, { path: "preview/index.html", hash: "disk-dies", lang: "en", prepare });
+  assert.match(await page.getByTestId("diagram").getAttribute("aria-label"), /Broker 0, Leader/);
 });

@@ -136,12 +136,11 @@ pub fn catalog(lang: Lang) -> &'static str {
     lang.pick(KO, EN)
 }
 
-/// The [`catalog`] without the texts that only My cluster shows.
+/// Writes the [`catalog`] as the files that pages load.
 #[cfg(feature = "embedded")]
 #[doc(hidden)]
-#[must_use]
-pub fn common_catalog(lang: Lang) -> String {
-    highwater_words::catalog::without_cluster_texts(lang.tag(), catalog(lang))
+pub fn write_for_pages(folder: &std::path::Path, lang: Lang) -> std::io::Result<()> {
+    highwater_words::catalog::write_for_pages(folder, lang.tag(), catalog(lang))
 }
 
 /// What is said under a key, by its place among all. Without words it is `…`.
@@ -199,7 +198,8 @@ mod tests {
     #[test]
     fn the_common_catalog_lacks_only_the_texts_of_my_cluster() {
         let shelf = Shelf::new();
-        assert_eq!(shelf.install(Lang::En, common_catalog(Lang::En)), Ok(()));
+        let common = highwater_words::catalog::without_cluster_texts("en", catalog(Lang::En));
+        assert_eq!(shelf.install(Lang::En, common), Ok(()));
         let text = |key| shelf.entry(Lang::En, key as usize).unwrap().what;
         assert_eq!([Key::LogsStrayLog, Key::TradeUndecided].map(text), ["", "undecided"]);
     }

@@ -22,8 +22,7 @@ pub(crate) fn write(folder: &Path) -> Result<(), Box<dyn Error>> {
     let figures = scenarios::figures()?;
     fs::create_dir_all(folder.join("words"))?;
     for lang in Lang::ALL {
-        fs::write(folder.join(format!("words/{}.txt", lang.tag())), pack::common_catalog(lang))?;
-        fs::write(folder.join(format!("words/cluster-{}.txt", lang.tag())), pack::catalog(lang))?;
+        pack::write_for_pages(&folder.join("words"), lang)?;
         scenarios::write_pictures(&folder.join(lang.tag()), &figures, lang)?;
         data[lang.tag()] = json!({
             "scenarios": scenarios::texts(&figures, lang),

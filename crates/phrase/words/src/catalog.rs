@@ -74,6 +74,18 @@ pub fn write(scenarios: &std::path::Path, folder: &std::path::Path) -> Result<()
     Ok(())
 }
 
+/// Writes the files that pages load: a whole compiled catalogue for My cluster, and a shorter one for the others.
+#[cfg(feature = "texts")]
+#[doc(hidden)]
+pub fn write_for_pages(
+    folder: &std::path::Path,
+    language: &str,
+    catalog: &str,
+) -> std::io::Result<()> {
+    std::fs::write(folder.join(format!("cluster-{language}.txt")), catalog)?;
+    std::fs::write(folder.join(format!("{language}.txt")), without_cluster_texts(language, catalog))
+}
+
 /// A compiled catalogue for the pages other than My cluster. The texts that they never show are empty.
 #[cfg(feature = "texts")]
 #[doc(hidden)]
