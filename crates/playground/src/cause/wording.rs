@@ -124,11 +124,24 @@ impl Cause {
 
 /// The name of a record keeps its case at the start of a sentence.
 fn as_sentence(clause: String, record: Option<&str>) -> String {
-    let starts_with_name = record.is_some_and(|name| clause.starts_with(name));
+    let starts_with_name = record
+        .and_then(|name| clause.strip_prefix(name))
+        .is_some_and(|rest| !rest.starts_with(|letter: char| letter.is_ascii_alphabetic()));
     (if starts_with_name { clause } else { capitalized(&clause) }) + "."
 }
 
 pub(crate) fn capitalized(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_whole_name_keeps_its_case() {
+        assert_eq!(as_sentence("b was lost".into(), Some("b")), "b was lost.");
+        assert_eq!(as_sentence("broker 0 had b".into(), Some("b")), "Broker 0 had b.");
+    }
 }
