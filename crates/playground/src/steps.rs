@@ -110,6 +110,12 @@ impl Step {
         })
     }
 
+    /// Whether a run has the failure and the value that the step's button names, whatever its other settings.
+    pub(crate) fn is_answered_by(self, failure: Option<&str>, settings: &Settings) -> bool {
+        let has_value = |setting| settings.get(setting) == self.settings(settings).get(setting);
+        failure == Some(self.failure()) && self.setting().is_some_and(has_value)
+    }
+
     /// The setting that it is about.
     fn setting(self) -> Option<Setting> {
         Some(match self {

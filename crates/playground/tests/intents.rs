@@ -71,7 +71,9 @@ fn offer(store: &mut Store) -> String {
 }
 
 #[test]
-fn a_lost_disk_with_one_replica_does_not_offer_itself() {
+fn a_run_does_not_offer_its_own_failure_and_value() {
+    let mut store = open("crash-before-copy?kafka=4.4", [set("rf=4"), set("acks=1")]);
+    assert_eq!(offer(&mut store), "OneReplica");
     assert_eq!(offer(&mut open("disk-dies?kafka=4.4", [set("rf=1")])), "TwoReplicas");
 }
 

@@ -136,11 +136,11 @@ impl Store {
 
     fn first_step(&self) -> Step {
         let step = Step::first(self.derived.failure, self.last_set);
-        // That step also lowers the minimum, but its button names only the failure and the replication factor.
-        let is_shown = step == Step::OneReplica
-            && self.derived.failure == Some(step.failure())
-            && self.dial_settings().replication_factor() == Some(1);
-        if is_shown { step.next() } else { step }
+        if step.is_answered_by(self.derived.failure, &self.dial_settings()) {
+            step.next()
+        } else {
+            step
+        }
     }
 
     /// Whether the runs differ by more than the last change, which would get the blame for a difference in another failure.
