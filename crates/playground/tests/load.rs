@@ -239,6 +239,7 @@ fn the_producer_of_a_load_has_bytes_waiting() {
 
 #[test]
 fn a_link_keeps_the_comparison_although_one_run_waits_for_the_other() {
+    let mut has_waited = false;
     for (changes, setting) in
         [(&[MEDIUM][..], "rf=2"), (&[MEDIUM], "min=3"), (&[MEDIUM, MIRROR], "rf=1")]
     {
@@ -247,11 +248,13 @@ fn a_link_keeps_the_comparison_although_one_run_waits_for_the_other() {
         for intent in [set(setting), crash(1)] {
             store.apply(intent);
             store.apply(Intent::ToResult);
+            has_waited |= !store.link().deeds.is_empty();
             let shown = |store: &Store| (pictures(store), result(store), store.link());
             assert_eq!(pictures(&store).len(), 2);
             assert_eq!(shown(&open(&store.link().write(), [])), shown(&store), "{setting}");
         }
     }
+    assert!(has_waited, "no link has a wait");
 }
 
 #[test]

@@ -102,7 +102,7 @@ impl Choices {
     }
 
     /// Whether both give the same runs and results, apart from their actions.
-    pub(super) fn has_same_runs(&self, other: &Choices) -> bool {
+    pub(super) fn has_same_scripted_runs(&self, other: &Choices) -> bool {
         Rc::ptr_eq(&self.scenario, &other.scenario)
             && self.run_settings() == other.run_settings()
             && (self.before, self.site, self.is_finding)

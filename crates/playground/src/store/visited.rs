@@ -28,7 +28,8 @@ pub(super) struct Visits(VecDeque<Visit>);
 impl Visits {
     /// Removes and returns the visit with the runs of these choices.
     pub(super) fn take(&mut self, choices: &Choices) -> Option<Visit> {
-        let index = self.0.iter().position(|visit| visit.choices.has_same_runs(choices))?;
+        let index =
+            self.0.iter().position(|visit| visit.choices.has_same_scripted_runs(choices))?;
         self.0.remove(index)
     }
 
