@@ -42,7 +42,7 @@ pub(crate) fn Explorer(ui: &Ui) -> Html {
                 <button type="button" class="primary" data-testid="search" onclick={ui.send(Intent::Search(wish))}>{ label.text(lang) }</button>
             </div>
             if let SearchStage::Working(figures) = search.stage {
-                <p class="hint" data-testid="search-progress">{ searching::progress(lang, figures) }</p>
+                <p class="hint pending" data-testid="search-progress">{ searching::progress(lang, figures) }</p>
             }
             <div class="answer" role="status" data-testid="search-answer">{ finding(ui, search) }</div>
         </section>

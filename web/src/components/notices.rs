@@ -52,24 +52,13 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
                 .filter(|_| store.derived().failure == Some(Failure::ZONE_LOST.name)),
         )
         .collect();
+    let notice = store.notice.as_ref().map(|notice| text(notice, &store, &ui.locale()));
+    let searching =
+        (store.searching.is_working() && store.is_narrow()).then(|| result::searching(lang));
     let lines = [
-        (
-            "notice",
-            store
-                .notice
-                .as_ref()
-                .map(|notice| text(notice, &store, &ui.locale()))
-                .unwrap_or_default(),
-        ),
-        (
-            "searching",
-            if store.searching.is_working() && store.is_narrow() {
-                result::searching(lang)
-            } else {
-                String::new()
-            },
-        ),
-        ("remarks", remarks.join(" ")),
+        ("notice", "notice", notice.unwrap_or_default()),
+        ("searching", "notice pending", searching.unwrap_or_default()),
+        ("remarks", "notice", remarks.join(" ")),
     ];
     let clearer = result.as_ref().filter(|_| store.result().is_none()).and_then(|_| store.clearer_failure()).map(|failure| {
         let title = &failure.title(lang);
@@ -79,7 +68,7 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
     });
     html! {
         <div role="status">
-            for (id, line) in lines { <p class="notice" data-testid={id} hidden={line.is_empty()}>{ &line }</p> }
+            for (id, class, line) in lines { <p {class} data-testid={id} hidden={line.is_empty()}>{ &line }</p> }
             <p class="notice" hidden={result.is_none()}>
                 <span data-testid="unfinished">{ result.unwrap_or_default() }</span>{ clearer.unwrap_or_default() }
             </p>
