@@ -7,7 +7,6 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { after } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 
 import { chromium } from "playwright-core";
@@ -144,7 +143,6 @@ export async function openPage(browser, url, options = {}) {
   const problems = watch(page, new URL(url).origin);
   await options.prepare?.(page);
   if (options.held) await hold(page);
-  else if (javaScript) awaitKeys(page);
   await page.goto(address(url, options));
   if (started) await page.locator(STARTED).first().waitFor();
   if (options.held) await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 2_000);
@@ -154,20 +152,6 @@ export async function openPage(browser, url, options = {}) {
 async function freshPage(browser, options) {
   const context = await browser.newContext(options);
   return { page: await context.newPage(), close: () => context.close() };
-}
-
-/**
- * Makes a key press wait until the page has handled it. After a render of over 16 ms, Yew continues in a timer. A key that
- * comes before that timer is handled only then, and the test's next read could overtake both.
- */
-function awaitKeys(page) {
-  const press = Object.getPrototypeOf(page.keyboard).press.bind(page.keyboard);
-  page.keyboard.press = async (...args) => {
-    await press(...args);
-    // The key may have left the page, and a test may have stopped its clock.
-    const timer = page.evaluate(() => new Promise((resolve) => setTimeout(resolve))).catch(() => {});
-    await Promise.race([timer, delay(2_000, undefined, { ref: false })]);
-  };
 }
 
 /** Takes the clock out of the page's hands. */

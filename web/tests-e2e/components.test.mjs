@@ -17,11 +17,9 @@ const MENU = "[data-testid=menu]";
 async function mount(t, hash, lang = "en") {
   const { page } = await open(t, { hash, lang });
   const byId = (id) => page.getByTestId(id).first();
-  const dispatch = (locator, type, value) => locator.evaluate(async (element, [type, value]) => {
+  const dispatch = (locator, type, value) => locator.evaluate((element, [type, value]) => {
     if (value) element.value = value;
     element.dispatchEvent(new Event(type, { bubbles: true }));
-    // Yew can continue a render in a timer.
-    for (let timers = 0; timers < 3; timers += 1) await new Promise((resolve) => setTimeout(resolve));
   }, [type, value]);
   return {
     page,

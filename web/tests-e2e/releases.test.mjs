@@ -8,7 +8,7 @@ import * as reader from "./reader.mjs";
 
 const { open } = useBrowser({ defaults: { lang: "en", width: 1366, height: 768 } });
 
-/** On a busy machine, Yew can render after the action has returned. */
+/** Waits, since an action may have to download its scenario first. */
 async function assertVersion(page, expected) {
   const version = () => page.getByTestId("generation").inputValue();
   await reader.comes(page, async () => (await version()) === expected);

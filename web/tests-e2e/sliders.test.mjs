@@ -62,6 +62,28 @@ test("a move draws the picture once, although its result changes the room", asyn
   assert.deepEqual(await move(1), { isResized: true, batches: [["aria-label", "viewBox"]] });
 });
 
+for (const width of [350, 1366]) {
+  test(`on a slow device at ${width} px, each move and key takes effect before the next`, async (t) => {
+    const { page } = await open(t, { hash: "disk-dies?kafka=4.4", lang: "en", width, query: { details: "0" } });
+    const shown = await page.getByTestId("rf").evaluate(async (slider) => {
+      // By this clock, all work takes longer than a frame.
+      let now = Date.now();
+      Date.now = () => (now += 20);
+      const move = (value) => Object.assign(slider, { value }).dispatchEvent(new Event("input", { bubbles: true }));
+      const undo = () => slider.dispatchEvent(new KeyboardEvent("keydown", { key: "z", bubbles: true }));
+      const states = [];
+      for (const act of [() => move(4), () => move(5), undo]) {
+        act();
+        await Promise.resolve();
+        const picture = document.querySelector(".runs").lastElementChild;
+        states.push(`rf ${slider.value}, ${picture.querySelectorAll("[data-broker]").length} brokers`);
+      }
+      return states;
+    });
+    assert.deepEqual(shown, ["rf 4, 4 brokers", "rf 5, 5 brokers", "rf 3, 3 brokers"]);
+  });
+}
+
 test("the worker gets no request until a drag pauses, and then none for the positions on the way", async (t) => {
   const { page } = await open(t, { hash: "disk-dies?kafka=4.4", lang: "en", held: true });
   await page.getByTestId("tradeoff").waitFor();

@@ -76,7 +76,7 @@ for (const touch of [false, true]) {
 
 test("every control of time works by keys", async (t) => {
   const { page } = await open(t, { lang: "en", hash: ROUND, motion: "no-preference" });
-  // On a slow processor, each key arrives while Yew has yielded to the browser.
+  // On a slow processor, each key takes longer than a frame.
   await (await page.context().newCDPSession(page)).send("Emulation.setCPUThrottlingRate", { rate: 6 });
   await page.getByTestId("play").focus();
   const keys = { step: "ArrowRight", "step-back": "ArrowLeft", "to-end": "End", "to-start": "Home", play: "Space" };

@@ -62,10 +62,6 @@ const playMinute = (page: Page) => page.evaluate(async () => {
     if (!callback) throw new Error("the playground has stopped");
     window.nextFrame = undefined;
     callback((window.pageTime += 1_000 / 60));
-    // Yew renders in a microtask.
-    await Promise.resolve();
-    // After a long render, it continues in a timer.
-    if (!window.nextFrame) await new Promise((done) => setTimeout(done));
     document.body.getBoundingClientRect();
     costs.push(performance.now() - start);
     if (frame % 120 === 0) await new Promise((done) => setTimeout(done));

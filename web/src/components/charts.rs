@@ -45,7 +45,10 @@ pub(super) fn Charts(ui: &Ui) -> Html {
     use_effect_with((store.run(), run.len(), lang), {
         let (ui, drawn) = (ui.clone(), drawn.setter());
         move |_| {
-            let timer = Timeout::new(REDRAW_MS, move || drawn.set(samples.borrow_mut().draw(&ui)));
+            let timer = Timeout::new(REDRAW_MS, move || {
+                let plots = samples.borrow_mut().draw(&ui);
+                drawn.set(plots);
+            });
             move || drop(timer)
         }
     });
