@@ -20,7 +20,7 @@ async function position(page) {
 for (const release of RELEASES) {
   test(`every address of ${release} exists`, () => {
     const addresses = released(release, "addresses.txt").split("\n");
-    assert.ok(addresses.length > 100);
+    assert.ok(addresses.length >= (release === "d00cf315" ? 71 : 101));
     assert.deepEqual(addresses.filter((address) => !existsSync(join(DIST, address))), []);
   });
 
@@ -57,6 +57,38 @@ test("stored drafts and the stored language are read", async (t) => {
     const { page, close } = await open(t, { prepare, locale: "ko-KR", path: "write.html", hash, started: false });
     assert.equal(await written(page), JSON.parse(entry).text);
     assert.equal(await page.getByLabel("Drafts").locator("option").count(), drafts.length);
+    await close();
+  }
+});
+
+/** Runs in every frame before its scripts. A note's sandboxed preview has no storage. */
+function restoreDatabase({ name, version, store, entries }) {
+  if (window !== window.top) return;
+  const request = indexedDB.open(name, version);
+  request.onupgradeneeded = () => {
+    const created = request.result.createObjectStore(store);
+    for (const [key, value] of Object.entries(entries)) created.put(value, key);
+  };
+  request.onsuccess = () => request.result.close();
+}
+
+test("stored notes are read with their images and their line breaks", async (t) => {
+  const [storage, database] = ["storage.json", "indexeddb.json"].map((name) => JSON.parse(released("d00cf315", name)));
+  const prepare = async (page) => {
+    await page.addInitScript((entries) => window === window.top && Object.assign(localStorage, entries), storage);
+    await page.addInitScript(restoreDatabase, database);
+  };
+  assert.equal(Object.keys(storage).length, 2);
+  for (const [key, entry] of Object.entries(storage)) {
+    const { text, note } = JSON.parse(entry);
+    const hash = `draft=${key.split(".").at(-1)}`;
+    const { page, close } = await open(t, { prepare, path: "write.html", hash, started: false, pool: null });
+    assert.equal(await written(page), text);
+    const preview = page.frameLocator("iframe");
+    for (const id of Object.values(note.images)) {
+      await preview.locator(`img[src="${database.entries[id]}"]`).evaluate((image) => image.decode());
+    }
+    assert.equal(await preview.locator("p br").count(), note.breaks ? 1 : 0);
     await close();
   }
 });

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 
-export const RELEASES = ["fdaeafd", "588ab220", "06841c04", "e6668579"];
+export const RELEASES = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315"];
 
 export const released = (release, name) => readFileSync(new URL(`../../compat/${release}/${name}`, import.meta.url), "utf8").trim();
 

@@ -17,7 +17,7 @@ use highwater_scenario::{
 use rayon::prelude::*;
 use serde_json::Value;
 
-const RELEASES: [&str; 4] = ["fdaeafd", "588ab220", "06841c04", "e6668579"];
+const RELEASES: [&str; 5] = ["fdaeafd", "588ab220", "06841c04", "e6668579", "d00cf315"];
 
 /// The programs of these releases call what are now deprecated adapters, so their runs and links go through those.
 const WITH_ADAPTERS: [&str; 2] = ["fdaeafd", "588ab220"];
@@ -126,6 +126,7 @@ fn changed_links(release: &str) -> String {
             found += &format!(" {:016x}", before.fingerprint());
         }
         found.extend(link.shown.map(|site| format!(" {}", site.name())));
+        found.extend(link.step.map(|number| format!(" step={number}")));
         if found != expected || !link.notes.is_empty() {
             changed += &format!("{address} {found} {:?}\n", link.notes);
         }

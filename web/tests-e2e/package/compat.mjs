@@ -60,5 +60,6 @@ test("released plugins accept their options", async () => {
 
 test("released commands keep their exit codes", () => {
   for (const file of ["stuck.hw", "scenarios/template-contrast.hw"]) write(`released/${file}`, released(RELEASE, file));
+  write("released/note.md", released("d00cf315", "note.md"));
   for (const [call, code] of listed("commands")) assert.equal(command(...call.split(" ")).status, code, call);
 });
