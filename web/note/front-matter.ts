@@ -3,7 +3,9 @@
 import { parse as parseToml } from "smol-toml";
 import { parse as parseYaml } from "yaml";
 
+import { withoutComments } from "./comments.ts";
 import type { Reporter } from "./problems.ts";
+import type { Rule } from "./rewrite.ts";
 
 /** Themes show these fields to readers, so their author would miss them. */
 const DISPLAYED_FIELDS = ["subtitle", "description", "summary", "excerpt", "image", "cover", "thumbnail", "header", "featured_image", "author", "date", "tags", "category", "categories"];
@@ -19,7 +21,7 @@ function parseFields(frontMatter: string): Record<string, unknown> | undefined {
   }
 }
 
-export function readFrontMatter(frontMatter: string, warn: Reporter): { title?: string; lang?: string; imageFolder?: string } {
+export function readFrontMatter(frontMatter: string, comments: Rule[], warn: Reporter): { title?: string; lang?: string; imageFolder?: string } {
   const fields = parseFields(frontMatter.trim());
   if (!fields) {
     warn(1, "frontMatter");
@@ -28,7 +30,7 @@ export function readFrontMatter(frontMatter: string, warn: Reporter): { title?: 
   const lineOf = (name: string) => Math.max(1, frontMatter.split("\n").findIndex((line) => new RegExp(`^\\W*${name}\\b`, "i").test(line)) + 1);
   const text = (name: string) => {
     const value = fields[name];
-    if (typeof value === "string") return value.trim() || undefined;
+    if (typeof value === "string") return withoutComments(value, lineOf(name), comments) || undefined;
     if (value) warn(lineOf(name), "field", name);
   };
   const omitted = Object.keys(fields).filter((name) => DISPLAYED_FIELDS.includes(name) && fields[name]);

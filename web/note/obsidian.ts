@@ -31,7 +31,7 @@ function wikiLink(state: StateInline, isSilent: boolean): boolean {
 }
 
 /** `> [!warning] Title`. With `-` or `+` after the bracket, the callout can be folded. */
-function callouts(state: StateCore): void {
+export function callouts(state: StateCore): void {
   const openQuotes: Token[] = [];
   state.tokens = state.tokens.flatMap((token, index, tokens) => {
     if (token.type === "blockquote_close") token.tag = openQuotes.pop()?.tag ?? token.tag;

@@ -7,7 +7,7 @@ import type { Reporter } from "./problems.ts";
 /** `[//]: # (text)` is a common way to write a comment. */
 const COMMENT_DEFINITION = /\]:\s*(#|<>)(\s|$)/;
 
-const cellsOf = (row: string) => row.replace(/^[\s>]*\|?/, "").split(/(?<!\\)\|/);
+export const cellsOf = (row: string): string[] => row.replace(/^[\s>]*\|?/, "").split(/(?<!\\)\|/);
 
 function labelOf({ type, meta }: Token): string | undefined {
   return typeof meta?.label === "string" ? (type.startsWith("footnote") ? "^" : "") + meta.label : undefined;

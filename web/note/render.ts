@@ -6,13 +6,13 @@ import { escapeHtml, tag } from "../export/markup.ts";
 import type { Block } from "../package/src/blocks.ts";
 import { messageOf } from "../package/src/error.ts";
 import { Addresses, MAX_IMAGE_MEGABYTES } from "./addresses.ts";
-import { commentRules } from "./comments.ts";
+import { commentRules, removeComments, withoutComments } from "./comments.ts";
 import { readFrontMatter } from "./front-matter.ts";
-import { generatorRules, separateRawTags } from "./generators.ts";
+import { generatorRules, separateRawTags, skipHighlightedCode } from "./generators.ts";
 import { HtmlFilter } from "./html.ts";
 import { parser } from "./markdown.ts";
 import { countLineBreaks, lineCounter, NoteError, type NoteProblem, type Reporter } from "./problems.ts";
-import { type MappedText, rewrite } from "./rewrite.ts";
+import { type MappedText, rewrite, type Rule } from "./rewrite.ts";
 import { frontMatterOf, languageOf, metaOf } from "./syntax.ts";
 import { markLongCells, nameHeadings, prepareToken, textOf, walk } from "./tokens.ts";
 
@@ -45,13 +45,12 @@ export interface Note {
 type Reporters = Record<"warn" | "fail", Reporter>;
 
 /** The Markdown that readers may see. */
-function publicText(source: string, isInVault: boolean, warn: Reporter, generatedLines: Set<number>): MappedText {
+function publicText(source: string, comments: Rule[], warn: Reporter, generatedLines: Set<number>): MappedText {
   const frontMatter = frontMatterOf(source);
   const body = separateRawTags(source.slice(frontMatter.length), countLineBreaks(frontMatter) + 1);
-  const comments = commentRules(isInVault, warn);
-  const rewritten = rewrite(body, [...comments, ...generatorRules(warn, generatedLines)]);
-  // A replacement can change what is code, and so expose a comment.
-  return rewritten.text === body.text ? rewritten : rewrite(rewritten, comments);
+  // The comments go first, because a generator's tag can contain one.
+  const visible = rewrite(body, [...comments, ...skipHighlightedCode()]);
+  return removeComments(rewrite(visible, [...comments, ...generatorRules(warn, generatedLines)]), comments);
 }
 
 function toBlock({ content, info, map }: Token, lines: number[], sourceLines: string[]): Block {
@@ -61,14 +60,18 @@ function toBlock({ content, info, map }: Token, lines: number[], sourceLines: st
 }
 
 function parse(source: string, { name, isInVault = false, defaultLang, breaks, findImage }: NoteOptions, report: Reporters): Omit<Note, "problems"> {
-  const fields = readFrontMatter(frontMatterOf(source), report.warn);
+  const comments = commentRules(isInVault, report.warn);
+  const fields = readFrontMatter(frontMatterOf(source), comments, report.warn);
   const generatedLines = new Set<number>();
-  const { text, lines } = publicText(source, isInVault, report.warn, generatedLines);
+  const { text, lines } = publicText(source, comments, report.warn, generatedLines);
   const warn: Reporter = (index, ...problem) => report.warn(lines[index], ...problem);
 
   const extraFootnote = [...text.matchAll(/\[\^[^\s[\]]+\]:|\^\[/g)].at(MAX_FOOTNOTES);
   if (extraFootnote) throw new NoteError(lines[lineCounter(text, 0)(extraFootnote.index)], "tooManyFootnotes", String(MAX_FOOTNOTES));
   const tokens = parser.parse(text, { warn });
+  for (const token of tokens) {
+    if (token.type === "fence") token.info = withoutComments(token.info, lines[token.map?.[0] ?? 0], comments);
+  }
   const fences = tokens.filter(({ type, info }) => type === "fence" && metaOf(info) !== undefined);
   const sourceLines = source.split("\n");
   const blocks = fences.map((fence) => toBlock(fence, lines, sourceLines));

@@ -1,8 +1,6 @@
 // Replaces text outside code before a note is parsed, and keeps the author's line numbers.
 
-import type { Token } from "markdown-it";
-
-import { parser } from "./markdown.ts";
+import { CodeRanges } from "./code-ranges.ts";
 import { countLineBreaks, lineCounter } from "./problems.ts";
 
 export interface MappedText {
@@ -28,38 +26,10 @@ export interface Rule {
   replace: (match: Match) => string | void;
 }
 
-const LEAF_BLOCKS = ["fence", "code_block", "html_block", "inline", "tr_open"];
-
-function blockOfEachLine(text: string): (Token | undefined)[] {
-  const tokens: Token[] = [];
-  parser.block.parse(text, parser, {}, tokens);
-  const blocks = new Array<Token | undefined>(countLineBreaks(text) + 1);
-  for (const token of tokens) if (token.map && LEAF_BLOCKS.includes(token.type)) blocks.fill(token, ...token.map);
-  return blocks;
-}
-
-/** For each run of backticks that can open a code span, the end of that span. A span stays within its paragraph or table cell. */
-function codeSpanEnds(text: string, blocks: (Token | undefined)[]): Map<number, number> {
-  const lineAt = lineCounter(text, 0);
-  const ends = new Map<number, number>();
-  const latestRuns = new Map<string, number>();
-  let previousBlock: Token | undefined;
-  for (const { 0: run, index } of text.matchAll(/`+|(?<!\\)\|/g)) {
-    const block = blocks[lineAt(index)];
-    if (block !== previousBlock || (run === "|" && block?.type === "tr_open")) latestRuns.clear();
-    previousBlock = block;
-    if (run === "|" || block?.type === "html_block") continue;
-    const start = latestRuns.get(run);
-    if (start !== undefined) ends.set(start, index + run.length);
-    latestRuns.set(run, index);
-  }
-  return ends;
-}
-
 /** Reads the text once from left to right. Where several rules match, the first one applies. */
 export function rewrite({ text, lines }: MappedText, rules: Rule[]): MappedText {
-  const blocks = blockOfEachLine(text);
-  const spanEnds = codeSpanEnds(text, blocks);
+  if (!rules.some(({ pattern }) => new RegExp(pattern, "m").test(text))) return { text, lines };
+  const code = new CodeRanges(text);
   const scanner = new RegExp([...rules.map(({ pattern }) => pattern.source), /\\[\\`<%]|`+/.source].join("|"), "gm");
   const stickyRules = rules.map((rule) => ({ ...rule, pattern: new RegExp(rule.pattern, "my") }));
   const lineAt = lineCounter(text, 0);
@@ -74,19 +44,23 @@ export function rewrite({ text, lines }: MappedText, rules: Rule[]): MappedText 
     const found = absentEnds.has(end.source) ? null : find(end, start);
     if (!found) return void absentEnds.add(end.source);
     scanner.lastIndex = found.index + found[0].length;
-    return { content: text.slice(start, found.index), endsInFence: blocks[lineAt(found.index)]?.type === "fence" };
+    return { content: text.slice(start, found.index), endsInFence: code.blockAt(lineAt(found.index)) === "fence" };
   };
 
   for (let found = scanner.exec(text); found; found = scanner.exec(text)) {
     const start = found.index;
     const line = lineAt(start);
-    if (blocks[line]?.type === "fence" || blocks[line]?.type === "code_block") continue;
-    scanner.lastIndex = spanEnds.get(start) ?? scanner.lastIndex;
+    const block = code.blockAt(line);
+    if (block === "fence" || block === "code_block") continue;
+    // A backslash escapes nothing in HTML.
+    if (block === "html_block" && text[start] === "\\") scanner.lastIndex = start + 1;
+    scanner.lastIndex = code.spanEnd(start) ?? scanner.lastIndex;
     const rule = stickyRules.find(({ pattern }) => find(pattern, start));
     const groups = rule && find(rule.pattern, start);
     if (!groups) continue;
     const prefix = find(/(?<=^([ \t>]*))/my, start)?.[1];
     const replacement = rule.replace({ groups, line: lines[line], prefix, extendTo });
+    code.ignoreBackticks(start, scanner.lastIndex);
     if (replacement === undefined) continue;
 
     // A line that is left empty is removed, because it would end a table or a paragraph.

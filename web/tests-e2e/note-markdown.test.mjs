@@ -93,7 +93,7 @@ test("comments are never published, and stay in code", () => {
         assert.deepEqual([/secret/.test(html + title), /public/.test(html), blocks], [false, true, []], text);
       }
     }
-    for (const place of ["`X`", "``a`\nb X``", "```\nX\n```", "    X", "> ~~~\n> X\n> ~~~", "{% highlight text %}\nX\n{% endhighlight %}"]) {
+    for (const place of ["`X`", "{.a `} X`", "{{ \\``X`", "``a`\nb X``", "```\nX\n```", "    X", "> ~~~\n> X\n> ~~~", "{% highlight text %}\nX\n{% endhighlight %}"]) {
       assert.ok(render(place.replace("X", comment)).html.includes(comment.replaceAll("<", "&lt;").replaceAll(">", "&gt;")), `${comment} in ${place}`);
     }
   }
@@ -101,6 +101,42 @@ test("comments are never published, and stay in code", () => {
     assert.equal(render(text).html, "", text);
   }
   assert.deepEqual(render("%%\n```mermaid\n%% a\n```\nsecret\n%%").problems, ["1 commentEndsInCode"]);
+});
+
+/** In each text, the backtick opens no code span that reaches X. */
+const LONE_BACKTICKS = [
+  "> [!note] The ` key\n> X", "> > [!tip]- `\n> > X", "> [!a`] X", '[a](https://example.org "`") X', "[a](https://example.org/`) X", '![a](a.png "`") X',
+  "<https://example.org/`> X", '<b title="`">a</b> X', "[[a`b]] X", "![[a.png|`]] X", "\\(a_`\\) X", "a[^`] b\n\n[^`]: X", "a^[b^[c]] [[`]] X",
+  '# [a](b "`") X', '[a](b "`") X\n===', '- a\n\t- [a](b "`")\n\tX', '|a|b|\n|-|-|\n|`|\\| [a](b "`") X|', '![[a](b "`") X](a.png)', 'a^[[a](b "`") X]',
+  "%% ` %% X", "a <!-- ` --> X", "%%\n\n` %% X", "|a|b|\n|-|-|\n|%%`|%%|X|", "\\` X",
+];
+
+test("a lone backtick neither publishes a comment nor removes one from code", () => {
+  for (const place of LONE_BACKTICKS) {
+    for (const comment of COMMENTS) {
+      const [secret, code] = [comment.replace("X", "secret"), `\`${comment.replace("X", "kept")}\``];
+      for (const content of [`a ${secret} ${code}`, `${code} ${secret} \`a\``]) {
+        const text = place.replace("X", content);
+        const { html, title } = render(text);
+        assert.deepEqual([/secret/.test(html + title), /kept/.test(html)], [false, true], text);
+      }
+    }
+  }
+  const { html, problems } = render("# Keys\n\n> [!note] The ` key\n> Body %%PRIVATE%% with `acks`.");
+  assert.ok(html.includes("<p>The ` key</p><p>Body  with <code>acks</code>.</p>"), html);
+  assert.deepEqual(problems, ["4 percentComment"]);
+});
+
+test("comments are left out of titles, attributes and tags", () => {
+  const places = ['[a](b "`X`")', '[a]\n\n[a]: b "`X`"', "[[a|`X`]]", "![[a.png|`X`]]", '<b title="`X`">a</b>', '<code title="X">a</code>', "<div>C:\\X</div>",
+    "a {.b X}", 'import X from "a"', '{{< figure src="a.png" caption="X" >}}', '---\ntitle: "a X"\n---', "```X\na\n```", "```hw X\na\n```", "- a\n\n%%b%%\n\n    X"];
+  for (const place of places) {
+    for (const comment of COMMENTS) {
+      const text = `${place.replace("X", comment.replace("X", "secret"))}\n\npublic`;
+      const note = JSON.stringify(render(text));
+      assert.deepEqual([/secret/.test(note), /public/.test(note)], [false, true], text);
+    }
+  }
 });
 
 test("a note past a limit is refused at the first line that exceeds it", () => {
