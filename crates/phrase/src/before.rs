@@ -107,6 +107,7 @@ messages! {
     #[doc(hidden)] lagging_voters(ids) = BeforeLaggingVoters;
     #[doc(hidden)] unreachable_voters(ids) = BeforeUnreachableVoters;
     #[doc(hidden)] some_voter_lags() = BeforeSomeVoterLags;
+    #[doc(hidden)] lagging_voter_may_be_down() = BeforeLaggingVoterMayBeDown;
     now_offline(partitions) = BeforeNowOffline;
     now_rejecting(partitions) = BeforeNowRejecting;
     now_under_replicated(partitions) = BeforeNowUnderReplicated;

@@ -5,6 +5,7 @@ mod disks;
 pub(super) mod facts;
 mod racks;
 mod reliability;
+mod silent_brokers;
 pub(super) mod throttles;
 mod undescribed;
 
@@ -176,6 +177,7 @@ impl Model {
         if model.brokers.len() > MAX_CLUSTER_SIZE {
             return Err(too_large());
         }
+        model.mark_silent_brokers();
         for (id, name, value) in
             broker_settings.iter().filter(|(id, ..)| model.brokers.contains_key(id))
         {
@@ -360,7 +362,10 @@ impl Model {
     /// Whether a broker runs, or the input can't show that it is down. A broker that is only in the typed racks is unknown.
     pub(super) fn may_run(&self, id: u32) -> bool {
         let is_known = |node: &&Node| node.is_seen || node.replicas > 0 || !node.is_running();
-        self.brokers.get(&id).filter(is_known).map_or(!self.lists_all_brokers, Node::is_running)
+        match self.brokers.get(&id).filter(is_known) {
+            Some(node) => node.is_running(),
+            None => !self.lists_all_brokers && !self.is_silent(id),
+        }
     }
 
     /// The partitions whose state was read, each after the index of its topic.

@@ -21,6 +21,7 @@ mod real_cluster;
 mod restarts;
 mod scenarios;
 mod several_inputs;
+mod silent_brokers;
 mod snapshots;
 mod stops;
 mod streams;

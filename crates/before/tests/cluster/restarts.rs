@@ -85,7 +85,9 @@ fn a_lag_in_the_status_needs_the_replication_table() {
     }
     for (records, millis) in [(850, 60_000), (850, -1), (0, 60_000)] {
         assert_unsafe(2, &status("1,2,3", records, millis), "--replication");
-        assert_safe(3, &status("1,2,9", records, millis));
+        assert_safe(3, &status("1,8,9", records, millis));
+        // Broker 3 is no voter, but its partitions need broker 2, which may have stopped.
+        assert_unsafe(3, &status("1,2,9", records, millis), "a broker that has stopped");
     }
     let (lagging, caught_up) = (status("1,2,3", 850, 60_000), replication("900 0 8999900 8999900"));
     assert_eq!(restart(1, &lagging).rolling_restart.blocked, [1, 2, 3]);

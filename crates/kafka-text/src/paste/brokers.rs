@@ -37,6 +37,8 @@ impl Paste {
                 }
                 // The tool may have had a `--broker-list` that was not pasted.
                 ClusterFact::AnsweringBrokers(_) => {}
+                // The list has controllers too, and only the partitions show which brokers it lacks.
+                ClusterFact::FetchingNodes(_) => {}
                 ClusterFact::DefaultThrottle(..) | ClusterFact::PlannedThrottle(..) => {}
             }
         }

@@ -24,7 +24,7 @@ pub enum Doubt {
     NoQuorum(Absence),
     /// There is no active controller.
     NoController,
-    /// These brokers are listed as running, but don't fetch metadata.
+    /// These brokers have replicas and seem to run, but don't fetch metadata.
     NotFetching(Vec<u32>),
     /// Reassignments may be in progress.
     NoReassignments(Absence),
@@ -59,6 +59,8 @@ pub enum Doubt {
     },
     /// This line may list the running brokers, and lacks these, which seem to run.
     MayListBrokers(usize, Vec<u32>),
+    /// The input doesn't say which voter is behind, and that voter may be a broker that has stopped.
+    UnnamedLaggingVoter,
 }
 
 impl Doubt {

@@ -44,6 +44,8 @@ pub enum ClusterFact {
     RunningBrokers(BTreeSet<u32>),
     /// These brokers answered `kafka-log-dirs.sh`, and no command shows that others were left out.
     AnsweringBrokers(BTreeSet<u32>),
+    /// No other node fetches metadata from the quorum's leader. The leader is one of them.
+    FetchingNodes(BTreeSet<u32>),
     /// The rate of every broker that has none of its own.
     DefaultThrottle(Throttle, Rate),
     /// The rate in a command of `kafka-reassign-partitions.sh`.

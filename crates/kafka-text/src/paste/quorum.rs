@@ -1,9 +1,10 @@
-//! Reads the voters of the controller quorum, and how far behind they are (`MetadataQuorumCommand`).
+//! Reads the members of the controller quorum, and how far behind they are (`MetadataQuorumCommand`).
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use highwater_protocol::quorum::{FETCH_TIMEOUT, NO_OP_INTERVAL};
 
+use super::inventory::ClusterFact;
 use super::reader::{Context, Reader};
 use super::replaced_voters::{Member, Members};
 use super::topics::broker_list;
@@ -27,11 +28,14 @@ pub(super) struct QuorumOutput {
     in_status: Members,
     /// The members in the latest output of `--replication`.
     in_table: Members,
+    /// The nodes that fetch in each output of `--replication`, by the line of its header.
+    fetching: BTreeMap<usize, BTreeSet<u32>>,
 }
 
 /// The columns of `--replication`, and the leader's values in those with times.
 #[derive(Clone, Copy)]
 pub(super) struct Table {
+    header_line: usize,
     directory: Option<usize>,
     lag: Option<usize>,
     fetched: usize,
@@ -65,6 +69,11 @@ impl Lag {
     }
 }
 
+/// Whether a voter or an observer still fetches. A time is -1 if it is unknown, and before 3.3 even the leader has none.
+pub(super) fn is_fetching(fetched: i64, leader_fetched: i64) -> bool {
+    leader_fetched < 0 || fetched >= 0 && fetched.abs_diff(leader_fetched) <= FETCH_TIMEOUT
+}
+
 impl Paste {
     pub(super) fn add_voter(&mut self, id: u32, fetches: bool, lag: Lag) {
         self.voters.insert(id);
@@ -95,7 +104,14 @@ impl Reader {
                 self.quorum.in_status = Members { voters, observers: Vec::new() };
             }
             "CurrentObservers" => {
-                self.quorum.in_status.observers = members(value).unwrap_or_default()
+                let Some(observers) = members(value) else { return Ok(true) };
+                let voters = &self.quorum.in_status.voters;
+                // The output has no times, but the leader drops a silent observer after `OBSERVER_SESSION_TIMEOUT`.
+                if !voters.is_empty() {
+                    let ids = voters.iter().chain(&observers).map(|member| member.id).collect();
+                    self.paste.inventory.add_cluster(line, ClusterFact::FetchingNodes(ids));
+                }
+                self.quorum.in_status.observers = observers;
             }
             "MaxFollowerLag" => {
                 self.quorum.max_lag = Lag { records: number().ok_or_else(damaged)?, millis: None };
@@ -117,6 +133,7 @@ impl Reader {
         if let Some(fetched) = column("LastFetchTimestamp") {
             self.quorum.in_table = Members::default();
             self.context = Context::Replication(Table {
+                header_line: self.line,
                 directory: column("DirectoryId"),
                 lag: column("Lag"),
                 fetched,
@@ -144,6 +161,10 @@ impl Reader {
         };
         let directory = table.directory.and_then(|column| words.get(column).copied());
         let member = Member::new(id, directory, fetched, table.leader_fetched);
+        let fetches = *status == "Leader" || is_fetching(fetched, table.leader_fetched);
+        if fetches {
+            self.quorum.fetching.entry(table.header_line).or_default().insert(id);
+        }
         match *status {
             "Observer" => {
                 self.quorum.in_table.observers.push(member);
@@ -157,11 +178,9 @@ impl Reader {
             }
             _ => {
                 self.quorum.in_table.voters.push(member);
-                let fetches =
-                    fetched >= 0 && fetched.abs_diff(table.leader_fetched) <= FETCH_TIMEOUT;
                 self.paste.add_voter(
                     id,
-                    fetches,
+                    fetches && fetched >= 0,
                     Lag::new(records, caught_up, table.leader_caught_up),
                 );
             }
@@ -189,6 +208,9 @@ impl Reader {
 
     /// `--status` doesn't say who is behind. `--replication` does, if it lists every voter and is newer or names one.
     pub(super) fn end_quorum(&mut self) {
+        for (line, ids) in std::mem::take(&mut self.quorum.fetching) {
+            self.paste.inventory.add_cluster(line, ClusterFact::FetchingNodes(ids));
+        }
         let QuorumOutput { max_lag, status_line, listed, listed_line, in_status, in_table, .. } =
             &self.quorum;
         let paste = &mut self.paste;

@@ -1,22 +1,21 @@
 //! Reads the file of `highwater snapshot`. An absent fact stays unknown.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use highwater_protocol::quorum::FETCH_TIMEOUT;
 use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::version::{MetadataMode, Release};
 use serde::Deserialize;
 
-use super::inventory::{BrokerFact, Directory, Log, PartitionFact};
-use super::quorum::Lag;
+use super::inventory::{BrokerFact, ClusterFact, Directory, Log, PartitionFact};
+use super::quorum::{Lag, is_fetching};
 use super::reader::Reader;
 use super::replaced_voters::{Member, Members};
 use super::throttles::REPLICAS;
 use super::{Doubt, Features, MIN_ISR, Parsed, UNCLEAN, error, excerpt};
 use crate::described::{DescribedPartition, Wanted};
 use crate::snapshot::{
-    Absence, Broker, ELR_FEATURE, FORMAT, Fact, Freshness, LogDir, Mode, Quorum, QuorumMember,
-    Setting, Settings, Snapshot, Source, VERSION,
+    Absence, ELR_FEATURE, FORMAT, Fact, Freshness, LogDir, Mode, Quorum, QuorumMember, Setting,
+    Settings, Snapshot, Source, VERSION,
 };
 
 /// Whether a text has a snapshot's first field.
@@ -125,8 +124,8 @@ impl Reader {
             }
         }
         self.paste.controller = snapshot.controller.get().ok().and_then(|id| (*id).try_into().ok());
-        let silent = snapshot.quorum.get().map(|it| self.snapshot_quorum(it, brokers));
-        let mut silent = silent.unwrap_or_default();
+        let fetching_nodes =
+            snapshot.quorum.get().ok().and_then(|quorum| self.snapshot_quorum(quorum));
 
         let mut unreachable: Vec<u32> =
             brokers.iter().filter(|it| it.is_unreached()).map(|it| it.id).collect();
@@ -137,16 +136,17 @@ impl Reader {
         if brokers.len() - unreachable.len() <= 1 && !has_failed {
             let fetching = snapshot.still_fetching.as_ref().and_then(|fact| fact.get().ok());
             let unconfirmed: Vec<u32> = unreachable
-                .extract_if(.., |id| !silent.contains(id))
+                .extract_if(.., |id| fetching_nodes.as_ref().is_none_or(|ids| ids.contains(id)))
                 .filter(|id| !fetching.is_some_and(|ids| ids.contains(id)))
                 .collect();
             self.paste
                 .doubts
                 .extend((!unconfirmed.is_empty()).then_some(Doubt::NotReached(unconfirmed)));
         }
-        silent.retain(|id| !unreachable.contains(id));
         unreachable.into_iter().for_each(|id| self.add_broker(id, BrokerFact::Unreachable));
-        self.paste.doubts.extend((!silent.is_empty()).then_some(Doubt::NotFetching(silent)));
+        if let Some(ids) = fetching_nodes {
+            self.paste.inventory.add_cluster(self.line, ClusterFact::FetchingNodes(ids));
+        }
         Ok(())
     }
 
@@ -167,20 +167,17 @@ impl Reader {
         self.add_broker(broker, BrokerFact::Directories(directories.collect()));
     }
 
-    /// Returns the brokers that don't fetch from the quorum's leader.
-    fn snapshot_quorum(&mut self, quorum: &Quorum, brokers: &[Broker]) -> Vec<u32> {
+    /// Returns the nodes that fetch from the quorum's leader, if it has one.
+    fn snapshot_quorum(&mut self, quorum: &Quorum) -> Option<BTreeSet<u32>> {
         self.paste.voters.extend(quorum.voters.iter().map(|voter| voter.id));
         self.paste.controller = quorum.leader.try_into().ok();
         let Some(leader) = quorum.voters.iter().find(|it| Some(it.id) == self.paste.controller)
         else {
             self.paste.doubts.insert(Doubt::NoController);
-            return Vec::new();
+            return None;
         };
-        // Before 3.3 the response has no times.
-        let has_times = leader.last_fetch_timestamp >= 0;
         let fetches = |node: &QuorumMember| {
-            !has_times
-                || node.last_fetch_timestamp.abs_diff(leader.last_fetch_timestamp) <= FETCH_TIMEOUT
+            is_fetching(node.last_fetch_timestamp, leader.last_fetch_timestamp)
         };
         for voter in &quorum.voters {
             let lag = Lag::new(
@@ -203,9 +200,8 @@ impl Reader {
             observers: quorum.observers.iter().map(member).collect(),
         };
         self.paste.replaced_voters.extend(listed.replaced());
-        let members = || quorum.voters.iter().chain(&quorum.observers);
-        let ids = brokers.iter().map(|broker| broker.id);
-        ids.filter(|id| !members().any(|node| node.id == *id && fetches(node))).collect()
+        let members = quorum.voters.iter().chain(&quorum.observers);
+        Some(members.filter(|node| fetches(node)).map(|node| node.id).collect())
     }
 
     fn snapshot_topics(&mut self, snapshot: &mut Snapshot) -> Parsed<()> {

@@ -69,6 +69,8 @@ impl Model {
                     sightings.answered.extend(ids);
                     sightings.answered_on = Some(line);
                 }
+                // `mark_silent_brokers` counts the other brokers as down, before the topics inherit their settings.
+                ClusterFact::FetchingNodes(_) => {}
                 ClusterFact::DefaultThrottle(throttle, rate) => {
                     self.throttles.add_rate(None, throttle, (rate, line))
                 }

@@ -61,6 +61,7 @@ impl Analysis {
             Doubt::NoQuorum(why) => text::quorum_not_read(lang, absence_text(*why, lang)),
             Doubt::NoController => text::no_controller(lang),
             Doubt::NotFetching(ids) => text::not_fetching(lang, first_few(lang, &ranges(ids), 8)),
+            Doubt::UnnamedLaggingVoter => text::lagging_voter_may_be_down(lang),
             Doubt::NoReassignments(why) => {
                 text::reassignments_not_read(lang, absence_text(*why, lang))
             }
