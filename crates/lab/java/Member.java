@@ -53,6 +53,8 @@ public final class Member implements ConsumerRebalanceListener {
     private final Map<TopicPartition, Long> positions = new HashMap<>();
     private final Map<TopicPartition, Long> committed = new HashMap<>();
     private final long queue;
+    /** An application with a queue or workers builds the offsets that it commits, and those have no leader epoch. */
+    private final boolean buildsOffsets;
     private final Set<TopicPartition> pausedByScript = new HashSet<>();
     private boolean isBacklogged;
     private boolean reportedPause;
@@ -76,6 +78,7 @@ public final class Member implements ConsumerRebalanceListener {
         }
         OUTSIDE.println("@group " + settings.get("group.id"));
         queue = Long.parseLong(ways.getOrDefault("queue", "0"));
+        buildsOffsets = 0 < queue || 1 < Integer.parseInt(ways.get("workers"));
         if (0 < queue) {
             // So there is room for whatever a poll brings.
             settings.put("max.poll.records", "1");
@@ -280,13 +283,20 @@ public final class Member implements ConsumerRebalanceListener {
             return;
         }
         try {
-            consumer.commitSync(news);
+            if (buildsOffsets) {
+                consumer.commitSync(news);
+            } else {
+                consumer.commitSync();
+            }
         } catch (CommitFailedException | org.apache.kafka.common.errors.RebalanceInProgressException refused) {
             OUTSIDE.println("@refused " + refused.getClass().getSimpleName());
         } catch (WakeupException ends) {
             throw ends;
         } catch (KafkaException failed) {
-            news.keySet().forEach(partition -> committed.put(partition, -1L));
+            // With commit=before, commitSync() is called again when the next poll returns records.
+            if (buildsOffsets || ways.get("commit").equals("after")) {
+                news.keySet().forEach(partition -> committed.put(partition, -1L));
+            }
             OUTSIDE.println("@failed " + failed.getClass().getSimpleName());
         }
     }
