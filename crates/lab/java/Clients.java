@@ -50,6 +50,7 @@ public final class Clients {
     private final Producers producers = new Producers(this::common);
     private final Traffic traffic = new Traffic();
     private final Load load = new Load();
+    private final Times received = new Times();
     private Admin admin;
     private volatile Reader reader;
 
@@ -105,6 +106,12 @@ public final class Clients {
                 return traffic.stop();
             case "traffic-records":
                 return traffic.records(words[1]);
+            case "send-times":
+                return traffic.sent.toString();
+            case "ack-times":
+                return traffic.acked.toString();
+            case "receive-times":
+                return received.toString();
             case "prepare":
                 return producers.prepare(words[1], words[2]);
             case "prepare-transactions":
@@ -170,9 +177,15 @@ public final class Clients {
         }
     }
 
+    private Properties defaults() {
+        Properties defaults = new Properties();
+        defaults.put("bootstrap.servers", servers);
+        return defaults;
+    }
+
+    /** The settings of a client that finds a new leader before the script's next line. */
     private Properties common() {
-        Properties common = new Properties();
-        common.put("bootstrap.servers", servers);
+        Properties common = defaults();
         common.put("metadata.max.age.ms", "500");
         common.put("reconnect.backoff.max.ms", "200");
         return common;
@@ -263,17 +276,17 @@ public final class Clients {
     /** What a record without a value is called, for the lab alone. */
     static final String NAME = "name";
 
-    /** consume TOPIC PARTITION OFFSET|earliest|latest ISOLATION [RACK]. */
+    /** consume TOPIC PARTITION OFFSET|earliest|latest ISOLATION default|fast [RACK]. */
     private String consume(String[] words) {
         if (reader != null) {
             reader.goesOn = false;
         }
-        Properties settings = common();
+        Properties settings = words[5].equals("default") ? defaults() : common();
         settings.put("isolation.level", words[4]);
         settings.put("enable.auto.commit", "false");
         settings.put("auto.offset.reset", words[3].equals("earliest") ? "earliest" : "latest");
-        if (words.length > 5) {
-            settings.put("client.rack", words[5]);
+        if (words.length > 6) {
+            settings.put("client.rack", words[6]);
             // The preferred read replica expires with the metadata.
             settings.remove("metadata.max.age.ms");
         }
@@ -336,7 +349,7 @@ public final class Clients {
     }
 
     /** The consumer. */
-    private static final class Reader extends Thread {
+    private final class Reader extends Thread {
         volatile boolean goesOn = true;
         private final KafkaConsumer<String, String> consumer;
         private final TopicPartition partition;
@@ -364,6 +377,7 @@ public final class Clients {
             while (goesOn) {
                 try {
                     List<ConsumerRecord<String, String>> records = consumer.poll(Duration.ofMillis(200)).records(partition);
+                    records.forEach(record -> received.add(String.valueOf(record.value())));
                     long next = consumer.position(partition, Duration.ofMillis(500));
                     synchronized (this) {
                         records.forEach(record -> values.add(record.value()));

@@ -151,7 +151,7 @@ public final class Member implements ConsumerRebalanceListener {
                 fail(task);
             } else {
                 tasks.remove(i);
-                OUTSIDE.println("@did " + task.partition + " " + task.record.offset() + " " + name(task.record));
+                OUTSIDE.println("@did " + task.partition + " " + task.record.offset() + " " + name(task.record) + " " + Times.now());
             }
         }
         tell();

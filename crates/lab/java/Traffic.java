@@ -19,6 +19,8 @@ final class Traffic {
     private final Map<String, ScheduledFuture<?>> running = new HashMap<>();
     /** The partition of each record. */
     private final Map<String, String> written = new ConcurrentHashMap<>();
+    final Times sent = new Times();
+    final Times acked = new Times();
 
     /** {@code traffic TOPIC PARTITION RATE SETTINGS} */
     String start(String servers, String[] words, BiConsumer<String, Exception> onResult) {
@@ -37,7 +39,13 @@ final class Traffic {
             written.put(name, partition);
             ProducerRecord<String, String> record = new ProducerRecord<>(words[1], Integer.valueOf(words[2]), null, name);
             try {
-                producer.send(record, (metadata, error) -> onResult.accept(name, error));
+                sent.add(name);
+                producer.send(record, (metadata, error) -> {
+                    if (error == null) {
+                        acked.add(name);
+                    }
+                    onResult.accept(name, error);
+                });
             } catch (RuntimeException error) {
                 onResult.accept(name, error);
             }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
+use std::time::Duration;
 
 use highwater_engine::application::GroupName;
 use highwater_protocol::{ErrorCode, PartitionId};
@@ -69,7 +70,9 @@ impl Clients {
 
     /// Asks for something and takes the answer.
     pub(crate) fn ask(&mut self, words: &[&str]) -> LabResult<Reply> {
-        if let (Some(consumer), ["consume" | "read" | "offset", ..]) = (&mut self.consumer, words) {
+        if let (Some(consumer), ["consume" | "read" | "offset" | "receive-times", ..]) =
+            (&mut self.consumer, words)
+        {
             return consumer.ask(words);
         }
         writeln!(self.questions, "{}", words.join(" "))
@@ -105,6 +108,16 @@ impl Clients {
     /// What one of Kafka's own programs prints.
     pub(crate) fn tool(&mut self, class: &str, words: &[&str]) -> LabResult<String> {
         self.demand(&[&["tool", class], words].concat())
+    }
+
+    /// Asks for the Unix time at which each record was sent, acknowledged or received.
+    pub(crate) fn times(&mut self, request: &str) -> LabResult<BTreeMap<String, Duration>> {
+        let parse = |pair: &str| {
+            let (record, micros) = pair.rsplit_once('=')?;
+            Some((record.to_owned(), Duration::from_micros(micros.parse().ok()?)))
+        };
+        let times: Option<_> = self.demand(&[request])?.split_whitespace().map(parse).collect();
+        times.ok_or_else(|| LabFailure::new(format!("the reply to `{request}` is malformed")))
     }
 
     /// What the producer heard of a record.

@@ -13,6 +13,7 @@ use highwater_engine::deployment::Deployment;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 
+use crate::broker_starts::BrokerStarts;
 use crate::class_archive;
 use crate::clients::Clients;
 use crate::delay::SlowMachine;
@@ -49,6 +50,7 @@ pub(crate) struct RealCluster {
     starts: BTreeMap<u8, u32>,
     /// What the controller had written when its log had this size.
     known: (u64, Registrations),
+    pub(crate) broker_starts: BrokerStarts,
     pub(crate) committed: CommittedMetadata,
 }
 
@@ -78,6 +80,7 @@ impl RealCluster {
             starts: BTreeMap::new(),
             known: Default::default(),
             committed: CommittedMetadata::default(),
+            broker_starts: BrokerStarts::default(),
             target: None,
             plan,
         };
@@ -162,6 +165,9 @@ impl RealCluster {
     pub(crate) fn launch(&mut self, machine: Machine) -> LabResult<()> {
         writeln!(files::printed(machine)?, "{PROCESS_START}")
             .map_err(LabFailure::while_to("write to a log file"))?;
+        if let Machine::Broker(broker) = machine {
+            self.broker_starts.add(broker);
+        }
         self.begin(machine, self.plan.server(machine))
     }
 
@@ -217,6 +223,12 @@ impl RealCluster {
         self.launch(Machine::Broker(broker))
     }
 
+    /// Starts a controlled shutdown, and returns at once.
+    pub(crate) fn request_shutdown(&mut self, broker: BrokerId) -> LabResult<()> {
+        self.stopping.insert(broker);
+        self.signal(Machine::Broker(broker), "-TERM")
+    }
+
     /// Starts a controlled shutdown, and waits until the broker has exited, has to retry, or has waited long for the controller.
     pub(crate) fn begin_shutdown(&mut self, broker: BrokerId) -> LabResult<()> {
         let machine = Machine::Broker(broker);
@@ -225,18 +237,18 @@ impl RealCluster {
             log.matches("Remaining partitions to move").count()
         };
         let before = failed_attempts();
-        self.signal(machine, "-TERM")?;
+        self.request_shutdown(broker)?;
         wait_for(SHUTDOWN_LIMIT, || !self.runs(broker) || failed_attempts() > before);
         if !self.runs(broker) {
             return self.stop_broker(broker, Stop::Clean);
         }
-        self.stopping.insert(broker);
         Ok(())
     }
 
     /// Ends a broker's process, and waits until it has ended.
     pub(crate) fn stop_broker(&mut self, broker: BrokerId, how: Stop) -> LabResult<()> {
-        self.stopping.remove(&broker);
+        let has_shut_down = self.stopping.remove(&broker) && !self.runs(broker);
+        let how = if has_shut_down { Stop::Clean } else { how };
         if self.runs(broker) {
             self.end(Machine::Broker(broker), how)?;
         }

@@ -3,11 +3,16 @@
 use highwater_protocol::KafkaVersion;
 
 use crate::releases::number;
+use crate::totals::{Totals, tolerance};
 use crate::witness::{DIRECTORY_ASSIGNED, Witness};
 
 /// What differs, a line each, but for what may.
 #[must_use]
 pub fn differences(real: &Witness, engine: &Witness) -> Vec<String> {
+    // A script with traffic does not wait for the cluster to settle, so the order of its partition states is a race.
+    if let Some((real, engine)) = Totals::read(real).zip(Totals::read(engine)) {
+        return tolerance::differences(&real, &engine);
+    }
     let mut found = Vec::new();
     for (partition, states) in &real.states {
         let said = engine.states.iter().find(|(name, _)| name == partition);

@@ -1,5 +1,7 @@
 //! What the engine says of a scenario, in the words of a recording.
 
+pub(crate) mod totals;
+
 use highwater_engine::mirror::Site;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -66,6 +68,9 @@ pub fn record(scenario: &Rc<Scenario>, kafka: impl Into<KafkaVersion>) -> Result
     let timeline = Timeline::run_strict(Rc::new(settled(scenario)), overrides)
         .map_err(|error| error.to_string())?;
     let mut witness = record_cluster(scenario, &timeline);
+    if plans::has_totals(scenario) {
+        return Ok(totals::predict(scenario, kafka)?.replace_records(witness));
+    }
     if let Some(target) = crate::target::of(scenario) {
         witness.add_target(record_cluster(&target, &timeline.showing(Site::Target)));
     }

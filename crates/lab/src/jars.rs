@@ -8,12 +8,13 @@ use crate::failure::{LabFailure, LabResult};
 use crate::releases::Release;
 
 /// The clients' sources.
-const CLIENTS: [(&str, &str); 7] = [
+const CLIENTS: [(&str, &str); 8] = [
     ("Copies.java", include_str!("../java/Copies.java")),
     ("DelayedEnd.java", include_str!("../java/DelayedEnd.java")),
     ("Producers.java", include_str!("../java/Producers.java")),
     ("Clients.java", include_str!("../java/Clients.java")),
     ("Load.java", include_str!("../java/Load.java")),
+    ("Times.java", include_str!("../java/Times.java")),
     ("Traffic.java", include_str!("../java/Traffic.java")),
     ("Member.java", include_str!("../java/Member.java")),
 ];

@@ -6,9 +6,11 @@
 //! The lab is no part of the page, and no test needs a real cluster.
 
 mod args;
+mod broker_starts;
 mod capacity;
 mod class_archive;
 mod clients;
+mod clock;
 mod cluster;
 mod crowd;
 mod delay;
@@ -52,4 +54,6 @@ mod compat;
 pub mod engine;
 pub mod page;
 pub mod program;
+#[doc(hidden)]
+pub mod totals;
 pub mod witness;

@@ -194,6 +194,8 @@ pub(crate) struct Diary {
     pub(crate) began: BTreeMap<String, u64>,
     /// How often the work on each record was done.
     done: BTreeMap<String, u32>,
+    /// Each processed record, with the Unix time of its processing.
+    pub(crate) receipts: Vec<(String, Duration)>,
     /// The offsets that were processed, by partition.
     processed: BTreeMap<String, BTreeSet<u64>>,
     /// Records that were put aside, since nobody can do the work on them.
@@ -246,7 +248,9 @@ impl Diary {
                     .entry(what.to_owned())
                     .or_default()
                     .insert(words.next()?.parse().ok()?);
-                *self.done.entry(words.next()?.to_owned()).or_default() += 1;
+                let record = words.next()?.to_owned();
+                *self.done.entry(record.clone()).or_default() += 1;
+                self.receipts.push((record, Duration::from_micros(words.next()?.parse().ok()?)));
             }
             "aside" => _ = self.aside.insert(words.nth(1)?.to_owned()),
             // Its application has closed it.
@@ -302,7 +306,7 @@ mod tests {
     fn a_restarted_consumer_reads_nothing_until_it_says_so() {
         let mut diary = Diary::default();
         let lines =
-            ["@starts g1.1", "@at orders-0 0", "@hand 2", "@did orders-0 0 m0", "@at orders-0 2"];
+            ["@starts g1.1", "@at orders-0 0", "@hand 2", "@did orders-0 0 m0 7", "@at orders-0 2"];
         lines.iter().for_each(|line| _ = diary.take(1, line));
         let running = BTreeSet::from([1]);
         assert_eq!(diary.reader("orders-0", &running, None), Some((1, 2)));
@@ -312,6 +316,7 @@ mod tests {
         assert_eq!(diary.reader("orders-0", &running, None), None);
         assert!(diary.is_idle(&running));
         assert_eq!((diary.times_done("m0"), diary.times_done("m1")), (1, 0));
+        assert_eq!(diary.receipts, [("m0".to_owned(), Duration::from_micros(7))]);
         assert_eq!(diary.began["orders-0"], 0);
     }
 }

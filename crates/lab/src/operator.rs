@@ -74,6 +74,9 @@ impl<'a> Operator<'a> {
                 }
                 return self.produce(produce, clients);
             }
+            Command::Stop(broker, Stop::Clean) if plans::has_totals(self.scenario) => {
+                cluster.request_shutdown(*broker)?
+            }
             Command::Stop(broker, Stop::Clean) => cluster.begin_shutdown(*broker)?,
             Command::Stop(broker, how) => cluster.stop_broker(*broker, *how)?,
             Command::StartTraffic(settings) => {

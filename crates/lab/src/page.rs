@@ -12,6 +12,7 @@ pub use crate::compat::page;
 use crate::engine;
 use crate::releases::number;
 use crate::resolve::without_roles;
+use crate::totals::Totals;
 use crate::witness::Witness;
 
 /// Of what was played on several releases the newest recording, with the other releases.
@@ -65,11 +66,12 @@ pub fn comparison(real: &Witness, engine: &Witness, others: &[&str]) -> String {
         table(&mut html, partition, &kafka, &states.join("\n"), &said.join("\n"));
     }
     let group = Some(("group", &real.group, &engine.group)).filter(|_| !real.group.is_empty());
-    for (name, real, engine) in
-        [("logs", &real.logs, &engine.logs), ("producer", &real.heard, &engine.heard)]
-            .into_iter()
-            .chain(group)
-    {
+    let tables = if Totals::read(real).is_some() {
+        vec![("totals", &real.heard, &engine.heard)]
+    } else {
+        vec![("logs", &real.logs, &engine.logs), ("producer", &real.heard, &engine.heard)]
+    };
+    for (name, real, engine) in tables.into_iter().chain(group) {
         let text = |pairs: &[(String, String)]| {
             pairs
                 .iter()

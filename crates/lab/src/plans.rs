@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::rc::Rc;
 
 use highwater_engine::application::{ApplicationCommand, GroupName};
 use highwater_engine::capacity::Limit;
@@ -11,15 +12,14 @@ use highwater_engine::command::{Node, PairCommand};
 use highwater_engine::deployment::Deployment;
 use highwater_engine::group::{CONSUMERS_MAX, GroupConfig};
 use highwater_engine::host::HostAction;
-use highwater_engine::{Command, Stop};
+use highwater_engine::{Command, Fact, Stop};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::internal_topics::{REPLICATION_FACTOR, TRANSACTION_MIN_ISR};
 use highwater_protocol::retention::{CleanupPolicy, FIRST_CHECK, Retention};
-use highwater_scenario::Settings;
-use highwater_scenario::TopicSetup;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::script::{Action, OFFSETS_TOPIC};
+use highwater_scenario::{Settings, Timeline, TopicSetup};
 
 use crate::capacity;
 use crate::failure::{LabFailure, LabResult};
@@ -175,12 +175,7 @@ pub(crate) fn plan(wish: &PlayPlan, cache: &Path) -> LabResult<ClusterPlan> {
 /// What the lab can't do as the engine assumes it.
 fn unsupported(wish: &PlayPlan) -> Option<&'static str> {
     let deployment = wish.scenario.deployment();
-    let cuts_power = commands(&wish.scenario).any(|it| {
-        matches!(it, Command::Stop(_, Stop::PowerCut) | Command::Restart(_, Stop::PowerCut))
-    });
-    let reaches_disk = wish.kafka.has_writeback() && deployment.brokers.has_writeback
-        || !deployment.flush_policies.is_empty();
-    if cuts_power && reaches_disk {
+    if writes_to_disk_before_power_cut(&wish.scenario, wish.kafka) {
         Some(
             "the lab's power cut takes everything since the last `flush`, so it needs `writeback=false` and no `flush.*` setting",
         )
@@ -210,6 +205,26 @@ fn unsupported(wish: &PlayPlan) -> Option<&'static str> {
     } else {
         capacity::unsupported(&wish.scenario)
     }
+}
+
+/// Whether records can reach a disk before a power cut without the script's `flush`.
+fn writes_to_disk_before_power_cut(scenario: &Rc<Scenario>, kafka: KafkaVersion) -> bool {
+    let cuts_power = |command: &Command| {
+        matches!(command, Command::Stop(_, Stop::PowerCut) | Command::Restart(_, Stop::PowerCut))
+    };
+    if !commands(scenario).any(cuts_power) {
+        return false;
+    }
+    let Ok(run) = Timeline::run_strict(Rc::clone(scenario), Settings::of_kafka(kafka)) else {
+        return true;
+    };
+    let last_cut =
+        run.executed().iter().rfind(|done| done.action.command().is_some_and(cuts_power));
+    let cut_at = last_cut.map_or(u64::MAX, |done| run.time_at(done.position));
+    !scenario.deployment().flush_policies.is_empty()
+        || run
+            .events()
+            .any(|event| event.at <= cut_at && matches!(event.fact, Fact::WrittenBack { .. }))
 }
 
 /// The brokers' settings that the scenario has. A generation assumes that the transaction coordinator is available.
@@ -280,9 +295,20 @@ pub(crate) fn throttles(scenario: &Scenario) -> bool {
     commands(scenario).any(|it| matches!(it, Command::Host(_, HostAction::Throttle(Some(_)))))
 }
 
+/// Whether a script has traffic in records. The lab keeps the times of such a script, and compares its totals.
+pub(crate) fn has_totals(scenario: &Scenario) -> bool {
+    !scenario.has_sizes() && commands(scenario).any(|command| command.traffic().is_some())
+}
+
+/// Whether a script starts the consumer that belongs to no group.
+pub(crate) fn has_consumer(scenario: &Scenario) -> bool {
+    commands(scenario)
+        .any(|command| matches!(command, Command::Consume(..) | Command::ConsumeInRack(..)))
+}
+
 fn separates_consumer(scenario: &Scenario) -> bool {
     let is_client = |node: &Node| matches!(node, Node::Producer | Node::Consumer);
-    commands(scenario).any(|it| matches!(it, Command::Consume(..) | Command::ConsumeInRack(..)))
+    has_consumer(scenario)
         && commands(scenario).any(|it| matches!(it, Command::CutLink(a, b) if is_client(a.max(b))))
 }
 
@@ -320,7 +346,7 @@ pub(crate) fn kept(topic: &TopicSetup) -> Vec<String> {
 }
 
 /// The group of each consumer: the one that the script adds it to, or else the first.
-fn members(scenario: &Scenario, kafka: KafkaVersion) -> BTreeMap<u8, MembersPlan> {
+pub(crate) fn members(scenario: &Scenario, kafka: KafkaVersion) -> BTreeMap<u8, MembersPlan> {
     let plan = |name: GroupName, group: GroupConfig| {
         let max_poll_records = scenario.deployment().poll_limit(&name);
         let name = name.map_or(GROUP.to_owned(), |name| group_id(&name));
@@ -366,4 +392,22 @@ pub(crate) fn jars_for(
     jars.plugins =
         deployment.has_tiered_topics().then(|| tiers::plugin(release, cache)).transpose()?;
     Ok(jars)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_power_cut_is_refused_only_after_a_writeback() {
+        let is_refused = |wait| {
+            let text = format!(
+                "scenario s\ncluster kafka=4.4 brokers=2\ntopic t rf=2\n\
+                 produce m\nwait {wait}\nstop 0 power-cut\nwait 60s"
+            );
+            let scenario = Rc::new(Scenario::parse(&text).unwrap());
+            writes_to_disk_before_power_cut(&scenario, scenario.kafka())
+        };
+        assert_eq!(["10s", "40s"].map(is_refused), [false, true]);
+    }
 }

@@ -4,6 +4,7 @@ mod bytes;
 mod pair;
 mod setup;
 pub(crate) mod target;
+mod totals;
 
 use std::collections::{BTreeSet, VecDeque};
 use std::mem;
@@ -13,7 +14,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use highwater_engine::idempotence::Idempotence;
-use highwater_engine::{Event, Fact};
+use highwater_engine::{Command, Event, Fact};
 use highwater_protocol::{ErrorCode, KafkaVersion};
 use highwater_scenario::Settings;
 use highwater_scenario::condition::{Claim, Condition};
@@ -21,17 +22,19 @@ use highwater_scenario::model::{Scenario, Statement};
 use highwater_scenario::{Action, Timeline, judge};
 
 use crate::clients::Clients;
+use crate::clock::ScriptClock;
 use crate::cluster::RealCluster;
 use crate::engine::script_end;
 use crate::failure::{LabFailure, LabResult};
 use crate::members::{GROUP, Work, set_work};
 use crate::names::ClusterNames;
 use crate::operator::Deal;
+use crate::plans;
 use crate::releases::Release;
 use crate::room::wait_for;
 use crate::sight::{Observer, Sight};
 use crate::stops::Stops;
-use crate::traffic::Totals;
+use crate::totals::Totals;
 use crate::unheard::{self, HeldBack};
 
 /// How long an `until` waits: a follower may be behind for 30 s before its leader drops it.
@@ -97,6 +100,8 @@ pub(crate) struct Performance {
     pub(crate) names: ClusterNames,
     /// What became of each `expect`, and of an `until` that was never reached, by line.
     pub(crate) lines: Vec<(u32, LineEnd)>,
+    /// The totals of a run with traffic.
+    pub(crate) totals: Option<Totals>,
 }
 
 impl Performance {
@@ -146,16 +151,8 @@ pub(crate) fn play(
             late.end()?;
         }
     }
-    if engine.last().traffic().records > 0 && !scenario.has_sizes() && stage.played.is_whole() {
-        let (real, predicted) =
-            (Totals::of_cluster(&mut stage.played, scenario)?, Totals::of_engine(engine.last()));
-        let end = if real.kinds() == predicted.kinds() {
-            LineEnd::Holds
-        } else {
-            LineEnd::Differs(real.to_string())
-        };
-        let line = scenario.script().last().map_or(0, |last| last.line);
-        stage.note(line, &format!("totals: {real}; in the engine: {predicted}"), end);
+    if plans::has_totals(scenario) && stage.played.is_whole() {
+        stage.compare_totals()?;
     }
     if stage.played.is_whole() {
         stage.report_bytes(&engine)?;
@@ -184,6 +181,8 @@ struct RealPlayer<'a> {
     /// What keeps an answer or a copy that is to be lost, and up to which statement.
     late: Option<HeldBack>,
     stops: Stops,
+    /// The clock of a script with traffic in records.
+    clock: Option<ScriptClock>,
     /// The errors that the engine's controller returns to the admin requests that are still to come.
     rejections: VecDeque<ErrorCode>,
     /// The engine's state before each command for a whole cluster that is still to come.
@@ -195,12 +194,21 @@ impl RealPlayer<'_> {
     /// Does a statement, unless the script has stopped. Says whether it can go on.
     fn play(&mut self, statement: &Statement) -> LabResult<bool> {
         if statement.action == Action::Finally {
+            if self.stops.are_reached && self.clock.is_some() {
+                self.clock = Some(ScriptClock::start());
+            }
             self.stops = Stops::default();
         }
         if self.stops.are_reached {
             return Ok(true);
         }
         let goes_on = self.carry_out(statement)?;
+        // The script's times count from the first record of the traffic, and from the end of each `until`.
+        if matches!(statement.action, Action::Until(_) | Action::Command(Command::StartTraffic(_)))
+            && plans::has_totals(&self.wish.scenario)
+        {
+            self.clock = Some(ScriptClock::start());
+        }
         self.has_to_stop(statement.line);
         Ok(goes_on)
     }
@@ -244,7 +252,8 @@ impl RealPlayer<'_> {
             }
             Action::Wait(ms) => {
                 set_work(Work::GoesOn)?;
-                let limit = Duration::from_millis(*ms);
+                let wait = Duration::from_millis(*ms);
+                let limit = self.clock.as_mut().map_or(wait, |clock| clock.advance(wait));
                 if self.stops.conditions.is_empty() {
                     thread::sleep(limit);
                 } else {

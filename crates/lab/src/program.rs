@@ -242,8 +242,9 @@ fn inside(words: &[String]) -> LabResult<u8> {
     let turn =
         PlayTurn { settings, source: source.clone(), kafka, release: release.clone(), is_second };
     let run = engine::run(&load(source)?, kafka, settings, is_second).map_err(LabFailure::new)?;
-    if record == "record" && run.last().traffic().records > 0 {
-        return Err(LabFailure::new("a run with traffic differs each time, and can't be recorded"));
+    let has_no_totals = run.model().has_sizes() || run.last().metadata_loss().is_some();
+    if record == "record" && run.last().traffic().records > 0 && has_no_totals {
+        return Err(LabFailure::new("traffic can't be recorded with sizes or lost metadata"));
     }
     let plan = PlayPlan {
         scenario: Rc::new(without_roles(&run)),

@@ -76,6 +76,9 @@ pub(crate) fn witness(plan: &PlayPlan, played: &mut Performance) -> LabResult<Wi
             }
         }
     }
+    if let Some(totals) = &played.totals {
+        return Ok(totals.replace_records(witness));
+    }
     if plan.scenario.group().is_some() {
         witness.group = group(plan, played)?;
     }

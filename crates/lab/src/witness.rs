@@ -22,7 +22,7 @@ pub struct Witness {
     /// What each broker's log has at the end: `log orders-0 1`, with records and their leader epochs; and what its
     /// `leader-epoch-checkpoint` has. After a loss of the cluster metadata, the entries describe that loss instead.
     pub logs: Vec<(String, String)>,
-    /// What the producer heard of each record.
+    /// What the producer heard of each record. In a run with traffic, the entries are its totals instead.
     pub heard: Vec<(String, String)>,
     /// What the consumer group has committed, and how often the work on each record was done; nothing without a group.
     pub group: Vec<(String, String)>,

@@ -90,7 +90,8 @@ impl Ledger {
         })
     }
 
-    fn acked_records(&self) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {
+    /// Each acknowledged record, with its send time on the nodes' clock and its wait for the ack.
+    pub fn acked_records(&self) -> impl DoubleEndedIterator<Item = (RecordId, Millis, Millis)> {
         let acked = self.send_times.0.iter().filter_map(|(id, times)| {
             let batch = self.batch(*id);
             let ProduceOutcome::Acked(at) = batch.outcome else { return None };

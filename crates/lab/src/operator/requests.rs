@@ -50,6 +50,8 @@ impl Operator<'_> {
                     Isolation::ReadCommitted => "read_committed",
                 };
                 let mut words = vec!["consume".into(), topic, number, from, isolation.into()];
+                let has_traffic = self.commands().any(|command| command.traffic().is_some());
+                words.push(if has_traffic { "default" } else { "fast" }.into());
                 if let Command::ConsumeInRack(.., rack) = command {
                     words.push(cluster.deployment().rack_name(*rack).to_owned());
                 }

@@ -55,10 +55,11 @@ impl<'a> RealPlayer<'a> {
         let names = ClusterNames::of(scenario, wish.kafka, engine.last());
         let mut stage = RealPlayer {
             wish,
-            played: Performance { cluster, clients, names, lines: Vec::new() },
+            played: Performance { cluster, clients, names, lines: Vec::new(), totals: None },
             lost: BTreeSet::new(),
             idempotence: None,
             late: None,
+            clock: None,
             stops: Stops::default(),
             rejections: engine.events().filter_map(rejection).collect(),
             say,
