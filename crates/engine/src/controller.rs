@@ -167,15 +167,20 @@ impl ControllerNode {
         effects.publish();
     }
 
-    /// A new process asks to be registered.
+    /// A new process asks to be registered. `disk_replaced_in` is the broker's incarnation when it last got a new disk.
     pub(crate) fn on_register(
         &mut self,
         request: &RegisterBroker,
+        disk_replaced_in: Option<u32>,
         kafka: KafkaVersion,
         (now, timeout): (Millis, Millis),
         effects: &mut Effects,
     ) {
         let broker = request.id;
+        let registered =
+            self.controller.image().brokers.get(broker).map(|known| known.incarnation.0);
+        let has_new_disk =
+            registered.zip(disk_replaced_in).is_some_and(|(old, replaced)| old <= replaced);
         let session = if kafka.fencing_ends_session() && self.is_fenced(broker) {
             session::SessionState::Expired
         } else {
@@ -195,8 +200,16 @@ impl ControllerNode {
             Ok(Registration::SameProcess { .. }) => {}
             Err(error) => effects.fact(Fact::RegistrationRefused { broker, error }),
         }
-        if !records.is_empty() {
-            self.write(records, IsrChangedBy::Controller, effects);
+        let written = self.log.len();
+        self.write(records, IsrChangedBy::Controller, effects);
+        if has_new_disk && kafka.reports_directories_early() {
+            self.write(
+                self.controller.assign_to_new_disk(request),
+                IsrChangedBy::Controller,
+                effects,
+            );
+        }
+        if written < self.log.len() {
             effects.publish();
         }
         let answer_is_yes = answer.is_ok();

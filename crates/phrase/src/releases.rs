@@ -119,6 +119,7 @@ pub fn rule(lang: Lang, rule: Rule) -> &'static str {
         Rule::MaxCompactionLag => Key::VersionMaxCompactionLag,
         Rule::SurviveLogDirFailure => Key::VersionSurviveLogDirFailure,
         Rule::ReportLogDirFailure => Key::VersionReportLogDirFailure,
+        Rule::EarlyDirectoryReport => Key::VersionEarlyDirectoryReport,
         Rule::LogDirReportTimeout => Key::VersionLogDirReportTimeout,
         Rule::LifecycleTimeouts => Key::VersionLifecycleTimeouts,
         Rule::OneRequestAtATime => Key::VersionOneRequestAtATime,

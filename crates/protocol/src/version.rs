@@ -39,10 +39,17 @@ pub struct KafkaVersion {
     levels_behind: u8,
 }
 
-/// The default level adds nothing to the hash, so released runs keep their digests.
+/// The rules after these follow from the release, its mode and its level.
+const HASHED_RULES: usize = Rule::CommitAfterReset as usize + 1;
+
+/// The default level and later rules add nothing to the hash, so released runs keep their digests.
 impl Hash for KafkaVersion {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        (self.generation, self.release, self.rules).hash(state);
+        let mut rules = self.rules;
+        for later in HASHED_RULES..Rule::ALL.len() {
+            rules[later / 8] &= !(1 << (later % 8));
+        }
+        (self.generation, self.release, &rules[..HASHED_RULES.div_ceil(8)]).hash(state);
         if self.levels_behind > 0 {
             self.levels_behind.hash(state);
         }

@@ -177,6 +177,7 @@ impl Cluster {
         self.hear_everybody();
         let session = self.session_clock();
         let (beats, kafka) = (self.beats(from), self.kafka());
+        let disk_replaced_in = self.hosts.new_disks.get(&from).copied();
         let (controller, effects) = self.control();
         match message {
             Message::AlterPartition(epoch, requests) => {
@@ -188,7 +189,9 @@ impl Cluster {
                 effects.publish();
                 self.acknowledge_log_dir_report(from);
             }
-            Message::Register(request) => controller.on_register(&request, kafka, session, effects),
+            Message::Register(request) => {
+                controller.on_register(&request, disk_replaced_in, kafka, session, effects)
+            }
             // One whose process has ended meanwhile has no connection any more.
             Message::Heartbeat(request) if beats => self.take_heartbeat(request, 1),
             _ => {}

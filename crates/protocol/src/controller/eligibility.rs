@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use super::{Controller, MetadataRecord};
+use crate::control::RegisterBroker;
 use crate::control::election::{RequestedElection, elect_leader};
 use crate::control::{LeaderAndIsrUpdate, PartitionContext, generate_leader_and_isr};
 use crate::ids::{BrokerId, BrokerSet, PartitionId};
@@ -130,6 +131,26 @@ impl Controller {
             records.push(MetadataRecord::ReplicaDirectory { partition, broker, is_offline });
         }
         records
+    }
+
+    /// A broker's replicas are in the directories of a new disk. A registration from before that disk lacks those
+    /// directories, so the replicas are offline until the new process is registered.
+    ///
+    /// Source: `ReplicationControlManager.handleAssignReplicasToDirs`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn assign_to_new_disk(&self, process: &RegisterBroker) -> Vec<MetadataRecord> {
+        let broker = process.id;
+        let Some(registered) = self.image.brokers.get(broker) else { return Vec::new() };
+        if registered.incarnation == process.incarnation {
+            return self.report_offline_replicas(broker, &[]);
+        }
+        if registered.fenced {
+            // A fenced broker has left the ISR, and can't be elected anyway.
+            return Vec::new();
+        }
+        let hosted = self.image.existing().filter(|(_, state)| state.replicas.contains(&broker));
+        self.report_offline_replicas(broker, &Vec::from_iter(hosted.map(|(id, _)| id)))
     }
 
     /// The result of an unclean recovery, if the strategy allows one now. `ask` returns a replica's response.

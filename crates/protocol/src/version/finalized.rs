@@ -18,6 +18,7 @@ const KRAFT_RULES: &[Rule] = &[
     Rule::EpochStaysOnShrink,
     Rule::ReportLogDirFailure,
     Rule::LogDirReportTimeout,
+    Rule::EarlyDirectoryReport,
 ];
 
 /// The rules that need an `inter.broker.protocol.version`. Source: `MetadataVersion`, `ReplicaManager`, `KafkaApis`,
@@ -83,6 +84,10 @@ impl Rule {
             MetadataMode::ZooKeeper if self == Rule::TruncateOnFetch => return Some(Release(2, 7)),
             // The timeout waits for a report that is one release older.
             MetadataMode::KRaft if self == Rule::LogDirReportTimeout => return Some(Release(3, 7)),
+            // Directory ids are two releases older than the early report.
+            MetadataMode::KRaft if self == Rule::EarlyDirectoryReport => {
+                return Some(Release(3, 7));
+            }
             MetadataMode::ZooKeeper => ZOOKEEPER_RULES,
             MetadataMode::KRaft => KRAFT_RULES,
         };

@@ -226,6 +226,11 @@ rules! {
     ValidateIdempotence, validates_idempotence: ALWAYS, ALWAYS, [], "ProducerConfig.postProcessAndValidateIdempotenceConfigs";
     /// After `OFFSET_OUT_OF_RANGE`, a consumer commits its new position without waiting for a record.
     CommitAfterReset, commits_after_reset: ALWAYS, ALWAYS, [], "SubscriptionState.allConsumed";
+
+    // Replaced disks
+
+    /// A broker with a new disk reports its directories under its former registration, before it can register again.
+    EarlyDirectoryReport, reports_directories_early: NEVER, since(3, 9), [], "AssignmentsManager, ReplicationControlManager.handleAssignReplicasToDirs";
 }
 
 impl Rule {
