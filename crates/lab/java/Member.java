@@ -34,6 +34,9 @@ public final class Member implements ConsumerRebalanceListener {
     private static final PrintStream OUTSIDE =
         new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
 
+    /** Stands for the committed offset after a commit has failed. */
+    private static final long FAILED = -1;
+
     /** A record in hand. */
     private static final class Task {
         final TopicPartition partition;
@@ -238,8 +241,10 @@ public final class Member implements ConsumerRebalanceListener {
     private void poll() throws Exception {
         updatePause();
         // With work in hand it has to look at that again soon.
+        // After a failed commit it waits longer, because an empty poll would block it in the next commit at once.
+        long timeout = !tasks.isEmpty() ? 5 : committed.containsValue(FAILED) ? 2_000 : 200;
         boolean isNew = false;
-        for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(tasks.isEmpty() ? 200 : 5))) {
+        for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(timeout))) {
             Task task = new Task(record);
             tasks.add(task);
             isNew = true;
@@ -295,7 +300,7 @@ public final class Member implements ConsumerRebalanceListener {
         } catch (KafkaException failed) {
             // With commit=before, commitSync() is called again when the next poll returns records.
             if (buildsOffsets || ways.get("commit").equals("after")) {
-                news.keySet().forEach(partition -> committed.put(partition, -1L));
+                news.keySet().forEach(partition -> committed.put(partition, FAILED));
             }
             OUTSIDE.println("@failed " + failed.getClass().getSimpleName());
         }
