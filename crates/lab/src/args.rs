@@ -64,7 +64,7 @@ pub(crate) struct DiffArgs {
 
 #[derive(Args, Debug, Default)]
 pub(crate) struct PlayArgs {
-    /// Library scenarios or .hw files
+    /// Library scenarios, the playground's failures or .hw files
     #[arg(value_name = "SCENARIO", required_unless_present = "all")]
     pub(crate) sources: Vec<String>,
     /// Run the whole library

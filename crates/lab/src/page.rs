@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use highwater_phrase::{Lang, site};
 use highwater_protocol::KafkaVersion;
+use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Link;
 use highwater_scenario::{conformance, library};
 
@@ -36,6 +37,7 @@ pub fn replay(real: &Witness) -> Result<Witness, String> {
     let played = &real.played;
     let link = Link::read(&played.scenario);
     let scenario = library::scenario(&link.slug).or_else(|| conformance::scenario(&link.slug));
+    let scenario = scenario.or_else(|| Failure::named(&link.slug).map(Failure::scenario));
     let scenario = scenario.ok_or_else(|| format!("no valid scenario `{}`", link.slug))?;
     let kafka = KafkaVersion::by_name(&played.generation)
         .ok_or_else(|| format!("unknown generation `{}`", played.generation))?;

@@ -15,7 +15,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
-use highwater_scenario::{conformance, library};
+use highwater_scenario::{conformance, failures, library};
 
 use crate::args::{self, HuntArgs, LabCommand, PlayArgs};
 use crate::crowd::{Crowd, UNPLAYABLE};
@@ -320,7 +320,9 @@ fn summary(lines: &[(u32, LineEnd)]) -> String {
 }
 
 fn load(source: &str) -> LabResult<Rc<Scenario>> {
-    let known = library::text(source).or_else(|| conformance::text(source).map(str::to_owned));
+    let known = library::text(source).or_else(|| {
+        conformance::text(source).or_else(|| failures::text(source)).map(str::to_owned)
+    });
     let text = match known {
         Some(text) => text,
         None => source::read(Path::new(source))?,
