@@ -24,12 +24,12 @@ test("on a phone, a failover says what the target lacks, and synced offsets end 
   assert.equal(await page.getByTestId("rf").inputValue(), "2");
   await assertAccessible(page);
   await click(page, "what-if-synced");
-  await says(page, /skips 0 of the records \(before: [1-9]/);
+  await says(page, /no record is skipped \(before: [1-9]/);
   await click(page, "show-source");
   assert.equal(await page.getByTestId("rf").inputValue(), "3");
   await page.waitForURL(/show=source/);
   await page.reload();
-  await says(page, /skips 0 of the records/);
+  await says(page, /no record is skipped/);
   assert.equal(await page.getByTestId("show-source").getAttribute("aria-pressed"), "true");
 });
 

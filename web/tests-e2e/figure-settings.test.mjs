@@ -49,7 +49,7 @@ test("a library figure plays to its end with another minimum", async (t) => {
 test("a value on neither side of the switch replaces the switch", async (t) => {
   const page = await openFigure(t, { scenario: "acks-min-isr", settings: "min=3" });
   assert.equal(await page.locator(".sides button").count(), 0);
-  assert.match((await scenes(page)).at(-1).text, /min.insync.replicas=3.*failed writes 1 → 2/);
+  assert.match((await scenes(page)).at(-1).text, /min.insync.replicas=3.*2 writes fail \(before: 1 write\)/);
 });
 
 test("the sliders cause a loss and prevent it, and a copied link keeps them", async (t) => {

@@ -64,7 +64,7 @@ test("a scenario's choice is carried over, and has its switch", async (t) => {
 test("harm to consumers is named, without a grid of replication factors", async (t) => {
   const { page } = await open(t);
   await click(page, "show-grid");
-  for (const [slug, harm] of [["retention", /\d+ unprocessed/], ["effect-and-commit", /\d+ twice/]]) {
+  for (const [slug, harm] of [["retention", /\d+ skipped/], ["effect-and-commit", /\d+ twice/]]) {
     await reader.visit(page, slug);
     await shows(page, "no-grid", harm);
   }

@@ -66,8 +66,8 @@ test("a change that makes no difference is one press from a failure where it doe
   await shows(page, "cost-unclean", "may lose records");
   await shows(page, "result", "No difference");
   await click(page, "clearer");
-  assert.equal(await text(page, "title"), "Stale broker returns");
-  await shows(page, "result", /15 s instead of 33 s.*3 acknowledged records are lost/);
+  assert.equal(await text(page, "title"), "Stale brokers return first");
+  await shows(page, "result", /28 s instead of 86 s.*20 acknowledged records are lost/);
   assert.equal(await page.getByTestId("clearer").count(), 0);
 });
 
@@ -77,7 +77,7 @@ test("the charts and the score follow the moment", async (t) => {
   assert.deepEqual(await labels(), ["ISR 3 · min 2", "Latest ack 40 ms"]);
   await toSecond(page, 25);
   assert.equal((await labels())[0], "ISR 1 · min 2");
-  assert.deepEqual([await text(page, "score-outage"), await text(page, "score-reads")], ["22 s", "8 s"]);
+  assert.deepEqual([await text(page, "score-outage"), await text(page, "score-reads")], ["22 s", "22 s"]);
   await shows(page, "chart-lag", /Consumer lag 0/);
   await page.getByTestId("rf").fill("5");
   await page.clock.runFor(100);
@@ -92,8 +92,8 @@ test("the score counts preloaded records among those that could be lost", async 
 test("a consumer scenario has the group's score", async (t) => {
   const { page } = await open(t, { hash: "lag-zero" });
   await reader.toEnd(page);
-  const figures = await Promise.all(["skipped", "reprocessed", "lag", "rebalancing"].map((id) => text(page, `score-${id}`)));
-  assert.deepEqual(figures, ["4", "0", "0", "3 s"]);
+  const figures = await Promise.all(["skipped", "reprocessed", "lag", "wait", "rebalancing"].map((id) => text(page, `score-${id}`)));
+  assert.deepEqual(figures, ["4", "0", "0", "2 s", "rebalancing 3 s"]);
 });
 
 test("the stress test equals `highwater stress`, and its incidents open", { timeout: 240_000 }, async (t) => {

@@ -1,9 +1,13 @@
 //! What the clients experienced in a run, and whether that is harm. Every output reads its judgement from here.
 
+mod consumer_wording;
+mod effects;
 mod measures;
+mod name;
 mod outage;
 mod setup;
 mod value;
+mod waits;
 mod wording;
 
 use std::rc::Rc;
@@ -21,17 +25,21 @@ use highwater_scenario::timeline::Faults;
 use highwater_scenario::{Completion, DeviationKind, RunOutcome, Settings, Timeline};
 use serde::{Deserialize, Serialize};
 
+use effects::Effects;
 pub use measures::{Harm, Measure, Role};
 pub use outage::{Outages, WaitsFor, outage_periods};
 pub use setup::{Setup, slider_position, target_position};
+pub(crate) use value::wait_time;
 pub use value::{Unit, Value, coarse_duration, short_duration, times_differ};
+use waits::ReaderWaits;
+pub use waits::{GROWING_WAIT_MS, LONG_WAIT_MS};
 pub use wording::{Details, RecordsResult, ResultLine, Severity};
 
 /// A shorter pause of writes or reads does not count as an outage.
 pub const OUTAGE_MS: Millis = 1_000;
 /// Clearly more than one election takes.
 pub const LONG_OUTAGE_MS: Millis = 20_000;
-/// More than a rebalance or a restart leaves a reader behind a load.
+/// More than a restart leaves MirrorMaker behind a load.
 pub const FAR_BEHIND_MS: Millis = 120_000;
 /// A time to acknowledge that no healthy cluster has.
 pub const SLOW_ACK_MS: Millis = 250;
@@ -49,6 +57,13 @@ pub struct Assessment {
     pub is_live: bool,
     pub writes: Outages,
     pub reads: Outages,
+    /// The time without reads in which writes worked.
+    without_reads_only: Millis,
+    /// The time without reads that is due to transactions of an ordinary length.
+    short_transactions: Millis,
+    pub(crate) waits: ReaderWaits,
+    effects: Effects,
+    pub(crate) ends_in_rebalance: bool,
     /// How many partitions were without writes; `None` if there is only one.
     stopped_partitions: Option<u32>,
     /// Whether a leader that was alone in its ISR would acknowledge writes.
@@ -61,13 +76,13 @@ pub struct Assessment {
     pub loses_without_ack: bool,
     /// The time to acknowledge the first record, which is usually written before any fault.
     pub first_ack: Option<Millis>,
-    /// The longest time from an ack to the commit, if that is longer than the outages explain.
-    read_delay: Option<Millis>,
+    /// The longest time from an ack to the commit, or 0 if the outages explain it. `None` if every ack waits for the commit.
+    pub(crate) read_delay: Option<Millis>,
     has_lost_quorum: bool,
-    has_stopped_group: bool,
+
     has_stopped_mirror: bool,
     has_slow_mirror: bool,
-    has_slow_group: bool,
+
     loses_consumed_record: bool,
     breaks_key_order: bool,
     breaks_transaction: bool,
@@ -110,7 +125,7 @@ impl Assessment {
     /// The assessment of a whole run, for a caller that has [`Timeline::outcome`] already.
     #[must_use]
     pub fn with_outcome(run: &Timeline, outcome: RunOutcome) -> Assessment {
-        Assessment::of_state(run, run.last_clusters(), outcome)
+        Assessment::of_state(run, run.last_clusters(), outcome, run.is_live())
     }
 
     /// The assessment of a run up to a position.
@@ -121,10 +136,7 @@ impl Assessment {
         }
         let mut outcome = run.score_at(position);
         outcome.went_offline = run.went_offline_by(position);
-        Assessment {
-            is_live: true,
-            ..Assessment::of_state(run, &run.clusters_at(position), outcome)
-        }
+        Assessment::of_state(run, &run.clusters_at(position), outcome, true)
     }
 
     /// Plays a scenario for its assessment alone.
@@ -135,7 +147,12 @@ impl Assessment {
         Ok(Assessment::of(&Timeline::run_to_end(Rc::clone(scenario), settings)?))
     }
 
-    fn of_state(run: &Timeline, clusters: &Clusters, outcome: RunOutcome) -> Assessment {
+    fn of_state(
+        run: &Timeline,
+        clusters: &Clusters,
+        outcome: RunOutcome,
+        is_live: bool,
+    ) -> Assessment {
         let (outcome, setup) = (outcome.for_clients(), Setup::of(run, run.settings()));
         let (source, active) = (clusters.source(), clusters.active());
         let periods = Vec::from_iter(run.service(active.now()));
@@ -153,7 +170,7 @@ impl Assessment {
                 .deviations()
                 .any(|deviation| !matches!(deviation.kind, DeviationKind::Overridden(_)))
                 || run.skipped_user_actions().next().is_some(),
-            is_live: run.is_live(),
+            is_live,
             writes: Outages::of(
                 &periods,
                 |service| service.write_outage,
@@ -162,8 +179,15 @@ impl Assessment {
             reads: Outages::of(
                 &periods,
                 |service| service.read_outage,
-                WaitsFor::of_reads(active, setup.acks).filter(|_| goes_on),
+                if goes_on { WaitsFor::of_reads(active, &periods) } else { None },
             ),
+            without_reads_only: outage::time(&periods, &|service| {
+                service.read_outage.is_some() && service.write_outage.is_none()
+            }),
+            short_transactions: outage::short_transactions(&periods),
+            waits: ReaderWaits::of(clusters, is_live),
+            effects: Effects::of(active, &outcome),
+            ends_in_rebalance: active.groups().any(|group| group.is_rebalancing()),
             stopped_partitions: user_partitions(active)
                 .nth(1)
                 .map(|_| outage::stopped_partitions(&periods)),
@@ -177,16 +201,13 @@ impl Assessment {
             },
             loses_without_ack: has_loss && loses_without_ack(clusters),
             first_ack: source.ledger().ack_latencies().map(|(_, latency)| latency).next(),
-            read_delay: longest_commit_delay(active)
-                .filter(|delay| exceeds(*delay, outcome.without_reads.max(outcome.without_writes))),
+            read_delay: read_delay(active, &outcome, setup.acks),
             has_lost_quorum: active.has_lost_quorum(),
-            has_stopped_group: run.is_live()
-                && outcome.unprocessed > outcome.skipped
-                && !active.members().iter().any(|member| member.is_up),
+
             has_slow_mirror: clusters.pair().is_some_and(|pair| {
                 pair.slow_mirror().is_some() || pair.time_to_catch_up() > Some(FAR_BEHIND_MS)
             }),
-            has_slow_group: active.groups().any(|group| group.time_behind() > FAR_BEHIND_MS),
+
             has_stopped_mirror: outcome.mirror.is_some_and(|target| target.lag > 0)
                 && clusters.pair().is_some_and(|pair| pair.state() != MirrorState::Copying),
             loses_consumed_record: has_verdict(|verdict| {
@@ -264,7 +285,32 @@ impl Assessment {
         !self.harms_records() && self.undecided().is_none()
     }
 
-    /// Whether consumers come to harm that the outage of writes does not describe.
+    /// The time in which consumers got no new records, because none could be written or because they could not read them.
+    pub(crate) fn without_new_records(&self) -> Millis {
+        self.outcome.without_writes + self.without_reads_only
+    }
+
+    /// Whether the outage of reads says something that the outage of writes does not.
+    fn reads_add_to_writes(&self) -> bool {
+        self.blocks_mainly_reads()
+            || exceeds(self.without_new_records(), self.outcome.without_writes)
+    }
+
+    /// Whether records wait for a reader for longer than outages and slow replication explain, or it still has a lag.
+    pub(crate) fn wait_adds_to_outages(&self) -> bool {
+        let replication = self.slow_ack().and(self.outcome.ack_latency_p99).max(self.read_delay);
+        let explained = self.without_new_records().max(replication.unwrap_or(0));
+        let after_commit = self.waits.after_commit;
+        if after_commit >= LONG_WAIT_MS && exceeds(after_commit, self.without_reads_only) {
+            return true;
+        }
+        self.waits.slowest.is_some_and(|slowest| {
+            // A record also waits for the producer's backoff, and for a fetch over the slow link.
+            slowest.has_lag() || exceeds(slowest.longest, explained + explained / 4)
+        })
+    }
+
+    /// Whether the outage of reads is worse than that of writes.
     #[must_use]
     pub fn blocks_mainly_reads(&self) -> bool {
         let RunOutcome { without_reads, without_writes, .. } = self.outcome;
@@ -329,15 +375,22 @@ fn exceeds(time: Millis, other: Millis) -> bool {
     time > other && times_differ(time, other)
 }
 
-fn longest_commit_delay(state: &Cluster) -> Option<Millis> {
+fn read_delay(state: &Cluster, outcome: &RunOutcome, acks: Acks) -> Option<Millis> {
     let ledger = state.ledger();
     let delays = ledger.batches().filter_map(|(_, batch)| match batch.outcome {
         ProduceOutcome::Acked(acked_at) if batch.acks != Acks::All => {
-            batch.committed_at?.checked_sub(acked_at)
+            Some(batch.committed_at.unwrap_or(0).saturating_sub(acked_at))
         }
         _ => None,
     });
-    delays.max()
+    let longest = delays.max()?;
+    // In a script with several values of `acks`, the outages are those of the writes with `acks=all`.
+    let explained = if acks == Acks::All {
+        outcome.without_leader
+    } else {
+        outcome.without_reads.max(outcome.without_writes)
+    };
+    Some(if exceeds(longest, explained) { longest } else { 0 })
 }
 
 fn loses_without_ack(clusters: &Clusters) -> bool {

@@ -2,6 +2,8 @@
 
 mod answers;
 mod assumptions;
+mod consumers;
+mod contrasts;
 mod long_runs;
 mod manual;
 mod skipping;

@@ -3,7 +3,9 @@
 use std::fmt::Write;
 
 use expect_test::expect_file;
-use highwater_answers::assessment::{LONG_OUTAGE_MS, Measure, OUTAGE_MS, Role, SLOW_ACK_MS};
+use highwater_answers::assessment::{
+    GROWING_WAIT_MS, LONG_OUTAGE_MS, LONG_WAIT_MS, Measure, OUTAGE_MS, Role, SLOW_ACK_MS,
+};
 use highwater_phrase::Lang;
 
 fn table(role: Role) -> String {
@@ -32,5 +34,7 @@ fn the_page_on_outcomes_is_that_of_the_table() {
         outage = OUTAGE_MS / 1_000,
         long_outage = LONG_OUTAGE_MS / 1_000,
         slow_ack = SLOW_ACK_MS,
+        long_wait = LONG_WAIT_MS / 1_000,
+        growing_wait = GROWING_WAIT_MS / 1_000,
     ));
 }

@@ -34,7 +34,7 @@ fn one_line_says_what_a_setting_changed() {
         ),
         ("wait-or-lose --unclean true", "Cost: 1 acknowledged record is lost"),
         ("offsets-lost --unclean true", "Cost: offset commits lost: 2"),
-        ("lag-zero --rf 4", "in both runs a group leaves 4 of the records unprocessed."),
+        ("lag-zero --rf 4", "in both runs 4 records are never processed."),
         ("two-crashes --rf 1", "this version rejects every acks=all write"),
         ("two-crashes --rf 1 --generation elr", "Since Kafka 3.7 it counts as 1; earlier"),
     ] {
@@ -164,5 +164,5 @@ fn a_loss_is_explained_by_its_cause() {
     );
     prints("run disk-dies --rf 1", 0, "started again with an empty log");
     prints("record power-cut #8 --acks 0", 0, "did not append it");
-    prints("run lag-zero", 0, "unprocessed 4, skipped 4");
+    prints("run lag-zero", 0, "never processed 4, not processed yet 0");
 }

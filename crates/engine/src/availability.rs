@@ -1,4 +1,4 @@
-//! Whether a partition could take a write or serve a read at this moment.
+//! Whether a partition could take a write or commit it at this moment.
 
 use highwater_protocol::leader::Leadership;
 use highwater_protocol::leader::effective_min_isr;
@@ -47,26 +47,6 @@ impl Cluster {
             })
     }
 
-    /// Whether the run's consumer can fetch from a partition, or any consumer if the run has none for it. A replaced leader
-    /// that does not know it yet answers, but never has the new leader's records.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn serves_consumer(&self, partition: PartitionId) -> bool {
-        let consumer = self.consumer().filter(|consumer| consumer.partition == partition);
-        let elected = self.acting_leader(partition).map(|replica| replica.broker);
-        let source = consumer.and_then(|consumer| consumer.waits_for).or(elected);
-        source.and_then(|id| self.broker(id)).is_some_and(|broker| {
-            let has_current_log = match broker.acting_leader(partition) {
-                Some(_) => elected.is_none_or(|id| id == broker.id),
-                None => elected.is_some(),
-            };
-            has_current_log
-                && !self.reads_await_remote_storage(partition)
-                && !self.network.frozen.contains(broker.id)
-                && (consumer.is_none() || !self.is_cut(broker.node(), Node::Consumer))
-        })
-    }
-
     /// Whether the leader rejects writes with `acks=all` because its ISR is too small.
     #[doc(hidden)]
     #[must_use]
@@ -94,7 +74,7 @@ impl Cluster {
     }
 
     /// Whether every follower that the high watermark waits for gets the leader's records.
-    fn followers_keep_up(
+    pub(crate) fn followers_keep_up(
         &self,
         leader: &Broker,
         leadership: &Leadership,

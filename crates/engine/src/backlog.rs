@@ -1,7 +1,6 @@
 //! How far consumers and MirrorMaker are behind: in bytes if the run has sizes, and otherwise in records. Read only.
 
 use highwater_protocol::group::progress::Distance;
-use highwater_protocol::lag::Millis;
 use highwater_protocol::{PartitionId, RecordId};
 
 use crate::capacity::Amount;
@@ -86,28 +85,6 @@ impl GroupStatus<'_> {
             .newest_committed(partition, count)
             .map(|record| self.cluster.ledger().records_in(record) - 1);
         Some(distance + i64::from(skipped.sum::<u32>()))
-    }
-
-    /// The time of a load's writes that the group's running consumers have yet to read or process, in the partition with most.
-    #[must_use]
-    pub fn time_behind(self) -> Millis {
-        let ledger = self.cluster.ledger();
-        let in_partition = |partition| {
-            let progress = self.progress(partition)?;
-            let working = self
-                .members()
-                .flat_map(|member| &member.work)
-                .filter(|task| task.partition == partition);
-            let count = progress.end.0.saturating_sub(progress.position.0) + working.count() as u32;
-            let records = self.cluster.newest_committed(partition, count);
-            Some(
-                records
-                    .map(|record| ledger.time_to_write(record, ledger.retained_size(record)))
-                    .sum(),
-            )
-        };
-        let applies = self.cluster.has_sizes() && self.members().any(|member| member.is_up);
-        self.partitions().filter(|_| applies).filter_map(in_partition).max().unwrap_or(0)
     }
 
     /// The group's lag in some partitions; `None` if it is unknown in all of them.

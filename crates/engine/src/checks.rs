@@ -5,6 +5,7 @@
 use std::rc::Rc;
 
 use highwater_protocol::controller::MetadataImage;
+use highwater_protocol::log::ReplicaLog;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::replica::Replica;
 use highwater_protocol::{BrokerId, BrokerSet, LeaderEpoch, Offset, PartitionId, RecordId};
@@ -18,6 +19,7 @@ use crate::ledger::{Append, Ledger, ProduceOutcome};
 use crate::metadata_loss::LostDisks;
 use crate::table::{Rare, SmallMap, SmallSet};
 use crate::verdict::{Loss, LostBy, Verdict};
+use crate::wait_log::Subscriber;
 
 /// What the checks remember.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -65,6 +67,14 @@ impl<'a> Watched<'a> {
         self.brokers.iter().find(|known| known.id == leader)?.acting_leader(partition)
     }
 
+    /// Whether a log lacks a record that was at this offset, although nobody has deleted it.
+    fn lacks(&self, log: &ReplicaLog, offset: Offset, record: RecordId) -> bool {
+        log.entry(offset).is_none_or(|kept| kept.record != record)
+            && log.retention_start() <= offset
+            && !log.has_gap(offset)
+            && !self.ledger.was_deleted(record, offset)
+    }
+
     fn holds(&self, broker: BrokerId, id: PartitionId, append: Append, record: RecordId) -> bool {
         let batch = self.ledger.batch_of(record).map_or(0, |(_, place)| place);
         let entry = self.replica(broker, id).and_then(|r| r.log.entry(append.first.plus(batch)));
@@ -88,6 +98,7 @@ impl Checks {
             }
             Fact::WorkDone { member, partition, offset, times: 1 } => {
                 broken.extend(self.check_order(member, partition, offset, view));
+                broken.extend(self.check_processed(member, partition, offset, view));
             }
             Fact::DelayedEndApplied { ref ended, .. } => {
                 broken.push(Verdict::TransactionEndedEarly { transaction: ended.clone() });
@@ -210,21 +221,52 @@ impl Checks {
         (record < later).then(|| Verdict::KeyOrderBroken { key: Rc::clone(key), record, later })
     }
 
+    /// A member can process a record that it had fetched before the present leader was elected without it.
+    fn check_processed(
+        &self,
+        member: u8,
+        partition: PartitionId,
+        offset: Offset,
+        view: Watched<'_>,
+    ) -> Option<Verdict> {
+        let leader = view.acting_leader(partition)?;
+        let group = Subscriber::Group(view.ledger.outside.0.group_of(member));
+        let finished = view.ledger.waits.0.get(&group)?.finished.iter();
+        let record = finished
+            .rev()
+            .find(|done| (done.partition, done.offset) == (partition, offset))?
+            .record;
+        if !view.lacks(&leader.log, offset, record) {
+            return None;
+        }
+        self.check_consumer(leader.broker, partition, view)
+    }
+
+    /// Finds the first record that the consumer has read or a group has processed, and that the leader lacks.
     fn check_consumer(
         &self,
         leader: BrokerId,
         partition: PartitionId,
         view: Watched<'_>,
     ) -> Option<Verdict> {
-        let consumer = view.consumer.filter(|consumer| consumer.partition == partition)?;
         let log = &view.replica(leader, partition)?.log;
-        let (offset, _) = consumer.read.iter().find(|(offset, entry)| {
-            let kept = log.entry(*offset);
-            let is_deleted = *offset < log.retention_start()
-                || log.has_gap(*offset)
-                || view.ledger.was_deleted(entry.record, *offset);
-            !is_deleted && kept.is_none_or(|kept| kept.record != entry.record)
-        })?;
+        let consumer = view.consumer.filter(|consumer| consumer.partition == partition);
+        let read = consumer
+            .into_iter()
+            .flat_map(|consumer| &consumer.read)
+            .map(|(offset, entry)| (offset, entry.record));
+        let groups = view
+            .ledger
+            .waits
+            .0
+            .iter()
+            .filter(|(subscriber, _)| **subscriber != Subscriber::Consumer);
+        let processed = groups
+            .flat_map(|(_, waits)| &waits.finished)
+            .filter(|done| done.partition == partition)
+            .map(|done| (&done.offset, done.record));
+        let (offset, _) =
+            read.chain(processed).find(|(offset, record)| view.lacks(log, **offset, *record))?;
         let is_known = |other: &Verdict| match other {
             Verdict::ConsumedRecordLost { partition: p, offset: o, .. } => {
                 (p, o) == (&partition, offset)

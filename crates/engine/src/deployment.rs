@@ -2,6 +2,7 @@
 //! has the settings of topics and clients that the released [`ClusterConfig`] has no field for.
 
 use highwater_protocol::PartitionId;
+use highwater_protocol::read::Isolation;
 use highwater_protocol::sorting::InsertAll;
 use highwater_protocol::tiers::Tiering;
 use std::collections::{BTreeMap, BTreeSet};
@@ -74,6 +75,9 @@ pub struct Deployment {
     /// The groups that set `max.poll.records`.
     #[doc(hidden)]
     pub max_poll_records: BTreeMap<GroupName, u32>,
+    /// The groups that set `isolation.level`.
+    #[doc(hidden)]
+    pub isolation_levels: Rare<SmallMap<GroupName, Isolation>>,
     /// The library whose defaults the producer starts with.
     #[doc(hidden)]
     pub client: Option<ClientLibrary>,
@@ -187,6 +191,7 @@ impl Default for Deployment {
             rack_delay: Rare::default(),
             flush_policies: BTreeMap::new(),
             max_poll_records: BTreeMap::new(),
+            isolation_levels: Rare::default(),
             client: None,
             capacity: Rare::default(),
             creates_topics: Rare::default(),
@@ -253,6 +258,13 @@ impl Deployment {
         partition: PartitionId,
     ) -> Option<Tiering> {
         self.tiering.0.get(&config.partition(partition)?.0.name).copied().filter(|it| it.is_enabled)
+    }
+
+    /// `isolation.level` of a group.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn isolation_level(&self, group: &GroupName) -> Isolation {
+        self.isolation_levels.0.get(group).copied().unwrap_or(Isolation::ReadUncommitted)
     }
 
     /// `max.poll.records` of a group.

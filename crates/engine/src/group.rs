@@ -4,6 +4,7 @@
 //! what is in `cluster::group`.
 
 use highwater_protocol::group::assign::Assignor;
+use highwater_protocol::group::position::OffsetSource;
 use highwater_protocol::group::{GroupProtocol, GroupTimes};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{KafkaVersion, LeaderEpoch, Offset, PartitionId, RecordId};
@@ -122,6 +123,15 @@ impl GroupConfig {
         !self.is_static || self.has_shares(kafka)
     }
 
+    /// An application that hands records to other threads builds the offsets that it commits.
+    pub(crate) fn offset_source(&self) -> OffsetSource {
+        if self.commit != CommitTime::Auto && (self.queue.is_some() || self.workers > 1) {
+            OffsetSource::Application
+        } else {
+            OffsetSource::Positions
+        }
+    }
+
     pub(crate) fn times(&self) -> GroupTimes {
         GroupTimes {
             session_timeout: self.session_timeout,
@@ -147,7 +157,7 @@ pub struct OffsetCommit {
 pub struct Outside {
     /// The offset commits, by batch.
     pub(crate) commits: SmallMap<BatchId, OffsetCommit>,
-    /// The leader epochs in those commits. Only auto-commit sends one.
+    /// The leader epochs in those commits that have one.
     pub(crate) commit_epochs: SmallMap<BatchId, LeaderEpoch>,
     /// The results of each group.
     pub(crate) groups: Vec<Processing>,

@@ -6,6 +6,8 @@ use std::sync::LazyLock;
 
 use highwater_protocol::group::progress::{Distance, GroupProgress};
 use highwater_protocol::group::{ConsumerGroup, GroupMember, GroupState};
+use highwater_protocol::log::ReplicaLog;
+use highwater_protocol::read::Isolation;
 use highwater_protocol::{LeaderEpoch, Offset, PartitionId, RecordId};
 
 use crate::application::{ApplicationSettings, GroupName};
@@ -14,6 +16,7 @@ use crate::cluster::Cluster;
 use crate::group::GroupConfig;
 use crate::ids::BatchId;
 use crate::processing::{Processing, RATE_WINDOW};
+use crate::stable::last_stable;
 
 /// One consumer group of a cluster.
 #[derive(Clone, Copy)]
@@ -251,11 +254,43 @@ impl<'a> GroupStatus<'a> {
         let entries = log.map_or(&[][..], |log| log.range(from, log.high_watermark()));
         let records =
             (0..).zip(entries).map(move |(index, entry)| (from.plus(index), entry.record));
-        records.filter(move |(_, record)| {
-            !self.has_applied(*record)
-                && !self.results().dead_letters.contains(record)
-                && self.cluster.ledger.is_data(*record)
-        })
+        records.filter(move |(_, record)| self.has_to_process(*record))
+    }
+
+    /// Whether a record is meant for the group, which has neither applied it nor sent it to the dead letter queue.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_to_process(self, record: RecordId) -> bool {
+        !self.has_applied(record)
+            && !self.results().dead_letters.contains(&record)
+            && self.cluster.ledger.is_data(record)
+            && !self.ignores(record)
+    }
+
+    /// Whether the group reads only committed transactions, and the record's transaction was aborted.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ignores(self, record: RecordId) -> bool {
+        self.isolation() == Isolation::ReadCommitted && self.cluster.ledger.is_aborted(record)
+    }
+
+    /// The records that the group has sent to its dead letter queue, in order.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn dead_letters(self) -> &'a [RecordId] {
+        &self.results().dead_letters
+    }
+
+    fn isolation(self) -> Isolation {
+        self.cluster.deployment().isolation_level(self.name())
+    }
+
+    /// The offset up to which the group may read a log.
+    pub(crate) fn readable_end(self, log: &ReplicaLog) -> Offset {
+        match self.isolation() {
+            Isolation::ReadUncommitted => log.high_watermark(),
+            Isolation::ReadCommitted => last_stable(&self.cluster.ledger, log),
+        }
     }
 
     /// Whether one of its consumers has polled a record and not finished it.
@@ -271,16 +306,23 @@ impl<'a> GroupStatus<'a> {
         before.filter(|(offset, _)| !self.is_processing(id, *offset)).count() as u32
     }
 
-    /// Whether it has moved past a record at this offset without processing it, and will not come back to it.
+    /// Whether it has moved past a record at this offset without processing it, and will not come back to it. A lost record, and one
+    /// that compaction has superseded, were not there to be skipped.
     #[doc(hidden)]
     pub fn has_skipped(self, id: PartitionId) -> impl Fn(Offset, RecordId) -> bool {
-        let log_start = self.cluster.acting_leader(id).map(|leader| leader.log.start());
-        let next = self.progress(id).map(|progress| progress.position).max(log_start);
+        let log = self.cluster.acting_leader(id).map(|leader| &leader.log);
+        let next =
+            self.progress(id).map(|progress| progress.position).max(log.map(ReplicaLog::start));
         move |offset, record| {
             Some(offset) < next
-                && !self.has_applied(record)
-                && !self.results().dead_letters.contains(&record)
+                && self.has_to_process(record)
+                && !log.is_some_and(|log| log.has_gap(offset))
                 && !self.is_processing(id, offset)
+                && !self
+                    .cluster
+                    .ledger
+                    .batch_of(record)
+                    .is_some_and(|(batch, index)| self.cluster.is_lost(batch, index))
         }
     }
 
@@ -318,7 +360,7 @@ impl<'a> GroupStatus<'a> {
             })
         };
         let is_at_end = |id: PartitionId| {
-            let end = self.cluster.acting_leader(id).map(|leader| leader.log.high_watermark());
+            let end = self.cluster.acting_leader(id).map(|leader| self.readable_end(&leader.log));
             self.reader_of(id).is_none_or(|(member, at)| member.is_paused() || end <= Some(at))
         };
         self.partitions().all(is_at_end)

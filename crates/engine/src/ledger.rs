@@ -5,6 +5,8 @@
 mod deletions;
 mod external;
 mod measures;
+mod transactions;
+mod waits;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -19,10 +21,11 @@ use crate::clock::{Clock, RunTime};
 use crate::command::{Node, RecordKey};
 use crate::config::PartitionId;
 use crate::group::{OffsetCommit, Outside};
-use crate::ids::{EventId, TransactionId};
+use crate::ids::EventId;
 use crate::sizes::Sizes;
 use crate::table::{Rare, SmallMap};
-use crate::transactions::{EndedBy, TransactionLog, TransactionPart};
+use crate::transactions::{TransactionLog, TransactionPart};
+use crate::wait_log::{Subscriber, WaitLog};
 
 pub use crate::ids::BatchId;
 use external::ExternalWrites;
@@ -153,6 +156,9 @@ pub struct Ledger {
     pub(crate) sizes: Rare<Sizes>,
     pub(crate) clock: Rare<Clock>,
     pub(crate) external: Rare<ExternalWrites>,
+    pub(crate) waits: Rare<SmallMap<Subscriber, WaitLog>>,
+    /// After a failover, when the application sent the source's record of each copy.
+    pub(crate) source_send_times: Rare<SmallMap<RecordId, Millis>>,
 }
 
 impl Ledger {
@@ -196,36 +202,6 @@ impl Ledger {
         &mut self.batches[usize::from(id.0)]
     }
 
-    /// The transactions.
-    #[must_use]
-    pub fn transactions(&self) -> &TransactionLog {
-        &self.transactions
-    }
-
-    /// Whether there ever was a transaction.
-    #[must_use]
-    pub fn has_transactions(&self) -> bool {
-        !self.transactions.is_empty()
-    }
-
-    /// What a record has to do with transactions.
-    #[must_use]
-    pub fn part_of(&self, record: RecordId) -> TransactionPart {
-        self.batch_of(record).map_or(TransactionPart::None, |(id, _)| self.batch(id).part)
-    }
-
-    /// Whether an application can get a record: it is no gap in a log, and no end of a transaction.
-    #[must_use]
-    pub(crate) fn is_data(&self, record: RecordId) -> bool {
-        let batch = self.batch_of(record).map(|(id, _)| self.batch(id));
-        batch.is_some_and(|batch| !matches!(batch.part, TransactionPart::Marker(..)))
-    }
-
-    /// Whether a transaction has not been ended.
-    pub(crate) fn is_open(&self, id: TransactionId) -> bool {
-        self.transactions.get(id).ended_by.is_none()
-    }
-
     /// Records that the writer of a batch got a successful response.
     pub(crate) fn acknowledge(&mut self, batch: BatchId, append: Option<Append>, now: Millis) {
         let entry = self.batch_mut(batch);
@@ -248,13 +224,6 @@ impl Ledger {
     #[must_use]
     pub fn has_deleted_log(&self, broker: BrokerId, partition: PartitionId) -> bool {
         self.deleted_logs.0.iter().any(|it| (it.0, it.1) == (broker, partition))
-    }
-
-    /// Whether a batch was acknowledged, and then aborted because its transaction timed out.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn is_aborted_by_timeout(&self, batch: &Batch) -> bool {
-        matches!((batch.part, batch.outcome), (TransactionPart::Of(id), ProduceOutcome::Acked(_)) if self.transactions.get(id).ended_by == Some(EndedBy::Timeout))
     }
 
     /// The batch of this name, or `None`.

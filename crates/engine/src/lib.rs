@@ -106,6 +106,8 @@ pub mod processing;
 pub mod publishing;
 mod quiet;
 pub mod quorum;
+#[doc(hidden)]
+pub mod read_obstacle;
 pub mod reconcile;
 mod remote_storage;
 mod send_buffer;
@@ -118,6 +120,9 @@ pub mod traffic;
 pub mod transactions;
 mod turn;
 pub mod verdict;
+mod wait_log;
+#[doc(hidden)]
+pub mod waits;
 
 pub use cluster::Cluster;
 pub use command::{Command, Node, Refusal, Stop};

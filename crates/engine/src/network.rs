@@ -241,6 +241,11 @@ impl Network {
             && !self.is_cut(from, Node::Broker(broker))
     }
 
+    /// Whether any link is cut or any broker is frozen.
+    pub(crate) fn has_faults(&self) -> bool {
+        !self.cut_links.is_empty() || !self.frozen.is_empty()
+    }
+
     /// Whether an open connection to a broker gets no response.
     pub(crate) fn is_silent(&self, from: Node, broker: BrokerId) -> bool {
         self.frozen.contains(broker) || self.is_cut(from, Node::Broker(broker))

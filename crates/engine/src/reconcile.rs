@@ -14,6 +14,7 @@ use crate::cluster::Cluster;
 use crate::group_status::GroupStatus;
 use crate::ledger::{Batch, BatchId};
 use crate::processing::KeyValues;
+use crate::publishing::Delivery;
 use crate::verdict::Verdict;
 
 /// How two of the three can disagree on a record.
@@ -114,7 +115,7 @@ impl Cluster {
             has_none(None, Discrepancy::Missing)
                 && has_none(None, Discrepancy::Repeated)
                 && !self.verdicts().iter().any(|(_, verdict)| is_reordered(verdict))
-                && written.all(|record| self.subscribers(id).all(|group| group.has_applied(record)))
+                && written.all(|record| self.subscribers(id).all(|group| group.has_applied(record) || group.ignores(record)))
                 && self.subscribers(id).all(|group| has_none(Some(group), Discrepancy::Redone) && has_none(Some(group), Discrepancy::Undone))
         })
     }
@@ -147,6 +148,18 @@ impl Cluster {
             }
         }
         values
+    }
+
+    /// Whether the outbox or the producer is still sending an event to a partition.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_publishing(&self, event: &str, partition: PartitionId) -> bool {
+        let is_meant =
+            |delivery: &&Delivery| *delivery.event == *event && delivery.partition == partition;
+        let deliveries = self.publisher().deliveries.iter().filter(is_meant);
+        let mut attempts = deliveries.flat_map(|delivery| &delivery.attempts);
+        self.publisher().unsent().any(|delivery| is_meant(&delivery))
+            || attempts.any(|batch| self.producer.pending.contains_key(batch))
     }
 
     /// The published events that only one of their two partitions has, each with the partition that lacks it.

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use highwater_answers::assessment::Assessment;
+use highwater_answers::assessment::{Assessment, Details};
 use highwater_answers::changed::Change;
 use highwater_answers::{assumptions, narration, notices};
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
@@ -240,7 +240,7 @@ impl Take {
         let from = self.scenes.last().map_or(0, |scene| scene.position);
         let events = (from + 1..=position).flat_map(|at| self.timeline.events_at(at));
         let lost_at = |at| Assessment::at(&self.timeline, at).outcome.lost;
-        let is_loss = self.timeline.pair().is_some() && lost_at(from) < lost_at(position)
+        let is_loss = lost_at(from) < lost_at(position)
             || events.into_iter().any(
                 |event| matches!(&event.fact, Fact::Broken(verdict) if verdict.breaks_a_promise()),
             );
@@ -248,12 +248,25 @@ impl Take {
         self.scenes.push(Shot { position, beats, is_loss, said });
     }
 
+    /// No verdict reports a loss while the partition has no leader, so the scene in which it happens names it.
+    fn with_unreported_loss(&self, scene: usize, sentence: String, lang: Lang) -> String {
+        let Shot { position, is_loss, .. } = self.scenes[scene];
+        if !is_loss || !self.timeline.state_at(position).verdicts().is_empty() {
+            return sentence;
+        }
+        let records =
+            Assessment::at(&self.timeline, position).records_line(Details::default(), lang);
+        format!("{sentence} {}", records.sentence())
+    }
+
     /// What is said in a scene.
     #[must_use]
     pub fn text(&self, scene: usize, lang: Lang) -> String {
         match self.scenes.get(scene).map(|scene| &scene.said) {
             Some(ShotText::Author(text)) => in_language(lang, text).unwrap_or_default().to_owned(),
-            Some(ShotText::Event(id)) => self.tell(*id, lang).what,
+            Some(ShotText::Event(id)) => {
+                self.with_unreported_loss(scene, self.tell(*id, lang).what, lang)
+            }
             Some(ShotText::Step) => {
                 let from = scene.checked_sub(1).map_or(0, |before| self.scenes[before].position);
                 narration::between(&self.timeline, from, self.scenes[scene].position, lang)

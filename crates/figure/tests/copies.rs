@@ -16,6 +16,21 @@ fn picture(figure: &Figure, scene: usize) -> String {
 }
 
 #[test]
+fn a_scene_reports_the_loss_of_the_only_disk() {
+    let text = "scenario s\ncluster kafka=4.4 brokers=2\ntopic t rf=1\nproduce m\nuntil acked m\nstop 0 crash\nreplace-disk 0\nwait 30s";
+    let figure = Figure::with_release(Scenario::parse(text).unwrap().into());
+    let take = figure.take().unwrap();
+    let losses =
+        Vec::from_iter((0..take.scenes().len()).filter(|scene| take.scenes()[*scene].is_loss));
+    assert_eq!(losses.len(), 1);
+    assert!(
+        take.text(losses[0], Lang::En).contains("1 acknowledged record is lost"),
+        "{}",
+        take.text(losses[0], Lang::En)
+    );
+}
+
+#[test]
 fn a_failover_is_a_loss_only_if_the_target_lacks_records() {
     for (name, losses) in [("site-lost-mirrored", 1), ("mirror-failover", 0)] {
         let figure = open(name);

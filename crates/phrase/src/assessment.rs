@@ -1,7 +1,9 @@
 //! The assessment of a run, and the comparison of two runs.
 
+use highwater_engine::capacity::Amount;
+
 use crate::Lang;
-use crate::compose::messages;
+use crate::compose::{messages, text};
 
 messages! {
     yes() = AssessYes;
@@ -81,10 +83,8 @@ messages! {
     status_clear() = AssessStatusClear;
     status_service() = AssessStatusService;
     status_records() = AssessStatusRecords;
-    both_stop(extent) = AssessBothStop;
     twice(total) = AssessTwice;
     aborted(count) = AssessAborted;
-    unprocessed(count) = AssessUnprocessed;
     none_and(clauses) = AssessNoneAnd;
     read_delay() = AssessReadDelay;
     group_falls_behind() = AssessGroupFallsBehind;
@@ -96,9 +96,21 @@ messages! {
     when_healthy(acks) = AssessWhenHealthy;
     undecided_with(reason, harms) = AssessUndecidedWith;
     rebalances(time) = AssessRebalances;
-    reprocessed(count) = AssessReprocessed;
-    skipped(count) = AssessSkipped;
     only_in_target(records) = AssessOnlyInTarget;
+    none_lost_so_far() = AssessNoneLostSoFar;
+    one_aborted() = AssessOneAborted;
+    none_aborted() = AssessNoneAborted;
+    none_only_in_target() = AssessNoneOnlyInTarget;
+}
+
+/// `1 write`, `3 writes` or `15 MB`
+#[must_use]
+pub fn writes(lang: Lang, amount: Amount) -> String {
+    match amount {
+        Amount::Records(1) => text!(lang, AssessOneWrite),
+        Amount::Records(count) => text!(lang, AssessManyWrites { count }),
+        Amount::Bytes(bytes) => crate::capacity::size(bytes),
+    }
 }
 
 /// The clauses of one line.

@@ -75,9 +75,6 @@ messages! {
     lost_in_all() = StressLostInAll;
     stress_single(size, other) = StressSingleBytes;
     producers() = LoadProducers;
-    group_skips(size) = BytesGroupSkips;
-    group_leaves(size) = BytesGroupLeaves;
-    group_repeats(size) = BytesGroupRepeats;
 }
 
 /// Defines a function that words an [`Amount`]: records by one key, and bytes by the other.
@@ -106,7 +103,6 @@ amounts! {
     missing_in_target = PairMissing, BytesMissingInTarget;
     duplicated_in_target = PairDuplicated, BytesDuplicatedInTarget;
     skipped = PairSkipped, BytesSkipped;
-    unprocessed = HarmSkipped, BytesUnprocessed;
     not_processed_yet = TradeNotProcessedYet, BytesUnprocessed;
     repeated = HarmRepeated, BytesRepeated;
 }

@@ -48,6 +48,8 @@ pub mod compare;
 mod compat;
 mod compose;
 #[doc(hidden)]
+pub mod consumers;
+#[doc(hidden)]
 pub mod copies;
 pub mod danger;
 #[doc(hidden)]

@@ -3,7 +3,6 @@
 use crate::compose::messages;
 
 messages! {
-    failed_change(count, before) = ResultFailedChange;
     show() = ResultShow;
     before() = ResultBefore;
     now() = ResultNow;

@@ -9,7 +9,6 @@ messages! {
     ack_p50() = TradeAckP50;
     ack_p99() = TradeAckP99;
     storage() = TradeStorage;
-    unprocessed() = TradeUnprocessed;
     skipped() = TradeSkipped;
     reprocessed() = TradeReprocessed;
     lag() = TradeLag;

@@ -6,7 +6,9 @@ use highwater_answers::assessment::{
 pub use highwater_answers::assessment::{Severity, short_duration};
 use highwater_answers::comparison::Comparison;
 use highwater_phrase::playground::{Text, lost};
-use highwater_phrase::{Lang, assessment, capacity, menus, metadata, result, tradeoffs as words};
+use highwater_phrase::{
+    Lang, assessment, capacity, consumers, menus, metadata, result, tradeoffs as words,
+};
 use highwater_scenario::failures::FailureClass;
 
 /// What a cell says.
@@ -65,6 +67,9 @@ impl CellLabel {
         }
         if !run.harms_records() {
             label.add_harms(run, &[Measure::LostCommits, Measure::ReadDelay], lang);
+            if !run.repeats_another(Measure::LongestWait) {
+                label.add_harms(run, &[Measure::LongestWait], lang);
+            }
             if outcome.without_writes >= OUTAGE_MS {
                 label.add_harms(run, &[Measure::AckTime], lang);
             }
@@ -152,7 +157,11 @@ impl CellLabel {
 }
 
 fn severity(run: &Assessment) -> Severity {
-    let longest_wait = run.outcome.without_writes.max(run.outcome.without_reads);
+    let longest_wait = run
+        .outcome
+        .without_writes
+        .max(run.outcome.without_reads)
+        .max(run.number(Measure::LongestWait));
     match run.status() {
         _ if run.outcome.metadata.is_some() => Severity::Loss,
         Status::Clear => Severity::Good,
@@ -181,14 +190,15 @@ pub(crate) fn short_harm(run: &Assessment, harm: Measure, lang: Lang) -> String 
         Measure::QuorumLost => metadata::quorum_lost_short(lang),
         Measure::Diverged => menus::harm_diverged(lang),
         Measure::Aborted => result::aborted(lang, run.number(harm)),
-        Measure::Unprocessed
-            if !run.outcome.has_failed_over()
-                || run.number(harm) != run.number(Measure::Skipped) =>
-        {
-            capacity::unprocessed(lang, run.amount(harm))
-        }
+
         Measure::Unprocessed => capacity::skipped(lang, run.amount(harm)),
-        Measure::OnlyInTarget | Measure::ReadDelay => {
+        Measure::LongestWait => consumers::short_wait(lang, short_duration(lang, run.number(harm))),
+        Measure::Duplicated => capacity::duplicated(lang, run.amount(harm)),
+        Measure::OnlyInTarget
+        | Measure::ReadDelay
+        | Measure::DeadLettered
+        | Measure::OneSided
+        | Measure::AbortedProcessed => {
             format!("{} {}", harm.label(lang), run.figure(harm, lang))
         }
         Measure::AckTime => result::ack(lang, short_duration(lang, run.number(harm))),

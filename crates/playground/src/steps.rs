@@ -63,7 +63,7 @@ impl Step {
             Step::TwoReplicas | Step::MinimumThreeInMaintenance => "first-broker-maintenance",
             Step::MinimumOne => "one-copy-loses-power",
             Step::MinimumThree => "two-copies-lose-power",
-            Step::Unclean => "stale-broker-returns",
+            Step::Unclean => "stale-and-empty-return",
         }
     }
 

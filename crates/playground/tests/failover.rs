@@ -62,5 +62,5 @@ fn a_failover_is_explained_by_what_had_been_mirrored() {
     expect_test::expect![[r#"
         #N counted as written before MirrorMaker had copied it, and the target had no offset for the group.
         With offset sync off, the target had no offset for the group, so auto.offset.reset chose where it resumed; with offset sync on, the group resumed at the last offset that MirrorMaker had synced.
-        No single decision explains this result. With mirror delay 750 ms: the target lacks 1 record that the source acknowledged. #N counted as written before MirrorMaker had copied it, and the target had no offset for the group. With mirror delay 0 ms: the group skips 3 of the records. The target had no offset for the group, so auto.offset.reset chose where it resumed."#]].assert_eq(&causes.join("\n"));
+        No single decision explains this result. With mirror delay 750 ms: the target lacks 1 record that the source acknowledged. #N counted as written before MirrorMaker had copied it, and the target had no offset for the group. With mirror delay 0 ms: 3 records are never processed. The target had no offset for the group, so auto.offset.reset chose where it resumed."#]].assert_eq(&causes.join("\n"));
 }

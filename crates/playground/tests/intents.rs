@@ -189,7 +189,7 @@ fn a_harmless_weaker_setting_gets_its_risk_and_a_failure_that_shows_it() {
         ("acks=1", "a crash in mid-write", "crash-before-copy"),
         ("rf=2", "2 dead disks", "first-two-disks-die"),
         ("min=1", "only one copy", "one-copy-loses-power"),
-        ("unclean=on", "an unclean election", "stale-broker-returns"),
+        ("unclean=on", "an unclean election", "stale-and-empty-return"),
     ] {
         let mut store = open("slow-replication?kafka=4.4", [set(setting), Intent::SliderReleased]);
         assert!(result(&store).contains(risk), "{}", result(&store));

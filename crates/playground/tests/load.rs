@@ -207,7 +207,7 @@ fn a_failover_says_once_what_is_skipped_and_omits_the_copies_of_the_source() {
     ] {
         store.apply(intent);
     }
-    assert!(result(&store).contains("the group skips"), "{}", result(&store));
+    assert!(result(&store).contains("15 MB is never processed"), "{}", result(&store));
     assert_eq!((store.result().unwrap().now.group_line(En), store.copies_result()), (None, None));
 }
 

@@ -229,7 +229,7 @@ fn advice_names_the_smallest_change_and_its_price() {
             "stale-replica-returns",
             "unclean=on",
             "unclean.leader.election.enable=false",
-            "reads stop for 72 s",
+            "no leader for 72 s",
         ),
         ("power-cut", "", "", "avoid this loss"),
         ("leader-crash", "", "", "most of this outage"),

@@ -296,7 +296,7 @@ fn a_difference_without_a_cause_says_what_happened_in_each_run() {
     let result = runs.result().unwrap();
     assert!(matches!(result.cause, Cause::Unknown(_)));
     let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), En);
-    expect!["A group leaves 0 of the records unprocessed. | A group leaves 1 of the records unprocessed."].assert_eq(&sentences.join(" | "));
+    expect!["No record is skipped. | m2 is never processed."].assert_eq(&sentences.join(" | "));
 }
 
 #[test]

@@ -158,7 +158,7 @@ fn the_steps_show_a_gain_and_a_cost_of_each_setting_and_end_at_what_to_set() {
         ("a shorter write outage, 14 s instead of 20 s", "8 acknowledged records are lost"),
         ("nothing is lost", "writes stop"),
         ("none", "writes fail"),
-        ("consumers wait 15 s instead of 33 s", "3 acknowledged records are lost"),
+        ("a shorter write outage, 28 s instead of 86 s", "20 acknowledged records are lost"),
     ] {
         let (failure, settings) = (named(step.failure()), step.settings(&latest));
         let now = Timeline::run(Rc::clone(&failure.scenario), settings).unwrap();

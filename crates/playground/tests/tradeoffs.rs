@@ -73,10 +73,10 @@ fn a_higher_minimum_keeps_records_by_refusing_writes() {
 fn an_unclean_election_shortens_the_outage_and_loses_what_the_replica_missed() {
     // The stale replica missed 20 s of writes. It is back after 12 s, and the others after 72 s.
     let [off, on] = ["unclean=off", "unclean=on"].map(|it| outcome("stale-replica-returns", it));
-    assert_eq!((off.lost, off.without_reads / 1_000), (0, 72));
-    assert_eq!((on.lost, on.without_reads / 1_000), (20, 12));
+    assert_eq!((off.lost, off.without_leader / 1_000), (0, 72));
+    assert_eq!((on.lost, on.without_leader / 1_000), (20, 12));
     // One replica is still below a minimum of 2.
-    assert!(on.without_writes >= 72_000);
+    assert!(on.without_writes.min(on.without_reads) >= 72_000);
     assert!(outcome("stale-replica-returns", "unclean=on&min=1").without_writes < 15_000);
 }
 

@@ -5,6 +5,7 @@ use std::ops::Range;
 use highwater_engine::Cluster;
 use highwater_engine::cluster::StepKind;
 use highwater_engine::group_status::GroupStatus;
+use highwater_engine::read_obstacle::ReadObstacle;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use serde::{Deserialize, Serialize};
@@ -39,6 +40,10 @@ pub enum OutageCause {
     BelowMinimum,
     /// The leader works, and its high watermark waits for a follower.
     StalledFollower,
+    /// A `read_committed` consumer waits at the LSO.
+    OpenTransaction,
+    /// A member of a group is blocked in `commitSync`.
+    BlockedCommit,
     /// The client can't reach the leader, has not found it yet, or backs off.
     Other,
 }
@@ -48,7 +53,7 @@ pub enum OutageCause {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Service {
     pub write_outage: Option<OutageCause>,
-    /// Reads are also blocked while a leader acknowledges records and can't commit them.
+    /// Why some consumer can't get new records, whatever the producer's `acks`.
     pub read_outage: Option<OutageCause>,
     /// How many partitions acknowledge no write.
     pub stopped_partitions: u32,
@@ -91,7 +96,7 @@ pub(crate) struct Status {
     with_acks_all: Writes,
     with_leader_ack: Writes,
     pub(crate) has_leader: bool,
-    is_readable: bool,
+    read_obstacle: Option<ReadObstacle>,
     is_below_minimum: bool,
     /// Whether a leader accepts writes without `acks=all`, and can't commit them.
     cannot_commit: bool,
@@ -102,6 +107,8 @@ impl Status {
     fn of(cluster: &Cluster) -> Status {
         let with_acks_all = Writes::of(cluster, Acks::All);
         let is_stopped = with_acks_all.stopped_partitions > 0;
+        let read_obstacle =
+            if is_stopped { Cluster::read_obstacle } else { Cluster::read_obstacle_while_writable };
         Status {
             with_acks_all,
             with_leader_ack: if is_stopped {
@@ -110,7 +117,9 @@ impl Status {
                 with_acks_all
             },
             has_leader: !lacks_leader(cluster),
-            is_readable: user_partitions(cluster).all(|id| cluster.serves_consumer(id)),
+            read_obstacle: user_partitions(cluster)
+                .filter_map(|id| read_obstacle(cluster, id))
+                .min(),
             is_below_minimum: is_stopped
                 && user_partitions(cluster).any(|id| cluster.is_below_minimum(id)),
             cannot_commit: is_stopped
@@ -136,10 +145,16 @@ impl Status {
                 OutageCause::Other
             }
         };
-        let are_records_held = self.cannot_commit && !waits_for_isr;
+        let read_outage = self.read_obstacle.map(|obstacle| match obstacle {
+            ReadObstacle::NoLeader => cause(false),
+            ReadObstacle::NothingCommitted => cause(true),
+            ReadObstacle::Connection | ReadObstacle::RemoteStorage => OutageCause::Other,
+            ReadObstacle::BlockedCommit => OutageCause::BlockedCommit,
+            ReadObstacle::OpenTransaction => OutageCause::OpenTransaction,
+        });
         Service {
             write_outage: (writes.stopped_partitions > 0).then(|| cause(waits_for_isr)),
-            read_outage: (!self.is_readable || are_records_held).then(|| cause(are_records_held)),
+            read_outage,
             stopped_partitions: writes.stopped_partitions,
             writes_one_copy: writes.has_one_copy,
         }
@@ -213,7 +228,7 @@ pub(crate) struct AvailabilityLog {
     changes: Changes<Status>,
     /// Clients don't notice it, so it does not split the periods of their status.
     lacks_copies: Changes<bool>,
-    /// Whether the last entry is known to hold for the last state that was noted.
+    /// Whether the last entry holds for the last state that was noted, and after any replication step.
     is_current: bool,
 }
 
@@ -252,10 +267,14 @@ impl AvailabilityLog {
     }
 
     fn evaluate(&mut self, state: &Cluster) {
-        self.changes.note(state.now(), Status::of(state));
+        let status = Status::of(state);
+        self.changes.note(state.now(), status);
         self.lacks_copies
             .note(state.now(), user_partitions(state).any(|id| state.lacks_copies(id)));
-        self.is_current = true;
+        // During a fault, any step can leave a member without records or block its commit.
+        let has_outage =
+            status.with_acks_all.stopped_partitions > 0 || status.read_obstacle.is_some();
+        self.is_current = state.members().is_empty() || !has_outage && !state.can_block_members();
     }
 
     pub(crate) fn periods(&self, until: Millis) -> impl Iterator<Item = (Range<Millis>, Status)> {

@@ -73,8 +73,7 @@ impl Failure {
         files!("rolling-restart", "two-brokers-crash", "followers-lag", "maintenance-crash");
 
     /// Further failures that the playground's steps use, because one decision explains each.
-    pub const OF_STEPS: &[Failure] =
-        files!("one-copy-loses-power", "two-copies-lose-power", "stale-broker-returns");
+    pub const OF_STEPS: &[Failure] = files!("one-copy-loses-power", "two-copies-lose-power");
 
     /// Failures that only their names and links lead to.
     const UNLISTED: &[Failure] = files!(
@@ -86,7 +85,8 @@ impl Failure {
         "last-copy-dies",
         "disks-die-in-maintenance",
         "slow-broker",
-        "zone-lost"
+        "zone-lost",
+        "stale-broker-returns"
     );
 
     /// Whether it hits one broker at a time, or several.

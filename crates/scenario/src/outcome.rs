@@ -51,7 +51,7 @@ pub struct RunOutcome {
     /// For how long some partition had no running leader.
     #[serde(rename = "withoutLeaderMs")]
     pub without_leader: Millis,
-    /// For how long the consumer could not fetch from some partition, or could not get the records that its leader acknowledged.
+    /// For how long some running consumer could not get the new records of a partition.
     #[serde(rename = "withoutReadsMs", default)]
     pub without_reads: Millis,
     /// The median time from `send` to the acknowledgement; `None` if nothing was acknowledged.
@@ -198,7 +198,7 @@ impl Timeline {
             ack_latency_p99: bytes::latency_percentile(state, 99)
                 .or_else(|| percentile(&mut latencies, 99)),
             storage_factor: replicas.map(|it| it.replicas.len() as u8).max().unwrap_or(0),
-            skipped: skipped(state),
+            skipped: skipped_records(state).len() as u32,
             lag: group_lag(state),
             group_bytes: GroupBytes::of(state),
             completion: self.completion(),
@@ -267,8 +267,12 @@ impl RunOutcome {
             let is_acked = matches!(batch.outcome, ProduceOutcome::Acked(_));
             let groups: Vec<_> = cluster.subscribers(batch.partition).collect();
             for record in (batch.first.0..batch.first.0 + batch.count).map(RecordId) {
-                outcome.unprocessed +=
-                    u32::from(is_acked && groups.iter().any(|it| !it.has_applied(record)));
+                outcome.unprocessed += u32::from(
+                    is_acked
+                        && groups
+                            .iter()
+                            .any(|group| !group.has_applied(record) && !group.ignores(record)),
+                );
                 outcome.reprocessed += u32::from(groups.iter().any(|it| it.times_done(record) > 1));
             }
         }
@@ -313,8 +317,10 @@ fn percentile(values: &mut [Millis], percent: usize) -> Option<Millis> {
     Some(*values.select_nth_unstable(index).1)
 }
 
-/// How many acknowledged records some group has skipped.
-fn skipped(cluster: &Cluster) -> u32 {
+/// The acknowledged records that some group has skipped.
+#[doc(hidden)]
+#[must_use]
+pub fn skipped_records(cluster: &Cluster) -> Vec<RecordId> {
     let of_partition = |id| {
         let groups: Vec<_> = cluster.subscribers(id).map(|group| group.has_skipped(id)).collect();
         let batches = written(cluster).filter(|batch| !groups.is_empty() && batch.partition == id);
@@ -324,9 +330,12 @@ fn skipped(cluster: &Cluster) -> u32 {
                     .map(move |it| (append.first.plus(it), RecordId(batch.first.0 + it)))
             },
         );
-        records.filter(|(offset, record)| groups.iter().any(|it| it(*offset, *record))).count()
+        let skipped = records.filter(|(offset, record)| {
+            groups.iter().any(|has_skipped| has_skipped(*offset, *record))
+        });
+        Vec::from_iter(skipped.map(|(_, record)| record))
     };
-    user_partitions(cluster).map(of_partition).sum::<usize>() as u32
+    user_partitions(cluster).flat_map(of_partition).collect()
 }
 
 /// The sum of every group's lag in each partition that has a leader; `None` without a group.

@@ -181,14 +181,14 @@ fn buffered_records_count_their_whole_wait() {
 }
 
 #[test]
-fn reads_go_on_below_the_minimum_and_stop_without_a_leader() {
+fn consumers_get_no_new_records_below_the_minimum_or_without_a_leader() {
     let times = |fault| {
         let outcome =
             script(&format!("consume from 0;traffic 1/s;wait 2s;{fault};wait 20s;start all"), "")
                 .outcome();
         [outcome.without_writes, outcome.without_reads].map(|ms| ms / 10_000)
     };
-    assert_eq!(times("stop followers clean"), [2, 0]);
+    assert_eq!(times("stop followers clean"), [2, 2]);
     assert_eq!(times("stop all crash"), [2, 2]);
     assert_eq!(times("cut 0 consumer"), [0, 2]);
 }

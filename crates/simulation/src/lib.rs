@@ -5,6 +5,7 @@
 //! and drawn. A text that fails is shrunk to the lines that are needed.
 
 mod commands;
+mod consumed;
 mod convergence;
 mod coverage;
 mod exceptions;

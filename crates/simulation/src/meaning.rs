@@ -24,6 +24,8 @@ mod sizes;
 mod state;
 mod status;
 mod tiers;
+mod times;
+mod waits;
 mod why;
 
 use highwater_engine::mirror::Site;

@@ -292,6 +292,9 @@ impl Setup<'_> {
     /// A release refuses the settings that it lacks, or that don't go together.
     fn membership_of_release(&mut self) {
         self.sometimes(4, "max.poll.records", &[1, 2]);
+        if self.kafka.has_transactions() {
+            self.sometimes(4, "isolation.level", &["read_committed"]);
+        }
         if self.kafka.has_static_members() {
             self.sometimes(3, "static", &[true]);
         }

@@ -1,6 +1,6 @@
 //! The score at the moment that is shown: the producer's, the consumer groups', or both if a group reads steady traffic.
 
-use highwater_answers::assessment::{Assessment, coarse_duration};
+use highwater_answers::assessment::{Assessment, Measure, coarse_duration};
 use highwater_answers::outcome::ack_latency;
 use highwater_engine::Cluster;
 use highwater_engine::capacity::Amount;
@@ -20,14 +20,15 @@ use crate::intent::Intent;
 pub(crate) fn Score(ui: &Ui) -> Html {
     let store = ui.store();
     let (run, position) = (store.timeline(), store.position());
-    let score = Assessment::at(run, position).outcome;
+    let assessment = Assessment::at(run, position);
+    let score = assessment.outcome;
     let has_groups = run.last().groups().next().is_some();
     let has_producer = !has_groups || run.last().traffic().records > 0;
     html! {
         <section class={classes!("scores", "tile", score.bytes.map(|_| "loaded"))} aria-label={Text::Score.text(ui.lang)}>
             if has_producer { <div class="score">{ of_producer(ui, &score, &run.state_at(position)) }</div> }
             if let Some(bytes) = &score.bytes { <div class="score">{ of_load(ui, bytes, score.has_failed_over()) }</div> }
-            if has_groups { <div class="score">{ of_groups(ui, &score, has_producer) }</div> }
+            if has_groups { <div class="score">{ of_groups(ui, &assessment, has_producer) }</div> }
         </section>
     }
 }
@@ -93,14 +94,18 @@ fn of_load(ui: &Ui, bytes: &ByteOutcome, has_failed_over: bool) -> Html {
     }
 }
 
-fn of_groups(ui: &Ui, score: &RunOutcome, is_loss_shown: bool) -> Html {
+fn of_groups(ui: &Ui, assessment: &Assessment, is_loss_shown: bool) -> Html {
+    let score = &assessment.outcome;
     let (lang, lost) = (ui.lang, if is_loss_shown { 0 } else { score.lost });
     let bytes = score.group_bytes.unwrap_or_default();
     let amount = |records, bytes| capacity::amount(Amount::of(records, bytes));
-    let backlog = Amount::of(
-        score.unprocessed.saturating_sub(score.skipped),
-        bytes.unprocessed.saturating_sub(bytes.skipped),
-    );
+    let backlog = assessment.amount(Measure::Backlog);
+    let wait = Measure::LongestWait;
+    let rebalancing = html! {
+        if score.rebalancing > 0 {
+            <small data-testid="score-rebalancing">{ format!("{} {}", words::rebalancing(lang), short_duration(lang, score.rebalancing)) }</small>
+        }
+    };
     let is_loss = score.skipped + lost > 0 || bytes.skipped > 0;
     let lost =
         html! { if lost > 0 { { why_lost(ui, &capacity::lost(lang, score.amounts().lost)) } } };
@@ -110,7 +115,7 @@ fn of_groups(ui: &Ui, score: &RunOutcome, is_loss_shown: bool) -> Html {
             { figure("skipped", amount(score.skipped, bytes.skipped), words::skipped(lang), is_loss.then_some("loss"), lost) }
             { figure("reprocessed", amount(score.reprocessed, bytes.reprocessed), words::reprocessed(lang), warn(score.reprocessed > 0), Html::default()) }
             { figure("lag", amount(score.lag.unwrap_or(0), bytes.lag), words::lag(lang), None, unprocessed) }
-            { figure("rebalancing", short_duration(lang, score.rebalancing), words::rebalancing(lang), None, Html::default()) }
+            { figure("wait", short_duration(lang, assessment.number(wait)), wait.label(lang), warn(assessment.harm(wait).is_some()), rebalancing) }
         </>
     }
 }

@@ -2,13 +2,13 @@
 
 use highwater_engine::capacity::Amount;
 use highwater_phrase::{
-    Label, Lang, assessment as words, capacity, metadata, mirror, result, tradeoffs,
+    Label, Lang, assessment as words, capacity, consumers, metadata, mirror, result, tradeoffs,
 };
 use highwater_protocol::lag::Millis;
 use highwater_scenario::outcome::{ByteOutcome, GroupBytes, RunOutcome, SlowedWrites};
 
 use super::Unit::{Boolean, Bytes, Copies, Duration, Latency, Partitions, Rate, Records};
-use super::{Assessment, LONG_OUTAGE_MS, OUTAGE_MS, Outages, Value, times_differ};
+use super::{Assessment, LONG_OUTAGE_MS, LONG_WAIT_MS, OUTAGE_MS, Outages, Value, times_differ};
 
 /// The kinds of harm, the worst last.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -102,7 +102,7 @@ measures! {
     /// Replicas differ below the high watermark, or disagree about a deleted key.
     Diverged = "diverged", RecordHarm, IfAny, text(Label::RemarkDiverged),
         |run| Boolean.of(run.outcome.diverged || run.outcome.mirror.is_some_and(|target| target.diverged));
-    /// A consumer read a record that the leader no longer has.
+    /// The consumer has read, or a group has processed, a record that the leader no longer has.
     ConsumedRecordLost = "consumedRecordLost", RecordHarm, Never, words::consumed_record_lost,
         |run| Boolean.of(run.loses_consumed_record);
     /// A record was processed after a later one with the same key.
@@ -141,8 +141,10 @@ measures! {
     /// The time in which some partition had no running leader, from the crash on.
     WithoutLeader = "withoutLeader", Cost, Always, text(Label::OutcomeWithoutLeader),
         |run| Duration.of(run.outcome.without_leader);
-    /// The time in which a consumer could not fetch from some partition's current log. With `acks=1` or `acks=0`, the
-    /// time in which a leader accepted writes and could not advance its high watermark counts too.
+    /// The time in which some running consumer or member of a group could not get a partition's new records, with any
+    /// `acks`. There was no leader, the leader could commit nothing, or the consumer waited at a broker without those
+    /// records, at the LSO or in `commitSync()`. A member's pauses and its own processing do not count. Where nobody reads a
+    /// partition, a consumer at the end of its log is assumed.
     WithoutReads = "withoutReads", ServiceHarm, Always, tradeoffs::without_reads,
         |run| Duration.of(run.outcome.without_reads);
     /// With `acks=1` or `acks=0`, the longest time from a record's ack to its commit, before which no consumer gets it.
@@ -201,15 +203,24 @@ measures! {
     /// The copies of each record in the target.
     TargetStorage = "targetStorage", Cost, Never, words::target_storage,
         |run| Copies.of(run.outcome.mirror?.storage_factor);
-    /// Acknowledged records that some group has not processed. While traffic runs, only skipped records count, because
-    /// the group can still process its backlog.
-    Unprocessed = "unprocessed", RecordHarm, Always, tradeoffs::unprocessed,
-        |run| run.of_groups(match run.is_live {
-            true => run.sized(run.outcome.skipped, run.group_bytes().skipped),
-            false => run.sized(run.outcome.unprocessed, run.group_bytes().unprocessed),
-        });
-    /// The unprocessed records that a group has moved past.
-    Skipped = "skipped", Context, Always, tradeoffs::skipped,
+    /// Published events that one of their two topics lacks, and that the application no longer sends.
+    OneSided = "oneSided", RecordHarm, IfAny, consumers::one_sided,
+        |run| Records.of(run.effects.one_sided?);
+    /// Acknowledged records that some group has moved past without processing them, or that were deleted before it read
+    /// them. Lost and compacted records do not count.
+    Unprocessed = "unprocessed", RecordHarm, Always, consumers::never_processed,
+        |run| run.of_groups(run.sized(run.outcome.skipped, run.group_bytes().skipped));
+    /// Records of aborted transactions that some group has processed, because it reads with `read_uncommitted`.
+    AbortedProcessed = "abortedProcessed", RecordHarm, IfAny, consumers::aborted_processed,
+        |run| run.of_groups(Records.of(run.effects.aborted));
+    /// Committed records that some group has yet to process.
+    Backlog = "backlog", Context, Always, consumers::backlog,
+        |run| run.of_groups(run.sized(run.effects.backlog.0, run.effects.backlog.1));
+    /// Records that some group has sent to its dead letter queue.
+    DeadLettered = "deadLettered", ServiceHarm, IfAny, consumers::dead_letters,
+        |run| run.of_groups(run.sized(run.effects.dead_letters.0, run.effects.dead_letters.1));
+    /// Another key for `unprocessed`.
+    Skipped = "skipped", Context, Never, tradeoffs::skipped,
         |run| run.of_groups(run.sized(run.outcome.skipped, run.group_bytes().skipped));
     /// Records that some group processed more than once.
     Reprocessed = "reprocessed", ServiceHarm, Always, tradeoffs::reprocessed,
@@ -221,13 +232,19 @@ measures! {
     /// The groups' `LAG`, or their consumers' own lag before the first commit.
     Lag = "lag", Context, Always, tradeoffs::lag,
         |run| run.sized(run.outcome.lag?, run.group_bytes().lag);
-    /// Traffic runs at the end and records are unprocessed, but no consumer of any group is running.
+    /// At the end, committed records wait for a group that has no running consumer.
     GroupStopped = "groupStopped", ServiceHarm, Never, words::group_stopped,
-        |run| run.of_groups(Boolean.of(run.has_stopped_group));
-    /// With a load, a running group is more than two minutes of writes behind at the end.
+        |run| run.of_groups(Boolean.of(run.waits.stopped.is_some()));
+    /// The longest [wait of a record](#the-wait-of-a-record) for a group or for the consumer.
+    LongestWait = "longestWait", ServiceHarm, Always, consumers::longest_wait,
+        |run| Duration.of(run.waits.slowest?.longest);
+    /// Without sizes, the mean wait of the records for the groups.
+    MeanWait = "meanWait", Cost, Never, consumers::mean_wait,
+        |run| Duration.of(run.waits.mean?);
+    /// At the end, a running group [does not keep up](#the-wait-of-a-record).
     GroupFallsBehind = "groupFallsBehind", ServiceHarm, Never, words::group_falls_behind,
-        |run| run.outcome.group_bytes.and(Boolean.of(run.has_slow_group));
-    /// The time in which some group was rebalancing, its first join included.
+        |run| run.of_groups(Boolean.of(run.waits.behind.is_some()));
+    /// The time in which some group was rebalancing, its first join included. Two runs are compared by the waits that it causes.
     Rebalancing = "rebalancing", ServiceHarm, Always, tradeoffs::rebalancing,
         |run| run.of_groups(Duration.of(run.outcome.rebalancing));
     /// The time to acknowledge the first record. If writes were slow and never stopped, it is their median time. If only
@@ -297,16 +314,27 @@ impl Assessment {
         let number = self.number(measure);
         let is_harm = match (measure, self.outages(measure)) {
             (_, Some(outages)) => {
-                outages.waits_for.is_some() || number >= OUTAGE_MS && !self.is_one_election(number)
+                let ordinary =
+                    if measure == Measure::WithoutReads { self.short_transactions } else { 0 };
+                let time = number.saturating_sub(ordinary);
+                outages.waits_for.is_some() || time >= OUTAGE_MS && !self.is_one_election(time)
             }
             (Measure::AckTime, _) => self.slow_ack().is_some(),
-            (Measure::Rebalancing, _) => number >= LONG_OUTAGE_MS,
+            (Measure::LongestWait, _) => {
+                number >= LONG_WAIT_MS
+                    || self.waits.slowest.is_some_and(|slowest| slowest.has_lag())
+            }
+            (Measure::Rebalancing, _) => {
+                number >= LONG_OUTAGE_MS
+                    && (self.ends_in_rebalance || self.harm(Measure::LongestWait).is_some())
+            }
             _ => number > 0,
         };
         is_harm.then_some(kind)
     }
 
-    /// The value of a measure without its unit, or 0 if it does not apply.
+    /// The value of a measure without its unit, or 0 if it does not apply. A sentence about records takes
+    /// [`Assessment::amount`], because this number can be in bytes.
     #[must_use]
     pub fn number(&self, measure: Measure) -> u64 {
         measure.of(self).map_or(0, |value| value.number)

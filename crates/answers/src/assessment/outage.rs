@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use highwater_engine::obstacle::Obstacle;
+use highwater_engine::read_obstacle::ReadObstacle;
 use highwater_engine::{Cluster, Node, PartitionId};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
@@ -11,7 +12,7 @@ use highwater_scenario::availability::{OutageCause, Service, merged};
 use highwater_scenario::outcome::user_partitions;
 use serde::{Deserialize, Serialize};
 
-use super::OUTAGE_MS;
+use super::{LONG_OUTAGE_MS, OUTAGE_MS};
 
 type Period = (Range<Millis>, Service);
 
@@ -46,9 +47,15 @@ impl Outages {
         Outages {
             count: lengths.iter().filter(|length| **length >= least).count() as u32,
             longest,
-            cause: [OutageCause::NoLeader, OutageCause::BelowMinimum, OutageCause::StalledFollower]
-                .into_iter()
-                .find(is_main),
+            cause: [
+                OutageCause::NoLeader,
+                OutageCause::BelowMinimum,
+                OutageCause::StalledFollower,
+                OutageCause::OpenTransaction,
+                OutageCause::BlockedCommit,
+            ]
+            .into_iter()
+            .find(is_main),
             below_minimum: time(periods, &|service| {
                 outage(service) == Some(OutageCause::BelowMinimum)
             }),
@@ -76,6 +83,18 @@ pub(super) fn stopped_partitions(periods: &[Period]) -> u32 {
     let time_with = |count| time(periods, &|service| service.stopped_partitions >= count);
     let least = OUTAGE_MS.max(time_with(1) / 2);
     (1..).take_while(|count| time_with(*count) >= least).last().unwrap_or(0)
+}
+
+/// The waits at the LSO, each from its start to its end.
+fn transaction_waits(periods: &[Period]) -> Vec<Range<Millis>> {
+    outage_periods(periods, |service| {
+        service.read_outage.filter(|cause| *cause == OutageCause::OpenTransaction)
+    })
+}
+
+/// The time in which consumers waited for transactions of an ordinary length, as `read_committed` asks them to.
+pub(super) fn short_transactions(periods: &[Period]) -> Millis {
+    transaction_waits(periods).iter().map(length).filter(|time| *time < LONG_OUTAGE_MS).sum()
 }
 
 pub(super) fn time(periods: &[Period], applies: &dyn Fn(&Service) -> bool) -> Millis {
@@ -109,6 +128,11 @@ pub enum WaitsFor {
     LowerWriteRate,
     /// The client has to reach the leader.
     Connection,
+    /// The group coordinator has to accept an offset commit.
+    Coordinator,
+    /// The open transaction has to end.
+    Transaction,
+    RemoteStorage,
 }
 
 impl WaitsFor {
@@ -130,12 +154,26 @@ impl WaitsFor {
             .or_else(|| is_unanswered().then_some(WaitsFor::Connection))
     }
 
-    pub(super) fn of_reads(state: &Cluster, acks: Acks) -> Option<WaitsFor> {
-        let held =
-            user_partitions(state).filter(|id| acks != Acks::All && state.cannot_commit(*id));
-        let unserved = user_partitions(state).filter(|id| !state.serves_consumer(*id));
-        WaitsFor::of_partitions(state, unserved, Node::Consumer, Acks::Leader)
-            .or_else(|| WaitsFor::of_partitions(state, held, Node::Consumer, Acks::All))
+    /// `None` if consumers get new records, or wait for a transaction that has not been open for long.
+    pub(super) fn of_reads(state: &Cluster, periods: &[Period]) -> Option<WaitsFor> {
+        let obstacle = user_partitions(state).filter_map(|id| state.read_obstacle(id)).min()?;
+        let blocked =
+            user_partitions(state).filter(|id| state.read_obstacle(*id) == Some(obstacle));
+        match obstacle {
+            ReadObstacle::NoLeader => {
+                WaitsFor::of_partitions(state, blocked, Node::Consumer, Acks::Leader)
+            }
+            ReadObstacle::NothingCommitted => {
+                WaitsFor::of_partitions(state, blocked, Node::Consumer, Acks::All)
+            }
+            ReadObstacle::Connection => Some(WaitsFor::Connection),
+            ReadObstacle::RemoteStorage => Some(WaitsFor::RemoteStorage),
+            ReadObstacle::BlockedCommit => Some(WaitsFor::Coordinator),
+            ReadObstacle::OpenTransaction => {
+                let wait = transaction_waits(periods).pop()?;
+                (length(&wait) >= LONG_OUTAGE_MS).then_some(WaitsFor::Transaction)
+            }
+        }
     }
 
     fn of_partitions(

@@ -71,6 +71,11 @@ impl Value {
         }
     }
 
+    /// Records without a size are single writes, so any bytes of a load are more.
+    pub(crate) fn magnitude(self) -> (bool, u64) {
+        (self.unit == Unit::Bytes && self.number > 0, self.number)
+    }
+
     /// Whether a user would notice the difference.
     pub(crate) fn differs_from(self, other: Value) -> bool {
         match self.unit {
@@ -114,4 +119,9 @@ pub fn short_duration(lang: Lang, ms: Millis) -> String {
 #[must_use]
 pub fn coarse_duration(lang: Lang, ms: Millis) -> String {
     if ms < COARSE_MS { short_duration(lang, ms) } else { capacity::estimate(lang, ms) }
+}
+
+/// The wait of a record. A short one keeps its fraction of a second.
+pub(crate) fn wait_time(lang: Lang, ms: Millis) -> String {
+    if ms < 3_000 { ack_latency(lang, ms) } else { coarse_duration(lang, ms) }
 }

@@ -2,15 +2,15 @@
 
 use highwater_engine::capacity::Amount;
 use highwater_phrase::{
-    Label, Lang, assessment as words, capacity, metadata, mirror, result, tradeoffs,
+    Label, Lang, assessment as words, capacity, consumers, metadata, mirror, result, tradeoffs,
 };
 use highwater_scenario::availability::OutageCause;
 use highwater_scenario::outcome::LostLogs;
 
 use super::value::COARSE_MS;
 use super::{
-    Assessment, Harm, Measure, OUTAGE_MS, Outages, Status, Undecided, Unit, WaitsFor,
-    coarse_duration, short_duration, times_differ,
+    Assessment, Harm, Measure, OUTAGE_MS, Outages, Status, Undecided, WaitsFor, coarse_duration,
+    short_duration, times_differ,
 };
 
 /// The colour of a result.
@@ -130,29 +130,30 @@ impl Assessment {
     /// A clause for each harm of one kind.
     #[must_use]
     pub fn describe_harms(&self, kind: Harm, lang: Lang) -> Vec<String> {
-        let stop_together = [Measure::WithoutWrites, Measure::WithoutReads]
-            .iter()
-            .all(|outage| self.harm(*outage).is_some())
-            && self.writes.waits_for == self.reads.waits_for
-            && (self.waits_for().is_some()
-                || !times_differ(self.outcome.without_writes, self.outcome.without_reads));
-        let clause = |measure| match measure {
-            Measure::WithoutWrites if stop_together && !self.loses_metadata() => {
-                Some(words::both_stop(
-                    lang,
-                    self.writes.extent(&short_duration(lang, self.outcome.without_writes), lang),
-                ))
-            }
-            Measure::WithoutReads if stop_together => None,
-            _ => (!self.repeats_another(measure)).then(|| self.describe(measure, lang)),
-        };
-        self.harms(kind).filter_map(clause).collect()
+        let harms = self.harms(kind).filter(|measure| !self.repeats_another(*measure));
+        harms.map(|measure| self.describe(measure, lang)).collect()
     }
 
     /// Whether the clause about another measure already describes this one.
-    pub(crate) fn repeats_another(&self, measure: Measure) -> bool {
+    #[must_use]
+    pub fn repeats_another(&self, measure: Measure) -> bool {
         match measure {
-            Measure::Lost | Measure::WithoutWrites | Measure::WithoutReads => self.loses_metadata(),
+            Measure::Lost | Measure::WithoutWrites => self.loses_metadata(),
+            Measure::WithoutReads => self.loses_metadata() || !self.reads_add_to_writes(),
+            Measure::LongestWait => {
+                let explanations = [
+                    Measure::WithoutWrites,
+                    Measure::WithoutReads,
+                    Measure::AckTime,
+                    Measure::ReadDelay,
+                ];
+                let needs_name = self.blocks_mainly_reads()
+                    && self.waits.slowest.is_some_and(|slowest| slowest.is_one_of_several_groups());
+                !self.wait_adds_to_outages()
+                    && !needs_name
+                    && explanations.iter().any(|other| self.harm(*other).is_some())
+            }
+            Measure::GroupFallsBehind => self.waits.behind == self.waits.slowest,
             Measure::MissingInTarget | Measure::DuplicatedInTarget => {
                 self.outcome.has_failed_over()
             }
@@ -166,10 +167,14 @@ impl Assessment {
     /// The value of a measure as a clause.
     #[must_use]
     pub fn describe(&self, measure: Measure, lang: Lang) -> String {
+        if let Some(clause) =
+            self.describe_effect(measure, lang).or_else(|| self.describe_wait(measure, lang))
+        {
+            return clause;
+        }
         let number = self.number(measure);
         let time = short_duration(lang, number);
-        let is_in_bytes = measure.of(self).is_some_and(|value| value.unit == Unit::Bytes);
-        let figure = if is_in_bytes { capacity::size(number) } else { self.figure(measure, lang) };
+        let figure = self.figure(measure, lang);
         let goes_on = |outages: Outages| number == 0 && outages.waits_for.is_none();
         match (measure, self.amount(measure)) {
             (Measure::Lost, _) => self.records(Details::default(), lang),
@@ -194,6 +199,15 @@ impl Assessment {
                     Outages { cause: None, ..self.reads }.extent(&time, lang),
                 )
             }
+            (Measure::WithoutReads, _) if self.reads.cause == Some(OutageCause::BlockedCommit) => {
+                self.describe_blocked_commit(lang)
+            }
+            (Measure::WithoutReads, _)
+                if self.reads.cause == Some(OutageCause::OpenTransaction)
+                    && self.reads.waits_for.is_none() =>
+            {
+                consumers::transaction_blocks(lang, self.reads.extent(&time, lang))
+            }
             (Measure::WithoutReads, _) if self.only_minimum_delays_reads() => {
                 let below_minimum = short_duration(lang, self.reads.below_minimum);
                 words::partly_minimum(lang, time, below_minimum)
@@ -206,7 +220,10 @@ impl Assessment {
             (Measure::Unknown, Amount::Records(1)) => words::one_unknown(lang),
             (Measure::Unknown, Amount::Records(_)) => words::many_unknown(lang, figure),
             (Measure::Unknown, Amount::Bytes(_)) => words::bytes_unknown(lang, figure),
-            (Measure::Duplicated, amount) => capacity::duplicated(lang, amount),
+            (Measure::KeyOrderBroken, Amount::Records(0)) => consumers::keys_in_order(lang),
+            (Measure::ConsumedRecordLost, Amount::Records(0)) => {
+                consumers::no_consumed_record_lost(lang)
+            }
             (Measure::Diverged, Amount::Records(0)) => result::agree(lang),
             (Measure::Diverged, _) => result::diverged(lang),
             (
@@ -215,34 +232,23 @@ impl Assessment {
                 | Measure::TransactionEndedEarly
                 | Measure::EndsWithFewerCopies
                 | Measure::QuorumLost
-                | Measure::GroupFallsBehind
                 | Measure::MirrorStopped
-                | Measure::MirrorFallsBehind
-                | Measure::GroupStopped,
+                | Measure::MirrorFallsBehind,
                 amount,
             ) => match amount {
                 Amount::Records(0) => words::avoided(lang, measure.label(lang)),
                 _ => measure.label(lang),
             },
+            (Measure::Aborted, Amount::Records(0)) => words::none_aborted(lang),
+            (Measure::Aborted, Amount::Records(1)) => words::one_aborted(lang),
             (Measure::Aborted, _) => words::aborted(lang, figure),
             (Measure::MissingInTarget, amount) => capacity::missing_in_target(lang, amount),
             (Measure::DuplicatedInTarget, amount) => capacity::duplicated_in_target(lang, amount),
+            (Measure::OnlyInTarget, Amount::Records(0)) => words::none_only_in_target(lang),
             (Measure::OnlyInTarget, amount) => {
                 words::only_in_target(lang, mirror::amount(lang, amount))
             }
-            (Measure::Unprocessed, amount)
-                if self.outcome.has_failed_over() && amount == self.amount(Measure::Skipped) =>
-            {
-                if is_in_bytes {
-                    capacity::group_skips(lang, figure)
-                } else {
-                    words::skipped(lang, figure)
-                }
-            }
-            (Measure::Unprocessed, _) if is_in_bytes => capacity::group_leaves(lang, figure),
-            (Measure::Reprocessed, _) if is_in_bytes => capacity::group_repeats(lang, figure),
-            (Measure::Unprocessed, _) => words::unprocessed(lang, figure),
-            (Measure::Reprocessed, _) => words::reprocessed(lang, figure),
+
             (Measure::LostCommits, _) => result::lost_commits(lang, figure),
             (Measure::ReadDelay, Amount::Records(0)) => words::reads_on_time(lang),
             (Measure::ReadDelay, _) => words::reads_late(lang, time),
@@ -254,8 +260,8 @@ impl Assessment {
                 self.figure(Measure::AchievedRate, lang),
                 self.slowed_time(lang),
             ),
-            (Measure::Expired, _) => capacity::bytes_expired(lang, figure),
-            (Measure::NeverSent, _) => capacity::bytes_never_sent(lang, figure),
+            (Measure::Expired, _) => capacity::bytes_expired(lang, capacity::size(number)),
+            (Measure::NeverSent, _) => capacity::bytes_never_sent(lang, capacity::size(number)),
             (Measure::AckTime, _) => words::ack_takes(lang, figure),
             _ => format!("{} {figure}", measure.label(lang)),
         }
@@ -392,7 +398,10 @@ impl Outages {
             Some(OutageCause::NoLeader) => words::while_leaderless(lang, times),
             Some(OutageCause::BelowMinimum) => words::while_below_minimum(lang, times),
             Some(OutageCause::StalledFollower) => words::while_follower_lags(lang, times),
-            Some(OutageCause::Other) | None => times,
+            Some(
+                OutageCause::OpenTransaction | OutageCause::BlockedCommit | OutageCause::Other,
+            )
+            | None => times,
         }
     }
 }
@@ -413,6 +422,9 @@ impl WaitsFor {
             WaitsFor::LowerMinimum => words::until_lower_minimum(lang),
             WaitsFor::LowerWriteRate => words::until_lower_write_rate(lang),
             WaitsFor::Connection => words::until_connection(lang),
+            WaitsFor::Coordinator => consumers::until_coordinator(lang),
+            WaitsFor::Transaction => consumers::until_transaction(lang),
+            WaitsFor::RemoteStorage => consumers::until_remote_storage(lang),
         }
     }
 }

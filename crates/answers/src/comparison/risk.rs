@@ -87,9 +87,11 @@ impl Risk {
             Risk::FewerReplicas(3) => ("one-down-two-disks-die", usual, replicas(4)),
             Risk::LowerMinimum(1) => ("one-copy-loses-power", minimum(1), usual),
             Risk::LowerMinimum(2) => ("two-copies-lose-power", usual, minimum(3)),
-            Risk::UncleanElection => {
-                ("stale-broker-returns", usual.with_unclean(Some(UncleanElection::Enabled)), usual)
-            }
+            Risk::UncleanElection => (
+                "stale-and-empty-return",
+                usual.with_unclean(Some(UncleanElection::Enabled)),
+                usual,
+            ),
             Risk::FewerReplicas(_)
             | Risk::LowerMinimum(_)
             | Risk::RemoteStorage

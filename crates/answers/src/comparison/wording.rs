@@ -1,13 +1,16 @@
 //! A comparison in two lines. What they say is chosen as [`Statement`]s, and worded afterwards.
 
-use highwater_phrase::{Lang, assessment as words, capacity, mirror, result, tiers, tradeoffs};
+use highwater_engine::capacity::Amount;
+use highwater_phrase::{
+    Lang, assessment as words, capacity, consumers, mirror, result, tiers, tradeoffs,
+};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::OutageCause;
 
 use super::{Comparison, Example, NotComparable, Risk};
 use crate::assessment::{
-    Details, Harm, Measure, OUTAGE_MS, ResultLine, SLOW_ACK_MS, Severity, Unit, WaitsFor,
-    coarse_duration, short_duration, times_differ,
+    Details, Harm, Measure, OUTAGE_MS, ResultLine, SLOW_ACK_MS, Severity, Undecided, Unit,
+    WaitsFor, coarse_duration, short_duration, times_differ, wait_time,
 };
 
 /// How many differences a line names.
@@ -29,7 +32,7 @@ pub enum Statement {
     Risk(Risk),
     /// A failover has lost nothing, although no ack waits for the mirror.
     UnmirroredAtRisk,
-    /// Both runs have the same harm to their records.
+    /// Both runs have the same harm to their records, or the same outage of reads.
     InBothRuns(Measure),
     /// The present run does not show whether records are lost.
     Undecided,
@@ -74,7 +77,14 @@ impl Comparison {
     pub fn cost_statements(&self, length: Length) -> Vec<Statement> {
         let (before, now) = (&self.before, &self.now);
         let mut statements = self.named(self.drawbacks(), length);
-        let has_harm = self.drawbacks().iter().any(|measure| now.harm(*measure).is_some());
+        // Writes that continue must not suggest that consumers get them.
+        let still_stops_reads = self.gains().contains(&Measure::WithoutWrites)
+            && now.blocks_mainly_reads()
+            && !now.harms_records()
+            && !self.differs_in(Measure::WithoutReads)
+            && !times_differ(before.outcome.without_reads, now.outcome.without_reads);
+        let has_harm = still_stops_reads
+            || self.drawbacks().iter().any(|measure| now.harm(*measure).is_some());
         let mut risks = self.risks();
         // An outage is reason enough against fewer replicas, unless they seem to protect records or only one is left.
         if length == Length::Short && has_harm && !self.differs_in(Measure::Lost) {
@@ -102,6 +112,9 @@ impl Comparison {
                 statements.push(Statement::UnmirroredAtRisk)
             }
             _ => {}
+        }
+        if still_stops_reads {
+            statements.push(Statement::InBothRuns(Measure::WithoutReads));
         }
         statements.extend(risks.into_iter().map(Statement::Risk));
         statements
@@ -227,12 +240,25 @@ impl Comparison {
     #[must_use]
     pub fn describe(&self, measure: Measure, details: Details<'_>, lang: Lang) -> String {
         let (before, now) = (&self.before, &self.now);
+        if measure
+            .of(now)
+            .or(measure.of(before))
+            .is_some_and(|value| matches!(value.unit, Unit::Records | Unit::Bytes))
+        {
+            return self.describe_amount(measure, details, lang);
+        }
         let (old, new) = (before.number(measure), now.number(measure));
         let (old_time, new_time) = (short_duration(lang, old), short_duration(lang, new));
         match measure {
-            Measure::Lost => self.describe_loss(details, lang),
             Measure::WithoutWrites | Measure::WithoutReads => {
                 self.describe_outage(measure, details, lang)
+            }
+            Measure::WithoutLeader
+                if new < old
+                    && times_differ(old, new)
+                    && before.without_new_records() < now.without_new_records() + OUTAGE_MS =>
+            {
+                consumers::only_old_records(lang, short_duration(lang, old - new))
             }
             Measure::WithoutLeader if times_differ(old, new) => {
                 words::leaderless(lang, new_time, old_time)
@@ -248,12 +274,9 @@ impl Comparison {
                 let earlier = capacity::rate_for(lang, rate, before.slowed_time(lang));
                 result::was(lang, now.describe(measure, lang), earlier)
             }
-            Measure::Rejected
-                if measure
-                    .of(before)
-                    .is_some_and(|value| value.number > 0 && value.unit == Unit::Records) =>
-            {
-                result::failed_change(lang, new, old)
+            Measure::LongestWait => self.describe_longest_wait(lang),
+            Measure::MeanWait => {
+                consumers::mean_wait_change(lang, wait_time(lang, new), wait_time(lang, old))
             }
             Measure::Rebalancing => result::rebalancing(lang, new_time, old_time),
             Measure::Storage if new < old => tradeoffs::less_storage(lang, new, old),
@@ -282,12 +305,55 @@ impl Comparison {
         }
     }
 
+    /// One run can count a measure in records and the other in bytes, so each amount is written with its own unit.
+    fn describe_amount(&self, measure: Measure, details: Details<'_>, lang: Lang) -> String {
+        let (before, now) = (&self.before, &self.now);
+        let earlier = match (measure, before.amount(measure)) {
+            (Measure::Lost, _) => return self.describe_loss(details, lang),
+            (_, Amount::Records(0)) => return now.describe(measure, lang),
+            (Measure::OneSided, _) if now.harm(measure).is_none() => {
+                return now.describe_relayed(before, lang);
+            }
+            (Measure::Rejected | Measure::Unknown, amount) => words::writes(lang, amount),
+            (Measure::LostCommits, _) => before.figure(measure, lang),
+            _ => before.subject(measure, lang),
+        };
+        let is_reduced = now.harm(measure).is_some() && self.gains().contains(&measure);
+        let clause = now.describe(measure, lang);
+        if is_reduced
+            && matches!(
+                measure,
+                Measure::Rejected
+                    | Measure::Unknown
+                    | Measure::Unprocessed
+                    | Measure::Reprocessed
+                    | Measure::Duplicated
+            )
+        {
+            return result::was(lang, consumers::only(lang, clause), earlier);
+        }
+        result::was(lang, clause, earlier)
+    }
+
+    fn describe_longest_wait(&self, lang: Lang) -> String {
+        let runs = [&self.before, &self.now];
+        let [old, new] = runs.map(|run| wait_time(lang, run.number(Measure::LongestWait)));
+        match runs.map(|run| run.waits.slowest) {
+            [Some(before), Some(now)] if before.reader(lang) == now.reader(lang) => {
+                now.with_lag(consumers::wait_change(lang, new, old, now.reader(lang)), lang)
+            }
+            _ => result::was(lang, self.now.describe(Measure::LongestWait, lang), old),
+        }
+    }
+
     fn describe_loss(&self, details: Details<'_>, lang: Lang) -> String {
         let now = &self.now;
         let loss = if self.before.outcome.lost == 0 {
             return now.records(details, lang);
         } else if now.fails_over_without_loss() {
             mirror::none_lost_this_time(lang)
+        } else if now.outcome.lost == 0 && now.undecided() == Some(Undecided::NoLeader) {
+            words::none_lost_so_far(lang)
         } else if now.outcome.lost == 0 && now.harms_records() {
             now.short_loss(lang)
         } else {
@@ -319,7 +385,17 @@ impl Comparison {
             {
                 alone
             }
-            _ if new.count > 1 || !is_of_writes && new.cause == Some(OutageCause::BelowMinimum) => {
+            _ if new.count > 1
+                || !is_of_writes
+                    && matches!(
+                        new.cause,
+                        Some(
+                            OutageCause::BelowMinimum
+                                | OutageCause::BlockedCommit
+                                | OutageCause::OpenTransaction
+                        )
+                    ) =>
+            {
                 if old_total < OUTAGE_MS {
                     alone
                 } else {

@@ -20,11 +20,13 @@ use highwater_protocol::group::{
 };
 use highwater_protocol::lag::Millis;
 use highwater_protocol::log::Entry;
+use highwater_protocol::read::Isolation;
 use highwater_protocol::{BrokerId, Offset, PartitionId, RecordId};
 
 use super::metadata::ClientMetadata;
-use crate::application::{ApplicationSettings, Safeguard};
+use crate::application::{ApplicationSettings, GroupName, Safeguard};
 use crate::consumer::Validation;
+use crate::deployment::Deployment;
 use crate::effects::ClientTimer;
 use crate::event::Fact;
 use crate::group::{CommitTime, GroupConfig};
@@ -51,7 +53,7 @@ pub struct ReadPartition {
     /// Where it was when that turned out not to be in the log.
     outside: Option<Offset>,
     /// Whom it waits for.
-    waits_for: Option<BrokerId>,
+    pub(crate) waits_for: Option<BrokerId>,
 }
 
 /// When something began. An event says it, too, so a digest does without.
@@ -75,6 +77,8 @@ pub struct PolledRecord {
     pub(crate) since: Since,
     /// When the work on it is done, if it has begun.
     done_at: Option<Millis>,
+    /// How long the record had waited when the running attempt started.
+    pub(crate) wait: Option<Millis>,
     /// How often it has failed.
     failed: Rare<u32>,
     /// Whether the member has given up the partition since.
@@ -118,7 +122,9 @@ pub struct GroupConsumer {
     /// The index of its group.
     pub(crate) group: usize,
     /// `max.poll.records`
-    pub(crate) poll_limit: u32,
+    poll_limit: u32,
+    /// `isolation.level`
+    pub(crate) isolation: Isolation,
     config: GroupConfig,
     pub(crate) application: ApplicationSettings,
     /// Whether it has paused because its queue was full.
@@ -159,6 +165,7 @@ impl GroupConsumer {
             config,
             group: 0,
             poll_limit: POLL_RECORDS_MAX,
+            isolation: Isolation::ReadUncommitted,
             application: ApplicationSettings::default(),
             is_backlogged: false,
             drain_deadline: None,
@@ -172,6 +179,12 @@ impl GroupConsumer {
             alarm: None,
             metadata: ClientMetadata::of(image),
         }
+    }
+
+    /// Applies the settings of its group that are not in [`GroupConfig`].
+    pub(crate) fn configure(&mut self, deployment: &Deployment, group: &GroupName) {
+        self.poll_limit = deployment.poll_limit(group);
+        self.isolation = deployment.isolation_level(group);
     }
 
     /// Begins in the middle of things, with these partitions.
@@ -232,8 +245,13 @@ impl GroupConsumer {
 
     /// Whether it can't poll.
     fn is_busy(&self, now: Millis) -> bool {
-        let commits_sync = self.config.queue.is_none() && self.config.commit != CommitTime::Auto;
-        self.is_processing() || (commits_sync && self.waits_for_commit(now))
+        self.is_processing() || self.is_in_commit_sync(now)
+    }
+
+    /// Whether the member has fetched records of a partition that it has not finished.
+    pub(crate) fn has_records_of(&self, partition: PartitionId) -> bool {
+        self.work.iter().any(|task| task.partition == partition)
+            || self.reading.get(&partition).is_some_and(|reading| !reading.buffered.is_empty())
     }
 
     fn set_alarm(&mut self, turn: &mut Turn<'_>) {
@@ -304,7 +322,7 @@ impl GroupConsumer {
             let Some(from) = reading.position.filter(|_| 0 < room) else { continue };
             for (place, Entry { record, epoch }) in (0..).zip(reading.buffered.drain(..room)) {
                 reading.validation.epoch = Some(epoch);
-                if turn.ledger.is_data(record) {
+                if record != RecordId::GAP {
                     let offset = from.plus(place);
                     let (partition, since) = (*id, Since(turn.now));
                     let (done_at, failed) = (None, Rare(0));
@@ -314,6 +332,7 @@ impl GroupConsumer {
                         record,
                         since,
                         done_at,
+                        wait: None,
                         failed,
                         is_late: false,
                     };

@@ -6,9 +6,9 @@
 use highwater_protocol::group::METADATA_MAX_AGE;
 use highwater_protocol::group::position::{PositionCheck, validate_position};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::log::Entry;
 use highwater_protocol::produce::{self, Reaction};
 use highwater_protocol::read::Isolation;
-use highwater_protocol::transactions::{Belonging, is_delivered};
 use highwater_protocol::{BrokerId, ErrorCode, Offset, PartitionId, RecordId};
 
 use super::metadata::ClientMetadata;
@@ -19,10 +19,11 @@ use crate::consumer::{
 use crate::effects::ClientTimer;
 use crate::event::Fact;
 use crate::image::{KnownLeader, MetadataImage};
+use crate::ledger::Ledger;
 use crate::network::Message;
 use crate::table::Rare;
-use crate::transactions::TransactionPart;
 use crate::turn::Turn;
+use crate::wait_log::{FinishedRecord, Subscriber};
 
 /// The consumer, if it was started, with what it knows of leaders.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -38,6 +39,25 @@ pub(crate) struct ConsumerClient {
 fn waits(consumer: Option<&Consumer>) -> impl Fn(Option<BrokerId>) -> usize + use<> {
     let waits_for = consumer.map(|consumer| consumer.waits_for);
     move |broker| usize::from(waits_for == Some(broker))
+}
+
+impl Consumer {
+    /// Whether the consumer has read another copy of a record that the producer's retry has duplicated.
+    pub(crate) fn has_read(&self, record: RecordId, ledger: &Ledger) -> bool {
+        ledger.batch_of(record).is_some_and(|(id, _)| ledger.batch(id).appends.len() > 1)
+            && self.read.iter().any(|(_, entry)| entry.record == record)
+    }
+
+    fn receive(&mut self, offset: Offset, entry: Entry, turn: &mut Turn<'_>) {
+        let (partition, record) = (self.partition, entry.record);
+        if !self.has_read(record, turn.ledger) {
+            let wait = turn.ledger.wait_so_far(Subscriber::Consumer, partition, record, turn.now);
+            let finished =
+                FinishedRecord { partition, offset, record, wait, finished_at: turn.now };
+            turn.ledger.wait_log_mut(Subscriber::Consumer).finished.push(finished);
+        }
+        self.read.push((offset, entry));
+    }
 }
 
 impl ConsumerClient {
@@ -182,13 +202,8 @@ impl ConsumerClient {
                 let to = position.plus(entries.len() as u32);
                 let before = consumer.read.len();
                 for (index, entry) in entries.iter().enumerate() {
-                    let belonging = match turn.ledger.part_of(entry.record) {
-                        TransactionPart::Of(id) if aborted.contains(&id) => Belonging::Aborted,
-                        TransactionPart::None | TransactionPart::Of(_) => Belonging::Plain,
-                        TransactionPart::Marker(..) => Belonging::Marker,
-                    };
-                    if is_delivered(belonging) && entry.record != RecordId::GAP {
-                        consumer.read.push((position.plus(index as u32), *entry));
+                    if turn.ledger.is_delivered(entry.record, &aborted) {
+                        consumer.receive(position.plus(index as u32), *entry, turn);
                     }
                 }
                 let hidden = (entries.len() + before - consumer.read.len()) as u32;

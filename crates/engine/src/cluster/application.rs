@@ -157,7 +157,7 @@ impl Cluster {
             let member = &mut self.group.0.members[usize::from(id - 1)];
             *member = GroupConsumer::new(*id, config, self.controller.controller.image());
             member.group = which;
-            member.poll_limit = self.hosts.deployment.poll_limit(&Some(Rc::clone(name)));
+            member.configure(&self.hosts.deployment, &Some(Rc::clone(name)));
             self.ledger.outside.0.memberships.insert(*id, which);
             self.at_member(*id, GroupConsumer::start);
         }
@@ -187,7 +187,7 @@ impl Cluster {
             let offset = match target {
                 SeekTarget::Offset(offset) => offset,
                 SeekTarget::Edge(LogEdge::Earliest) => leader?.log.start(),
-                SeekTarget::Edge(LogEdge::Latest) => leader?.log.high_watermark(),
+                SeekTarget::Edge(LogEdge::Latest) => group.readable_end(&leader?.log),
                 SeekTarget::Snapshot => {
                     let snapshot =
                         group.results().snapshot.as_ref().ok_or(ApplicationRefusal::NoSnapshot)?;

@@ -16,6 +16,7 @@ use crate::consumer::StartAt;
 use crate::effects::{ClientTimer, Timer};
 use crate::event::{Event, Fact};
 use crate::turn::Turn;
+use crate::wait_log::Subscriber;
 
 impl Cluster {
     /// Carries out a command at the present time; its events are added to `out`.
@@ -239,6 +240,7 @@ impl Cluster {
         let reaches = |broker: &&Broker| self.network.reaches(Node::Consumer, broker.id);
         let home = self.brokers.iter().find(reaches).map(|broker| &*broker.image);
         self.reader = ConsumerClient::start(partition, from, isolation, home);
+        self.ledger.subscribe(Subscriber::Consumer, self.now);
         let (mut turn, nodes) = self.turn(Node::Consumer);
         nodes.reader.ask(&mut turn);
     }

@@ -27,6 +27,7 @@ use crate::ids::BatchId;
 use crate::processing::Processing;
 use crate::publishing::Publisher;
 use crate::turn::Turn;
+use crate::wait_log::Subscriber;
 
 /// The applications: all consumers, their groups, and the producing side.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -66,7 +67,9 @@ impl Cluster {
             expiry,
         });
         self.ledger.outside.0.groups.push(Processing::default());
-        self.group.0.groups.len() - 1
+        let index = self.group.0.groups.len() - 1;
+        self.ledger.subscribe(Subscriber::Group(index), self.now);
+        index
     }
 
     /// The group as it is once it has run for a while: its first consumers have their partitions.
@@ -77,9 +80,9 @@ impl Cluster {
         let image = self.controller.controller.image();
         let mut members: Vec<GroupConsumer> =
             (1..=CONSUMERS_MAX).map(|id| GroupConsumer::new(id, config, image)).collect();
-        members
-            .iter_mut()
-            .for_each(|member| member.poll_limit = self.deployment().poll_limit(&None));
+        for member in &mut members {
+            member.configure(self.deployment(), &None);
+        }
         let running = &mut members[..config.consumers.into()];
         let mut first = Vec::new();
         if self.offsets_shortage().is_some() || self.violated_session_limit(&config).is_some() {

@@ -140,6 +140,7 @@ impl Cluster {
     /// Turns what has happened in a part of a skip into events. The last part gives the `total` time.
     pub(crate) fn report_skip(&mut self, total: Option<Millis>, out: &mut Vec<Event>) {
         if let Some(time) = total {
+            self.note_stalled_subscribers();
             self.effects.0.push_front(Effect::Fact(Fact::TimeSkipped { time }));
         }
         self.settle(&mut Handling::of(None, out));

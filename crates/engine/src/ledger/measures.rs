@@ -97,12 +97,16 @@ impl Ledger {
             let ProduceOutcome::Acked(at) = batch.outcome else { return None };
             Some((batch, *times, at))
         });
-        acked.flat_map(|(batch, (first, last), acked_at)| {
+        acked.flat_map(|(batch, times, acked_at)| {
             (0..batch.count).map(move |index| {
-                let sent_at = first
-                    + (last - first) * Millis::from(index) / Millis::from(batch.count - 1).max(1);
+                let sent_at = send_time(batch, times, index);
                 (RecordId(batch.first.0 + index), sent_at, acked_at - sent_at)
             })
         })
     }
+}
+
+/// When a record of a batch was sent, given the times of the batch's first and last record.
+pub(super) fn send_time(batch: &Batch, (first, last): (Millis, Millis), index: u32) -> Millis {
+    first + (last - first) * Millis::from(index) / Millis::from(batch.count - 1).max(1)
 }

@@ -31,6 +31,7 @@ catalogues!(
     "checks/",
     "cli/",
     "cluster/",
+    "consumers/",
     "copies/",
     "capacity/",
     "metadata/",

@@ -88,7 +88,12 @@ fn periods(run: &Timeline, measure: Measure) -> Option<Vec<(Period, Option<Outag
         Measure::WithoutLeader => {
             |service| service.write_outage.filter(|cause| *cause == OutageCause::NoLeader)
         }
-        Measure::WithoutReads | Measure::ReadDelay => |service| service.read_outage,
+        // No decision of the partition's brokers explains a wait for a transaction or for the coordinator.
+        Measure::WithoutReads | Measure::ReadDelay => |service| {
+            service.read_outage.filter(|cause| {
+                !matches!(cause, OutageCause::OpenTransaction | OutageCause::BlockedCommit)
+            })
+        },
         _ => return None,
     };
     Some(merged(run.service(run.last().now()).map(|(period, service)| (period, outage(service)))))

@@ -17,13 +17,15 @@ const PAUSE_MS: Millis = 2_000;
 /// A longer diagram keeps only its first and last entries.
 const ENTRIES_MAX: usize = 24;
 
-/// The diagram of a write, up to a time or to the producer's last response, whichever is later.
+/// The diagram of a write, up to a time, the producer's last response or the removal of a lost record's last copy,
+/// whichever is latest.
 pub(crate) fn sequence(write: &Write<'_>, until: Millis, lang: Lang) -> Sequence {
     let run = write.run;
     let until = write
         .events(|fact| !matches!(fact, Fact::Broken(_)))
         .next_back()
-        .map_or(until, |last| last.at.max(until));
+        .map_or(until, |last| last.at.max(until))
+        .max(last_removal(write).unwrap_or(0));
     let replicas = run
         .last()
         .registration(write.batch.partition)
@@ -64,6 +66,17 @@ pub(crate) fn sequence(write: &Write<'_>, until: Millis, lang: Lang) -> Sequence
     let mut sequence = Sequence::new(nodes);
     sequence.extend(entries);
     sequence
+}
+
+/// When the last replica that had a lost write removed it.
+fn last_removal(write: &Write<'_>) -> Option<Millis> {
+    if !write.is_lost() {
+        return None;
+    }
+    let mut removals = write.run.last().ledger().removals.iter();
+    let last = removals
+        .rfind(|removal| removal.entries.iter().any(|entry| entry.record == write.batch.first))?;
+    Some(write.run.time_at(write.run.position_of(last.event)?))
 }
 
 struct Builder<'a> {

@@ -179,7 +179,12 @@ impl Statement {
             Self::InSync(_) => words::in_sync(lang),
             Self::Decided(ref decision) => decision.sentence(name, locale),
             Self::Outcome(ref assessment, measure) => {
-                capitalized(&assessment.describe(measure, lang)) + "."
+                let clause = assessment.describe(measure, lang) + ".";
+                if assessment.starts_with_name(measure, lang) {
+                    clause
+                } else {
+                    capitalized(&clause)
+                }
             }
             Self::MirrorsAsynchronously => words::mirrors(lang),
         }

@@ -67,7 +67,9 @@ impl Side {
         let run = &self.assessment;
         run.harms(Harm::Service).filter(|harm| match harm {
             Measure::WithoutWrites | Measure::AckTime | Measure::EndsWithFewerCopies => false,
-            Measure::WithoutReads => run.blocks_mainly_reads(),
+            Measure::WithoutReads | Measure::LongestWait | Measure::GroupFallsBehind => {
+                !run.repeats_another(*harm)
+            }
             Measure::Reprocessed | Measure::DuplicatedInTarget => !run.outcome.has_failed_over(),
             _ => true,
         })

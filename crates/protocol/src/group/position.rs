@@ -1,7 +1,7 @@
 //! Whether a consumer's position survived a leader change (KIP-320).
 
 use crate::epoch_cache::EpochEnd;
-use crate::ids::Offset;
+use crate::ids::{LeaderEpoch, Offset};
 
 /// The result of validating a position.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -22,5 +22,26 @@ pub fn validate_position(position: Offset, epoch_end: Option<EpochEnd>) -> Posit
         None => PositionCheck::Unknown,
         Some(found) if found.end < position => PositionCheck::Diverged(found),
         Some(_) => PositionCheck::Valid,
+    }
+}
+
+/// Where the offsets of a commit come from.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum OffsetSource {
+    /// The consumer's positions: auto-commit, or `commitSync()` without arguments.
+    Positions,
+    /// The application builds them with `new OffsetAndMetadata(offset)`.
+    Application,
+}
+
+/// The leader epoch that a commit stores, given that of the last consumed record. Without one, the next consumer can't
+/// validate its position. Source: `SubscriptionState.allConsumed`.
+#[doc(hidden)]
+#[must_use]
+pub fn committed_epoch(consumed: Option<LeaderEpoch>, source: OffsetSource) -> Option<LeaderEpoch> {
+    match source {
+        OffsetSource::Positions => consumed,
+        OffsetSource::Application => None,
     }
 }

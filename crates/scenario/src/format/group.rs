@@ -6,7 +6,7 @@ use highwater_engine::application::GroupName;
 use highwater_engine::group::GroupConfig;
 
 use crate::model::Scenario;
-use crate::settings::{Field, Scope, Setting};
+use crate::settings::{Encoded, Field, Scope, Setting};
 
 /// `group orders consumers=2 each=1s …`, with what is not as it is by default.
 pub(super) fn write(out: &mut String, scenario: &Scenario) -> fmt::Result {
@@ -28,6 +28,10 @@ pub(super) fn write_settings(
         Field::Group(get, _) if get(group) != get(&usual) => Some(setting.row().write(get(group)?)),
         _ if setting == Setting::MaxPollRecords => {
             scenario.deployment().max_poll_records.get(name).map(u32::to_string)
+        }
+        _ if setting == Setting::IsolationLevel => {
+            let level = scenario.deployment().isolation_levels.0.get(name)?;
+            Some(setting.row().write(level.encode()))
         }
         _ => None,
     })

@@ -14,7 +14,7 @@ use super::names::Names;
 use super::settings::Pairs;
 use crate::error::Problem;
 use crate::script::{OFFSETS_TOPIC, TopicSetup};
-use crate::settings::{Field, Scope, Setting, unsupported_in_group};
+use crate::settings::{Encoded, Field, Scope, Setting, unsupported_in_group};
 
 /// Kafka makes this topic by itself when the first group needs it. A generation assumes that it fits the cluster.
 pub(super) fn add_offsets_topic(names: &mut Names) {
@@ -78,6 +78,9 @@ fn settings(
             set(&mut group, value);
         } else if setting == Setting::MaxPollRecords {
             Rc::make_mut(&mut names.deployment).max_poll_records.insert(name.clone(), value);
+        } else if setting == Setting::IsolationLevel {
+            let levels = &mut Rc::make_mut(&mut names.deployment).isolation_levels.0;
+            levels.insert(name.clone(), Encoded::decode(value));
         }
     }
     names.kafka().map_or(Ok(()), |kafka| check_support(&group, &settings, kafka))?;
@@ -92,6 +95,9 @@ fn check_support(
 ) -> Parsed<()> {
     for setting in unsupported_in_group(group, kafka) {
         settings.reject(setting, Problem::NotInVersion(kafka))?;
+    }
+    if !kafka.has_transactions() {
+        settings.reject(Setting::IsolationLevel, Problem::NotInVersion(kafka))?;
     }
     let is_classic = group.protocol.0 == GroupProtocol::Classic;
     // Source: `ConsumerConfig.checkUnsupportedConfigsPostProcess`.

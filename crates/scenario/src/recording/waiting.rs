@@ -13,6 +13,9 @@ const SETTLE_MS_MAX: Millis = 60_000;
 /// A run without sizes skips time only in waits that end later than this.
 const STEPPED_WITHOUT_SIZES: Millis = 2 * 3_600_000;
 
+/// Within this time every idle follower gets a fetch response, with the default `replica.fetch.wait.max.ms`.
+const FETCH_ROUND_MS: Millis = 1_000;
+
 impl Recording {
     /// Skips as much as it can of the time before `until` and before `ends` holds, or else takes a step.
     pub(crate) fn proceed(
@@ -31,8 +34,18 @@ impl Recording {
         let mut halves =
             std::iter::successors(Some(most), |it| Some(it / 2_000 * 1_000).filter(|it| *it > 0));
         let Some(time) = halves.find(|it| !is_too_long(it)) else { return self.step() };
+        if time > FETCH_ROUND_MS && ends.is_some_and(|ends| self.holds_after_next_fetches(ends)) {
+            return self.step();
+        }
         self.skip(time);
         true
+    }
+
+    /// A skip delivers no message, so it would run past a condition that only waits for the next fetch response.
+    fn holds_after_next_fetches(&self, condition: &dyn Fn(&Clusters) -> bool) -> bool {
+        let mut trial = self.head.clone();
+        trial.run_until(trial.now() + FETCH_ROUND_MS, &mut Events::default());
+        condition(&trial)
     }
 
     fn skip(&mut self, time: Millis) {

@@ -42,6 +42,9 @@ impl Scenario {
             }
             Field::Safeguard(which) => Some(self.first_value_of(which).encode()),
             Field::Other if setting == Setting::Client => deployment.client.map(Encoded::encode),
+            Field::Other if setting == Setting::IsolationLevel => {
+                config.group.0.map(|_| deployment.isolation_level(&None).encode())
+            }
             Field::Other if setting == Setting::MaxPollRecords => {
                 config.group.0.map(|_| deployment.poll_limit(&None))
             }
@@ -163,6 +166,9 @@ impl Settings {
                 .0
                 .values_mut()
                 .for_each(|it| it.is_enabled = false);
+        }
+        if let Some(level) = self.get(Setting::IsolationLevel) {
+            Rc::make_mut(&mut deployment).isolation_levels.0.insert(None, Encoded::decode(level));
         }
         if let Some(records) = self.get(Setting::MaxPollRecords) {
             Rc::make_mut(&mut deployment).max_poll_records.insert(None, records);

@@ -16,6 +16,7 @@ use highwater_protocol::internal_topics::{
     default_offsets_retention_minutes, max_session_timeout,
 };
 use highwater_protocol::log_config::{LogSetting, SAME_AS_TOTAL, UNLIMITED};
+use highwater_protocol::read::Isolation;
 use highwater_protocol::retention::{CHECK_INTERVAL, DEFAULT_TIME, FIRST_CHECK};
 use highwater_protocol::segments::{DELETE_DELAY, SEGMENT_TIME};
 use highwater_protocol::tiers::TASK_INTERVAL;
@@ -261,6 +262,8 @@ settings! {
     MaxPollInterval: group("max.poll.interval.ms", MS, field!(Group.max_poll_interval));
     MaxPollRecords: group("max.poll.records", Number(1, INT_MAX), Field::Other)
         .default(Release(|_| POLL_RECORDS_MAX)).compared();
+    IsolationLevel: group("isolation.level", Words(&["read_uncommitted", "read_committed"]), Field::Other)
+        .default(Release(|_| Isolation::ReadUncommitted.encode())).compared().only_in(KafkaVersion::has_transactions);
 
     Inbox: safeguard(Safeguard::Inbox);
     DiscardLate: safeguard(Safeguard::DiscardLate);

@@ -10,6 +10,7 @@ use highwater_protocol::producer_state::NumberedBatch;
 use highwater_protocol::{LeaderEpoch, Offset};
 
 use super::Invariants;
+use crate::consumed::consumed_at;
 use crate::exceptions;
 use crate::failure::{Checked, Failure, Property, ensure};
 
@@ -57,10 +58,9 @@ fn is_loss_excused(run: &Invariants, cluster: &Cluster, loss: &Loss) -> bool {
     (loss.first.0..loss.end.0).all(|offset| run.acked_excuse(batch, offset - first.0).is_some())
 }
 
-/// Whether a record that the consumer has read at an offset may be lost.
+/// Whether a record that the consumer or a group has read at an offset may be lost.
 fn is_read_excused(run: &Invariants, cluster: &Cluster, id: PartitionId, offset: Offset) -> bool {
-    let mut read = cluster.consumer().into_iter().flat_map(|consumer| &consumer.read);
-    read.any(|(at, entry)| *at == offset && run.committed_excuse(id, offset, *entry).is_some())
+    consumed_at(cluster, id, offset).any(|entry| run.committed_excuse(id, offset, entry).is_some())
 }
 
 #[derive(Default)]

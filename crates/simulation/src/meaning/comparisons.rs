@@ -12,6 +12,7 @@ use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_phrase::Lang;
 use highwater_playground::result::RunResult;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::produce::Acks;
 use highwater_scenario::differences::{self, BatchFate, ProduceAnswer};
 use highwater_scenario::{Difference, Timeline};
 
@@ -55,9 +56,21 @@ pub(super) fn check(report: &mut Report, before: &Evidence<'_>, now: &Evidence<'
     }
 }
 
-/// Lost metadata ends a run early, so its other numbers cover less of the script (`clusterMetadataLost` in docs/outcomes.md).
+/// Whether a harm that only one run has must be a difference. "Two runs" and `clusterMetadataLost` in docs/outcomes.md
+/// have the reasons for the exceptions.
 fn is_compared(runs: [&Measured<'_>; 2], measure: Measure) -> bool {
-    measure == Measure::MetadataLost || runs.iter().all(|run| run.value(Measure::MetadataLost) == 0)
+    let in_both = |other| runs.iter().all(|run| run.value(other) > 0);
+    let in_either = |other| runs.iter().any(|run| run.value(other) > 0);
+    match measure {
+        Measure::MetadataLost => true,
+        _ if in_either(Measure::MetadataLost) => false,
+        Measure::ConsumedRecordLost => !in_both(Measure::Lost),
+        Measure::ReadDelay => runs.iter().all(|run| run.evidence.run.acks() != Acks::All),
+        Measure::OneSided => runs.iter().all(|run| run.evidence.run.is_live()),
+        // A run in which no record has reached a consumer has no wait to compare.
+        Measure::LongestWait => in_both(measure),
+        _ => true,
+    }
 }
 
 /// Each listed difference is real, and each clear difference is listed.

@@ -1,5 +1,7 @@
 //! What consumer groups have left out or repeated, in bytes where records have sizes.
 
+use std::collections::BTreeSet;
+
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::pair::Pair;
 use highwater_protocol::RecordId;
@@ -8,23 +10,18 @@ use super::evidence::Evidence;
 use super::sizes::amount;
 use super::state::State;
 
-/// The size of each record, or part of one, that some group has not processed.
-pub(super) fn unprocessed(
+/// The size of each record, or part of one, that some group will never process.
+pub(super) fn skipped(
     evidence: &Evidence<'_>,
     state: State<'_>,
     failed_over: Option<Pair<'_>>,
-    only_skipped: bool,
 ) -> Vec<u64> {
     let mut sizes = Vec::new();
     if let Some(pair) = failed_over {
         for (record, is_skipped) in pair.unprocessed() {
             let size = pair.target.ledger().size_of(record);
             let deleted = size - pair.target.ledger().retained_size(record);
-            sizes.extend(if is_skipped || !only_skipped {
-                Some(size)
-            } else {
-                (deleted > 0).then_some(deleted)
-            });
+            sizes.extend(if is_skipped { Some(size) } else { (deleted > 0).then_some(deleted) });
         }
         return sizes;
     }
@@ -36,7 +33,6 @@ pub(super) fn unprocessed(
             let record = RecordId(batch.first.0 + index);
             let left = state.subscribers(batch.partition).filter_map(|group| {
                 let is_left = match batch.acked_append {
-                    _ if !only_skipped => !group.has_applied(record),
                     Some(append) => {
                         group.has_skipped(batch.partition)(append.first.plus(index), record)
                     }
@@ -77,4 +73,31 @@ fn repeated_size(state: State<'_>, record: RecordId) -> Option<u64> {
     let readers = state.0.subscribers(state.batch_of(record)?.partition);
     let repeating = readers.filter(|group| group.times_done(record) > 1);
     repeating.map(|group| state.ledger().size_of(record) - group.missed_when_repeated(record)).max()
+}
+
+pub(super) fn dead_letters(state: State<'_>) -> u64 {
+    let records = BTreeSet::from_iter(state.0.groups().flat_map(|group| group.dead_letters()));
+    amount(records.into_iter().map(|record| state.ledger().retained_size(*record)))
+}
+
+/// The events that one topic lacks, and that are neither in the outbox nor in a pending write.
+pub(super) fn abandoned_events(state: State<'_>) -> u64 {
+    let abandoned = state.0.one_sided_events().filter(|(event, partition)| {
+        let is_pending = state.ledger().batches().any(|(_, batch)| {
+            (batch.name.trim_end_matches('\''), batch.partition, batch.outcome)
+                == (event, *partition, ProduceOutcome::Pending)
+        });
+        let mut outbox = state.publisher().unsent();
+        !is_pending
+            && !outbox.any(|delivery| (&delivery.event, delivery.partition) == (*event, *partition))
+    });
+    abandoned.count() as u64
+}
+
+/// The records of aborted transactions that some group has processed.
+pub(super) fn aborted(state: State<'_>) -> u64 {
+    let records = (0..state.ledger().record_count()).map(RecordId);
+    let aborted = records.filter(|record| state.ledger().is_aborted(*record));
+    aborted.filter(|record| state.groups().any(|group| group.times_done(*record) > 0)).count()
+        as u64
 }

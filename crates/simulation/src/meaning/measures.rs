@@ -1,25 +1,25 @@
 //! The measures of a run, taken again from its events, logs and states. An assessment has to have the same values, and
 //! must not leave out a harm.
 
-use std::collections::BTreeMap;
-
 use highwater_answers::assessment::{
     Assessment, FAR_BEHIND_MS, Measure, Role, Status, WaitsFor, times_differ,
 };
+use highwater_engine::client::member::GroupConsumer;
 use highwater_engine::ledger::{Batch, ProduceOutcome};
 use highwater_engine::pair::{MirrorState, Pair};
 use highwater_engine::verdict::Verdict;
-use highwater_engine::{Cluster, Fact, PartitionId};
+use highwater_engine::{Cluster, Fact, Node, PartitionId};
 use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::quorum::VoterSet;
-use highwater_scenario::Timeline;
 
 use super::evidence::Evidence;
 use super::results::Tally;
 use super::sizes::{self, amount};
 use super::state::{State, records};
+use super::times::Times;
+use super::waits::ObservedWaits;
 use super::{Report, groups, producers};
 
 /// No election, first join of a group or slow fetch explains so long a wait.
@@ -28,76 +28,13 @@ const HARMFUL_MS: Millis = 20_000;
 /// Whether a value is harm in any run.
 pub(super) fn is_harm(measure: Measure, value: u64) -> bool {
     match (measure, measure.role()) {
-        (Measure::WithoutWrites | Measure::WithoutReads | Measure::Rebalancing, _) => {
+        (Measure::WithoutWrites | Measure::WithoutReads | Measure::LongestWait, _) => {
             value >= HARMFUL_MS
         }
-        // The first write can have waited for an outage.
-        (Measure::AckTime, _) | (_, Role::Cost | Role::Context) => false,
+        // The first write can have waited for an outage, and a rebalance harms only through the waits of records.
+        (Measure::AckTime | Measure::Rebalancing, _) | (_, Role::Cost | Role::Context) => false,
         (_, Role::RecordHarm | Role::ServiceHarm) => value > 0,
     }
-}
-
-/// For how long something holds in the cluster that the clients use.
-#[derive(Default)]
-pub(super) struct Times {
-    /// The time for each number of partitions without writes.
-    stopped: BTreeMap<u64, Millis>,
-    without_reads: Millis,
-    without_leader: Millis,
-    rebalancing: Millis,
-    /// This time is that of the source.
-    fewer_copies: Millis,
-    pub(super) one_copy: Millis,
-    /// The longest time in which a leader had uncommitted records and did not advance its high watermark.
-    longest_stall: Millis,
-}
-
-impl Times {
-    fn of(run: &Timeline) -> Times {
-        let (mut times, acks) = (Times::default(), run.acks());
-        let mut stalls = BTreeMap::new();
-        let lengths = (0..run.len())
-            .map(|position| (position, run.time_at(position + 1) - run.time_at(position)));
-        for (position, length) in lengths.filter(|(_, length)| *length > 0) {
-            let clusters = run.clusters_at(position);
-            let (state, source) = (State(clusters.active()), State(clusters.source()));
-            let time = |holds: &dyn Fn(PartitionId) -> bool| {
-                length * u64::from(state.data_partitions().any(holds))
-            };
-            let stopped =
-                state.data_partitions().filter(|id| !state.serves_producer(*id, acks)).count();
-            *times.stopped.entry(stopped as u64).or_default() += length;
-            times.without_reads += time(&|id| blocks_reads(state, id, acks));
-            times.without_leader +=
-                time(&|id| state.leader(id).is_none_or(|leader| !state.leads(leader, id)));
-            times.one_copy +=
-                time(&|id| state.isr(id).len() == 1 && state.serves_producer(id, acks));
-            times.rebalancing +=
-                length * u64::from(state.groups().any(|group| group.is_rebalancing()));
-            times.fewer_copies +=
-                length * u64::from(source.data_partitions().any(|id| source.lacks_copies(id)));
-            // A record with a size can take minutes to copy, and skipped time moves no offset.
-            for id in state.data_partitions().filter(|_| !state.has_sizes()) {
-                let log = state.0.acting_leader(id).map(|leader| &leader.log);
-                let held_at = log
-                    .filter(|log| log.high_watermark() < log.end())
-                    .map(|log| log.high_watermark());
-                let (known, stall) = stalls.entry(id).or_insert((None, 0));
-                *stall = if held_at.is_some() && held_at == *known { *stall + length } else { 0 };
-                *known = held_at;
-                times.longest_stall = times.longest_stall.max(*stall);
-            }
-        }
-        times
-    }
-
-    fn with_stopped(&self, at_least: u64) -> Millis {
-        self.stopped.range(at_least..).map(|(_, time)| time).sum()
-    }
-}
-
-fn blocks_reads(state: State<'_>, id: PartitionId, acks: Acks) -> bool {
-    !state.serves_consumer(id) || acks != Acks::All && state.cannot_commit(id)
 }
 
 /// The end of one run.
@@ -106,6 +43,9 @@ pub(super) struct Measured<'a> {
     pub(super) state: State<'a>,
     pub(super) tally: Tally,
     pub(super) times: Times,
+    waits: ObservedWaits,
+    /// The source of the measures that `waits` only gives bounds for.
+    stated: Assessment,
 }
 
 impl<'a> Measured<'a> {
@@ -116,6 +56,8 @@ impl<'a> Measured<'a> {
             state,
             tally: Tally::for_clients(evidence),
             times: Times::of(evidence.run),
+            waits: ObservedWaits::of(evidence.run),
+            stated: Assessment::of(evidence.run),
         }
     }
 
@@ -143,12 +85,44 @@ impl<'a> Measured<'a> {
                 );
             }
         }
+        self.check_waits(report, assessment);
         let stall = self.times.longest_stall;
         report.check(
             self.state,
             &("An all-clear after a stall of", stall),
             stall < HARMFUL_MS || assessment.status() != Status::Clear,
         );
+    }
+
+    fn check_waits(&self, report: &mut Report, assessment: &Assessment) {
+        let waits = &self.waits;
+        let (stopped, running) = (&waits.of_stopped_groups, &waits.of_running_groups);
+        for (measure, at_least, at_most) in [
+            (Measure::LongestWait, waits.at_least, waits.at_most),
+            (Measure::MeanWait, 0, waits.at_most),
+            (
+                Measure::GroupStopped,
+                stopped.certain_age.is_some().into(),
+                stopped.is_possible.into(),
+            ),
+            (
+                Measure::GroupFallsBehind,
+                (running.certain_age >= Some(HARMFUL_MS)).into(),
+                running.is_possible.into(),
+            ),
+            (
+                Measure::WithoutReads,
+                waits.consumer_stall.saturating_sub(HARMFUL_MS),
+                self.state.now(),
+            ),
+        ] {
+            let stated = assessment.number(measure);
+            report.check(
+                self.state,
+                &(measure, stated, "beside", waits),
+                (at_least..=at_most).contains(&stated),
+            );
+        }
     }
 
     /// Whether what an outage is said to wait for is missing at the end.
@@ -179,6 +153,21 @@ impl<'a> Measured<'a> {
             }),
             WaitsFor::LowerWriteRate => sizes::is_overloaded(state),
             WaitsFor::Connection => any(&|id| state.leader(id).is_some()),
+            WaitsFor::Coordinator => state.groups().any(|group| {
+                let offsets = group.config().offsets;
+                let is_cut_off = |member: &GroupConsumer| {
+                    state.brokers().iter().any(|broker| {
+                        state.is_cut(Node::Member(member.id.consumer), Node::Broker(broker.id))
+                    })
+                };
+                let leaders =
+                    state.brokers().iter().filter(|broker| state.leads(broker.id, offsets));
+                !state.accepts_writes(offsets, Acks::All)
+                    || leaders.count() > 1
+                    || group.members().any(is_cut_off)
+            }),
+            WaitsFor::Transaction => state.ledger().has_transactions(),
+            WaitsFor::RemoteStorage => state.is_remote_storage_down(),
         }
     }
 
@@ -186,7 +175,7 @@ impl<'a> Measured<'a> {
     pub(super) fn ends_without(&self, outage: Measure) -> bool {
         let (state, acks) = (self.active(), self.evidence.run.acks());
         state.data_partitions().any(|id| match outage {
-            Measure::WithoutReads => blocks_reads(state, id, acks),
+            Measure::WithoutReads => state.read_obstacle(id).is_some(),
             _ => {
                 !state.serves_producer(id, acks)
                     || state.silent_broker(id).is_some()
@@ -206,9 +195,7 @@ impl<'a> Measured<'a> {
             matches!(verdict, Verdict::Diverged { .. } | Verdict::TombstoneMissed { .. })
         };
         let mirrored = || run.pair().map(|pair| pair.records()).unwrap_or_default().into_iter();
-        let unprocessed = |only_skipped| {
-            groups::unprocessed(self.evidence, state, self.failed_over(), only_skipped)
-        };
+
         let missing = || {
             mirrored().filter_map(|mirrored| {
                 let bytes = run.pair()?.missing_bytes(&mirrored);
@@ -309,7 +296,11 @@ impl<'a> Measured<'a> {
                         }
                         _ => None,
                     });
-                let outage = times.without_reads.max(times.with_stopped(1));
+                let outage = if run.acks() == Acks::All {
+                    times.without_leader
+                } else {
+                    times.without_reads.max(times.with_stopped(1))
+                };
                 delays
                     .filter(|delay| *delay > outage && times_differ(*delay, outage))
                     .max()
@@ -322,14 +313,13 @@ impl<'a> Measured<'a> {
                 counts().lag > 0
                     && run.pair().is_some_and(|pair| pair.state() != MirrorState::Copying),
             ),
-            Measure::GroupFallsBehind => {
-                u64::from(self.active().groups().any(|group| group.time_behind() > FAR_BEHIND_MS))
-            }
-            Measure::GroupStopped => u64::from(
-                run.is_live()
-                    && self.active().members().iter().all(|member| !member.is_up)
-                    && unprocessed(false) != unprocessed(true),
-            ),
+            Measure::LongestWait
+            | Measure::MeanWait
+            | Measure::GroupFallsBehind
+            | Measure::GroupStopped => self.stated.number(measure),
+            Measure::AbortedProcessed => groups::aborted(self.active()),
+            Measure::DeadLettered => groups::dead_letters(self.active()),
+            Measure::OneSided => groups::abandoned_events(self.active()),
             Measure::Storage => replicas(state),
             Measure::WithFewerCopies => u64::from(state.has_sizes()) * times.fewer_copies,
             Measure::EndsWithFewerCopies => u64::from(
@@ -348,7 +338,9 @@ impl<'a> Measured<'a> {
             Measure::TargetStorage => {
                 run.clusters_at(0).pair().map_or(0, |pair| replicas(State(pair.target)))
             }
-            Measure::Unprocessed => amount(unprocessed(run.is_live())),
+            Measure::Unprocessed => {
+                amount(groups::skipped(self.evidence, state, self.failed_over()))
+            }
             Measure::Reprocessed => groups::reprocessed(state, self.failed_over()),
             Measure::LostCommits if self.failed_over().is_some() => 0,
             Measure::LostCommits => {
@@ -377,6 +369,7 @@ impl<'a> Measured<'a> {
             | Measure::MirrorLag
             | Measure::MissingTime
             | Measure::Skipped
+            | Measure::Backlog
             | Measure::Lag => {
                 unreachable!("{measure:?} is not judged")
             }

@@ -142,11 +142,8 @@ pub(super) fn verdict_holds(
         }
         Verdict::ConsumedRecordLost { partition, offset, leader } => {
             let kept = state.log(leader, partition)?.entry(offset).map(|it| it.record);
-            state
-                .consumer()?
-                .read
-                .iter()
-                .any(|(at, entry)| *at == offset && Some(entry.record) != kept)
+            crate::consumed::consumed_at(state.0, partition, offset)
+                .any(|entry| Some(entry.record) != kept)
         }
         Verdict::HighWatermarkWentBack { partition, leader, from, to } => {
             to < from && (has_reason || from <= state.log(leader, partition)?.end())

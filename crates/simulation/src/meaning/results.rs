@@ -240,6 +240,7 @@ fn records_hold(evidence: &Evidence<'_>, tally: &Tally, result: RecordsResult) -
             lost.is_empty()
                 && (state.groups().next().is_some()
                     || state.ledger().has_transactions()
+                    || state.one_sided_events().next().is_some()
                     || evidence.run.pair().is_some_and(|it| {
                         *super::pair::lacking(it).end() > 0 || !it.target.verdicts().is_empty()
                     })

@@ -2,6 +2,7 @@
 //!
 //! Who may commit is decided in `highwater_protocol::group`, and the broker writes it like any other record.
 
+use highwater_protocol::group::position::committed_epoch;
 use highwater_protocol::group::progress::safe_to_commit;
 use highwater_protocol::group::{AUTO_COMMIT_INTERVAL, COMMIT_TIMEOUT};
 use highwater_protocol::lag::Millis;
@@ -56,12 +57,21 @@ impl GroupConsumer {
         !self.commits.is_empty() || self.retries_commit(now)
     }
 
+    /// Whether the polling thread is in `commitSync`, which looks for the coordinator and retries until its timeout.
+    /// Source: `ConsumerCoordinator.commitOffsetsSync`.
+    pub(crate) fn is_in_commit_sync(&self, now: Millis) -> bool {
+        self.config.queue.is_none() && self.commits_manually() && self.waits_for_commit(now)
+    }
+
+    /// The brokers that have not responded to a commit yet.
+    pub(crate) fn commit_destinations(&self) -> impl Iterator<Item = BrokerId> {
+        self.commits.iter().map(|sent| sent.to)
+    }
+
     /// Whether the application is blocked by a commit that has failed, and has not timed out.
     pub(crate) fn retries_commit(&self, now: Millis) -> bool {
         let retries = self.commit_deadline.is_some_and(|deadline| now < deadline);
-        // Without a coordinator, an application that commits after its work is assumed to keep polling.
-        let blocks = self.is_rejected || self.config.commit != CommitTime::After;
-        self.commits.is_empty() && blocks && retries && self.has_news(&self.config)
+        self.commits.is_empty() && retries && self.has_news(&self.config)
     }
 
     /// When the next auto-commit is due, or the wait for a commit ends.
@@ -163,7 +173,7 @@ impl GroupConsumer {
             let name = turn.config.partition_name(partition);
             let commit = OffsetCommit { partition, offset, by };
             let Some(batch) = turn.ledger.open_commit(&name, commit, group.offsets) else { return };
-            if let Some(epoch) = epoch.filter(|_| group.commit == CommitTime::Auto) {
+            if let Some(epoch) = committed_epoch(epoch, group.offset_source()) {
                 turn.ledger.outside.0.commit_epochs.insert(batch, epoch);
             }
             self.commits.push(CommitSent { partition, offset, batch, to, generation });

@@ -21,8 +21,11 @@ impl GroupConsumer {
             return;
         }
         if poison.is_put_aside {
-            let record = self.work.remove(place).record;
-            turn.ledger.outside.0.groups[self.group].dead_letters.push(record);
+            let task = self.work.remove(place);
+            if !turn.ledger.outside.0.groups[self.group].dead_letters.contains(&task.record) {
+                self.end_wait(&task, turn);
+            }
+            turn.ledger.outside.0.groups[self.group].dead_letters.push(task.record);
             turn.fact(Fact::PutAside { member, partition, offset });
         } else {
             self.abort(turn);

@@ -1,8 +1,7 @@
 //! How a member fetches records, and finds or validates its position.
 
-use highwater_protocol::ErrorCode;
 use highwater_protocol::group::position::{PositionCheck, validate_position};
-use highwater_protocol::read::Isolation;
+use highwater_protocol::{ErrorCode, RecordId};
 
 use super::{GroupConsumer, ReadPartition};
 use crate::command::Node;
@@ -32,7 +31,7 @@ impl GroupConsumer {
             let epoch = known.map(|known| known.epoch);
             let request = ConsumerRequest {
                 partition: *id,
-                isolation: Isolation::ReadUncommitted,
+                isolation: self.isolation,
                 leader_epoch: epoch.filter(|_| turn.kafka().fences_fetch()),
                 asks: reading.validation.request(asks(reading, &self.config), epoch, turn.kafka()),
                 member: Rare(Some(self.id.consumer)),
@@ -61,7 +60,15 @@ impl GroupConsumer {
         }
         reading.waits_for = None;
         match result {
-            Ok(ConsumerAnswer::Records(entries, _)) => reading.buffered = entries,
+            Ok(ConsumerAnswer::Records(mut entries, aborted)) => {
+                // The position passes an aborted record or a marker as it passes a gap.
+                for entry in &mut entries {
+                    if !turn.ledger.is_delivered(entry.record, &aborted) {
+                        entry.record = RecordId::GAP;
+                    }
+                }
+                reading.buffered = entries;
+            }
             Ok(ConsumerAnswer::Truncated) => reading.validation.has_failed = true,
             Ok(ConsumerAnswer::EpochEnd(found)) => {
                 let Some(from) = reading.position else { return };

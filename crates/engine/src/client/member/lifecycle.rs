@@ -116,6 +116,7 @@ impl GroupConsumer {
             slow: self.slow,
             group: self.group,
             poll_limit: self.poll_limit,
+            isolation: self.isolation,
             application: self.application,
             metadata: std::mem::take(&mut self.metadata),
             wish: leaves.then_some(GroupWish::Leave(MemberGone::Left)),

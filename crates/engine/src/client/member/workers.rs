@@ -6,6 +6,7 @@ use crate::event::Fact;
 use crate::group::CommitTime;
 use crate::table::SmallSet;
 use crate::turn::Turn;
+use crate::wait_log::{FinishedRecord, Subscriber};
 
 impl GroupConsumer {
     /// Finishes the work that is due, and starts more.
@@ -45,6 +46,9 @@ impl GroupConsumer {
             let more = (turn.ledger.records_in(task.record) - 1) / u32::from(self.config.workers);
             let longer = (self.config.each + self.slow) * u64::from(more);
             self.polled += longer;
+            let subscriber = Subscriber::Group(self.group);
+            task.wait =
+                Some(turn.ledger.wait_so_far(subscriber, task.partition, task.record, turn.now));
             task.done_at = Some(turn.now + first.unwrap_or(self.config.each) + self.slow + longer);
         }
     }
@@ -73,6 +77,22 @@ impl GroupConsumer {
             }
             Fact::WorkDone { member, partition, offset, times: results.note_done(event) }
         };
+        if matches!(fact, Fact::WorkDone { times: 1, .. }) {
+            self.end_wait(task, turn);
+        }
         turn.fact(fact);
+    }
+
+    /// Notes that a record no longer waits for the group.
+    pub(super) fn end_wait(&self, task: &PolledRecord, turn: &mut Turn<'_>) {
+        let PolledRecord { partition, offset, record, wait, .. } = *task;
+        let finished = FinishedRecord {
+            partition,
+            offset,
+            record,
+            wait: wait.unwrap_or(0),
+            finished_at: turn.now,
+        };
+        turn.ledger.wait_log_mut(Subscriber::Group(self.group)).finished.push(finished);
     }
 }

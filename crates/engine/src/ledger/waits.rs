@@ -1,0 +1,64 @@
+//! The time from a record's `send` to its processing.
+
+use highwater_protocol::lag::Millis;
+use highwater_protocol::{PartitionId, RecordId};
+
+use super::Ledger;
+use super::measures::send_time;
+use crate::wait_log::{Subscriber, WaitLog};
+
+impl Ledger {
+    /// Records wait for this subscriber from now on. A consumer that replaces another one continues its log.
+    pub(crate) fn subscribe(&mut self, subscriber: Subscriber, now: Millis) {
+        self.wait_log_mut(subscriber).created_at = (now, self.clock.0.present(now));
+    }
+
+    pub(crate) fn wait_log_mut(&mut self, subscriber: Subscriber) -> &mut WaitLog {
+        self.waits.0.get_or_insert_with(subscriber, WaitLog::default)
+    }
+
+    /// The nodes' time at which the application passed a record to `send`; 0 for a preloaded record.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn sent_at(&self, record: RecordId) -> Millis {
+        if let Some((id, index)) = self.batch_of(record)
+            && let Some(times) = self.send_times.0.get(&id)
+        {
+            return send_time(self.batch(id), *times, index);
+        }
+        self.source_send_times.0.get(&record).copied().unwrap_or(0)
+    }
+
+    /// The nodes' time at which the high watermark first passed a record's batch.
+    pub(crate) fn committed_at(&self, record: RecordId) -> Option<Millis> {
+        self.batch(self.batch_of(record)?.0).committed_at
+    }
+
+    /// How long a record has waited for a subscriber so far. Skipped time counts only if the subscriber got no records
+    /// in it, because a skip also holds the records that are in flight to a subscriber that keeps up.
+    pub(crate) fn wait_so_far(
+        &self,
+        subscriber: Subscriber,
+        partition: PartitionId,
+        record: RecordId,
+        now: Millis,
+    ) -> Millis {
+        let Some(log) = self.waits.0.get(&subscriber) else { return 0 };
+        let since = self.sent_at(record).max(log.created_at.0);
+        let played = now.saturating_sub(since);
+        let Some(&skipped_at) = log.stalled_skips.get(&partition).filter(|skip| since <= **skip)
+        else {
+            return played;
+        };
+        // A skip dates the newest records of a load after itself. It spares the position of a group, but not that of
+        // the consumer.
+        let is_dated = self.size_of(record) > 0
+            && (subscriber != Subscriber::Consumer
+                || self.committed_at(record).is_none_or(|commit| skipped_at < commit));
+        let written_at = match self.sizes.0.retained_period(record) {
+            Some((first_byte, _)) if is_dated => first_byte,
+            _ => self.clock.0.run_time(since),
+        };
+        played.max(self.clock.0.present(now).since(written_at.max(log.created_at.1)))
+    }
+}

@@ -1,0 +1,60 @@
+//! What consumers and applications receive, in results.
+
+use crate::compose::messages;
+
+messages! {
+    longest_wait() = ConsumersLongestWait;
+    mean_wait() = ConsumersMeanWait;
+    never_processed() = ConsumersNeverProcessed;
+    backlog() = ConsumersBacklog;
+    dead_letters() = ConsumersDeadLetters;
+    one_sided() = ConsumersOneSided;
+    the_consumer() = ConsumersTheConsumer;
+    the_group() = ConsumersTheGroup;
+    first_group() = ConsumersFirstGroup;
+    named_group(name) = ConsumersNamedGroup;
+    two_names(first, second) = ConsumersTwoNames;
+    wait(time, reader) = ConsumersWait;
+    wait_change(time, before, reader) = ConsumersWaitChange;
+    mean_wait_change(time, before) = ConsumersMeanWaitChange;
+    short_wait(time) = ConsumersShortWait;
+    lag_grows(wait) = ConsumersLagGrows;
+    lag_shrinks(wait) = ConsumersLagShrinks;
+    lag_stays(wait) = ConsumersLagStays;
+    catches_up(wait) = ConsumersCatchesUp;
+    stopped(group) = ConsumersStopped;
+    none_stopped() = ConsumersNoneStopped;
+    none_behind() = ConsumersNoneBehind;
+    none_skipped() = ConsumersNoneSkipped;
+    one_skipped(record) = ConsumersOneSkipped;
+    many_skipped(records) = ConsumersManySkipped;
+    none_repeated() = ConsumersNoneRepeated;
+    one_repeated(record) = ConsumersOneRepeated;
+    many_repeated(records) = ConsumersManyRepeated;
+    none_duplicated() = ConsumersNoneDuplicated;
+    one_duplicated(record) = ConsumersOneDuplicated;
+    many_duplicated(records) = ConsumersManyDuplicated;
+    no_dead_letter() = ConsumersNoDeadLetter;
+    one_dead_letter(record) = ConsumersOneDeadLetter;
+    many_dead_letters(records) = ConsumersManyDeadLetters;
+    none_one_sided() = ConsumersNoneOneSided;
+    topic_lacks(topic, events) = ConsumersTopicLacks;
+    one_topic_lacks(events) = ConsumersOneTopicLacks;
+    topic_gets(topic, events) = ConsumersTopicGets;
+    still_sending(events) = ConsumersStillSending;
+    commit_blocks(extent) = ConsumersCommitBlocks;
+    commit_throws(blocks, time) = ConsumersCommitThrows;
+    transaction_blocks(extent) = ConsumersTransactionBlocks;
+    until_coordinator() = ConsumersUntilCoordinator;
+    until_transaction() = ConsumersUntilTransaction;
+    until_remote_storage() = ConsumersUntilRemoteStorage;
+    keys_in_order() = ConsumersKeysInOrder;
+    no_consumed_record_lost() = ConsumersNoConsumedRecordLost;
+    aborted_processed() = ConsumersAbortedProcessed;
+    no_aborted_processed() = ConsumersNoAbortedProcessed;
+    processes_aborted(records) = ConsumersProcessesAborted;
+    group_skips(records, group) = ConsumersGroupSkips;
+    several_stopped(count) = ConsumersSeveralStopped;
+    only_old_records(time) = ConsumersOnlyOldRecords;
+    only(harm) = ConsumersOnly;
+}
