@@ -34,8 +34,11 @@ public final class Member implements ConsumerRebalanceListener {
     private static final PrintStream OUTSIDE =
         new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
 
-    /** Stands for the committed offset after a commit has failed. */
-    private static final long FAILED = -1;
+    /**
+     * How long it polls for records before it repeats a failed commit. Without a coordinator the first poll can be empty,
+     * and a commit after that poll would block for a second timeout.
+     */
+    private static final long RETRY_PAUSE_MS = 2_000;
 
     /** A record in hand. */
     private static final class Task {
@@ -61,6 +64,7 @@ public final class Member implements ConsumerRebalanceListener {
     private final Set<TopicPartition> pausedByScript = new HashSet<>();
     private boolean isBacklogged;
     private boolean reportedPause;
+    private long retryAt = 0;
     private int told = 0;
     private long looked = System.nanoTime();
     private long worked = 0;
@@ -127,7 +131,7 @@ public final class Member implements ConsumerRebalanceListener {
                 continue;
             }
             // A seek or a reset changes the position as well.
-            if (!ways.get("commit").equals("auto")) {
+            if (!ways.get("commit").equals("auto") && retryAt <= System.currentTimeMillis()) {
                 commit();
             }
             poll();
@@ -241,13 +245,12 @@ public final class Member implements ConsumerRebalanceListener {
     private void poll() throws Exception {
         updatePause();
         // With work in hand it has to look at that again soon.
-        // After a failed commit it waits longer, because an empty poll would block it in the next commit at once.
-        long timeout = !tasks.isEmpty() ? 5 : committed.containsValue(FAILED) ? 2_000 : 200;
         boolean isNew = false;
-        for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(timeout))) {
+        for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(tasks.isEmpty() ? 200 : 5))) {
             Task task = new Task(record);
             tasks.add(task);
             isNew = true;
+            retryAt = 0;
             // The first poll may bring something at once, and its position is behind that.
             if (committed.putIfAbsent(task.partition, record.offset()) == null) {
                 OUTSIDE.println("@at " + task.partition + " " + record.offset());
@@ -300,8 +303,9 @@ public final class Member implements ConsumerRebalanceListener {
         } catch (KafkaException failed) {
             // With commit=before, commitSync() is called again when the next poll returns records.
             if (buildsOffsets || ways.get("commit").equals("after")) {
-                news.keySet().forEach(partition -> committed.put(partition, FAILED));
+                news.keySet().forEach(partition -> committed.put(partition, -1L));
             }
+            retryAt = System.currentTimeMillis() + RETRY_PAUSE_MS;
             OUTSIDE.println("@failed " + failed.getClass().getSimpleName());
         }
     }

@@ -14,6 +14,7 @@ use highwater_protocol::KafkaVersion;
 use highwater_protocol::group::GroupProtocol;
 use highwater_protocol::group::assign::Assignor;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::read::Isolation;
 
 use crate::failure::{LabFailure, LabResult};
 use crate::files::{FOLDER, printed_by};
@@ -36,6 +37,8 @@ pub(crate) struct MembersPlan {
     pub(crate) kafka: KafkaVersion,
     /// `max.poll.records`
     pub(crate) max_poll_records: u32,
+    /// `isolation.level`
+    pub(crate) isolation: Isolation,
 }
 
 /// The `group.id` of a group that the script adds.
@@ -46,7 +49,7 @@ pub(crate) fn group_id(name: &str) -> String {
 impl MembersPlan {
     /// What `Member` is told: its topic, Kafka's configurations, and how it works.
     pub(crate) fn words(&self, id: u8, start: u32, servers: &str) -> Vec<String> {
-        let MembersPlan { name, group, topic, kafka, max_poll_records } = self;
+        let MembersPlan { name, group, topic, kafka, max_poll_records, isolation } = self;
         let mut words = vec![topic.clone()];
         let mut set =
             |name: &str, value: &dyn std::fmt::Display| words.push(format!("{name}={value}"));
@@ -58,6 +61,9 @@ impl MembersPlan {
         set("enable.auto.commit", &(group.commit == CommitTime::Auto));
         set("max.poll.interval.ms", &group.max_poll_interval);
         set("max.poll.records", max_poll_records);
+        if *isolation == Isolation::ReadCommitted {
+            set("isolation.level", &"read_committed");
+        }
         let reset = match group.reset {
             _ if group.never_resets.0 => "none",
             LogEdge::Earliest => "earliest",

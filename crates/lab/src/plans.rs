@@ -349,9 +349,17 @@ pub(crate) fn kept(topic: &TopicSetup) -> Vec<String> {
 pub(crate) fn members(scenario: &Scenario, kafka: KafkaVersion) -> BTreeMap<u8, MembersPlan> {
     let plan = |name: GroupName, group: GroupConfig| {
         let max_poll_records = scenario.deployment().poll_limit(&name);
+        let isolation = scenario.deployment().isolation_level(&name);
         let name = name.map_or(GROUP.to_owned(), |name| group_id(&name));
         let topic = scenario.partition(group.topic)?.0.name.to_string();
-        Some(MembersPlan { name, group: group.in_release(kafka), topic, kafka, max_poll_records })
+        Some(MembersPlan {
+            name,
+            group: group.in_release(kafka),
+            topic,
+            kafka,
+            max_poll_records,
+            isolation,
+        })
     };
     let of_member = |id| {
         let added = commands(scenario).find_map(|command| match command {

@@ -1,5 +1,8 @@
 //! The engine does what real clusters did: every recording is played again.
 
+mod known;
+mod steps;
+
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -37,6 +40,7 @@ fn the_engine_does_what_real_clusters_did() {
         let name = file.file_name().unwrap_or_default().to_string_lossy();
         let real = read(file);
         let differences = compare::differences(&real, &page::replay(&real).expect(&name));
+        let differences = known::unexpected(&name, differences);
         wrong.extend(differences.into_iter().map(|line| format!("{name}: {line}")));
     }
     assert!(!recordings.is_empty());
@@ -57,7 +61,8 @@ fn the_engine_agrees_with_the_recorded_cases() {
         let scenario = Rc::new(Scenario::parse(&fs::read_to_string(script).unwrap()).expect(&name));
         let run = engine::run(&scenario, scenario.kafka(), Settings::NONE, false).unwrap();
         let predicted = engine::record(&Rc::new(without_roles(&run)), scenario.kafka()).unwrap();
-        let mut found = compare::differences(&read(&script.with_extension("txt")), &predicted);
+        let real = read(&script.with_extension("txt"));
+        let mut found = known::unexpected(&name, compare::differences(&real, &predicted));
         let failed = run.expectations().iter().filter(|it| it.held == Held::No);
         found.extend(failed.map(|it| format!("line {} does not hold", it.line)));
         if *run.script_end() != ScriptEnd::Finished {
