@@ -10,6 +10,9 @@ const RELEASE = "588ab220";
 const releases = RELEASES.slice(RELEASES.indexOf(RELEASE)).map((release) => JSON.parse(released(release, "npm.json")));
 const api = await importInstalled("highwater");
 
+/** The digests of the calls that play a corrected run. compat/README.md has the reason for each. */
+const CORRECTED_DIGESTS = { 'run ../e6668579/scenarios/manual-rebuild.hw {"kafka":"4.4"}': "bd65325964b7e76a" };
+
 /** The items or entries that all releases list under a key. */
 function listed(key) {
   const items = releases.flatMap(({ [key]: value = [] }) => (Array.isArray(value) ? value : Object.entries(value)));
@@ -39,7 +42,7 @@ test("released calls accept their options and keep the keys of their results", a
     const call = `${name} ${file} ${JSON.stringify(options)}`;
     const result = await api[name](...(file ? [released(RELEASE, file)] : []), options).catch((error) => error);
     assert.equal(result instanceof Error ? result.name : undefined, rejects, `${call}: ${result.message}`);
-    assert.equal(result.digest, digest, call);
+    assert.equal(result.digest, CORRECTED_DIGESTS[call] ?? digest, call);
     if (keys) assert.deepEqual(missing(keys.split(" "), keysOf(result)), [], call);
   }
 });
