@@ -357,3 +357,12 @@ fn an_ignored_setting_does_not_explain_the_gain_of_another() {
     let cause = cause(&mut open(link, En));
     assert!(cause.contains("before any follower had a copy"), "{cause}");
 }
+
+#[test]
+fn a_topic_keeps_its_name_at_the_start_of_a_korean_sentence() {
+    let scenario =
+        Rc::new(Scenario::parse(include_str!("../../../scenarios/dual-publish.hw")).unwrap());
+    let runs = Runs::new(play(&scenario, "outbox=true"), Settings::read("outbox=false").ok());
+    let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), Ko);
+    assert_eq!(sentences[0], "new 토픽에 b 누락.");
+}

@@ -4,7 +4,7 @@ use highwater_answers::assessment::{Assessment, Measure};
 use highwater_answers::narration;
 use highwater_engine::EventId;
 use highwater_engine::event::ElectedFrom;
-use highwater_phrase::{Locale, moments as words};
+use highwater_phrase::{Lang, Locale, moments as words};
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
@@ -180,7 +180,8 @@ impl Statement {
             Self::Decided(ref decision) => decision.sentence(name, locale),
             Self::Outcome(ref assessment, measure) => {
                 let clause = assessment.describe(measure, lang) + ".";
-                if assessment.starts_with_name(measure, lang) {
+                // In Korean, a clause can only begin with a Latin letter as part of a name.
+                if lang == Lang::Ko || assessment.starts_with_name(measure, lang) {
                     clause
                 } else {
                     capitalized(&clause)
