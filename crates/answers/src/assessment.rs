@@ -5,6 +5,7 @@ mod effects;
 mod measures;
 mod name;
 mod outage;
+mod outage_wording;
 mod setup;
 mod value;
 mod waits;
@@ -308,6 +309,23 @@ impl Assessment {
             // A record also waits for the producer's backoff, and for a fetch over the slow link.
             slowest.has_lag() || exceeds(slowest.longest, explained + explained / 4)
         })
+    }
+
+    /// The measure that shows a group to be stopped or behind at the end.
+    #[must_use]
+    pub fn stalled_group(&self) -> Option<Measure> {
+        [Measure::GroupStopped, Measure::GroupFallsBehind]
+            .into_iter()
+            .find(|measure| self.harm(*measure).is_some())
+    }
+
+    /// The measure that shows a harmful wait for a group, unless the outages describe that wait.
+    #[must_use]
+    pub fn group_delay(&self) -> Option<Measure> {
+        let wait = Measure::LongestWait;
+        let has_long_wait =
+            self.outcome.lag.is_some() && self.harm(wait).is_some() && !self.repeats_another(wait);
+        self.stalled_group().or(has_long_wait.then_some(wait))
     }
 
     /// Whether the outage of reads is worse than that of writes.

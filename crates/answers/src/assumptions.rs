@@ -25,6 +25,9 @@ pub enum Assumption {
     MirrorRelease(KafkaVersion),
     /// Traffic without `producers` has left a member of the ISR behind. A few producers would have slowed down.
     ManyProducers,
+    /// The broker with this id is elected as soon as it returns with a new disk. Kafka does so only if the broker has reported
+    /// its directories before it is unfenced. Source: `ReplicationControlManager.handleAssignReplicasToDirs`.
+    DirectoryReport(u32),
 }
 
 impl Assumption {
@@ -36,6 +39,7 @@ impl Assumption {
             .chain(preload_age(run))
             .chain(mirror_release(run))
             .chain(many_producers(run))
+            .chain(directory_report(run))
             .collect()
     }
 
@@ -47,6 +51,7 @@ impl Assumption {
             Assumption::PreloadAge(_) => "preload-age",
             Assumption::MirrorRelease(_) => "mirror-release",
             Assumption::ManyProducers => "many-producers",
+            Assumption::DirectoryReport(_) => "directory-report",
         }
     }
 
@@ -70,6 +75,7 @@ impl Assumption {
                     }
                 }
             }
+            Assumption::DirectoryReport(broker) => words::assumes_directory_report(lang, *broker),
             Assumption::PreloadAge(topic) => words::assumes_new_preload(lang, &**topic),
             Assumption::ManyProducers => capacity::assumes_many_producers(lang),
             Assumption::MirrorRelease(kafka) => {
@@ -92,6 +98,28 @@ fn many_producers(run: &Timeline) -> Option<Assumption> {
         .into_iter()
         .any(Cluster::assumes_many_producers)
         .then_some(Assumption::ManyProducers)
+}
+
+fn directory_report(run: &Timeline) -> Option<Assumption> {
+    let replaced = run.last().replaced_disks();
+    if replaced.is_empty() || !run.last().kafka().election_checks_directory() {
+        return None;
+    }
+    run.events().find_map(|event| {
+        let Fact::LeaderElected { partition, leader, .. } = event.fact else { return None };
+        let position = run.position_of(event.id)?;
+        let unfenced = Fact::Unfenced { broker: leader };
+        if !replaced.contains(leader)
+            || run.events_at(position).iter().all(|other| other.fact != unfenced)
+        {
+            return None;
+        }
+        let state = run.state_at(position);
+        let is_empty =
+            state.replica(leader, partition).is_none_or(|replica| replica.log.end().0 == 0);
+        (is_empty && state.replaced_disks().contains(leader))
+            .then(|| Assumption::DirectoryReport(state.node_ids().get(leader)))
+    })
 }
 
 fn invalid_configs(run: &Timeline) -> Vec<Assumption> {

@@ -2,6 +2,7 @@
 
 mod direction;
 mod risk;
+mod statements;
 mod wording;
 
 use highwater_scenario::Timeline;
@@ -9,7 +10,7 @@ use highwater_scenario::Timeline;
 use crate::assessment::{Assessment, Harm, Measure, OUTAGE_MS};
 use direction::Direction;
 pub use risk::{Example, Risk};
-pub use wording::{Length, Statement};
+pub use statements::{Length, Statement};
 
 /// Two assessments, and how they differ. Swapping them swaps [`Comparison::gains`] and [`Comparison::costs`].
 #[derive(Clone, Debug)]

@@ -46,3 +46,18 @@ fn a_run_says_where_its_release_differs() {
         assert_eq!([differs, agrees].map(|cluster| assumed(cluster, rest)), [expected, ""]);
     }
 }
+
+#[test]
+fn electing_a_broker_with_a_new_disk_assumes_a_timely_report() {
+    for (kafka, disk, expected) in [
+        ("4.4", "replace-disk 0", "directory-report"),
+        ("3.7", "replace-disk 0", "directory-report"),
+        ("4.4", "", ""),
+        ("3.6", "replace-disk 0", ""),
+        ("3.9 metadata=zookeeper", "replace-disk 0", ""),
+    ] {
+        let rest =
+            format!("; produce a; wait 1s; stop 0 crash; {disk}; wait 30s; start 0; wait 5s");
+        assert_eq!(assumed(kafka, &rest), expected, "{kafka} {disk}");
+    }
+}

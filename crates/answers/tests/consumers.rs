@@ -4,18 +4,19 @@ use std::rc::Rc;
 
 use expect_test::expect;
 use highwater_answers::assessment::{Assessment, Harm, Measure, Status};
-use highwater_answers::comparison::Comparison;
+use highwater_answers::comparison::{Comparison, Risk};
 use highwater_engine::Fact;
 use highwater_phrase::Lang::{En, Ko};
+use highwater_protocol::produce::Acks;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::link::Link;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, library};
 
-const TOPIC: &str = "topic t rf=3 min.insync.replicas=2";
+pub(crate) const TOPIC: &str = "topic t rf=3 min.insync.replicas=2";
 
 /// The group's offsets are on broker 1 alone, and its records on the other brokers.
-const SEPARATE_COORDINATOR: &str = "topic t rf=2 min.insync.replicas=1 unclean=true;assign t-0 = 0,2;\
+pub(crate) const SEPARATE_COORDINATOR: &str = "topic t rf=2 min.insync.replicas=1 unclean=true;assign t-0 = 0,2;\
     topic __consumer_offsets rf=1 min.insync.replicas=1;assign __consumer_offsets-0 = 1";
 
 fn script(lines: &str) -> Scenario {
@@ -27,7 +28,7 @@ fn play(scenario: &Scenario, settings: &str) -> Timeline {
     Timeline::run(Rc::new(scenario.clone()), Link::read(&format!("s?{settings}")).settings).unwrap()
 }
 
-fn assess(lines: &str) -> Assessment {
+pub(crate) fn assess(lines: &str) -> Assessment {
     Assessment::of(&play(&script(lines), ""))
 }
 
@@ -36,7 +37,7 @@ fn compare(scenario: &Scenario, before: &str, now: &str) -> Comparison {
 }
 
 #[track_caller]
-fn assert_seconds(run: &Assessment, measure: Measure, seconds: u64) {
+pub(crate) fn assert_seconds(run: &Assessment, measure: Measure, seconds: u64) {
     let time = run.number(measure);
     assert!(
         time.abs_diff(1_000 * seconds) <= 2_000,
@@ -203,43 +204,12 @@ fn a_group_waits_at_an_isolated_leader_as_the_consumer_does() {
 }
 
 #[test]
-fn a_synchronous_commit_blocks_without_a_coordinator() {
-    let with = |commit| {
-        assess(&format!(
-            "{SEPARATE_COORDINATOR};group t consumers=1 commit={commit};traffic 1/s;wait 20s;stop 1 clean;wait 150s;start 1;wait 20s"
-        ))
-    };
-    for run in ["after", "before"].map(with) {
-        assert_seconds(&run, Measure::WithoutReads, 149);
-        assert!(run.summary(En).contains("TimeoutException after 60 s"), "{}", run.summary(En));
-    }
-    assert_eq!(with("auto").status(), Status::Clear);
-}
-
-#[test]
-fn a_restarted_group_finds_the_divergence_unless_it_builds_its_offsets() {
-    for (application, skips) in [
-        ("commit=after", false),
-        ("commit=before", false),
-        ("commit=auto", false),
-        ("commit=after queue=5", true),
-        ("commit=after workers=2", true),
-    ] {
-        let run = assess(&format!(
-            "{SEPARATE_COORDINATOR};group t consumers=1 {application};traffic 1/s;wait 3500ms;stop 2 clean;wait 10s;\
-            stop g1 clean;wait 3s;stop 0 crash;start 2;until leader = 2;wait 8s;start g1;wait 20s"
-        ));
-        assert_eq!(run.number(Measure::Unprocessed), if skips { 10 } else { 0 }, "{application}");
-        assert_eq!(run.harm(Measure::ConsumedRecordLost), Some(Harm::Records), "{application}");
-    }
-}
-
-#[test]
 fn a_record_that_is_processed_after_its_loss_is_reported() {
     let run = assess(&format!(
         "{SEPARATE_COORDINATOR};group t consumers=1 each=30s;stop 2 clean;wait 5s;produce m;wait 1s;stop 0 crash;start 2;wait 40s"
     ));
     assert_eq!(run.harm(Measure::ConsumedRecordLost), Some(Harm::Records));
+    assert!(run.summary(En).contains("a consumer had already read lost data"));
 }
 
 #[test]
@@ -381,9 +351,67 @@ fn the_results_of_applications_name_their_records() {
         이점: 중복 처리 없음(이전: m0, m1). 대가: 이 장애에서는 없음.
         Gain: topic “new” gets b too. Cost: none in this failure.
         이점: new 토픽에도 b 기록. 대가: 이 장애에서는 없음.
-        Gain: no record is processed twice (before: m0); the consumers keep running; records wait up to 4 s instead of 17 s for the group. Cost: m1 goes to the dead letter queue.
-        이점: 중복 처리 없음(이전: m0), 컨슈머가 중단되지 않음, 그룹의 최대 처리 지연 17초 → 4초. 대가: m1은 데드 레터 큐로 이동.
+        Gain: no record is processed twice (before: m0); the consumers keep running. Cost: m1 goes to the dead letter queue.
+        이점: 중복 처리 없음(이전: m0), 컨슈머가 중단되지 않음. 대가: m1은 데드 레터 큐로 이동.
         Gain: records wait up to 40 ms instead of 20 s for the group. Cost: none in this failure.
         이점: 그룹의 최대 처리 지연 20초 → 40 ms. 대가: 이 장애에서는 없음.
     "#]].assert_eq(&text);
+}
+
+#[test]
+fn a_write_that_is_left_at_a_gate_is_harm() {
+    let closed = format!("{TOPIC};gate t close;produce a x2;wait 5min");
+    assert_eq!(
+        assess(&closed).summary(En),
+        "No record is lost, but a closed gate is holding back 2 records"
+    );
+    assert_eq!(assess(&format!("{closed};gate t open")).number(Measure::HeldAtGate), 0);
+}
+
+#[test]
+fn an_event_that_the_outbox_sends_again_waits_from_its_first_send() {
+    let run = assess(&format!(
+        "{TOPIC};topic new rf=1;assign new-0 = 2;group new consumers=1;app outbox=true;stop 2 crash;\
+        publish e to t-0,new-0;wait 200s;start 2;wait 40s"
+    ));
+    assert_seconds(&run, Measure::LongestWait, 200);
+}
+
+#[test]
+fn the_lag_shrinks_while_a_group_processes_skipped_time() {
+    let run = assess(&format!(
+        "{TOPIC};group t consumers=1 each=500ms;traffic 1MB/s;wait 1min;stop g1 clean;wait 2h;start g1;wait 30min"
+    ));
+    // In half an hour, the group processes an hour of the 2.5 hours of writes.
+    for measure in [Measure::Lag, Measure::Backlog] {
+        assert_eq!(run.figure(measure, En), "5.4 GB", "{measure:?}");
+    }
+}
+
+#[test]
+fn weaker_acks_are_a_risk_beside_a_transaction() {
+    let scenario =
+        script(&format!("{TOPIC};produce a tx=t1;traffic 1/s;wait 5s;commit t1;wait 5s"));
+    let comparison = compare(&scenario, "", "acks=0");
+    let said = comparison.sentences(En);
+    assert!(said.contains(&Risk::WeakerAcks(Acks::None).text(En)), "{said}");
+}
+
+#[test]
+fn a_comparison_names_a_group_that_is_delayed_in_both_runs() {
+    for fault in ["stop g2 crash", "slow g2 2s", "pause g2;wait 1min;resume g2"] {
+        let scenario = script(&format!(
+            "{TOPIC};group t consumers=1;add-group audit t members=g2;wait 5s;traffic 1/s;wait 5s;{fault};wait 2min"
+        ));
+        for change in ["unclean=on", "acks=1", "min=3", "rf=2"] {
+            let said = compare(&scenario, "", change).sentences(En);
+            assert!(said.contains("group audit"), "{fault} with {change}: {said}");
+        }
+    }
+}
+
+#[test]
+fn a_record_that_is_processed_three_times_is_not_said_to_be_processed_twice() {
+    let run = Assessment::of(&play(&library::scenario("poison-record").unwrap(), ""));
+    assert_eq!(run.describe(Measure::Reprocessed, En), "m0 is processed repeatedly");
 }

@@ -2,6 +2,7 @@
 
 mod answers;
 mod assumptions;
+mod commits;
 mod consumers;
 mod contrasts;
 mod long_runs;

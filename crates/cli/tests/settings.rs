@@ -33,7 +33,7 @@ fn one_line_says_what_a_setting_changed() {
             "These settings change which faults happen",
         ),
         ("wait-or-lose --unclean true", "Cost: 1 acknowledged record is lost"),
-        ("offsets-lost --unclean true", "Cost: offset commits lost: 2"),
+        ("offsets-lost --unclean true", "Cost: 2 offset commits are lost"),
         ("lag-zero --rf 4", "in both runs 4 records are never processed."),
         ("two-crashes --rf 1", "this version rejects every acks=all write"),
         ("two-crashes --rf 1 --generation elr", "Since Kafka 3.7 it counts as 1; earlier"),

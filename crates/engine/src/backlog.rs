@@ -47,14 +47,17 @@ impl Cluster {
 
     /// Adds up lags, each of which counts records back from a partition's high watermark. `None` if there is no lag to add.
     pub fn total_lag(&self, lags: impl IntoIterator<Item = (PartitionId, u32)>) -> Option<Amount> {
-        let with_bytes = |(partition, records)| {
+        self.sum_lags(lags.into_iter().map(|(partition, records)| {
             let sizes = self
                 .newest_committed(partition, records)
                 .map(|record| self.ledger().retained_size(record));
-            (records, sizes.sum::<u64>())
-        };
-        let (records, bytes) =
-            lags.into_iter().map(with_bytes).reduce(|sum, lag| (sum.0 + lag.0, sum.1 + lag.1))?;
+            (records, sizes.sum())
+        }))
+    }
+
+    /// Adds up pairs of records and bytes.
+    fn sum_lags(&self, lags: impl Iterator<Item = (u32, u64)>) -> Option<Amount> {
+        let (records, bytes) = lags.reduce(|sum, lag| (sum.0 + lag.0, sum.1 + lag.1))?;
         Some(amount(self, records, bytes))
     }
 
@@ -63,9 +66,9 @@ impl Cluster {
     pub fn lag_of_groups(&self) -> Option<Amount> {
         self.groups().next()?;
         let lags = self.groups().flat_map(|group| {
-            group.partitions().filter_map(move |partition| Some((partition, group.lag(partition)?)))
+            group.partitions().filter_map(move |partition| group.lag_with_bytes(partition))
         });
-        Some(self.total_lag(lags).unwrap_or(amount(self, 0, 0)))
+        Some(self.sum_lags(lags).unwrap_or(amount(self, 0, 0)))
     }
 }
 
@@ -89,8 +92,31 @@ impl GroupStatus<'_> {
 
     /// The group's lag in some partitions; `None` if it is unknown in all of them.
     pub fn lag_in(self, partitions: impl Iterator<Item = PartitionId>) -> Option<Amount> {
-        let lags = partitions.filter_map(|partition| Some((partition, self.lag(partition)?)));
-        self.cluster.total_lag(lags)
+        self.cluster.sum_lags(partitions.filter_map(|partition| self.lag_with_bytes(partition)))
+    }
+
+    fn lag_with_bytes(self, partition: PartitionId) -> Option<(u32, u64)> {
+        let count = self.lag(partition)?;
+        let records = self.cluster.newest_committed(partition, count);
+        Some((count, records.map(|record| self.bytes_left(record)).sum()))
+    }
+
+    /// The size of a record. Of one that stands for skipped time, the part that a member has processed is left out.
+    #[must_use]
+    pub fn bytes_left(self, record: RecordId) -> u64 {
+        let ledger = self.cluster.ledger();
+        let (size, count) = (ledger.retained_size(record), u64::from(ledger.records_in(record)));
+        if count <= 1 {
+            return size;
+        }
+        let left = self.members().find_map(|member| {
+            let task = member.work.iter().find(|task| task.record == record)?;
+            member.records_left(task, self.cluster.now)
+        });
+        match left {
+            Some(left) if left < count => size.min(ledger.size_of(record) / count * left),
+            _ => size,
+        }
     }
 }
 

@@ -159,6 +159,8 @@ pub struct Outside {
     pub(crate) commits: SmallMap<BatchId, OffsetCommit>,
     /// The leader epochs in those commits that have one.
     pub(crate) commit_epochs: SmallMap<BatchId, LeaderEpoch>,
+    /// The positions of idle partitions that those commits include, each with its leader epoch.
+    pub(crate) idle_positions: SmallMap<(BatchId, PartitionId), (Offset, Option<LeaderEpoch>)>,
     /// The results of each group.
     pub(crate) groups: Vec<Processing>,
     /// The group of each consumer that is not in the first one.

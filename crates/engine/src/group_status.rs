@@ -156,7 +156,9 @@ impl<'a> GroupStatus<'a> {
         partition: PartitionId,
     ) -> Option<(Offset, Option<LeaderEpoch>)> {
         let (batch, offset) = self.commit_record(partition)?;
-        Some((offset, self.cluster.ledger.outside.0.commit_epochs.get(&batch).copied()))
+        let outside = &self.cluster.ledger.outside.0;
+        let idle = outside.idle_positions.get(&(batch, partition)).copied();
+        Some(idle.unwrap_or((offset, outside.commit_epochs.get(&batch).copied())))
     }
 
     /// Its last commit in `__consumer_offsets`, unless that has expired.
@@ -166,8 +168,12 @@ impl<'a> GroupStatus<'a> {
         let last = log.range(log.start(), log.high_watermark()).iter().rev().find_map(|entry| {
             let (batch, _) = self.cluster.ledger.batch_of(entry.record)?;
             let commit = outside.commits.get(&batch)?;
-            (commit.partition == partition && outside.group_of(commit.by) == self.index)
-                .then_some((batch, commit.offset))
+            let offset = if commit.partition == partition {
+                commit.offset
+            } else {
+                outside.idle_positions.get(&(batch, partition))?.0
+            };
+            (outside.group_of(commit.by) == self.index).then_some((batch, offset))
         });
         last.filter(|(batch, _)| {
             !self.cluster.group.0.groups[self.index].has_expired(partition, *batch)
@@ -207,6 +213,17 @@ impl<'a> GroupStatus<'a> {
         let progress = self.progress(partition)?;
         let lag = progress.distance(Distance::Lag).or(progress.distance(Distance::Unread))?;
         Some(lag.max(0) as u32)
+    }
+
+    /// Whether its `LAG` can be determined: the coordinator is available, and every partition has a leader and a position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_known_lag(self) -> bool {
+        let has_leader = |partition| self.cluster.acting_leader(partition).is_some();
+        has_leader(self.config().offsets)
+            && self.partitions().all(|partition| {
+                has_leader(partition) && self.results().began.contains_key(&partition)
+            })
     }
 
     /// Whether its coordinator is assigning the partitions anew.

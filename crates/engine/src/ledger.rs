@@ -157,8 +157,8 @@ pub struct Ledger {
     pub(crate) clock: Rare<Clock>,
     pub(crate) external: Rare<ExternalWrites>,
     pub(crate) waits: Rare<SmallMap<Subscriber, WaitLog>>,
-    /// After a failover, when the application sent the source's record of each copy.
-    pub(crate) source_send_times: Rare<SmallMap<RecordId, Millis>>,
+    /// When the application first sent a record that an outbox has sent again, or that a mirror has copied.
+    pub(crate) first_send_times: Rare<SmallMap<RecordId, Millis>>,
 }
 
 impl Ledger {

@@ -57,4 +57,19 @@ messages! {
     several_stopped(count) = ConsumersSeveralStopped;
     only_old_records(time) = ConsumersOnlyOldRecords;
     only(harm) = ConsumersOnly;
+    in_both(harm) = ConsumersInBoth;
+    had_read_lost() = ConsumersHadReadLost;
+    no_commit_lost() = ConsumersNoCommitLost;
+    one_commit_lost() = ConsumersOneCommitLost;
+    one_repeated_often(record) = ConsumersOneRepeatedOften;
+    many_repeated_often(records) = ConsumersManyRepeatedOften;
+    short_stopped() = ConsumersShortStopped;
+    short_behind() = ConsumersShortBehind;
+    short_reordered() = ConsumersShortReordered;
+    short_one_sided(count) = ConsumersShortOneSided;
+    falls_behind() = ConsumersFallsBehind;
+    so_far(harms) = ConsumersSoFar;
+    held_at_gate() = ConsumersHeldAtGate;
+    none_held() = ConsumersNoneHeld;
+    gate_holds(records) = ConsumersGateHolds;
 }

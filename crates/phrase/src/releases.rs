@@ -11,6 +11,7 @@ messages! {
     #[doc(hidden)] finalize_enables_elr() = OperateFinalizeEnablesElr;
     #[doc(hidden)] assumes_new_preload(topic) = AssumesNewPreload;
     #[doc(hidden)] assumes_mirror_release(release, kafka) = AssumesMirrorRelease;
+    #[doc(hidden)] assumes_directory_report(broker) = AssumesDirectoryReport;
     #[doc(hidden)] rejects_above(kafka, name, other) = RejectsAbove;
     #[doc(hidden)] rejects_outside(kafka, name, least, most) = RejectsOutside;
     #[doc(hidden)] rejects_with(kafka, name, other) = RejectsWith;

@@ -2,12 +2,13 @@
 //!
 //! It depends only on the run and the position, so scrubbing to a position shows the same as playing to it.
 
+use highwater_answers::assessment::{Assessment, Measure};
 use highwater_answers::narration::{self, events_between};
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Category, Cluster, Event, EventId, Fact, Weight};
 use highwater_phrase::playground::Text;
 use highwater_phrase::status::{earlier, recovered};
-use highwater_phrase::{Label, Lang, Locale, Sentence, result, tell};
+use highwater_phrase::{Label, Lang, Locale, Sentence, assessment, consumers, result, tell};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::outcome::user_partitions;
@@ -17,7 +18,7 @@ use crate::label::short_duration;
 use crate::milestones::{Milestone, wait_for};
 use crate::pair::PairStatus;
 use crate::result::failover;
-use crate::status::StatusLine;
+use crate::status::{Status, StatusLine};
 
 /// The most further events that a caption lists.
 const OTHERS_MAX: usize = 3;
@@ -150,6 +151,9 @@ impl Caption {
                 return Caption { event, ..self.replaced(sentence, lang) };
             }
             Some(sentence) if self.sentence.why.is_empty() => caption.sentence.why = sentence.what,
+            None if is_old && let Some(sentence) = group_status(run, position, &state, lang) => {
+                return self.replaced(sentence, lang);
+            }
             None if is_old && (self.event.is_some() || is_important) && state.has_traffic() => {
                 return self.replaced(StatusLine::of_working(&state).sentence(&state, lang), lang);
             }
@@ -189,6 +193,30 @@ impl Caption {
     fn fixed(what: &str, why: &str, at: Millis) -> Caption {
         Caption::new(Sentence { what: what.to_owned(), why: why.to_owned() }, None, at)
     }
+}
+
+/// The status of a working cluster whose groups have delayed or skipped records.
+fn group_status(run: &Timeline, position: usize, state: &Cluster, lang: Lang) -> Option<Sentence> {
+    if state.groups().next().is_none() || !state.has_traffic() {
+        return None;
+    }
+    let so_far = Assessment::at(run, position);
+    let skips = so_far.harm(Measure::Unprocessed).map(|_| Measure::Unprocessed);
+    let harms = Vec::from_iter(
+        so_far.group_delay().into_iter().chain(skips).map(|harm| so_far.describe(harm, lang)),
+    );
+    if harms.is_empty() {
+        return None;
+    }
+    let status = StatusLine::of_working(state);
+    let mut sentence = status.sentence(state, lang);
+    if status.what == Status::Healthy && so_far.stalled_group().is_some() {
+        sentence.what = consumers::falls_behind(lang);
+    } else if !sentence.why.is_empty() {
+        return None;
+    }
+    sentence.why = consumers::so_far(lang, assessment::join(lang, harms));
+    Some(sentence)
 }
 
 /// The last change of an ISR that is too small now. It explains the status better than a later election does.

@@ -197,13 +197,15 @@ pub(crate) fn short_harm(run: &Assessment, harm: Measure, lang: Lang) -> String 
         Measure::OnlyInTarget
         | Measure::ReadDelay
         | Measure::DeadLettered
-        | Measure::OneSided
+        | Measure::HeldAtGate
         | Measure::AbortedProcessed => {
             format!("{} {}", harm.label(lang), run.figure(harm, lang))
         }
         Measure::AckTime => result::ack(lang, short_duration(lang, run.number(harm))),
         Measure::GroupFallsBehind => capacity::lag(lang, run.amount(Measure::Lag)),
-        Measure::GroupStopped => assessment::no_reads(lang),
+        Measure::GroupStopped => consumers::short_stopped(lang),
+        Measure::KeyOrderBroken => consumers::short_reordered(lang),
+        Measure::OneSided => consumers::short_one_sided(lang, run.figure(harm, lang)),
         Measure::MirrorStopped | Measure::MirrorFallsBehind => {
             format!("{} {}", Measure::MirrorLag.label(lang), run.figure(Measure::MirrorLag, lang))
         }

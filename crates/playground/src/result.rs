@@ -207,8 +207,12 @@ impl RunResult {
             .comparison()
             .filter(|comparison| comparison.changes_outcome())
             .and_then(main_difference);
-        difference
-            .map(|difference| difference.measure)
+        let measure = difference.map(|difference| difference.measure);
+        // The absence of the other run's harm must not be all that is said about a stalled group.
+        measure
+            .filter(|measure| side.assessment.harm(*measure).is_some())
+            .or(side.assessment.stalled_group())
+            .or(measure)
             .or_else(|| worst_harm(&side.assessment))
             .or(Some(Measure::Lost))
     }

@@ -7,6 +7,7 @@ mod caveats;
 mod failover;
 mod fairness;
 mod finalizing;
+mod groups;
 mod intents;
 mod load;
 mod metadata_loss;

@@ -167,6 +167,13 @@ impl Timeline {
             .unwrap_or(Acks::All)
     }
 
+    /// The weakest `acks` of the run's writes. It differs from the strongest beside a transaction, which needs `acks=all`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn weakest_acks(&self) -> Acks {
+        written(self.source()).map(|batch| batch.acks).min().unwrap_or_else(|| self.acks())
+    }
+
     /// The outcome up to a position, without `went_offline`. It is cheap enough to follow playback.
     #[must_use]
     pub fn score_at(&self, position: usize) -> RunOutcome {

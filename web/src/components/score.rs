@@ -101,20 +101,22 @@ fn of_groups(ui: &Ui, assessment: &Assessment, is_loss_shown: bool) -> Html {
     let amount = |records, bytes| capacity::amount(Amount::of(records, bytes));
     let backlog = assessment.amount(Measure::Backlog);
     let wait = Measure::LongestWait;
+    // The line below the figures has room for one of the two notes.
+    let shows_rebalancing = assessment.harm(Measure::Rebalancing).is_some();
     let rebalancing = html! {
-        if score.rebalancing > 0 {
+        if shows_rebalancing {
             <small data-testid="score-rebalancing">{ format!("{} {}", words::rebalancing(lang), short_duration(lang, score.rebalancing)) }</small>
         }
     };
     let is_loss = score.skipped + lost > 0 || bytes.skipped > 0;
     let lost =
         html! { if lost > 0 { { why_lost(ui, &capacity::lost(lang, score.amounts().lost)) } } };
-    let unprocessed = html! { if backlog.number() > 0 { <small>{ capacity::not_processed_yet(lang, backlog) }</small> } };
+    let unprocessed = html! { if backlog.number() > 0 && !shows_rebalancing { <small>{ capacity::not_processed_yet(lang, backlog) }</small> } };
     html! {
         <>
             { figure("skipped", amount(score.skipped, bytes.skipped), words::skipped(lang), is_loss.then_some("loss"), lost) }
             { figure("reprocessed", amount(score.reprocessed, bytes.reprocessed), words::reprocessed(lang), warn(score.reprocessed > 0), Html::default()) }
-            { figure("lag", amount(score.lag.unwrap_or(0), bytes.lag), words::lag(lang), None, unprocessed) }
+            { figure("lag", assessment.figure(Measure::Lag, lang), words::lag(lang), None, unprocessed) }
             { figure("wait", short_duration(lang, assessment.number(wait)), wait.label(lang), warn(assessment.harm(wait).is_some()), rebalancing) }
         </>
     }

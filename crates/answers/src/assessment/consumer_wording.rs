@@ -4,6 +4,7 @@ use highwater_engine::capacity::Amount;
 use highwater_phrase::assessment::{for_time, join};
 use highwater_phrase::{Lang, consumers as words, mirror};
 use highwater_protocol::group::COMMIT_TIMEOUT;
+use highwater_scenario::availability::OutageCause;
 
 use super::{Assessment, Measure, short_duration};
 
@@ -16,9 +17,12 @@ impl Assessment {
         }
     }
 
-    /// Whether a clause about a measure begins with the name of a record, which keeps its case in a sentence.
+    /// Whether a clause about a measure begins with the name of a record or a method, which keeps its case in a sentence.
     #[must_use]
     pub fn starts_with_name(&self, measure: Measure, lang: Lang) -> bool {
+        if measure == Measure::WithoutReads {
+            return self.reads.cause == Some(OutageCause::BlockedCommit);
+        }
         self.effects.names(measure).is_some_and(|names| {
             self.describe(measure, lang).starts_with(&format!("{} ", names.text(lang)))
         })
@@ -36,6 +40,12 @@ impl Assessment {
             (Measure::Unprocessed, Records(1) | Bytes(_)) => words::one_skipped(lang, subject),
             (Measure::Unprocessed, _) => words::many_skipped(lang, subject),
             (Measure::Reprocessed, Records(0)) => words::none_repeated(lang),
+            (Measure::Reprocessed, Records(1) | Bytes(_)) if self.effects.repeats_often => {
+                words::one_repeated_often(lang, subject)
+            }
+            (Measure::Reprocessed, _) if self.effects.repeats_often => {
+                words::many_repeated_often(lang, subject)
+            }
             (Measure::Reprocessed, Records(1) | Bytes(_)) => words::one_repeated(lang, subject),
             (Measure::Reprocessed, _) => words::many_repeated(lang, subject),
             (Measure::DeadLettered, Records(0)) => words::no_dead_letter(lang),
@@ -46,6 +56,8 @@ impl Assessment {
             (Measure::Duplicated, _) => words::many_duplicated(lang, subject),
             (Measure::AbortedProcessed, Records(0)) => words::no_aborted_processed(lang),
             (Measure::AbortedProcessed, _) => words::processes_aborted(lang, subject),
+            (Measure::HeldAtGate, Records(0)) => words::none_held(lang),
+            (Measure::HeldAtGate, _) => words::gate_holds(lang, subject),
             (Measure::OneSided, Records(0)) => words::none_one_sided(lang),
             (Measure::OneSided, _) => match self.effects.incomplete_topic {
                 Some(topic) => words::topic_lacks(lang, topic, subject),

@@ -2,7 +2,7 @@
 //! published them to only one of two topics.
 
 use highwater_engine::Cluster;
-use highwater_engine::table::SmallSet;
+use highwater_engine::table::{SmallMap, SmallSet};
 use highwater_phrase::record_label;
 use highwater_protocol::RecordId;
 use highwater_scenario::RunOutcome;
@@ -17,6 +17,10 @@ use super::name::{Name, Names, Reader};
 pub(super) struct Effects {
     /// The records and the bytes that some group has yet to process.
     pub(super) backlog: (u32, u64),
+    /// Whether the `LAG` of some group can't be determined.
+    pub(super) has_unknown_lag: bool,
+    /// The records that wait at closed gates.
+    pub(super) held: u32,
     /// The records and the bytes in dead letter queues.
     pub(super) dead_letters: (u32, u64),
     /// The events that one of their two topics will never get; `None` if no event was published.
@@ -29,6 +33,8 @@ pub(super) struct Effects {
     pub(super) aborted: u32,
     /// The group that has skipped records, if it is the only one of several.
     pub(super) skipping_group: Option<Reader>,
+    /// Whether some group has processed a record three times or more.
+    pub(super) repeats_often: bool,
     skipped_names: Option<Names>,
     reprocessed_names: Option<Names>,
     dead_letter_names: Option<Names>,
@@ -37,7 +43,8 @@ pub(super) struct Effects {
 
 impl Effects {
     pub(super) fn of(state: &Cluster, outcome: &RunOutcome) -> Effects {
-        let mut effects = Effects::default();
+        let held = state.publisher().held.iter().map(|write| write.count).sum();
+        let mut effects = Effects { held, ..Effects::default() };
         effects.add_groups(state, outcome);
         if !state.publisher().deliveries.is_empty() {
             effects.add_published_events(state);
@@ -68,13 +75,17 @@ impl Effects {
         };
         let dead_letters = state.groups().flat_map(|group| group.dead_letters()).copied().collect();
         self.dead_letters = amount(&dead_letters);
-        self.backlog =
-            amount(&state.groups().flat_map(|group| group.committed_backlog()).collect());
+        self.backlog = backlog(state);
+        self.has_unknown_lag = state.groups().any(|group| !group.has_known_lag());
         if ledger.has_transactions() {
             let processed = state.groups().flat_map(|group| group.results().events());
             self.aborted =
                 amount(&processed.filter(|record| ledger.is_aborted(*record)).collect()).0;
         }
+        self.repeats_often = outcome.reprocessed > 0
+            && state
+                .groups()
+                .any(|group| group.results().events().any(|record| group.times_done(record) > 2));
         // After a failover, a record has another name in the target.
         if outcome.has_failed_over() {
             return;
@@ -110,6 +121,17 @@ impl Effects {
             self.incomplete_topic = Some(Name::new(&first.name));
         }
     }
+}
+
+fn backlog(state: &Cluster) -> (u32, u64) {
+    let mut sizes = SmallMap::new();
+    for group in state.groups() {
+        for record in group.committed_backlog() {
+            let size = sizes.get_or_insert_with(record, || 0);
+            *size = group.bytes_left(record).max(*size);
+        }
+    }
+    (sizes.len() as u32, sizes.values().sum())
 }
 
 fn only_skipping_group(state: &Cluster, skipped: &SmallSet<RecordId>) -> Option<Reader> {

@@ -206,6 +206,9 @@ measures! {
     /// Published events that one of their two topics lacks, and that the application no longer sends.
     OneSided = "oneSided", RecordHarm, IfAny, consumers::one_sided,
         |run| Records.of(run.effects.one_sided?);
+    /// Records that the application has not sent, because its gate is still closed.
+    HeldAtGate = "heldAtGate", ServiceHarm, IfAny, consumers::held_at_gate,
+        |run| Records.of(run.effects.held);
     /// Acknowledged records that some group has moved past without processing them, or that were deleted before it read
     /// them. Lost and compacted records do not count.
     Unprocessed = "unprocessed", RecordHarm, Always, consumers::never_processed,
@@ -229,7 +232,8 @@ measures! {
     /// commits again.
     LostCommits = "lostCommits", RecordHarm, IfAny, text(Label::RemarkLostCommits),
         |run| run.of_groups(Records.of(run.outcome.lost_commits));
-    /// The groups' `LAG`, or their consumers' own lag before the first commit.
+    /// The groups' `LAG`, or their consumers' own lag before the first commit. A partition without a leader or a position
+    /// adds nothing. In that case, or without a coordinator, a list of figures shows a dash instead of 0.
     Lag = "lag", Context, Always, tradeoffs::lag,
         |run| run.sized(run.outcome.lag?, run.group_bytes().lag);
     /// At the end, committed records wait for a group that has no running consumer.

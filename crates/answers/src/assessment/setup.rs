@@ -21,6 +21,8 @@ pub struct Setup {
     /// The strongest `acks` of the run's writes.
     #[serde(with = "AcksDefinition")]
     pub acks: Acks,
+    #[serde(with = "AcksDefinition")]
+    pub(crate) weakest_acks: Acks,
     pub is_tiered: bool,
     /// A digest of all settings but the replication factor and the minimum.
     pub(crate) others: u32,
@@ -41,6 +43,7 @@ impl Default for Setup {
             topic: position(&Settings::NONE),
             target: None,
             acks: Acks::All,
+            weakest_acks: Acks::All,
             is_tiered: false,
             others: 0,
         }
@@ -65,6 +68,7 @@ impl Setup {
             topic,
             target: run.pair().map(target_position),
             acks,
+            weakest_acks: run.weakest_acks(),
             is_tiered: run.last_clusters().source().deployment().has_tiered_topics(),
             others: others.finish() as u32,
         }

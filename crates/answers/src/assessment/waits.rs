@@ -50,6 +50,10 @@ pub(crate) struct ReaderWaits {
 }
 
 impl ReaderWaits {
+    pub(crate) fn is_slowest_stopped(&self) -> bool {
+        self.stopped.is_some() && self.stopped == self.slowest
+    }
+
     /// `is_live` says whether the clients are still at work. Otherwise they have had the time to finish.
     pub(super) fn of(clusters: &Clusters, is_live: bool) -> ReaderWaits {
         let all = clusters.waits();

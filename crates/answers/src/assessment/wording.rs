@@ -100,6 +100,11 @@ impl Assessment {
             Some(time) if measure == Measure::WithFewerCopies && time.number >= COARSE_MS => {
                 coarse_duration(lang, time.number)
             }
+            Some(lag)
+                if measure == Measure::Lag && lag.number == 0 && self.effects.has_unknown_lag =>
+            {
+                "–".to_owned()
+            }
             Some(value) => value.text(lang),
             None => "–".to_owned(),
         }
@@ -138,7 +143,9 @@ impl Assessment {
     #[must_use]
     pub fn repeats_another(&self, measure: Measure) -> bool {
         match measure {
-            Measure::Lost | Measure::WithoutWrites => self.loses_metadata(),
+            Measure::Lost | Measure::ConsumedRecordLost | Measure::WithoutWrites => {
+                self.loses_metadata()
+            }
             Measure::WithoutReads => self.loses_metadata() || !self.reads_add_to_writes(),
             Measure::LongestWait => {
                 let explanations = [
@@ -158,7 +165,6 @@ impl Assessment {
                 self.outcome.has_failed_over()
             }
 
-            Measure::ConsumedRecordLost => self.outcome.lost > 0,
             Measure::EndsWithFewerCopies => self.outcome.ends_without_leader,
             _ => false,
         }
@@ -224,6 +230,9 @@ impl Assessment {
             (Measure::ConsumedRecordLost, Amount::Records(0)) => {
                 consumers::no_consumed_record_lost(lang)
             }
+            (Measure::ConsumedRecordLost, _) if self.outcome.lost > 0 => {
+                consumers::had_read_lost(lang)
+            }
             (Measure::Diverged, Amount::Records(0)) => result::agree(lang),
             (Measure::Diverged, _) => result::diverged(lang),
             (
@@ -249,6 +258,8 @@ impl Assessment {
                 words::only_in_target(lang, mirror::amount(lang, amount))
             }
 
+            (Measure::LostCommits, Amount::Records(0)) => consumers::no_commit_lost(lang),
+            (Measure::LostCommits, Amount::Records(1)) => consumers::one_commit_lost(lang),
             (Measure::LostCommits, _) => result::lost_commits(lang, figure),
             (Measure::ReadDelay, Amount::Records(0)) => words::reads_on_time(lang),
             (Measure::ReadDelay, _) => words::reads_late(lang, time),
@@ -373,58 +384,6 @@ impl Assessment {
             RecordsResult::Lost(_) if has_size => capacity::acked_lost(lang, size),
             RecordsResult::Lost(1) => named(result::one_lost(lang)),
             RecordsResult::Lost(count) => named(result::many_lost(lang, count)),
-        }
-    }
-}
-
-impl Outages {
-    /// `for 10 s`, `until broker 1 returns`, or `twice, for 21 s in all`, with the cause of repeated outages.
-    #[must_use]
-    pub fn extent(self, total: &str, lang: Lang) -> String {
-        if let Some(waits_for) = self.waits_for {
-            return waits_for.text(lang);
-        }
-        let times = match self.count {
-            0 | 1 => return words::for_time(lang, total),
-            2 => words::twice(lang, total),
-            count => words::several_times(
-                lang,
-                count,
-                short_duration(lang, self.longest.max(OUTAGE_MS)),
-                total,
-            ),
-        };
-        match self.cause {
-            Some(OutageCause::NoLeader) => words::while_leaderless(lang, times),
-            Some(OutageCause::BelowMinimum) => words::while_below_minimum(lang, times),
-            Some(OutageCause::StalledFollower) => words::while_follower_lags(lang, times),
-            Some(
-                OutageCause::OpenTransaction | OutageCause::BlockedCommit | OutageCause::Other,
-            )
-            | None => times,
-        }
-    }
-}
-
-impl WaitsFor {
-    /// `until broker 1 returns`
-    #[must_use]
-    pub fn text(self, lang: Lang) -> String {
-        match self {
-            WaitsFor::Broker(id) => words::until_broker(lang, id),
-            WaitsFor::Brokers(1) => words::until_any_broker(lang),
-            WaitsFor::Brokers(count) => words::until_brokers(lang, count),
-            WaitsFor::EligibleReplica => words::until_eligible_replica(lang),
-            WaitsFor::Controller => words::until_controller(lang),
-            WaitsFor::Leader => words::until_leader(lang),
-            WaitsFor::LargerIsr => words::until_larger_isr(lang),
-            WaitsFor::Follower => words::until_follower(lang),
-            WaitsFor::LowerMinimum => words::until_lower_minimum(lang),
-            WaitsFor::LowerWriteRate => words::until_lower_write_rate(lang),
-            WaitsFor::Connection => words::until_connection(lang),
-            WaitsFor::Coordinator => consumers::until_coordinator(lang),
-            WaitsFor::Transaction => consumers::until_transaction(lang),
-            WaitsFor::RemoteStorage => consumers::until_remote_storage(lang),
         }
     }
 }

@@ -234,6 +234,10 @@ impl Direction<'_> {
             }
             Measure::DuplicatedInTarget => &[Measure::Duplicated],
             Measure::GroupFallsBehind | Measure::MeanWait => &[Measure::LongestWait],
+            // The wait for a stopped group is only as long as the rest of the script.
+            Measure::LongestWait if self.worse.waits.is_slowest_stopped() => {
+                &[Measure::GroupStopped]
+            }
             Measure::Rebalancing => &[Measure::LongestWait, Measure::MeanWait],
             Measure::StoppedPartitions if self.reversed().holds_for(Measure::WithoutWrites) => {
                 return Weight::CoveredBy(Measure::WithoutWrites);

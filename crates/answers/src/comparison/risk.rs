@@ -50,14 +50,18 @@ impl Risk {
     #[must_use]
     pub fn all(run: &Assessment, other: &Assessment) -> Vec<Risk> {
         let (own, theirs) = (run.setup, other.setup);
+        let (acks, other_acks) = if own.acks == theirs.acks {
+            (own.weakest_acks, theirs.weakest_acks)
+        } else {
+            (own.acks, theirs.acks)
+        };
         // The only replica is the whole ISR.
-        let has_weaker_acks =
-            own.acks < theirs.acks && (own.topic.rf > 1 || own.acks == Acks::None);
+        let has_weaker_acks = acks < other_acks && (own.topic.rf > 1 || acks == Acks::None);
         let has_weaker_target = own
             .target
             .zip(theirs.target)
             .is_some_and(|(own, theirs)| Risk::of_topic(own, theirs).next().is_some());
-        let risks = has_weaker_acks.then_some(Risk::WeakerAcks(own.acks)).into_iter();
+        let risks = has_weaker_acks.then_some(Risk::WeakerAcks(acks)).into_iter();
         risks
             .chain(Risk::of_topic(own.topic, theirs.topic))
             .chain((own.is_tiered && !theirs.is_tiered).then_some(Risk::RemoteStorage))

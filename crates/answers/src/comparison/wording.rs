@@ -7,142 +7,13 @@ use highwater_phrase::{
 use highwater_protocol::produce::Acks;
 use highwater_scenario::availability::OutageCause;
 
-use super::{Comparison, Example, NotComparable, Risk};
+use super::{Comparison, Length, NotComparable, Statement};
 use crate::assessment::{
     Details, Harm, Measure, OUTAGE_MS, ResultLine, SLOW_ACK_MS, Severity, Undecided, Unit,
     WaitsFor, coarse_duration, short_duration, times_differ, wait_time,
 };
 
-/// How many differences a line names.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Length {
-    /// Only the most important ones, which fit below a picture.
-    Short,
-    Full,
-}
-
-/// A clause of the gain or of the cost.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Statement {
-    Differs(Measure),
-    /// Only the present run has a leader that acknowledges writes alone.
-    OneCopy,
-    /// Only the run before has such a leader.
-    AvoidsOneCopy,
-    Risk(Risk),
-    /// A failover has lost nothing, although no ack waits for the mirror.
-    UnmirroredAtRisk,
-    /// Both runs have the same harm to their records, or the same outage of reads.
-    InBothRuns(Measure),
-    /// The present run does not show whether records are lost.
-    Undecided,
-}
-
 impl Comparison {
-    /// The risks of the weaker settings, unless this failure shows their harm.
-    #[must_use]
-    pub fn risks(&self) -> Vec<Risk> {
-        let shows_loss = [Measure::Lost, Measure::MissingInTarget]
-            .iter()
-            .any(|loss| self.drawbacks().contains(loss));
-        if shows_loss { Vec::new() } else { Risk::all(&self.now, &self.before) }
-    }
-
-    /// A failure that shows one of the [`Comparison::risks`].
-    #[must_use]
-    pub fn example(&self) -> Option<Example> {
-        self.risks().into_iter().find_map(Risk::example)
-    }
-
-    #[must_use]
-    pub fn gain_statements(&self, length: Length) -> Vec<Statement> {
-        let (before, now) = (&self.before, &self.now);
-        // A minimum of 2 already rules out an ack for a single copy.
-        let allowed_one_copy = before.setup.acks != Acks::All
-            || before.setup.topic.min_isr.min(before.setup.topic.rf) < 2;
-        let avoids_one_copy = allowed_one_copy
-            && before.writes_one_copy
-            && !now.writes_one_copy
-            && now.outcome.acknowledged > 0
-            && now.setup.acks == Acks::All
-            && now.keeps_records()
-            && !Risk::all(before, now).is_empty();
-        match self.named(self.gains(), length) {
-            gains if gains.is_empty() && avoids_one_copy => vec![Statement::AvoidsOneCopy],
-            gains => gains,
-        }
-    }
-
-    #[must_use]
-    pub fn cost_statements(&self, length: Length) -> Vec<Statement> {
-        let (before, now) = (&self.before, &self.now);
-        let mut statements = self.named(self.drawbacks(), length);
-        // Writes that continue must not suggest that consumers get them.
-        let still_stops_reads = self.gains().contains(&Measure::WithoutWrites)
-            && now.blocks_mainly_reads()
-            && !now.harms_records()
-            && !self.differs_in(Measure::WithoutReads)
-            && !times_differ(before.outcome.without_reads, now.outcome.without_reads);
-        let has_harm = still_stops_reads
-            || self.drawbacks().iter().any(|measure| now.harm(*measure).is_some());
-        let mut risks = self.risks();
-        // An outage is reason enough against fewer replicas, unless they seem to protect records or only one is left.
-        if length == Length::Short && has_harm && !self.differs_in(Measure::Lost) {
-            risks.retain(|risk| !matches!(risk, Risk::FewerReplicas(2..)));
-        }
-        if now.writes_one_copy
-            && !before.writes_one_copy
-            && !risks.is_empty()
-            && now.setup.topic.rf > 1
-            && (length == Length::Full || !has_harm)
-        {
-            risks.retain(|risk| *risk != Risk::LowerMinimum(1));
-            statements.push(Statement::OneCopy);
-        }
-        match now.harms(Harm::Records).next() {
-            Some(harm) if !self.differs_in(harm) => statements.push(Statement::InBothRuns(harm)),
-            // A smaller harm that is not a gain must not pass for none.
-            Some(harm) if ![self.gains(), self.drawbacks()].concat().contains(&harm) => {
-                statements.push(Statement::Differs(harm))
-            }
-            None if now.undecided().is_some() && !now.never_writes() => {
-                statements.push(Statement::Undecided)
-            }
-            _ if statements.is_empty() && risks.is_empty() && now.fails_over_without_loss() => {
-                statements.push(Statement::UnmirroredAtRisk)
-            }
-            _ => {}
-        }
-        if still_stops_reads {
-            statements.push(Statement::InBothRuns(Measure::WithoutReads));
-        }
-        statements.extend(risks.into_iter().map(Statement::Risk));
-        statements
-    }
-
-    /// A short line has every harm of the worst kind, failed writes, and otherwise at most two measures.
-    fn named(&self, mut measures: Vec<Measure>, length: Length) -> Vec<Statement> {
-        let harm = |measure| self.difference(measure).and_then(|difference| difference.harm);
-        if length == Length::Short
-            && let Some(&first) = measures.first()
-        {
-            let is_main = |measure| {
-                measure == first
-                    || measure == Measure::Rejected
-                    || harm(measure).is_some() && harm(measure) == harm(first)
-            };
-            let (main, others): (Vec<_>, Vec<_>) =
-                measures.iter().partition(|measure| is_main(**measure));
-            let minor = others.into_iter().find(|measure| {
-                main.len() == 1
-                    && *measure != Measure::AckTime
-                    && (harm(first) != Some(Harm::Records) || *measure == Measure::Storage)
-            });
-            measures = main.into_iter().chain(minor).collect();
-        }
-        measures.into_iter().map(Statement::Differs).collect()
-    }
-
     /// Whether the runs can be compared, and neither has an advantage in this failure.
     #[must_use]
     pub fn is_same(&self) -> bool {
@@ -161,20 +32,28 @@ impl Comparison {
                 now.records_line(details, lang)
             } else if risks.is_empty() {
                 ResultLine::new(Severity::Outage, words::in_this_run(lang), service)
+            } else if let Some(delay) = now.group_delay() {
+                let text = format!("{}. {} {risks}", now.describe(delay, lang), words::risk(lang));
+                ResultLine::new(Severity::Outage, words::in_this_run(lang), text)
             } else {
                 ResultLine::new(Severity::Outage, words::risk(lang), risks)
             };
             return [ResultLine::short(Severity::Unknown, reason.text(lang)), alone];
         }
         if self.is_same() {
-            let same = ResultLine::short(Severity::Unknown, result::same(lang));
+            let mut same = ResultLine::short(Severity::Unknown, result::same(lang));
+            if let Some(delay) = self.shared_delay() {
+                same.severity = Severity::Outage;
+                same.text = consumers::in_both(lang, self.describe_shared(delay, lang));
+            }
             return match now.records_line(details, lang) {
                 records if risks.is_empty() => [same, records],
                 _ if now.keeps_records() => {
                     [same, ResultLine::new(Severity::Outage, words::risk(lang), risks)]
                 }
                 records => {
-                    [ResultLine { text: format!("{} {risks}", words::risk(lang)), ..same }, records]
+                    let text = format!("{} {} {risks}", same.text, words::risk(lang));
+                    [ResultLine { text: text.trim_start().to_owned(), ..same }, records]
                 }
             };
         }
@@ -217,7 +96,7 @@ impl Comparison {
                 words::in_both_runs(lang, self.now.short_loss(lang))
             }
             Statement::InBothRuns(measure) => {
-                words::in_both_runs(lang, self.now.describe(measure, lang))
+                words::in_both_runs(lang, self.describe_shared(measure, lang))
             }
             Statement::Undecided => {
                 self.now.metadata_risk(lang).unwrap_or_else(|| words::loss_undecided(lang))
@@ -234,6 +113,17 @@ impl Comparison {
             Some(_) => clauses,
         };
         if risks.is_empty() { facts } else { format!("{facts}. {} {risks}", words::risk(lang)) }
+    }
+
+    /// A harm of both runs. Of two waits, only the longer one is a limit for both.
+    fn describe_shared(&self, measure: Measure, lang: Lang) -> String {
+        let [old, new] = [&self.before, &self.now].map(|run| run.number(Measure::LongestWait));
+        let run = if self.shared_delay() == Some(measure) && old > new {
+            &self.before
+        } else {
+            &self.now
+        };
+        run.describe(measure, lang)
     }
 
     /// The value of a measure now, beside the value before.
@@ -374,6 +264,7 @@ impl Comparison {
             (Some(_), Some(_)) => words::so_far(lang, alone, new_time, old_time),
             (Some(WaitsFor::LowerWriteRate), None) => capacity::writes_keep_up(lang),
             (Some(_), None) if is_of_writes => result::resume(lang),
+            (Some(_), None) if new_total == 0 => alone,
             (Some(_), None) => words::reads_resume(lang),
             _ if new_total < old_total && is_of_writes => {
                 result::shorter_outage(lang, new_time, old_time)

@@ -45,6 +45,8 @@ pub struct ReadPartition {
     pub position: Option<Offset>,
     /// How far it has told the group that it is; without auto-commit, where it began if it has not.
     pub committed: Option<Offset>,
+    /// Whether the coordinator lacks `committed`. The application does not commit for that reason alone.
+    is_unstored: bool,
     /// Records that have arrived and that nobody has polled.
     buffered: Vec<Entry>,
     validation: Validation,
@@ -194,8 +196,11 @@ impl GroupConsumer {
         for (id, at) in partitions {
             let position = Some(*at);
             let committed = position.filter(|_| self.config.commit != CommitTime::Auto);
-            self.reading
-                .insert(*id, ReadPartition { position, committed, ..ReadPartition::default() });
+            let is_unstored = committed.is_some();
+            self.reading.insert(
+                *id,
+                ReadPartition { position, committed, is_unstored, ..ReadPartition::default() },
+            );
         }
     }
 

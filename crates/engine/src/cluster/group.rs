@@ -22,7 +22,7 @@ use crate::command::Node;
 use crate::consumer::LogEdge;
 use crate::effects::Timer;
 use crate::event::Fact;
-use crate::group::{CONSUMERS_MAX, CommitTime, GroupConfig};
+use crate::group::{CONSUMERS_MAX, GroupConfig};
 use crate::ids::BatchId;
 use crate::processing::Processing;
 use crate::publishing::Publisher;
@@ -192,9 +192,7 @@ impl Cluster {
             let config = self.group.0.groups[which].config;
             if is_new {
                 self.group.0.groups[which].group.hear_all(self.now);
-                if config.commit == CommitTime::Auto {
-                    self.repeat_lost_commits(which);
-                }
+                self.repeat_lost_commits(which);
             }
             if self.has_shares(&config) {
                 self.tend_shares(which, &config, home);

@@ -79,6 +79,10 @@ impl Cluster {
         let [original, copy] = [original, batch].map(|id| self.ledger.batch(id).first);
         self.ledger.outside.0.copies.insert(copy, original);
         let delivery = &mut self.group.0.publisher.deliveries[index];
+        if let Some(first_attempt) = delivery.attempts.first() {
+            let sent_at = self.ledger.sent_at(self.ledger.batch(*first_attempt).first);
+            self.ledger.first_send_times.0.insert(copy, sent_at);
+        }
         delivery.attempts.push(batch);
         delivery.not_before = self.now + RELAY_INTERVAL;
     }

@@ -17,16 +17,19 @@ impl Ledger {
         self.waits.0.get_or_insert_with(subscriber, WaitLog::default)
     }
 
-    /// The nodes' time at which the application passed a record to `send`; 0 for a preloaded record.
+    /// The nodes' time at which the application first passed a record to `send`; 0 for a preloaded record.
     #[doc(hidden)]
     #[must_use]
     pub fn sent_at(&self, record: RecordId) -> Millis {
-        if let Some((id, index)) = self.batch_of(record)
+        if let Some(time) = self.first_send_times.0.get(&record) {
+            *time
+        } else if let Some((id, index)) = self.batch_of(record)
             && let Some(times) = self.send_times.0.get(&id)
         {
-            return send_time(self.batch(id), *times, index);
+            send_time(self.batch(id), *times, index)
+        } else {
+            0
         }
-        self.source_send_times.0.get(&record).copied().unwrap_or(0)
     }
 
     /// The nodes' time at which the high watermark first passed a record's batch.

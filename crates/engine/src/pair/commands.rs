@@ -277,7 +277,7 @@ impl PairTurn<'_> {
 
     /// The application's own store survives the failover, so a copy counts as processed if its record was.
     pub(super) fn carry_result(&mut self, record: RecordId, copy: RecordId) {
-        self.target.ledger.source_send_times.0.insert(copy, self.source.ledger.sent_at(record));
+        self.target.ledger.first_send_times.0.insert(copy, self.source.ledger.sent_at(record));
         let Some((old, new)) = self
             .source
             .ledger

@@ -24,11 +24,6 @@ const KNOWN: &[(&str, &[&str])] = &[
         "commit-without-coordinator.hw",
         &["longest time from send to receipt: 91785 ms from 82998 ms; in the engine: 118"],
     ),
-    // `commitSync()` includes a partition that has had no record. Source: `SubscriptionState.allConsumed`.
-    (
-        "commit-before-clean-stop.hw",
-        &["group: [(\"committed t-1\", \"0\")]\n and here [(\"committed t-1\", \"none\")]"],
-    ),
 ];
 
 /// The differences of a recording that are not known, and the known ones that it no longer has.

@@ -6,7 +6,7 @@ use highwater_engine::capacity::Amount;
 use highwater_engine::obstacle::Obstacle;
 use highwater_engine::{Cluster, Node};
 use highwater_phrase::playground::Text;
-use highwater_phrase::{Lang, assessment, mirror, result as words};
+use highwater_phrase::{Lang, assessment, consumers, mirror, result as words};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 use highwater_scenario::availability::{OutageCause, Service};
@@ -65,21 +65,36 @@ fn are_typical([before, now]: &[ResultLine; 2], comparison: &Comparison) -> bool
 }
 
 impl Side {
-    /// What sets the writes apart, unless that is an outage.
+    /// What sets the writes or the groups apart, unless that is an outage.
     fn writes_heading(&self, comparison: &Comparison, lang: Lang) -> Option<ResultLine> {
         let run = &self.assessment;
         if OUTAGES.into_iter().any(|outage| comparison.differs_in(outage)) {
             return None;
         }
-        self.unsuccessful_writes(lang).or_else(|| {
-            let text = match run.setup.acks {
-                Acks::None => words::no_ack(lang),
-                _ => words::ack(lang, run.figure(Measure::AckTime, lang)),
-            };
-            comparison
-                .differs_in(Measure::AckTime)
-                .then(|| ResultLine::short(Severity::Unknown, text))
-        })
+        self.unsuccessful_writes(lang).or_else(|| self.group_heading(comparison, lang)).or_else(
+            || {
+                let text = match run.setup.acks {
+                    Acks::None => words::no_ack(lang),
+                    _ => words::ack(lang, run.figure(Measure::AckTime, lang)),
+                };
+                comparison
+                    .differs_in(Measure::AckTime)
+                    .then(|| ResultLine::short(Severity::Unknown, text))
+            },
+        )
+    }
+
+    fn group_heading(&self, comparison: &Comparison, lang: Lang) -> Option<ResultLine> {
+        let run = &self.assessment;
+        let text = match run.group_delay().filter(|_| !run.harms_records())? {
+            Measure::GroupStopped => consumers::short_stopped(lang),
+            _ if comparison.differs_in(Measure::LongestWait) => {
+                short_harm(run, Measure::LongestWait, lang)
+            }
+            Measure::GroupFallsBehind => consumers::short_behind(lang),
+            _ => return None,
+        };
+        Some(ResultLine::short(Severity::Outage, text))
     }
 
     fn unsuccessful_writes(&self, lang: Lang) -> Option<ResultLine> {

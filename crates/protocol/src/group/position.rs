@@ -45,3 +45,11 @@ pub fn committed_epoch(consumed: Option<LeaderEpoch>, source: OffsetSource) -> O
         OffsetSource::Application => None,
     }
 }
+
+/// Whether a commit also covers the assigned partitions that have had no new record.
+/// Source: `SubscriptionState.allConsumed`.
+#[doc(hidden)]
+#[must_use]
+pub fn commits_idle_partitions(source: OffsetSource) -> bool {
+    source == OffsetSource::Positions
+}

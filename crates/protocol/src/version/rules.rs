@@ -305,6 +305,14 @@ impl KafkaVersion {
         self.release().is_none_or(|release| release >= Release(2, 7))
     }
 
+    /// Whether the controller elects only a replica whose log directory is in its broker's registration (KIP-858).
+    /// Source: `ReplicationControlManager.LeaderAcceptor`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn election_checks_directory(self) -> bool {
+        self.release().is_some() && !self.uses_zookeeper() && self.reports_log_dir_failure()
+    }
+
     /// Whether a broker with tiered storage can have several log directories. Source: `KafkaConfig.validateValues`.
     pub(crate) fn has_tiered_log_dirs(self) -> bool {
         self.is_at_least(Release(3, 8), Strict)

@@ -61,12 +61,20 @@ pub(super) fn check(report: &mut Report, before: &Evidence<'_>, now: &Evidence<'
 fn is_compared(runs: [&Measured<'_>; 2], measure: Measure) -> bool {
     let in_both = |other| runs.iter().all(|run| run.value(other) > 0);
     let in_either = |other| runs.iter().any(|run| run.value(other) > 0);
+    let [first, second] = runs;
+    let (spared, harmed) =
+        if first.value(measure) == 0 { (first, second) } else { (second, first) };
+    let spares_weaker_run = || {
+        Risk::all(&spared.stated, &harmed.stated)
+            .into_iter()
+            .any(|risk| is_weaker(harmed.evidence.run, spared.evidence.run, risk))
+    };
     match measure {
         Measure::MetadataLost => true,
         _ if in_either(Measure::MetadataLost) => false,
-        Measure::ConsumedRecordLost => !in_both(Measure::Lost),
-        Measure::ReadDelay => runs.iter().all(|run| run.evidence.run.acks() != Acks::All),
-        Measure::OneSided => runs.iter().all(|run| run.evidence.run.is_live()),
+        Measure::ConsumedRecordLost => !(in_both(Measure::Lost) && spares_weaker_run()),
+        Measure::ReadDelay => spared.evidence.run.weakest_acks() != Acks::All,
+        Measure::OneSided => spared.evidence.run.is_live() || !spares_weaker_run(),
         // A run in which no record has reached a consumer has no wait to compare.
         Measure::LongestWait => in_both(measure),
         _ => true,
@@ -185,7 +193,9 @@ fn is_weaker(before: &Timeline, now: &Timeline, risk: Risk) -> bool {
     let replicas =
         |state: &Cluster, id| state.registration(id).map(|partition| partition.replicas.len());
     match risk {
-        Risk::WeakerAcks(acks) => acks == now.acks() && acks < before.acks(),
+        Risk::WeakerAcks(acks) => [Timeline::acks, Timeline::weakest_acks]
+            .iter()
+            .any(|acks_of| acks == acks_of(now) && acks < acks_of(before)),
         Risk::FewerReplicas(count) => in_some_partition(&|id| {
             replicas(&new, id) == Some(count.into()) && replicas(&new, id) < replicas(&old, id)
         }),

@@ -45,7 +45,7 @@ pub(super) struct Measured<'a> {
     pub(super) times: Times,
     waits: ObservedWaits,
     /// The source of the measures that `waits` only gives bounds for.
-    stated: Assessment,
+    pub(super) stated: Assessment,
 }
 
 impl<'a> Measured<'a> {
@@ -320,6 +320,9 @@ impl<'a> Measured<'a> {
             Measure::AbortedProcessed => groups::aborted(self.active()),
             Measure::DeadLettered => groups::dead_letters(self.active()),
             Measure::OneSided => groups::abandoned_events(self.active()),
+            Measure::HeldAtGate => {
+                self.active().publisher().held.iter().map(|write| u64::from(write.count)).sum()
+            }
             Measure::Storage => replicas(state),
             Measure::WithFewerCopies => u64::from(state.has_sizes()) * times.fewer_copies,
             Measure::EndsWithFewerCopies => u64::from(

@@ -2,7 +2,7 @@
 //!
 //! Who may commit is decided in `highwater_protocol::group`, and the broker writes it like any other record.
 
-use highwater_protocol::group::position::committed_epoch;
+use highwater_protocol::group::position::{commits_idle_partitions, committed_epoch};
 use highwater_protocol::group::progress::safe_to_commit;
 use highwater_protocol::group::{AUTO_COMMIT_INTERVAL, COMMIT_TIMEOUT};
 use highwater_protocol::lag::Millis;
@@ -131,12 +131,16 @@ impl GroupConsumer {
         self.set_alarm(turn);
     }
 
-    /// A new coordinator lacks its last commit. Auto-commit repeats that, though the position is unchanged.
+    /// A new coordinator lacks its last commit. Auto-commit repeats that, though the position is unchanged. A manual
+    /// commit includes the position once another partition has a record.
     pub(crate) fn repeat_commit(&mut self, partition: PartitionId, turn: &mut Turn<'_>) {
-        if let Some(reading) = self.reading.get_mut(&partition) {
+        let Some(reading) = self.reading.get_mut(&partition) else { return };
+        if self.config.commit == CommitTime::Auto {
             reading.committed = None;
+            self.go_on(turn);
+        } else {
+            reading.is_unstored = true;
         }
-        self.go_on(turn);
     }
 
     /// Source: `ConsumerCoordinator.autoCommitOffsetsAsync`.
@@ -176,9 +180,26 @@ impl GroupConsumer {
             if let Some(epoch) = committed_epoch(epoch, group.offset_source()) {
                 turn.ledger.outside.0.commit_epochs.insert(batch, epoch);
             }
+            self.include_idle_partitions(batch, turn);
             self.commits.push(CommitSent { partition, offset, batch, to, generation });
             self.metadata.connect(to);
             turn.send(Node::Broker(to), Message::Produce { batch, attempt: 1 });
+        }
+    }
+
+    /// Adds to a commit the unchanged positions that the coordinator lacks. They are stored or lost with that commit.
+    fn include_idle_partitions(&self, batch: BatchId, turn: &mut Turn<'_>) {
+        if !commits_idle_partitions(self.config.offset_source()) {
+            return;
+        }
+        for (partition, reading) in self.reading.iter() {
+            if reading.is_unstored
+                && reading.position == reading.committed
+                && let Some(offset) = reading.position
+            {
+                let position = (offset, reading.validation.epoch);
+                turn.ledger.outside.0.idle_positions.insert((batch, *partition), position);
+            }
         }
     }
 
@@ -196,7 +217,7 @@ impl GroupConsumer {
         turn: &mut Turn<'_>,
     ) {
         if let Some(reading) = self.reading.get_mut(&partition) {
-            reading.committed = Some(offset);
+            (reading.committed, reading.is_unstored) = (Some(offset), true);
         }
         let member = self.id.consumer;
         turn.fact(Fact::OffsetCommitRefused { member, partition, offset, error });
@@ -221,7 +242,12 @@ impl GroupConsumer {
             Ok(()) => {
                 entry.acked_append = append;
                 if let Some(reading) = self.reading.get_mut(&partition) {
-                    reading.committed = Some(offset);
+                    (reading.committed, reading.is_unstored) = (Some(offset), false);
+                }
+                for (id, reading) in self.reading.iter_mut() {
+                    if turn.ledger.outside.0.idle_positions.contains_key(&(batch, *id)) {
+                        reading.is_unstored = false;
+                    }
                 }
                 let member = self.id.consumer;
                 turn.fact(Fact::OffsetCommitted { member, partition, offset });

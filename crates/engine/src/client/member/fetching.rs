@@ -90,7 +90,7 @@ impl GroupConsumer {
                 // Auto-commit stores any position. An application commits one that has changed, which its first has not.
                 let is_change = reading.outside.is_some() && turn.kafka().commits_after_reset();
                 if self.config.commit != CommitTime::Auto && !is_change {
-                    reading.committed = Some(from);
+                    (reading.committed, reading.is_unstored) = (Some(from), true);
                 }
                 turn.ledger.outside.0.groups[self.group].note_beginning(partition, from);
                 turn.fact(match reading.outside.take() {

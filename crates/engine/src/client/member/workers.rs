@@ -1,5 +1,7 @@
 //! How a member's workers process records, and apply the results.
 
+use highwater_protocol::lag::Millis;
+
 use super::{GroupConsumer, PolledRecord};
 use crate::application::Safeguard;
 use crate::event::Fact;
@@ -81,6 +83,13 @@ impl GroupConsumer {
             self.end_wait(task, turn);
         }
         turn.fact(fact);
+    }
+
+    /// How many of the records that a running task stands for are left.
+    pub(crate) fn records_left(&self, task: &PolledRecord, now: Millis) -> Option<u64> {
+        let time_left = task.done_at?.saturating_sub(now);
+        let rounds = time_left.div_ceil((self.config.each + self.slow).max(1));
+        Some(rounds * u64::from(self.config.workers))
     }
 
     /// Notes that a record no longer waits for the group.
