@@ -11,6 +11,9 @@ use highwater_protocol::retention::{DEFAULT_TIME, UNLIMITED_TIME};
 use highwater_protocol::version::Release;
 use highwater_scenario::Timeline;
 
+use crate::assessment::Measure;
+use crate::comparison::Comparison;
+
 /// The smallest part of a preload whose deletion is worth a remark.
 const NOTICEABLE_PERCENT: u128 = 5;
 
@@ -41,6 +44,17 @@ impl Assumption {
             .chain(many_producers(run))
             .chain(directory_report(run))
             .collect()
+    }
+
+    /// Whether the gain or the cost below a picture can depend on the assumption. A late report only lengthens an outage,
+    /// which is not mentioned beside a loss.
+    pub(crate) fn affects(&self, comparison: &Comparison) -> bool {
+        let is_about_loss = comparison.drawbacks().contains(&Measure::Lost)
+            && comparison
+                .gains()
+                .iter()
+                .all(|gain| matches!(gain, Measure::Storage | Measure::AckTime));
+        !(is_about_loss && matches!(self, Assumption::DirectoryReport(_)))
     }
 
     /// The assumption's `kind` in JSON.
@@ -88,7 +102,11 @@ impl Assumption {
 /// The assumptions of a run as one paragraph.
 #[must_use]
 pub fn paragraph(run: &Timeline, lang: Lang) -> Option<String> {
-    let texts = Vec::from_iter(Assumption::of(run).iter().map(|assumption| assumption.text(lang)));
+    as_paragraph(&Assumption::of(run), lang)
+}
+
+pub(crate) fn as_paragraph(assumptions: &[Assumption], lang: Lang) -> Option<String> {
+    let texts = Vec::from_iter(assumptions.iter().map(|assumption| assumption.text(lang)));
     (!texts.is_empty()).then(|| texts.join(" "))
 }
 

@@ -11,6 +11,8 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{RunOutcome, Settings, Timeline};
 
+use crate::assumptions::Assumption;
+use crate::comparison::Comparison;
 use crate::{assumptions, narration, notices};
 
 /// The settings of a scenario that its release ignores.
@@ -89,6 +91,18 @@ pub fn slow_mirror(run: &Timeline, lang: Lang) -> Option<String> {
 /// The remarks on a run with this outcome.
 #[must_use]
 pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
+    beside_result(run, outcome, None, lang)
+}
+
+/// The remarks on a run below its picture, where a comparison can stand in place of its outcome.
+#[doc(hidden)]
+#[must_use]
+pub fn beside_result(
+    run: &Timeline,
+    outcome: &RunOutcome,
+    comparison: Option<&Comparison>,
+    lang: Lang,
+) -> Vec<String> {
     let (scenario, settings) = (run.model(), run.settings());
     let client = scenario.effective_settings(settings).client();
     let limited = client.and_then(|client| Some((client.name(), client.defaults().retries?)));
@@ -114,7 +128,9 @@ pub fn of_run(run: &Timeline, outcome: &RunOutcome, lang: Lang) -> Vec<String> {
         }
     }
     remarks.extend(slow_mirror(run, lang));
-    remarks.extend(assumptions::paragraph(run, lang));
+    let mut assumed = Assumption::of(run);
+    assumed.retain(|assumption| comparison.is_none_or(|comparison| assumption.affects(comparison)));
+    remarks.extend(assumptions::as_paragraph(&assumed, lang));
     remarks
 }
 

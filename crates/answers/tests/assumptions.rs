@@ -3,8 +3,10 @@
 use std::rc::Rc;
 
 use highwater_answers::assumptions::Assumption;
+use highwater_answers::comparison::Comparison;
 use highwater_answers::remarks;
 use highwater_phrase::Lang;
+use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
 
@@ -59,5 +61,18 @@ fn electing_a_broker_with_a_new_disk_assumes_a_timely_report() {
         let rest =
             format!("; produce a; wait 1s; stop 0 crash; {disk}; wait 30s; start 0; wait 5s");
         assert_eq!(assumed(kafka, &rest), expected, "{kafka} {disk}");
+    }
+}
+
+#[test]
+fn a_comparison_that_only_states_a_loss_does_not_depend_on_the_report() {
+    let scenario = Rc::new(Failure::named("disk-dies").unwrap().scenario());
+    let play =
+        |settings| Timeline::run(Rc::clone(&scenario), Settings::read(settings).unwrap()).unwrap();
+    let run = play("kafka=4.4&rf=1&min=1");
+    for (before, count) in [("kafka=4.4", 0), ("kafka=3.6&rf=1&min=1", 1)] {
+        let comparison = Comparison::of_runs(&play(before), &run);
+        let shown = remarks::beside_result(&run, &run.outcome(), Some(&comparison), Lang::En);
+        assert_eq!(shown.len(), count, "{before}: {shown:?}");
     }
 }

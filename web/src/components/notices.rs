@@ -43,10 +43,16 @@ pub(crate) fn Notices(ui: &Ui) -> Html {
         .map(|line| playground::not_replayed(lang, &action(&store, line)))
         .collect();
     skipped.dedup();
+    let comparison = store.result().and_then(|result| result.comparison());
     let remarks: Vec<String> = skipped
         .into_iter()
         .chain(exhaustion::explain(store.timeline(), lang))
-        .chain(remarks::of_run(store.timeline(), &store.derived().assessment.outcome, lang))
+        .chain(remarks::beside_result(
+            store.timeline(),
+            &store.derived().assessment.outcome,
+            comparison,
+            lang,
+        ))
         .chain(
             shape::controller_racks(store.timeline().last(), lang)
                 .filter(|_| store.derived().failure == Some(Failure::ZONE_LOST.name)),

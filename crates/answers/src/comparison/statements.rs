@@ -108,7 +108,10 @@ impl Comparison {
         if still_stops_reads {
             statements.push(Statement::InBothRuns(Measure::WithoutReads));
         }
-        statements.extend(self.shared_delay().map(Statement::InBothRuns));
+        // A delay that has ended is left out beside another harm.
+        if !has_harm || now.stalled_group().is_some() {
+            statements.extend(self.shared_delay().map(Statement::InBothRuns));
+        }
         statements.extend(risks.into_iter().map(Statement::Risk));
         statements
     }
