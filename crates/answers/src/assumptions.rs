@@ -105,6 +105,16 @@ pub fn paragraph(run: &Timeline, lang: Lang) -> Option<String> {
     as_paragraph(&Assumption::of(run), lang)
 }
 
+/// The assumptions below a figure's last caption. A late directory report would only delay a loss that the figure shows.
+#[must_use]
+pub fn below_caption(run: &Timeline, lang: Lang) -> Option<String> {
+    let mut assumptions = Assumption::of(run);
+    if !run.last().lost_records().is_empty() {
+        assumptions.retain(|assumption| !matches!(assumption, Assumption::DirectoryReport(_)));
+    }
+    as_paragraph(&assumptions, lang)
+}
+
 pub(crate) fn as_paragraph(assumptions: &[Assumption], lang: Lang) -> Option<String> {
     let texts = Vec::from_iter(assumptions.iter().map(|assumption| assumption.text(lang)));
     (!texts.is_empty()).then(|| texts.join(" "))

@@ -154,7 +154,7 @@ impl Take {
             .filter(|(position, _)| scene_of((*position).max(1)) == scene)
             .map(|(_, text)| text);
         let notices = notices::errors(&self.timeline, lang).into_iter().chain(minimum).chain(here);
-        let assumed = (scene == last).then(|| assumptions::paragraph(&self.timeline, lang));
+        let assumed = (scene == last).then(|| assumptions::below_caption(&self.timeline, lang));
         notices.take(1).chain(assumed.flatten()).reduce(|notice, more| format!("{notice} {more}"))
     }
 

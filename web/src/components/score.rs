@@ -102,7 +102,8 @@ fn of_groups(ui: &Ui, assessment: &Assessment, is_loss_shown: bool) -> Html {
     let backlog = assessment.amount(Measure::Backlog);
     let wait = Measure::LongestWait;
     // The line below the figures has room for one of the two notes.
-    let shows_rebalancing = assessment.harm(Measure::Rebalancing).is_some();
+    let shows_rebalancing = score.rebalancing > 0
+        && (backlog.number() == 0 || assessment.harm(Measure::Rebalancing).is_some());
     let rebalancing = html! {
         if shows_rebalancing {
             <small data-testid="score-rebalancing">{ format!("{} {}", words::rebalancing(lang), short_duration(lang, score.rebalancing)) }</small>
