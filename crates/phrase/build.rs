@@ -6,7 +6,32 @@ use std::fmt::Write;
 use std::path::Path;
 use std::{env, fs};
 
+use heck::ToSnakeCase;
 use highwater_words::{Key, catalog};
+
+/// The modules whose functions are generated, each with the prefix of its keys.
+const MODULES: &[(&str, &str)] = &[
+    ("assessment", "Assess"),
+    ("author", "Author"),
+    ("budget", "Budget"),
+    ("capacity", "Capacity"),
+    ("checks", "Checks"),
+    ("consumers", "Consumers"),
+    ("copies", "Copies"),
+    ("decisions", "Decision"),
+    ("glossary", "Glossary"),
+    ("logs", "Logs"),
+    ("menus", "Menu"),
+    ("metadata", "Metadata"),
+    ("mirror", "Pair"),
+    ("moments", "Moment"),
+    ("releases", "Release"),
+    ("result", "Result"),
+    ("snapshot", "Snapshot"),
+    ("status", "Status"),
+    ("tiers", "Tier"),
+    ("tradeoffs", "Trade"),
+];
 
 /// `scenarios` is a symbolic link, which `cargo package` replaces with the files. Git on Windows may check it out
 /// as a plain file.
@@ -20,7 +45,9 @@ fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rustc-env=SCENARIOS={scenarios}");
     let folder = env::var("OUT_DIR")?;
     let folder = Path::new(&folder);
-    fs::write(folder.join("keys.rs"), table(&highwater_words::keys(catalog::KEYS)?)?)?;
+    let keys = highwater_words::keys(catalog::KEYS)?;
+    fs::write(folder.join("keys.rs"), table(&keys)?)?;
+    fs::write(folder.join("messages.rs"), messages(&keys)?)?;
     // The page fetches its catalogue, so editing a sentence or a title must not rebuild its modules.
     #[cfg(feature = "embedded")]
     {
@@ -41,4 +68,21 @@ fn table(keys: &[Key<'_>]) -> Result<String, std::fmt::Error> {
     }
     rows.push_str("}\n");
     Ok(rows)
+}
+
+/// The modules of `src/messages.rs`. A key with a second line has no function, which would drop that line.
+fn messages(keys: &[Key<'_>]) -> Result<String, std::fmt::Error> {
+    let mut code = String::new();
+    for (module, prefix) in MODULES {
+        writeln!(code, "#[doc(hidden)]\npub mod {module} {{ crate::compose::messages! {{")?;
+        for Key { name, values, .. } in keys.iter().filter(|key| !key.has_why) {
+            if let Some(rest) = name.strip_prefix(prefix)
+                && rest.starts_with(char::is_uppercase)
+            {
+                writeln!(code, "    r#{}({}) = {name};", rest.to_snake_case(), values.join(", "))?;
+            }
+        }
+        code.push_str("} }\n");
+    }
+    Ok(code)
 }

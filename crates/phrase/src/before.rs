@@ -152,7 +152,7 @@ messages! {
     right_after_change(event, impact) = BeforeRightAfterChange;
     once_changed(event, impact) = BeforeOnceChanged;
     rejected(partitions) = BeforeRejected;
-    plan_names_down(ids) = OperatePlanNamesDown;
+    plan_names_down(ids) = MenuPlanNamesDown;
     plan_names_absent(ids) = BeforePlanNamesAbsent;
     beforehand() = BeforeBeforehand;
     right_after() = BeforeRightAfter;

@@ -6,76 +6,10 @@ pub use highwater_input::units::format_size as size;
 use highwater_protocol::bandwidth::{LimitedBy, Resource};
 use highwater_protocol::lag::Millis;
 
-use crate::compose::{messages, text};
+use crate::compose::text;
+pub use crate::messages::capacity::*;
 use crate::outcome::duration;
 use crate::{Lang, Locale, Sentence, caption, grouped};
-
-messages! {
-    countdown(event, time) = LongCountdown;
-    acked_lost(size) = BytesAckedLost;
-    sent_lost(size) = BytesSentLost;
-    kept(size) = BytesKept;
-    behind(size) = BytesBehind;
-    recovering(time) = RecoveringFor;
-    recovery() = RecoveringShort;
-    recovers(broker, time) = RecoveringStatus;
-    disk_percent(percent) = DiskPercent;
-    disk_filled_at(broker, size, time) = DiskFilledAt;
-    fewer_copies() = FigureFewerCopies;
-    disk_used() = FigureDiskUsed;
-    peak_disk() = FigurePeakDisk;
-    replicated() = FigureReplicated;
-    between_zones() = FigureBetweenZones;
-    slows_down(offered, rate, time) = SlowdownClause;
-    rate_for(rate, time) = SlowdownRateFor;
-    max_rate(rate) = SlowdownLabelShort;
-    no_lag() = MirrorNoLag;
-    minutes(count) = CopiesMinutes;
-    bytes_lost_in_all(size) = StressBytesLost;
-    assumes_many_producers() = AssumesManyProducers;
-    keeps_rate() = SlowdownNone;
-    limits_writes(rate) = SlowdownLabel;
-    bytes_expired(size) = BytesExpired;
-    bytes_never_sent(size) = BytesNeverSent;
-    rate_drop() = FigureSlowdown;
-    achieved_rate() = FigureAchievedRate;
-    offered_rate() = FigureOfferedRate;
-    expired() = FigureExpired;
-    never_sent() = FigureNeverSent;
-    copies() = CopiesLead;
-    copies_restored(time) = CopiesRestored;
-    copies_missing() = CopiesMissing;
-    pile_up() = OverloadPileUp;
-    writes_pile_up() = OverloadWritesPileUp;
-    overloaded() = OverloadWithoutFailure;
-    retiring() = OperateRetiring;
-    writes_keep_up() = OverloadEnded;
-    copies_now() = CopiesLeadNow;
-    copies_never(reason) = CopiesNeverRestored;
-    copied_at_once() = CopiedAtOnce;
-    what_if(size) = WhatIfItHeld;
-    load() = LoadTitle;
-    no_load() = LoadNone;
-    data_size() = LoadSize;
-    write_rate() = LoadWriteRate;
-    copy_speed() = LoadCopySpeed;
-    load_hint() = LoadHint;
-    add_broker(broker) = OperateAddBroker;
-    add_broker_hint() = OperateAddBrokerHint;
-    retire(broker) = OperateRetire;
-    retire_hint() = OperateRetireHint;
-    retire_needs_broker(partition) = OperateRetireNeedsBroker;
-    create_topic(name) = OperateCreateTopic;
-    create_hint_kraft() = OperateCreateKraft;
-    create_hint_zookeeper() = OperateCreateZooKeeper;
-    stays_short() = CellStaysShort;
-    short_for(time) = CellShortFor;
-    stress_timing(time) = StressTiming;
-    stress_load(size, writes, speed, producers) = StressLoad;
-    lost_in_all() = StressLostInAll;
-    stress_single(size, other) = StressSingleBytes;
-    producers() = LoadProducers;
-}
 
 /// Defines a function that words an [`Amount`]: records by one key, and bytes by the other.
 macro_rules! amounts {
@@ -141,7 +75,7 @@ pub const LONG_MS: Millis = 600_000;
 pub(crate) fn long_duration(lang: Lang, ms: Millis) -> String {
     let minutes = ms.saturating_add(30_000) / 60_000;
     match (minutes / 60, minutes % 60) {
-        (0, count) => text!(lang, CopiesMinutes { count }),
+        (0, count) => text!(lang, CapacityMinutes { count }),
         (hours @ 96.., _) => text!(lang, CopiesDays { count: (hours + 12) / 24 }),
         (count, 0) => text!(lang, CopiesHours { count }),
         (hours, minutes) => text!(lang, HoursAndMinutes { hours, minutes }),

@@ -167,7 +167,7 @@ pub fn time(lang: Lang, time: u64) -> String {
             let parts = [
                 (days > 0).then(|| text!(lang, ShortDays { count: days })),
                 (hours > 0).then(|| text!(lang, CopiesHours { count: hours })),
-                (minutes > 0).then(|| text!(lang, CopiesMinutes { count: minutes })),
+                (minutes > 0).then(|| text!(lang, CapacityMinutes { count: minutes })),
                 (rest > 0).then(|| seconds(lang, rest)),
             ];
             Vec::from_iter(parts.into_iter().flatten()).join(" ")

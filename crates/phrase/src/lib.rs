@@ -10,7 +10,7 @@
 //!
 //! 1. Write its entry in `words/en.txt`, with the names of its values, and at the same place in
 //!    `words/ko.txt`; the top of these files says how.
-//! 2. Say it where it belongs: `sentence!(lang, Key { value, other: expression })`, or `text!` where there
+//! 2. A key with a prefix from `build.rs` is a function already: `DecisionUnknown` is `decisions::unknown`. Otherwise use `sentence!(lang, Key { value, other: expression })`, or `text!` where there
 //!    is no why. A text that names a broker takes a `Locale` in place of `lang`. A label gets a row in `label/` instead.
 //! 3. Show it in `tests/texts`, and read what `UPDATE_EXPECT=1 cargo test -p highwater-phrase` makes of it.
 //!
@@ -31,53 +31,34 @@ pub mod application;
 mod argument;
 #[doc(hidden)]
 pub mod assessment;
-#[doc(hidden)]
-pub mod author;
 pub mod before;
-#[doc(hidden)]
-pub mod budget;
 #[doc(hidden)]
 pub mod capacity;
 pub mod caption;
 pub mod cause;
-#[doc(hidden)]
-pub mod checks;
 pub mod cli;
 pub mod cluster;
 pub mod compare;
 mod compat;
 mod compose;
-#[doc(hidden)]
-pub mod consumers;
-#[doc(hidden)]
-pub mod copies;
 pub mod danger;
-#[doc(hidden)]
-pub mod decisions;
 pub mod difference;
 pub mod fate;
 pub mod fault;
 pub mod figure;
 pub mod files;
 pub mod generation;
-#[doc(hidden)]
-pub mod glossary;
 pub mod hosts;
 pub mod inspect;
 mod keys;
 pub mod label;
 mod lang;
 mod locale;
-#[doc(hidden)]
-pub mod logs;
-#[doc(hidden)]
-pub mod menus;
+mod messages;
 #[doc(hidden)]
 pub mod metadata;
 #[doc(hidden)]
 pub mod mirror;
-#[doc(hidden)]
-pub mod moments;
 pub mod operator;
 pub mod outcome;
 pub mod pack;
@@ -88,26 +69,23 @@ mod record_label;
 pub mod refusal;
 #[doc(hidden)]
 pub mod releases;
-#[doc(hidden)]
-pub mod result;
 pub mod schedule;
 pub mod searching;
 pub mod site;
 #[doc(hidden)]
-pub mod snapshot;
-#[doc(hidden)]
 pub mod status;
 pub mod step;
 pub mod tell;
-#[doc(hidden)]
-pub mod tiers;
-#[doc(hidden)]
-pub mod tradeoffs;
 
 pub use compose::grouped;
 pub use label::Label;
 pub use lang::Lang;
 pub use locale::Locale;
+#[doc(hidden)]
+pub use messages::{
+    author, budget, checks, consumers, copies, decisions, glossary, logs, menus, moments, result,
+    snapshot, tiers, tradeoffs,
+};
 #[doc(hidden)]
 pub use record_label::{record_label, traffic_number};
 pub use tell::Sentence;

@@ -4,42 +4,10 @@ use highwater_engine::metadata_loss::MetadataLoss;
 use highwater_engine::{Cluster, Node};
 use highwater_protocol::BrokerSet;
 
-use crate::compose::{messages, text};
+use crate::compose::text;
+pub use crate::messages::metadata::*;
 use crate::step::list;
 use crate::{Lang, Locale, Sentence};
-
-messages! {
-    at_risk() = MetadataAtRisk;
-    quorum_lost_short() = MetadataQuorumLostShort;
-    quorum_lost() = MetadataQuorumLost;
-    wins_this_time() = MetadataWinsThisTime;
-    majority_note() = MetadataMajorityNote;
-    exits() = MetadataExits;
-    vote() = MetadataVote;
-    unknown_topic() = MetadataUnknownTopic;
-    lost() = MetadataLost;
-    is_lost() = MetadataIsLost;
-    lost_short() = MetadataLostShort;
-    depends() = MetadataDepends;
-    depends_short() = MetadataDependsShort;
-    not_safe(reason) = MetadataNotSafe;
-    no_copy() = MetadataNoCopy;
-    races(failures) = MetadataRaces;
-    race_advice() = MetadataRaceAdvice;
-    no_setting() = MetadataNoSetting;
-    not_simulated() = MetadataNotSimulated;
-    elected_without(id) = MetadataElectedWithout;
-    stale_majority() = MetadataStaleMajority;
-    record_forgotten() = MetadataRecordForgotten;
-    complete() = MetadataComplete;
-    complete_short() = MetadataCompleteShort;
-    stale() = MetadataStale;
-    stale_short() = MetadataStaleShort;
-    empty() = MetadataEmpty;
-    empty_short() = MetadataEmptyShort;
-    stray() = MetadataStray;
-    stray_short() = MetadataStrayShort;
-}
 
 /// The verdict, with the forgotten topics and the disks that still hold their records.
 #[must_use]

@@ -7,60 +7,8 @@ use highwater_engine::mirror::Site;
 use highwater_engine::pair::{MirrorFate, MirrorState};
 
 use crate::Lang;
-use crate::compose::{messages, text};
-
-messages! {
-    menu() = PairMenu;
-    none() = PairNone;
-    hint() = PairHint;
-    buffer(size) = PairBuffer;
-    lacks_bytes(size, time) = PairLacksBytes;
-    delay() = PairDelay;
-    selected() = PairSelected;
-    down() = PairDown;
-    no_leader() = PairNoLeader;
-    extra(count) = PairExtra;
-    storage(now, before) = PairStorage;
-    lacks(records) = PairLacks;
-    group() = PairGroup;
-    skips(records) = PairSkips;
-    repeats(records) = PairRepeats;
-    no_offset() = PairNoOffset;
-    what_if_synced() = PairWhatIfSynced;
-    offset_sync() = PairOffsetSync;
-    status(state) = PairStatus;
-    status_lacks(records) = PairStatusLacks;
-    source_is_down() = PairSourceIsDown;
-    clients_left() = PairClientsLeft;
-    at_offsets(offsets) = PairAtOffsets;
-    is_extra() = PairIsExtra;
-    processed(times) = PairProcessed;
-    group_skipped() = PairGroupSkipped;
-    figure_lag() = PairFigureLag;
-    falls_behind() = MirrorFallsBehind;
-    copies_only(rate, writes) = MirrorCopiesOnly;
-    by_link() = MirrorByLink;
-    by_round_trip(setting, time) = MirrorByRoundTrip;
-    by_target() = MirrorByTarget;
-    figure_missing_time() = MirrorFigureMissingTime;
-    figure_missing() = PairFigureMissing;
-    figure_duplicated() = PairFigureDuplicated;
-    figure_extra() = PairFigureExtra;
-    not_covered() = PairNotCovered;
-    source_only() = PairSourceOnly;
-    skips_nothing() = PairSkipsNothing;
-    until_failover() = PairUntilFailover;
-    until_failover_after(time) = PairUntilFailoverAfter;
-    fewer_replicas() = PairFewerReplicas;
-    offset_none() = PairOffsetNone;
-    offset_in_source(source) = PairOffsetInSource;
-    offset_translated(source, target) = PairOffsetTranslated;
-    offset_committed(target) = PairOffsetCommitted;
-    offset_synced(source, target) = PairOffsetSynced;
-    lucky() = PairLucky;
-    none_lost_this_time() = PairNoneLostThisTime;
-    still_at_risk() = PairStillAtRisk;
-}
+use crate::compose::text;
+pub use crate::messages::mirror::*;
 
 /// A cluster's name within a sentence.
 #[must_use]

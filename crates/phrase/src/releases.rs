@@ -2,65 +2,10 @@
 
 use highwater_protocol::version::{LevelError, Rule};
 
-use crate::compose::{messages, said, text};
+use crate::compose::{said, text};
 use crate::keys::Key;
 use crate::lang::Lang;
-
-messages! {
-    #[doc(hidden)] is_downgrade() = UpgradeIsDowngrade;
-    #[doc(hidden)] finalize_enables_elr() = OperateFinalizeEnablesElr;
-    #[doc(hidden)] assumes_new_preload(topic) = AssumesNewPreload;
-    #[doc(hidden)] assumes_mirror_release(release, kafka) = AssumesMirrorRelease;
-    #[doc(hidden)] assumes_directory_report(broker) = AssumesDirectoryReport;
-    #[doc(hidden)] rejects_above(kafka, name, other) = RejectsAbove;
-    #[doc(hidden)] rejects_outside(kafka, name, least, most) = RejectsOutside;
-    #[doc(hidden)] rejects_with(kafka, name, other) = RejectsWith;
-    #[doc(hidden)] finalize() = OperateFinalize;
-    #[doc(hidden)] finalize_hint() = OperateFinalizeHint;
-    #[doc(hidden)] finalize_lowers(from, to) = OperateFinalizeLowers;
-    #[doc(hidden)] already_finalized() = OperateAlreadyFinalized;
-    #[doc(hidden)] set_cluster_minimum(value) = OperateClusterMinimum;
-    #[doc(hidden)] set_cluster_minimum_hint() = OperateClusterMinimumHint;
-    #[doc(hidden)] level_heading() = LevelHeading;
-    #[doc(hidden)] stages() = UpgradeStages;
-    #[doc(hidden)] before_finalizing(kafka) = UpgradeBeforeFinalizing;
-    #[doc(hidden)] after_finalizing(kafka) = UpgradeAfterFinalizing;
-    #[doc(hidden)] finalized_rules() = UpgradeFinalizedRules;
-    #[doc(hidden)] no_change() = UpgradeNoChange;
-    question() = UpgradeQuestion;
-    title(from, to) = UpgradeTitle;
-    summary(count, all) = UpgradeSummary;
-    more_loss() = UpgradeMoreLoss;
-    less_loss() = UpgradeLessLoss;
-    same_loss() = UpgradeSameLoss;
-    availability() = UpgradeAvailability;
-    cause(cause) = UpgradeCause;
-    several_changes() = UpgradeSeveral;
-    decisive_rules() = UpgradeDecisive;
-    other_rules() = UpgradeOthers;
-    no_longer(rule) = UpgradeNoLonger;
-    uses_kraft() = UpgradeKRaft;
-    scope() = UpgradeScope;
-    elr_hazards() = UpgradeElrHazards;
-    elr_minimum() = UpgradeElrMinimum;
-    elr_operations() = UpgradeElrOperations;
-    elr_restart() = UpgradeElrRestart;
-    elr_broker_down() = UpgradeElrBrokerDown;
-    elr_one_replica() = UpgradeElrOneReplica;
-    elr_outage() = UpgradeElrOutage;
-    other_versions() = OtherVersions;
-    version_heading() = VersionHeading;
-    releases_heading() = ReleasesHeading;
-    generations_heading() = GenerationsHeading;
-    client_heading() = ClientHeading;
-    client_as_scripted() = ClientAsScripted;
-    explored(releases, kafka) = ExploredGeneration;
-    unclean_ignored(kafka) = UncleanIgnored;
-    old_java_producer() = OldJavaProducer;
-    retries_run_out(client, count) = RetriesRunOut;
-    setting_ignored(kafka, setting) = SettingIgnored;
-    restores_session(line) = RestoresSession;
-}
+pub use crate::messages::releases::*;
 
 /// A rule that a version has, or no longer has.
 #[must_use]

@@ -9,33 +9,10 @@ use highwater_engine::{Cluster, Node, PartitionId};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, ErrorCode};
 
-use crate::compose::{messages, sentence, text};
+use crate::compose::{sentence, text};
+pub use crate::messages::status::*;
 use crate::outcome::duration;
 use crate::{Lang, Locale, Sentence, step};
-
-messages! {
-    no_controller(count, total) = StatusNoController;
-    quorum_lost(count, total) = StatusQuorumLost;
-    quorum_disks_lost(count, total) = StatusQuorumDisksLost;
-    actions_dropped() = StatusActionsDropped;
-    key_required() = StatusKeyRequired;
-    producer_down() = StatusProducerDown;
-    behind_append() = StatusBehindAppend;
-    recovered() = StatusRecovered;
-    out_of_sequence() = StatusOutOfSequence;
-    leader_unknown() = StatusLeaderUnknown;
-    healthy() = StatusHealthy;
-    under_replicated(count, total) = StatusUnderReplicated;
-    single_replica() = StatusSingleReplica;
-    one_rack(rack) = StatusOneRack;
-    at_minimum() = StatusAtMinimum;
-    slow_follower(broker) = StatusSlowFollower;
-    slow_bystander(broker) = StatusSlowBystander;
-    earlier(time, event) = StatusEarlier;
-    finding_cuts() = StatusFindingCuts;
-    premise(events) = StatusPremise;
-    consumers_wait() = StatusConsumersWait;
-}
 
 /// An obstacle, and its consequence where that needs saying.
 #[must_use]
@@ -192,8 +169,4 @@ pub fn retrying(limit: RetryLimit, lang: Lang) -> Vec<String> {
 /// A remaining time, rounded up to whole seconds.
 fn seconds(lang: Lang, ms: Millis) -> String {
     duration(lang, ms.max(1).next_multiple_of(1_000))
-}
-
-messages! {
-    #[doc(hidden)] disk_replaced(broker) = StatusDiskReplaced;
 }

@@ -29,7 +29,7 @@ fn in_unit_of(reference: u128, seconds: u128, rounds_up: bool, lang: Lang) -> St
         |unit| grouped(reported(if rounds_up { seconds.div_ceil(unit) } else { seconds / unit }));
     match reference {
         ..300 => text::seconds(lang, count(1)),
-        300..18_000 => text::minutes(lang, count(60)),
+        300..18_000 => highwater_phrase::capacity::minutes(lang, count(60)),
         18_000..432_000 => text::hours(lang, count(3_600)),
         _ => text::days(lang, count(86_400)),
     }
