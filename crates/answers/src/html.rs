@@ -35,14 +35,7 @@ struct Html(String, NodeIds);
 
 impl Html {
     fn text(&mut self, text: &str) {
-        for c in text.chars() {
-            match c {
-                '<' => self.0.push_str("&lt;"),
-                '&' => self.0.push_str("&amp;"),
-                '"' => self.0.push_str("&quot;"),
-                c => self.0.push(c),
-            }
-        }
+        highwater_scene::svg::escape(&mut self.0, text);
     }
 
     fn open(&mut self, tag: &str, class: &str) {

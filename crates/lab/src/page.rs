@@ -92,7 +92,9 @@ pub fn comparison(real: &Witness, engine: &Witness, others: &[&str]) -> String {
 }
 
 fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;")
+    let mut html = String::new();
+    highwater_scene::svg::escape(&mut html, text);
+    html
 }
 
 /// The same paragraph in each language.

@@ -66,13 +66,11 @@ pub(crate) fn nearest<'a>(
     candidates: impl Iterator<Item = &'a str>,
 ) -> Option<String> {
     // Every word of the language is ASCII; the tables of other scripts' capitals are large.
-    let lower =
-        |word: &str| -> Vec<char> { word.chars().map(|c| c.to_ascii_lowercase()).collect() };
-    let written = lower(written);
-    let most = if written.len() <= 3 { 1 } else { 2 };
+    let written = written.to_ascii_lowercase();
+    let most = if written.chars().count() <= 3 { 1 } else { 2 };
     candidates
         .filter_map(|candidate| {
-            let distance = distance(&written, &lower(candidate), most)?;
+            let distance = distance(&written, &candidate.to_ascii_lowercase(), most)?;
             Some((distance, candidate))
         })
         .min_by_key(|(distance, _)| *distance)
@@ -80,22 +78,13 @@ pub(crate) fn nearest<'a>(
 }
 
 /// How many letters must be put in, taken out or changed, if it is at most `most`.
-fn distance(a: &[char], b: &[char], most: usize) -> Option<usize> {
+fn distance(a: &str, b: &str, most: usize) -> Option<usize> {
+    let length = a.chars().count();
     // A word of one letter is one change away from any other.
-    if a.len().abs_diff(b.len()) > most || a.len() < 2 && a != b {
+    if length.abs_diff(b.chars().count()) > most || length < 2 && a != b {
         return None;
     }
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (index, letter) in a.iter().enumerate() {
-        let mut diagonal = row[0];
-        row[0] = index + 1;
-        for (place, other) in b.iter().enumerate() {
-            let changed = diagonal + usize::from(letter != other);
-            diagonal = row[place + 1];
-            row[place + 1] = changed.min(row[place] + 1).min(diagonal + 1);
-        }
-    }
-    row.last().copied().filter(|distance| *distance <= most)
+    Some(strsim::levenshtein(a, b)).filter(|distance| *distance <= most)
 }
 
 #[cfg(test)]

@@ -1,50 +1,31 @@
 //! The percent-encoding of the values in a link.
 
-/// A value as a link has it: what would end it there, or an address would not keep, as `%26`.
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
+
+/// The characters that would end a value, or that an address would not keep.
+const ENCODED: &AsciiSet = &NON_ALPHANUMERIC
+    .remove(b'-')
+    .remove(b'_')
+    .remove(b'.')
+    .remove(b'~')
+    .remove(b':')
+    .remove(b';')
+    .remove(b',')
+    .remove(b'+')
+    .remove(b'=');
+
 pub(super) fn encoded(value: &str) -> String {
-    const HEX: &[u8; 16] = b"0123456789ABCDEF";
-    let mut out = String::new();
-    for byte in value.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-_.~:;,+=".contains(&byte) {
-            out.push(char::from(byte));
-        } else {
-            out.push('%');
-            out.push(char::from(HEX[usize::from(byte >> 4)]));
-            out.push(char::from(HEX[usize::from(byte & 15)]));
-        }
-    }
-    out
+    utf8_percent_encode(value, ENCODED).collect()
 }
 
-/// The text that [`encoded`], or whatever carried a link, wrote so; `None` if that is none.
+/// `None` for invalid UTF-8, and for a `%` without two digits, which shows that the link was cut or damaged.
 pub(super) fn decoded(text: &str) -> Option<String> {
-    let mut bytes = text.bytes();
-    let mut next = || {
-        let byte = u32::from(bytes.next()?);
-        if byte != u32::from(b'%') {
-            return Some(byte);
-        }
-        let mut digit = || bytes.next().and_then(|digit| char::from(digit).to_digit(16));
-        // No text has this byte, so it stands for what is no byte at all.
-        Some(digit().zip(digit()).map_or(0xff, |(high, low)| high << 4 | low))
-    };
-    let mut out = String::new();
-    // The library's reader of UTF-8 would be the only one in the page, and is three times as much code.
-    while let Some(first) = next() {
-        let more = match first {
-            0..0x80 => 0,
-            0xc0..0xe0 => 1,
-            0xe0..0xf0 => 2,
-            0xf0..0xf8 => 3,
-            _ => return None,
-        };
-        let mut code = if more == 0 { first } else { first & (0x3f >> more) };
-        for _ in 0..more {
-            code = code << 6 | next().filter(|byte| byte >> 6 == 2)? & 0x3f;
-        }
-        out.push(char::from_u32(code)?);
+    let has_digits =
+        |escape: &str| escape.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
+    if !text.split('%').skip(1).all(has_digits) {
+        return None;
     }
-    Some(out)
+    Some(percent_decode_str(text).decode_utf8().ok()?.into_owned())
 }
 
 #[cfg(test)]

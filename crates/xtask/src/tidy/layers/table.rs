@@ -117,6 +117,7 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
             "highwater-phrase",
             "highwater-protocol",
             "highwater-scenario",
+            "highwater-scene",
         ],
     ),
     (
