@@ -6,11 +6,11 @@ use highwater_args::{SettingFlags, generation};
 use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_playground::caveats;
 use highwater_playground::comparison::FailureResults;
-use highwater_playground::label::{CellLabel, class_title};
 use highwater_protocol::Generation;
 use highwater_report::comparison;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
+use highwater_storyboard::label::{CellLabel, class_title};
 
 use crate::args::LangArgs;
 use crate::outcome::CommandResult;

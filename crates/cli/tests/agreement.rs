@@ -9,9 +9,9 @@ use highwater_answers::comparison::Comparison;
 use highwater_answers::{Moment, plain};
 use highwater_figure::{ComparedTakes, Figure};
 use highwater_phrase::Lang::En;
-use highwater_playground::label::CellLabel;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::{Settings, Timeline, library};
+use highwater_storyboard::label::CellLabel;
 
 const CHANGES: [&str; 8] =
     ["rf=1", "rf=4", "min=1", "min=3", "unclean=on", "acks=1", "min=3&acks=1", "rf=2&unclean=on"];

@@ -7,11 +7,11 @@ use std::rc::Rc;
 use highwater_answers::assessment::Measure;
 use highwater_answers::changed::Change;
 use highwater_phrase::{Lang, result as words};
-use highwater_playground::result::RunResult;
-use highwater_playground::runs::Runs;
 use highwater_scenario::availability::Service;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::Storyboard;
+use highwater_storyboard::result::RunResult;
 
 use crate::Take;
 use crate::take::{ShotText, result_paragraphs};
@@ -34,7 +34,7 @@ impl ComparedTakes {
         before: Settings,
         now: Settings,
     ) -> Option<ComparedTakes> {
-        let runs = Runs::new(Timeline::run(Rc::clone(scenario), now).ok()?, Some(before));
+        let runs = Storyboard::new(Timeline::run(Rc::clone(scenario), now).ok()?, Some(before));
         let (change, result) = (Rc::clone(runs.change()?), Rc::clone(runs.result()?));
         let mut takes = runs.into_pair()?.map(Take::of);
         crate::picture::align(&mut takes);

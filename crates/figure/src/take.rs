@@ -8,7 +8,6 @@ use highwater_answers::{assumptions, narration, notices};
 use highwater_engine::event::{Event, Fact, HighWatermarkCause};
 use highwater_engine::{Category, EventId, Weight};
 use highwater_phrase::{Lang, Sentence, figure, tell};
-use highwater_playground::result::RunResult;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Settings;
 use highwater_scenario::concept::Concept;
@@ -17,6 +16,7 @@ use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::{Scene as View, View as Look, course};
+use highwater_storyboard::result::RunResult;
 
 use crate::beat::{Beat, Beats};
 use crate::in_language;

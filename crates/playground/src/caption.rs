@@ -10,14 +10,15 @@ use highwater_phrase::playground::Text;
 use highwater_phrase::status::{earlier, recovered};
 use highwater_phrase::{Label, Lang, Locale, Sentence, assessment, consumers, result, tell};
 use highwater_protocol::lag::Millis;
+use highwater_scenario::Timeline;
 use highwater_scenario::availability::Availability;
 use highwater_scenario::outcome::user_partitions;
-use highwater_scenario::{Direction, Timeline};
+use highwater_storyboard::label::short_duration;
+use highwater_storyboard::result::failover;
+use highwater_storyboard::runs::recent_events;
 
-use crate::label::short_duration;
 use crate::milestones::{Milestone, wait_for};
 use crate::pair::PairStatus;
-use crate::result::failover;
 use crate::status::{Status, StatusLine};
 
 /// The most further events that a caption lists.
@@ -79,12 +80,6 @@ pub fn last_captioned(run: &Timeline, milestones: &[Milestone], position: usize)
     let milestone = milestones.iter().rfind(|it| it.from < position);
     let scripted = run.captions().rfind(|it| it.position <= position);
     milestone.map(|it| it.to.min(position)).max(scripted.map(|it| it.position)).unwrap_or(0)
-}
-
-/// The events since the previous change of the picture, up to this position.
-#[must_use]
-pub fn recent_events(run: &Timeline, position: usize) -> Vec<&Event> {
-    events_between(run, run.step_meaningful(position, Direction::Backward), position)
 }
 
 impl Caption {

@@ -13,9 +13,9 @@ use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::own_cluster::ProducerSetup;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::label::short_duration;
 
 use crate::comparison::{FailureResults, Row};
-use crate::label::short_duration;
 use crate::stress::{Estimate, Trial};
 
 /// MirrorMaker and an outbox relay also duplicate records, which idempotence does not prevent.

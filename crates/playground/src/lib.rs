@@ -7,8 +7,6 @@ pub mod alternatives;
 #[doc(hidden)]
 pub mod caption;
 #[doc(hidden)]
-pub mod cause;
-#[doc(hidden)]
 pub mod caveats;
 pub mod challenge;
 #[doc(hidden)]
@@ -23,24 +21,16 @@ pub mod glossary;
 pub mod grid;
 #[doc(hidden)]
 pub mod intent;
-#[doc(hidden)]
-pub mod label;
 pub mod milestones;
-#[doc(hidden)]
-pub mod moments;
 #[doc(hidden)]
 pub mod operations;
 #[doc(hidden)]
 pub mod pair;
 pub mod playback;
 #[doc(hidden)]
-pub mod result;
-#[doc(hidden)]
 pub mod runs;
 #[doc(hidden)]
 pub mod shape;
-#[doc(hidden)]
-pub mod stage;
 #[doc(hidden)]
 pub mod status;
 #[doc(hidden)]
@@ -50,4 +40,3 @@ pub mod store;
 #[doc(hidden)]
 pub mod stress;
 pub mod strip;
-mod write;

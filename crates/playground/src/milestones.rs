@@ -1,12 +1,12 @@
 //! The moments of a run that stand out from its steady traffic.
 
 use highwater_engine::event::IsrChangedBy;
-use highwater_engine::{Category, Command, Event, EventId, Fact};
+use highwater_engine::{Category, Event, EventId, Fact};
 use highwater_phrase::playground::Text;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 use highwater_scenario::outcome::is_data;
-use highwater_scenario::recording::FrameCause;
+use highwater_storyboard::faults::is_lost_disk;
 
 /// Events within this time of the first belong to one milestone.
 const MERGE_MS: Millis = 150;
@@ -85,13 +85,6 @@ pub(crate) fn wait_for(event: &Event, run: &Timeline) -> Option<Text> {
         | Category::Cleanup
         | Category::Flush => None,
     }
-}
-
-/// Whether a log is deleted with its disk, rather than by a reassignment.
-pub(crate) fn is_lost_disk(event: &Event, run: &Timeline) -> bool {
-    let cause =
-        run.position_of(event.id).and_then(|it| run.frame(it.checked_sub(1)?)).map(|it| &it.cause);
-    matches!(cause, Some(FrameCause::Command(command)) if matches!(**command, Command::ReplaceDisk(_)))
 }
 
 pub(crate) fn is_shrink_for_lag(fact: &Fact) -> bool {

@@ -8,29 +8,9 @@ use highwater_engine::{Command, Stop};
 use highwater_phrase::tell::Sentence;
 use highwater_phrase::{Lang, mirror as words};
 use highwater_scenario::Timeline;
-use highwater_scenario::settings::Scope;
 use highwater_scenario::sweep::Position;
 
 use crate::status::{Status, StatusLine};
-
-/// The cluster in which two runs differ. With equal outcomes, it is the one whose settings do. After a failover, the result is about the target.
-#[must_use]
-pub fn differing_site(before: &Timeline, now: &Timeline) -> Site {
-    match now.pair() {
-        None => return Site::Source,
-        Some(pair) if pair.has_failed_over() => return Site::Target,
-        Some(_) => {}
-    }
-    let [mut old, mut new] = [before, now].map(Timeline::outcome);
-    let targets_differ = old.mirror.take() != new.mirror.take();
-    let [old_settings, new_settings] = [before, now]
-        .map(|it| it.settings().filter(|setting, _| setting.row().scope != Scope::Mirror));
-    if old_settings == new_settings || targets_differ && old == new {
-        Site::Target
-    } else {
-        Site::Source
-    }
-}
 
 /// Where the sliders stand for the cluster that is shown.
 #[must_use]

@@ -9,7 +9,6 @@ use highwater_scenario::Timeline;
 
 use crate::milestones::Milestone;
 pub use pace::Pace;
-pub(crate) use packets::hop;
 pub use packets::{Packet, packet_shapes, packets};
 #[doc(hidden)]
 pub use stop::Stop;

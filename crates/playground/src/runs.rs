@@ -1,225 +1,89 @@
-//! The run that is shown, and the run that it is compared with. The page, figures and the opening film all get their
-//! results, scenes and captions from here.
+//! A storyboard, with the milestones and captions that playback shows outside its moments.
 
 mod captions;
-mod moments;
 
-use std::cell::OnceCell;
-use std::rc::Rc;
+use std::ops::{Deref, DerefMut};
 
-use highwater_answers::assessment::Assessment;
-use highwater_answers::changed::Change;
 use highwater_engine::mirror::Site;
-use highwater_engine::{Cluster, Event};
+use highwater_phrase::Lang;
 use highwater_protocol::lag::Millis;
-use highwater_scenario::{Settings, Timeline};
-use highwater_scene::SceneSnapshot;
-use highwater_scene::diagram::Subject;
+use highwater_scenario::Timeline;
+use highwater_storyboard::Storyboard;
+use highwater_storyboard::moments::{Moment, reading_time};
+use highwater_storyboard::runs::{Before, SavedResult};
 
-use crate::caption::recent_events;
 use crate::milestones::{self, Milestone};
-use crate::moments::Moments;
-use crate::pair::differing_site;
-use crate::result::{RunResult, Side};
+use crate::playback::{OPENING_MS, Stop};
+use crate::steps::is_first_run;
 
-/// One of the two runs.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Which {
-    /// The run under the settings before a change.
-    Before,
-    /// The run under the present settings.
-    Now,
-}
-
-/// The run to compare with.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Before {
-    pub settings: Settings,
-    /// Whether it gets a picture once something has failed. Otherwise it is played only for a sentence.
-    pub is_drawn: bool,
-}
-
-impl Before {
-    #[must_use]
-    pub fn drawn(settings: Settings) -> Before {
-        Before { settings, is_drawn: true }
-    }
-}
-
-/// One or two runs of a script, with what follows from them.
+/// The runs that the page shows.
 pub struct Runs {
-    /// [`Runs::update`] has to follow a change of it.
-    pub(crate) now: Timeline,
-    before: Option<(Before, Timeline)>,
-    change: Option<Rc<Change>>,
-    result: Option<Rc<RunResult>>,
-    /// How far the runs were recorded when they were judged.
-    judged_until: Millis,
-    /// The moments of the result. A figure does not need them.
-    moments: OnceCell<Moments>,
+    storyboard: Storyboard,
     milestones: Vec<Milestone>,
     /// The position up to which the milestones are known.
     scanned: usize,
     captions: captions::Cache,
 }
 
-/// A result for undo. That of a live run depends on how far the run was recorded, which a replay does not know.
-pub(crate) struct SavedResult {
-    change: Option<Rc<Change>>,
-    result: Rc<RunResult>,
-    judged_until: Millis,
+impl Deref for Runs {
+    type Target = Storyboard;
+
+    fn deref(&self) -> &Storyboard {
+        &self.storyboard
+    }
+}
+
+impl DerefMut for Runs {
+    fn deref_mut(&mut self) -> &mut Storyboard {
+        &mut self.storyboard
+    }
 }
 
 impl Runs {
-    pub(crate) fn unjudged(now: Timeline) -> Runs {
+    fn of(storyboard: Storyboard) -> Runs {
         Runs {
-            now,
-            before: None,
-            change: None,
-            result: None,
-            judged_until: 0,
-            moments: OnceCell::new(),
+            storyboard,
             milestones: Vec::new(),
             scanned: 0,
             captions: captions::Cache::default(),
         }
     }
 
-    /// Another present run beside the same run before. [`Runs::update`] has to follow.
+    pub(crate) fn unjudged(now: Timeline) -> Runs {
+        Runs::of(Storyboard::unjudged(now))
+    }
+
     pub(crate) fn with_present_run(&self, now: Timeline) -> Runs {
-        Runs { before: self.before.clone(), ..Runs::unjudged(now) }
+        Runs::of(self.storyboard.with_present_run(now))
     }
 
-    /// A run with its result, alone or beside the same script under other settings.
-    #[must_use]
-    pub fn new(now: Timeline, before: Option<Settings>) -> Runs {
-        let mut runs = Runs::unjudged(now);
-        runs.update(before.map(Before::drawn), None, before.is_none());
-        runs
-    }
-
-    /// Plays the run before unless it is known, selects a cluster, and judges the runs. A single run gets a result only
-    /// if it `needs_result`.
     pub(crate) fn update(
         &mut self,
         before: Option<Before>,
         selected: Option<Site>,
         needs_result: bool,
     ) {
-        self.play_before(before);
-        self.show(selected);
-        (self.change, self.result, self.moments) = Default::default();
-        if let Some((before, run)) = &mut self.before
-            && self.now.follows_script()
-            && before.settings != *self.now.settings()
-        {
-            if before.is_drawn {
-                run.extend_until(self.now.last().now());
-                self.now.extend_until(run.last().now());
-            }
-            let change = self.change.insert(Rc::new(Change::new(run, &self.now)));
-            if before.is_drawn {
-                self.result = RunResult::of_change(run, &self.now, Rc::clone(change)).map(Rc::new);
-            }
-        }
-        if needs_result && self.result.is_none() {
-            self.result = RunResult::of(&self.now).map(Rc::new);
-        }
-        self.judged_until = self.now.last().now();
+        self.storyboard.introduction = is_first_run(&self.now).then_some(OPENING_MS);
+        self.storyboard.update(before, selected, needs_result);
         (self.milestones, self.scanned, self.captions) = Default::default();
         self.find_milestones();
     }
 
-    pub(crate) fn save_result(&self) -> Option<SavedResult> {
-        Some(SavedResult {
-            change: self.change.clone(),
-            result: self.result.clone()?,
-            judged_until: self.judged_until,
-        })
-    }
-
-    /// Restores a result that was saved from the same runs.
     pub(crate) fn restore_result(&mut self, saved: SavedResult) {
-        if saved.judged_until != self.judged_until {
-            self.extend_until(saved.judged_until);
-            (self.change, self.result) = (saved.change, Some(saved.result));
-            (self.judged_until, self.moments) = (saved.judged_until, OnceCell::new());
-        }
+        self.storyboard.restore_result(saved);
+        self.find_milestones();
     }
 
-    fn play_before(&mut self, wanted: Option<Before>) {
-        let scenario = self.now.model();
-        let known = self
-            .before
-            .take()
-            .filter(|(before, run)| Some(*before) == wanted && Rc::ptr_eq(run.model(), scenario));
-        self.before = known.or_else(|| {
-            let before = wanted.filter(|before| before.settings != *self.now.settings())?;
-            let play = if before.is_drawn { Timeline::run } else { Timeline::run_to_end };
-            Some((before, play(Rc::clone(scenario), before.settings).ok()?))
-        });
-    }
-
-    /// Without a selected cluster, shows the one in which the runs differ, in which the user's clients end up, or that
-    /// the scenario names.
-    fn show(&mut self, selected: Option<Site>) {
-        let Some(pair) = self.now.pair() else { return };
-        let site = match (selected, &self.before) {
-            (Some(site), _) => site,
-            (None, Some((before, run))) if before.is_drawn => differing_site(run, &self.now),
-            _ if pair.has_failed_over() && self.now.model().is_own_cluster() => Site::Target,
-            _ => pair.config().shown,
-        };
-        self.before
-            .iter_mut()
-            .map(|(_, run)| run)
-            .chain([&mut self.now])
-            .for_each(|run| run.show(site));
-    }
-
-    /// Records live runs up to a time. Their result stays as it is.
     pub(crate) fn extend_until(&mut self, time: Millis) {
-        self.now.extend_until(time);
-        if let Some((Before { is_drawn: true, .. }, run)) = &mut self.before {
-            run.extend_until(self.now.last().now());
-        }
+        self.storyboard.extend_until(time);
         self.find_milestones();
     }
 
     fn find_milestones(&mut self) {
         if self.now.is_live() {
-            milestones::extend(&mut self.milestones, &self.now, self.scanned);
+            milestones::extend(&mut self.milestones, &self.storyboard.now, self.scanned);
             self.scanned = self.now.len();
         }
-    }
-
-    #[must_use]
-    pub fn now(&self) -> &Timeline {
-        &self.now
-    }
-
-    /// The run that the present one is compared with, whether or not it is drawn.
-    #[must_use]
-    pub fn before(&self) -> Option<&Timeline> {
-        self.before.as_ref().map(|(_, run)| run)
-    }
-
-    #[must_use]
-    pub fn change(&self) -> Option<&Rc<Change>> {
-        self.change.as_ref()
-    }
-
-    #[must_use]
-    pub fn result(&self) -> Option<&Rc<RunResult>> {
-        self.result.as_ref()
-    }
-
-    /// The assessment of the present run.
-    #[must_use]
-    pub fn assessment(&self) -> Assessment {
-        self.result
-            .as_ref()
-            .map_or_else(|| Assessment::of(&self.now), |result| result.now.assessment)
     }
 
     /// The milestones of a live run, as far as it is recorded.
@@ -228,91 +92,18 @@ impl Runs {
         &self.milestones
     }
 
-    /// The nodes that the pictures draw.
+    /// The moments as playback needs them. A script without traffic has none, and plays at the pace of its captions.
     #[must_use]
-    pub fn subject(&self) -> Subject {
-        let mut subject = Subject::of(self.now.last(), self.now.events());
-        if let Some(before) = self.result().and_then(|result| result.before()).and(self.before()) {
-            subject.add_run(before.last(), before.events());
-        }
-        subject
-    }
-
-    /// A run and its position, while the present run is at this position and time.
-    #[must_use]
-    pub fn shown(&self, which: Which, position: usize, time: Millis) -> (&Timeline, usize) {
-        match (which, self.before().zip(self.result())) {
-            (Which::Before, Some((run, result))) => {
-                let moment = self
-                    .moments()
-                    .and_then(|moments| moments.list.get(moments.index_at(position)?));
-                let held = moment
-                    .filter(|moment| time <= moment.at)
-                    .and_then(|moment| moment.before.as_ref());
-                (
-                    run,
-                    held.map_or_else(
-                        || result.position_before(run, position, time),
-                        |moment| moment.position,
-                    ),
-                )
-            }
-            _ => (&self.now, position),
-        }
-    }
-
-    /// The scene of a run, while the present run is at this position and time.
-    #[must_use]
-    pub fn scene(&self, which: Which, position: usize, time: Millis) -> SceneSnapshot {
-        let (run, position) = self.shown(which, position, time);
-        scene(run, position, &run.state_at(position), &recent_events(run, position), None)
-    }
-
-    /// The runs before and now, for a caller that divides them into scenes of its own.
-    #[must_use]
-    pub fn into_pair(self) -> Option<[Timeline; 2]> {
-        Some([self.before?.1, self.now])
-    }
-}
-
-impl RunResult {
-    #[must_use]
-    pub fn side(&self, which: Which) -> Option<&Side> {
-        match which {
-            Which::Before => self.before(),
-            Which::Now => Some(&self.now),
-        }
-    }
-
-    /// The scene of one run at the result, around the record that the result names.
-    #[must_use]
-    pub fn scene(
-        &self,
-        which: Which,
-        [before, now]: [&Timeline; 2],
-        recent: &[&Event],
-    ) -> Option<SceneSnapshot> {
-        let side = self.side(which)?;
-        let (run, state) = match which {
-            Which::Before => (before, self.state_before(before, now)?),
-            Which::Now => (now, now.state_at(side.position)),
+    pub fn stops(&self, lang: Lang) -> Vec<Stop> {
+        let Some((moments, mut from)) =
+            self.moments().zip(self.result().and_then(|result| result.start))
+        else {
+            return Vec::new();
         };
-        Some(scene(
-            run,
-            side.position,
-            &state,
-            recent,
-            side.record.as_ref().map(|record| record.offset),
-        ))
+        let stop = |moment: &Moment| {
+            let reading = reading_time(&self.sentences(moment, lang).join(" "), lang);
+            Stop::new(&self.now, std::mem::replace(&mut from, moment.at), moment, reading)
+        };
+        moments.list.iter().map(stop).collect()
     }
-}
-
-fn scene(
-    run: &Timeline,
-    position: usize,
-    state: &Cluster,
-    recent: &[&Event],
-    around: Option<u32>,
-) -> SceneSnapshot {
-    SceneSnapshot::around(state, recent, around).in_pair(&run.clusters_at(position), run.shown())
 }

@@ -19,7 +19,7 @@ pub fn first_link() -> Link {
 }
 
 /// Whether a run is that of [`first_link`].
-pub(crate) fn is_first_run(run: &Timeline) -> bool {
+pub fn is_first_run(run: &Timeline) -> bool {
     let (first, scenario) = (first_link(), run.model());
     scenario.slug() == first.slug
         && !scenario.is_own_cluster()

@@ -42,6 +42,7 @@ use highwater_scenario::budget::Exhaustion;
 use highwater_scenario::link::{self, Link, Note};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::settings::Setting;
+pub use highwater_storyboard::Which;
 
 use crate::challenge::Challenge;
 use crate::glossary::Term;
@@ -49,8 +50,6 @@ use crate::intent::{Menu, Panel, Partitions, StepMode};
 use crate::playback::{Motion, Playback};
 use crate::runs::Runs;
 use crate::steps::{Step, first_link};
-
-pub use crate::runs::Which;
 pub use asking::{COMPARE, Inquiry, Slot, Wish};
 pub use cells::Cells;
 pub use choices::{Choices, Source};

@@ -7,8 +7,6 @@ use highwater_answers::assumptions::Assumption;
 use highwater_answers::comparison::{Comparison, Risk};
 use highwater_phrase::Lang::En;
 use highwater_playground::advice::recommend;
-use highwater_playground::label::{CellLabel, Severity};
-use highwater_playground::result::RunResult;
 use highwater_playground::status::{Status, StatusLine};
 use highwater_playground::strip;
 use highwater_protocol::produce::Acks;
@@ -16,6 +14,8 @@ use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ClusterChange, Load};
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::label::{CellLabel, Severity};
+use highwater_storyboard::result::RunResult;
 
 use crate::result::{compare, play, said};
 

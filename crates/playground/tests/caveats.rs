@@ -7,12 +7,12 @@ use highwater_answers::changed::Change;
 use highwater_phrase::Lang::En;
 use highwater_playground::caveats;
 use highwater_playground::comparison::{FailureResults, FailureScenario, baseline};
-use highwater_playground::label::CellLabel;
 use highwater_playground::stress::{Incidents, Request};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::label::CellLabel;
 
 fn play(lines: &str, settings: &str) -> Timeline {
     let text = format!(

@@ -4,12 +4,12 @@ use std::rc::Rc;
 
 use highwater_phrase::Lang::En;
 use highwater_phrase::Locale;
-use highwater_playground::label::Severity;
-use highwater_playground::result::RunResult;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::ClusterChange;
+use highwater_storyboard::label::Severity;
+use highwater_storyboard::result::RunResult;
 
 use crate::result::{compare, play, said};
 

@@ -5,13 +5,13 @@ use std::rc::Rc;
 use highwater_engine::{Command, Node, PartitionId};
 use highwater_phrase::Lang::En;
 use highwater_playground::comparison::{FailureResults, FailureScenario, baseline};
-use highwater_playground::label::{CellLabel, Severity};
 use highwater_protocol::BrokerId;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::failures::{Failure, FailureClass};
 use highwater_scenario::own_cluster::{ClusterChange, SiteLayout};
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::label::{CellLabel, Severity};
 
 fn settings(text: &str) -> Settings {
     Settings::read(&format!("kafka=4.4&{text}")).unwrap()

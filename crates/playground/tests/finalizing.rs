@@ -5,8 +5,8 @@ use std::rc::Rc;
 use highwater_engine::PartitionId;
 use highwater_phrase::{Lang, Locale};
 use highwater_playground::operations::Operations;
-use highwater_playground::result::RunResult;
 use highwater_scenario::{Settings, Timeline, library};
+use highwater_storyboard::result::RunResult;
 
 #[test]
 fn operate_warns_before_finalizing_and_offers_the_precaution() {

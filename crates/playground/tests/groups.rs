@@ -6,9 +6,9 @@ use highwater_answers::changed::Change;
 use highwater_phrase::Lang::En;
 use highwater_phrase::Locale;
 use highwater_playground::caption::{Caption, Level};
-use highwater_playground::result::RunResult;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline, library};
+use highwater_storyboard::result::RunResult;
 
 fn last_caption(rest: &str) -> String {
     let text =

@@ -8,14 +8,14 @@ use highwater_phrase::Lang::En;
 use highwater_phrase::Locale;
 use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario};
 use highwater_playground::intent::Intent;
-use highwater_playground::label::CellLabel;
-use highwater_playground::result::RunResult;
 use highwater_playground::stress::{self, Incidents, Mix};
 use highwater_playground::{advice, caveats};
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::sweep::Position;
 use highwater_scenario::{Settings, Timeline, library};
+use highwater_storyboard::label::CellLabel;
+use highwater_storyboard::result::RunResult;
 
 fn cluster(kafka: &str) -> Scenario {
     let text = format!(

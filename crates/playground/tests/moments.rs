@@ -6,12 +6,9 @@ use std::rc::Rc;
 use expect_test::{expect, expect_file};
 use highwater_phrase::Lang::{self, En, Ko};
 use highwater_playground::actions::Action;
-use highwater_playground::cause::Cause;
 use highwater_playground::glossary::Term;
 use highwater_playground::intent::{Intent, Partitions};
-use highwater_playground::moments::MomentKind;
 use highwater_playground::playback::Motion;
-use highwater_playground::runs::Runs;
 use highwater_playground::steps::Step;
 use highwater_playground::store::{Beginning, Offer, Options, Store, Which};
 use highwater_protocol::{BrokerId, BrokerSet, PartitionId};
@@ -22,6 +19,9 @@ use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Direction, Settings};
 use highwater_scene::draw::{Shape, Style};
+use highwater_storyboard::Storyboard;
+use highwater_storyboard::cause::Cause;
+use highwater_storyboard::moments::MomentKind;
 
 use crate::result::{STEPS, play};
 
@@ -292,7 +292,8 @@ fn a_pause_keeps_the_sentences_and_back_ends_at_the_first_moment() {
 fn a_difference_without_a_cause_says_what_happened_in_each_run() {
     let text = include_str!("../../../scenarios/effect-and-commit.hw");
     let scenario = Rc::new(Scenario::parse(text).unwrap());
-    let runs = Runs::new(play(&scenario, "commit=before"), Settings::read("commit=after").ok());
+    let runs =
+        Storyboard::new(play(&scenario, "commit=before"), Settings::read("commit=after").ok());
     let result = runs.result().unwrap();
     assert!(matches!(result.cause, Cause::Unknown(_)));
     let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), En);
@@ -362,7 +363,7 @@ fn an_ignored_setting_does_not_explain_the_gain_of_another() {
 fn a_topic_keeps_its_name_at_the_start_of_a_korean_sentence() {
     let scenario =
         Rc::new(Scenario::parse(include_str!("../../../scenarios/dual-publish.hw")).unwrap());
-    let runs = Runs::new(play(&scenario, "outbox=true"), Settings::read("outbox=false").ok());
+    let runs = Storyboard::new(play(&scenario, "outbox=true"), Settings::read("outbox=false").ok());
     let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), Ko);
     assert_eq!(sentences[0], "new 토픽에 b 누락.");
 }

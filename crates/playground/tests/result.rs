@@ -7,8 +7,6 @@ use highwater_answers::changed::Change;
 use highwater_phrase::Lang::En;
 use highwater_playground::alternatives::alternatives;
 use highwater_playground::comparison::{FailureResults, FailureScenario};
-use highwater_playground::result::{RunResult, Side, write_state};
-use highwater_playground::stage::Stage;
 use highwater_playground::steps::Step;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::model::Scenario;
@@ -16,7 +14,9 @@ use highwater_scenario::{Settings, Timeline, library};
 use highwater_scene::SceneSnapshot;
 use highwater_scene::diagram::{PictureSize, Subject};
 use highwater_scene::model::{MembershipView, ProcessView};
+use highwater_scene::stage::Stage;
 use highwater_scene::svg::{self, PictureHead};
+use highwater_storyboard::result::{RunResult, Side, write_state};
 
 /// Every step of one setting from 3 / 2 / all.
 pub(crate) const STEPS: [&str; 9] =

@@ -9,10 +9,10 @@ use highwater_phrase::Lang;
 use highwater_playground::charts::{self, Charts};
 use highwater_playground::comparison::{FailureResult, FailureResults, FailureScenario, baseline};
 use highwater_playground::costs::Costs;
-use highwater_playground::label::CellLabel;
 use highwater_scenario::Settings;
 use highwater_scenario::failures::Failure;
 use highwater_scenario::{RunOutcome, Timeline};
+use highwater_storyboard::label::CellLabel;
 
 fn failure(name: &str) -> FailureScenario {
     FailureScenario::new(Failure::named(name).unwrap(), None)

@@ -3,11 +3,11 @@
 use std::rc::{Rc, Weak};
 
 use highwater_playground::intent::Intent;
-use highwater_playground::result::RunResult;
 use highwater_playground::store::Store;
 use highwater_scenario::budget::WORK_MAX;
 use highwater_scenario::link::{Link, OWN_TEXT};
 use highwater_scenario::own_cluster::{ClusterChange, Load};
+use highwater_storyboard::result::RunResult;
 
 use crate::intents::{crash, open, pictures, result, set};
 

@@ -23,6 +23,8 @@ pub mod model;
 pub mod sequence;
 mod sizes;
 pub mod sketch;
+#[doc(hidden)]
+pub mod stage;
 pub mod svg;
 mod writes;
 

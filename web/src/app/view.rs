@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use highwater_phrase::moments;
-use highwater_playground::moments::Moments;
+use highwater_storyboard::moments::Moments;
 use yew::prelude::*;
 
 use super::{App, observers};

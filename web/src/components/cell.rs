@@ -1,8 +1,8 @@
 //! What the drawer's tables share: a run as a button, and the triangle of replication factors and minimums.
 
 use highwater_answers::assessment::Assessment;
-use highwater_playground::label::{CellLabel, Severity};
 use highwater_scenario::sweep::{Position, RF_MAX};
+use highwater_storyboard::label::{CellLabel, Severity};
 use yew::prelude::*;
 
 use super::Ui;

@@ -7,11 +7,11 @@ use highwater_phrase::playground::Text;
 use highwater_phrase::{Lang, tradeoffs as words};
 use highwater_playground::caveats;
 use highwater_playground::comparison::{FailureResults, FailureScenario};
-use highwater_playground::label::{CellLabel, class_title};
 use highwater_protocol::KafkaVersion;
 use highwater_protocol::control::UncleanElection;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Settings;
+use highwater_storyboard::label::{CellLabel, class_title};
 use yew::prelude::*;
 
 use super::Ui;

@@ -6,7 +6,6 @@ use highwater_engine::{Node, PartitionId};
 use highwater_phrase::Label;
 use highwater_playground::actions::Action;
 use highwater_playground::playback;
-use highwater_playground::stage::OFFSET_SLIDER;
 use highwater_protocol::BrokerId;
 use highwater_protocol::node_ids::NodeIds;
 use highwater_scene::Mark;
@@ -14,6 +13,7 @@ use highwater_scene::diagram::{Drawing, Target, TargetKind};
 use highwater_scene::draw::{Part, Shape};
 use highwater_scene::layout::Box4;
 use highwater_scene::model::Span;
+use highwater_scene::stage::OFFSET_SLIDER;
 use yew::prelude::*;
 
 use super::controls::Range;

@@ -3,11 +3,11 @@
 use highwater_phrase::playground::{self, Text};
 use highwater_phrase::{Label, result, tradeoffs as words};
 use highwater_playground::challenge::{self, Challenge};
-use highwater_playground::label::class_title;
 use highwater_playground::shape;
 use highwater_scenario::failures::{Failure, FailureClass, HEALTHY};
 use highwater_scenario::library;
 use highwater_scenario::link::{FREE_PLAY, OWN_TEXT};
+use highwater_storyboard::label::class_title;
 use yew::prelude::*;
 
 use super::controls::Select;

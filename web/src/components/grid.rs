@@ -5,10 +5,10 @@ use highwater_phrase::mirror;
 use highwater_phrase::playground::{self as words, Text};
 use highwater_phrase::{menus, tradeoffs};
 use highwater_playground::advice::recommend;
-use highwater_playground::label::CellLabel;
 use highwater_playground::{caveats, grid};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::sweep::Position;
+use highwater_storyboard::label::CellLabel;
 use yew::prelude::*;
 
 use super::Ui;

@@ -7,7 +7,7 @@ use highwater_phrase::playground::{self, Text};
 use highwater_phrase::{Label, capacity, moments};
 use highwater_playground::actions::{Action, leader_of_traffic};
 use highwater_playground::caption::Kind;
-use highwater_playground::label::short_duration;
+use highwater_storyboard::label::short_duration;
 use yew::prelude::*;
 
 use super::Ui;

@@ -2,7 +2,7 @@
 
 use highwater_answers::notices;
 use highwater_phrase::{Label, playground, tradeoffs};
-use highwater_playground::label::short_duration;
+use highwater_storyboard::label::short_duration;
 use yew::prelude::*;
 
 use super::Ui;

@@ -3,11 +3,11 @@
 use highwater_answers::notices;
 use highwater_phrase::metadata;
 use highwater_phrase::{Label, capacity, moments, result as words};
-use highwater_playground::result::CopiesResult;
 use highwater_playground::steps::Step;
 use highwater_scenario::failures::HEALTHY;
 use highwater_scenario::own_cluster::Load;
 use highwater_scenario::settings::Setting;
+use highwater_storyboard::result::CopiesResult;
 use yew::prelude::*;
 
 use super::Ui;

@@ -6,11 +6,11 @@ use highwater_engine::Cluster;
 use highwater_engine::capacity::Amount;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, capacity, tradeoffs as words};
-use highwater_playground::label::short_duration;
 use highwater_playground::{caveats, strip};
 use highwater_protocol::produce::Acks;
 use highwater_scenario::RunOutcome;
 use highwater_scenario::outcome::ByteOutcome;
+use highwater_storyboard::label::short_duration;
 use yew::prelude::*;
 
 use super::Ui;

@@ -5,12 +5,12 @@ use highwater_phrase::capacity;
 use highwater_phrase::metadata;
 use highwater_phrase::playground::Text;
 use highwater_phrase::{menus, tradeoffs as words};
-use highwater_playground::label::{CellLabel, Severity, short_duration};
 use highwater_playground::stress::{BROKERS, Estimate, Fault, Trial, WEIGHT_MAX, describe_timing};
 use highwater_playground::{caveats, grid};
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::own_cluster::Load;
 use highwater_scenario::sweep::{Position, RF_MAX};
+use highwater_storyboard::label::{CellLabel, Severity, short_duration};
 use yew::prelude::*;
 
 use super::cell::{CellButton, position_name, position_table};

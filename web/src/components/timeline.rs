@@ -5,10 +5,10 @@
 use std::ops;
 
 use highwater_phrase::{Label, caption, playground};
-use highwater_playground::label::short_duration;
 use highwater_playground::strip::{self, TickKind};
 use highwater_scenario::Timeline;
 use highwater_scenario::availability::Availability;
+use highwater_storyboard::label::short_duration;
 use yew::prelude::*;
 
 use super::charts::Charts;

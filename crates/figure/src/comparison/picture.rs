@@ -4,15 +4,15 @@ use std::fmt::Write;
 
 use highwater_answers::assessment::ResultLine;
 use highwater_phrase::{Lang, result as words};
-use highwater_playground::label::Severity;
-use highwater_playground::result::{Side, availability};
-use highwater_playground::runs::Which;
-use highwater_playground::stage::{HEADING, Stage};
 use highwater_scene::diagram::{Diagram, PictureSize, text_width};
 use highwater_scene::draw::{Shape, Style};
 use highwater_scene::sketch::lines;
 use highwater_scene::sketch::travel::Flight;
+use highwater_scene::stage::{HEADING, Stage};
 use highwater_scene::{SceneSnapshot, svg};
+use highwater_storyboard::Which;
+use highwater_storyboard::label::Severity;
+use highwater_storyboard::result::{Side, availability};
 
 use super::ComparedTakes;
 use crate::Take;

@@ -5,8 +5,9 @@ use highwater_phrase::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::recording::FrameCause;
 use highwater_scenario::{Direction, Timeline};
+use highwater_storyboard::moments::hop;
 
-use super::packets::{arrivals, hop};
+use super::packets::arrivals;
 use super::{Playback, Stop};
 use crate::milestones::Milestone;
 

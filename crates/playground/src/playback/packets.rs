@@ -13,11 +13,7 @@ use highwater_scenario::Timeline;
 use highwater_scene::diagram::{Drawing, PacketLook};
 use highwater_scene::draw::Shape;
 use highwater_scene::sketch::travel::News;
-
-/// The time of one network hop.
-pub(crate) fn hop(run: &Timeline) -> Millis {
-    run.last().config().timings.network_delay.max(1)
-}
+use highwater_storyboard::moments::hop;
 
 /// The events within one network hop from now.
 pub(super) fn arrivals(

@@ -3,10 +3,10 @@
 use highwater_phrase::capacity::LONG_MS;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
+use highwater_storyboard::moments::{Moment, hop};
 
+use super::Playback;
 use super::pace::{HOP_MS, Segment};
-use super::{Playback, hop};
-use crate::moments::Moment;
 
 /// A write and its ack from the whole ISR take so many network hops.
 const SLOW_HOPS: u64 = 4;

@@ -63,7 +63,8 @@ impl Store {
     fn issue(&mut self, commands: Vec<Command>, start: usize) -> bool {
         let (mut position, before) = (start, self.before_settings());
         let result: Result<(), Refusal> = commands.into_iter().try_for_each(|command| {
-            position = self.runs.now.act(position, command.on(self.runs.now.shown()))?;
+            let command = command.on(self.runs.now.shown());
+            position = self.runs.now.act(position, command)?;
             Ok(())
         });
         if position != start {

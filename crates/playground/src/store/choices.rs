@@ -6,8 +6,7 @@ use highwater_engine::capacity::FastForward;
 use highwater_engine::mirror::Site;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{BranchId, Deed, Settings, Timeline, failures};
-
-use crate::runs::Before;
+use highwater_storyboard::runs::Before;
 
 /// Where the scenario comes from.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -6,11 +6,11 @@ use highwater_answers::changed::Change;
 use highwater_phrase::playground::Text;
 use highwater_scenario::failures::{Failure, HEALTHY};
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::runs::Before;
 
 use super::choices::user_settings;
 use super::{Choices, Notice, Store};
 use crate::alternatives::alternatives;
-use crate::runs::Before;
 
 impl Store {
     /// What the last change of a setting did.

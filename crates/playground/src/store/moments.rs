@@ -4,10 +4,10 @@ use highwater_engine::broker::Broker;
 use highwater_phrase::{Locale, result as words};
 use highwater_scenario::Direction;
 use highwater_scene::sequence::{Entry, Sequence};
+use highwater_storyboard::moments::{Moment, Moments};
 use highwater_wire::answers::why_event;
 
 use super::{Store, Which};
-use crate::moments::{Moment, Moments};
 use crate::playback::{Motion, Stop};
 
 impl Store {
@@ -29,7 +29,7 @@ impl Store {
     pub(super) fn moment_ahead(&self) -> Option<usize> {
         let moments = self.moments()?;
         if self.is_playing && self.result()?.start.is_some_and(|start| start <= self.clock.now()) {
-            moments.index_ahead(self.position, self.clock)
+            moments.index_ahead(self.position, self.clock.micros())
         } else {
             moments.index_at(self.position)
         }

@@ -8,11 +8,11 @@ use highwater_scenario::library::{self, LibraryEntry};
 use highwater_scenario::link::{FREE_PLAY, Link, Note, OWN_TEXT};
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Timeline, failures};
+use highwater_storyboard::runs::Before;
 
 use super::{Choices, Notice, Source, Store};
 use crate::challenge::Challenge;
 use crate::intent::{Intent, Panel};
-use crate::runs::Before;
 
 /// The former address of the editor.
 pub const WRITE: &str = "write";

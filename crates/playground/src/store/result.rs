@@ -5,14 +5,14 @@ use highwater_phrase::{moments, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
+use highwater_storyboard::cause::{DecisionKind, Topic};
+use highwater_storyboard::label::Severity;
+use highwater_storyboard::result::{CopiesResult, RunResult};
 
 use super::Store;
-use crate::cause::{DecisionKind, Topic};
 use crate::comparison::{FailureScenario, baseline};
 use crate::intent::Partitions;
-use crate::label::Severity;
 use crate::playback::Motion;
-use crate::result::{CopiesResult, RunResult};
 use crate::steps::Step;
 
 /// What a result suggests doing next.

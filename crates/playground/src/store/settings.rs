@@ -8,10 +8,10 @@ use highwater_protocol::produce::Acks;
 use highwater_scenario::own_cluster::ClusterChange;
 use highwater_scenario::settings::{Kind, Setting};
 use highwater_scenario::{ScriptEnd, Settings, Timeline};
+use highwater_storyboard::runs::Before;
 
 use super::choices::user_settings;
 use super::{Choices, Notice, Source, Store};
-use crate::runs::Before;
 
 impl Store {
     /// What the run was started with.

@@ -8,11 +8,11 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::own_cluster::{ChangedCluster, ClusterChange, Load};
 use highwater_scenario::settings::Setting;
 use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::runs::Before;
 
 use super::choices::own_cluster;
 use super::opening::Opened;
 use super::{Choices, Notice, Source, Store};
-use crate::runs::Before;
 
 /// Each value of a drag changes the run before it, so that passing a small value drops no action.
 #[derive(Clone)]

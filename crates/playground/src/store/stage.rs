@@ -5,14 +5,15 @@ use highwater_engine::PartitionId;
 use highwater_scenario::outcome::user_partitions;
 use highwater_scenario::{Settings, Timeline};
 use highwater_scene::diagram::{Diagram, PictureSize};
+use highwater_scene::stage::{OFFSET_SLIDER, Stage};
 use highwater_scene::{SceneSnapshot, View};
+use highwater_storyboard::moments::MomentKind;
+use highwater_storyboard::result::{RunResult, write_state};
+use highwater_storyboard::runs::recent_events;
 
 use super::{Store, Which};
-use crate::caption::{has_controller_acted, recent_events};
+use crate::caption::has_controller_acted;
 use crate::intent::Partitions;
-use crate::moments::MomentKind;
-use crate::result::{RunResult, write_state};
-use crate::stage::{OFFSET_SLIDER, Stage};
 
 /// A narrower picture is assumed to be on a phone.
 const TOUCH_WIDTH: i32 = 520;

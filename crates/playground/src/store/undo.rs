@@ -1,10 +1,10 @@
 //! Undo and redo of everything that changes the run: an action, a setting, or another scenario.
 
 use highwater_scenario::BranchId;
+use highwater_storyboard::runs::SavedResult;
 
 use super::{Choices, Store};
 use crate::playback::Playback;
-use crate::runs::SavedResult;
 
 /// What is needed to show a moment of a run again. The run itself is replayed.
 pub(super) struct Snapshot {

@@ -5,12 +5,12 @@ use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, PartitionId};
-use highwater_playground::cause::{Cause, Decision, DecisionKind, IsrSize};
-use highwater_playground::result::RunResult;
-use highwater_playground::runs::Which;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode};
 use highwater_scenario::Timeline;
+use highwater_storyboard::Which;
+use highwater_storyboard::cause::{Cause, Decision, DecisionKind, IsrSize};
+use highwater_storyboard::result::RunResult;
 
 use super::Report;
 use super::evidence::Evidence;

@@ -10,11 +10,11 @@ use highwater_answers::comparison::{Comparison, Length, Risk, Statement, Weight}
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Cluster, Fact, PartitionId};
 use highwater_phrase::Lang;
-use highwater_playground::result::RunResult;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::differences::{self, BatchFate, ProduceAnswer};
 use highwater_scenario::{Difference, Timeline};
+use highwater_storyboard::result::RunResult;
 
 use super::evidence::Evidence;
 use super::measures::{Measured, is_harm};

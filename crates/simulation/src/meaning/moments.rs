@@ -3,10 +3,12 @@
 use highwater_engine::command::Stop;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::{Fact, Node, PartitionId};
-use highwater_playground::moments::{BrokerFault, Moments, RunMoment, Statement};
-use highwater_playground::result::RunResult;
+use highwater_playground::playback::OPENING_MS;
+use highwater_playground::steps::is_first_run;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
+use highwater_storyboard::moments::{BrokerFault, Moments, RunMoment, Statement};
+use highwater_storyboard::result::RunResult;
 
 use super::causes::{has_isr, is_rejection, none_is_eligible};
 use super::state::State;
@@ -18,7 +20,7 @@ pub(super) fn check(
     now: &Timeline,
     result: &RunResult,
 ) {
-    let moments = Moments::new(before, now, result);
+    let moments = Moments::new(before, now, result, is_first_run(now).then_some(OPENING_MS));
     let positions = Vec::from_iter(moments.list.iter().map(|moment| moment.now.position));
     report.check(
         State(now.last()),

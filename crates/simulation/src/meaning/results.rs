@@ -1,6 +1,5 @@
 //! The score at a moment, and the result of a run.
 
-use highwater_engine::pair::Pair;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -10,12 +9,13 @@ use highwater_engine::Fact;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::mirror::Site;
+use highwater_engine::pair::Pair;
 use highwater_phrase::record_label;
-use highwater_playground::result::{RunResult, Side, WritesResult};
 use highwater_playground::strip;
 use highwater_protocol::RecordId;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
+use highwater_storyboard::result::{RunResult, Side, WritesResult};
 
 use super::evidence::Evidence;
 use super::state::State;

@@ -2,10 +2,10 @@
 
 use highwater_engine::capacity::{CatchUp, Limit};
 use highwater_engine::{Category, Cluster, Event, Fact, PartitionId};
-use highwater_playground::result::CopiesResult;
 use highwater_protocol::bandwidth::{LimitedBy, Resource};
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, RecordId};
+use highwater_storyboard::result::CopiesResult;
 
 use super::evidence::Evidence;
 use super::state::State;

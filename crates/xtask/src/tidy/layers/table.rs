@@ -29,15 +29,26 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
         ],
     ),
     (
+        "highwater-storyboard",
+        &[
+            "highwater-answers",
+            "highwater-engine",
+            "highwater-phrase",
+            "highwater-protocol",
+            "highwater-scenario",
+            "highwater-scene",
+        ],
+    ),
+    (
         "highwater-figure",
         &[
             "highwater-answers",
             "highwater-engine",
             "highwater-phrase",
-            "highwater-playground",
             "highwater-protocol",
             "highwater-scenario",
             "highwater-scene",
+            "highwater-storyboard",
         ],
     ),
     (
@@ -77,6 +88,7 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
             "highwater-playground",
             "highwater-protocol",
             "highwater-scenario",
+            "highwater-storyboard",
         ],
     ),
     // Only re-exports, for other people's programs. No crate here may use it.
@@ -94,6 +106,7 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
             "highwater-protocol",
             "highwater-scenario",
             "highwater-scene",
+            "highwater-storyboard",
             "highwater-wire",
         ],
     ),
@@ -130,6 +143,7 @@ pub(super) const LAYERS: &[(&str, &[&str])] = &[
             "highwater-protocol",
             "highwater-scenario",
             "highwater-scene",
+            "highwater-storyboard",
         ],
     ),
     ("xtask", &[]),
@@ -153,5 +167,6 @@ const EVERYTHING_BELOW_WEB: &[&str] = &[
     "highwater-scenario",
     "highwater-scene",
     "highwater-snapshot",
+    "highwater-storyboard",
     "highwater-wire",
 ];

@@ -5,8 +5,8 @@ use highwater_answers::comparison::Comparison;
 use highwater_figure::{Figure, in_sentences, offered_values};
 use highwater_phrase::playground::Text;
 use highwater_phrase::{Label, Lang, assessment, figure};
-use highwater_playground::label::Severity;
 use highwater_scenario::settings::{Kind, Setting};
+use highwater_storyboard::label::Severity;
 use serde::Serialize;
 
 use super::Player;

@@ -11,7 +11,7 @@ use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::Timeline;
 
 use super::{Decision, DecisionKind, outage};
-use crate::milestones::is_lost_disk;
+use crate::faults::is_lost_disk;
 use crate::write::{Write, is_append, is_power_loss, is_rejection, label, records};
 
 pub(super) fn of_run(run: &Timeline) -> Option<Decision> {

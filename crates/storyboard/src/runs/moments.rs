@@ -1,4 +1,4 @@
-//! The moments of the runs: their sentences, their pace, their scenes and the sequence diagrams of their record.
+//! The moments of the runs: their sentences, their scenes and the sequence diagrams of their record.
 
 use highwater_phrase::Lang;
 use highwater_protocol::lag::Millis;
@@ -6,20 +6,20 @@ use highwater_scenario::Timeline;
 use highwater_scene::SceneSnapshot;
 use highwater_scene::sequence::Sequence;
 
-use super::{Runs, Which, scene};
-use crate::caption::recent_events;
+use super::{Storyboard, Which, recent_events, scene};
 use crate::cause::sequence;
 use crate::cause::{Topic, metadata};
-use crate::moments::{Moment, MomentKind, Moments, reading_time};
-use crate::playback::Stop;
+use crate::moments::{Moment, MomentKind, Moments};
 use crate::write::Write;
 
-impl Runs {
+impl Storyboard {
     /// The moments that lead to the result.
     #[must_use]
     pub fn moments(&self) -> Option<&Moments> {
         let result = self.result()?;
-        Some(self.moments.get_or_init(|| Moments::new(self.drawn_before(), &self.now, result)))
+        Some(self.moments.get_or_init(|| {
+            Moments::new(self.drawn_before(), &self.now, result, self.introduction)
+        }))
     }
 
     fn drawn_before(&self) -> Option<&Timeline> {
@@ -30,21 +30,6 @@ impl Runs {
     #[must_use]
     pub fn sentences(&self, moment: &Moment, lang: Lang) -> [String; 2] {
         moment.sentences(self.before(), &self.now, lang)
-    }
-
-    /// The moments as playback needs them. A script without traffic has none, and plays at the pace of its captions.
-    #[must_use]
-    pub fn stops(&self, lang: Lang) -> Vec<Stop> {
-        let Some((moments, mut from)) =
-            self.moments().zip(self.result().and_then(|result| result.start))
-        else {
-            return Vec::new();
-        };
-        let stop = |moment: &Moment| {
-            let reading = reading_time(&self.sentences(moment, lang).join(" "), lang);
-            Stop::new(&self.now, std::mem::replace(&mut from, moment.at), moment, reading)
-        };
-        moments.list.iter().map(stop).collect()
     }
 
     /// The scene of a run at a moment or on the way there, around the moment's record.

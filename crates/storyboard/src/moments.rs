@@ -1,7 +1,7 @@
 //! A failure as a few moments: where the setting decides something, the fault, what the cluster does, and the result.
 
 mod choice;
-mod fault;
+
 mod observer;
 mod statement;
 
@@ -12,12 +12,10 @@ use highwater_phrase::{Lang, Locale, moments as words};
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
 
-use crate::playback::Playback;
+pub use crate::faults::BrokerFault;
 use crate::result::RunResult;
 use crate::runs::Which;
-use crate::steps::is_first_run;
 use crate::write::Write;
-pub use fault::BrokerFault;
 use observer::Observer;
 pub use statement::{Marks, Statement};
 
@@ -75,11 +73,17 @@ pub enum MomentKind {
 }
 
 impl Moments {
-    /// The moments of one run or two. In the run that the page opens on, they begin with a healthy write.
+    /// The moments of one run or two. They begin with the first healthy write after the time `introduction`.
     /// A script without traffic has its own captions, and gets only the result.
     #[must_use]
-    pub fn new(before: Option<&Timeline>, now: &Timeline, result: &RunResult) -> Moments {
-        let has_introduction = before.is_none() && is_first_run(now);
+    pub fn new(
+        before: Option<&Timeline>,
+        now: &Timeline,
+        result: &RunResult,
+        introduction: Option<Millis>,
+    ) -> Moments {
+        let introduction = if before.is_none() { introduction } else { None };
+        let has_introduction = introduction.is_some();
         let runs = Vec::from_iter(before.into_iter().chain([now]));
         let partition = result
             .cause
@@ -96,8 +100,7 @@ impl Moments {
         let observers = Vec::from_iter(runs.iter().copied().map(observer));
         let (before, now) = (before.map(|_| &observers[0]), &observers[runs.len() - 1]);
 
-        let mut list =
-            if has_introduction { now.introduction().unwrap_or_default() } else { Vec::new() };
+        let mut list = introduction.and_then(|time| now.introduction(time)).unwrap_or_default();
         for (kind, period) in choice::periods(&observers, result) {
             let observe = |observer: &Observer<'_>| observer.at(kind, &period);
             if !(has_introduction && matches!(kind, MomentKind::Write | MomentKind::Healthy)) {
@@ -136,10 +139,10 @@ impl Moments {
 
     /// The index of the moment at which playback holds, or to which it is on its way.
     #[must_use]
-    pub fn index_ahead(&self, position: usize, clock: Playback) -> Option<usize> {
-        self.list.iter().position(|moment| {
-            (position, clock.micros()) <= (moment.now.position, moment.at * 1_000)
-        })
+    pub fn index_ahead(&self, position: usize, micros: u64) -> Option<usize> {
+        self.list
+            .iter()
+            .position(|moment| (position, micros) <= (moment.now.position, moment.at * 1_000))
     }
 }
 
@@ -186,7 +189,7 @@ impl Moment {
     }
 
     /// Whether the record travels just before this moment, which is then approached in slow motion.
-    pub(crate) fn shows_messages(&self) -> bool {
+    pub fn shows_messages(&self) -> bool {
         matches!(
             self.kind,
             MomentKind::Append | MomentKind::Fetch | MomentKind::Commit | MomentKind::Write
@@ -217,7 +220,12 @@ impl RunMoment {
 }
 
 /// The page time for reading a text, in ms.
-pub(crate) fn reading_time(text: &str, lang: Lang) -> u64 {
+pub fn reading_time(text: &str, lang: Lang) -> u64 {
     let time = |word: &str| lang.pick(word.chars().count() as u64 * CHARACTER_MS, WORD_MS);
     text.split_whitespace().map(time).sum()
+}
+
+/// The time of one network hop.
+pub fn hop(run: &Timeline) -> Millis {
+    run.last().config().timings.network_delay.max(1)
 }

@@ -8,10 +8,10 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Timeline;
 
-use super::fault::is_intervention;
 use super::{BrokerFault, MomentKind, Observer};
 use crate::cause::{DecisionKind, Topic};
-use crate::playback::hop;
+use crate::faults::is_intervention;
+use crate::moments::hop;
 use crate::result::RunResult;
 use crate::runs::Which;
 use crate::write::{Write, is_ack, is_append, is_rejection};

@@ -1,11 +1,9 @@
 //! The events that count as the fault of a moment.
 
 use highwater_engine::command::Stop;
-use highwater_engine::{Category, Event, EventId, Fact};
+use highwater_engine::{Category, Command, Event, EventId, Fact};
 use highwater_protocol::BrokerId;
-use highwater_scenario::Timeline;
-
-use crate::milestones::is_lost_disk;
+use highwater_scenario::{FrameCause, Timeline};
 
 /// How a broker fails, from the mildest to the worst.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -40,7 +38,7 @@ fn loses_disk_at_once(stop: &Event, stopped: BrokerId, run: &Timeline) -> bool {
 }
 
 /// Whether an event is a fault or an operation. Repairs and the start of a controlled shutdown are neither.
-pub(super) fn is_intervention(event: &Event, run: &Timeline) -> bool {
+pub(crate) fn is_intervention(event: &Event, run: &Timeline) -> bool {
     match event.fact {
         Fact::ShutdownStarted { .. }
         | Fact::Started { .. }
@@ -52,4 +50,11 @@ pub(super) fn is_intervention(event: &Event, run: &Timeline) -> bool {
         Fact::CopyDeleted { .. } => is_lost_disk(event, run),
         ref fact => matches!(fact.category(), Category::Fault | Category::Operation),
     }
+}
+
+/// Whether a log is deleted with its disk, rather than by a reassignment.
+pub fn is_lost_disk(event: &Event, run: &Timeline) -> bool {
+    let cause =
+        run.position_of(event.id).and_then(|it| run.frame(it.checked_sub(1)?)).map(|it| &it.cause);
+    matches!(cause, Some(FrameCause::Command(command)) if matches!(**command, Command::ReplaceDisk(_)))
 }

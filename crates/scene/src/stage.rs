@@ -1,8 +1,9 @@
 //! How the pictures of a failure share the room: side by side, or one above the other.
 
 use highwater_phrase::Lang;
-use highwater_scene::SceneSnapshot;
-use highwater_scene::diagram::{Diagram, PictureSize, Subject};
+
+use crate::SceneSnapshot;
+use crate::diagram::{Diagram, PictureSize, Subject};
 
 /// The height of the heading above each of two pictures.
 pub const HEADING: i32 = 24;

@@ -6,15 +6,16 @@ use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::table::SmallMap;
 use highwater_engine::{Cluster, Event, Fact, Node, PartitionId};
 use highwater_phrase::tell;
+use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
 use super::choice::Period;
-use super::fault::is_intervention;
 use super::{BrokerFault, Moment, MomentKind, RunMoment, Statement};
 use crate::cause::{Cause, Decision, DecisionKind, IsrSize, Topic, leaderless};
-use crate::playback::{OPENING_MS, hop};
+use crate::faults::is_intervention;
+use crate::moments::hop;
 use crate::result::{RunResult, Side};
 use crate::runs::Which;
 use crate::write::{Write, is_ack, is_append, is_power_loss, is_rejection, is_retry};
@@ -121,9 +122,9 @@ impl<'a> Observer<'a> {
         }
     }
 
-    /// The append, the fetch and the ack of the first write after the page has opened.
-    pub(super) fn introduction(&self) -> Option<Vec<Moment>> {
-        let (write, append) = Write::first(self.run, self.partition, OPENING_MS, is_append)?;
+    /// The append, the fetch and the ack of the first write after a time.
+    pub(super) fn introduction(&self, after: Millis) -> Option<Vec<Moment>> {
+        let (write, append) = Write::first(self.run, self.partition, after, is_append)?;
         let (leader, ack) = (write.batch.acked_append?.broker, write.events(is_ack).next()?);
         let fetched = self
             .events(&(append.at..=ack.at - hop(self.run)))

@@ -11,9 +11,9 @@ use super::{MarkedRecord, ResultLine, Side};
 use crate::label::Severity;
 
 /// By then a group has joined, and has found where to start.
-pub(crate) const RESUMED_MS: Millis = 4_500;
+pub const RESUMED_MS: Millis = 4_500;
 
-pub(crate) fn event(run: &Timeline) -> Option<&Event> {
+pub fn event(run: &Timeline) -> Option<&Event> {
     run.pair()?;
     run.events().find(|it| matches!(it.fact, Fact::FailedOver { .. }))
 }

@@ -1,5 +1,6 @@
 //! What a result says about restoring the copies.
 
+use highwater_answers::assessment::OUTAGE_MS;
 use highwater_answers::assessment::coarse_duration;
 use highwater_engine::Fact;
 use highwater_engine::capacity::CatchUp;
@@ -9,7 +10,6 @@ use highwater_scenario::Timeline;
 use highwater_scenario::outcome::LostLogs;
 
 use super::{Assessment, ResultLine};
-use crate::advice::OUTAGE_MS;
 use crate::label::Severity;
 
 /// What became of the number of copies.

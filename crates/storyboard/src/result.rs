@@ -3,7 +3,7 @@
 //! Its numbers cover the whole script, wherever playback holds.
 
 mod copies;
-pub(crate) mod failover;
+pub mod failover;
 mod headings;
 mod moment;
 mod record;

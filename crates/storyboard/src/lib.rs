@@ -1,0 +1,14 @@
+//! Gives one run, or two runs of a script, their moments, result and cause.
+//!
+//! This crate is internal to Highwater: any of its items can change in any release.
+#![doc(hidden)]
+
+pub mod cause;
+pub mod faults;
+pub mod label;
+pub mod moments;
+pub mod result;
+pub mod runs;
+mod write;
+
+pub use runs::{Storyboard, Which};

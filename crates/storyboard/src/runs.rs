@@ -1,0 +1,316 @@
+//! The run that is shown, and the run that it is compared with. The page, figures and the opening film all get their
+//! results and scenes from here.
+
+mod moments;
+
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+use highwater_answers::assessment::Assessment;
+use highwater_answers::changed::Change;
+use highwater_answers::narration::events_between;
+use highwater_engine::mirror::Site;
+use highwater_engine::{Cluster, Event};
+use highwater_protocol::lag::Millis;
+use highwater_scenario::settings::Scope;
+use highwater_scenario::{Direction, Settings, Timeline};
+use highwater_scene::SceneSnapshot;
+use highwater_scene::diagram::Subject;
+
+use crate::moments::Moments;
+use crate::result::{RunResult, Side};
+
+/// One of the two runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Which {
+    /// The run under the settings before a change.
+    Before,
+    /// The run under the present settings.
+    Now,
+}
+
+/// The run to compare with.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Before {
+    pub settings: Settings,
+    /// Whether it gets a picture once something has failed. Otherwise it is played only for a sentence.
+    pub is_drawn: bool,
+}
+
+impl Before {
+    #[must_use]
+    pub fn drawn(settings: Settings) -> Before {
+        Before { settings, is_drawn: true }
+    }
+}
+
+/// One or two runs of a script, with what follows from them.
+pub struct Storyboard {
+    /// [`Storyboard::update`] has to follow a change of it.
+    pub now: Timeline,
+    before: Option<(Before, Timeline)>,
+    change: Option<Rc<Change>>,
+    result: Option<Rc<RunResult>>,
+    /// How far the runs were recorded when they were judged.
+    judged_until: Millis,
+    /// The moments of the result. A figure does not need them.
+    moments: OnceCell<Moments>,
+    /// The time of the healthy write with which the moments begin, if they are to introduce replication.
+    pub introduction: Option<Millis>,
+}
+
+/// A result for undo. That of a live run depends on how far the run was recorded, which a replay does not know.
+pub struct SavedResult {
+    change: Option<Rc<Change>>,
+    result: Rc<RunResult>,
+    judged_until: Millis,
+}
+
+impl Storyboard {
+    pub fn unjudged(now: Timeline) -> Storyboard {
+        Storyboard {
+            now,
+            before: None,
+            change: None,
+            result: None,
+            judged_until: 0,
+            moments: OnceCell::new(),
+            introduction: None,
+        }
+    }
+
+    /// Another present run beside the same run before. [`Storyboard::update`] has to follow.
+    pub fn with_present_run(&self, now: Timeline) -> Storyboard {
+        Storyboard { before: self.before.clone(), ..Storyboard::unjudged(now) }
+    }
+
+    /// A run with its result, alone or beside the same script under other settings.
+    #[must_use]
+    pub fn new(now: Timeline, before: Option<Settings>) -> Storyboard {
+        let mut runs = Storyboard::unjudged(now);
+        runs.update(before.map(Before::drawn), None, before.is_none());
+        runs
+    }
+
+    /// Plays the run before unless it is known, selects a cluster, and judges the runs. A single run gets a result only
+    /// if it `needs_result`.
+    pub fn update(&mut self, before: Option<Before>, selected: Option<Site>, needs_result: bool) {
+        self.play_before(before);
+        self.show(selected);
+        (self.change, self.result, self.moments) = Default::default();
+        if let Some((before, run)) = &mut self.before
+            && self.now.follows_script()
+            && before.settings != *self.now.settings()
+        {
+            if before.is_drawn {
+                run.extend_until(self.now.last().now());
+                self.now.extend_until(run.last().now());
+            }
+            let change = self.change.insert(Rc::new(Change::new(run, &self.now)));
+            if before.is_drawn {
+                self.result = RunResult::of_change(run, &self.now, Rc::clone(change)).map(Rc::new);
+            }
+        }
+        if needs_result && self.result.is_none() {
+            self.result = RunResult::of(&self.now).map(Rc::new);
+        }
+        self.judged_until = self.now.last().now();
+    }
+
+    pub fn save_result(&self) -> Option<SavedResult> {
+        Some(SavedResult {
+            change: self.change.clone(),
+            result: self.result.clone()?,
+            judged_until: self.judged_until,
+        })
+    }
+
+    /// Restores a result that was saved from the same runs.
+    pub fn restore_result(&mut self, saved: SavedResult) {
+        if saved.judged_until != self.judged_until {
+            self.extend_until(saved.judged_until);
+            (self.change, self.result) = (saved.change, Some(saved.result));
+            (self.judged_until, self.moments) = (saved.judged_until, OnceCell::new());
+        }
+    }
+
+    fn play_before(&mut self, wanted: Option<Before>) {
+        let scenario = self.now.model();
+        let known = self
+            .before
+            .take()
+            .filter(|(before, run)| Some(*before) == wanted && Rc::ptr_eq(run.model(), scenario));
+        self.before = known.or_else(|| {
+            let before = wanted.filter(|before| before.settings != *self.now.settings())?;
+            let play = if before.is_drawn { Timeline::run } else { Timeline::run_to_end };
+            Some((before, play(Rc::clone(scenario), before.settings).ok()?))
+        });
+    }
+
+    /// Without a selected cluster, shows the one in which the runs differ, in which the user's clients end up, or that
+    /// the scenario names.
+    fn show(&mut self, selected: Option<Site>) {
+        let Some(pair) = self.now.pair() else { return };
+        let site = match (selected, &self.before) {
+            (Some(site), _) => site,
+            (None, Some((before, run))) if before.is_drawn => differing_site(run, &self.now),
+            _ if pair.has_failed_over() && self.now.model().is_own_cluster() => Site::Target,
+            _ => pair.config().shown,
+        };
+        self.before
+            .iter_mut()
+            .map(|(_, run)| run)
+            .chain([&mut self.now])
+            .for_each(|run| run.show(site));
+    }
+
+    /// Records live runs up to a time. Their result stays as it is.
+    pub fn extend_until(&mut self, time: Millis) {
+        self.now.extend_until(time);
+        if let Some((Before { is_drawn: true, .. }, run)) = &mut self.before {
+            run.extend_until(self.now.last().now());
+        }
+    }
+
+    #[must_use]
+    pub fn now(&self) -> &Timeline {
+        &self.now
+    }
+
+    /// The run that the present one is compared with, whether or not it is drawn.
+    #[must_use]
+    pub fn before(&self) -> Option<&Timeline> {
+        self.before.as_ref().map(|(_, run)| run)
+    }
+
+    #[must_use]
+    pub fn change(&self) -> Option<&Rc<Change>> {
+        self.change.as_ref()
+    }
+
+    #[must_use]
+    pub fn result(&self) -> Option<&Rc<RunResult>> {
+        self.result.as_ref()
+    }
+
+    /// The assessment of the present run.
+    #[must_use]
+    pub fn assessment(&self) -> Assessment {
+        self.result
+            .as_ref()
+            .map_or_else(|| Assessment::of(&self.now), |result| result.now.assessment)
+    }
+
+    /// The nodes that the pictures draw.
+    #[must_use]
+    pub fn subject(&self) -> Subject {
+        let mut subject = Subject::of(self.now.last(), self.now.events());
+        if let Some(before) = self.result().and_then(|result| result.before()).and(self.before()) {
+            subject.add_run(before.last(), before.events());
+        }
+        subject
+    }
+
+    /// A run and its position, while the present run is at this position and time.
+    #[must_use]
+    pub fn shown(&self, which: Which, position: usize, time: Millis) -> (&Timeline, usize) {
+        match (which, self.before().zip(self.result())) {
+            (Which::Before, Some((run, result))) => {
+                let moment = self
+                    .moments()
+                    .and_then(|moments| moments.list.get(moments.index_at(position)?));
+                let held = moment
+                    .filter(|moment| time <= moment.at)
+                    .and_then(|moment| moment.before.as_ref());
+                (
+                    run,
+                    held.map_or_else(
+                        || result.position_before(run, position, time),
+                        |moment| moment.position,
+                    ),
+                )
+            }
+            _ => (&self.now, position),
+        }
+    }
+
+    /// The scene of a run, while the present run is at this position and time.
+    #[must_use]
+    pub fn scene(&self, which: Which, position: usize, time: Millis) -> SceneSnapshot {
+        let (run, position) = self.shown(which, position, time);
+        scene(run, position, &run.state_at(position), &recent_events(run, position), None)
+    }
+
+    /// The runs before and now, for a caller that divides them into scenes of its own.
+    #[must_use]
+    pub fn into_pair(self) -> Option<[Timeline; 2]> {
+        Some([self.before?.1, self.now])
+    }
+}
+
+impl RunResult {
+    #[must_use]
+    pub fn side(&self, which: Which) -> Option<&Side> {
+        match which {
+            Which::Before => self.before(),
+            Which::Now => Some(&self.now),
+        }
+    }
+
+    /// The scene of one run at the result, around the record that the result names.
+    #[must_use]
+    pub fn scene(
+        &self,
+        which: Which,
+        [before, now]: [&Timeline; 2],
+        recent: &[&Event],
+    ) -> Option<SceneSnapshot> {
+        let side = self.side(which)?;
+        let (run, state) = match which {
+            Which::Before => (before, self.state_before(before, now)?),
+            Which::Now => (now, now.state_at(side.position)),
+        };
+        Some(scene(
+            run,
+            side.position,
+            &state,
+            recent,
+            side.record.as_ref().map(|record| record.offset),
+        ))
+    }
+}
+
+fn scene(
+    run: &Timeline,
+    position: usize,
+    state: &Cluster,
+    recent: &[&Event],
+    around: Option<u32>,
+) -> SceneSnapshot {
+    SceneSnapshot::around(state, recent, around).in_pair(&run.clusters_at(position), run.shown())
+}
+
+/// The cluster in which two runs differ. With equal outcomes, it is the one whose settings do. After a failover, the result is about the target.
+#[must_use]
+pub fn differing_site(before: &Timeline, now: &Timeline) -> Site {
+    match now.pair() {
+        None => return Site::Source,
+        Some(pair) if pair.has_failed_over() => return Site::Target,
+        Some(_) => {}
+    }
+    let [mut old, mut new] = [before, now].map(Timeline::outcome);
+    let targets_differ = old.mirror.take() != new.mirror.take();
+    let [old_settings, new_settings] = [before, now]
+        .map(|it| it.settings().filter(|setting, _| setting.row().scope != Scope::Mirror));
+    if old_settings == new_settings || targets_differ && old == new {
+        Site::Target
+    } else {
+        Site::Source
+    }
+}
+
+/// The events since the previous change of the picture, up to this position.
+#[must_use]
+pub fn recent_events(run: &Timeline, position: usize) -> Vec<&Event> {
+    events_between(run, run.step_meaningful(position, Direction::Backward), position)
+}
