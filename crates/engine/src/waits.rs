@@ -89,6 +89,15 @@ impl GroupStatus<'_> {
         self.backlog().keys().copied().filter(is_committed).collect()
     }
 
+    /// The wait of each record that the group has processed or has yet to process.
+    #[must_use]
+    pub fn record_waits(self) -> Vec<(RecordId, Millis)> {
+        let finished = self.cluster.finished_records(Subscriber::Group(self.index));
+        let mut waits = Vec::from_iter(finished.iter().map(|entry| (entry.record, entry.wait)));
+        waits.extend(self.backlog().iter().map(|(record, wait)| (*record, *wait)));
+        waits
+    }
+
     fn backlog(self) -> Backlog {
         let (cluster, subscriber) = (self.cluster, Subscriber::Group(self.index));
         let wait = |partition, record| {

@@ -255,12 +255,8 @@ impl WaitsFor {
 
     fn election(state: &Cluster, id: PartitionId) -> Option<WaitsFor> {
         let partition = state.registration(id)?;
-        let is_candidate = |replica: &BrokerId| {
-            state.elects_uncleanly(id)
-                || partition.isr.contains(replica)
-                || partition.elr.contains(replica)
-        };
-        let candidates = Vec::from_iter(partition.replicas.iter().copied().filter(is_candidate));
+        let candidates =
+            Vec::from_iter(partition.leader_candidates(state.elects_uncleanly(id)).iter());
         let are_down = candidates.iter().all(|replica| is_down(state, *replica));
         Some(match candidates[..] {
             [only] if are_down => WaitsFor::Broker(state.node_ids().get(only)),

@@ -155,6 +155,25 @@ impl PartitionChange {
 }
 
 impl PartitionRegistration {
+    /// The replicas that can become the leader once the others are fenced: those of the ISR and the ELR, or else the last
+    /// known leader. An unclean election can choose any. Source: `PartitionChangeBuilder.electAnyLeader`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn leader_candidates(&self, elects_uncleanly: bool) -> crate::BrokerSet {
+        let is_candidate = |replica: &BrokerId| {
+            if self.isr.is_empty() && self.elr.is_empty() {
+                self.last_known_elr.leader() == Some(*replica)
+            } else {
+                self.isr.contains(replica) || self.elr.contains(replica)
+            }
+        };
+        self.replicas
+            .iter()
+            .copied()
+            .filter(|replica| elects_uncleanly || is_candidate(replica))
+            .collect()
+    }
+
     /// The replicas without those that a reassignment adds.
     pub(crate) fn original_replicas(&self) -> BrokerList {
         super::reassignment::without(&self.replicas, &self.adding)

@@ -316,13 +316,9 @@ pub(crate) fn leaderless(state: &Cluster, id: PartitionId) -> Option<DecisionKin
     let partition = state.registration(id)?;
     let running: BrokerSet =
         partition.replicas.iter().copied().filter(|replica| is_running(state, *replica)).collect();
-    let is_candidate = |replica| {
-        state.elects_uncleanly(id)
-            || partition.isr.contains(&replica)
-            || partition.elr.contains(&replica)
-    };
+    let candidates = partition.leader_candidates(state.elects_uncleanly(id));
     let has_controller = state.voters().is_empty() || state.active_controller().is_some();
-    match (partition.leader, running.iter().any(is_candidate)) {
+    match (partition.leader, running.iter().any(|replica| candidates.contains(replica))) {
         (Some(leader), _) if is_running(state, leader) || !has_controller => None,
         (Some(leader), true) => Some(DecisionKind::FailureUnnoticed(leader)),
         (Some(leader), false) => Some(DecisionKind::NoSuccessor(leader)),
