@@ -19,7 +19,7 @@ pub(crate) const TOPIC: &str = "topic t rf=3 min.insync.replicas=2";
 pub(crate) const SEPARATE_COORDINATOR: &str = "topic t rf=2 min.insync.replicas=1 unclean=true;assign t-0 = 0,2;\
     topic __consumer_offsets rf=1 min.insync.replicas=1;assign __consumer_offsets-0 = 1";
 
-fn script(lines: &str) -> Scenario {
+pub(crate) fn script(lines: &str) -> Scenario {
     let text = format!("scenario s;cluster kafka=4.4 brokers=3;{lines};").replace(';', "\n");
     Scenario::parse(&text).expect(lines)
 }
@@ -32,7 +32,7 @@ pub(crate) fn assess(lines: &str) -> Assessment {
     Assessment::of(&play(&script(lines), ""))
 }
 
-fn compare(scenario: &Scenario, before: &str, now: &str) -> Comparison {
+pub(crate) fn compare(scenario: &Scenario, before: &str, now: &str) -> Comparison {
     Comparison::of_runs(&play(scenario, before), &play(scenario, now))
 }
 

@@ -5,6 +5,7 @@ mod assumptions;
 mod commits;
 mod consumers;
 mod contrasts;
+mod delays;
 mod long_runs;
 mod manual;
 mod skipping;

@@ -302,6 +302,13 @@ fn leader_unknown(cluster: &Cluster) -> Option<StatusLine> {
 }
 
 fn healthy(cluster: &Cluster) -> StatusLine {
+    // A slowdown is measured anew after a leader change, while its buffered writes still expire.
+    if cluster.ledger().has_sizes()
+        && let Some(flow) =
+            cluster.traffic().running().find(|flow| cluster.final_error(flow.partition).is_some())
+    {
+        return StatusLine::new(Status::ProducerErrors(flow.partition), None);
+    }
     let single = user_partitions(cluster)
         .find(|id| cluster.registration(*id).is_some_and(|it| it.replicas.len() == 1));
     let why = single

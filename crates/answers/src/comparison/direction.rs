@@ -162,7 +162,12 @@ impl Direction<'_> {
                 let may_hide_slow_acks = worse.slow_ack().is_some()
                     && better.slow_ack().is_none()
                     && better.outcome.without_writes >= OUTAGE_MS;
-                !is_other_write && !may_hide_slow_acks
+                // One run's slowest acks must not be compared with the other's median or first ack.
+                let [fast, slow] = [better.outcome, worse.outcome];
+                let is_slower = worse.slow_ack().is_none()
+                    || fast.ack_latency_p50 < slow.ack_latency_p50
+                    || fast.ack_latency_p99 < slow.ack_latency_p99;
+                is_slower && !is_other_write && !may_hide_slow_acks
             }
             _ => true,
         }

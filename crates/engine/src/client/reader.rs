@@ -44,7 +44,11 @@ fn waits(consumer: Option<&Consumer>) -> impl Fn(Option<BrokerId>) -> usize + us
 impl Consumer {
     /// Whether the consumer has read another copy of a record that the producer's retry has duplicated.
     pub(crate) fn has_read(&self, record: RecordId, ledger: &Ledger) -> bool {
-        ledger.batch_of(record).is_some_and(|(id, _)| ledger.batch(id).appends.len() > 1)
+        let is_duplicate =
+            ledger.batch_of(record).is_some_and(|(id, _)| ledger.batch(id).appends.len() > 1);
+        let newest = ledger.waits.0.get(&Subscriber::Consumer).and_then(|log| log.finished.last());
+        // After a reset, the consumer reads older records again.
+        (is_duplicate || newest.is_some_and(|newest| record <= newest.record))
             && self.read.iter().any(|(_, entry)| entry.record == record)
     }
 
