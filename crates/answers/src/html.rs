@@ -327,8 +327,8 @@ mod tests {
         };
         assert_eq!(
             render(&answer, &NodeIds::default()),
-            "<h2>&lt;script>&quot;&amp;</h2><p><button class=\"link\" type=\"button\" \
-             data-ask=\"record x&quot; onclick=&quot;x\">&lt;b></button></p>"
+            "<h2>&lt;script&gt;&quot;&amp;</h2><p><button class=\"link\" type=\"button\" \
+             data-ask=\"record x&quot; onclick=&quot;x\">&lt;b&gt;</button></p>"
         );
     }
 }

@@ -87,7 +87,7 @@ fn a_page_shows_the_newest_recording_beside_the_engine() {
         "<th>Apache Kafka 4.4.0",
         "the same on Apache Kafka 3.9.1",
         "2026-01-02에",
-        "<td>m2: &lt;recorded><td>",
+        "<td>m2: &lt;recorded&gt;<td>",
         "NOT_ENOUGH_REPLICAS",
         "href=\"../#wait-or-lose?rf=2&amp;min=2\"",
     ] {
