@@ -36,3 +36,11 @@ fn an_outage_names_the_last_known_leader() {
     let run = assess(&format!("{TOPIC};produce m;wait 1s;{};wait 60s", steps.join(";wait 15s;")));
     assert_eq!(run.waits_for(), Some(WaitsFor::Broker(0)));
 }
+
+#[test]
+fn the_minimum_is_not_blamed_for_an_outage_without_a_leader() {
+    let lines = "topic t rf=2 min.insync.replicas=1;traffic 1/s;wait 3s;stop 0 clean;wait 500ms;stop 1 crash;start 0;wait 100s;\
+        start 1;wait 30s";
+    let text = compare(&script(lines), "", "min=2&acks=1").sentences(highwater_phrase::Lang::En);
+    assert!(text.contains("in both runs reads stop"), "{text}");
+}

@@ -26,6 +26,8 @@ pub enum Statement {
     UnmirroredAtRisk,
     /// Both runs have the same harm to their records, the same outage of reads, or the same delay of a group.
     InBothRuns(Measure),
+    /// Only the present run has this harm to its records, although the other one has escaped it by timing alone.
+    OnlyNow(Measure),
     /// The present run does not show whether records are lost.
     Undecided,
 }
@@ -92,6 +94,9 @@ impl Comparison {
             statements.push(Statement::OneCopy);
         }
         match now.harms(Harm::Records).next() {
+            Some(harm) if !self.differs_in(harm) && before.number(harm) == 0 => {
+                statements.push(Statement::OnlyNow(harm))
+            }
             Some(harm) if !self.differs_in(harm) => statements.push(Statement::InBothRuns(harm)),
             // A smaller harm that is not a gain must not pass for none.
             Some(harm) if ![self.gains(), self.drawbacks()].concat().contains(&harm) => {

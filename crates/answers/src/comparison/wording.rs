@@ -59,7 +59,9 @@ impl Comparison {
         }
         let (gains, costs) = (self.gain_statements(length), self.cost_statements(length));
         let severity = |statement: &Statement| match *statement {
-            Statement::Differs(measure) | Statement::InBothRuns(measure)
+            Statement::Differs(measure)
+            | Statement::InBothRuns(measure)
+            | Statement::OnlyNow(measure)
                 if now.harm(measure) == Some(Harm::Records) =>
             {
                 Some(Severity::Loss)
@@ -85,6 +87,7 @@ impl Comparison {
     pub fn text(&self, statements: &[Statement], details: Details<'_>, lang: Lang) -> String {
         let clause = |statement: &Statement| match *statement {
             Statement::Differs(measure) => self.describe(measure, details, lang),
+            Statement::OnlyNow(measure) => self.now.describe(measure, lang),
             Statement::OneCopy if self.now.is_live => result::one_copy(lang),
             Statement::OneCopy => result::possible_one_copy(lang),
             Statement::AvoidsOneCopy => result::no_one_copy(lang),
@@ -117,6 +120,14 @@ impl Comparison {
 
     /// A harm of both runs. Of two waits, only the longer one is a limit for both.
     fn describe_shared(&self, measure: Measure, lang: Lang) -> String {
+        // The minimum must not be blamed for the reads of a run that was never below it.
+        if measure == Measure::WithoutReads
+            && self.before.reads.below_minimum == 0
+            && self.now.reads.below_minimum > 0
+        {
+            let time = short_duration(lang, self.now.number(measure));
+            return words::reads_stop(lang, self.now.reads.extent(&time, lang));
+        }
         let [old, new] = [&self.before, &self.now].map(|run| run.number(Measure::LongestWait));
         let run = if self.shared_delay() == Some(measure) && old > new {
             &self.before

@@ -73,7 +73,10 @@ fn is_compared(runs: [&Measured<'_>; 2], measure: Measure) -> bool {
         Measure::MetadataLost => true,
         _ if in_either(Measure::MetadataLost) => false,
         Measure::ConsumedRecordLost => !(in_both(Measure::Lost) && spares_weaker_run()),
-        Measure::ReadDelay => spared.evidence.run.weakest_acks() != Acks::All,
+        // The delay begins with an ack that has not waited for the commit.
+        Measure::ReadDelay => spared.state.ledger().batches().any(|(_, batch)| {
+            batch.acks != Acks::All && matches!(batch.outcome, ProduceOutcome::Acked(_))
+        }),
         Measure::OneSided => spared.evidence.run.is_live() || !spares_weaker_run(),
         // A run in which no record has reached a consumer has no wait to compare.
         Measure::LongestWait => in_both(measure),
@@ -142,6 +145,7 @@ fn check_statements(report: &mut Report, [old, new]: [&Measured<'_>; 2], compari
                 new.failed_over().is_some() && new.value(Measure::Lost) == 0
             }
             Statement::InBothRuns(measure) => old.value(measure).min(new.value(measure)) > 0,
+            Statement::OnlyNow(measure) => old.value(measure) == 0 && new.value(measure) > 0,
             Statement::Undecided => claims_nothing("it says that the run does not show the answer"),
         };
         report.check(new.state, statement, holds);
