@@ -68,6 +68,13 @@ fn captions(take: &Take) -> impl Iterator<Item = String> {
     texts.map(str::to_lowercase)
 }
 
+/// Whether a text has a term other than inside a word, as "Highwater" has "hw". Endings and particles can follow.
+fn starts_a_word(text: &str, term: &str) -> bool {
+    let is_letter = |letter: char| letter.is_ascii_alphabetic();
+    text.match_indices(term)
+        .any(|(at, _)| !(term.starts_with(is_letter) && text[..at].ends_with(is_letter)))
+}
+
 /// Whether a run or its captions are about a checkpoint, or about the high watermark of a replica other than the leader.
 fn is_about_own_watermarks(take: &Take) -> bool {
     const WATERMARK: [&str; 3] = ["hw", "watermark", "워터마크"];
@@ -90,7 +97,7 @@ fn is_about_own_watermarks(take: &Take) -> bool {
         || !take.timeline().model().details().is_empty()
         || captions(take).any(|caption| {
             caption.split(". ").any(|sentence| {
-                let names = |words: &[&str]| words.iter().any(|word| sentence.contains(word));
+                let names = |words: &[&str]| words.iter().any(|word| starts_a_word(sentence, word));
                 names(&WATERMARK) && names(&OWNER)
             })
         })
@@ -118,10 +125,11 @@ fn subject(takes: &[Take]) -> Subject {
             epoch_checkpoint: shows(Detail::EpochCheckpoint),
             high_watermark_checkpoint: shows(Detail::HighWatermarkCheckpoint),
         };
-        let text: String = captions(take).collect();
-        let names = |words: [&str; 2]| words.iter().any(|word| text.contains(word));
+        let text = Vec::from_iter(captions(take)).join(" ");
+        let names = |words: [&str; 2]| words.iter().any(|word| starts_a_word(&text, word));
         subject.elr |= names(["elr", "eligible leader"]);
         subject.flush |= names(["flush", "플러시"])
+            || text.contains("unflushed")
             || names(["page cache", "페이지 캐시"])
             || names(["in memory", "on disk"]);
         subject.producer |= names(["producer", "프로듀서"]);

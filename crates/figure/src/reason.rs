@@ -85,7 +85,10 @@ impl Take {
         let said = |lane: &&Rc<LaneView>| named.contains(&lane.hw);
         // The broker that is named first is the one that the text is about.
         let mentioned = brokers.iter().find_map(|id| {
-            up.iter().copied().filter(said).find(|lane| u32::from(lane.broker) == *id)
+            up.iter()
+                .copied()
+                .filter(said)
+                .find(|lane| self.timeline().last().node_ids().get(BrokerId(lane.broker)) == *id)
         });
         let lagging = |lane: &&Rc<LaneView>| {
             let leads = |other: &&&Rc<LaneView>| {

@@ -90,3 +90,33 @@ fn two_narrow_runs_keep_the_consumer_that_their_captions_name() {
     let picture = figure.picture((1, 99), PictureSize { width: 356, height: 312 }, false, Lang::En);
     assert_eq!(picture.matches(">Consumer<").count(), 2);
 }
+
+fn with_caption(lines: &str) -> Figure {
+    let text = format!(
+        "scenario s;cluster kafka=4.4 brokers=101,102,103;topic t rf=3;produce m;until acked m;{lines};"
+    );
+    Figure::parse(&text.replace(';', "\n"), Settings::NONE).unwrap()
+}
+
+#[test]
+fn letters_inside_a_word_do_not_change_the_picture() {
+    let [inside, plain, named] = ["In Highwater", "In this figure", "For the HW"].map(|words| {
+        let figure = with_caption(&format!("say \"{words}, each follower has a row.\""));
+        let take = figure.take().unwrap();
+        let snapshot = take.snapshot(1, usize::MAX);
+        labels(&take.diagram(&snapshot, PictureSize { width: 766, height: 242 }, Lang::En).draw())
+            .len()
+    });
+    assert_eq!(inside, plain);
+    assert_ne!(named, plain);
+}
+
+#[test]
+fn a_caption_marks_the_broker_with_its_id() {
+    let figure = with_caption("say \"Broker 103 has its own HW 0.\"");
+    let take = figure.take().unwrap();
+    assert_eq!(
+        take.asked(1, Lang::En).unwrap().name(take.timeline().last().node_ids()),
+        "hw-103-0"
+    );
+}
