@@ -13,15 +13,16 @@ export const byLanguage = <T>(value: (lang: Lang) => T): Record<Lang, T> => ({ k
 
 export const catalogFiles = byLanguage((lang) => read(`words/${lang}.txt`).toString());
 
-/** Only My cluster's catalog has every text. */
-const wholeCatalog = (lang: Lang) => `words/cluster-${lang}.txt`;
+/** My cluster's catalog has the texts that the other one lacks. */
+const clusterCatalog = (lang: Lang) => `words/cluster-${lang}.txt`;
 
-export const catalogVersion = hash(LANGUAGES.map(wholeCatalog));
+export const catalogVersion = hash(LANGUAGES.flatMap((lang) => [clusterCatalog(lang), `words/${lang}.txt`]));
 
 const keys = readFileSync("../crates/phrase/words/keys.txt", "utf8").match(/^\w+/gm) ?? [];
 
 /** The texts by their keys. A catalog has a line for each key. */
 export const catalogs = byLanguage((lang) => {
-  const lines = read(wholeCatalog(lang)).toString().split("\n");
-  return Object.fromEntries(keys.map((key, index) => [key, lines[index]]));
+  const lines = read(clusterCatalog(lang)).toString().split("\n");
+  const common = catalogFiles[lang].split("\n");
+  return Object.fromEntries(keys.map((key, index) => [key, lines[index] === "" ? common[index] : lines[index]]));
 });

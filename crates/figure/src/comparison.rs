@@ -11,6 +11,7 @@ use highwater_scenario::availability::Service;
 use highwater_scenario::model::Scenario;
 use highwater_scenario::{Settings, Timeline};
 use highwater_storyboard::Storyboard;
+use highwater_storyboard::moments::script::matching_caption;
 use highwater_storyboard::result::RunResult;
 
 use crate::Take;
@@ -79,12 +80,7 @@ fn matching_scenes(own: &Take, other: &Take) -> Scenes {
     let at_caption = |position| {
         let (index, caption) =
             other_run.captions().enumerate().find(|(_, it)| it.position == position)?;
-        // Each side of a contrast has its own line, and a loop repeats its lines.
-        let nearest = run
-            .captions()
-            .enumerate()
-            .min_by_key(|(at, it)| (it.line.abs_diff(caption.line), at.abs_diff(index)));
-        nearest.map(|(_, it)| it.position)
+        Some(run.captions().nth(matching_caption(run, index, caption.line)?)?.position)
     };
     let mut reached = 0;
     let scenes = other.scenes().iter().map(|scene| {

@@ -16,6 +16,7 @@ use highwater_scenario::{Fit, ScriptEnd, Text, Timeline};
 use highwater_scene::diagram::Subject;
 use highwater_scene::model::Span;
 use highwater_scene::{Scene as View, View as Look, course};
+use highwater_storyboard::moments::script::notable_events;
 use highwater_storyboard::result::RunResult;
 
 use crate::beat::{Beat, Beats};
@@ -187,20 +188,8 @@ impl Take {
 
     /// The places of a script without texts at which something is to be said.
     fn untold(&self) -> Vec<(usize, ShotText)> {
-        let mut told = Vec::new();
-        for position in 1..=self.timeline.len() {
-            let events: Vec<&Event> = self.timeline.events_at(position).iter().collect();
-            let Some(event) = tell::headline(&events) else { continue };
-            let is_named = |batch| !self.timeline.last().ledger().batch(batch).is_traffic();
-            let category = event.fact.category();
-            let is_news = category == Category::Fault
-                || (category == Category::Response && event.fact.batch().is_some_and(is_named));
-            if is_news || event.fact.weight() == Weight::Landmark {
-                told.push((position, ShotText::Event(event.id)));
-            }
-        }
-        told.truncate(UNTOLD_MAX);
-        told
+        let events = notable_events(&self.timeline).into_iter().take(UNTOLD_MAX);
+        events.map(|(position, event)| (position, ShotText::Event(event))).collect()
     }
 
     /// What the script does behind its last text is shown, too, and the engine says what it was.

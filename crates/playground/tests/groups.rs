@@ -49,7 +49,7 @@ fn a_run_whose_consumers_have_stopped_does_not_look_like_the_better_one() {
     let headings = result.headings(runs.each_ref().map(|run| (run, run.len())), En);
     assert_eq!(headings.map(|lines| lines[0].lead.clone()), ["group stopped", "writes work"]);
     let cause = result.cause_sentence(&Locale::of(En, runs[1].last()));
-    assert!(cause.contains("has no running consumer"), "{cause}");
+    assert!(cause.contains("exited, so the group never got past it"), "{cause}");
 }
 
 #[test]

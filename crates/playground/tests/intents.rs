@@ -260,3 +260,12 @@ fn the_choices_alone_give_the_run_and_undo_returns_to_each_picture() {
     }
     assert!(undone > 30, "{undone}");
 }
+
+#[test]
+fn a_failure_keeps_its_moments_when_its_text_is_edited() {
+    let text = highwater_scenario::failures::text("crash-before-copy").unwrap().to_string();
+    let edited = text.replace("wait 15s", "wait 16s");
+    assert_ne!(text, edited);
+    let link = Link { text: Some(edited.into()), ..Link::read("own-text?kafka=4.4&acks=1") };
+    assert_eq!(open(&link.write(), []).moments().unwrap().list.len(), 4);
+}

@@ -4,6 +4,7 @@ use std::fmt::Write;
 use std::rc::Rc;
 
 use expect_test::{expect, expect_file};
+use highwater_answers::assessment::Measure;
 use highwater_phrase::Lang::{self, En, Ko};
 use highwater_playground::actions::Action;
 use highwater_playground::glossary::Term;
@@ -21,7 +22,7 @@ use highwater_scenario::{Direction, Settings};
 use highwater_scene::draw::{Shape, Style};
 use highwater_storyboard::Storyboard;
 use highwater_storyboard::cause::Cause;
-use highwater_storyboard::moments::MomentKind;
+use highwater_storyboard::moments::{MomentKind, RunMoment, Statement};
 
 use crate::result::{STEPS, play};
 
@@ -290,14 +291,13 @@ fn a_pause_keeps_the_sentences_and_back_ends_at_the_first_moment() {
 
 #[test]
 fn a_difference_without_a_cause_says_what_happened_in_each_run() {
-    let text = include_str!("../../../scenarios/effect-and-commit.hw");
+    let text = include_str!("../../../scenarios/dual-publish.hw");
     let scenario = Rc::new(Scenario::parse(text).unwrap());
-    let runs =
-        Storyboard::new(play(&scenario, "commit=before"), Settings::read("commit=after").ok());
+    let runs = Storyboard::new(play(&scenario, "acks=0"), Settings::read("acks=all").ok());
     let result = runs.result().unwrap();
     assert!(matches!(result.cause, Cause::Unknown(_)));
     let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), En);
-    expect!["No record is skipped. | m2 is never processed."].assert_eq(&sentences.join(" | "));
+    expect!["Writes stop for 30 s. | Writes stop for 5 s."].assert_eq(&sentences.join(" | "));
 }
 
 #[test]
@@ -340,7 +340,7 @@ fn a_cause_names_the_rule_of_the_release() {
     ];
     expect![[r#"
         In both runs, unclean election had no effect, since KRaft before 3.9 ignores it.
-        With Kafka 4.4 KRaft, broker 2 had left the ISR but was still eligible (ELR), so it could take over; with Kafka 2.8 ZooKeeper, broker 0 was down, and no running replica was eligible to replace it."#]].assert_eq(&links.map(|link| cause(&mut open(link, En))).join("\n"));
+        With Kafka 4.4 KRaft, broker 2 had left the ISR but was still eligible (ELR), so it could take over; with Kafka 2.8 ZooKeeper, broker 0 was down, and no running replica was eligible to replace it. Since Kafka 4.1 (KIP-966): The controller keeps eligible leader replicas (ELR)."#]].assert_eq(&links.map(|link| cause(&mut open(link, En))).join("\n"));
 }
 
 #[test]
@@ -364,6 +364,10 @@ fn a_topic_keeps_its_name_at_the_start_of_a_korean_sentence() {
     let scenario =
         Rc::new(Scenario::parse(include_str!("../../../scenarios/dual-publish.hw")).unwrap());
     let runs = Storyboard::new(play(&scenario, "outbox=true"), Settings::read("outbox=false").ok());
-    let sentences = runs.sentences(runs.moments().unwrap().list.last().unwrap(), Ko);
-    assert_eq!(sentences[0], "new 토픽에 b 누락.");
+    let outcome = Statement::Outcome(
+        Box::new(runs.result().unwrap().before().unwrap().assessment),
+        Measure::OneSided,
+    );
+    let moment = RunMoment { position: 0, statements: vec![outcome], record: None, offset: None };
+    assert_eq!(moment.sentence(runs.before().unwrap(), Ko), "new 토픽에 b 누락.");
 }

@@ -9,6 +9,7 @@ mod clauses;
 mod comparisons;
 mod evidence;
 mod facts;
+mod group_decisions;
 mod groups;
 mod histories;
 mod measures;
@@ -28,11 +29,11 @@ mod times;
 mod waits;
 mod why;
 
-use highwater_engine::mirror::Site;
 use std::collections::BTreeMap;
 use std::fmt::Debug;
 
 use highwater_answers::Moment;
+use highwater_engine::mirror::Site;
 use highwater_engine::{Category, Weight};
 use highwater_phrase::Lang;
 use highwater_scenario::Timeline;

@@ -1,17 +1,23 @@
 //! Why a run has its result, and which decision a setting has changed.
 
 mod decision;
-mod failover;
+mod election;
+pub(crate) mod failover;
+pub(crate) mod group;
+mod kind;
 mod loss;
+mod measure;
 pub(crate) mod metadata;
 mod outage;
+pub(crate) mod release;
+mod retry;
 mod sequence;
+mod transaction;
+mod truncation;
 mod wording;
 
-use std::mem::discriminant;
-
 use highwater_answers::assessment::{Assessment, Harm, Measure, OUTAGE_MS, Setup};
-use highwater_answers::comparison::{Comparison, Difference};
+use highwater_answers::comparison::{Comparison, Difference, Weight};
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::mirror::Site;
 use highwater_engine::{Fact, PartitionId};
@@ -19,11 +25,12 @@ use highwater_protocol::lag::Millis;
 use highwater_protocol::produce::Acks;
 use highwater_scenario::Timeline;
 
-use crate::result::LEAD_MS;
 use crate::runs::Which;
-use crate::write::{Write, is_append, is_rejection};
-pub(crate) use decision::leaderless;
-pub use decision::{Decision, DecisionKind, IsrSize, Topic};
+use crate::write::{is_append, is_rejection};
+pub use decision::{Decision, IsrSize};
+pub(crate) use election::leaderless;
+pub use group::GroupDecision;
+pub use kind::{DecisionKind, Question};
 pub(crate) use sequence::sequence;
 pub(crate) use wording::capitalized;
 
@@ -57,7 +64,7 @@ impl Cause {
         let assessments = [&comparison.before, &comparison.now];
         let separately = || [0, 1].map(|run| of_run(runs[run], assessments[run], scope));
         let shared = || match separately() {
-            [Some(before), Some(now)] if discriminant(&before.kind) == discriminant(&now.kind) => {
+            [Some(before), Some(now)] if before.kind.is_like(now.kind) => {
                 Some(Cause::Shared([before, now]))
             }
             _ => None,
@@ -81,7 +88,19 @@ impl Cause {
                 .or_else(|| unused_setting(runs, comparison, scope))
                 .or_else(shared)
         };
-        cause.unwrap_or_else(|| Cause::Unknown(separately()))
+        // Each run's decision follows the words for its main measure, so it has to explain that measure.
+        let of_main_measure = |run: usize| match main_measure(Some(comparison), assessments[run]) {
+            Some(main)
+                if comparison.changes_outcome()
+                    && has_clients(runs[run])
+                    && Some(main) != worst_harm(assessments[run]) =>
+            {
+                assessments[run].harm(main)?;
+                measure::of_run(runs[run], main, scope)
+            }
+            _ => of_run(runs[run], assessments[run], scope),
+        };
+        cause.unwrap_or_else(|| Cause::Unknown([0, 1].map(of_main_measure)))
     }
 
     #[must_use]
@@ -93,6 +112,23 @@ impl Cause {
             }
             Cause::Unknown(decisions) => decisions[which as usize].as_ref(),
         }
+    }
+
+    /// The question that explains the result, if one is known.
+    #[must_use]
+    pub fn question(&self) -> Option<Question> {
+        match self {
+            Cause::Single(decision)
+            | Cause::Changed([decision, _])
+            | Cause::Shared([decision, _]) => Some(decision.kind.question()),
+            Cause::Unknown(_) => None,
+        }
+    }
+
+    /// Whether a consumer group decides the result.
+    #[must_use]
+    pub fn is_about_group(&self) -> bool {
+        self.decisions().any(|decision| matches!(decision.kind, DecisionKind::Group(_)))
     }
 
     pub fn decisions(&self) -> impl Iterator<Item = &Decision> {
@@ -110,65 +146,67 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
     if let Some(decision) = metadata::of_run(run, scope.partition) {
         return Some(decision);
     }
-    if !has_clients(run) {
+    if !has_clients(run) && worst_harm(assessment) != Some(Measure::OnlyInTarget) {
         return failover::of_run(run, worst_harm(assessment)?);
     }
     match worst_harm(assessment) {
-        Some(Measure::Lost) => loss::of_run(run),
-        _ if assessment.harms_records() => None,
-        Some(Measure::AckTime) => Decision::of_ack(&first_write(run, scope)?),
-        Some(measure) => outage::of_run(run, measure, scope.partition),
+        Some(harm) => measure::of_run(run, harm, scope),
         None if assessment.outcome.without_writes >= OUTAGE_MS => {
             outage::of_run(run, Measure::WithoutWrites, scope.partition)
+        }
+        // The minimum says nothing about a script in which only consumers act.
+        None if run.last().groups().next().is_some()
+            && !run.events().any(|event| matches!(event.fact, Fact::IsrChanged { .. })) =>
+        {
+            None
         }
         None => unused_minimum(run).map(|kind| Decision::of_whole_run(run, scope.partition, kind)),
     }
 }
 
 /// Any harm to records comes before an outage.
-pub(crate) fn worst_harm(assessment: &Assessment) -> Option<Measure> {
+fn worst_harm(assessment: &Assessment) -> Option<Measure> {
     assessment.harms(Harm::Records).chain(assessment.harms(Harm::Service)).next()
 }
 
 /// Storage differs in any script, so it is the subject only if nothing else differs.
-pub(crate) fn main_difference(comparison: &Comparison) -> Option<&Difference> {
+fn main_difference(comparison: &Comparison) -> Option<&Difference> {
     comparison.differences.iter().min_by_key(|difference| difference.measure == Measure::Storage)
 }
 
 /// The decisions behind the most important difference.
 fn changed(runs: [&Timeline; 2], comparison: &Comparison, scope: Scope) -> Option<Cause> {
-    let difference = main_difference(comparison)?;
-    let [better, worse] = if difference.is_worse_now { runs } else { [runs[1], runs[0]] };
-    let stored = |run: &Timeline| {
-        let replicas = run.last().registration(scope.partition)?.replicas.len();
-        Some(Decision::of_whole_run(run, scope.partition, DecisionKind::Stored { replicas }))
+    let main = main_difference(comparison)?;
+    // A run that skips a record can't process it out of order, so the skip explains both differences.
+    let difference = match main.weight {
+        Weight::HiddenInOtherRun if main.measure != Measure::Lost => comparison
+            .differences
+            .iter()
+            .find(|other| other.weight == Weight::Counts && other.harm == Some(Harm::Records))
+            .unwrap_or(main),
+        _ => main,
     };
+    let [better, worse] = if difference.is_worse_now { runs } else { [runs[1], runs[0]] };
     let mut decisions = match difference.measure {
-        measure if !runs.into_iter().all(has_clients) => {
+        measure if !runs.into_iter().all(has_clients) && measure != Measure::OnlyInTarget => {
             [failover::of_run(better, measure)?, failover::of_run(worse, measure)?]
         }
-        Measure::Lost => loss::of_change(better, worse)?,
-        Measure::Storage => [stored(better)?, stored(worse)?],
-        Measure::AckTime => {
-            // Without harm, the compared times are those of a healthy write.
-            let from = if difference.harm.is_some() {
-                scope.from
-            } else {
-                scope.from.saturating_sub(LEAD_MS)
-            };
-            let write = first_write(worse, Scope { from, ..scope })?;
-            [Decision::of_ack(&Write::named(better, &write.name)?)?, Decision::of_ack(&write)?]
-        }
-        measure => outage::of_change(better, worse, measure, scope.partition)?,
+        _ => measure::of_change([better, worse], difference, scope)?,
     };
     if !difference.is_worse_now {
         decisions.reverse();
     }
-    (decisions[0].kind != decisions[1].kind).then_some(Cause::Changed(decisions))
+    differ(runs, decisions).map(Cause::Changed)
 }
 
-fn first_write(run: &Timeline, scope: Scope) -> Option<Write<'_>> {
-    Write::first(run, scope.partition, scope.from, is_append).map(|(write, _)| write)
+/// The decisions of two runs, if they answer one question, and neither run makes the other's decision too.
+fn differ(runs: [&Timeline; 2], decisions: [Decision; 2]) -> Option<[Decision; 2]> {
+    let [first, second] = &decisions;
+    let is_difference = first.kind != second.kind
+        && first.kind.question() == second.kind.question()
+        && !first.is_also_in(runs[0], runs[1])
+        && !second.is_also_in(runs[1], runs[0]);
+    is_difference.then_some(decisions)
 }
 
 /// The reason why the changed setting has decided nothing in either run.
@@ -216,4 +254,22 @@ fn unused_unclean_election(run: &Timeline) -> Option<DecisionKind> {
         )
     };
     (!run.events().any(|event| is_unclean(&event.fact))).then_some(DecisionKind::NoUncleanElection)
+}
+
+/// The measure that says what happened in a run: the one in which the outcomes differ, or else its worst harm.
+/// Runs that can't be compared have none, since they did not meet the same faults.
+pub(crate) fn main_measure(comparison: Option<&Comparison>, run: &Assessment) -> Option<Measure> {
+    if comparison.is_some_and(|comparison| comparison.not_comparable.is_some()) {
+        return None;
+    }
+    let difference =
+        comparison.filter(|comparison| comparison.changes_outcome()).and_then(main_difference);
+    let measure = difference.map(|difference| difference.measure);
+    // The absence of the other run's harm must not be all that is said about a stalled group.
+    measure
+        .filter(|measure| run.harm(*measure).is_some())
+        .or(run.stalled_group())
+        .or(measure)
+        .or_else(|| worst_harm(run))
+        .or(Some(Measure::Lost))
 }

@@ -58,3 +58,27 @@ pub fn is_lost_disk(event: &Event, run: &Timeline) -> bool {
         run.position_of(event.id).and_then(|it| run.frame(it.checked_sub(1)?)).map(|it| &it.cause);
     matches!(cause, Some(FrameCause::Command(command)) if matches!(**command, Command::ReplaceDisk(_)))
 }
+
+/// The consumer of a group that a fact is about.
+pub(crate) fn member_of(fact: &Fact) -> Option<u8> {
+    match *fact {
+        Fact::MemberStarted { member, .. }
+        | Fact::MemberStopped { member, .. }
+        | Fact::MemberSlowed { member, .. }
+        | Fact::MemberGone { member, .. }
+        | Fact::ReadsOn { member, .. }
+        | Fact::Polled { member, .. }
+        | Fact::WorkDone { member, .. }
+        | Fact::WorkFailed { member, .. }
+        | Fact::PutAside { member, .. }
+        | Fact::OffsetCommitted { member, .. }
+        | Fact::PositionReset { member, .. }
+        | Fact::PositionSet { member, .. }
+        | Fact::PositionUnknown { member, .. }
+        | Fact::DuplicateSkipped { member, .. }
+        | Fact::ResultDiscarded { member, .. }
+        | Fact::PartitionRevoked { member, .. }
+        | Fact::PartitionLost { member, .. } => Some(member),
+        _ => None,
+    }
+}

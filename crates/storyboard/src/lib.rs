@@ -3,6 +3,7 @@
 //! This crate is internal to Highwater: any of its items can change in any release.
 #![doc(hidden)]
 
+mod alignment;
 pub mod cause;
 pub mod faults;
 pub mod label;

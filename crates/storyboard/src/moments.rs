@@ -3,6 +3,7 @@
 mod choice;
 
 mod observer;
+pub mod script;
 mod statement;
 
 use std::rc::Rc;
@@ -69,6 +70,8 @@ pub enum MomentKind {
     Operation,
     Election,
     IsrShrink,
+    /// A caption or an event of a script.
+    Step,
     Result,
 }
 
@@ -174,6 +177,7 @@ impl Moment {
             MomentKind::Operation => words::title_operation(lang),
             MomentKind::Election => words::title_election(lang),
             MomentKind::IsrShrink => words::title_isr(lang),
+            MomentKind::Step => words::title_step(lang),
             MomentKind::Result => words::title_result(lang),
         }
     }

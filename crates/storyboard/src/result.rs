@@ -18,9 +18,11 @@ use highwater_engine::pair::Clusters;
 use highwater_engine::{Category, Cluster, Fact, PartitionId};
 use highwater_phrase::{Lang, Locale, result as words};
 use highwater_protocol::lag::Millis;
+use highwater_protocol::version::Rule;
 use highwater_scenario::{FrameCause, Timeline};
 
-use crate::cause::{Cause, Scope, main_difference, worst_harm};
+use crate::Which;
+use crate::cause::{Cause, Scope, main_measure, release};
 pub use copies::CopiesResult;
 pub use headings::{availability, write_state};
 pub use record::MarkedRecord;
@@ -90,20 +92,23 @@ pub struct RunResult {
     /// The run under the present settings.
     pub now: Side,
     before: Option<(Side, Rc<Change>)>,
-    /// The time just before the first fault; `None` for a script without traffic, which is replayed whole.
+    /// The time just before the first fault; `None` for a script without traffic or without a fault, which is replayed whole.
     pub start: Option<Millis>,
     pub cause: Cause,
+    /// The rule by which two versions decide differently.
+    pub rule: Option<Rule>,
 }
 
 impl RunResult {
     /// The result of a run that is recorded to the end of its script; `None` if nothing fails in it.
     #[must_use]
     pub fn of(run: &Timeline) -> Option<RunResult> {
-        let start = start(&[run])?;
         let assessment = Assessment::of(run);
-        let [now] = moment::decisive([run], &Comparison::new(&assessment, &assessment), start);
+        let start = start(&[run], &[&assessment])?;
+        let [mut now] = moment::decisive([run], &Comparison::new(&assessment, &assessment), start);
         let cause = Cause::of_run(run, &assessment, scope(partition(None, &now), start));
-        Some(RunResult { now, before: None, start, cause })
+        moment::hold_for_group(&mut [(Which::Now, run, &mut now)], &cause);
+        Some(RunResult { now, before: None, start, cause, rule: None })
     }
 
     /// The same for two runs of one script; also `None` if their settings amount to the same.
@@ -113,14 +118,19 @@ impl RunResult {
             return None;
         }
         let runs = [before, now];
-        let start = start(&runs)?;
-        let [before, now] = moment::decisive(runs, &change.comparison, start);
+        let start = start(&runs, &[&change.comparison.before, &change.comparison.now])?;
+        let [mut before, mut now] = moment::decisive(runs, &change.comparison, start);
         let cause = Cause::of_change(
             runs,
             &change.comparison,
             scope(partition(Some(&before), &now), start),
         );
-        Some(RunResult { now, before: Some((before, change)), start, cause })
+        moment::hold_for_group(
+            &mut [(Which::Before, runs[0], &mut before), (Which::Now, runs[1], &mut now)],
+            &cause,
+        );
+        let rule = release::changed_rule(&cause, runs);
+        Some(RunResult { now, before: Some((before, change)), start, cause, rule })
     }
 
     /// The run that the present one is compared with.
@@ -132,7 +142,8 @@ impl RunResult {
     /// The partition that it is about: that of its record, or one that accepts no writes, in only one run if possible.
     #[must_use]
     pub fn partition(&self) -> Option<PartitionId> {
-        partition(self.before(), &self.now)
+        let of_group = self.cause.decisions().find(|decision| decision.group.is_some());
+        of_group.map(|decision| decision.partition).or_else(|| partition(self.before(), &self.now))
     }
 
     /// The comparison, if there are two runs.
@@ -194,27 +205,15 @@ impl RunResult {
         let settings = self.before.as_ref().map(|(_, change)| change.settings(locale.lang));
         let outcomes = [self.before(), Some(&self.now)]
             .map(|side| Some(side?.assessment.describe(self.main_measure(side?)?, locale.lang)));
-        self.cause.sentence(&settings.unwrap_or_default(), outcomes, locale)
+        let cause = self.cause.sentence(&settings.unwrap_or_default(), outcomes, locale);
+        match self.rule {
+            Some(rule) => format!("{cause} {}", release::rule_sentence(rule, locale.lang)),
+            None => cause,
+        }
     }
 
-    /// The measure that says what happened in a run: the one in which the outcomes differ, or else its worst harm.
-    /// Runs that can't be compared have none, since they did not meet the same faults.
     pub(crate) fn main_measure(&self, side: &Side) -> Option<Measure> {
-        if self.comparison().is_some_and(|comparison| comparison.not_comparable.is_some()) {
-            return None;
-        }
-        let difference = self
-            .comparison()
-            .filter(|comparison| comparison.changes_outcome())
-            .and_then(main_difference);
-        let measure = difference.map(|difference| difference.measure);
-        // The absence of the other run's harm must not be all that is said about a stalled group.
-        measure
-            .filter(|measure| side.assessment.harm(*measure).is_some())
-            .or(side.assessment.stalled_group())
-            .or(measure)
-            .or_else(|| worst_harm(&side.assessment))
-            .or(Some(Measure::Lost))
+        main_measure(self.comparison(), &side.assessment)
     }
 
     pub(crate) fn scope(&self) -> Scope {
@@ -238,7 +237,7 @@ fn partition(before: Option<&Side>, now: &Side) -> Option<PartitionId> {
 }
 
 /// The value of [`RunResult::start`]; `None` if nothing happens in these runs.
-fn start(runs: &[&Timeline]) -> Option<Option<Millis>> {
+fn start(runs: &[&Timeline], assessments: &[&Assessment]) -> Option<Option<Millis>> {
     if !runs.iter().all(|run| run.is_live()) {
         return runs.iter().any(|run| !run.executed().is_empty()).then_some(None);
     }
@@ -257,5 +256,9 @@ fn start(runs: &[&Timeline]) -> Option<Option<Millis>> {
         };
         failover.or(run.last_clusters().sites().iter().copied().filter_map(first).min())
     });
-    faults.map(|fault| Some(fault.saturating_sub(LEAD_MS))).min()
+    // A consumer can fall behind or wait for a transaction without any fault.
+    let has_delay = assessments
+        .iter()
+        .any(|run| run.outcome.without_writes == 0 && run.harm(Measure::LongestWait).is_some());
+    faults.map(|fault| Some(fault.saturating_sub(LEAD_MS))).min().or(has_delay.then_some(None))
 }

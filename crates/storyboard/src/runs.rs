@@ -2,6 +2,7 @@
 //! results and scenes from here.
 
 mod moments;
+mod text;
 
 use std::cell::OnceCell;
 use std::rc::Rc;

@@ -1,10 +1,11 @@
 //! One record's way through a run, for causes, moments and sequence diagrams.
 
+use std::ops::Range;
 use std::rc::Rc;
 
 use highwater_engine::event::RemovedBy;
 use highwater_engine::ledger::{Batch, BatchId, ProduceOutcome};
-use highwater_engine::{Cluster, Event, Fact, PartitionId};
+use highwater_engine::{Category, Cluster, Event, Fact, PartitionId};
 use highwater_phrase::record_label;
 use highwater_protocol::lag::Millis;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode, Offset, RecordId};
@@ -37,7 +38,11 @@ impl<'a> Write<'a> {
     }
 
     pub(crate) fn named(run: &'a Timeline, name: &str) -> Option<Write<'a>> {
-        let (id, index) = run.last().ledger().batch_of(find_record(run.last(), name)?)?;
+        Write::of_record(run, find_record(run.last(), name)?)
+    }
+
+    pub(crate) fn of_record(run: &'a Timeline, record: RecordId) -> Option<Write<'a>> {
+        let (id, index) = run.last().ledger().batch_of(record)?;
         Some(Write::new(run, id, index))
     }
 
@@ -64,6 +69,31 @@ impl<'a> Write<'a> {
         self.events.iter().copied().filter(move |event| is_meant(&event.fact))
     }
 
+    pub(crate) fn record(&self) -> RecordId {
+        RecordId(self.batch.first.0 + self.index)
+    }
+
+    /// The time from `send` to the last response, or to the end of a run in which there is none.
+    pub(crate) fn period(&self) -> Range<Millis> {
+        let end = self.run.last();
+        let sent = end.ledger().run_time(end.ledger().sent_at(self.record()));
+        let response = self.events(|fact| fact.category() == Category::Response).next_back();
+        sent..response.map_or(end.now(), |response| response.at).max(sent) + 1
+    }
+
+    /// Whether some log has the record twice at the end of the run.
+    pub(crate) fn is_duplicated(&self) -> bool {
+        let mut replicas = self
+            .run
+            .last()
+            .brokers()
+            .iter()
+            .filter_map(|broker| broker.replicas.get(&self.batch.partition));
+        replicas.any(|replica| {
+            replica.log.entries().iter().filter(|entry| entry.record == self.record()).count() > 1
+        })
+    }
+
     /// What the producer knows in a state; `None` before the record exists.
     pub(crate) fn outcome(&self, state: &Cluster) -> Option<ProduceOutcome> {
         (u32::from(self.id.0) < state.ledger().batch_count())
@@ -83,7 +113,7 @@ impl<'a> Write<'a> {
     /// The record's offset in a broker's log.
     pub(crate) fn offset_on(&self, state: &Cluster, broker: BrokerId) -> Option<Offset> {
         let log = &state.replica(broker, self.batch.partition)?.log;
-        let record = RecordId(self.batch.first.0 + self.index);
+        let record = self.record();
         self.offsets().find(|offset| log.entry(*offset).is_some_and(|entry| entry.record == record))
     }
 
@@ -119,8 +149,11 @@ pub(crate) fn records(state: &Cluster) -> impl Iterator<Item = (BatchId, u32)> {
 }
 
 pub(crate) fn label(state: &Cluster, (id, index): (BatchId, u32)) -> String {
-    let ledger = state.ledger();
-    record_label(&ledger.record_name(RecordId(ledger.batch(id).first.0 + index)))
+    record_name(state, RecordId(state.ledger().batch(id).first.0 + index))
+}
+
+pub(crate) fn record_name(state: &Cluster, record: RecordId) -> String {
+    record_label(&state.ledger().record_name(record))
 }
 
 pub(crate) fn is_append(fact: &Fact) -> bool {

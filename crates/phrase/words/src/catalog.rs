@@ -74,7 +74,7 @@ pub fn write(scenarios: &std::path::Path, folder: &std::path::Path) -> Result<()
     Ok(())
 }
 
-/// Writes the files that pages load: a whole compiled catalogue for My cluster, and a shorter one for the others.
+/// Writes the files that pages load: one for My cluster, which shows no storyboard, and one for the others.
 #[cfg(feature = "texts")]
 #[doc(hidden)]
 pub fn write_for_pages(
@@ -82,7 +82,10 @@ pub fn write_for_pages(
     language: &str,
     catalog: &str,
 ) -> std::io::Result<()> {
-    std::fs::write(folder.join(format!("cluster-{language}.txt")), catalog)?;
+    std::fs::write(
+        folder.join(format!("cluster-{language}.txt")),
+        without_files(language, catalog, crate::texts::storyboard_files()),
+    )?;
     std::fs::write(folder.join(format!("{language}.txt")), without_cluster_texts(language, catalog))
 }
 
@@ -91,8 +94,17 @@ pub fn write_for_pages(
 #[doc(hidden)]
 #[must_use]
 pub fn without_cluster_texts(language: &str, catalog: &str) -> String {
+    without_files(language, catalog, crate::texts::cluster_files())
+}
+
+#[cfg(feature = "texts")]
+fn without_files(
+    language: &str,
+    catalog: &str,
+    files: impl Iterator<Item = &'static str>,
+) -> String {
     let names = |text| crate::keys(text).into_iter().flatten().map(|key| key.name);
-    let unused = Vec::from_iter(crate::texts::cluster_files().flat_map(names));
+    let unused = Vec::from_iter(files.flat_map(names));
     let lines = names(crate::EN).zip(catalog.lines());
     let packed: String = lines
         .flat_map(|(name, line)| [if unused.contains(&name) { "" } else { line }, "\n"])

@@ -69,6 +69,11 @@ pub(crate) fn cluster_files() -> impl Iterator<Item = &'static str> {
     FILES.iter().filter(|(name, _)| NAMES.contains(name)).map(|(_, text)| *text)
 }
 
+/// The English file of causes, which only a storyboard has.
+pub(crate) fn storyboard_files() -> impl Iterator<Item = &'static str> {
+    FILES.iter().filter(|(name, _)| *name == "decisions/en.txt").map(|(_, text)| *text)
+}
+
 impl WordMistake {
     /// The error with its file and its line there, given the catalogue: `en.txt` or `ko.txt`.
     #[must_use]

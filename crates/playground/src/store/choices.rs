@@ -49,6 +49,8 @@ pub struct Choices {
     pub cluster: Option<Rc<Scenario>>,
     /// Whether the text is a finding of the explorer, which pauses only at its captions.
     pub is_finding: bool,
+    /// Whether the text was written from the user's actions.
+    pub is_made_by_hand: bool,
     /// The user's settings, while a finding is played under the generation that stands for their release.
     pub searched_from: Option<Settings>,
 }
@@ -78,6 +80,7 @@ impl Choices {
             site: None,
             cluster: own_cluster(run.model()),
             is_finding: false,
+            is_made_by_hand: false,
             searched_from: None,
         }
     }

@@ -69,10 +69,17 @@ impl Derived {
 
         let has_failed_over =
             runs.now().is_live() && runs.now().pair().is_some_and(|pair| pair.has_failed_over());
+        // A user who is acting is not interrupted by a result.
+        let is_own_script = choices.source == Source::OwnText
+            && runs.now().is_live()
+            && choices.actions.is_empty()
+            && !choices.is_made_by_hand
+            && !choices.scenario.is_own_cluster()
+            && choices.scenario.slug() != HEALTHY;
         runs.update(
             choices.before_to_play(),
             choices.site,
-            has_failed_over || failure.is_some_and(|name| name != HEALTHY),
+            has_failed_over || is_own_script || failure.is_some_and(|name| name != HEALTHY),
         );
         let (run, mut subject) = (runs.now(), runs.subject());
         subject.producer |= choices.source == Source::FreePlay;

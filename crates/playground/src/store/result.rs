@@ -5,7 +5,7 @@ use highwater_phrase::{moments, result as words};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::Settings;
 use highwater_scenario::link::Link;
-use highwater_storyboard::cause::{DecisionKind, Topic};
+use highwater_storyboard::cause::{DecisionKind, Question};
 use highwater_storyboard::label::Severity;
 use highwater_storyboard::result::{CopiesResult, RunResult};
 
@@ -120,7 +120,9 @@ impl Store {
                 && !it.config().settings.syncs_group_offsets
         }) {
             Offer::SyncedOffsets
-        } else if self.derived.assessment.outcome.has_failed_over() {
+        } else if self.derived.assessment.outcome.has_failed_over()
+            || self.result().is_some_and(|result| result.cause.is_about_group())
+        {
             Offer::BreakIt
         } else if shown.is_none()
             && !self.has_earlier_change()
@@ -195,16 +197,23 @@ impl Store {
                     | DecisionKind::UncleanSettingIgnored
             )
         });
-        Some(match kinds().next().map(DecisionKind::topic).filter(|_| !self.wants_advice) {
+        Some(match kinds().next().map(DecisionKind::question).filter(|_| !self.wants_advice) {
             _ if result.now.assessment.outcome.has_failed_over() => "site",
             None => "what-to-set",
-            Some(Topic::Ack) => "acknowledgements",
-            Some(Topic::Minimum) => "minimum",
-            Some(Topic::Election) if is_unclean => "unclean",
-            Some(Topic::Election) => "replicas",
-            Some(Topic::Copies) => "disk",
-            Some(Topic::Mirror) => "site",
-            Some(Topic::Quorum) => "isr-or-majority",
+            Some(Question::Ack) => "acknowledgements",
+            Some(Question::Minimum) => "minimum",
+            Some(Question::Election) if is_unclean => "unclean",
+            Some(Question::Election) => "replicas",
+            Some(Question::Copies) => "disk",
+            Some(Question::Mirror) => "site",
+            Some(Question::Quorum) => "isr-or-majority",
+            Some(Question::Detection) => "replicas",
+            Some(Question::Truncation) => "epoch",
+            Some(Question::Commit | Question::Redelivery) => "commits",
+            Some(Question::Resume | Question::Retention) => "expiry",
+            Some(Question::Rebalance) => "rebalances",
+            Some(Question::Parallelism | Question::Coordinator) => "groups",
+            Some(Question::Retry | Question::Transaction | Question::FailedRecord) => return None,
         })
     }
 

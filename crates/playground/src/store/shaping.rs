@@ -127,6 +127,7 @@ impl Store {
             before: before.map(Before::drawn),
             site: self.choices.site,
             cluster,
+            is_made_by_hand: true,
             ..Choices::of(Source::OwnText, text.into(), &timeline)
         };
         self.take(Opened { choices, timeline, notice: None, at: 0 });

@@ -113,12 +113,14 @@ impl Store {
         }
     }
 
-    /// Where a result leaves little room, consumers are drawn only if their settings are compared, or after a failover.
+    /// Where a result leaves little room, consumers are drawn only if they can be its subject.
     fn shows_groups(&self) -> bool {
         let group = |settings: &Settings| settings.filter(|setting, _| setting.is_of_group());
         match self.before_settings() {
             _ if self.runs.now.pair().is_some_and(|it| it.has_failed_over()) => true,
+            _ if self.result().is_some_and(|result| result.cause.is_about_group()) => true,
             Some(before) => group(&before) != group(&self.choices.settings),
+            None if self.derived.failure.is_none() => true,
             None => !(self.is_fitted() && self.is_narrow() && self.result().is_some()),
         }
     }

@@ -4,7 +4,7 @@ use highwater_engine::command::Stop;
 use highwater_engine::event::ElectedFrom;
 use highwater_engine::ledger::ProduceOutcome;
 use highwater_engine::mirror::Site;
-use highwater_engine::{Fact, PartitionId};
+use highwater_engine::{Fact, Node, PartitionId};
 use highwater_protocol::produce::Acks;
 use highwater_protocol::{BrokerId, BrokerSet, ErrorCode};
 use highwater_scenario::Timeline;
@@ -33,12 +33,13 @@ pub(super) fn check(
     let outcomes_differ =
         result.comparison().is_some_and(|comparison| comparison.changes_outcome());
     report.differing += usize::from(outcomes_differ);
+
     match cause {
         Cause::Changed([first, second]) => {
             report.check(
                 end,
                 cause,
-                first.kind != second.kind && first.kind.topic() == second.kind.topic(),
+                first.kind != second.kind && first.kind.question() == second.kind.question(),
             );
         }
         Cause::Shared(_) => report.check(end, cause, !outcomes_differ),
@@ -77,6 +78,12 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
                 && brokers.iter().all(|broker| evidence.has(|fact| is_fault(fact, broker))),
         )
     };
+    let has_stopped = |broker, how| evidence.has(|fact| *fact == Fact::Stopped { broker, how });
+    let has_dropped = |broker| {
+        Some(evidence.stored.contains(&(record?, broker)) && !state.holds(broker, record?))
+    };
+    let diverges =
+        |broker| Some(state.holds(broker, record?) && !state.holds(state.leader(id)?, record?));
     Some(match decision.kind {
         DecisionKind::NoAckRequested => batch?.acks == Acks::None && batch?.appends.len() <= 1,
         DecisionKind::AckedBeforeCopy => is_acked && batch?.acks == Acks::Leader && state.copies(record?).len() == 1,
@@ -121,6 +128,48 @@ fn was_made(evidence: &Evidence<'_>, decision: &Decision) -> Option<bool> {
         DecisionKind::StaleMajority => super::metadata::has_stale_majority(evidence, state),
         DecisionKind::NoSyncedOffset => !resumes_at_committed_offset(run, id)?,
         DecisionKind::SyncedOffset => resumes_at_committed_offset(run, id)?,
+        DecisionKind::DidNotWait => run.acks() != Acks::All,
+        DecisionKind::MetMinimum(isr) => has_isr(state, id, isr)? && isr.size >= isr.minimum,
+        DecisionKind::BelowMinimum(isr) => has_isr(state, id, isr)? && isr.size < isr.minimum,
+        DecisionKind::HighWatermarkNotHeld => !state.kafka().gates_high_watermark(),
+        DecisionKind::NotElected(broker) => state.leader(id).is_none() && !state.isr(id).contains(broker) && !state.registration(id)?.elr.contains(&broker),
+        DecisionKind::Recovering(broker) => state.has_process(broker) && !state.leads(broker, id),
+        DecisionKind::ElectedWith(broker) => elects(broker) && state.holds(broker, record?),
+        DecisionKind::ElectedAfterUncleanShutdown(broker) => {
+            elects(broker) && was_eligible(broker)? && has_dropped(broker)? && (state.replaced_disks().contains(broker) || has_stopped(broker, Stop::PowerCut))
+        }
+        DecisionKind::ElectedAfterRemoval(broker) => elects(broker) && was_eligible(broker)? && has_dropped(broker)? && state.ledger().has_deleted_log(broker, id),
+        DecisionKind::IneligibleAfterUncleanShutdown(broker) => {
+            state.leader(id).is_none()
+                && !state.registration(id)?.elr.contains(&broker)
+                && (state.replaced_disks().contains(broker) || has_stopped(broker, Stop::Crash) || has_stopped(broker, Stop::PowerCut))
+        }
+        DecisionKind::ElrCleared => state.leader(id).is_none() && state.registration(id)?.elr.is_empty(),
+        DecisionKind::LeaderUnreachable(broker) => state.leader(id) == Some(broker) && state.is_cut(Node::Producer, Node::Broker(broker)),
+        DecisionKind::SessionExpired { broker, timeout } => facts.any(|fact| *fact == Fact::Fenced { broker }) && timeout == state.config().timings.session_timeout,
+        DecisionKind::Majority { running, total } => 2 * running > total && state.active_controller().is_some(),
+        DecisionKind::NoMajority { running, total } => 2 * running <= total && state.voters().iter().filter(|voter| !voter.is_up).count() == total - running,
+        DecisionKind::TruncatedToHighWatermark(broker) => has_dropped(broker)? && state.log(broker, id)?.end() == state.log(broker, id)?.high_watermark(),
+        DecisionKind::KeptByEpoch(broker) => state.kafka().has_epoch_cache() && state.holds(broker, record?) && !evidence.lost(end).contains(&record?),
+        DecisionKind::KeptBelowHighWatermark(broker) => !state.kafka().has_epoch_cache() && diverges(broker)?,
+        DecisionKind::EpochCheckMissed(broker) => state.kafka().has_epoch_cache() && diverges(broker)?,
+        DecisionKind::FetchedWithOldEpoch(broker) => !state.kafka().fences_fetch() && diverges(broker)?,
+        DecisionKind::TruncatedToLeader(broker) => has_dropped(broker)?,
+        DecisionKind::TruncatedAfterFencing(broker) => state.kafka().fences_fetch() && has_dropped(broker)?,
+        DecisionKind::AppendedAgain { needs_acks_all } => batch?.appends.len() > 1 && batch?.numbered.is_none() && !(needs_acks_all && batch?.acks == Acks::All),
+        DecisionKind::RetryRecognized => batch?.numbered.is_some() && of_write.any(|fact| matches!(fact, Fact::Recognized { .. })),
+        DecisionKind::NotRetried(acks) => batch?.acks == acks && batch?.appends.len() == 1,
+        DecisionKind::Relayed => facts.any(|fact| matches!(fact, Fact::EventRelayed { .. })),
+        DecisionKind::NotRelayed => end.one_sided_events().any(|(event, _)| Some(event) == decision.record.as_ref()),
+        DecisionKind::TransactionOpen => state.ledger().has_transactions(),
+        DecisionKind::TransactionTimedOut => evidence.has_timed_out_transaction(end) && end.ledger().is_aborted(record?),
+        DecisionKind::DelayedEndApplied => facts.any(|fact| matches!(fact, Fact::DelayedEndApplied { .. })),
+        DecisionKind::DelayedEndIgnored => facts.any(|fact| matches!(fact, Fact::DelayedEndIgnored { .. })),
+        DecisionKind::ReadAborted | DecisionKind::SkippedAborted => {
+            let source = State(run.last_clusters().get(Site::Source));
+            source.ledger().is_aborted(source.record_named(decision.record.as_ref()?)?)
+        }
+        DecisionKind::Group(kind) => super::group_decisions::was_made(evidence, decision, kind)?,
         DecisionKind::NoneRejected => !evidence.has(is_rejection),
         DecisionKind::MinimumUnused => !evidence.has(is_rejection) && run.acks() != Acks::All,
         DecisionKind::NoUncleanElection => !evidence.has(|fact| matches!(fact, Fact::LeaderElected { from, .. } if !matches!(from, ElectedFrom::Isr | ElectedFrom::Elr))),

@@ -108,6 +108,8 @@ fn holds(
         Statement::MirrorsAsynchronously => run.pair().is_some(),
         Statement::Outcome(ref assessment, _) => assessment.outcome == run.outcome().for_clients(),
         Statement::InSync(isr) => has_isr(state, id, isr)?,
+        Statement::Caption(index) => run.captions().nth(index)?.position == moment.position,
+        Statement::Between { from, to } => from <= to && to == moment.position,
         Statement::Decided(_) => claims_nothing("the cause has this decision, and is checked at its own position"),
     })
 }

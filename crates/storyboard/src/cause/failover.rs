@@ -1,11 +1,12 @@
 //! Why the target lacks records after a failover, and why the consumer group resumes where it does.
 
 use highwater_answers::assessment::Measure;
-use highwater_engine::Fact;
 use highwater_engine::mirror::Site;
 use highwater_engine::pair::MirrorFate;
-use highwater_phrase::record_label;
+use highwater_engine::{Fact, Node};
+use highwater_phrase::{Lang, decisions as words, record_label};
 use highwater_scenario::Timeline;
+use highwater_scene::sequence::{Entry, Sequence, Tone};
 
 use super::{Decision, DecisionKind};
 
@@ -47,4 +48,50 @@ fn group_offset(run: &Timeline) -> Option<Decision> {
         Some(_) => return None,
     };
     Some(Decision::of_whole_run(run, partition, kind))
+}
+
+/// The diagram of a failover: the last offset that was synced, and where the group resumes in the target.
+pub(crate) fn sequence(run: &Timeline, decision: &Decision, lang: Lang) -> Option<Sequence> {
+    let target = run.showing(Site::Target);
+    let broker = Node::Broker(*target.last().registration(decision.partition)?.replicas.first()?);
+    let note = |node, text, tone| Entry::Note { node: Some(node), text, tone };
+    let mut sequence = Sequence::of_nodes(vec![Node::Producer, broker]);
+    let mut synced = None;
+    for event in target
+        .events()
+        .filter(|event| event.fact.partition().is_none_or(|id| id == decision.partition))
+    {
+        match event.fact {
+            Fact::GroupOffsetSynced { offset, .. } => synced = Some(offset),
+            Fact::FailedOver { .. } => {
+                sequence.push(Entry::remark(words::fails_over(lang)));
+                sequence.extend(
+                    decision
+                        .record
+                        .as_ref()
+                        .map(|name| note(broker, words::not_copied(lang, name), Tone::Loss)),
+                );
+            }
+            Fact::ReadsOn { member, from, .. } => {
+                let (text, tone) = match synced {
+                    Some(offset) => (words::offset(lang, offset.0), Tone::Plain),
+                    None => (words::no_valid_offset(lang), Tone::Failure),
+                };
+                sequence.push(Entry::Response {
+                    from: broker,
+                    to: Node::Member(member),
+                    text,
+                    tone,
+                });
+                sequence.push(note(
+                    Node::Member(member),
+                    words::resumes(lang, from.0),
+                    Tone::Plain,
+                ));
+                break;
+            }
+            _ => {}
+        }
+    }
+    Some(sequence)
 }

@@ -2,42 +2,65 @@
 
 use std::collections::BTreeSet;
 
-use highwater_answers::assessment::OUTAGE_MS;
+use highwater_answers::assessment::{Measure, OUTAGE_MS};
 use highwater_engine::Fact;
 use highwater_protocol::BrokerSet;
 use highwater_protocol::leader::effective_min_isr;
 use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::InsertAll;
 use highwater_scenario::Timeline;
+use highwater_scenario::outcome::is_data;
 
-use super::{Decision, DecisionKind, outage};
+use super::{Decision, DecisionKind, Question, differ, election, outage, truncation};
+use crate::alignment::Alignment;
 use crate::faults::is_lost_disk;
-use crate::write::{Write, is_append, is_power_loss, is_rejection, label, records};
+use crate::write::{Write, is_append, is_power_loss, is_rejection, label};
 
-pub(super) fn of_run(run: &Timeline) -> Option<Decision> {
-    let write = Write::named(run, &lost_names(run).next()?)?;
+pub(super) fn of_run(run: &Timeline, measure: Measure) -> Option<Decision> {
+    let write = Write::named(run, &lost_names(run, measure).next()?)?;
     // Older records can be lost along with the write that the lowered minimum let in.
     let is_finalized = run.last().kafka() != run.last().initial_kafka();
     let after_finalizing = || {
         by_finalizing(&write)
-            .or_else(|| by_finalizing(&Write::named(run, &lost_names(run).last()?)?))
+            .or_else(|| by_finalizing(&Write::named(run, &lost_names(run, measure).last()?)?))
     };
-    early_ack(&write).or_else(|| is_finalized.then(after_finalizing)?).or_else(|| after_ack(&write))
+    early_ack(&write)
+        .or_else(|| is_finalized.then(after_finalizing)?)
+        .or_else(|| truncation::of_loss(&write))
+        .or_else(|| after_ack(&write))
 }
 
 /// The decisions of the run that loses less, and of the run that loses more.
-pub(super) fn of_change(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {
-    let shared: BTreeSet<_> = lost_names(better).insert_all();
-    let name = lost_names(worse).find(|name| !shared.contains(name))?;
+pub(super) fn of_change(
+    better: &Timeline,
+    worse: &Timeline,
+    measure: Measure,
+) -> Option<[Decision; 2]> {
+    let shared: BTreeSet<_> = lost_names(better, measure).insert_all();
+    let name = lost_names(worse, measure).find(|name| !shared.contains(name))?;
     let (kept, lost) = (Write::named(better, &name)?, Write::named(worse, &name)?);
-    by_minimum(&kept, &lost)
-        .or_else(|| by_ack(&kept, &lost))
-        .or_else(|| by_copies_or_election(&kept, &lost))
+    // Several flows of traffic can give one name to different writes in two runs.
+    let acks = |run: &Timeline| (run.acks(), run.weakest_acks());
+    if lost.batch.is_traffic() && kept.batch.acks != lost.batch.acks && acks(better) == acks(worse)
+    {
+        return None;
+    }
+    let questions = [truncation::of_changed_loss, by_minimum, by_ack, by_copies_or_election];
+    questions.into_iter().find_map(|question| differ([better, worse], question(&kept, &lost)?))
 }
 
-fn lost_names(run: &Timeline) -> impl Iterator<Item = String> {
+/// The lost offset commits for that measure, and the lost records of applications for any other.
+fn lost_names(run: &Timeline, measure: Measure) -> impl Iterator<Item = String> {
     let end = run.last();
-    records(end).filter(|(id, index)| end.is_lost(*id, *index)).map(|record| label(end, record))
+    let batches = end.ledger().batches().filter(move |(_, batch)| {
+        if measure == Measure::LostCommits {
+            end.ledger().commit_in(batch.first).is_some()
+        } else {
+            is_data(end, batch)
+        }
+    });
+    let records = batches.flat_map(|(id, batch)| (0..batch.count).map(move |index| (id, index)));
+    records.filter(|(id, index)| end.is_lost(*id, *index)).map(|record| label(end, record))
 }
 
 fn by_minimum(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
@@ -47,11 +70,10 @@ fn by_minimum(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
             Some(Decision::of_minimum(kept, rejection)?.followed_by(Decision::of_retry(kept)))
         }
         // The record can wait behind an earlier one, which the leader rejects or does not commit.
-        None if kept.batch.acks == Acks::All => outage::below_minimum(
-            kept.run,
-            kept.batch.partition,
-            &(append.at..append.at + OUTAGE_MS),
-        ),
+        None if kept.batch.acks == Acks::All => {
+            let time = Alignment::new(lost.run, kept.run).in_other(append.at);
+            outage::below_minimum(kept.run, kept.batch.partition, &(time..time + OUTAGE_MS))
+        }
         None => None,
     };
     let accepted = || Some(Decision::of_minimum(lost, append)?.followed_by(after_ack(lost)));
@@ -79,13 +101,14 @@ fn by_finalizing(lost: &Write<'_>) -> Option<Decision> {
 
 fn by_ack(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
     let early = early_ack(lost).filter(|_| lost.batch.acks < kept.batch.acks)?;
-    Some([Decision::of_retry(kept).or_else(|| Decision::of_ack(kept))?, early])
+    let retry = Decision::of_retry(kept).filter(|retry| !retry.is_also_in(kept.run, lost.run));
+    Some([retry.or_else(|| Decision::of_ack(kept))?, early])
 }
 
 fn by_copies_or_election(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision; 2]> {
     // Traffic to several partitions can give the same name to different writes in two runs.
     let loss = after_ack(lost).filter(|loss| loss.partition == kept.batch.partition)?;
-    let time = lost.run.time_at(loss.position);
+    let time = Alignment::new(lost.run, kept.run).in_other(lost.run.time_at(loss.position));
     let position = kept.run.position_at(time);
     let state = kept.run.state_at(position);
     let holders = kept.holders(&state);
@@ -93,9 +116,17 @@ fn by_copies_or_election(kept: &Write<'_>, lost: &Write<'_>) -> Option<[Decision
         return None;
     }
     let other = match loss.kind {
-        DecisionKind::ElectedWithout(_) => {
-            let leadership = Decision::of_leadership(kept.run, loss.partition, time)?;
-            Decision::about(kept, leadership.position, leadership.kind)
+        kind if kind.question() == Question::Election => {
+            let leadership = election::settled(kept.run, loss.partition, time, kind.brokers())?;
+            let mut answer = leadership.kind;
+            let is_stale = matches!(answer, DecisionKind::ElectedStale(_));
+            if is_stale || leadership.is_also_in(kept.run, lost.run) {
+                let leader = answer.brokers().iter().next()?;
+                kept.offset_on(&kept.run.state_at(leadership.position), leader)?;
+                answer = (is_stale || answer.brokers() == kind.brokers())
+                    .then_some(DecisionKind::ElectedWith(leader))?;
+            }
+            Decision::about(kept, leadership.position, answer)
         }
         kind => {
             let further =
@@ -118,7 +149,7 @@ fn after_ack(write: &Write<'_>) -> Option<Decision> {
     let verdict = write.batch.lost_in.and_then(|event| run.position_of(event)).unwrap_or(run.len());
     let state = run.state_at(verdict);
     if !write.holders(&state).is_empty() {
-        let election = Decision::of_leadership(run, write.batch.partition, state.now())?;
+        let election = election::leadership(run, write.batch.partition, state.now())?;
         let (DecisionKind::Elected(leader)
         | DecisionKind::ElectedFromElr(leader)
         | DecisionKind::ElectedStale(leader)) = election.kind
@@ -127,7 +158,11 @@ fn after_ack(write: &Write<'_>) -> Option<Decision> {
         };
         let holders = write.holders(&run.state_at(election.position));
         return (!holders.is_empty() && !holders.contains(leader)).then(|| {
-            Decision::about(write, election.position, DecisionKind::ElectedWithout(leader))
+            Decision::about(
+                write,
+                election.position,
+                election::without_record(write, &election, leader),
+            )
         });
     }
     let removals = Vec::from_iter(write.removals());

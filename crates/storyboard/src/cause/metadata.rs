@@ -55,6 +55,12 @@ pub(crate) fn sequence(run: &Timeline, lang: Lang) -> Sequence {
                 node: Node::Voter(controller),
                 text: decisions::restarts(lang),
             }),
+            Fact::ControllerLost { .. } if decisive_position(run).is_none() => {
+                sequence.push(note(None, decisions::no_controller(lang), Tone::Failure))
+            }
+            Fact::ControllerElected { controller, .. } if decisive_position(run).is_none() => {
+                sequence.push(note(Some(controller), decisions::wins(lang), Tone::Plain))
+            }
             Fact::StaleMajority { .. } => {
                 is_race = true;
                 sequence.push(note(None, words::majority_note(lang), Tone::Failure));

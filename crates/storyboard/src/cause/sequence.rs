@@ -1,5 +1,7 @@
 //! The few messages that show a cause: those of one record, between the faults and elections of its partition.
 
+use highwater_engine::transactions::TransactionEnd;
+use highwater_engine::verdict::Verdict;
 use highwater_engine::{Event, Fact, Node};
 use highwater_phrase::{Lang, decisions as words};
 use highwater_protocol::BrokerId;
@@ -8,6 +10,8 @@ use highwater_protocol::produce::Acks;
 use highwater_protocol::sorting::SharedSort;
 use highwater_scene::sequence::{Entry, Sequence, Tone};
 
+use super::Question;
+use super::truncation::is_to_high_watermark;
 use crate::label::short_duration;
 use crate::moments::BrokerFault;
 use crate::write::{Write, is_append, is_power_loss, is_rejection};
@@ -19,7 +23,12 @@ const ENTRIES_MAX: usize = 24;
 
 /// The diagram of a write, up to a time, the producer's last response or the removal of a lost record's last copy,
 /// whichever is latest.
-pub(crate) fn sequence(write: &Write<'_>, until: Millis, lang: Lang) -> Sequence {
+pub(crate) fn sequence(
+    write: &Write<'_>,
+    question: Option<Question>,
+    until: Millis,
+    lang: Lang,
+) -> Sequence {
     let run = write.run;
     let until = write
         .events(|fact| !matches!(fact, Fact::Broken(_)))
@@ -33,23 +42,20 @@ pub(crate) fn sequence(write: &Write<'_>, until: Millis, lang: Lang) -> Sequence
         .flat_map(|partition| &partition.replicas);
     let mut nodes = Vec::from_iter(replicas.copied().map(Node::Broker));
     nodes.sort_shared();
-    let mut builder = Builder { write, lang, asked: None, attempts: 0, is_rejected: false };
-    let (mut entries, mut last) = (Vec::new(), None);
+    let mut builder =
+        Builder { write, question, lang, asked: None, attempts: 0, is_rejected: false };
+    let mut entries: Vec<(Millis, Entry)> = Vec::new();
     for event in run.events().take_while(|event| event.at <= until) {
         let mut new = builder.entries(event).unwrap_or_default();
         new.retain(|entry| match entry {
             Entry::Note { node: Some(node @ Node::Broker(_)), .. } => {
-                nodes.contains(node) && entries.last() != Some(entry)
+                nodes.contains(node) && entries.last().is_none_or(|(_, last)| last != entry)
             }
             _ => true,
         });
-        if !new.is_empty()
-            && let Some(pause @ PAUSE_MS..) = last.replace(event.at).map(|last| event.at - last)
-        {
-            entries.push(Entry::remark(words::later(lang, short_duration(lang, pause))));
-        }
-        entries.extend(new);
+        entries.extend(new.into_iter().map(|entry| (event.at, entry)));
     }
+    let mut entries = with_pauses(entries, lang);
     if write.is_lost() {
         entries.push(Entry::Note {
             node: None,
@@ -57,15 +63,27 @@ pub(crate) fn sequence(write: &Write<'_>, until: Millis, lang: Lang) -> Sequence
             tone: Tone::Loss,
         });
     }
+    let mut sequence = Sequence::new(nodes);
+    sequence.extend(entries);
+    sequence
+}
+
+/// Entries with the long times between them, and without the middle of a long diagram.
+pub(super) fn with_pauses(timed: Vec<(Millis, Entry)>, lang: Lang) -> Vec<Entry> {
+    let (mut entries, mut last) = (Vec::new(), None);
+    for (at, entry) in timed {
+        if let Some(pause @ PAUSE_MS..) = last.replace(at).map(|last| at - last) {
+            entries.push(Entry::remark(words::later(lang, short_duration(lang, pause))));
+        }
+        entries.push(entry);
+    }
     if entries.len() > ENTRIES_MAX {
         entries.splice(
             ENTRIES_MAX / 2..entries.len() - ENTRIES_MAX / 2,
             [Entry::remark("…".to_owned())],
         );
     }
-    let mut sequence = Sequence::new(nodes);
-    sequence.extend(entries);
-    sequence
+    entries
 }
 
 /// When the last replica that had a lost write removed it.
@@ -81,6 +99,8 @@ fn last_removal(write: &Write<'_>) -> Option<Millis> {
 
 struct Builder<'a> {
     write: &'a Write<'a>,
+    /// The question of the cause, whose messages are drawn too.
+    question: Option<Question>,
     lang: Lang,
     /// The broker that got the last request.
     asked: Option<BrokerId>,
@@ -113,7 +133,21 @@ impl Builder<'_> {
                     && write.events(|fact| is_append(fact) || is_rejection(fact)).next().is_none();
                 never_arrives.then(|| vec![self.request(to)])
             }
-            Fact::Appended { broker, .. } | Fact::Recognized { broker, .. } => {
+            Fact::Recognized { broker, .. } => Some(vec![
+                self.request(broker),
+                note(broker, words::recognizes(lang, &write.name), Tone::Success),
+            ]),
+            Fact::Appended { broker, first, .. }
+                if self.attempts > 1
+                    && write.is_duplicated()
+                    && write.batch.appends[0].first < first =>
+            {
+                Some(vec![
+                    self.request(broker),
+                    note(broker, words::appends_again(lang, &write.name), Tone::Failure),
+                ])
+            }
+            Fact::Appended { broker, .. } => {
                 let is_unanswered = write.batch.acks == Acks::All
                     && write.batch.acked_append.is_none_or(|append| append.broker != broker);
                 let wait = (is_unanswered && self.has_followers(event))
@@ -160,15 +194,46 @@ impl Builder<'_> {
             Fact::LinkCut { a: Node::Broker(broker), .. } => {
                 Some(note(broker, words::is_cut_off(lang), Tone::Failure))
             }
-            Fact::Removed { broker, .. }
+            Fact::Removed { broker, to, .. }
                 if write.removals().any(|(_, removal)| removal.id == event.id) =>
             {
                 let text = if is_power_loss(&event.fact) {
-                    words::loses_unflushed
+                    words::loses_unflushed(lang, &write.name)
+                } else if is_to_high_watermark(&event.fact) {
+                    words::truncates_to_high_watermark(lang, &write.name, to.0)
                 } else {
-                    words::truncates
+                    words::truncates(lang, &write.name)
                 };
-                Some(note(broker, text(lang, &write.name), Tone::Failure))
+                Some(note(broker, text, Tone::Failure))
+            }
+            Fact::Fenced { broker } if self.question == Some(Question::Detection) => {
+                Some(note(broker, words::session_expires(lang), Tone::Plain))
+            }
+            Fact::TransactionEnded { end: TransactionEnd::Abort, .. }
+                if self.question == Some(Question::Transaction) =>
+            {
+                Some(Entry::remark(words::aborts(lang)))
+            }
+            Fact::EpochAsked { follower, leader, epoch, .. }
+                if self.is_truncating(follower, event) =>
+            {
+                Some(between(follower, leader, words::epoch_question(lang, epoch.0)))
+            }
+            Fact::EpochAnswered { follower, leader, answer: Some(at), .. }
+            | Fact::DivergenceReported { follower, leader, at, .. }
+                if self.is_truncating(follower, event) =>
+            {
+                let text = if write.run.last().kafka().names_epoch_of_end_offset() {
+                    words::epoch_end(lang, at.epoch.0, at.end.0)
+                } else {
+                    words::offset(lang, at.end.0)
+                };
+                Some(between(leader, follower, text))
+            }
+            Fact::Broken(Verdict::Diverged { follower, .. })
+                if self.is_truncating(follower, event) =>
+            {
+                Some(note(follower, words::still_has(lang, &write.name), Tone::Loss))
             }
             Fact::WentOffline { .. } => {
                 Some(Entry::Note { node: None, text: words::offline(lang), tone: Tone::Failure })
@@ -203,6 +268,16 @@ impl Builder<'_> {
         }
     }
 
+    /// Whether the cause is about truncation, and a follower has the record just before an event.
+    fn is_truncating(&self, follower: BrokerId, event: &Event) -> bool {
+        let run = self.write.run;
+        self.question == Some(Question::Truncation)
+            && self
+                .write
+                .offset_on(&run.state_at(run.position_at(event.at.saturating_sub(1))), follower)
+                .is_some()
+    }
+
     fn has_followers(&self, event: &Event) -> bool {
         let run = self.write.run;
         let state = run.state_at(run.position_at(event.at));
@@ -224,4 +299,8 @@ fn response(from: BrokerId, text: String, tone: Tone) -> Entry {
 
 fn note(broker: BrokerId, text: String, tone: Tone) -> Entry {
     Entry::Note { node: Some(Node::Broker(broker)), text, tone }
+}
+
+fn between(from: BrokerId, to: BrokerId, text: String) -> Entry {
+    Entry::Response { from: Node::Broker(from), to: Node::Broker(to), text, tone: Tone::Plain }
 }

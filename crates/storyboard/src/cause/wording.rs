@@ -1,8 +1,10 @@
 //! The sentences of a cause.
 
 use highwater_phrase::{Locale, decisions as words, metadata};
+use highwater_protocol::produce::Acks;
 
-use super::{Cause, Decision, DecisionKind, Topic};
+use super::{Cause, Decision, DecisionKind, Question};
+use crate::label::short_duration;
 
 impl DecisionKind {
     fn clause(self, record: Option<&str>, locale: &Locale) -> String {
@@ -31,7 +33,7 @@ impl DecisionKind {
             Self::ElectedStale(_) => words::elected_stale(lang, brokers),
             Self::ElectedWithout(_) => words::elected_without(lang, brokers, writes),
             Self::NotEligible { running } if running.is_empty() => words::no_replica(lang),
-            Self::NotEligible { .. } => words::not_eligible(lang, brokers),
+            Self::NotEligible { .. } | Self::NotElected(_) => words::not_eligible(lang, brokers),
             Self::FailureUnnoticed(_) => words::unnoticed(lang, brokers),
             Self::WroteToFormerLeader(_) => words::former_leader(lang, brokers),
             Self::DisksLost(_) => words::disks_lost(lang, writes, brokers),
@@ -49,6 +51,53 @@ impl DecisionKind {
             Self::StaleMajority => metadata::stale_majority(lang),
             Self::NoSyncedOffset => words::no_synced_offset(lang),
             Self::SyncedOffset => words::synced_offset(lang),
+            Self::DidNotWait => words::did_not_wait(lang),
+            Self::MetMinimum(isr) => words::met_minimum(lang, isr.size, isr.minimum),
+            Self::BelowMinimum(isr) => words::below_minimum(lang, isr.size, isr.minimum),
+            Self::HighWatermarkNotHeld => words::high_watermark_not_held(lang),
+            Self::ElectedWith(_) => words::elected_with(lang, brokers, writes),
+            Self::ElectedAfterUncleanShutdown(_) => {
+                words::elected_after_unclean_shutdown(lang, brokers, writes)
+            }
+            Self::IneligibleAfterUncleanShutdown(_) => {
+                words::ineligible_after_unclean_shutdown(lang, brokers)
+            }
+            Self::ElectedAfterRemoval(_) => words::elected_after_removal(lang, brokers, writes),
+            Self::Recovering(_) => words::recovering(lang, brokers),
+            Self::ElrCleared => words::elr_cleared(lang),
+            Self::LeaderUnreachable(_) => words::leader_unreachable(lang, brokers),
+            Self::SessionExpired { timeout, .. } => {
+                words::session_expired(lang, brokers, short_duration(lang, timeout))
+            }
+            Self::Majority { running, total } => words::majority(lang, running, total),
+            Self::NoMajority { running, total } => words::no_majority(lang, running, total),
+            Self::TruncatedToHighWatermark(_) => {
+                words::truncated_to_high_watermark(lang, brokers, writes)
+            }
+            Self::KeptByEpoch(_) => words::kept_by_epoch(lang, brokers, writes),
+            Self::KeptBelowHighWatermark(_) => {
+                words::kept_below_high_watermark(lang, brokers, writes)
+            }
+            Self::EpochCheckMissed(_) => words::epoch_check_missed(lang, brokers, writes),
+            Self::FetchedWithOldEpoch(_) => words::fetched_with_old_epoch(lang, brokers, writes),
+            Self::TruncatedToLeader(_) => words::truncated_to_leader(lang, brokers, writes),
+            Self::TruncatedAfterFencing(_) => words::truncated_after_fencing(lang, brokers, writes),
+            Self::AppendedAgain { needs_acks_all: true } => {
+                words::idempotence_needs_acks(lang, writes)
+            }
+            Self::AppendedAgain { .. } => words::appended_again(lang, writes),
+            Self::RetryRecognized => words::retry_recognized(lang, writes),
+            Self::NotRetried(Acks::None) => words::no_ack_requested(lang, writes),
+            Self::NotRetried(_) => words::not_retried(lang, writes),
+            Self::Relayed => words::relayed(lang, writes),
+            Self::NotRelayed => words::not_relayed(lang, writes),
+            Self::TransactionOpen => words::transaction_open(lang),
+            Self::TransactionTimedOut => words::transaction_timed_out(lang, writes),
+            Self::DelayedEndApplied => words::delayed_end_applied(lang),
+            Self::DelayedEndIgnored => words::delayed_end_ignored(lang),
+            Self::ReadAborted => words::read_aborted(lang, writes),
+            Self::SkippedAborted => words::skipped_aborted(lang, writes),
+            Self::Group(decision) => decision.clause(writes, locale),
         }
     }
 }
@@ -61,8 +110,14 @@ impl Decision {
             Some(DecisionKind::SentAgain) => words::then_sent_again(lang, decision),
             Some(DecisionKind::Unflushed(_)) => words::then_power_cut(lang, decision),
             Some(DecisionKind::DisksLost(_)) => words::then_disk_lost(lang, decision),
-            Some(DecisionKind::ElectedWithout(_)) => words::then_missing(lang, decision),
+            Some(
+                DecisionKind::ElectedWithout(_)
+                | DecisionKind::ElectedAfterUncleanShutdown(_)
+                | DecisionKind::ElectedAfterRemoval(_),
+            ) => words::then_missing(lang, decision),
+            Some(DecisionKind::TransactionTimedOut) => words::then_timed_out(lang, decision),
             Some(DecisionKind::NoSyncedOffset) => words::then_no_offset(lang, decision),
+            _ if let Some(Some(group)) = &self.group => words::in_group(lang, group, decision),
             _ => decision,
         }
     }
@@ -87,7 +142,7 @@ impl Cause {
                 // In an outage any write is an example, and two names would look like the difference.
                 let is_example = |decision: &Decision| {
                     decisions[0].record != decisions[1].record
-                        && decision.kind.topic() == Topic::Minimum
+                        && decision.kind.question() == Question::Minimum
                         && decision.consequence.is_none()
                 };
                 let clause = |decision: &Decision| {

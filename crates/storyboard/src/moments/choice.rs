@@ -9,8 +9,8 @@ use highwater_protocol::sorting::SharedSort;
 use highwater_scenario::Timeline;
 
 use super::{BrokerFault, MomentKind, Observer};
-use crate::cause::{DecisionKind, Topic};
-use crate::faults::is_intervention;
+use crate::cause::{DecisionKind, Question};
+use crate::faults::{is_intervention, member_of};
 use crate::moments::hop;
 use crate::result::RunResult;
 use crate::runs::Which;
@@ -30,7 +30,7 @@ const SETTLE_HOPS: Millis = 4;
 /// A retry within this time of an election belongs to its moment.
 const RETRY_MS: Millis = 3_000;
 
-/// The record of the cause, or else the first that is sent after the fault. A failover has none.
+/// The record of the cause, or else the first that is sent after the fault. The moments of a failover or a group follow none.
 pub(super) fn record(
     now: &Timeline,
     result: &RunResult,
@@ -39,13 +39,22 @@ pub(super) fn record(
     let named = result.cause.decisions().filter(|decision| decision.record.is_some());
     // A rejected record stays in the picture of both runs, while the accepted ones move on.
     match named.min_by_key(|decision| !matches!(decision.kind, DecisionKind::Rejected(_))) {
-        _ if result.now.assessment.outcome.has_failed_over() => None,
+        _ if result.now.assessment.outcome.has_failed_over() || is_about_consumers(now, result) => {
+            None
+        }
         Some(decision) => decision.record.clone(),
         None => Write::first(now, partition, result.scope().from, |fact| {
             matches!(fact, Fact::ProduceSent { .. })
         })
         .map(|(write, _)| write.name),
     }
+}
+
+/// Whether a group decides the result, or only consumers fail.
+fn is_about_consumers(run: &Timeline, result: &RunResult) -> bool {
+    let mut faults = run.events().filter(|event| is_intervention(event, run)).peekable();
+    result.cause.is_about_group()
+        || faults.peek().is_some() && faults.all(|event| member_of(&event.fact).is_some())
 }
 
 /// The moments before the result, in the order of time.
@@ -69,7 +78,9 @@ pub(super) fn periods(observers: &[Observer<'_>], result: &RunResult) -> Vec<Can
     let by_importance = faults.pop().into_iter().chain(write).chain(reaction).chain(faults);
 
     let mut chosen: Vec<Candidate> = Vec::new();
-    for (kind, period) in by_importance.chain([(MomentKind::Healthy, healthy..=healthy)]) {
+    let opening =
+        (!is_about_consumers(now, result)).then_some((MomentKind::Healthy, healthy..=healthy));
+    for (kind, period) in by_importance.chain(opening) {
         // A link names a moment by its position.
         let position = now.position_at(*period.end());
         let is_free = position < result.now.position
@@ -130,13 +141,20 @@ fn write(observers: &[Observer<'_>], result: &RunResult, healthy: Millis) -> Opt
     }
     // The leader's own ack takes one hop. That of the whole ISR takes two more.
     let hop = hop(observers[0].run);
-    let end = arrival + if observers[0].is_about(Topic::Ack) { hop } else { 3 * hop };
+    let end = arrival + if observers[0].is_about(Question::Ack) { hop } else { 3 * hop };
     Some((MomentKind::Write, arrival.saturating_sub(hop)..=end))
 }
 
 /// The time of the election by which a record is lost. A later one only ends the outage of the other run.
 fn decisive_election(observers: &[Observer<'_>], result: &RunResult) -> Option<Millis> {
-    decided_at(observers, result, |kind| matches!(kind, DecisionKind::ElectedWithout(_)))
+    decided_at(observers, result, |kind| {
+        matches!(
+            kind,
+            DecisionKind::ElectedWithout(_)
+                | DecisionKind::ElectedAfterUncleanShutdown(_)
+                | DecisionKind::ElectedAfterRemoval(_)
+        )
+    })
 }
 
 /// The earliest time at which a run makes the cause's decision, if that is of a kind.

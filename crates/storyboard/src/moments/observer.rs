@@ -13,7 +13,7 @@ use highwater_scenario::Timeline;
 
 use super::choice::Period;
 use super::{BrokerFault, Moment, MomentKind, RunMoment, Statement};
-use crate::cause::{Cause, Decision, DecisionKind, IsrSize, Topic, leaderless};
+use crate::cause::{Cause, Decision, DecisionKind, IsrSize, Question, leaderless};
 use crate::faults::is_intervention;
 use crate::moments::hop;
 use crate::result::{RunResult, Side};
@@ -39,8 +39,8 @@ impl<'a> Observer<'a> {
         })
     }
 
-    pub(super) fn is_about(&self, topic: Topic) -> bool {
-        self.result.cause.decisions().any(|decision| decision.kind.topic() == topic)
+    pub(super) fn is_about(&self, question: Question) -> bool {
+        self.result.cause.decisions().any(|decision| decision.kind.question() == question)
     }
 
     pub(super) fn at(&self, kind: MomentKind, period: &Period) -> RunMoment {
@@ -107,7 +107,9 @@ impl<'a> Observer<'a> {
             ))
         };
         let statements = Vec::from_iter(decision.cloned().map(Statement::Decided).or_else(outcome));
-        match decision.and_then(|decision| decision.record.as_ref()).filter(|_| names_record) {
+        match decision.and_then(|decision| decision.record.as_ref()).filter(|_| {
+            names_record || decision.is_some_and(|decision| decision.kind.question().needs_record())
+        }) {
             Some(name) => {
                 run_moment(side.position, statements, Write::named(self.run, name).as_ref())
             }
@@ -156,7 +158,7 @@ impl<'a> Observer<'a> {
         {
             Some(DecisionKind::Rejected(isr)) => return Some(Statement::Rejects(isr)),
             Some(DecisionKind::Accepted(isr))
-                if self.is_about(Topic::Minimum)
+                if self.is_about(Question::Minimum)
                     && (write.batch.acks == Acks::All || isr.is_below_minimum()) =>
             {
                 return Some(Statement::Accepts(isr));
@@ -166,7 +168,7 @@ impl<'a> Observer<'a> {
         let holders = write.holders(state);
         match (write.outcome(state)?, write.batch.acks) {
             (ProduceOutcome::Acked(_), Acks::None) => Some(Statement::SendsWithoutAck),
-            (ProduceOutcome::Acked(_), Acks::Leader) if self.is_about(Topic::Ack) => {
+            (ProduceOutcome::Acked(_), Acks::Leader) if self.is_about(Question::Ack) => {
                 arrival.and(Some(Statement::AcksAtOnce))
             }
             (ProduceOutcome::Pending, Acks::All) => {

@@ -57,6 +57,13 @@ pub enum Statement {
     NoLeader,
     InSync(IsrSize),
     MirrorsAsynchronously,
+    /// The script's caption with this index.
+    Caption(usize),
+    /// What happened between two positions.
+    Between {
+        from: usize,
+        to: usize,
+    },
     /// The run's part of the cause.
     Decided(Decision),
     /// What happened in a run for which no cause is claimed.
@@ -177,7 +184,20 @@ impl Statement {
             Self::NoLeader => words::no_leader(lang),
             Self::InSync(isr) if isr.is_below_minimum() => words::below_minimum(lang),
             Self::InSync(_) => words::in_sync(lang),
-            Self::Decided(ref decision) => decision.sentence(name, locale),
+            Self::Decided(ref decision) => {
+                let own = if decision.kind.question().needs_record() {
+                    decision.record.as_deref()
+                } else {
+                    name
+                };
+                decision.sentence(own, locale)
+            }
+            Self::Caption(index) => run
+                .captions()
+                .nth(index)
+                .map(|caption| narration::caption(run, caption, lang))
+                .unwrap_or_default(),
+            Self::Between { from, to } => narration::between(run, from, to, lang),
             Self::Outcome(ref assessment, measure) => {
                 let clause = assessment.describe(measure, lang) + ".";
                 // In Korean, a clause can only begin with a Latin letter as part of a name.

@@ -16,7 +16,8 @@ use highwater_scenario::{RunOutcome, Timeline};
 use super::failover;
 use super::record::{MarkedRecord, first_lost};
 use super::{LEAD_MS, Side};
-use crate::cause::metadata;
+use crate::Which;
+use crate::cause::{Cause, metadata};
 
 /// Long enough for the records that have waited to be replicated.
 const SETTLE_MS: Millis = 400;
@@ -81,6 +82,18 @@ pub(super) fn decisive<const N: usize>(
         };
     }
     sides
+}
+
+/// Moves the result to the decision of a group, which can come long after the brokers have recovered.
+pub(super) fn hold_for_group(sides: &mut [(Which, &Timeline, &mut Side)], cause: &Cause) {
+    let times = sides.iter().filter_map(|(which, run, _)| {
+        let decision = cause.decision(*which).filter(|decision| decision.group.is_some())?;
+        Some(run.time_at(decision.position))
+    });
+    let Some(time) = times.max() else { return };
+    for (_, run, side) in sides.iter_mut().filter(|(.., side)| side.record.is_none()) {
+        side.position = side.position.max(run.position_at(time));
+    }
 }
 
 /// A time at which a run has lost all that it will. If the lost record is still drawn when writes resume, it is then.

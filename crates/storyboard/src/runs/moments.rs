@@ -1,5 +1,6 @@
 //! The moments of the runs: their sentences, their scenes and the sequence diagrams of their record.
 
+use highwater_engine::mirror::Site;
 use highwater_phrase::Lang;
 use highwater_protocol::lag::Millis;
 use highwater_scenario::Timeline;
@@ -8,7 +9,7 @@ use highwater_scene::sequence::Sequence;
 
 use super::{Storyboard, Which, recent_events, scene};
 use crate::cause::sequence;
-use crate::cause::{Topic, metadata};
+use crate::cause::{Question, failover, group, metadata};
 use crate::moments::{Moment, MomentKind, Moments};
 use crate::write::Write;
 
@@ -60,15 +61,24 @@ impl Storyboard {
     pub fn sequence(&self, which: Which, lang: Lang) -> Option<Sequence> {
         let (result, moments) = (self.result()?, self.moments()?);
         let run = if which == Which::Before { self.drawn_before()? } else { &self.now };
-        if result
-            .cause
-            .decision(which)
-            .is_some_and(|decision| decision.kind.topic() == Topic::Quorum)
-        {
+        let decision = result.cause.decision(which);
+        let question = decision.map(|decision| decision.kind.question());
+        if let Some(decision) = decision.filter(|decision| decision.group.is_some()) {
+            return group::sequence(run, decision, lang);
+        }
+        if question == Some(Question::Mirror) {
+            return failover::sequence(run, decision?, lang);
+        }
+        let run = &*run.showing(if question == Some(Question::Transaction) {
+            Site::Source
+        } else {
+            run.shown()
+        });
+        if question == Some(Question::Quorum) {
             return Some(metadata::sequence(run, lang));
         }
-        let own = result.cause.decision(which).and_then(|decision| decision.record.as_ref());
+        let own = decision.and_then(|decision| decision.record.as_ref());
         let write = Write::named(run, own.unwrap_or(moments.record.as_ref()?))?;
-        Some(sequence(&write, run.time_at(result.side(which)?.position), lang))
+        Some(sequence(&write, question, run.time_at(result.side(which)?.position), lang))
     }
 }

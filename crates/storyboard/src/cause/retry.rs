@@ -1,0 +1,70 @@
+//! Whether a leader recognizes a retry, and whether the application sends an event again.
+
+use highwater_engine::Fact;
+use highwater_protocol::produce::Acks;
+use highwater_scenario::Timeline;
+
+use super::{Decision, DecisionKind};
+use crate::write::{Write, is_append, is_retry};
+
+/// The writes that one log has more than once.
+fn duplicates(run: &Timeline) -> impl Iterator<Item = Write<'_>> {
+    let batches = run.last().ledger().batches().filter(|(_, batch)| batch.appends.len() > 1);
+    batches.filter_map(|(_, batch)| Write::of_record(run, batch.first)).filter(Write::is_duplicated)
+}
+
+pub(super) fn appended_again(write: &Write<'_>) -> Option<Decision> {
+    if write.batch.numbered.is_some() {
+        return None;
+    }
+    let needs_acks_all =
+        write.batch.acks != Acks::All && write.run.last().kafka().has_transactions();
+    Decision::at(
+        write,
+        write.events(is_append).next_back()?,
+        DecisionKind::AppendedAgain { needs_acks_all },
+    )
+}
+
+pub(super) fn of_duplicate(run: &Timeline) -> Option<Decision> {
+    appended_again(&duplicates(run).next()?)
+}
+
+pub(super) fn of_changed_duplicate(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {
+    duplicates(worse).find_map(|twice| {
+        let once = Write::named(better, &twice.name).filter(|write| !write.is_duplicated())?;
+        let answer = if let Some(event) =
+            once.events(|fact| matches!(fact, Fact::Recognized { .. })).next()
+        {
+            Decision::at(&once, event, DecisionKind::RetryRecognized)?
+        } else if once.events(is_retry).next().is_none() {
+            Decision::at(
+                &once,
+                once.events(is_append).next()?,
+                DecisionKind::NotRetried(once.batch.acks),
+            )?
+        } else {
+            return None;
+        };
+        Some([answer, appended_again(&twice)?])
+    })
+}
+
+/// The event that one of two topics lacks.
+pub(super) fn of_one_sided(run: &Timeline) -> Option<Decision> {
+    let end = run.last();
+    let (event, partition) =
+        end.one_sided_events().find(|(event, id)| !end.is_publishing(event, *id))?;
+    Some(Decision::of_whole_run(run, partition, DecisionKind::NotRelayed).with_record(event))
+}
+
+pub(super) fn of_changed_one_sided(better: &Timeline, worse: &Timeline) -> Option<[Decision; 2]> {
+    let dropped = of_one_sided(worse)?;
+    let name = dropped.record.clone()?;
+    let relay = Fact::EventRelayed { name: name.clone(), partition: dropped.partition };
+    let position = better.position_of(better.events().rfind(|event| event.fact == relay)?.id)?;
+    Some([
+        Decision::new(DecisionKind::Relayed, dropped.partition, position).with_record(&name),
+        dropped,
+    ])
+}

@@ -1,0 +1,101 @@
+//! The moments of a script: its author's captions, or else its notable events.
+
+use highwater_engine::{Category, EventId, Weight};
+use highwater_phrase::tell;
+use highwater_scenario::Timeline;
+
+use super::{Moment, MomentKind, RunMoment, Statement};
+use crate::Which;
+use crate::alignment::Alignment;
+use crate::result::RunResult;
+
+/// A script without captions has at most so many moments before its result.
+const EVENTS_MAX: usize = 12;
+/// So many of them can follow the decision that explains the result.
+const AFTER_DECISION: usize = 6;
+
+/// The faults, the landmarks and the responses to named writes, each with its position.
+#[must_use]
+pub fn notable_events(run: &Timeline) -> Vec<(usize, EventId)> {
+    let notable = (1..=run.len()).filter_map(|position| {
+        let event = tell::headline(&Vec::from_iter(run.events_at(position)))?;
+        let is_named = |batch| !run.last().ledger().batch(batch).is_traffic();
+        let is_notable = match event.fact.category() {
+            Category::Fault => true,
+            Category::Response if event.fact.batch().is_some_and(is_named) => true,
+            _ => event.fact.weight() == Weight::Landmark,
+        };
+        is_notable.then_some((position, event.id))
+    });
+    notable.collect()
+}
+
+/// The index of a run's caption that matches a caption of another run, given that one's index and line.
+#[must_use]
+pub fn matching_caption(run: &Timeline, index: usize, line: u32) -> Option<usize> {
+    // Each side of a contrast has its own line, and a loop repeats its lines.
+    let nearest = run
+        .captions()
+        .enumerate()
+        .min_by_key(|(own, caption)| (caption.line.abs_diff(line), own.abs_diff(index)));
+    nearest.map(|(own, _)| own)
+}
+
+pub(crate) fn of_captions(before: Option<&Timeline>, now: &Timeline) -> Vec<Moment> {
+    let caption = |run: &Timeline, index| {
+        Some(run_moment(run.captions().nth(index)?.position, Statement::Caption(index)))
+    };
+    let moments = now.captions().enumerate().map(|(index, own)| Moment {
+        kind: MomentKind::Step,
+        at: now.time_at(own.position),
+        before: before.and_then(|run| caption(run, matching_caption(run, index, own.line)?)),
+        now: run_moment(own.position, Statement::Caption(index)),
+    });
+    moments.collect()
+}
+
+/// The notable events around the decision of a result.
+pub(crate) fn of_events(
+    before: Option<&Timeline>,
+    now: &Timeline,
+    result: &RunResult,
+) -> Vec<Moment> {
+    let mut events = notable_events(now);
+    // An operation, such as a seek, is notable only if it decides the result.
+    if let Some(decision) = result.cause.decision(Which::Now)
+        && let Err(index) =
+            events.binary_search_by_key(&decision.position, |(position, _)| *position)
+        && let Some(event) = now
+            .events_at(decision.position)
+            .iter()
+            .find(|event| event.fact.category() == Category::Operation)
+    {
+        events.insert(index, (decision.position, event.id));
+    }
+    let decided = result.cause.decision(Which::Now).map_or(now.len(), |decision| decision.position);
+    events.truncate(
+        EVENTS_MAX
+            .max(events.partition_point(|(position, _)| *position <= decided) + AFTER_DECISION),
+    );
+    events.drain(..events.len().saturating_sub(EVENTS_MAX));
+    let before = before.map(|run| (run, Alignment::new(now, run)));
+    let mut since = 0;
+    let moments = events.into_iter().map(|(position, event)| {
+        let at = now.time_at(position);
+        let before = before.as_ref().map(|(run, alignment)| {
+            let to = run.position_at(alignment.in_other(at));
+            run_moment(to, Statement::Between { from: std::mem::replace(&mut since, to), to })
+        });
+        Moment {
+            kind: MomentKind::Step,
+            at,
+            before,
+            now: run_moment(position, Statement::Event(event, None)),
+        }
+    });
+    moments.collect()
+}
+
+fn run_moment(position: usize, statement: Statement) -> RunMoment {
+    RunMoment { position, statements: vec![statement], record: None, offset: None }
+}

@@ -1,0 +1,113 @@
+//! The causes of runs that the library does not contrast.
+
+use std::rc::Rc;
+
+use highwater_engine::Fact;
+use highwater_engine::event::ElectedFrom;
+use highwater_phrase::Lang;
+use highwater_scenario::failures::Failure;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::{Settings, Timeline, library};
+use highwater_storyboard::Storyboard;
+use highwater_storyboard::cause::{Cause, DecisionKind};
+
+fn compared(slug: &str, before: &str, now: &str) -> Storyboard {
+    let scenario =
+        library::scenario(slug).unwrap_or_else(|| Failure::named(slug).unwrap().scenario());
+    let [before, now] = [before, now].map(|settings| Settings::read(settings).unwrap());
+    Storyboard::new(Timeline::run(Rc::new(scenario), now).unwrap(), Some(before))
+}
+
+fn alone(lines: &str) -> Storyboard {
+    let text = format!("scenario s;cluster kafka=4.4 brokers=3 {lines};").replace(';', "\n");
+    let scenario = Rc::new(Scenario::parse(&text).expect(lines));
+    Storyboard::new(Timeline::run(scenario, Settings::NONE).unwrap(), None)
+}
+
+#[track_caller]
+fn assert_cause(storyboard: &Storyboard, words: &str) {
+    let sentence = storyboard.cause_sentence(Lang::En).expect(words);
+    assert!(
+        storyboard.cause().unwrap().question().is_some() && sentence.contains(words),
+        "{words}: {sentence}"
+    );
+}
+
+#[test]
+fn the_cause_is_about_the_difference() {
+    for (slug, before, now, words) in [
+        ("two-crashes", "kafka=0.10", "kafka=0.11", "broker 2 truncated its log to its own HW"),
+        ("rolling-restart-hw", "kafka=0.10", "kafka=3.6", "Since Kafka 0.11 (KIP-101)"),
+        ("kip101-loss", "", "kafka=4.4", "broker 0 kept m2"),
+        ("leader-crash", "kafka=4.4", "kafka=0.10", "session timeout of 6 s"),
+        ("ack-lost", "", "acks=1", "idempotence needs acks=all"),
+        ("longest-log", "", "min=3", "rejected n"),
+        ("quorum-majority", "", "acks=1", "waited for broker 2"),
+        ("log-recovery-loop", "", "rf=1", "still recovering its log"),
+        ("log-recovery-loop", "", "rf=2", "only 1 in sync (minimum 2)"),
+    ] {
+        assert_cause(&compared(slug, before, now), words);
+    }
+}
+
+#[test]
+fn an_election_that_both_runs_hold_is_no_cause() {
+    let mut checked = 0;
+    for slug in [
+        "two-crashes",
+        "kip101-loss",
+        "longest-log",
+        "quorum-majority",
+        "leader-down",
+        "wait-or-lose",
+    ] {
+        for now in
+            ["kafka=0.11", "kafka=4.4", "rf=1&min=1", "min=1", "min=3", "acks=1", "unclean=on"]
+        {
+            let storyboard = compared(slug, "", now);
+            let Some(Cause::Changed(decisions)) = storyboard.cause() else { continue };
+            for (decision, other) in
+                decisions.iter().zip([storyboard.now(), storyboard.before().unwrap()])
+            {
+                let DecisionKind::Elected(broker) = decision.kind else { continue };
+                let is_same = |fact: &Fact| matches!(*fact, Fact::LeaderElected { leader, from: ElectedFrom::Isr, .. } if leader == broker);
+                assert!(!other.events().any(|event| is_same(&event.fact)), "{slug}?{now}");
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 0);
+}
+
+#[test]
+fn a_single_harmed_run_has_a_cause() {
+    const GROUP: &str = ";topic t rf=3;group t consumers=1";
+    for (lines, words) in [
+        (format!("{GROUP} each=2s;traffic 1/s;wait 60s"), "faster than consumer 1"),
+        (format!("{GROUP};traffic 1/s;wait 10s;stop g1 clean;wait 60s"), "No consumer"),
+(format!("{GROUP} each=1s fails=1 dead-letter=false auto.offset.reset=earliest;produce a x3;wait 20s;start g1;wait 20s"), "could not process a1"),
+        (format!("{GROUP} each=1s fails=5 retries=100;traffic 1/s;wait 60s"), "kept retrying #F"),
+        (format!("{GROUP} each=2s auto.offset.reset=earliest;wait 5s;produce a x3;wait 3s;stop g1 crash;start g1;wait 90s"), "before it committed the offset of a0"),
+        (format!("{GROUP};wait 5s;produce a;wait 5s;stop g1 clean;produce b x3;wait 1s;delete-records = 2;start g1;wait 30s"), "no longer retained"),
+        (";topic t rf=3;produce a tx=x;wait 2min".into(), "transaction.timeout.ms"),
+        ("controllers=3;topic t rf=3;traffic 1/s;wait 3s;stop c1 crash;stop c2 crash;stop leader crash;wait 60s".into(), "1 of 3 controllers"),
+    ] {
+        assert_cause(&alone(&lines), words);
+    }
+}
+
+#[test]
+fn the_moments_of_a_long_script_lead_to_its_loss() {
+    let restarts = "restart 2 clean;wait 20s;".repeat(6);
+    let storyboard = alone(&format!(
+        ";topic t rf=3;{restarts}cut 0 1;cut 0 2;produce m acks=1;wait 1s;stop 0 crash;wait 20s"
+    ));
+    let moments = storyboard.moments_before_result();
+    let text: String =
+        moments.iter().map(|moment| moment.now.sentence(storyboard.now(), Lang::En)).collect();
+    assert_eq!(moments.len(), 12);
+    assert!(
+        ["went down", "Broker 0 crashed", "is lost"].iter().all(|words| text.contains(words)),
+        "{text}"
+    );
+}
