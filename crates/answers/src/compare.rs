@@ -4,14 +4,15 @@ mod columns;
 mod facts;
 mod picture;
 
-pub use columns::Columns;
-
 use highwater_phrase::{Label, Lang, assessment, generation, releases};
-use highwater_protocol::control::UncleanElection;
 use highwater_protocol::{Generation, KafkaVersion};
 use highwater_scenario::Settings;
+use highwater_scenario::model::Scenario;
+use highwater_scenario::settings::{Scope, Setting};
 
 use crate::comparison::{Comparison, NotComparable};
+pub use columns::Columns;
+
 #[expect(deprecated, reason = "released at this path")]
 pub use crate::compat::compare;
 use crate::document::{Answer, Block, Line, Row};
@@ -28,11 +29,15 @@ const SUGGESTIONS: [&str; 3] = ["hw,elr", "hw,kip101,kip279,kip320", "kip320,str
 #[doc(hidden)]
 pub fn side_by_side(moment: Moment<'_>, settings: &[Settings], kept: &mut Columns) -> Answer {
     let lang = moment.lang;
-    let furthest = [Settings::default(), Settings::NONE.with_kafka(furthest(moment))];
+    let furthest =
+        [Settings::default(), Settings::NONE.with_kafka(furthest(moment.cluster().kafka()))];
     let settings = if settings.is_empty() { &furthest } else { settings };
     let columns = kept.of(moment, settings);
     let mut blocks = Vec::new();
-    let names: Vec<String> = columns.iter().map(|column| name(moment, column)).collect();
+    let names: Vec<String> = columns
+        .iter()
+        .map(|column| column_name(moment.timeline.model(), &column.settings, lang))
+        .collect();
     blocks.push(differences(moment, &columns, &names));
     blocks.extend(comparisons(moment, &columns, &names));
     blocks.push(Block::Columns(picture::figures(moment, &columns, &names)));
@@ -95,8 +100,9 @@ fn generation_choices(lang: Lang) -> Block {
 }
 
 /// The oldest generation or common release, or the newest for a run under that or an older one.
-fn furthest(moment: Moment<'_>) -> KafkaVersion {
-    let own = moment.cluster().kafka();
+#[doc(hidden)]
+#[must_use]
+pub fn furthest(own: KafkaVersion) -> KafkaVersion {
     if own.release().is_some() {
         let oldest =
             KafkaVersion::common().last().filter(|oldest| oldest.release() < own.release());
@@ -107,25 +113,24 @@ fn furthest(moment: Moment<'_>) -> KafkaVersion {
 }
 
 /// The settings that a column stands for: its version, and what else is not the scenario's own.
-fn name(moment: Moment<'_>, column: &Column<'_>) -> String {
-    let settings = &column.settings;
-    let kafka = settings.kafka(moment.timeline.model());
+#[doc(hidden)]
+#[must_use]
+pub fn column_name(scenario: &Scenario, settings: &Settings, lang: Lang) -> String {
+    let kafka = settings.kafka(scenario);
     let mut parts = vec![match kafka.release() {
         Some(_) => kafka.label(),
-        None => generation::short(moment.lang, kafka.generation()).to_owned(),
+        None => generation::short(lang, kafka.generation()).to_owned(),
     }];
-    let mut add = |name: &str, value: Option<String>| {
-        parts.extend(value.map(|value| format!("{name}={value}")));
-    };
-    add("brokers", settings.brokers().map(|count| count.to_string()));
-    add("replication.factor", settings.replication_factor().map(|count| count.to_string()));
-    add("min.insync.replicas", settings.min_insync_replicas().map(|count| count.to_string()));
-    let unclean =
-        settings.unclean().map(|choice| format!("{}", choice == UncleanElection::Enabled));
-    add("unclean.leader.election.enable", unclean);
-    add("client", settings.client().map(|client| client.name().to_owned()));
-    add("acks", settings.acks().map(|acks| acks.name().to_owned()));
-    add("replica.lag.time.max.ms", settings.replica_lag_time_max().map(|ms| ms.to_string()));
+    for (setting, value) in settings.iter().filter(|(setting, _)| !setting.is_of_version()) {
+        let row = setting.row();
+        let value = if setting == Setting::UncleanElection {
+            (value != 0).to_string()
+        } else {
+            row.write(value)
+        };
+        let site = if row.scope == Scope::Mirror { "mirror " } else { "" };
+        parts.push(format!("{site}{}={value}", row.name));
+    }
     parts.join(" · ")
 }
 

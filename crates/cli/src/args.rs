@@ -67,6 +67,10 @@ pub(crate) struct TimeArgs {
 }
 
 impl TimeArgs {
+    pub(crate) fn is_end(&self) -> bool {
+        matches!(self.at, At::End)
+    }
+
     pub(crate) fn position(&self, timeline: &Timeline) -> usize {
         match self.at {
             At::End => timeline.len(),

@@ -1,4 +1,4 @@
-//! `highwater why`, `record`, `inspect`, `danger`, `windows`, `compare`: a question about a moment of a
+//! `highwater why`, `record`, `inspect`, `danger`, `windows`: a question about a moment of a
 //! run, answered as text.
 
 use highwater_answers::{Moment, Question, plain, session};
@@ -10,17 +10,17 @@ use crate::outcome::CommandResult;
 #[derive(clap::Args)]
 pub(crate) struct QueryArgs {
     #[command(flatten)]
-    scenario: ScenarioArgs,
+    pub(crate) scenario: ScenarioArgs,
     #[command(flatten)]
-    lang: LangArgs,
+    pub(crate) lang: LangArgs,
 }
 
 #[derive(clap::Args)]
 pub(crate) struct MomentArgs {
     #[command(flatten)]
-    query: QueryArgs,
+    pub(crate) query: QueryArgs,
     #[command(flatten)]
-    time: TimeArgs,
+    pub(crate) time: TimeArgs,
 }
 
 #[derive(clap::Args)]
@@ -53,14 +53,6 @@ pub(crate) struct InspectArgs {
     mark: String,
 }
 
-#[derive(clap::Args)]
-pub(crate) struct CompareArgs {
-    #[command(flatten)]
-    moment: MomentArgs,
-    /// Versions (`3.6-zookeeper,4.4`, `hw,elr`) or settings (`kafka=3.6|kafka=4.4&min=2`)
-    columns: Option<String>,
-}
-
 pub(crate) fn why(args: &WhyArgs) -> Result<CommandResult, CommandResult> {
     let by_mark = || Question::Why(args.mark.clone().unwrap_or_default());
     args.moment.ask(&args.event.map_or_else(by_mark, Question::WhyEvent))
@@ -74,10 +66,6 @@ pub(crate) fn inspect(args: &InspectArgs) -> Result<CommandResult, CommandResult
     args.moment.ask(&parse_question("inspect", &args.mark)?)
 }
 
-pub(crate) fn compare(args: &CompareArgs) -> Result<CommandResult, CommandResult> {
-    args.moment.ask(&parse_question("compare", args.columns.as_deref().unwrap_or_default())?)
-}
-
 pub(crate) fn danger(args: &MomentArgs) -> Result<CommandResult, CommandResult> {
     args.ask(&Question::Danger)
 }
@@ -86,14 +74,14 @@ pub(crate) fn windows(args: &QueryArgs) -> Result<CommandResult, CommandResult> 
     answer(args, &TimeArgs::default(), &Question::Windows)
 }
 
-fn parse_question(verb: &str, subject: &str) -> Result<Question, CommandResult> {
+pub(crate) fn parse_question(verb: &str, subject: &str) -> Result<Question, CommandResult> {
     // After a verb, a mark is looked up when the question is answered.
     Question::parse(&format!("{verb} {subject}"), &NodeIds::default())
         .map_err(|error| CommandResult::bad_input(error.to_string()))
 }
 
 impl MomentArgs {
-    fn ask(&self, question: &Question) -> Result<CommandResult, CommandResult> {
+    pub(crate) fn ask(&self, question: &Question) -> Result<CommandResult, CommandResult> {
         answer(&self.query, &self.time, question)
     }
 }

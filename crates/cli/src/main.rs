@@ -7,6 +7,7 @@ mod args;
 mod ask;
 mod before;
 mod check;
+mod compare;
 mod describe;
 mod explore;
 mod failures;
@@ -28,6 +29,7 @@ use std::process::ExitCode;
 use clap::Parser;
 use highwater_args::{Shell, completions};
 use highwater_report as report;
+
 use outcome::CommandResult;
 
 const EXIT_CODES: &str = "Exit codes: 0 success, 1 a check failed or a script ended early, 2 bad input, 3 unwritable output.";
@@ -61,7 +63,7 @@ enum Command {
     /// Show when in a run a single fault would have lost records
     Windows(ask::QueryArgs),
     /// Compare runs under two to four versions or settings
-    Compare(ask::CompareArgs),
+    Compare(compare::CompareArgs),
     /// Play every failure under two releases, and list the rules that make a difference
     Upgrade(upgrade::UpgradeArgs),
     /// Draw a scenario as SVG, PNG or animated GIF
@@ -118,7 +120,7 @@ fn execute(command: &Command) -> Result<CommandResult, CommandResult> {
         Command::Inspect(args) => ask::inspect(args),
         Command::Danger(args) => ask::danger(args),
         Command::Windows(args) => ask::windows(args),
-        Command::Compare(args) => ask::compare(args),
+        Command::Compare(args) => compare::compare(args),
         Command::Upgrade(args) => upgrade::upgrade(args),
         Command::Svg(args) => svg::svg(args),
         Command::Before(args) => before::before(args),

@@ -2,15 +2,14 @@
 
 use std::fmt::Write;
 
-use highwater_answers::assessment::Assessment;
-use highwater_answers::changed::Change;
 use highwater_answers::comparison::Example;
 use highwater_answers::{assumptions, exhaustion, notices, remarks};
 use highwater_engine::Cluster;
 use highwater_phrase::assessment::example_command;
-use highwater_phrase::{Label, Lang, caption, cli, tell};
+use highwater_phrase::{Label, Lang, caption, cli, decisions, tell};
 use highwater_protocol::KafkaVersion;
 use highwater_scenario::{Fit, Held, Timeline};
+use highwater_storyboard::Storyboard;
 
 use crate::args::{LangArgs, ScenarioArgs};
 use crate::outcome::{CommandResult, Exit};
@@ -48,12 +47,13 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     } else {
         format!(" → {}", cluster.kafka().label())
     };
+    let storyboard = Storyboard::new(timeline.clone(), None);
     let mut text = format!(
         "{}: {}\n{}\n\n{}\n",
         scenario.slug(),
         trace::in_language(scenario.title(), lang),
         source::version(kafka, lang) + &finalized,
-        trace::tell(timeline, args.trace, lang),
+        trace::tell(&storyboard, args.trace, lang),
     );
     // Writing to a string can't fail.
     for verdict in verdicts(timeline, lang) {
@@ -65,11 +65,20 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     if let Some(hint) = notices::restoring_hint(timeline, lang) {
         let _ = writeln!(text, "{hint}");
     }
-    let assessment = Assessment::of(timeline);
+    let assessment = storyboard.assessment();
     let figures = assessment.figures(lang);
     let figures: Vec<String> = figures.map(|(name, value)| format!("{name} {value}")).collect();
     let _ = writeln!(text, "{}: {}", Label::OutcomeTitle.text(lang), figures.join(", "));
-    let _ = writeln!(text, "{}.", assessment.summary(lang));
+    let _ = writeln!(text, "{}", storyboard.result_sentence(lang));
+    let own = timeline.settings().of_version();
+    let compared =
+        (*timeline.settings() != own).then(|| Storyboard::new(timeline.clone(), Some(own)));
+    let changed_cause = compared.as_ref().and_then(|compared| cause_of_difference(compared, lang));
+    if changed_cause.is_none()
+        && let Some(cause) = storyboard.cause_sentence(lang)
+    {
+        let _ = writeln!(text, "{}", decisions::cause(lang, cause));
+    }
     // A limit that ends the script is among its errors.
     let limit = exhaustion::explain(timeline, lang)
         .filter(|_| *timeline.script_end() == highwater_scenario::ScriptEnd::Finished);
@@ -82,12 +91,11 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     {
         let _ = writeln!(text, "{remark}");
     }
-    let own = timeline.settings().of_version();
-    if *timeline.settings() != own
-        && let Ok(before) = source::play(scenario, own)
-    {
-        let change = Change::new(&before, timeline);
+    if let Some(change) = compared.as_ref().and_then(Storyboard::change) {
         let _ = writeln!(text, "{}", change.headline(lang));
+        if let Some(cause) = changed_cause {
+            let _ = writeln!(text, "{}", decisions::cause(lang, cause));
+        }
         if let Some(example) = change.comparison.example() {
             let _ = writeln!(text, "{}", example_command(lang, command(&example)));
         }
@@ -109,6 +117,16 @@ fn told(timeline: &Timeline, args: &RunArgs, failed: &[(u32, String)]) -> String
     }
     let _ = writeln!(text, "{}", ending(cluster, lang));
     text
+}
+
+/// The cause of two different outcomes, if one is known.
+fn cause_of_difference(compared: &Storyboard, lang: Lang) -> Option<String> {
+    compared.cause()?.question()?;
+    if compared.change()?.comparison.changes_outcome() {
+        compared.cause_sentence(lang)
+    } else {
+        None
+    }
 }
 
 /// The verdicts that break a promise, as sentences.

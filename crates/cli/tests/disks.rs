@@ -32,7 +32,8 @@ fn an_outage_is_not_blamed_for_a_local_retention_that_exceeds_the_disk() {
 fn a_full_disk_is_reported_in_the_past_tense_with_its_time() {
     let text = run("filled-earlier", "", "wait 1h");
     assert!(text.contains("Broker 1's disk of 3 GB became full after 50 min."), "{text}");
-    assert!(!text.contains("is full"), "{text}");
+    let (_moments, result) = text.split_once("Outcome").unwrap();
+    assert!(!result.contains("is full"), "{text}");
 }
 
 #[test]

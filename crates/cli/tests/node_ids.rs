@@ -125,7 +125,7 @@ fn commands_read_and_print_the_configured_ids() {
         "inspect broker-$B",
         "inspect cache-$C-0",
         "danger",
-        "compare hw,elr",
+        "compare hw,elr --all",
     ] {
         assert_renamed(call, |ids| {
             let output = highwater("ids.hw", &fill(SCENARIO, ids), &fill(call, ids));
@@ -183,7 +183,7 @@ fn the_worker_answers_about_a_shared_run_with_the_configured_ids() {
         "hw-$A-0",
         "epoch-$B-0",
         "rec-0-0-$A",
-        "compare hw,elr",
+        "compare hw,elr --all",
     ] {
         assert_renamed(question, |ids| {
             let text = fill(SCENARIO, ids);

@@ -52,12 +52,12 @@ fn a_broker_is_inspected() {
 
 #[test]
 fn generations_are_compared() {
-    let text = asked(&["compare", "kip101-loss", "hw,elr"]);
+    let text = asked(&["compare", "kip101-loss", "hw,elr", "--all"]);
     assert!(text.contains("\nm2 | acked, lost | ≠ acked, on the leader *\n"), "{text}");
     assert!(text.contains("\n  No record is lost, but writes stop"), "{text}");
     let settings = asked(&["compare", "acks-min-isr", "gen=hw|gen=elr&min=1", "--at", "1s"]);
     assert!(settings.contains("\nELR · min.insync.replicas=1 · "), "{settings}");
-    let alone = asked(&["compare", "kip101-loss"]);
+    let alone = asked(&["compare", "kip101-loss", "--all"]);
     assert_eq!(alone, text);
 }
 
@@ -93,4 +93,36 @@ fn what_can_not_be_answered_is_said() {
         assert!(stderr(&output).starts_with(reason), "{arguments:?}: {}", stderr(&output));
         assert_eq!(stdout(&output), "", "{arguments:?}");
     }
+}
+
+#[test]
+fn a_comparison_fits_a_screen_and_names_what_differs() {
+    let text = asked(&["compare", "too-many-consumers", "consumers=1|consumers=8"]);
+    assert!(text.lines().map(|line| line.len() / 80 + 1).sum::<usize>() <= 24, "{text}");
+    assert!(
+        text.contains("\nELR · consumers=8\n") && text.contains("3 of 8 consumers could work"),
+        "{text}"
+    );
+}
+
+#[test]
+fn text_and_json_have_the_same_storyboard() {
+    for call in [&["run", "two-crashes"][..], &["compare", "two-crashes", "0.10,0.11"]] {
+        let json: serde_json::Value =
+            serde_json::from_str(&asked(&[call, &["--json"]].concat())).unwrap();
+        let storyboard = &json["storyboard"];
+        assert_eq!(storyboard["cause"]["question"], "truncation");
+        assert!(storyboard["moments"].as_array().unwrap().len() > 3);
+        for lang in ["en", "ko"] {
+            let text = asked(&[call, &["--lang", lang]].concat());
+            for part in ["result", "cause"] {
+                assert_eq!(
+                    text.matches(storyboard[part][lang].as_str().unwrap()).count(),
+                    1,
+                    "{text}"
+                );
+            }
+        }
+    }
+    assert!(asked(&["run", "crash-before-copy", "--acks", "1"]).contains("> Broker 0 crashes."));
 }

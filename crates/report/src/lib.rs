@@ -23,6 +23,8 @@ pub use check::{applicable_failures, failures};
 #[expect(deprecated, reason = "released at this path")]
 pub use compat::{play, sweep};
 pub use json::pretty;
+#[doc(hidden)]
+pub use json::storyboard::compare_json;
 pub use sweep::{SweepReport, SweepRow, sweep_positions};
 
 /// Runs a scenario. Changing only the version leaves the script as strict as under its own.

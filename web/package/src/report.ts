@@ -29,6 +29,12 @@ export interface RunReport extends Version {
   /** What the run assumes, if its result depends on that. */
   assumptions?: { kind: string; text: string }[];
   captions: { line: number; at: number; authored: boolean; en: string; ko: string }[];
+  /** The moments that lead to the result, and its cause. `cause` is null without harm or outage, and `question` if none is known. */
+  storyboard: {
+    moments: { at: number; en: string; ko: string }[];
+    result: { en: string; ko: string };
+    cause: { question: string | null; en: string; ko: string } | null;
+  };
   expectations: { line: number; text: string; held: "yes" | "no" | "not-for-this-generation" | "not-reached"; found: string | null }[];
   predictions: { asks: string; of: string | number | number[]; position: number; revealedAt: number; answer: number | boolean | null }[];
   brokers: Broker[];

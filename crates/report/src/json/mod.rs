@@ -7,6 +7,7 @@ mod fact;
 mod metric;
 pub(crate) mod outcome;
 pub(crate) mod schema;
+pub(crate) mod storyboard;
 mod verdict;
 
 use highwater_answers::assessment::Assessment;
@@ -21,6 +22,7 @@ use highwater_scenario::model::Scenario;
 use highwater_scenario::{
     Expectation, Held, PredictedValue, Prediction, ScriptEnd, Subject, Timeline,
 };
+use highwater_storyboard::Storyboard;
 use serde::Serialize;
 
 use schema::{
@@ -52,6 +54,7 @@ pub(crate) fn of(timeline: &Timeline) -> RunReport {
         deviations: outcome::deviations(timeline),
         assumptions: outcome::assumptions(timeline),
         captions: outcome::captions(timeline),
+        storyboard: storyboard::of(&Storyboard::new(timeline.clone(), None)),
         expectations: timeline
             .expectations()
             .iter()

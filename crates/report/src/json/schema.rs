@@ -8,6 +8,7 @@ use serde::Serialize;
 use super::fact::Field;
 use super::metric::MetricChange;
 use super::outcome::{AssumptionEntry, CaptionEntry, DeviationEntry};
+use super::storyboard::StoryboardReport;
 use super::verdict::VerdictEntry;
 use crate::version::Version;
 
@@ -29,6 +30,7 @@ pub(crate) struct RunReport {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) assumptions: Vec<AssumptionEntry>,
     pub(super) captions: Vec<CaptionEntry>,
+    pub(super) storyboard: StoryboardReport,
     pub(super) expectations: Vec<ExpectationResult>,
     pub(super) predictions: Vec<PredictionResult>,
     pub(super) brokers: Vec<BrokerState>,

@@ -1,0 +1,80 @@
+//! `highwater compare`: the gain, the cost and the cause of each run beside the first.
+
+use highwater_answers::assessment::Assessment;
+use highwater_answers::compare::{column_name, furthest};
+use highwater_answers::{Question, assumptions};
+use highwater_phrase::{Lang, decisions};
+use highwater_scenario::{Settings, Timeline};
+use highwater_storyboard::Storyboard;
+
+use crate::ask::{MomentArgs, parse_question};
+use crate::outcome::CommandResult;
+use crate::{report, source};
+
+#[derive(clap::Args)]
+pub(crate) struct CompareArgs {
+    #[command(flatten)]
+    moment: MomentArgs,
+    /// Versions (`3.6-zookeeper,4.4`, `hw,elr`) or settings (`kafka=3.6|kafka=4.4&min=2`)
+    columns: Option<String>,
+    /// Print every difference between the states, as --at does
+    #[arg(long)]
+    all: bool,
+    /// Print the assessments, moments and causes as JSON
+    #[arg(long, conflicts_with_all = ["all", "at"])]
+    json: bool,
+}
+
+pub(crate) fn compare(args: &CompareArgs) -> Result<CommandResult, CommandResult> {
+    let question = parse_question("compare", args.columns.as_deref().unwrap_or_default())?;
+    let mut columns = match &question {
+        Question::CompareSettings(columns) if !args.all && args.moment.time.is_end() => {
+            columns.clone()
+        }
+        _ => return args.moment.ask(&question),
+    };
+    let own = args.moment.query.scenario.play()?;
+    if columns.is_empty() {
+        columns = vec![Settings::NONE, Settings::NONE.with_kafka(furthest(own.last().kafka()))];
+    }
+    let runs = columns.iter().map(|column| source::play(own.model(), column.over(own.settings())));
+    let mut runs = match runs.collect::<Result<Vec<_>, _>>() {
+        Ok(runs) => runs,
+        Err(error) if args.json => return Err(error),
+        // The table says which column can't be played.
+        Err(_) => return args.moment.ask(&question),
+    };
+    let first = runs.remove(0);
+    let others =
+        Vec::from_iter(runs.into_iter().map(|run| Storyboard::new(run, Some(*first.settings()))));
+    if args.json {
+        return Ok(CommandResult::fine(report::compare_json(&first, &others)));
+    }
+    let lang = args.moment.query.lang.get();
+    let names =
+        columns.iter().map(|column| column_name(own.model(), &column.over(own.settings()), lang));
+    let paragraphs = [summary(&first, lang)]
+        .into_iter()
+        .chain(others.iter().map(|other| beside_first(other, lang)));
+    let text: String = names
+        .zip(paragraphs)
+        .map(|(name, lines)| format!("{name}\n  {}\n\n", lines.join("\n  ")))
+        .collect();
+    Ok(CommandResult::fine(text + &decisions::all_differences(lang) + "\n"))
+}
+
+fn summary(run: &Timeline, lang: Lang) -> Vec<String> {
+    [Assessment::of(run).summary(lang) + "."]
+        .into_iter()
+        .chain(assumptions::paragraph(run, lang))
+        .collect()
+}
+
+fn beside_first(storyboard: &Storyboard, lang: Lang) -> Vec<String> {
+    let mut lines = summary(storyboard.now(), lang);
+    if storyboard.change().is_some() {
+        lines.push(storyboard.result_sentence(lang));
+    }
+    lines.extend(storyboard.cause_sentence(lang).map(|cause| decisions::cause(lang, cause)));
+    lines
+}
