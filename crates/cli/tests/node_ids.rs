@@ -183,7 +183,7 @@ fn the_worker_answers_about_a_shared_run_with_the_configured_ids() {
         "hw-$A-0",
         "epoch-$B-0",
         "rec-0-0-$A",
-        "compare hw,elr --all",
+        "compare hw,elr",
     ] {
         assert_renamed(question, |ids| {
             let text = fill(SCENARIO, ids);
