@@ -73,10 +73,7 @@ fn is_compared(runs: [&Measured<'_>; 2], measure: Measure) -> bool {
         Measure::MetadataLost => true,
         _ if in_either(Measure::MetadataLost) => false,
         Measure::ConsumedRecordLost => !(in_both(Measure::Lost) && spares_weaker_run()),
-        // The delay begins with an ack that has not waited for the commit.
-        Measure::ReadDelay => spared.state.ledger().batches().any(|(_, batch)| {
-            batch.acks != Acks::All && matches!(batch.outcome, ProduceOutcome::Acked(_))
-        }),
+        Measure::ReadDelay => spared.evidence.run.weakest_acks() != Acks::All,
         Measure::OneSided => spared.evidence.run.is_live() || !spares_weaker_run(),
         // A run in which no record has reached a consumer has no wait to compare.
         Measure::LongestWait => in_both(measure),

@@ -5,6 +5,7 @@ use highwater_engine::event::ElectedFrom;
 use highwater_engine::{Cluster, Event, Fact, PartitionId};
 use highwater_protocol::control::PreviousShutdown;
 use highwater_protocol::lag::Millis;
+use highwater_protocol::quorum::is_majority;
 use highwater_protocol::{BrokerId, BrokerSet};
 use highwater_scenario::Timeline;
 
@@ -184,11 +185,20 @@ pub(super) fn detection(
 
 /// Whether the controllers have a leader. `None` without a quorum, and while a running majority has none.
 pub(super) fn quorum(state: &Cluster) -> Option<DecisionKind> {
-    let total = state.voters().len();
+    let voters = state.voters().first()?.voter.voters;
+    // A count of running controllers would be wrong if one of them can't vote.
+    let are_all_voters = state
+        .voters()
+        .iter()
+        .all(|node| node.voter.voters == voters && voters.has(node.voter.id, node.voter.disk));
+    if !are_all_voters {
+        return None;
+    }
+    let total = voters.ids().len();
     let running = state.voters().iter().filter(|voter| voter.is_up).count();
-    match (state.active_controller(), running > total / 2) {
+    match (state.active_controller(), is_majority(running, voters.ids())) {
         (Some(_), true) => Some(DecisionKind::Majority { running, total }),
-        (None, false) if total > 0 => Some(DecisionKind::NoMajority { running, total }),
+        (None, false) => Some(DecisionKind::NoMajority { running, total }),
         _ => None,
     }
 }

@@ -72,7 +72,7 @@ pub(in crate::cause) fn of_change(
             spared.decided(spared.find(&has_left)?, GroupDecision::LeftAtOnce)?
         }
         GroupDecision::RebalanceAwaited(_)
-            if (config.assignor, config.protocol) != (other.assignor, other.protocol) =>
+            if !config.assignor.is_eager() || config.protocol != other.protocol =>
         {
             spared
                 .decided(spared.find(&|fact| spared.is_poll(fact))?, GroupDecision::KeptPartition)?
