@@ -131,6 +131,8 @@ pub struct GroupConsumer {
     pub(crate) application: ApplicationSettings,
     /// Whether it has paused because its queue was full.
     is_backlogged: bool,
+    /// When its last pause began.
+    paused: Since,
     /// Until when it waits for its workers before it revokes partitions.
     drain_deadline: Option<Millis>,
     closing: Option<Closing>,
@@ -170,6 +172,7 @@ impl GroupConsumer {
             isolation: Isolation::ReadUncommitted,
             application: ApplicationSettings::default(),
             is_backlogged: false,
+            paused: Since(0),
             drain_deadline: None,
             closing: None,
             commit_deadline: None,

@@ -71,6 +71,10 @@ pub const HEARTBEAT_INTERVAL: Millis = 3_000;
 pub const METADATA_MAX_AGE: Millis = 300_000;
 /// Default of `auto.commit.interval.ms`
 pub const AUTO_COMMIT_INTERVAL: Millis = 5_000;
+/// Default of `fetch.max.wait.ms`: a consumer's fetch then returns, even without records. No further fetch is sent for
+/// a paused partition. Source: `SubscriptionState.fetchablePartitions`.
+#[doc(hidden)]
+pub const FETCH_WAIT_MAX: Millis = 500;
 /// Default of `default.api.timeout.ms`: how long `commitSync` retries. Source: `ConsumerCoordinator.commitOffsetsSync`.
 pub const COMMIT_TIMEOUT: Millis = 60_000;
 /// How long `close` waits for the last auto-commit. Source: `ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS`.

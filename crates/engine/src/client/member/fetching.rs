@@ -1,5 +1,6 @@
 //! How a member fetches records, and finds or validates its position.
 
+use highwater_protocol::group::FETCH_WAIT_MAX;
 use highwater_protocol::group::position::{PositionCheck, validate_position};
 use highwater_protocol::{ErrorCode, RecordId};
 
@@ -60,6 +61,10 @@ impl GroupConsumer {
         }
         reading.waits_for = None;
         match result {
+            // A simulated fetch waits until there are records, while Java's would have returned without them.
+            Ok(ConsumerAnswer::Records(..))
+                if (reading.is_paused || self.is_backlogged)
+                    && turn.now > self.paused.0 + FETCH_WAIT_MAX => {}
             Ok(ConsumerAnswer::Records(mut entries, aborted)) => {
                 // The position passes an aborted record or a marker as it passes a gap.
                 for entry in &mut entries {

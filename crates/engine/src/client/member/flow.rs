@@ -3,7 +3,7 @@
 
 use highwater_protocol::{Offset, PartitionId};
 
-use super::{GroupConsumer, ReadPartition};
+use super::{GroupConsumer, ReadPartition, Since};
 use crate::consumer::Validation;
 use crate::event::Fact;
 use crate::turn::Turn;
@@ -41,7 +41,10 @@ impl GroupConsumer {
         }
     }
 
-    fn report_pause(&self, is_paused: bool, turn: &mut Turn<'_>) {
+    fn report_pause(&mut self, is_paused: bool, turn: &mut Turn<'_>) {
+        if is_paused {
+            self.paused = Since(turn.now);
+        }
         let member = self.id.consumer;
         turn.fact(if is_paused {
             Fact::MemberPaused { member }
