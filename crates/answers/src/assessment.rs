@@ -237,6 +237,26 @@ impl Assessment {
         Measure::by_importance().filter(move |measure| self.harm(*measure) == Some(kind))
     }
 
+    /// The harm to explain and to prevent. A pause of writes that has ended gives way to a script's failed write,
+    /// and to a much longer wait of consumers.
+    #[must_use]
+    pub fn worst_harm(&self) -> Option<Measure> {
+        let first = self.harms(Harm::Records).chain(self.harms(Harm::Service)).next()?;
+        if first != Measure::WithoutWrites || self.writes.waits_for.is_some() {
+            return Some(first);
+        }
+        // The producer of a script is idle for most of an outage.
+        if !self.is_live && self.harm(Measure::Rejected).is_some() {
+            return Some(Measure::Rejected);
+        }
+        if self.blocks_mainly_reads() {
+            return Some(Measure::WithoutReads);
+        }
+        let waits_longer = self.number(Measure::LongestWait) > 2 * self.outcome.without_writes;
+        let delay = if waits_longer { self.group_delay() } else { self.stalled_group() };
+        delay.or(Some(first))
+    }
+
     /// Why the run may lose more than it shows.
     #[must_use]
     pub fn undecided(&self) -> Option<Undecided> {

@@ -415,3 +415,45 @@ fn a_record_that_is_processed_three_times_is_not_said_to_be_processed_twice() {
     let run = Assessment::of(&play(&library::scenario("poison-record").unwrap(), ""));
     assert_eq!(run.describe(Measure::Reprocessed, En), "m0 is processed repeatedly");
 }
+
+#[test]
+fn a_stopped_group_gains_nothing_by_skipping_its_records() {
+    let scenario = script(&format!(
+        "{TOPIC};group t consumers=1 each=100ms fails=2 retries=2 auto.offset.reset=earliest;produce m x5;wait 40s"
+    ));
+    let comparison = compare(&scenario, "commit=after", "commit=before");
+    assert_eq!((comparison.gains(), comparison.drawbacks()), (vec![], vec![Measure::Unprocessed]));
+}
+
+#[test]
+fn a_paused_member_receives_no_later_record() {
+    let run = assess(&format!(
+        "{SEPARATE_COORDINATOR};group t consumers=1 auto.offset.reset=earliest;wait 5s;pause g1;stop 2 crash;wait 15s;\
+         produce m x3 to t;wait 3s;stop 0 crash;start 2;wait 30s;resume g1;wait 10s"
+    ));
+    assert_eq!((run.outcome.lost, run.harm(Measure::ConsumedRecordLost)), (3, None));
+}
+
+#[test]
+fn a_second_group_that_falls_behind_is_named_too() {
+    let summary = assess(&format!(
+        "{TOPIC};group t consumers=1 each=400ms;add-group audit t members=g3 each=2s;traffic 4/s;wait 80s"
+    ))
+    .summary(En);
+    assert!(
+        ["group audit, whose lag", "the first group, whose lag"]
+            .iter()
+            .all(|words| summary.contains(words)),
+        "{summary}"
+    );
+}
+
+#[test]
+fn a_wait_in_both_runs_has_the_length_of_each() {
+    let scenario = script(&format!(
+        "{TOPIC};group t consumers=1 each=1s queue=50 session.timeout.ms=10000 auto.offset.reset=earliest;\
+         traffic 3/s;wait 20s;stop g1 crash;start g2;wait 20s"
+    ));
+    let text = compare(&scenario, "commit=after", "commit=auto").sentences(En);
+    assert!(text.contains("in both runs the longest wait is 21 s to 30 s"), "{text}");
+}

@@ -93,7 +93,7 @@ impl Cause {
             Some(main)
                 if comparison.changes_outcome()
                     && has_clients(runs[run])
-                    && Some(main) != worst_harm(assessments[run]) =>
+                    && Some(main) != assessments[run].worst_harm() =>
             {
                 assessments[run].harm(main)?;
                 measure::of_run(runs[run], main, scope)
@@ -146,10 +146,10 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
     if let Some(decision) = metadata::of_run(run, scope.partition) {
         return Some(decision);
     }
-    if !has_clients(run) && worst_harm(assessment) != Some(Measure::OnlyInTarget) {
-        return failover::of_run(run, worst_harm(assessment)?);
+    if !has_clients(run) && assessment.worst_harm() != Some(Measure::OnlyInTarget) {
+        return failover::of_run(run, assessment.worst_harm()?);
     }
-    match worst_harm(assessment) {
+    match assessment.worst_harm() {
         Some(harm) => measure::of_run(run, harm, scope),
         None if assessment.outcome.without_writes >= OUTAGE_MS => {
             outage::of_run(run, Measure::WithoutWrites, scope.partition)
@@ -162,11 +162,6 @@ fn of_run(run: &Timeline, assessment: &Assessment, scope: Scope) -> Option<Decis
         }
         None => unused_minimum(run).map(|kind| Decision::of_whole_run(run, scope.partition, kind)),
     }
-}
-
-/// Any harm to records comes before an outage.
-fn worst_harm(assessment: &Assessment) -> Option<Measure> {
-    assessment.harms(Harm::Records).chain(assessment.harms(Harm::Service)).next()
 }
 
 /// Storage differs in any script, so it is the subject only if nothing else differs.
@@ -270,6 +265,6 @@ pub(crate) fn main_measure(comparison: Option<&Comparison>, run: &Assessment) ->
         .filter(|measure| run.harm(*measure).is_some())
         .or(run.stalled_group())
         .or(measure)
-        .or_else(|| worst_harm(run))
+        .or_else(|| run.worst_harm())
         .or(Some(Measure::Lost))
 }

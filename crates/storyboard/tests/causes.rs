@@ -87,8 +87,12 @@ fn a_single_harmed_run_has_a_cause() {
         (format!("{GROUP};traffic 1/s;wait 10s;stop g1 clean;wait 60s"), "No consumer"),
 (format!("{GROUP} each=1s fails=1 dead-letter=false auto.offset.reset=earliest;produce a x3;wait 20s;start g1;wait 20s"), "could not process a1"),
         (format!("{GROUP} each=1s fails=5 retries=100;traffic 1/s;wait 60s"), "kept retrying #F"),
-        (format!("{GROUP} each=2s auto.offset.reset=earliest;wait 5s;produce a x3;wait 3s;stop g1 crash;start g1;wait 90s"), "before it committed the offset of a0"),
+        (format!("{GROUP} each=2s auto.offset.reset=earliest;wait 5s;produce a x3;wait 3s;stop g1 crash;start g1;wait 90s"), "crashed before it committed the offset of a0"),
         (format!("{GROUP};wait 5s;produce a;wait 5s;stop g1 clean;produce b x3;wait 1s;delete-records = 2;start g1;wait 30s"), "no longer retained"),
+        (format!("{GROUP};traffic 2/s;wait 10s;stop 2 crash;wait 30s;stop g1 clean;wait 70s"), "No consumer"),
+        (format!("{GROUP};traffic 2/s;wait 10s;pause g1;wait 40s"), "had paused the partition"),
+        (";topic t partitions=4 rf=3;group t consumers=2 each=400ms;traffic 5/s to t keys=1;wait 60s".into(), "no other consumer can share"),
+        (";topic t partitions=4 rf=3;group t consumers=2 each=1s;traffic 5/s to t;wait 60s".into(), "had to read 2 partitions"),
         (";topic t rf=3;produce a tx=x;wait 2min".into(), "transaction.timeout.ms"),
         ("controllers=3;topic t rf=3;traffic 1/s;wait 3s;stop c1 crash;stop c2 crash;stop leader crash;wait 60s".into(), "1 of 3 controllers"),
     ] {

@@ -83,7 +83,13 @@ impl Assessment {
         Some(match measure {
             Measure::LongestWait => {
                 let slowest = waits.slowest?;
-                if slowest.has_lag() || self.waits_for().is_some() || self.harm(measure).is_none() {
+                // A group that skips its backlog has not caught up.
+                let skips = self.harm(Measure::Unprocessed).is_some();
+                if slowest.has_lag()
+                    || skips
+                    || self.waits_for().is_some()
+                    || self.harm(measure).is_none()
+                {
                     slowest.text(lang)
                 } else {
                     words::catches_up(lang, slowest.text(lang))
@@ -103,10 +109,17 @@ impl Assessment {
                 Some(group) => {
                     join(lang, [words::stopped(lang, group.reader(lang)), group.text(lang)])
                 }
+                None if waits.has_empty_group => words::none_left_waiting(lang),
                 None => words::none_stopped(lang),
             },
             _ => return None,
         })
+    }
+
+    /// The wait for a second group that does not keep up. The measures describe only the slowest.
+    #[must_use]
+    pub fn describe_second_group(&self, lang: Lang) -> Option<String> {
+        Some(self.waits.also_behind?.text(lang))
     }
 
     /// The outage of reads of an application that waits for its coordinator.

@@ -41,10 +41,14 @@ pub(crate) struct ReaderWaits {
     pub(super) stopped: Option<ReaderWait>,
     /// How many groups have a backlog and no running consumer.
     pub(super) stopped_count: u32,
+    /// Whether some group has no running consumer, even if no record waits for it.
+    pub(crate) has_empty_group: bool,
     /// The longest time for which a committed record has waited for a group.
     pub(super) after_commit: Millis,
     /// The slowest running group that does not keep up.
     pub(super) behind: Option<ReaderWait>,
+    /// The next slowest of those groups.
+    pub(super) also_behind: Option<ReaderWait>,
     /// The mean wait for the groups. A run with sizes has none, because its records stand for unequal numbers of writes.
     pub(super) mean: Option<Millis>,
 }
@@ -59,16 +63,21 @@ impl ReaderWaits {
         let all = clusters.waits();
         let groups = || all.iter().filter(|waits| waits.group.is_some());
         let judge = |waits| ReaderWait::of(waits, groups().count(), is_live);
-        let slowest_with_lag = |is_stopped| {
+        let slowest_with_lag = |is_stopped, except| {
             let readers = groups().filter(|waits| waits.is_stopped == is_stopped).map(judge);
-            readers.filter(|wait| wait.lag != Lag::None).max_by_key(|wait| wait.longest)
+            readers
+                .filter(|wait| wait.has_lag() && Some(*wait) != except)
+                .max_by_key(|wait| wait.longest)
         };
+        let behind = slowest_with_lag(false, None);
         let total: Millis = groups().map(|waits| waits.total).sum();
         let count = groups().map(|waits| waits.count).sum();
         ReaderWaits {
             slowest: all.iter().map(judge).max_by_key(|wait| wait.longest),
-            stopped: slowest_with_lag(true),
-            behind: slowest_with_lag(false),
+            stopped: slowest_with_lag(true, None),
+            has_empty_group: groups().any(|waits| waits.is_stopped),
+            behind,
+            also_behind: slowest_with_lag(false, behind),
             stopped_count: groups()
                 .filter(|waits| waits.is_stopped && judge(waits).has_lag())
                 .count() as u32,

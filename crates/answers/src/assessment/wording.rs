@@ -136,7 +136,9 @@ impl Assessment {
     #[must_use]
     pub fn describe_harms(&self, kind: Harm, lang: Lang) -> Vec<String> {
         let harms = self.harms(kind).filter(|measure| !self.repeats_another(*measure));
-        harms.map(|measure| self.describe(measure, lang)).collect()
+        let second_group =
+            if kind == Harm::Service { self.describe_second_group(lang) } else { None };
+        harms.map(|measure| self.describe(measure, lang)).chain(second_group).collect()
     }
 
     /// Whether the clause about another measure already describes this one.

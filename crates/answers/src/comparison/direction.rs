@@ -304,6 +304,8 @@ impl Direction<'_> {
             | Measure::DeadLettered
             | Measure::GroupFallsBehind
             | Measure::AbortedProcessed => self.delivers_fewer(),
+            // A stopped group that has skipped its records has none left to wait for it.
+            Measure::GroupStopped => self.better.waits.has_empty_group && self.delivers_fewer(),
             // A script's single write can outwait a missing leader, while a leader rejects it at once.
             Measure::Rejected
                 if !self.better.is_live

@@ -118,7 +118,7 @@ impl Comparison {
         if risks.is_empty() { facts } else { format!("{facts}. {} {risks}", words::risk(lang)) }
     }
 
-    /// A harm of both runs. Of two waits, only the longer one is a limit for both.
+    /// A harm of both runs. Two waits can count as the same and still have different lengths.
     fn describe_shared(&self, measure: Measure, lang: Lang) -> String {
         // The minimum must not be blamed for the reads of a run that was never below it.
         if measure == Measure::WithoutReads
@@ -129,12 +129,14 @@ impl Comparison {
             return words::reads_stop(lang, self.now.reads.extent(&time, lang));
         }
         let [old, new] = [&self.before, &self.now].map(|run| run.number(Measure::LongestWait));
-        let run = if self.shared_delay() == Some(measure) && old > new {
-            &self.before
-        } else {
-            &self.now
-        };
-        run.describe(measure, lang)
+        let [shorter, longer] = [old.min(new), old.max(new)].map(|wait| wait_time(lang, wait));
+        let is_longest_wait = measure == Measure::LongestWait
+            || measure == Measure::GroupFallsBehind && self.now.repeats_another(measure);
+        match self.now.waits.slowest {
+            Some(slowest) if is_longest_wait && shorter != longer => slowest
+                .with_lag(consumers::wait_range(lang, shorter, longer, slowest.reader(lang)), lang),
+            _ => self.now.describe(measure, lang),
+        }
     }
 
     /// The value of a measure now, beside the value before.

@@ -3,7 +3,7 @@
 use highwater_engine::application::Safeguard;
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::group::CommitTime;
-use highwater_engine::{Fact, Node};
+use highwater_engine::{Fact, Node, Stop};
 use highwater_protocol::group::MemberGone;
 use highwater_storyboard::cause::{Decision, GroupDecision};
 
@@ -24,6 +24,10 @@ pub(super) fn was_made(
     let record = decision.record.as_ref().and_then(|name| end.record_named(name));
     let times = record.map(|record| group.times_done(record));
     let member = |consumer| group.members().find(|member| member.id.consumer == consumer);
+    let others_with_lag = |consumer| {
+        let others = member(consumer)?.reading.iter().filter(|(other, _)| **other != id);
+        Some(others.filter(|(other, _)| group.lag(**other).is_some_and(|lag| lag > 0)).count())
+    };
     let is_gone = |member, why| evidence.has(|fact| *fact == Fact::MemberGone { member, why });
     let has = |safeguard| at_end.application().get(safeguard) == Some(true);
     Some(match kind {
@@ -35,6 +39,9 @@ pub(super) fn was_made(
         GroupDecision::NotCommitted(_)
         | GroupDecision::AppliedAgain(_)
         | GroupDecision::AppliedLate(_) => times? >= 2,
+        GroupDecision::CrashedBeforeCommit(consumer) => {
+            times? >= 2 && evidence.has(|fact| matches!(*fact, Fact::MemberStopped { member, how } if member == consumer && how != Stop::Clean))
+        }
         GroupDecision::PolledTooLate(consumer) => {
             times? >= 2 && is_gone(consumer, MemberGone::PolledTooLate)
         }
@@ -53,8 +60,12 @@ pub(super) fn was_made(
                     .has(|fact| matches!(fact, Fact::PositionReset { from, to, .. } if from < to))
         }
         GroupDecision::Overloaded(consumer) => {
-            member(consumer)?.reading.iter().count() == 1 && !member(consumer)?.work.is_empty()
+            others_with_lag(consumer)? == 0 && !member(consumer)?.work.is_empty()
         }
+        GroupDecision::ReadSeveral { member: consumer, partitions } => {
+            others_with_lag(consumer)? + 1 == partitions && !member(consumer)?.work.is_empty()
+        }
+        GroupDecision::Paused(consumer) => member(consumer)?.reading.get(&id)?.is_paused,
         GroupDecision::Sought(consumer) => evidence
             .has(|fact| matches!(*fact, Fact::PositionSet { member, .. } if member == consumer)),
         GroupDecision::CommittedInTime(consumer) => !is_gone(consumer, MemberGone::PolledTooLate),

@@ -20,6 +20,8 @@ pub struct Decision {
     pub position: usize,
     /// The record that the decision is about, or the first of many.
     pub record: Option<Rc<str>>,
+    /// Whether that record is a group's offset commit.
+    pub is_offset_commit: bool,
     /// The consumer group that has decided.
     pub group: Option<GroupName>,
     /// How that record was then kept or lost, if the decision does not say so.
@@ -59,7 +61,15 @@ impl IsrSize {
 
 impl Decision {
     pub(super) fn new(kind: DecisionKind, partition: PartitionId, position: usize) -> Decision {
-        Decision { kind, partition, position, record: None, group: None, consequence: None }
+        Decision {
+            kind,
+            partition,
+            position,
+            record: None,
+            is_offset_commit: false,
+            group: None,
+            consequence: None,
+        }
     }
 
     pub(super) fn with_record(self, name: &Rc<str>) -> Decision {
@@ -84,7 +94,13 @@ impl Decision {
     }
 
     pub(super) fn about(write: &Write<'_>, position: usize, kind: DecisionKind) -> Decision {
-        Decision::new(kind, write.batch.partition, position).with_record(&write.name)
+        let partition = write.batch.partition;
+        let is_offset_commit =
+            write.run.last().groups().any(|group| group.config().offsets == partition);
+        Decision {
+            is_offset_commit,
+            ..Decision::new(kind, partition, position).with_record(&write.name)
+        }
     }
 
     /// What the ack of a write waited for.

@@ -24,6 +24,8 @@ pub enum GroupDecision {
     CommittedAfterProcessing(u8),
     /// The consumer processed the record, and the group resumed at an earlier offset.
     NotCommitted(u8),
+    /// The same, because the consumer had crashed.
+    CrashedBeforeCommit(u8),
     /// The same, because the consumer had exceeded `max.poll.interval.ms`.
     PolledTooLate(u8),
     /// The consumer applied the record although the group had applied it before.
@@ -78,8 +80,15 @@ pub enum GroupDecision {
     },
     /// The record's consumer was slower than the group is configured to be.
     Slow(u8),
-    /// The consumer was busy, and every partition had a consumer of its own.
+    /// The consumer was busy, and only this one of its partitions had a lag.
     Overloaded(u8),
+    /// The consumer was busy, and so many of its partitions had a lag.
+    ReadSeveral {
+        member: u8,
+        partitions: usize,
+    },
+    /// The application had paused the record's partition.
+    Paused(u8),
     OneWorkerPerKey,
     WorkersSharedKey,
     /// A later record with the same key went to another partition.
@@ -93,6 +102,7 @@ impl GroupDecision {
             | Self::AutoCommitted(_)
             | Self::CommittedAfterProcessing(_)
             | Self::NotCommitted(_)
+            | Self::CrashedBeforeCommit(_)
             | Self::CommittedInTime(_)
             | Self::PolledTooLate(_) => Question::Commit,
             Self::AppliedAgain(_)
@@ -123,6 +133,8 @@ impl GroupDecision {
             | Self::Slow(_)
             | Self::TookOver(_)
             | Self::Overloaded(_)
+            | Self::ReadSeveral { .. }
+            | Self::Paused(_)
             | Self::OneWorkerPerKey
             | Self::WorkersSharedKey
             | Self::KeyMoved => Question::Parallelism,
@@ -139,6 +151,9 @@ impl GroupDecision {
                 words::committed_after(lang, name(member), record)
             }
             Self::NotCommitted(member) => words::not_committed(lang, name(member), record),
+            Self::CrashedBeforeCommit(member) => {
+                words::crashed_before_commit(lang, name(member), record)
+            }
             Self::PolledTooLate(member) => words::polled_too_late(lang, name(member), record),
             Self::AppliedAgain(member) => words::applied_again(lang, name(member), record),
             Self::SkippedByInbox(member) => words::skipped_by_inbox(lang, name(member), record),
@@ -153,6 +168,10 @@ impl GroupDecision {
             Self::ResetAfterDeletion => words::reset_after_deletion(lang),
             Self::KeptRetrying(member) => words::kept_retrying(lang, name(member), record),
             Self::Overloaded(member) => words::overloaded(lang, name(member)),
+            Self::ReadSeveral { member, partitions } => {
+                words::read_several(lang, name(member), partitions)
+            }
+            Self::Paused(member) => words::paused(lang, name(member)),
             Self::Sought(member) => words::sought(lang, name(member), record),
             Self::CommittedInTime(member) => words::committed_in_time(lang, name(member), record),
             Self::TookOver(member) => words::took_over(lang, name(member)),

@@ -105,7 +105,10 @@ impl DecisionKind {
 impl Decision {
     /// The decision and its consequence as a clause about one record, or else about writes in general.
     fn clause(&self, record: Option<&str>, locale: &Locale) -> String {
-        let (lang, decision) = (locale.lang, self.kind.clause(record, locale));
+        let lang = locale.lang;
+        let commit =
+            record.filter(|_| self.is_offset_commit).map(|name| words::offset_commit(lang, name));
+        let decision = self.kind.clause(commit.as_deref().or(record), locale);
         match self.consequence.as_ref().map(|consequence| consequence.kind) {
             Some(DecisionKind::SentAgain) => words::then_sent_again(lang, decision),
             Some(DecisionKind::Unflushed(_)) => words::then_power_cut(lang, decision),

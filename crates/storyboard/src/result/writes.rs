@@ -97,7 +97,10 @@ impl Side {
             }
             WritesResult::NeverWork => words::never_work(lang),
         };
-        let harms = self.further_harms().map(|harm| run.describe(harm, lang));
+        let harms = self
+            .further_harms()
+            .map(|harm| run.describe(harm, lang))
+            .chain(run.describe_second_group(lang));
         let clauses = [text].into_iter().filter(|text| !text.is_empty()).chain(harms);
         let severity = if run.harms(Harm::Service).next().is_some() {
             Severity::Outage

@@ -2,6 +2,7 @@
 
 use highwater_answers::assessment::Measure;
 use highwater_engine::application::Safeguard;
+use highwater_engine::command::Stop;
 use highwater_engine::consumer::LogEdge;
 use highwater_engine::group::CommitTime;
 use highwater_engine::group_status::GroupStatus;
@@ -119,7 +120,9 @@ pub(super) fn instead_of(
             }
             spared.decided((member, done), GroupDecision::CommittedAfterProcessing)
         }
-        GroupDecision::NotCommitted(_) | GroupDecision::PolledTooLate(_)
+        GroupDecision::NotCommitted(_)
+        | GroupDecision::CrashedBeforeCommit(_)
+        | GroupDecision::PolledTooLate(_)
             if config.commit != other.commit =>
         {
             early_commit(spared).or_else(|| {
@@ -279,6 +282,10 @@ fn repeated(reading: &Reading<'_>) -> Option<Decision> {
         })
     {
         GroupDecision::AppliedLate
+    } else if happened(second_poll, &|fact| {
+        matches!(fact, Fact::MemberStopped { how: Stop::Crash | Stop::PowerCut, .. })
+    }) {
+        GroupDecision::CrashedBeforeCommit
     } else {
         GroupDecision::NotCommitted
     };

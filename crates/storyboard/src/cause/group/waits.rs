@@ -24,17 +24,23 @@ pub(in crate::cause) fn of_run(
         return outage::of_run(run, Measure::LongestWait, partition);
     };
     let decision = explain(&reading, &wait)?;
-    // More consumers help only while some consumer has several partitions.
-    if let DecisionKind::Group(GroupDecision::Working { members, partitions, .. }) = decision.kind
-        && members == partitions
-    {
-        let state = run.state_at(decision.position);
-        let (member, _) = state.group_named(reading.group.name())?.reader_of(decision.partition)?;
-        return Some(
-            reading.decided_at(decision.position, GroupDecision::Overloaded(member.id.consumer)),
-        );
-    }
-    Some(decision)
+    let DecisionKind::Group(GroupDecision::Working { members, .. }) = decision.kind else {
+        return Some(decision);
+    };
+    // More consumers help only while the busy consumer has records waiting in several partitions.
+    let state = run.state_at(decision.position);
+    let group = state.group_named(reading.group.name())?;
+    let (member, _) = group.reader_of(decision.partition)?;
+    let others = member
+        .reading
+        .iter()
+        .filter(|(id, _)| **id != decision.partition && group.lag(**id) > Some(0));
+    let kind = match others.count() {
+        0 => GroupDecision::Overloaded(member.id.consumer),
+        _ if members == 1 => return Some(decision),
+        others => GroupDecision::ReadSeveral { member: member.id.consumer, partitions: others + 1 },
+    };
+    Some(reading.decided_at(decision.position, kind))
 }
 
 pub(in crate::cause) fn of_change(
@@ -86,8 +92,14 @@ pub(in crate::cause) fn of_change(
         GroupDecision::NoCoordinator | GroupDecision::OffsetsBelowMinimum(_)
             if config.commit == CommitTime::Auto && other.commit != CommitTime::Auto =>
         {
-            spared
-                .decided(spared.find(&|fact| spared.is_poll(fact))?, GroupDecision::DidNotBlock)?
+            // A consumer that has stopped in the meantime did not go on reading.
+            let (member, poll) = spared.find(&|fact| spared.is_poll(fact))?;
+            let state = better.state_at(better.position_at(middle(&wait)));
+            state
+                .group_named(spared.group.name())?
+                .members()
+                .find(|own| own.id.consumer == member && own.is_up)?;
+            spared.decided((member, poll), GroupDecision::DidNotBlock)?
         }
         GroupDecision::OneWorkerPerKey if !keeps_key_order(spared.group) => {
             spared.decided(spared.processed(1)?, |_| GroupDecision::WorkersSharedKey)?
@@ -149,6 +161,11 @@ fn in_middle(reading: &Reading<'_>, wait: &Period) -> Option<Decision> {
         return Some(decision);
     }
     let reader = group.reader_of(partition).map(|(member, _)| member);
+    if let Some(member) = reader
+        && member.reading.get(&partition).is_some_and(|reading| reading.is_paused)
+    {
+        return decided(GroupDecision::Paused(member.id.consumer));
+    }
     let is_readable = state
         .acting_leader(partition)
         .is_some_and(|leader| reading.offset < leader.log.high_watermark());
